@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { goalsText } from "../answer/findings/verdict-text.ts";
 import { budgetIdOf } from "../answer/first/goal-words.ts";
+import { type Excess, hasFigure } from "../experiment/excess.ts";
 import type { Caveat, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { LONG_MS, REPORTED_MIN } from "../result/loss-windows.ts";
@@ -12,7 +13,6 @@ import { isBeyondLimit, isMissed, isTooClose } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Budget, Scenario } from "../scenario/scenario.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
-import { type Excess, hasFigure } from "./excess.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./goals.ts";
 
 /** Runs with fewer events are tried at their own scale. */

@@ -103,7 +103,12 @@ export class Trials<Of extends Window = Required<Window>> {
     return this.sharingRuns(this.setup, { ...this.options, eventsMax: Number.POSITIVE_INFINITY });
   }
 
-  private sharingRuns(setup: ExperimentSetup<Of>, options: TrialsOptions): Trials<Of> {
+  /** These trials with another scale or period. Their runs count with these. */
+  in(window: Required<Window>): Trials {
+    return this.sharingRuns({ ...this.setup, window }, this.options);
+  }
+
+  private sharingRuns<In extends Window>(setup: ExperimentSetup<In>, options: TrialsOptions): Trials<In> {
     const others = new Trials(setup, options);
     others.eventsOf = this.eventsOf;
     others.scenarios = this.scenarios;

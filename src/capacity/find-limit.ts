@@ -1,13 +1,14 @@
+import { sort } from "d3-array";
 import { sharesOfLimit } from "../answer/capacity/budget-used.ts";
 import { atText } from "../answer/capacity/search-words.ts";
 import { nounAt } from "../answer/capacity/size-words.ts";
 import { goalsText } from "../answer/findings/verdict-text.ts";
-import { crossing, hasFigure, isMeasured } from "../ask/excess.ts";
 import type { Bracket } from "../ask/limit/bracket.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
 import { SHORT_EVENTS } from "../check/decide.ts";
+import { crossing, hasFigure, isMeasured } from "../experiment/excess.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import {
   CAPACITY_FORMAT,
@@ -25,7 +26,7 @@ import type { Scenario } from "../scenario/scenario.ts";
 import type { Range } from "../scenario/units/range.ts";
 import { connectionsAssumed } from "./connections-assumed.ts";
 import { fittingRange } from "./fitting-range.ts";
-import type { LoadRange } from "./load-range.ts";
+import { type LoadRange, usualLoads } from "./load-range.ts";
 import { checkAt } from "./proof.ts";
 import { breaksBetween, type Found, RUNS_MIN, search, searchInside } from "./search.ts";
 import { RUNS_BESIDE, systemOf } from "./system.ts";
@@ -70,7 +71,8 @@ export async function findLimit(
     known?.tested,
     hasSpareRuns ? searching.spareRuns : 0,
   );
-  const searched = await search(tested, endSeeds, known?.guess);
+  const usual = axis === LOAD ? usualLoads(trials.scenarioAt([]), searching.plan) : undefined;
+  const searched = await search(tested, endSeeds, known?.guess, usual && sort([usual.own, usual.planned]));
   const inside = searched.status === "none holds" && axis !== LOAD ? await searchInside(tested) : undefined;
   const least =
     searched.status === "all hold" && isArchitecture && nounAt(axis) !== undefined
@@ -111,6 +113,8 @@ export async function findLimit(
     : undefined;
   const assumes =
     recommended && connectionsAssumed(architectureOf(trials.scenarioAt(recommended)) as Scenario);
+  const missed =
+    axis === LOAD && proven ? tested.values.find((x) => x > proven.x && tested.breaks(x)) : undefined;
   const result: CapacityResult = {
     format: CAPACITY_FORMAT,
     version: CAPACITY_VERSION,
@@ -125,6 +129,7 @@ export async function findLimit(
     ...(found.gap !== undefined && { gap: placeOf(span, found.gap) }),
     ...(inside !== undefined && { inside: placeOf(span, inside) }),
     proven: proven === undefined ? null : { at: placeOf(span, proven.x), seeds: proven.seeds },
+    ...(missed !== undefined && { missed: placeOf(span, missed) }),
     first: first ?? null,
     ...(isGrowing && { isGrowing }),
     next: next?.id ?? null,

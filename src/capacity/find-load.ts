@@ -17,6 +17,7 @@ import { failureLimits } from "./failure-limits.ts";
 import { findLimit } from "./find-limit.ts";
 import { givenRange, rangeAroundLimit } from "./load-range.ts";
 import { RUNS_MIN } from "./search.ts";
+import { steadyLimit } from "./steady.ts";
 import { RUNS_BESIDE } from "./system.ts";
 import { faultlessOverrides, type SearchContext } from "./trying.ts";
 
@@ -105,8 +106,11 @@ async function searchLoads(
   searching: SearchContext,
   isFaulty: boolean,
 ): Promise<CapacityResult> {
-  const known = await (range ? givenRange(range, searching) : rangeAroundLimit(searching, isFaulty));
-  const found = await findLimit(LOAD, known.range, searching, range && !isFaulty ? undefined : SEEDS, known);
+  const inWholeRuns = async () => {
+    const known = await (range ? givenRange(range, searching) : rangeAroundLimit(searching, isFaulty));
+    return findLimit(LOAD, known.range, searching, range && !isFaulty ? undefined : SEEDS, known);
+  };
+  const found = (range ? undefined : await steadyLimit(searching)) ?? (await inWholeRuns());
   const { trials, spareRuns, runsMax } = searching;
   const scenario = architectureOf(trials.scenarioAt([]));
   // With a plan, the order has the failures.

@@ -42,9 +42,35 @@ export async function loadWhenFull(
   return load / Math.max(0, ...parts.map(({ busy }) => busy));
 }
 
+/** Factors on the load at which a part is full: where a check is soon decided, and where a goal is clearly missed. */
+export const [BELOW_FULL, ABOVE_FULL] = [0.92, 1.06];
+/** Below this multiple of the first load, each per cent of the limit matters. */
+const NEAR = 1.25;
+
+/** Two loads on both sides of the load at which a part is full, without a run at that edge, where chance decides. Undefined if goals have another limit. */
+export async function aroundFull(
+  { trials }: SearchContext,
+  tested: SearchRuns,
+  from: number,
+  full: number,
+): Promise<Guess | undefined> {
+  const { span } = tested;
+  const [good, bad] = [span.snap(BELOW_FULL * full), span.snap(ABOVE_FULL * full)];
+  if (
+    good < NEAR * from ||
+    ABOVE_FULL * full > span.last ||
+    !trials.isValid(overridesOf([LOAD], span.texts(bad)))
+  )
+    return undefined;
+  await tested.test([good], 1);
+  if (!tested.holds(good)) return undefined;
+  await tested.test([bad], 1);
+  return tested.breaks(bad) ? { good, bad, isLeap: false, window: trials.setup.window } : undefined;
+}
+
 /**
- * Brackets the limit of long runs cheaply: from the utilisation, then with one seed and the peak alone. Undefined for short runs, if the
- * command limits the number of runs, and if whole runs disagree.
+ * Brackets the limit cheaply: from the utilisation, or else, for long runs, with one seed and the peak alone. Undefined if the command limits
+ * the number of runs, and if whole runs disagree.
  *
  * @param from a tested load
  */
@@ -58,7 +84,9 @@ export async function guessLimit(
   if (!spareRuns || span.grain !== undefined || !tested.holds(from)) return undefined;
   const full = await loadWhenFull(searching, tested, from);
   const events = ((tested.replications(from)[0]?.events ?? 0) * full) / from;
-  if (full > span.last || events < EVENTS_MIN || events > EVENTS_MAX) return undefined;
+  if (full > span.last || events > EVENTS_MAX) return undefined;
+  const direct = await aroundFull(searching, tested, from, full);
+  if (direct !== undefined || events < EVENTS_MIN) return direct;
   const setsAt = (load: number) => overridesOf([LOAD], span.texts(span.snap(load)));
   const scenario =
     trials.isValid(setsAt(ABOVE * REACH * full)) && architectureOf(trials.scenarioAt(setsAt(full)));

@@ -12,14 +12,14 @@ import { labTraffic } from "./lab-findings.ts";
 import { measure, type SearchContext, tellKnown } from "./trying.ts";
 
 /** Largest load that is tried, and the smallest, as factors on today's. */
-const TIMES_MAX = 100;
+export const TIMES_MAX = 100;
 const TIMES_MIN = 1 / 100;
 /** Factor on the planned load, at which a run is always made. */
 const BEYOND_PLAN = 1.25;
 /** Where a limit is expected, loads at these factors on it are tried first. */
 const [BELOW, ABOVE] = [0.9, 1.06];
 /** The range ends this factor beyond a missed goal, because other seeds may meet it there. */
-const FURTHER = 1.2;
+export const FURTHER = 1.2;
 
 /** The scenario's own `traffic.load`, the planned one or 0, and the highest load that is always tried. */
 export function usualLoads(scenario: AnyScenario, plan: SearchContext["plan"]) {
@@ -51,7 +51,7 @@ export interface LoadRange {
   readonly guess?: Guess | undefined;
 }
 
-function runsIn(range: Range, searching: SearchContext): SearchRuns {
+export function runsIn(range: Range, searching: SearchContext): SearchRuns {
   const isArchitecture = architectureOf(searching.trials.scenarioAt([])) !== undefined;
   const tested: SearchRuns = new SearchRuns(
     new SearchAxis(range),

@@ -1,10 +1,10 @@
 import { pairs, sort } from "d3-array";
-import { crossing, hasFigure } from "../ask/excess.ts";
 import { type Bracket, bracketOf } from "../ask/limit/bracket.ts";
 import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../ask/limit/search.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
+import { crossing, hasFigure } from "../experiment/excess.ts";
 import type { Guess } from "./guess-limit.ts";
-import { PROOF_SEEDS, prove } from "./proof.ts";
+import { checkAt, PROOF_SEEDS, prove } from "./proof.ts";
 import type { Note } from "./trying.ts";
 
 export interface Found {
@@ -22,13 +22,24 @@ export const RUNS_MIN = 2 * LIMIT_SEEDS;
 const STEPS_ON = 4;
 const NEXT = 0.06;
 
-/** Finds the value at which the first budget fails, proves a value near it, and finds the budget that fails next. */
-export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS, guess?: Guess): Promise<Found> {
-  const first = guess
+/**
+ * Finds the value at which the first budget fails, proves a value near it, and finds the budget that fails next.
+ *
+ * @param asked loads that the answer has to judge, in ascending order: today's, and the plan
+ */
+export async function search(
+  tested: SearchRuns,
+  endSeeds = LIMIT_SEEDS,
+  guess?: Guess,
+  asked: readonly number[] = [],
+): Promise<Found> {
+  const near = guess
     ? { bracket: bracketOf(tested, guess.good, guess.bad), badEnd: guess.bad, isTight: true }
     : await narrowLimit(tested, endSeeds, PROOF_SEEDS);
-  if (typeof first === "string") return noLimit(tested, first);
-  const proven = await prove(tested, first.bracket, guess?.isLeap);
+  if (typeof near === "string") return noLimit(tested, near);
+  const proof = await prove(tested, near.bracket, guess?.isLeap);
+  const { proven, bracket: narrowed } = await withAsked(tested, near.bracket, proof, asked);
+  const first = { ...near, bracket: narrowed };
   // The seeds of the proof may have moved the limit.
   const { good } = first.bracket;
   const isMoved = tested.values.some((x) => (x - good) * (x - (proven?.x ?? good)) <= 0 && !tested.holds(x));
@@ -72,6 +83,25 @@ export async function search(tested: SearchRuns, endSeeds = LIMIT_SEEDS, guess?:
         .map((x) => ({ at: tested.span.text(x), text: "all goals are met again, beyond the limit" })),
     ],
   };
+}
+
+/** Checks the asked loads that lie between the proven load and the missed one, so that the answer need not guess. */
+async function withAsked(
+  tested: SearchRuns,
+  bracket: Bracket,
+  proven: Found["proven"],
+  asked: readonly number[],
+) {
+  const found = { bracket, proven };
+  for (const x of asked.map((load) => tested.span.snap(load))) {
+    const { good, bad, low } = found.bracket;
+    if (good > bad || x <= (found.proven?.x ?? low) || x >= bad) continue;
+    const proof = await checkAt(tested, x);
+    if (proof?.passes) found.proven = { x, seeds: proof.seeds };
+    if (x > good && tested.holds(x)) found.bracket = bracketOf(tested, x, bad);
+    else if (x > good && tested.breaks(x)) found.bracket = bracketOf(tested, good, x);
+  }
+  return found;
 }
 
 /** A run has collapsed if it exceeds a limit by this logarithm. */

@@ -1,4 +1,3 @@
-import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { windowOf } from "../ask/base-run.ts";
 import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
 import { type Overrides, overridesOf } from "../ask/overrides.ts";
@@ -7,6 +6,7 @@ import { Trials } from "../ask/trials.ts";
 import { answeredIn, budgetFigures } from "../check/figures-of-runs.ts";
 import type { Limit } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
+import { requiredIn, screen } from "../experiment/judge.ts";
 import type { System } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
@@ -110,11 +110,12 @@ export async function tryOnce(
   const architecture = architectureOf(trials.scenarioAt([]));
   const { k } = architecture === undefined ? { k: 1 } : windowOf(architecture, trials.setup.window);
   const [outcome] = await trials.run([{ sets, k, seeds: 1 }]);
-  const required = limits.filter(({ severity }) => severity !== "warn").map(({ id }) => id);
-  const missed = outcome?.goalsThatAre("missed").filter((id) => required.includes(budgetIdOf({ id })));
+  const runs = outcome?.replications ?? [];
+  const { state } = screen(requiredIn(limits, runs), runs);
+  // One seed may have too few samples of a goal.
   return {
-    holds: missed?.length === 0,
-    answered: roundFigure(answeredIn(outcome?.replications ?? []), "figure"),
+    holds: state === "met" || state === "untested",
+    answered: roundFigure(answeredIn(runs), "figure"),
   };
 }
 

@@ -98,6 +98,8 @@ const scenario = z.strictObject({
   onlyIf: z.strictObject({ text: z.string(), place }).optional(),
   /** If all budgets pass: why that says less than it seems to, in a sentence. */
   caveat: z.string().optional(),
+  /** Set if the scenario has a `plan`, which a check does not judge. */
+  hasPlan: z.literal(true).optional(),
   verdicts: z.array(judgedSchema),
   /** The failure gate, if the scenario has one: its seeds, its verdicts, and what these do not cover. */
   failures: z

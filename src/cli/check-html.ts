@@ -1,5 +1,5 @@
 import type { CheckReport } from "../check/check-report.ts";
-import { confidenceText, leftOutText, runText } from "../check/output/facts.ts";
+import { confidenceText, leftOutText, planText, runText } from "../check/output/facts.ts";
 import { renderCheck } from "../report/check/check-page.ts";
 
 /** A check as an HTML page without scripts or network requests. */
@@ -11,6 +11,6 @@ export function checkHtml(report: CheckReport): string {
       const sure = confidenceText(scenario);
       return { ...scenario, about: `${runText(scenario)}${sure === undefined ? "" : `; ${sure}`}` };
     }),
-    leftOut: leftOutText(report),
+    leftOut: [...leftOutText(report), ...new Set(scenarios.flatMap((scenario) => planText(scenario) ?? []))],
   });
 }

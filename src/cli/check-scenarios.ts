@@ -156,6 +156,7 @@ export function checkedScenario(
       ? {}
       : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
     ...(caveat && { caveat }),
+    ...(architectureOf(scenario)?.plan !== undefined && { hasPlan: true as const }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,
       place: places[verdict.budget] ?? { file, line: null, column: null },

@@ -1,5 +1,5 @@
 import { mean, range, sum } from "d3-array";
-import { peakRateOf } from "../ask/edge/trouble.ts";
+import { peakRateOf } from "../experiment/traffic.ts";
 import { begunIn } from "../scenario/flow/rates.ts";
 import { curvesOf } from "../scenario/parts/traffic.ts";
 import { coarsestScale, finerScale } from "../scenario/scale-notes.ts";

@@ -57,6 +57,8 @@ export interface Trouble {
   steadyMs: number;
   /** The requests that must be healthy before it, and whose backlog counts; by default the core requests. All kinds must recover. */
   steps?: "core" | "whole";
+  /** If given, the watch ends as soon as a kind of request is dead, and no backlog can drain within this time [ms]. */
+  hopelessMs?: number;
 }
 
 export interface Progress {

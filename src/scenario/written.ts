@@ -2,9 +2,10 @@ import type { z } from "zod";
 import type { DistributionSpec } from "../kernel/distribution.ts";
 import { withWrittenServices } from "../result/service-key.ts";
 import { customNamesIn } from "./custom-names.ts";
+import { budgetsSchema } from "./parts/budgets.ts";
 import type { TextContext } from "./parts/moment.ts";
 import type { ShareCounts } from "./parts/share-counts.ts";
-import { architectureSchema } from "./scenario.ts";
+import { architectureSchema, type Budget } from "./scenario.ts";
 import { elementOf, leafOf, membersOf, ownMember } from "./schema-walk.ts";
 import { DEFAULT_CLOCK, parseDateTime, printDateTime } from "./units/clock.ts";
 import { plainDecimal } from "./units/decimal.ts";
@@ -53,6 +54,14 @@ export function writtenScenario(resolved: unknown, isShort = false): WrittenValu
     given,
   );
   return writtenValue(kept, schema, { reading, keepsDefaults }) ?? {};
+}
+
+/** A budget in the notation of a file, without default values. */
+export function writtenBudget(budget: Budget): Readonly<Record<string, WrittenValue>> {
+  const options = { reading: { clock: DEFAULT_CLOCK }, keepsDefaults: false };
+  const written = writtenValue(budget, elementOf(budgetsSchema), options) as Record<string, WrittenValue>;
+  // The default of `queue` depends on the file.
+  return "queue" in budget ? { ...written, queue: budget.queue } : written;
 }
 
 /** A copy of a map without the value at a path. */

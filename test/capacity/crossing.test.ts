@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { crossing, excessOf } from "../../src/ask/excess.ts";
+import { crossing, excessOf } from "../../src/experiment/excess.ts";
 import { ratio, runOf, span } from "./made-up.ts";
 
 const limit = { id: "b", min: 0.99, severity: "error", confidence: 0.99 } as const;

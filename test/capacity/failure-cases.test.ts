@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { withRequired } from "../../src/ask/goals.ts";
 import { type FailureCase, failureCases } from "../../src/capacity/failure-cases.ts";
-import { overloadAfter } from "../../src/capacity/lost-servers.ts";
 import { peakWindow } from "../../src/capacity/peak.ts";
+import { overloadAfter } from "../../src/experiment/lost-servers.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

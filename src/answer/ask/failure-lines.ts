@@ -1,4 +1,4 @@
-import { type FailureSurvey, isHarmedBystander } from "../../result/ask/failures.ts";
+import { type FailureSurvey, isHarmedBystander, verdictCommand } from "../../result/ask/failures.ts";
 import { firstRows } from "../../result/report-table.ts";
 import { fittedTable, terminalTable } from "../../result/terminal-table.ts";
 import { plainLine, wrapped } from "../../result/terminal-text.ts";
@@ -15,7 +15,17 @@ import {
   surveyNotes,
 } from "./failure-tables.ts";
 
-const DETAILS = ["data", "answers", "reaction", "goals", "undecided", "omitted", "alike", "unused"] as const;
+const DETAILS = [
+  "data",
+  "answers",
+  "reaction",
+  "goals",
+  "undecided",
+  "lasting",
+  "omitted",
+  "alike",
+  "unused",
+] as const;
 const NOT_RUN_MAX = 10;
 
 /** A survey for a terminal. A folded verdict only lists its failures. @param isUnfolded whether all rows have figures and commands */
@@ -53,9 +63,9 @@ export function failureLines(survey: FailureSurvey, isUnfolded: boolean): string
         : []),
       ...(isUnfolded ? [] : ["--only GROUP[/PART[/MODE]] shows folded rows, too."]),
     ],
-    open.flatMap(({ id, command }, i) => [
+    open.flatMap((row, i) => [
       ...(i === 0 ? ["To repeat a row, and to find fixes:"] : []),
-      ...indented([`# ${plainLine(id)}`, command]),
+      ...indented([`# ${plainLine(row.id)}`, verdictCommand(row)]),
     ]),
   ];
   return blocks.filter((block) => block.length > 0).flatMap((block, i) => (i === 0 ? block : ["", ...block]));

@@ -35,13 +35,21 @@ export const failureGroups = ({ rows }: FailureSurvey) =>
       .map((row): ShownRow => ({ ...row, equals: all.filter(({ equalTo }) => equalTo === row.id) })),
   }));
 
+/** The rows that are neither met nor missed if their part stays broken. */
+const openRows = (rows: readonly FailureRow[]): string[] =>
+  rows.flatMap(({ id, lasting }) =>
+    lasting?.state === "undecided" || lasting?.state === "overloaded" ? id : [],
+  );
+
 export function failuresHeadline({ rows, notRun, missedAnyway }: FailureSurvey): {
   headline: string;
   tone: Tone;
 } {
   const count = rows.filter(({ verdict }) => needsAttention(verdict)).length;
   const isTested =
-    rows.some(({ unused }) => unused === undefined) && rows.every(({ untested }) => untested === undefined);
+    rows.some(({ unused }) => unused === undefined) &&
+    rows.every(({ untested }) => untested === undefined) &&
+    openRows(rows).length === 0;
   return {
     headline: `Single failures: ${count} of ${rows.length} need${count === 1 ? "s" : ""} attention${notRun.length > 0 ? `, ${notRun.length} not run` : ""}`,
     tone: count > 0 ? "bad" : notRun.length + missedAnyway.length > 0 || !isTested ? "warn" : "good",
@@ -68,7 +76,7 @@ export const otherStarts = ({ start, atMs, rows }: FailureSurvey): string[] =>
 /** The conditions of a survey, and the goals about which its rows say nothing. */
 export function surveyNotes(survey: FailureSurvey): string[] {
   const { start, atMs, seed, rows, missedAnyway, notJudged } = survey;
-  const others = otherStarts(survey);
+  const [others, open] = [otherStarts(survey), openRows(rows)];
   return [
     ...(rows.length === 0
       ? []
@@ -84,6 +92,7 @@ export function surveyNotes(survey: FailureSurvey): string[] {
             5,
           )} (${why})`,
     ),
+    ...(open.length === 0 ? [] : [`Undecided if the part stays broken: ${listText(open, 5)}`]),
     ...(missedAnyway.length === 0 ? [] : [`Missed without any failure: ${missedAnyway.join(", ")}`]),
     ...(notJudged.length === 0 ? [] : [`Budgets that are not judged: ${notJudged.join(", ")}`]),
   ];
@@ -140,6 +149,7 @@ export function cellsOf(row: ShownRow) {
     ].join(", "),
     goals: judgedGoals(row.missed).join(", "),
     undecided: judgedGoals(row.undecided).join(", "),
+    lasting: row.lasting?.state === "untested" ? "" : (row.lasting?.why ?? ""),
     omitted: row.omitted.join(", "),
     alike: listText(alike, 5),
     unused: row.unused ?? "",
@@ -156,6 +166,7 @@ export const CELL_NAMES: Readonly<Record<keyof ReturnType<typeof cellsOf>, strin
   answers: "Answers",
   goals: "Goals missed",
   undecided: "Undecided",
+  lasting: "Without a repair",
   omitted: "Not set",
   alike: "Same for",
   unused: "Not in use",

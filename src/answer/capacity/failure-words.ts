@@ -48,6 +48,7 @@ export function limitsTable(result: CapacityResult): ReportTable | undefined {
     marks: [whole, ...rows].map(({ verdict }) => ({ tone: TONES[verdict] })),
     notes: [
       `Requests may be lost until the failed part is taken out. Goals count at the peak, from ${[...within].join(" to ")} after the failure.`,
+      ...afterFailures.flatMap(({ label, why }) => (why === undefined ? [] : `${label}: ${why}.`)),
       ...(unjudged.length === 0 ? [] : [`Not judged after a failure: ${goalsText(unjudged)}.`]),
     ],
   };

@@ -82,8 +82,10 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   const peak = `${perSecondText(system, load)} requests/s`;
   const reach = `${proven === null ? "the goals may be" : "all goals are"} met up to ${figure} requests/s`;
   const opening = `${capitalised(whose)} peaks at ${peak}.`;
-  if (load > limit.high.number) return answer("bad", `${capitalised(whose)} does not fit: ${reach}`, opening);
-  if (load > most) return answer("warn", `${capitalised(whose)} may not fit: ${reach}`, opening);
+  const isTooMuch =
+    load > limit.high.number || ROUNDED * load >= (result.missed?.number ?? Number.POSITIVE_INFINITY);
+  if (isTooMuch) return answer("bad", `${capitalised(whose)} does not fit: ${reach}`, opening);
+  if (load > ROUNDED * most) return answer("warn", `${capitalised(whose)} may not fit: ${reach}`, opening);
   const [first] = system.parts;
   if (proven !== null && system.caveat !== undefined && first?.full && first.full.load < load)
     return answer(
@@ -98,6 +100,9 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     `That is ${timesWords(most / load)} ${whose}, which peaks at ${peak}.`,
   );
 }
+
+/** Tested loads have four digits, so a plan may differ from its own run by this factor. */
+const ROUNDED = 1.0005;
 
 /** The part that is full first, a layout that carries more, and the part that is full next. */
 export function bottleneckText(result: CapacityResult, system: System): string[] {

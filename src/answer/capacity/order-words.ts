@@ -107,11 +107,11 @@ export function metText(order: Order, choice: Choice): string {
 
 /** "with 20 % more work, “fast” is missed (14 % of requests lost)" */
 function harmText(order: Order, cell: OrderCell): string {
-  const { verdict, goals, lost } = cell;
+  const { verdict, goals, lost, why } = cell;
   const harm =
     verdict === "overloaded"
       ? "work piles up"
-      : `${goalIds(goals)} ${goals.length > 1 ? "are" : "is"} ${verdict}`;
+      : (why ?? `${goalIds(goals)} ${goals.length > 1 ? "are" : "is"} ${verdict}`);
   return `${whenText(order, cell)}, ${harm}${lost > 0 ? ` (${shareText(lost)} of requests lost)` : ""}`;
 }
 
@@ -138,6 +138,9 @@ function warningsOf(order: Order): string[] {
         ? `${UNMET[purpose]}.`
         : [],
     ),
+    ...(order.gate?.open.length
+      ? [`The file’s failure gate does not pass with this choice: ${listText(order.gate.open, 3)}.`]
+      : []),
     ...(verdict === "undecided" ? [`The runs have too little data to prove ${goalIds(goals)}.`] : []),
     ...gapsOf(order),
   ];

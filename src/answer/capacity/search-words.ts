@@ -7,7 +7,7 @@ import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import { figureText, limitText } from "../../result/figure-text.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised } from "../../result/message.ts";
-import { countText, factorText, percentText } from "../../result/number-text.ts";
+import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
 import { inOwnWords } from "../../result/parts/kinds.ts";
 import { countWithDigits } from "../../result/people-text.ts";
 import { brokenThroughout } from "./budget-used.ts";
@@ -155,7 +155,8 @@ export function sureText(result: CapacityResult): string[] {
     return [
       `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is an estimate. No value near it has passed a check, which may take longer runs.`,
     ];
-  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${proven.seeds} simulations, so a check passes there.`;
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${simulationsText(proven)}.`;
+  if (result.missed) return [passed, `${capitalised(atText(result, result.missed))}, a goal was missed.`];
   // A second limit would compete with the proven one.
   if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
   if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];
@@ -163,6 +164,11 @@ export function sureText(result: CapacityResult): string[] {
   const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
   return [`The ${what} ${where}${isApart ? ", but a check needs a margin" : ""}.`, passed];
 }
+
+const simulationsText = ({ seeds, firstMs }: NonNullable<CapacityResult["proven"]>): string =>
+  firstMs === undefined
+    ? `${seeds} simulations, so a check passes there`
+    : `one whole simulation, and in ${seeds} of its first ${durationText(firstMs)}, which pass a check`;
 
 /** A proven value that is further from the limit needs a reason. */
 const APART = 0.02;

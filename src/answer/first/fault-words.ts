@@ -100,11 +100,12 @@ function serversHit(
   const hasNumber = (key: string) =>
     faults.length > 0 && faults.every((fault) => typeof fault[key] === "number");
   if (!hasNumber("servers")) {
+    const named = new Set(faults.map(({ shard, cell }) => shard ?? cell));
     const [hit, of] = [
-      Math.max(...faults.map(({ shards }) => Number(shards))),
+      named.has(undefined) ? Math.max(...faults.map(({ shards }) => Number(shards))) : named.size,
       shardsIn(result, incident.part),
     ];
-    return hasNumber("shards") && hit < of ? { hit, of, unit: "shard" } : undefined;
+    return hit > 0 && hit < of ? { hit, of, unit: "shard" } : undefined;
   }
   const of = scenarioValue(result, "services", incident.part, "servers");
   const regions = isJsonRecord(of) ? Object.keys(of) : scenarioList(result, "regions");

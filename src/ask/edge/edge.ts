@@ -1,5 +1,6 @@
 import { groups } from "d3-array";
 import { type AnswerFinding, blockedIn } from "../../answer/findings/answer-text.ts";
+import { peakRateOf } from "../../experiment/traffic.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
@@ -17,7 +18,7 @@ import { segmentOf } from "../suspects.ts";
 import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-edge.ts";
 import { mayStayDown } from "./recovery-limit.ts";
 import { staysDownMs } from "./stays-down.ts";
-import { type Disturbance, peakRateOf } from "./trouble.ts";
+import type { Disturbance } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
 /** Traffic counts as changing if it grows by this factor after the start of a fault. */

@@ -1,10 +1,10 @@
 import { hasLastingOutage, lossesOf } from "../../answer/findings/outage.ts";
+import { goingOn } from "../../experiment/traffic.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import type { Result } from "../../result/result.ts";
 import { steadyMs } from "../../run/recovery/recovered.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Trials } from "../trials.ts";
-import { goingOn } from "./trouble.ts";
 
 const failsAtEnd = (result: Result): boolean =>
   hasLastingOutage(result) && (lossesOf(result)?.spells.at(-1)?.share.value ?? 0) > LOSS_SHARES.many;

@@ -1,8 +1,9 @@
-import { greatest, groups, sum } from "d3-array";
+import { greatest, groups } from "d3-array";
+import { peakRateOf, type Round, rateAt, rateIn } from "../../experiment/traffic.ts";
 import { mergedSpans } from "../../result/span.ts";
 import { searchSteadyMs } from "../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../scenario/names.ts";
-import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
+import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 
 const SECOND_MS = 1000;
@@ -52,42 +53,6 @@ export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number)
   return [{ kind: "rush", faults: [], atMs, lastsMs, isOneOfSeveral: rushes.length > 1 }];
 }
 
-type Round = TrafficCurve["rounds"][number];
-
-/** The rate of a round at a moment [1/s]. */
-function rateIn({ at, frames }: Round, ms: number): number {
-  const next = frames.findIndex(({ after }) => at + after >= ms);
-  const [before, then] = [frames[next - 1], frames[next]];
-  if (then === undefined || (before === undefined && at + then.after > ms)) return 0;
-  if (before === undefined || then.after === before.after) return then.rate;
-  return before.rate + ((then.rate - before.rate) * (ms - at - before.after)) / (then.after - before.after);
-}
-
-const steadyAt = ({ background, measured = [] }: TrafficCurve, ms: number): number =>
-  [...background, ...measured].reduce(
-    (sum, { from, to, rate }) => sum + (from <= ms && ms < to ? rate : 0),
-    0,
-  );
-
-/** First attempts a second at a moment, without those of clients that wait for their answers. */
-const rateAt = ({ traffic }: Scenario, ms: number): number =>
-  (traffic.load ?? 1) *
-  sum(
-    curvesOf(traffic),
-    ([, curve]) => steadyAt(curve, ms) + sum(curve.rounds, (round) => rateIn(round, ms)),
-  );
-
-/** The highest rate in a period [1/s]. */
-export function peakRateOf(scenario: Scenario, fromMs: number, toMs: number): number {
-  const moments = curvesOf(scenario.traffic).flatMap(([, { background, measured = [], rounds }]) => [
-    ...[...background, ...measured].map(({ from }) => from),
-    ...rounds.flatMap(({ at, frames }) => frames.map(({ after }) => at + after)),
-  ]);
-  return Math.max(
-    ...[fromMs, ...moments.filter((ms) => ms >= fromMs && ms <= toMs)].map((ms) => rateAt(scenario, ms)),
-  );
-}
-
 /** The moment whose traffic goes on: the start of the disturbance, or the end of the run if that is busier after a fault. */
 function heldAtOf(scenario: Scenario, { kind, atMs }: Disturbance): number {
   const endMs = scenario.run.to - 1;
@@ -100,26 +65,6 @@ export function ownRateOf(scenario: Scenario, disturbance: Disturbance): number 
   return kind === "faults"
     ? rateAt(scenario, heldAtOf(scenario, disturbance))
     : peakRateOf(scenario, atMs, atMs + lastsMs);
-}
-
-/** The scenario's own run, made longer with the traffic of its end. */
-export function goingOn(scenario: Scenario, endMs: number, toMs: number): Scenario {
-  const changed = structuredClone(scenario);
-  for (const [, curve] of curvesOf(changed.traffic)) {
-    const rate = steadyAt(curve, endMs - 1) + sum(curve.rounds, (round) => rateIn(round, endMs - 1));
-    const until = <Of extends { from: number; to: number }>(all: readonly Of[]) =>
-      all.filter(({ from }) => from < endMs).map((part) => ({ ...part, to: Math.min(part.to, endMs) }));
-    curve.background = [...until(curve.background), ...(rate > 0 ? [{ from: endMs, to: toMs, rate }] : [])];
-    if (curve.measured !== undefined) curve.measured = until(curve.measured);
-    curve.rounds = curve.rounds.filter(({ at }) => at < endMs).map((round) => cutRound(round, endMs));
-  }
-  return { ...changed, budgets: [] };
-}
-
-function cutRound(round: Round, endMs: number): Round {
-  if (endOfRound(round) <= endMs) return round;
-  const last = { after: endMs - round.at, rate: rateIn(round, endMs), approach: "linear" };
-  return { ...round, frames: [...round.frames.filter(({ after }) => after < last.after), last] } as Round;
 }
 
 /**

@@ -5,6 +5,7 @@ import { percentText } from "../../result/number-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import { shardsHit } from "../../scenario/services/shards.ts";
 import type { Disturbance } from "./trouble.ts";
 
 interface FaultPhrases {
@@ -70,7 +71,7 @@ export function faultNoun(fault: Fault): FaultPhrases {
   if (fault.kind !== "grayService" && fault.kind !== "grayPartner")
     return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
   // Services and partners have names of their own, which need no article.
-  const hit = fault.kind === "grayService" ? (fault.servers ?? fault.shards) : undefined;
+  const hit = fault.kind === "grayService" ? (fault.servers ?? shardsHit(fault)) : undefined;
   if (fault.kind !== "grayService" || hit === undefined)
     return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
   const unit = fault.servers === undefined ? "shard" : "server";

@@ -1,3 +1,4 @@
+import type { FailureExperiment } from "../../experiment/failure.ts";
 import { instancesHit, instancesOf } from "../../scenario/databases/instances.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { campusesTakenBy } from "../../scenario/places/locations.ts";
@@ -6,7 +7,6 @@ import { callsOfAccess, callsOfService } from "../../scenario/services/work.ts";
 import { homesInUse, partsInUse } from "../../scenario/tested/parts-in-use.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import type { Effects } from "./effects.ts";
-import type { FailureExperiment } from "./experiment.ts";
 import { worstLoss } from "./verdict.ts";
 
 const keyIf = (isOmitted: boolean, key: string): string[] => (isOmitted ? [key] : []);

@@ -1,9 +1,10 @@
 import type { Task } from "../../execute/task.ts";
+import type { FailureExperiment } from "../../experiment/failure.ts";
+import type { FinishedRun } from "../../experiment/runs.ts";
+import { JUDGED_MS, WATCH_MS } from "../../experiment/timing.ts";
 import type { FailureRow } from "../../result/ask/failures.ts";
 import { runOf } from "../edge/trouble.ts";
-import type { Effects, FinishedRun } from "./effects.ts";
-import type { FailureExperiment } from "./experiment.ts";
-import { JUDGED_MS, WATCH_MS } from "./timing.ts";
+import type { Effects } from "./effects.ts";
 
 /** A backlog gets this time to drain [ms]. */
 const FOLLOWED_MS = 15 * 60_000;
@@ -14,7 +15,7 @@ export function recoveryTask({
   timing: { atMs, forMs },
 }: FailureExperiment): Task {
   const run = runOf(scenario, { kind: "faults", faults: scenario.faults, atMs, lastsMs: forMs }, 1, forMs);
-  const trouble = { ...run.trouble, steps: "whole" } as const;
+  const trouble = { ...run.trouble, steps: "whole", hopelessMs: 2 * FOLLOWED_MS } as const;
   return {
     ...run,
     trouble,

@@ -1,21 +1,23 @@
 import { budgetIdOf } from "../../answer/first/goal-words.ts";
-import type { Task } from "../../execute/task.ts";
+import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
+import { LastingPlanner } from "../../experiment/lasting.ts";
+import { Peaks, tooEarlyText } from "../../experiment/peaks.ts";
+import { completeRun, type FinishedRun, flagsOf, secondsText } from "../../experiment/runs.ts";
+import { prepare, survival } from "../../experiment/survival.ts";
+import { timingOf } from "../../experiment/timing.ts";
+import { goalsThat, isMissed, notJudgedIn } from "../../experiment/window-goals.ts";
 import { type FailureRow, type FailureSurvey, judgedGoals } from "../../result/ask/failures.ts";
 import { hongbao } from "../../result/command-text.ts";
+import { flowText } from "../../scenario/edit/flow-text.ts";
 import { allFailures, type Failure, surveyedFailures } from "../../scenario/failures/catalogue.ts";
-import { isAmong, reachOfSteps } from "../../scenario/failures/reach.ts";
+import { reachOfSteps } from "../../scenario/failures/reach.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { scale } from "../../scenario/units/unit.ts";
-import { mergeOverrides, type Overrides } from "../overrides.ts";
+import type { Overrides } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
-import { type Effects, effectsOf, type FinishedRun, hasRequests, stepsWithTraffic } from "./effects.ts";
-import { experimentOf, type FailureExperiment, secondsText } from "./experiment.ts";
+import { type Effects, effectsOf, hasRequests, stepsWithTraffic } from "./effects.ts";
 import { omittedKeys } from "./omitted-keys.ts";
-import { requestPeaks, startsCovering } from "./peaks.ts";
 import { recoveryOf, recoveryTask } from "./recovery.ts";
-import { busiestMs, timingOf, windowsOf } from "./timing.ts";
-import { outlastsRun, ranked, verdictOf, worstRow } from "./verdict.ts";
-import { fitsWindows, goalsThat, isMissed, notJudgedIn } from "./window-goals.ts";
+import { isSurvived, outlastsRun, ranked, verdictOf, withSurvival, worstRow } from "./verdict.ts";
 
 export interface SurveyOptions {
   /** By default, the usual failures of all parts that the file describes. */
@@ -24,8 +26,6 @@ export interface SurveyOptions {
   readonly seed?: string;
   /** Whole seconds by which the failures begin later, to meet health checks at another moment [ms]. */
   readonly shiftMs?: number;
-  /** The time that spares get to take over. By default `failures.within`, or else it follows from each part's health checks and failovers [ms]. */
-  readonly withinMs?: number | undefined;
   /** Returns `hongbao run` for the file with these flags, which include the overrides of the trials. */
   readonly commandOf?: (flags: readonly string[]) => string;
   readonly onProgress?: (done: number, total: number) => void;
@@ -36,35 +36,64 @@ type Findings = Map<string, (Effects & Pick<FailureRow, "recovery">) | string>;
 
 const keyOf = ({ failure, timing }: FailureExperiment, id = failure.id): string => `${id} ${timing.atMs}`;
 
-/** Breaks parts one at a time, at the peaks of their traffic. An interruption, a limit or a failed run only leaves failures in `notRun`. */
+/**
+ * Breaks parts one at a time, at the peaks of their traffic. If the system seems to survive a failure, the part also stays broken. An interruption,
+ * a limit or a failed run only leaves failures in `notRun`.
+ */
 export async function surveyFailures(trials: Trials, options: SurveyOptions = {}): Promise<FailureSurvey> {
+  const survey = await repairedSurvey(trials, options);
+  const all = allFailures(trials.scenarioAt([]) as Scenario);
+  const planner = new LastingPlanner(trials);
+  const plans = new Map(
+    survey.rows
+      .filter((row) => isSurvived(row) && row.verdict !== "no spare" && row.unused === undefined)
+      .map(({ id }) => [
+        id,
+        planner.plan(all.find((failure) => failure.id === id) as Failure, survey.seed, options.shiftMs),
+      ]),
+  );
+  const before = trials.runs;
+  await prepare(trials, [...plans.values()], (done, total) =>
+    options.onProgress?.(before + done, before + total),
+  );
+  const [rows, notRun, judged]: [FailureRow[], FailureSurvey["notRun"], (readonly string[])[]] = [
+    [],
+    [...survey.notRun],
+    [],
+  ];
+  for (const { equalTo: _, ...row } of survey.rows) {
+    const plan = plans.get(row.id);
+    const found = plan && (await survival(trials, plan, "survey"));
+    if (found?.isMissing) notRun.push({ id: row.id, label: row.label, why: found.why ?? "" });
+    else rows.push(found ? withSurvival(row, found, options.commandOf ?? usualCommand) : row);
+    if (found?.state === "met") judged.push(found.judged);
+  }
+  return { ...survey, rows: ranked(rows), notRun, notJudged: stillUnjudged(survey.notJudged, judged) };
+}
+
+const usualCommand = (flags: readonly string[]): string => hongbao("run", "FILE", ...flags);
+
+/** The budgets that stay without a verdict: those that any run without a repair has passed over. */
+export const stillUnjudged = (ids: readonly string[], judged: readonly (readonly string[])[]): string[] =>
+  ids.filter((id) => judged.length === 0 || judged.some((some) => !some.includes(id)));
+
+/** The first half of a survey, in which each failure is repaired. */
+export async function repairedSurvey(trials: Trials, options: SurveyOptions): Promise<FailureSurvey> {
   const scenario = trials.scenarioAt([]) as Scenario;
   const all = allFailures(scenario);
-  const {
-    failures = surveyedFailures(all),
-    seed = trials.setup.seeds[0] ?? "",
-    shiftMs = 0,
-    withinMs = scenario.failures?.within,
-  } = options;
-  const atMs = busiestMs(scenario, trials.setup.window);
+  const { failures = surveyedFailures(all), seed = trials.setup.seeds[0] ?? "", shiftMs = 0 } = options;
+  const withinMs = scenario.failures?.within;
+  const peaks = new Peaks(scenario, trials.setup.window);
   const wanted = new Set(failures.map(({ id }) => id));
   const needed = new Set([...wanted, ...failures.map(plainLossOf)]);
   const tried = all.filter(({ id }) => needed.has(id));
-  const reach = reachOfSteps(scenario);
-  const withinOf = (failure: Failure) => timingOf(failure, atMs, withinMs).withinMs;
-  const peaks = new Map(
-    [...new Set(tried.map(withinOf))].map((ms) => [ms, requestPeaks(scenario, trials.setup.window, ms)]),
-  );
   const plans = tried.map((failure) => {
-    const own = peaks
-      .get(withinOf(failure))
-      ?.filter(({ request }) => isAmong(failure, reach.get(request)?.loads));
-    const { starts, tooEarly } = startsCovering(own ?? [], atMs);
-    const timings = starts.map((ms) => timingOf(failure, ms + shiftMs, withinMs));
+    const found = peaks.ofRequests(failure, timingOf(failure, 0, withinMs).withinMs);
+    const timings = found.starts.map((ms) => timingOf(failure, ms + shiftMs, withinMs));
     return {
       failure,
-      tooEarly,
-      experiments: timings.map((timing) => experimentOf(trials, failure, timing, seed)),
+      tooEarly: tooEarlyText(found),
+      experiments: timings.map((timing) => repairedExperiment(trials, failure, timing, seed)),
     };
   });
   const experimentsOf = (some: typeof plans) => some.flatMap(({ experiments }) => experiments);
@@ -74,14 +103,14 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
   const rows = asked.map(({ failure, tooEarly, experiments }) => {
     const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
     const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
-    const untested = whyUntested(failure, tooEarly, loaded.has(failure.id));
+    const untested = tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
     return "why" in row || row.unused !== undefined || untested === undefined ? row : { ...row, untested };
   });
   const goals = baselines.flatMap(({ result }) => result.goals ?? []);
   return {
     seed,
     start: scenario.run.from,
-    atMs: atMs + shiftMs,
+    atMs: peaks.busiestMs + shiftMs,
     steps: [...new Set(baselines.flatMap(({ result }) => stepsWithTraffic(result)))],
     missedAnyway: judgedGoals(goalsThat(isMissed, goals)),
     notJudged: notJudgedIn(scenario, goals),
@@ -90,14 +119,7 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
   };
 }
 
-function whyUntested({ hasWeakerPeer }: Failure, tooEarly: readonly string[], isLoaded: boolean) {
-  if (tooEarly.length > 0)
-    return `the peak of ${tooEarly.join(", ")} is over before a spare can be judged; begin the run earlier`;
-  if (!isLoaded) return "too few requests use the part; raise their rate";
-  return hasWeakerPeer
-    ? "only the first shard or cell can fail, but another has fewer servers or more users"
-    : undefined;
-}
+const TOO_FEW = "too few requests use the part; raise their rate";
 
 /**
  * A part without a spare should cost no more requests when it hangs or is slow than when it is down. Returns the id of the failure
@@ -117,10 +139,6 @@ async function perform(
     tooLarge ? [] : unused ? [baseline] : [baseline, broken],
   );
   await trials.runAffordable(tasks, onProgress);
-  const completeRun = async (task: Task) => {
-    const run = await trials.storedRun(task);
-    return typeof run === "string" || run.result.complete ? run : run.result.incompleteBecause.join("; ");
-  };
   const reach = reachOfSteps(trials.scenarioAt([]) as Scenario);
   const baselines = new Map<string, FinishedRun | string>();
   const findings: Findings = new Map();
@@ -128,12 +146,12 @@ async function perform(
   const find = async (experiment: FailureExperiment) => {
     const { timing, baseline, broken, unused } = experiment;
     const key = JSON.stringify([timing, baseline.k]);
-    const usual = baselines.get(key) ?? (await completeRun(baseline));
+    const usual = baselines.get(key) ?? (await completeRun(trials, baseline));
     baselines.set(key, usual);
     if (typeof usual === "string") return usual;
     if (stepsWithTraffic(usual.result).length === 0) return "no request arrives at that time";
     if (hasRequests(experiment, usual, reach)) loaded.add(experiment.failure.id);
-    const run = unused ? usual : await completeRun(broken);
+    const run = unused ? usual : await completeRun(trials, broken);
     return typeof run === "string" ? run : effectsOf(experiment, run, usual, reach);
   };
   // One after another, because the results of a large system do not fit into memory together.
@@ -174,7 +192,7 @@ function rowOf(
   trials: Trials,
   experiment: FailureExperiment,
   findings: Findings,
-  { commandOf = (flags) => hongbao("run", "FILE", ...flags) }: SurveyOptions,
+  { commandOf = usualCommand }: SurveyOptions,
 ): FailureRow | FailureSurvey["notRun"][number] {
   const { failure, timing, unused, broken } = experiment;
   const { id, group, part, mode, label, like, hasSpare } = failure;
@@ -187,32 +205,32 @@ function rowOf(
     plain === effects ? step : { ...step, expected: Math.min(step.expected, plain.steps[i]?.during ?? 1) },
   );
   const judged = { ...effects, steps, hasSpare, ...(unused !== undefined && { unused }) };
-  const set = [...experiment.set, ...windowsOfMissed(trials, experiment, effects)];
-  const { seed, k, fromMs, toMs } = broken;
+  const set = [...setWithMissed(trials, experiment, effects)];
+  const { k, fromMs, toMs } = broken;
   return {
     ...{ id, group, part, mode, label, like: [...like] },
     ...judged,
     verdict: verdictOf(judged),
     omitted: omittedKeys(experiment, effects),
     ...{ ...timing, set, k, fromMs, toMs },
-    command: commandOf([
-      `--seed=${seed}`,
-      ...(broken.scenario.run.scale === 1 && k === 1 ? [] : ["--scale", scale.print(k)]),
-      ...["--from", secondsText(fromMs), "--to", secondsText(toMs)],
-      ...mergeOverrides(trials.setup.sets, set).flatMap((override) => ["--set", override]),
-    ]),
+    command: commandOf(flagsOf(trials, broken, set)),
   };
 }
 
 /** Gives missed goals their windows, so that a row's command misses them, too, and looks for fixes that meet them there. */
-function windowsOfMissed(trials: Trials, { set, timing }: FailureExperiment, { missed }: Effects): Overrides {
-  const sets = (trials.scenarioAt(set) as Scenario).budgets.filter(fitsWindows).flatMap((budget) => {
-    const window = (["after", "settled"] as const).find((name) =>
-      missed[name].some((id) => budgetIdOf({ id }) === budget.id),
-    );
-    if (window === undefined) return [];
-    const { fromMs, toMs } = windowsOf(timing)[window];
-    return `budgets.${budget.id}.when={from: ${secondsText(fromMs)}, to: ${secondsText(toMs)}}`;
-  });
-  return trials.isValid([...set, ...sets]) ? sets : [];
+function setWithMissed(trials: Trials, experiment: FailureExperiment, { missed }: Effects): Overrides {
+  const { set, broken } = experiment;
+  const goals = [...new Set([...missed.after, ...missed.settled].map((id) => budgetIdOf({ id })))].flatMap(
+    (id) => {
+      const window = missed.after.some((other) => budgetIdOf({ id: other }) === id) ? "after" : "settled";
+      const goal = broken.scenario.budgets.find((budget) => budget.id === `${window}:${id}`);
+      return goal !== undefined && "when" in goal && goal.when ? { ...goal, id } : [];
+    },
+  );
+  const sets = goals.flatMap((goal) => [
+    `budgets.${goal.id}.when={from: ${secondsText(goal.when?.from ?? 0)}, to: ${secondsText(goal.when?.to ?? 0)}}`,
+    ...("except" in goal && goal.except ? [`budgets.${goal.id}.except=${flowText(goal.except)}`] : []),
+  ]);
+  // An override cannot add the default goal to a list.
+  return trials.isValid([...set, ...sets]) ? [...set, ...sets] : setWithGoals(trials, experiment, goals);
 }

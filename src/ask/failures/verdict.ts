@@ -1,5 +1,6 @@
 import { max, sort } from "d3-array";
-import { FAILURE_VERDICTS, type FailureVerdict } from "../../result/ask/failure-verdicts.ts";
+import type { Survival } from "../../experiment/survival.ts";
+import { FAILURE_VERDICTS, type FailureVerdict, needsAttention } from "../../result/ask/failure-verdicts.ts";
 import { type FailureRow, isHarmedBystander, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import type { Effects } from "./effects.ts";
 
@@ -54,7 +55,31 @@ export const isContained = ({ verdict, missed }: FailureRow): boolean =>
 
 /** Whether the failure is contained, and all goals are met again while the part is still broken. */
 export const isSurvived = (row: FailureRow): boolean =>
-  isContained(row) && row.verdict !== "spare fails" && row.missed.settled.length === 0;
+  isContained(row) &&
+  row.verdict !== "spare fails" &&
+  row.missed.settled.length === 0 &&
+  row.lasting?.state !== "missed";
+
+/** A row with the run in which its part stays broken. A miss there decides the verdict, unless the repaired run was worse. */
+export function withSurvival(
+  row: FailureRow,
+  { state, goals, why, loss, lostRecords, experiment, flags }: Survival,
+  commandOf: (flags: readonly string[]) => string,
+): FailureRow {
+  const { atMs, forMs } = experiment.timing;
+  const command = commandOf(flags());
+  const lasting = { state, goals: [...goals], ...(why && { why }), atMs, forMs, loss, lostRecords, command };
+  if (state === "untested") return { ...row, lasting, untested: row.untested ?? why };
+  if (state !== "missed" || needsAttention(row.verdict)) return { ...row, lasting };
+  return { ...row, lasting, verdict: row.hasSpare ? "spare fails" : "no spare" };
+}
+
+/** A row in which a goal on lost writes takes the place of the rule that none may be lost. */
+export function withoutLimitedLoss(row: FailureRow): FailureRow {
+  if (row.limitedWrites === undefined || row.missed.data.length > 0) return row;
+  const rest = { ...row, data: { ...row.data, lost: Math.max(0, row.data.lost - row.limitedWrites) } };
+  return { ...rest, verdict: verdictOf(rest) };
+}
 
 /** The worst of the rows that a failure has at different times. */
 export const worstRow = (rows: readonly FailureRow[]): FailureRow =>
@@ -88,8 +113,8 @@ const INTERCHANGEABLE = ["carrier", "campus", "region", "line", "set", "leader",
 /** Whether two rows are the same run, or the same failure of two such parts with nearly the same figures. */
 function areEqual(a: FailureRow, b: FailureRow): boolean {
   if (a.verdict === b.verdict && a.set.join() === b.set.join()) return true;
-  const kindOf = ({ verdict, group, mode, missed, unused }: FailureRow) =>
-    [verdict, group, mode, judgedGoals(missed), unused].join();
+  const kindOf = ({ verdict, group, mode, missed, unused, lasting }: FailureRow) =>
+    [verdict, group, mode, judgedGoals(missed), unused, lasting?.state, lasting?.goals].join();
   const isNear = (x: number, y: number, slack: number) => Math.abs(x - y) <= slack + 0.1 * Math.max(x, y);
   return (
     INTERCHANGEABLE.includes(a.group) &&

@@ -1,8 +1,16 @@
 import { mean } from "d3-array";
 import type { Limit } from "../../check/limit.ts";
+import {
+  type Excess,
+  excessOf,
+  hasFigure,
+  type Judged,
+  judgedOf,
+  type Reading,
+} from "../../experiment/excess.ts";
+import { screen } from "../../experiment/judge.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { Replication } from "../../result/figures/figure.ts";
-import { type Excess, excessOf, hasFigure, type Judged, judgedOf, type Reading } from "../excess.ts";
 import { stateOf } from "../goals.ts";
 import type { SearchAxis } from "./span.ts";
 
@@ -29,7 +37,7 @@ const SPARE_EVENTS = 20e6;
 /** All tested values, with their replications. */
 export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
   readonly span: Searched;
-  private readonly limits: readonly Limit[];
+  readonly limits: readonly Limit[];
   private readonly runsMax: number;
   readonly spareRuns: number;
   private readonly measure: Measure;
@@ -127,7 +135,7 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
 
   /** Whether the estimates of all budgets hold. */
   holds(x: number): boolean {
-    return this.binding.every((judged) => this.reading(judged, x).excess.plain <= 0);
+    return screen(this.binding, this.replications(x)).state === "met";
   }
 
   /** Whether a budget is known to be beyond its limit. Without data it neither holds nor breaks. */

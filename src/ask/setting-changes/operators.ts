@@ -1,3 +1,4 @@
+import { peakRateOf } from "../../experiment/traffic.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -6,7 +7,6 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { rate } from "../../scenario/units/unit.ts";
 import { actionsUnderSuspicion } from "../action-suspects.ts";
 import { onlyIf } from "../condition.ts";
-import { peakRateOf } from "../edge/trouble.ts";
 import { jobsIn, withOnlyTraffic } from "../traffic-suspects.ts";
 import type { SettingChange } from "./change.ts";
 import { gentlerRollouts } from "./rollouts.ts";

@@ -8,6 +8,7 @@ import { activeActions, isActiveFault, setNames } from "../../scenario/names.ts"
 import { faultTarget } from "../../scenario/parts/faults.ts";
 import { curvesOf, endOfRound } from "../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import { shardsHit } from "../../scenario/services/shards.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 
@@ -86,7 +87,7 @@ const WHOLE = ["grayService", "loseServers", "grayPartner", "loseIdc", "isolateC
 
 /** Whether a fault hits every server of a part, so that more of them would fail, too. */
 function isWhole(fault: Fault, scenario: Scenario): boolean {
-  if (!WHOLE.includes(fault.kind) || ("shards" in fault && fault.shards !== undefined)) return false;
+  if (!WHOLE.includes(fault.kind) || shardsHit(fault) !== undefined) return false;
   const replicas = "service" in fault ? scenario.databases?.[fault.service]?.replicas : undefined;
   if ("service" in fault && replicas !== undefined)
     return instancesHit(scenario, fault).length > replicas.length;

@@ -1,6 +1,6 @@
-import { hasFigure } from "../../ask/excess.ts";
 import { SearchRuns } from "../../ask/limit/tested.ts";
 import { overridesOf } from "../../ask/overrides.ts";
+import { hasFigure } from "../../experiment/excess.ts";
 import { MIX_FORMAT, MIX_VERSION, type MixResult, type TriedMix } from "../../result/capacity/mix-result.ts";
 import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/round-figure.ts";

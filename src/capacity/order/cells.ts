@@ -5,21 +5,25 @@ import { mergeOverrides, type Overrides } from "../../ask/overrides.ts";
 import type { Trials } from "../../ask/trials.ts";
 import { answeredIn } from "../../check/figures-of-runs.ts";
 import type { Window } from "../../execute/task.ts";
-import type { OrderCell } from "../../result/capacity/order.ts";
+import type { Judgement } from "../../experiment/judge.ts";
+import { prepare } from "../../experiment/survival.ts";
+import type { Order, OrderCell } from "../../result/capacity/order.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
 import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/round-figure.ts";
 import { flowText } from "../../scenario/edit/flow-text.ts";
+import { requiredFailures } from "../../scenario/failures/required.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
 import { coarsestScale, SLOWDOWN_MAX } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
+import { FailureJudge, isPromising } from "../after-failure.ts";
 import { type FailureCase, failureCases } from "../failure-cases.ts";
 import { hasHiddenOverload } from "./hidden-overload.ts";
 import type { Reading } from "./smallest.ts";
-import { type Judgement, judgementOf, type Proof, type ScenarioTask } from "./verdict.ts";
+import { cellJudgement, type Proof, type ScenarioTask, verdictOf } from "./verdict.ts";
 
 /** A column of the table. The overrides of failures depend on the sizes, so `sets` lacks them. */
 export interface Case {
@@ -35,6 +39,8 @@ export interface Outcome extends Reading, Pick<Judgement, "runs"> {
   readonly cell: OrderCell;
   /** The result of the first seed. */
   readonly result: Result;
+  /** Required goals that a failure leaves without a verdict. */
+  readonly unjudged: readonly string[];
 }
 
 /** A cell needs a scale at which runs would take far longer than the user expects. */
@@ -55,7 +61,7 @@ const BEST_FIRST: readonly OrderCell["verdict"][] = ["met", "undecided", "overlo
 export class Cells {
   private readonly trials: Trials<Window>;
   private readonly search: string;
-  /** Failures that do not fit into the run, or need a scale at which the system is too large. */
+  /** Failures whose peak comes too early in the run, or need a scale at which the system is too large. */
   readonly untested: readonly FailureCase[];
   private readonly known = new Map<string, Outcome>();
 
@@ -66,18 +72,34 @@ export class Cells {
   constructor(trials: Trials<Window>, search: string) {
     this.trials = trials;
     this.search = search;
-    const scenario = this.read([]);
-    this.untested = failureCases(scenario, trials.setup.window).filter(
-      ({ sets, window }) => !trials.isValid(sets) || !this.affords(scenario, window),
-    );
+    const judge = new FailureJudge(trials, search);
+    this.untested = failureCases(this.read([])).filter((one) => {
+      const { experiments, untested } = judge.plan(one);
+      return untested !== undefined || experiments.some(({ tooLarge }) => tooLarge);
+    });
   }
 
   readonly read = (sets: Overrides): Scenario => this.trials.scenarioAt(sets) as Scenario;
 
   failuresWith(sizes: Overrides): FailureCase[] {
-    return failureCases(this.read(sizes), this.trials.setup.window).filter(({ id }) =>
-      this.untested.every((other) => other.id !== id),
-    );
+    return failureCases(this.read(sizes)).filter(({ id }) => this.untested.every((other) => other.id !== id));
+  }
+
+  /** What the file's whole gate says about sizes; undefined without a gate. */
+  async gate(sizes: Overrides): Promise<Order["gate"]> {
+    const scenario = this.read(sizes);
+    if (scenario.failures === undefined) return undefined;
+    const gate = await new FailureJudge(this.trials.on(sizes), this.search).gate(requiredFailures(scenario));
+    const open = [
+      ...gate.rows.flatMap((row) => (gate.verdictOf(row).verdict === "pass" ? [] : row.entry.failure.id)),
+      ...scenario.budgets.flatMap(({ id, severity }) =>
+        severity === "error" &&
+        gate.provoking(id).some(({ readings }) => readings.some(({ isKept }) => !isKept))
+          ? id
+          : [],
+      ),
+    ];
+    return { open, command: this.checkCommand(sizes, this.taskOf(sizes), []) };
   }
 
   /** Of several failures, the worst decides, and the parts of all count. @throws TooCoarse */
@@ -97,38 +119,10 @@ export class Cells {
   private async judged(sizes: Overrides, column: Case, proof: Proof): Promise<Outcome> {
     const guess = proof === "guess" ? undefined : await this.outcome(sizes, column, "guess");
     if (guess?.isEnough === false) return guess;
-    const variants = (column.kind === "failure" ? this.failuresWith(sizes) : [undefined]).map((failure) => {
-      const sets = mergeOverrides(sizes, (failure ?? column).sets);
-      return { failure, sets, task: this.taskOf(sets, failure?.window ?? this.trials.setup.window) };
-    });
-    await this.trials.runAll(variants.map(({ task }) => ({ ...task, withResult: true })));
-    const all: Outcome[] = [];
-    for (const { failure, sets, task } of variants) {
-      const result = await this.trials.resultOf(task);
-      const { verdict, goals, isEnough, runs } = await judgementOf(
-        this.trials,
-        task,
-        hasHiddenOverload(task.scenario, result, failure),
-        proof,
-      );
-      const cell: OrderCell = {
-        case: column.kind,
-        verdict,
-        goals,
-        seeds: runs.length,
-        ...sharesOf(task.scenario, runs),
-        ...(failure && {
-          failure: {
-            id: failure.id,
-            label: labelOf(failure),
-            atMs: failure.atMs,
-            judgedFromMs: failure.judgedFromMs,
-          },
-        }),
-        command: this.checkCommand(sets, task),
-      };
-      all.push({ cell, isEnough, runs, result, ...partsIn(result, failure?.judgedFromMs ?? 0) });
-    }
+    const all =
+      column.kind === "failure"
+        ? await this.afterFailures(sizes, proof)
+        : [await this.withoutFailure(mergeOverrides(sizes, column.sets), column, proof)];
     const lacking = all.filter(({ isEnough }) => !isEnough);
     const worst = greatest(
       lacking.length > 0 ? lacking : all,
@@ -136,9 +130,63 @@ export class Cells {
     ) as Outcome;
     return {
       ...worst,
+      unjudged: [...new Set(all.flatMap(({ unjudged }) => unjudged))],
       rooms: all.flatMap(({ rooms }) => rooms),
       bottlenecks: (busyMin) => lacking.flatMap(({ bottlenecks }) => bottlenecks(busyMin)),
     };
+  }
+
+  private async withoutFailure(sets: Overrides, { kind }: Case, proof: Proof): Promise<Outcome> {
+    const task = this.taskOf(sets);
+    const result = await this.trials.resultOf(task);
+    const isOverloaded = hasHiddenOverload(task.scenario, result);
+    const { state, goals, isEnough, runs } = await cellJudgement(this.trials, task, isOverloaded, proof);
+    const cell: OrderCell = {
+      ...{ case: kind, verdict: verdictOf(state), goals, seeds: runs.length },
+      ...sharesOf(task.scenario, runs),
+      // A check would otherwise add the failures of the gate to the case.
+      command: this.checkCommand(sets, task, task.scenario.failures === undefined ? [] : ["failures=null"]),
+    };
+    return { cell, isEnough, runs, result, unjudged: [], ...partsIn(result, 0) };
+  }
+
+  private async afterFailures(sizes: Overrides, proof: Proof): Promise<Outcome[]> {
+    const judge = new FailureJudge(this.trials.on(sizes), this.search);
+    const failures = this.failuresWith(sizes);
+    await prepare(
+      judge.trials,
+      failures.map((one) => judge.plan(one)),
+    );
+    const all: Outcome[] = [];
+    for (const one of failures) {
+      const found = await (proof === "guess" ? judge.screen(one) : judge.confirm(one));
+      const { broken, timing, judged } = found.survival.experiment;
+      const result = await this.trials.resultOf(broken);
+      const runs = await this.trials.runAll([broken]);
+      const isHidden = isPromising(found) && hasHiddenOverload(broken.scenario, result);
+      const state = isHidden ? "overloaded" : found.state;
+      const isEnough =
+        !isHidden && (proof === "guess" ? isPromising(found) : state === "met" || state === "untested");
+      const cell: OrderCell = {
+        ...{
+          case: "failure",
+          verdict: verdictOf(state),
+          goals: state === "overloaded" ? [] : [...found.goals],
+        },
+        ...(found.goals.length === 0 && found.why !== undefined && { why: found.why }),
+        seeds: found.seeds,
+        ...sharesOf(broken.scenario, runs),
+        failure: { id: one.id, label: labelOf(one), atMs: timing.atMs, judgedFromMs: judged.fromMs },
+        command: this.checkCommand(
+          sizes,
+          this.taskOf(sizes),
+          one.isRequired ? [] : [`failures.survive=[${one.id}]`],
+        ),
+      };
+      all.push({ cell, isEnough, runs, result, unjudged: found.unjudged, ...partsIn(result, judged.fromMs) });
+      if (!isEnough && proof !== "guess") break;
+    }
+    return all;
   }
 
   private affords(scenario: Scenario, { k, fromMs, toMs }: Required<Window>): boolean {
@@ -148,7 +196,8 @@ export class Cells {
     );
   }
 
-  private taskOf(sets: Overrides, window: Window): ScenarioTask {
+  private taskOf(sets: Overrides): ScenarioTask {
+    const { window } = this.trials.setup;
     const scenario = this.read(sets);
     const { k, fromMs, toMs } = windowOf(scenario, window);
     const needed = Math.min(k, coarsestScale(scenario));
@@ -161,7 +210,7 @@ export class Cells {
     };
   }
 
-  private checkCommand(sets: Overrides, task: ScenarioTask): string {
+  private checkCommand(sets: Overrides, task: ScenarioTask, ofGate: Overrides): string {
     const { scenario, seed } = task;
     const { run } = scenario;
     const { k, fromMs, toMs } = windowOf(scenario, task);
@@ -174,8 +223,7 @@ export class Cells {
       ...sets,
       ...(seed === run.seed ? [] : [`run.seed=${seed}`]),
       ...(addedGoals(scenario).length === 0 ? [] : [`budgets=${flowText([USUAL_GOAL])}`]),
-      // A check would otherwise add the failures of the gate to the case.
-      ...(scenario.failures === undefined ? [] : ["failures=null"]),
+      ...ofGate,
     ]);
   }
 }

@@ -61,9 +61,11 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
 
   const rows = await rowsOf(purchases, found(), [PLANNED, ...harder]);
   if (less && minimum.outcome.isEnough) await addLessWork(purchases, rows, less);
-  const recommended = rows.findLast(
-    ({ purposes, outcomes }) => outcomes[0]?.isEnough && (isRequired || purposes[0] !== "survives"),
+  const recommended = await recommendedOf(
+    purchases,
+    rows.filter(({ purposes }) => isRequired || purposes[0] !== "survives"),
   );
+  const gate = recommended && (await cells.gate(layouts.overridesOf(recommended.layout)));
   const bought =
     [recommended, rows.at(-1)]
       .map((row) => grownIn(layouts, row?.layout ?? TODAY))
@@ -86,10 +88,11 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
       count: failures.length,
       isRequired,
       untested: cells.untested.map(({ label }) => label),
-      unjudged: [...new Set(failures.flatMap(({ unjudged }) => unjudged))],
+      unjudged: [...new Set((rows.at(-1)?.outcomes ?? []).flatMap(({ unjudged }) => unjudged))],
     },
     choices: rows.map((row) => choiceOf(purchases, row, bought, demand)),
     recommended: recommended ? rows.indexOf(recommended) : null,
+    ...(gate && { gate }),
     unmet: tried
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
@@ -97,6 +100,16 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     ...(withoutFaults && { withoutFaults }),
     runs: trials.runs - runsBefore,
   };
+}
+
+/** The largest of these choices that is enough for the plan in a whole check. */
+async function recommendedOf(purchases: Purchases, rows: readonly Row[]): Promise<Row | undefined> {
+  for (const row of rows.toReversed()) {
+    if (!row.outcomes[0]?.isEnough) continue;
+    row.outcomes[0] = await purchases.outcome(row.layout, PLANNED, "check");
+    if (row.outcomes[0].isEnough) return row;
+  }
+  return undefined;
 }
 
 /** The minimum with the file's own faults; if no purchase helps against them, without. */

@@ -7,8 +7,6 @@ import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { queueOverload } from "../../run/settling/overload.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { FailureCase } from "../failure-cases.ts";
-import { overloadAfter } from "../lost-servers.ts";
 
 /** A part that is saturated in this many last windows is not so by chance. */
 const LAST_WINDOWS = 2;
@@ -16,16 +14,7 @@ const LAST_WINDOWS = 2;
 const STEADY_MAX = 1.1;
 
 /** Whether a longer run would fare worse, because a part is overloaded at the end. No goal needs to cover that part. */
-export function hasHiddenOverload(
-  scenario: Scenario,
-  result: Result,
-  after: FailureCase | undefined,
-): boolean {
-  if (
-    after &&
-    overloadAfter(scenario, after.failure, { fromMs: after.judgedFromMs, toMs: result.clock.toMs })
-  )
-    return true;
+export function hasHiddenOverload(scenario: Scenario, result: Result): boolean {
   if (stuckQueues(result).length > 0) return true;
   if (Object.keys(scenario.queues).some((queue) => queueOverload(queue, scenario, result.clock))) return true;
   // Clients that wait for their answers keep a part busy, but cannot overload it.

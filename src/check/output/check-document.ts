@@ -7,6 +7,7 @@ import {
   confidenceText,
   countsText,
   leftOutText,
+  planText,
   runText,
   storyText,
   worstText,
@@ -42,7 +43,7 @@ export const checkDocument = (
       ];
     });
     const broken = error === null ? undefined : `${brokenText(scenario)}: ${error}`;
-    const notes = [caveat, onlyIf?.text, confidenceText(scenario), broken];
+    const notes = [caveat, onlyIf?.text, planText(scenario), confidenceText(scenario), broken];
     const budgets = {
       ...table,
       notes: notes.filter((note) => note !== undefined).filter((note) => !told.includes(note)),

@@ -69,8 +69,13 @@ export function timeWithoutReplica({ topology: { down } }: History, period: Span
 export function pendingLagOf(
   { commitMs, visibleMs, lostMs, topology }: History,
   trafficEndMs: number,
+  except: readonly string[] = [],
 ): number {
-  const running = visibleMs.filter((_, instance) => topology.down[instance].at(trafficEndMs) === 0);
+  const running = visibleMs.filter(
+    (_, instance) =>
+      topology.down[instance].at(trafficEndMs) === 0 &&
+      !except.includes(`${topology.name}/${topology.instances[instance].name}`),
+  );
   return (
     max(running, (visible) =>
       max(commitMs, (atMs, write) => {

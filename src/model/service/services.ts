@@ -549,14 +549,14 @@ export class Services {
     );
   }
 
-  /** Servers of a service's first shards, taken from each shard in turn, and from one campus if it is given; default: all. */
+  /** Servers of a service, or of some of its groups, taken from each group in turn, and from one campus if it is given; default: all. */
   someServers(
     service: number,
-    shards = Number.POSITIVE_INFINITY,
+    groups = this.groupsOf(service),
     count = Number.POSITIVE_INFINITY,
     location?: number,
   ): number[] {
-    return this.inTurn(this.groupsOf(service, shards))
+    return this.inTurn(groups)
       .filter((server) => location === undefined || this.servers.location[server] === location)
       .slice(0, count);
   }

@@ -15,6 +15,7 @@ import {
   type FailureSurvey,
   isHarmedBystander,
   judgedGoals,
+  verdictCommand,
 } from "../../result/ask/failures.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
@@ -58,7 +59,7 @@ function cellsMarkup(row: ShownRow, steps: readonly string[], peak: number): (Ma
   const lines = (...keys: (keyof typeof cells)[]) =>
     keys.map((key) => cells[key] !== "" && html`<small>${CELL_NAMES[key]}: <bdi>${cells[key]}</bdi></small>`);
   return [
-    html`<details class="quiet"><summary data-failure="${row.id}"><bdi>${row.label}</bdi></summary><small>${row.id}</small>${lines("terms", "goals", "undecided")}<code>${row.command}</code></details>${lines("alike", "omitted", "unused")}`,
+    html`<details class="quiet"><summary data-failure="${row.id}"><bdi>${row.label}</bdi></summary><small>${row.id}</small>${lines("terms", "goals", "undecided")}<code>${verdictCommand(row)}</code></details>${lines("lasting", "alike", "omitted", "unused")}`,
     ...steps.map((name) => {
       const step = row.steps.find((one) => one.step === name);
       if (!step?.during) return "";

@@ -100,11 +100,13 @@ function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
   ]);
 }
 
-/** The instances, cells or region that a fault of a service hits. Faults count from the first instance or cell. */
+/** The instances, cells or region that a fault of a service hits. Unless it names one, it counts from the first. */
 function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Condition> {
   const name = textMember(fault, "service");
   const region = textMember(fault, "region") || undefined;
-  const [shards, servers] = [Number(fault.shards ?? Infinity), Number(fault.servers ?? Infinity)];
+  const cell = textMember(fault, "cell");
+  const shards = fault.shard === undefined ? Number(fault.shards ?? Infinity) : 1;
+  const servers = Number(fault.servers ?? Infinity);
   const isLoss = fault.kind === "loseServers";
   if (scenarioValue(result, "databases", name) !== undefined) {
     const first = result.topology.nodes.find(({ kind }) => kind === "idc")?.id;
@@ -123,7 +125,9 @@ function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Co
     return { region, ...(isLoss && Math.min(shards, servers) === Infinity && { kind: "down" }) };
   // Servers are taken from the cells in turn.
   const byRegion = group(setNames(result), (set) => regionOfSet(result, set));
-  const members = [...byRegion.values()].flatMap((sets) => sets.slice(0, Math.min(shards, servers)));
+  const members = cell
+    ? [cell]
+    : [...byRegion.values()].flatMap((sets) => sets.slice(0, Math.min(shards, servers)));
   const memberText = isLoss ? "servers lost" : text;
   const count = members.filter((set) => region === undefined || regionOfSet(result, set) === region).length;
   return { region, members, memberText, text: `fault in ${count} ${count === 1 ? "cell" : "cells"}` };

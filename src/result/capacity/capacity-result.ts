@@ -39,7 +39,16 @@ export const capacityResultSchema = z.strictObject({
   /** A value that meets all budgets, although both ends of the range miss some. */
   inside: place.optional(),
   /** The furthest value at which all budgets pass a check with their confidence. */
-  proven: z.strictObject({ at: place, seeds: z.number() }).nullable(),
+  proven: z
+    .strictObject({
+      at: place,
+      seeds: z.number(),
+      /** Set if the check covers only this first part of a steady run, and one whole run has confirmed it [ms]. */
+      firstMs: z.number().optional(),
+    })
+    .nullable(),
+  /** The smallest load above the proven one that has missed a goal. */
+  missed: place.optional(),
   tooCoarse: tooCoarseSchema.optional(),
   /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
   isSurvivalUntested: z.literal(true).optional(),

@@ -1,6 +1,6 @@
 import { z } from "zod";
 
-/** The limit of the load after a failure that strikes before the peak, and is not repaired. */
+/** The limit of the load after a failure that the gate's experiments put the system through. */
 export const failureLimitSchema = z.strictObject({
   /** Its name in `hongbao ask FILE failures`, and in words. */
   id: z.string(),
@@ -13,7 +13,7 @@ export const failureLimitSchema = z.strictObject({
   unjudged: z.array(z.string()),
   /** The scenario's own load. */
   today: z.number(),
-  /** The largest load at which none of `seeds` runs missed a goal, up to the limit without the failure. */
+  /** The largest load at which the gate passes the failure with `seeds` of its seeds, up to the limit without the failure. */
   met: z
     .strictObject({
       load: z.number(),
@@ -28,6 +28,8 @@ export const failureLimitSchema = z.strictObject({
   unknown: z
     .enum(["too few requests", "too few runs", "too large to simulate", "not possible in this run"])
     .optional(),
+  /** Why no load is survived, in words. */
+  why: z.string().optional(),
   runs: z.number(),
   /** Repeats the run at `met`, or else at `missed`. */
   command: z.string(),

@@ -17,6 +17,8 @@ const cell = z.strictObject({
   verdict: z.enum(["met", "undecided", "overloaded", "missed"]),
   /** Ids of the goals that are missed or undecided. */
   goals: z.array(z.string()),
+  /** Why a failure is not survived, if no goal says so. */
+  why: z.string().optional(),
   seeds: amount,
   /** Shares of the requests of these runs, from their start: without an answer, and, if there is a ladder, with a degraded one. */
   lost: amount,
@@ -93,6 +95,8 @@ export const orderSchema = z.strictObject({
   choices: z.array(choice).min(1),
   /** Index in `choices`; null if no purchase carries the plan. */
   recommended: z.number().int().nullable(),
+  /** If the file has a gate: its failures and budgets that do not pass with the recommended choice, and the check that shows it. */
+  gate: z.strictObject({ open: z.array(z.string()), command: z.string() }).optional(),
   /** Purposes that no purchase serves, each with the largest one that was tried, and the part that was still full. */
   unmet: z.array(
     z.strictObject({

@@ -1,7 +1,9 @@
 /** Doubts about databases and their replicas. */
+
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { collectDatabases } from "../databases/collect-databases.ts";
 import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -17,13 +19,22 @@ const stillBehind = (name: string | undefined): Doubt | undefined =>
 
 /** Writes that a running replica of a named database lacks when the traffic ends. */
 export const pendingWrites: Source<BudgetOn<"lag">> = (budget, figure, run) => {
-  const { of, sets, max = NEVER } = budget;
+  const { of, sets, except, max = NEVER } = budget;
   if (sets !== undefined || !reachesEnd(budget, figure, run)) return undefined;
-  const behind = Object.entries(run.result.databases ?? {}).find(
-    ([name, { pendingLagMs }]) =>
-      (of ?? name) === name && coversPart(figure, name) && (pendingLagMs ?? NEVER) > max,
+  const pending =
+    except === undefined
+      ? Object.entries(run.result.databases ?? {}).map(([name, { pendingLagMs }]) => ({
+          name,
+          ms: pendingLagMs,
+        }))
+      : collectDatabases(run.world).map(({ name, pendingLagWithout }) => ({
+          name,
+          ms: pendingLagWithout(except),
+        }));
+  return stillBehind(
+    pending.find(({ name, ms }) => (of ?? name) === name && coversPart(figure, name) && (ms ?? NEVER) > max)
+      ?.name,
   );
-  return stillBehind(behind?.[0]);
 };
 
 export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) => {
@@ -33,7 +44,7 @@ export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) 
     .filter(
       ([, { lagMaxMs = [] }]) => (lagMaxMs.at(-1) ?? 0) - (lagMaxMs.at(-2) ?? 0) > STALLED * PART_WINDOW_MS,
     )
-    .flatMap(([replica]) => REPLICA_LAG.partOf(replica) ?? []);
+    .flatMap(([replica]) => (budget.except?.includes(replica) ? [] : (REPLICA_LAG.partOf(replica) ?? [])));
   const isAsked = (set: string) => budget.sets?.includes(set) ?? budget.of === undefined;
   return stillBehind(
     stalled.find((set) => !Object.hasOwn(databases, set) && isAsked(set) && coversPart(figure, set)),

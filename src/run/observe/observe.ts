@@ -191,8 +191,11 @@ function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
       return { of: queueAgeOf(budget.queue), text: `age of the oldest ${budget.queue} message` };
     case "lag":
       return {
-        of: REPLICA_LAG,
-        text: `longest lag of ${budget.of === undefined ? "a replica" : `a replica of ${budget.of}`}`,
+        of: {
+          ...REPLICA_LAG,
+          partOf: (replica) => (budget.except?.includes(replica) ? undefined : REPLICA_LAG.partOf(replica)),
+        },
+        text: `longest lag of ${budget.of === undefined ? "a replica" : `a replica of ${budget.of}`}${budget.except ? ` other than ${listText(budget.except, 3)}` : ""}`,
       };
   }
 }

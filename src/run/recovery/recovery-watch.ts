@@ -30,6 +30,8 @@ const SIGMAS = 4.5;
 const [LESS, MORE_BY] = [0.01, 0.1];
 /** A backlog grows clearly if it is this many times as large at the end of both periods. */
 const CLEARLY = 1.25;
+/** A kind of request is dead only if this many of them failed in a period. */
+const DEAD_MIN = 100;
 
 /** Measurements of a stretch: requests that arrived and ended, and at its end the requests in flight and other waiting work. */
 interface StretchCounts {
@@ -131,6 +133,7 @@ export class RecoveryWatch {
     if (brokenMs > 2 * halfMs && trendOver(halfMs) === "none") {
       if (isGrowing(seen.slice(-Math.ceil((2 * halfMs) / STRETCH_MS)), usual)) return true;
     }
+    if (this.isHopeless(scenario, usual, halfMs)) return true;
     // Near its capacity a system recovers so slowly that only long periods show it. They are compared once each.
     const longMs = STRETCH_MS * Math.ceil(Math.max(LONG_MS, longestMs) / STRETCH_MS);
     if (brokenMs >= 2 * longMs && brokenMs % longMs < STRETCH_MS && trendOver(longMs) !== "better")
@@ -143,11 +146,35 @@ export class RecoveryWatch {
     return lastMs - trouble.overMs >= 3 * periodMs && isFailingAgain && trendOver(periodMs) !== "better";
   }
 
+  /** Whether a kind of request has had no answer for two periods, no timeout is pending, and no backlog drains in time. */
+  private isHopeless(scenario: Scenario, usual: StretchCounts, periodMs: number): boolean {
+    const { hopelessMs } = this.trouble;
+    if (hopelessMs === undefined) return false;
+    const timeoutsMs = callTimeoutsOf(scenario).filter((ms) => ms < hopelessMs);
+    if (this.lastMs - this.goodMs <= 2 * Math.max(periodMs, ...timeoutsMs)) return false;
+    const stretches = Math.ceil(periodMs / STRETCH_MS);
+    const before = meanStretch(this.seen.slice(-2 * stretches, -stretches));
+    const now = meanStretch(this.seen.slice(-stretches));
+    // Every second entry of `kinds` counts full answers, not requests.
+    const isDead = ({ answered, ended }: Outcomes, i: number) =>
+      i % 2 === 0 && ended * stretches >= DEAD_MIN && answered <= FEWER * ended;
+    const drains = (kind: keyof Waiting) =>
+      ((before.waiting[kind] - now.waiting[kind]) * hopelessMs) / periodMs > now.waiting[kind];
+    return now.kinds.some(isDead) && !backlogs(before, usual).some(drains);
+  }
+
   private end(how: Recovery["how"], afterMs: number | null = null): string {
     this.found = { how, afterMs };
     return "its recovery is known";
   }
 }
+
+/** The timeouts after which blocked calls free their threads [ms]. */
+const callTimeoutsOf = ({ partners = {}, services = {} }: Scenario): number[] =>
+  [
+    ...Object.values(partners),
+    ...Object.values(services).flatMap(({ calls }) => Object.values(calls)),
+  ].flatMap((terms) => terms?.timeout ?? []);
 
 /** Measurements at the end of a stretch. */
 function lookAt(world: World, trouble: Trouble): Omit<StretchCounts, "messages"> {

@@ -26,7 +26,7 @@ function limitValue(limit: number | { value: number } | undefined): number | und
 }
 
 /** Keys that restrict a budget to a part of the run. */
-const PARTIAL = ["regions", "carriers", "sets", "parts", "when", "slices", "fault"];
+const PARTIAL = ["regions", "carriers", "sets", "parts", "except", "when", "slices", "fault"];
 
 /** The id of the standard figure, measured in every run, that equals a budget's figure; undefined if there is none. */
 export function figureOfEveryRun(budget: Budget): string | undefined {

@@ -9,6 +9,7 @@ import { checkFaults } from "./faults.ts";
 import { contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkLimits, checkOverload, checkPrices } from "./limits.ts";
 import { checkLines } from "./lines.ts";
+import { checkNamedShards } from "./named-shards.ts";
 import { checkQueuePlaces } from "./queue-places.ts";
 import { checkDefaults, checkRequests } from "./requests.ts";
 import { checkOwnRungs } from "./rungs.ts";
@@ -37,6 +38,7 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkRequests(scenario),
     ...checkServices(scenario),
     ...checkDatabases(scenario),
+    ...checkNamedShards(scenario),
     ...checkCells(scenario),
     ...checkOwnRungs(scenario),
     ...checkQueuePlaces(scenario),

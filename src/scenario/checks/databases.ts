@@ -1,12 +1,13 @@
 import { isJsonRecord } from "../../result/resolved.ts";
 import { instancesHit, instancesOf } from "../databases/instances.ts";
 import { callsWithSource, queryKind } from "../databases/queries.ts";
+import { allReplicas } from "../databases/replica-names.ts";
 import { idcIds } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
 import { campusesWithServers } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
-import { contradiction, type Finding, type KeyPath } from "./finding.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkVerbs } from "./verbs.ts";
 
 /** Databases need queries, and the replicas that their keys, their callers and their faults rely on. */
@@ -22,7 +23,24 @@ export const checkDatabases = (scenario: Scenario): Finding[] => [
       ? contradiction(["budgets", i, "sets"], "either of or sets", [], "both")
       : [],
   ),
+  ...checkExceptions(scenario),
 ];
+
+/** A budget on lag can leave out only replicas that exist. */
+function checkExceptions(scenario: Scenario): Finding[] {
+  return scenario.budgets.flatMap((budget, i) => {
+    if (budget.figure !== "lag" || budget.except === undefined) return [];
+    const names = allReplicas(scenario).map(({ name }) => name);
+    return budget.except.flatMap((name, at) =>
+      names.includes(name)
+        ? []
+        : badReference(["budgets", i, "except", at], name, "name of a replica", names, [
+            ["databases"],
+            ["sets"],
+          ]),
+    );
+  });
+}
 
 function checkQueries({ reads = {}, writes = {} }: DatabaseSpec, at: KeyPath): Finding[] {
   if (Object.keys({ ...reads, ...writes }).length === 0)

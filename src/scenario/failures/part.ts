@@ -15,8 +15,10 @@ export interface PartFacts {
   readonly share: number;
   /** The longest time that the file gives health checks and failovers to replace it [ms]. */
   readonly takeoverMs?: number;
-  /** Whether a part that no fault can name may do more harm: faults reach only the first shard or cell. */
-  readonly hasWeakerPeer?: boolean;
+  /** Its region, if other regions may have like parts. */
+  readonly region?: string | undefined;
+  /** Whether it is a shard, or a server of a shard or cell, other than the first of its service. */
+  readonly isLaterShard?: boolean;
   /** Whether only neutral defaults describe it, so that the author of the file may not know it. */
   readonly isAssumed?: boolean;
 }

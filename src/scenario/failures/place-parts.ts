@@ -105,7 +105,7 @@ function campusParts(scenario: Scenario): Part[] {
   // Campuses hold different servers of each service, and different replicas if the file places them.
   const areUnlike =
     Object.keys(scenario.services ?? {}).length > 0 || scenario.sets.storage.placement !== undefined;
-  return scenario.regions.flatMap(({ campuses, users }, region) =>
+  return scenario.regions.flatMap(({ id, campuses, users }, region) =>
     campuses.map((idc) => ({
       group: "campus",
       part: idc,
@@ -115,6 +115,7 @@ function campusParts(scenario: Scenario): Part[] {
       isAssumed,
       modes: MODES.campus,
       targets: [{ idc }],
+      region: id,
       likeness:
         areUnlike || ofQueues.includes(idc)
           ? undefined
@@ -133,6 +134,7 @@ const regionParts = (scenario: Scenario): Part[] =>
     isAssumed: scenario.regions.length === 1,
     modes: MODES.region,
     targets: [{ region: id }],
+    region: id,
     likeness: likenessOfRegion(scenario, region),
   }));
 
@@ -168,6 +170,7 @@ function carrierParts(scenario: Scenario): Part[] {
       isAssumed,
       modes: MODES.carrier,
       targets: [{ region, carrier }],
+      region,
       likeness: `${likenessOfRegion(scenario, number)} ${carrier}`,
     })),
   );

@@ -106,6 +106,14 @@ const ofAnyDatabase = {
   ).optional(),
 };
 
+const butReplicas = {
+  except: leaf(
+    z.array(z.string()).min(1),
+    "Replicas whose lag does not count: of a database by its campus (db/us-b), of a set by its number (set-00/2)",
+    { unit: "names", example: ["set-00/2"], expected: "a list of replicas: [db/us-b, set-00/2]" },
+  ).optional(),
+};
+
 const ofReaders = {
   steps: leaf(
     z.array(stepLeaf()).min(1),
@@ -177,7 +185,7 @@ export const budgetsSchema = z
       budget("staleAge", {
         quantile: quantileLeaf(),
       }),
-      budget("lag", { ...ofAnyDatabase, ...inSets, ...inTime }),
+      budget("lag", { ...ofAnyDatabase, ...inSets, ...butReplicas, ...inTime }),
       budget("queueAge", {
         queue: queueLeaf(),
         ...inSets,

@@ -43,10 +43,15 @@ export function setsHitBy(fault: Fault, scenario: Scenario): string[] {
   }
   const service = scenario.services?.[fault.service];
   if (service === undefined || !isInCells(service)) return [];
-  const { region, shards = sets.length, servers = shards } = fault as Extract<Fault, { kind: "loseServers" }>;
+  const {
+    region,
+    cell,
+    shards = sets.length,
+    servers = shards,
+  } = fault as Extract<Fault, { kind: "loseServers" }>;
   return scenario.regions.flatMap(({ id }, number) => {
     const here = serversIn(scenario, number, service).flatMap((count, set) =>
-      count > 0 ? (sets[set] ?? []) : [],
+      count > 0 && (cell ?? sets[set]) === sets[set] ? (sets[set] ?? []) : [],
     );
     // Single servers are taken from the cells in turn.
     return (region ?? id) === id ? here.slice(0, Math.min(shards, servers)) : [];

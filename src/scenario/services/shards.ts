@@ -1,5 +1,5 @@
-import { setCount } from "../names.ts";
-import type { Scenario } from "../scenario.ts";
+import { setCount, setNames } from "../names.ts";
+import type { Fault, Scenario } from "../scenario.ts";
 
 type Sharded = { readonly shards: number | "sets" } | undefined;
 
@@ -11,6 +11,18 @@ export const hasCells = ({ services = {} }: Scenario): boolean => Object.values(
 /** Number of shards of a service; 1 for a partner. Cells have the numbers of their sets, across all regions. */
 export const shardCount = (service: Sharded, scenario: Pick<Scenario, "sets">): number =>
   service?.shards === "sets" ? setCount(scenario) : (service?.shards ?? 1);
+
+/** The number, from 0, of the single shard or cell that a fault names; undefined if it names none. */
+export const namedShard = (
+  { shard, cell }: { readonly shard?: number | undefined; readonly cell?: string | undefined },
+  scenario: Scenario,
+): number | undefined => (cell === undefined ? shard && shard - 1 : setNames(scenario).indexOf(cell));
+
+/** Number of the shards or cells to which a fault is limited; undefined if it is not. */
+export function shardsHit(fault: Fault): number | undefined {
+  if (fault.kind !== "loseServers" && fault.kind !== "grayService") return undefined;
+  return (fault.shard ?? fault.cell) === undefined ? fault.shards : 1;
+}
 
 /** Number of groups of servers: a shard has one in each region, a cell only one. */
 export const groupCount = (service: Sharded, scenario: Pick<Scenario, "sets" | "regions">): number =>

@@ -7,6 +7,7 @@ import { queuesByName } from "../parts/queues.ts";
 import { campusesOfSets, campusesTakenBy, regionOfCampus, regionOfPlace } from "../places/locations.ts";
 import { hostOf } from "../places/service-places.ts";
 import type { Fault } from "../scenario.ts";
+import { hasCells } from "../services/shards.ts";
 import { kindsOfWork } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
@@ -58,7 +59,7 @@ const ACTS_ON: {
   partitionReplicas: onDatabase,
   slowReplicas: (fault, use) =>
     onDatabase(fault, use) ?? ((fault.factor ?? 1) === 1 ? onReplication(fault, use) : undefined),
-  graySet: onSets,
+  graySet: (fault, use) => onCells(use) ?? onSets(fault, use),
   loseCache: (fault, use) =>
     gapUnless(use.reads, "no request reads from the cache of a set", "`read` in `does`") ??
     onSets(fault, use),
@@ -160,6 +161,15 @@ function onSets(fault: Fault, use: PartsInUse) {
     isUsed,
     `no request goes to ${part}`,
     use.visitsSets ? "users in its region, or `access.elsewhere`" : "`read` or `write` in `does`",
+  );
+}
+
+/** A fault of a set does not reach the services of its cell. */
+function onCells({ scenario, visitsSets }: PartsInUse) {
+  return gapUnless(
+    visitsSets || !hasCells(scenario),
+    "no request reads or writes the data of a set, and this fault does not reach the services of its cell",
+    "`loseServers` or `grayService` with `cell`",
   );
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { lossesEndMs } from "../../../src/ask/failures/effects.ts";
-import { withoutWrittenFaults } from "../../../src/ask/failures/experiment.ts";
-import { busiestMs } from "../../../src/ask/failures/timing.ts";
+import { withoutWrittenFaults } from "../../../src/experiment/calm.ts";
+import { busiestMs } from "../../../src/experiment/peaks.ts";
 import { instancesHit } from "../../../src/scenario/databases/instances.ts";
 import { flowText } from "../../../src/scenario/edit/flow-text.ts";
 import {

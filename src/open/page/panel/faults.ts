@@ -1,5 +1,5 @@
 import { groups } from "d3-array";
-import { busiestMs } from "../../../ask/failures/timing.ts";
+import { busiestMs } from "../../../experiment/peaks.ts";
 import { BUILT_IN_DATABASE } from "../../../report/map/parts.ts";
 import type { Path } from "../../../scenario/edit/edited-text.ts";
 import { allFailures, faultsAt } from "../../../scenario/failures/catalogue.ts";
@@ -36,7 +36,10 @@ export function breakSections({ scenario }: ValidDraft, id: string, chosen: Chos
   const time = timeOf(scenario, chosen);
   const [at, length] = [clockOf(scenario).text(time.atMs), duration.print(time.lengthMs)];
   const owner = id === BUILT_IN_DATABASE ? `sets/${setNames(scenario)[0]}` : id;
-  const failures = allFailures(scenario).filter((failure) => failure.owner === owner);
+  const failures = allFailures(scenario).filter(
+    // The first shard stands for the others, which would fill the panel.
+    (failure) => failure.owner === owner && !failure.isLaterShard,
+  );
   const ofFailures = groups(failures, ({ title }) => title).map(([title, modes]) => ({
     title,
     buttons: modes.map(

@@ -154,7 +154,9 @@ function setsHit(result: Result, sets: readonly string[], incident: Incident | u
   if (takesCampuses(kind))
     return hasPackets(result) ? sets.filter((set) => placeOf(result, set) === part) : [];
   if (scenarioValue(result, "services", part, "shards") !== "sets") return [];
-  return faultsOf(result, incident).flatMap(({ shards }) => sets.slice(0, Number(shards ?? 0)));
+  return faultsOf(result, incident).flatMap(({ shards, cell }) =>
+    cell === undefined ? sets.slice(0, Number(shards ?? 0)) : String(cell),
+  );
 }
 
 /** New work goes to the other sets of the region, as long as it has any. */

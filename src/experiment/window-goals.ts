@@ -1,12 +1,13 @@
-import { budgetIdOf } from "../../answer/first/goal-words.ts";
-import type { GoalsByWindow } from "../../result/ask/failures.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import type { Goal } from "../../result/result.ts";
-import { coveredSteps } from "../../scenario/budgets/uncovered-requests.ts";
-import type { Budget, Scenario } from "../../scenario/scenario.ts";
-import { reportedSteps } from "../../scenario/steps.ts";
-import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
-import { withGoals } from "../goals.ts";
+import { budgetIdOf } from "../answer/first/goal-words.ts";
+import type { GoalsByWindow } from "../result/ask/failures.ts";
+import { budgetFigure } from "../result/figures/budget-figures.ts";
+import type { Goal, Step } from "../result/result.ts";
+import type { Span } from "../result/span.ts";
+import { coveredSteps } from "../scenario/budgets/uncovered-requests.ts";
+import type { Budget, Scenario } from "../scenario/scenario.ts";
+import { reportedSteps } from "../scenario/steps.ts";
+import { STEP_WINDOW_MS } from "../scenario/windows.ts";
+import { withGoals } from "./goals.ts";
 import { type Timing, windowsOf } from "./timing.ts";
 
 /** Figures of a whole run that do not depend on its length, and the window for which each counts. */
@@ -18,14 +19,27 @@ const OF_WHOLE_RUN: Readonly<Partial<Record<Budget["figure"], keyof GoalsByWindo
   rto: "settled",
 };
 
-/** Whether a budget means the same in any window. A goodput depends on the traffic there. */
-export const fitsWindows = (budget: Budget): boolean =>
-  budgetFigure(budget.figure)?.byMinute === true &&
-  budget.figure !== "goodput" &&
-  !("when" in budget && budget.when !== undefined);
+/** Whether a budget's figure means the same in any window. A goodput depends on the traffic there. */
+export const isTimed = ({ figure }: Budget): boolean =>
+  budgetFigure(figure)?.byMinute === true && figure !== "goodput";
+
+const hasPeriod = (budget: Budget): boolean => "when" in budget && budget.when !== undefined;
+
+export const fitsWindows = (budget: Budget): boolean => isTimed(budget) && !hasPeriod(budget);
+
+/** Figures that stay at 0 unless a part fails. */
+const PROVOKED: readonly Budget["figure"][] = ["rto", "rpo", "lostWrites", "blastRadius"];
+
+/** The budgets that can get their verdicts from the failures which provoke them. */
+export const provokedBudgets = ({ budgets }: Scenario): Budget[] =>
+  budgets.filter(
+    (budget) => PROVOKED.includes(budget.figure) && budget.severity !== "off" && !hasPeriod(budget),
+  );
+
+export const provokedId = (id: string): string => `provoked:${id}`;
 
 /** The goals that an experiment judges. */
-function goalsOf(scenario: Scenario): Budget[] {
+export function goalsOf(scenario: Scenario): Budget[] {
   const budgets = scenario.budgets.filter((budget) => fitsWindows(budget) || budget.figure in OF_WHOLE_RUN);
   return withGoals({ ...scenario, budgets }).budgets.filter(({ severity }) => severity === "error");
 }
@@ -41,7 +55,20 @@ export function coreWithoutGoal(scenario: Scenario): string[] {
 /** The budget that counts a step's answers second by second. */
 export const counterId = (answers: "any" | "full", step: string): string => `${answers}:${step}`;
 
-/** Each goal in each window, as "settled:paying", and counters for each kind of request. */
+/** A budget that only counts the answers of a step in a period. */
+export const counterOf = (answers: "any" | "full", step: Step, { fromMs, toMs }: Span): Budget => ({
+  id: counterId(answers, step),
+  figure: "availability",
+  steps: [step],
+  answers,
+  judge: "together",
+  severity: "warn",
+  confidence: 0.99,
+  when: { from: fromMs, to: toMs },
+  slices: { each: STEP_WINDOW_MS, bad: 0 },
+});
+
+/** Each goal in each window, as "settled:paying", the budgets that the failure may provoke, and counters for each kind of request. */
 export function budgetsInWindows(scenario: Scenario, timing: Timing): Budget[] {
   const { whole, ...windows } = windowsOf(timing);
   const goals = goalsOf(scenario).flatMap((goal) =>
@@ -53,21 +80,10 @@ export function budgetsInWindows(scenario: Scenario, timing: Timing): Budget[] {
       : { ...goal, id: `${OF_WHOLE_RUN[goal.figure]}:${goal.id}` },
   );
   const counters = reportedSteps(scenario).flatMap(({ name }) =>
-    (["any", "full"] as const).map(
-      (answers): Budget => ({
-        id: counterId(answers, name),
-        figure: "availability",
-        steps: [name],
-        answers,
-        judge: "together",
-        severity: "warn",
-        confidence: 0.99,
-        when: { from: whole.fromMs, to: whole.toMs },
-        slices: { each: STEP_WINDOW_MS, bad: 0 },
-      }),
-    ),
+    (["any", "full"] as const).map((answers) => counterOf(answers, name, whole)),
   );
-  return [...goals, ...counters];
+  const provoked = provokedBudgets(scenario).map((budget) => ({ ...budget, id: provokedId(budget.id) }));
+  return [...goals, ...provoked, ...counters];
 }
 
 export const isMissed = ({ isKept }: Goal): boolean => isKept === false;

@@ -1,33 +1,14 @@
-import { range, sum } from "d3-array";
-import type { Span } from "../../result/span.ts";
-import type { Failure } from "../../scenario/failures/catalogue.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
-import { PART_WINDOW_MS } from "../../scenario/windows.ts";
-import { peakRateOf } from "../edge/trouble.ts";
+import type { Failure } from "../scenario/failures/catalogue.ts";
+import { PART_WINDOW_MS } from "../scenario/windows.ts";
 
 /** The shortest failure, the time for which the run goes on after the repair, and the shortest window in which goals are judged [ms]. */
-const FAILURE_MS = 60_000;
+export const FAILURE_MS = 60_000;
 export const WATCH_MS = 90_000;
 export const JUDGED_MS = 30_000;
 /** The shortest and the longest time that a spare gets by default to take over [ms]. */
 const WITHIN_MS = { min: 30_000, max: 30 * 60_000 };
-/** A system starts empty, and needs this time to fill [ms]. */
-const LEAD_MS = 30_000;
-
-/** The first moment, on a grid of 10 s, from which a minute has most requests [ms]. */
-export function busiestMs(scenario: Scenario, { fromMs, toMs }: Span): number {
-  const firstMs = 1000 * Math.floor(Math.min(fromMs + LEAD_MS, (fromMs + toMs) / 2) / 1000);
-  const rates = range(firstMs + PART_WINDOW_MS / 2, toMs, PART_WINDOW_MS).map((ms) =>
-    peakRateOf(scenario, ms, ms),
-  );
-  const windows = FAILURE_MS / PART_WINDOW_MS;
-  let best = { start: 0, requests: 0 };
-  for (let start = 0; start + windows <= rates.length; start++) {
-    const requests = sum(rates.slice(start, start + windows));
-    if (requests > 1.001 * best.requests) best = { start, requests };
-  }
-  return firstMs + best.start * PART_WINDOW_MS;
-}
+/** The gate has a seed for each of these delays, so that failures meet health checks at different moments [ms]. */
+export const SHIFTS_MS = [0, 3000, 7000];
 
 /** When a failure begins, how long it lasts, and after how long its spare must have taken over. */
 export interface Timing {

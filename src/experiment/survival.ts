@@ -1,0 +1,241 @@
+/** Whether a system goes on while a part stays broken. The gate, the survey, limits and orders all ask here. */
+import { greatest, max, sum } from "d3-array";
+import { budgetIdOf } from "../answer/first/goal-words.ts";
+import { GOAL_STATES, NOTABLE_LOSS } from "../result/ask/failures.ts";
+import type { Figure } from "../result/figures/figure.ts";
+import { listText } from "../result/listed.ts";
+import { durationText, wholeText } from "../result/number-text.ts";
+import { stuckQueues } from "../result/parts/headroom.ts";
+import type { Result } from "../result/result.ts";
+import { isBeyondLimit, isMissed, verdictOn } from "../run/goals.ts";
+import { queueBehind } from "../run/settling/waits.ts";
+import type { Budget, Scenario } from "../scenario/scenario.ts";
+import { reportedSteps } from "../scenario/steps.ts";
+import { setWithGoals } from "./failure.ts";
+import type { GoalsState } from "./judge.ts";
+import { isByTrend, type LastingExperiment, type LastingGoal, type LastingPlan } from "./lasting.ts";
+import { beyondChance, inBooks, lostRecords, lostShare, moreLost, outcomesIn } from "./losses.ts";
+import { overloadAfter } from "./lost-servers.ts";
+import { completeRun, type FinishedRun, flagsOf, type PlannedRun, type Runs } from "./runs.ts";
+import { FAILURE_MS } from "./timing.ts";
+import { counterId } from "./window-goals.ts";
+
+/**
+ * What earns a longer run. `screen`: a doubt, until the file's traffic ends; it serves searches. `survey`: any doubt, and any wait that grows.
+ * `gate`: also a goal with too few samples.
+ */
+export type Depth = "screen" | "survey" | "gate";
+
+/** The judgement on a failure, by its worst experiment. */
+export interface Survival {
+  readonly state: GoalsState;
+  /** The goals that are not met, and the reason in words. */
+  readonly goals: readonly string[];
+  readonly why: string | undefined;
+  /** Whether a run was not made, or did not reach its end. */
+  readonly isMissing: boolean;
+  /** The budgets that had enough samples in any experiment. */
+  readonly judged: readonly string[];
+  /** The lost share of the worst kind of request and the answered share of all, from `within` on, and the messages that are lost for good. */
+  readonly loss: number;
+  readonly answered: number;
+  readonly lostRecords: number;
+  /** Queues without a goal that fall behind. */
+  readonly lagging: readonly string[];
+  readonly experiment: LastingExperiment;
+  /** The options with which `hongbao run` repeats the experiment with the goals that decide. */
+  flags(): string[];
+}
+
+/** Runs the first length of these plans side by side, so that `survival` finds them stored. */
+export const prepare = (
+  runs: Runs,
+  plans: readonly LastingPlan[],
+  onProgress?: (done: number, total: number) => void,
+) =>
+  runs.runAffordable(
+    plans.flatMap(({ experiments }) =>
+      experiments.flatMap(({ broken, tooLarge }) => (tooLarge ? [] : broken)),
+    ),
+    onProgress,
+  );
+
+/** Judges the experiments of a failure. The first miss ends it. */
+export async function survival(
+  runs: Runs,
+  { experiments, untested }: LastingPlan,
+  depth: Depth,
+): Promise<Survival> {
+  const all: Survival[] = [];
+  for (const experiment of experiments) {
+    all.push(await follow(runs, experiment, depth));
+    if (all.at(-1)?.state === "missed") break;
+  }
+  const worst = greatest(all, ({ state }) => GOAL_STATES.indexOf(state)) as Survival;
+  return {
+    ...worst,
+    ...(worst.state === "met" && untested !== undefined && { state: "untested", why: untested }),
+    judged: all.flatMap(({ judged }) => judged),
+    lagging: all.flatMap(({ lagging }) => lagging),
+  };
+}
+
+/** Why steady traffic overloads the servers that are left. That follows from the file, however slight it is. */
+export const overloadIn = ({ broken, failure, judged: { fromMs } }: LastingExperiment): string | undefined =>
+  overloadAfter({ ...broken.scenario, faults: [] }, failure, { fromMs, toMs: fromMs + FAILURE_MS });
+
+async function finished(runs: Runs, task: PlannedRun): Promise<FinishedRun | string> {
+  await runs.runAffordable([task]);
+  return completeRun(runs, task);
+}
+
+async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): Promise<Survival> {
+  const run = experiment.tooLarge ?? (await finished(runs, experiment.broken));
+  if (typeof run === "string") return notRun(runs, experiment, run);
+  const all = readingsOf(experiment, run);
+  const isBeyondFile = experiment.judged.toMs > (runs.scenarioAt([]) as Scenario).run.to;
+  const mayBeUsual = ({ addedFor, isOfPeak }: Reading) =>
+    addedFor !== undefined || (isBeyondFile && !isOfPeak);
+  const bad = all.filter(isBad);
+  const isSure = bad.some((reading) => reading.isMissed && !mayBeUsual(reading));
+  const needsUsual =
+    (bad.length > 0 || lostMessages(experiment, run.result) > 0) && !(depth === "screen" && isSure);
+  const usual = needsUsual ? await finished(runs, experiment.baseline) : undefined;
+  if (typeof usual === "string") return notRun(runs, experiment, usual);
+  const usualReadings = usual ? readingsOf(experiment, usual) : [];
+  const own = all.filter((reading) => {
+    const before = usualReadings.find(({ figure }) => figure.id === reading.figure.id);
+    if (before === undefined || !mayBeUsual(reading)) return true;
+    // Beyond the file's end, its last traffic may be too much even without a failure.
+    if (reading.addedFor === undefined) return !(before.isGrowing && isBad(before));
+    return (before.value ?? 1) - (reading.value ?? 0) >= NOTABLE_LOSS;
+  });
+  const found = survivalOf(runs, experiment, own, run, usual);
+  const wantsMore = own.some(({ goesOn, doubt, isGrowing, isThin }) => {
+    if (depth === "screen") return goesOn && doubt !== undefined && !isBeyondFile;
+    return goesOn && (doubt !== undefined || isGrowing || (isThin && depth === "gate"));
+  });
+  const longer = found.state !== "missed" && wantsMore ? experiment.longer() : undefined;
+  return longer === undefined ? found : follow(runs, longer, depth);
+}
+
+const notRun = (runs: Runs, experiment: LastingExperiment, why: string): Survival => ({
+  ...{ state: "untested", why, isMissing: true, goals: [], judged: [], lagging: [] },
+  ...{ loss: 0, answered: 0, lostRecords: 0, experiment },
+  flags: () => plannedFlags(runs, experiment),
+});
+
+/** The options with which `hongbao run` makes an experiment, with its goals from `within` on. */
+export function plannedFlags(runs: Runs, experiment: LastingExperiment): string[] {
+  const goals = experiment.goals.filter(({ goal, isOfPeak }) => !isOfPeak && !isByTrend(goal));
+  return flagsWith(runs, experiment, goals);
+}
+
+function flagsWith(runs: Runs, experiment: LastingExperiment, goals: readonly LastingGoal[]): string[] {
+  const { broken } = experiment;
+  const budgets = goals.map(({ goal: { id, max }, figureId }) => {
+    const measured = broken.scenario.budgets.find((budget) => budget.id === figureId);
+    return { ...measured, id, max } as Budget;
+  });
+  return flagsOf(runs, broken, setWithGoals(runs, experiment, budgets));
+}
+
+/** Messages that nothing will repair. The run with a repair judges lost writes, which come at the start of a failure. */
+const lostMessages = ({ broken }: LastingExperiment, result: Result): number =>
+  broken.scenario.queues.reconciliation.enabled ? 0 : inBooks(result, lostRecords);
+
+function survivalOf(
+  runs: Runs,
+  experiment: LastingExperiment,
+  readings: readonly Reading[],
+  run: FinishedRun,
+  usual: FinishedRun | undefined,
+): Survival {
+  const { broken, judged, timing } = experiment;
+  const counts = reportedSteps(broken.scenario).map(({ name }) => {
+    const [now, before] = [run, usual].map((one) => one && outcomesIn(one, counterId("any", name), judged));
+    return { now: now ?? { all: 0, lost: 0 }, before: before ?? { all: 0, lost: 0 } };
+  });
+  const lost = usual
+    ? beyondChance(lostMessages(experiment, run.result), lostMessages(experiment, usual.result), broken.k)
+    : 0;
+  const [missed, open] = [
+    readings.filter((one) => one.isMissed),
+    readings.filter((one) => one.doubt !== undefined),
+  ];
+  const goals = [...new Set((missed.length > 0 ? missed : open).map(({ id }) => id))];
+  const judgement = (): Pick<Survival, "state" | "why"> => {
+    const ifBroken = `if the part stays broken for ${durationText(timing.forMs)}`;
+    if (missed.length > 0)
+      return { state: "missed", why: `goals missed ${ifBroken}: ${listText(goals, 12)}` };
+    if (lost > 0) return { state: "missed", why: `${wholeText(lost)} messages are lost ${ifBroken}` };
+    const overload =
+      overloadIn(experiment) ?? open.find(({ isUnsettled, goesOn }) => isUnsettled && goesOn)?.doubt;
+    if (overload !== undefined) return { state: "overloaded", why: overload };
+    return { state: open.length > 0 ? "undecided" : "met", why: open[0]?.doubt };
+  };
+  const watched = experiment.goals.map(({ goal }) => queueBehind(goal));
+  return {
+    ...judgement(),
+    ...{ goals, experiment, isMissing: false, lostRecords: lost },
+    judged: readings.flatMap(({ goal, value }) => (value === null ? [] : goal.id)),
+    loss: max(counts, ({ now, before }) => moreLost(now, before)) ?? 0,
+    answered:
+      1 - lostShare({ all: sum(counts, ({ now }) => now.all), lost: sum(counts, ({ now }) => now.lost) }),
+    lagging: laggingQueues(run.result).filter((queue) => !watched.includes(queue)),
+    flags: () => flagsWith(runs, experiment, decidingGoals(readings)),
+  };
+}
+
+const laggingQueues = (result: Result): string[] => [
+  ...stuckQueues(result),
+  ...Object.entries(result.books ?? {}).flatMap(([queue, { missing }]) => (missing > 0 ? queue : [])),
+];
+
+/** Each goal once, in the window that misses it. A goal on a trend is left out while its queue keeps up, because its value says nothing then. */
+function decidingGoals(readings: readonly Reading[]): Reading[] {
+  return [...new Set(readings.map(({ goal }) => goal.id))].flatMap((id) => {
+    const own = readings.filter(({ goal }) => goal.id === id);
+    const deciding = own.find((one) => one.isMissed) ?? own.find(({ isOfPeak }) => !isOfPeak);
+    return deciding === undefined || (isByTrend(deciding.goal) && !isBad(deciding)) ? [] : deciding;
+  });
+}
+
+/** A wait that grows by this share of the time earns a longer run, even if that may be chance. */
+const GROWING = 0.01;
+
+type Reading = ReturnType<typeof readingOf>;
+
+const isBad = ({ isMissed, doubt }: Reading): boolean => isMissed || doubt !== undefined;
+
+const readingsOf = ({ goals, judged }: LastingExperiment, { replication }: FinishedRun): Reading[] =>
+  goals.flatMap((one) =>
+    replication.budgets
+      .filter((figure) => budgetIdOf(figure) === one.figureId)
+      .map((figure) => readingOf(one, figure, judged.toMs)),
+  );
+
+function readingOf(lasting: LastingGoal, figure: Figure, endMs: number) {
+  const { goal, figureId, isOfPeak } = lasting;
+  const id = goal.id + figure.id.slice(figureId.length);
+  const { value, unsettled } = verdictOn(figure, goal);
+  const reachesEnd = !("when" in goal) || (goal.when?.to ?? endMs) >= endMs;
+  const slices = figure.parts.flatMap((part) => part.slices);
+  // Of too few samples, the worst counts.
+  const seen =
+    value === null ? { ...figure, samplesMin: 1, ...(figure.take !== "mean" && { take: 1 }) } : figure;
+  const isClose = !isByTrend(goal) && isBeyondLimit(seen, goal);
+  const doubt =
+    (reachesEnd ? unsettled : undefined) ??
+    (isClose ? `${id} is close to its limit, or has too few samples` : undefined);
+  return {
+    ...{ ...lasting, id, figure, value },
+    isMissed: isMissed(figure, goal) && (!isByTrend(goal) || unsettled !== undefined),
+    doubt: isOfPeak ? undefined : doubt,
+    isUnsettled: unsettled !== undefined,
+    /** Whether a longer run can change it. Writes are lost at the start of a failure. */
+    goesOn: reachesEnd && goal.figure !== "rpo" && goal.figure !== "lostWrites",
+    isGrowing: reachesEnd && (figure.waits ?? []).some(({ grownMs, apartMs }) => grownMs > GROWING * apartMs),
+    isThin: value === null && slices.length === 1 && (slices[0]?.samples ?? 0) > 0,
+  };
+}

@@ -1,0 +1,51 @@
+import { range } from "d3-array";
+import { setNames } from "../names.ts";
+import { campusesOfReplicas, campusesOfSets, campusesTakenBy } from "../places/locations.ts";
+import type { Fault, Scenario } from "../scenario.ts";
+import { instancesHit, instancesOf } from "./instances.ts";
+
+/** The instances of named databases and the replicas of sets, with the names of their series: "db/us-b", "set-00/2". */
+export function allReplicas(scenario: Scenario) {
+  const homes = campusesOfSets(scenario);
+  return [
+    ...Object.entries(scenario.databases ?? {}).flatMap(([of, database]) =>
+      instancesOf(scenario, database).map(({ name, campus }, number) => ({
+        of,
+        number,
+        campus,
+        name: `${of}/${name}`,
+      })),
+    ),
+    ...setNames(scenario).flatMap((of, set) =>
+      campusesOfReplicas(scenario, homes[set] ?? "").map((campus, number) => ({
+        of,
+        number,
+        campus,
+        name: `${of}/${number}`,
+      })),
+    ),
+  ];
+}
+
+/** The replicas that faults break themselves, or take with their place. A cut line breaks none. */
+export function replicasHitBy(faults: readonly Fault[], scenario: Scenario) {
+  const numbersHit = (fault: Fault, of: string): readonly number[] => {
+    switch (fault.kind) {
+      case "loseServers":
+      case "grayService":
+        return fault.service === of ? instancesHit(scenario, fault) : [];
+      case "crashReplica":
+        return fault.set === of ? [fault.replica] : [];
+      case "slowReplicas":
+        if (!(fault.sets === "all" ? setNames(scenario) : fault.sets).includes(of)) return [];
+        return fault.replica === undefined ? range(scenario.sets.storage.replicas) : [fault.replica];
+      default:
+        return [];
+    }
+  };
+  return allReplicas(scenario).filter(({ of, number, campus }) =>
+    faults.some(
+      (fault) => campusesTakenBy(fault, scenario).includes(campus) || numbersHit(fault, of).includes(number),
+    ),
+  );
+}
