@@ -70,6 +70,8 @@ const SLOW = [
   "cli/window-options",
   "databases/own-writes",
   "execute/executors",
+  "experiment/laws",
+  "experiment/verdicts",
   "fit/crowding",
   "fit/fit",
   "fit/fitted-files",

@@ -16,8 +16,6 @@ export interface Guess {
   /** It has the margin that a proof needs. */
   readonly good: number;
   readonly bad: number;
-  /** Whether a figure leaps at the limit. */
-  readonly isLeap: boolean;
   /** The part of the run that was enough to find it. */
   readonly window: Window;
 }
@@ -27,8 +25,8 @@ const EVENTS_MIN = 500_000;
 export const EVENTS_MAX = 30e6;
 /** The limit is looked for up to this multiple of the load at which a part should be full, and to this share. */
 const [REACH, CLOSE] = [1.5, 0.03];
-/** Factors on the limit: where a proof is likely to pass, if figures grow gradually and if they leap, and where a goal is clearly missed. */
-const [BELOW, BELOW_LEAP, ABOVE] = [0.95, 0.98, 1.03];
+/** Factors on the limit: where a check is soon decided, and where a goal is clearly missed. */
+const [BELOW, ABOVE] = [0.94, 1.03];
 /** A single run is enough to show a miss by this logarithm. */
 const FAR = Math.log(2);
 
@@ -65,7 +63,7 @@ export async function aroundFull(
   await tested.test([good], 1);
   if (!tested.holds(good)) return undefined;
   await tested.test([bad], 1);
-  return tested.breaks(bad) ? { good, bad, isLeap: false, window: trials.setup.window } : undefined;
+  return tested.breaks(bad) ? { good, bad, window: trials.setup.window } : undefined;
 }
 
 /**
@@ -108,15 +106,14 @@ export async function guessLimit(
   if (typeof pair === "string" || !cheap.breaks(pair.bad)) return undefined;
 
   const { at } = bracketOf(cheap, pair.good, pair.bad);
-  const isLeap = leapsBetween(cheap, cheap.broken(pair.bad), pair.good, pair.bad);
   const testedNear = (load: number) =>
     tested.values.find((x) => span.areClose(x, load, CLOSE / 2)) ?? span.snap(load);
   const [good, bad] = [
-    Math.max(from, testedNear((isLeap ? BELOW_LEAP : BELOW) * at)),
+    Math.max(from, testedNear(BELOW * at)),
     testedNear(ABOVE * at),
   ];
   await tested.test([good, bad], 1);
   const misses = tested.broken(bad).map((goal) => tested.reading(goal, bad).excess.log);
   if (misses.length > 0 && Math.max(...misses) < FAR) await tested.test([bad], SEEDS);
-  return tested.holds(good) && tested.breaks(bad) ? { good, bad, isLeap, window } : undefined;
+  return tested.holds(good) && tested.breaks(bad) ? { good, bad, window } : undefined;
 }

@@ -37,7 +37,8 @@ export async function search(
     ? { bracket: bracketOf(tested, guess.good, guess.bad), badEnd: guess.bad, isTight: true }
     : await narrowLimit(tested, endSeeds, PROOF_SEEDS);
   if (typeof near === "string") return noLimit(tested, near);
-  const proof = await prove(tested, near.bracket, guess?.isLeap);
+  // A guess keeps away from the edge at which a figure may leap.
+  const proof = await prove(tested, near.bracket, guess ? false : undefined);
   const { proven, bracket: narrowed } = await withAsked(tested, near.bracket, proof, asked);
   const first = { ...near, bracket: narrowed };
   // The seeds of the proof may have moved the limit.

@@ -118,8 +118,8 @@ export class Peaks {
   }
 
   /** The busiest minute, and the peaks of those of the file's own requests that use the part. */
-  ofRequests(failure: Failure, withinMs: number, firstMs = this.busiestMs): Starts {
-    const found: Starts = { starts: [firstMs], tooEarly: [] };
+  ofRequests(failure: Failure, withinMs: number): Starts {
+    const found: Starts = { starts: [this.busiestMs], tooEarly: [] };
     for (const { name, atMs, coveredFrom } of this.peaksFor(withinMs).ofRequests) {
       const isCovered = found.starts.some((ms) => coveredFrom(ms) >= COVERED);
       if (isCovered || !isAmong(failure, this.reach.get(name)?.loads)) continue;
@@ -129,14 +129,14 @@ export class Peaks {
     return found;
   }
 
-  /** As `ofRequests`, but the first start has the spare judged at the peak of all traffic. */
+  /** As `ofRequests`, and a start that has the spare judged at the peak of all traffic. */
   ofAllTraffic(failure: Failure, withinMs: number): Starts {
     const { name, atMs, coveredFrom } = this.peaksFor(withinMs).all;
-    const firstMs = coveredFrom(this.busiestMs) >= ALL_COVERED ? this.busiestMs : atMs;
-    const { starts, tooEarly } = this.ofRequests(failure, withinMs, firstMs);
+    const { starts, tooEarly } = this.ofRequests(failure, withinMs);
+    if (starts.some((ms) => coveredFrom(ms) >= ALL_COVERED)) return { starts, tooEarly };
     // The file's own requests have peaks of their own.
-    const isEarly = !hasOnlyCustomRequests(this.scenario) && coveredFrom(firstMs) < COVERED;
-    return { starts, tooEarly: isEarly ? [name] : tooEarly };
+    const isEarly = !hasOnlyCustomRequests(this.scenario) && coveredFrom(atMs) < COVERED;
+    return { starts: [...starts, atMs], tooEarly: isEarly ? [name] : tooEarly };
   }
 
   private peaksFor(withinMs: number) {

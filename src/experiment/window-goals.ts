@@ -1,3 +1,4 @@
+import { provokedBudgets } from "../scenario/budgets/provoked.ts";
 import { budgetIdOf } from "../answer/first/goal-words.ts";
 import type { GoalsByWindow } from "../result/ask/failures.ts";
 import { budgetFigure } from "../result/figures/budget-figures.ts";
@@ -26,15 +27,6 @@ export const isTimed = ({ figure }: Budget): boolean =>
 const hasPeriod = (budget: Budget): boolean => "when" in budget && budget.when !== undefined;
 
 export const fitsWindows = (budget: Budget): boolean => isTimed(budget) && !hasPeriod(budget);
-
-/** Figures that stay at 0 unless a part fails. */
-const PROVOKED: readonly Budget["figure"][] = ["rto", "rpo", "lostWrites", "blastRadius"];
-
-/** The budgets that can get their verdicts from the failures which provoke them. */
-export const provokedBudgets = ({ budgets }: Scenario): Budget[] =>
-  budgets.filter(
-    (budget) => PROVOKED.includes(budget.figure) && budget.severity !== "off" && !hasPeriod(budget),
-  );
 
 export const provokedId = (id: string): string => `provoked:${id}`;
 

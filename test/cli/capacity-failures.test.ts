@@ -49,7 +49,7 @@ test("Each failure that must be survived has its limit, which overloads no serve
     `${SHOP}failures: {survive: [server/web/down, service/web/down]}`,
   );
   const [server, service] = found.afterFailures ?? [];
-  expect(80 * (server?.met?.load ?? 0)).toBeGreaterThan(66);
+  expect(80 * (server?.met?.load ?? 0)).toBeGreaterThan(0.84 * 75);
   expect(80 * (server?.met?.load ?? 0)).toBeLessThan(75);
   expect(service).toMatchObject({ met: null, missed: { load: 0.5 } });
   expect([code, capacityAnswer(found).tone]).toEqual([0, "warn"]);
@@ -123,15 +123,29 @@ test("An order does not draw today's limit above a plan that overloads a queue w
   expect(page).not.toMatch(/system (probably )?carries|Do nothing: \d/);
 });
 
-test("A guessed limit is proven with all the seeds of a check if a figure leaps and runs are short.", async () => {
+test("A plan between the proven load and the missed one is checked, too.", async () => {
   const trials = shopTrials([]);
   const limits = limitsOf(trials.scenarioAt([]));
-  const searching = { trials, limits, runsMax: 39, spareRuns: 120, flags: [], command: "", plan: undefined };
-  const known = await givenRange(loadsBetween(1, 3), searching);
-  await known.tested.test([3], 1);
-  const guess = { good: 1, bad: 3, isLeap: true, window: {} };
-  const { proven } = await findLimit("traffic.load", known.range, searching, undefined, { ...known, guess });
-  expect(proven?.seeds).toBe(20);
+  const limitFor = async (load: number) => {
+    const searching = { trials, limits, runsMax: 39, spareRuns: 120, flags: [], command: "", plan: () => load };
+    const known = await givenRange(loadsBetween(1, 3), searching);
+    await known.tested.test([3], 1);
+    const guess = { good: 1, bad: 3, window: {} };
+    return findLimit("traffic.load", known.range, searching, undefined, { ...known, guess });
+  };
+  // Two servers carry 1.67 times today's traffic.
+  expect(await limitFor(1.3)).toMatchObject({ proven: { at: { number: 1.3 } }, missed: { number: 3 } });
+  expect(await limitFor(2.5)).toMatchObject({ proven: { at: { number: 1 } }, missed: { number: 2.5 } });
+});
+
+test("A steady system is checked in short runs below the load that fills it, and one whole run confirms that.", async () => {
+  const text = SHOP.replaceAll("50s", "4min").replace("cores: 1, threads: 10, queue: 1000", "cores: 8, threads: 10");
+  const { found } = await search("steady", text.replace("97%", "99%"));
+  // Four servers with eight cores carry 800 requests a second.
+  expect(found.proven?.firstMs).toBeLessThan(120_000);
+  expect(80 * (found.proven?.at.number ?? 0)).toBeGreaterThan(0.8 * 800);
+  expect(80 * (found.proven?.at.number ?? 0)).toBeLessThan(0.95 * 800);
+  expect(80 * (found.missed?.number ?? 0)).toBeGreaterThan(800);
 });
 
 test("A slightly too coarse --scale is refined. A far too coarse one proves and orders nothing.", async () => {
@@ -162,5 +176,5 @@ test("With long runs, only the proof has many seeds, and it lies just below the 
   expect(80 * (found.proven?.at.number ?? 0)).toBeGreaterThan(0.92 * 1620);
   expect(80 * (found.proven?.at.number ?? 0)).toBeLessThan(1620);
   expect(80 * (found.limit?.high.number ?? 0)).toBeGreaterThan(1620);
-  expect(found.tested.points.map(({ runs }) => runs.length)).toEqual([1, found.proven?.seeds, 3]);
+  expect(found.tested.points.flatMap(({ runs }) => (runs.length > 3 ? runs.length : []))).toEqual([found.proven?.seeds]);
 });

@@ -50,11 +50,7 @@ export async function rowsOf(
 /** Adds the case with less work, from the first row to the first that is enough for it. */
 export async function addLessWork(purchases: Purchases, rows: readonly Row[], less: Case): Promise<void> {
   for (const { layout, outcomes } of rows) {
-    const outcome = await purchases.outcome(
-      layout,
-      less,
-      outcomes[0]?.cell.verdict === "met" ? "clear" : "check",
-    );
+    const outcome = await purchases.outcome(layout, less, "clear");
     outcomes.push(outcome);
     if (outcome.isEnough) return;
   }

@@ -1,3 +1,4 @@
+import { provokedBudgets } from "../budgets/provoked.ts";
 import type { Span } from "../../result/span.ts";
 import { isActiveFault, isWithin, periodOfFault } from "../names.ts";
 import { faultText } from "../parts/faults.ts";
@@ -42,4 +43,8 @@ export function bearsOn({ fault, budget: own }: Untested, budget: Budget, period
 export const untestedText = ({ path, fault, budget, why, key, isPartial }: Untested): string =>
   `${path} (${fault === undefined ? `${budget?.figure}) ${isPartial ? "is incomplete" : "cannot move"}` : `${faultText(fault)}) acts on nothing`}: ${why}. It needs ${key}`;
 
-export const notesOnUntested = (scenario: Scenario): string[] => untestedIn(scenario).map(untestedText);
+/** A gate may provoke a budget in place of a written fault. If it does not, the verdict has the note. */
+export function notesOnUntested(scenario: Scenario): string[] {
+  const byGate = scenario.failures && scenario.faults.length === 0 ? provokedBudgets(scenario) : [];
+  return untestedIn(scenario).flatMap((gap) => (gap.budget && byGate.includes(gap.budget) ? [] : untestedText(gap)));
+}

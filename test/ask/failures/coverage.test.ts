@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { runOf } from "../../../src/ask/edge/trouble.ts";
-import { gateRunOf } from "../../../src/ask/failures/gate.ts";
+import { Gate } from "../../../src/ask/failures/gate.ts";
 import { surveyFailures } from "../../../src/ask/failures/survey.ts";
 import { judgeFailure } from "../../../src/check/judge-failure.ts";
 import { requiredFailures } from "../../../src/scenario/failures/required.ts";
@@ -10,9 +10,9 @@ import { shop, shopTrials } from "./surveyed.ts";
 async function verdicts(gate: string, ...more: string[]) {
   const sets = [`failures={${gate}}`, ...more];
   const scenario = shop(sets);
-  const required = requiredFailures(scenario);
-  const survey = await surveyFailures(shopTrials(sets), { failures: required.map(({ failure }) => failure) });
-  return required.map((entry) => judgeFailure([gateRunOf(entry, survey, scenario)], undefined).verdict);
+  const gated = new Gate(requiredFailures(scenario), (flags) => flags.join(" "));
+  await gated.addSeed(shopTrials(sets), "1");
+  return gated.rows.map((row) => gated.verdictOf(row).verdict);
 }
 
 const STOCK = "survive: [server/stock/down]";
@@ -48,7 +48,7 @@ test("core requests have to survive even without a goal", async () => {
   expect(await verdicts(gate, "requests.buy.core=false")).toEqual(["pass"]);
 });
 
-test("if calls stay in uneven zones, a server fails in each", async () => {
+test("if calls stay in their zones, a server fails in each", async () => {
   const zones = [
     "regions=[{id: us, users: 100%, campuses: [a, b]}]",
     "traffic.browse.background.0.rate=32/s",
@@ -65,12 +65,12 @@ test("the first cell of a region does not stand for a cell with fewer servers", 
     "sets.count=4",
     "services.stock={shards: sets, servers: 6, threads: 10, does: [logic: 2ms]}",
   ];
-  expect(await verdicts("survive: [server/stock.eu/down]", ...cells)).toEqual(["undecided"]);
+  expect(await verdicts("survive: [server/stock.eu/down]", ...cells)).toEqual(["pass", "fail"]);
 });
 
 test.each([
-  ["set-00", [true, false]],
-  ["*", [true]],
+  ["set-00", [true, false, false]],
+  ["*", [true, true, true]],
 ])("an accepted risk of %s covers no other set", (part, accepted) => {
   const gate = `failures={survive: [set/*/down], accept: [{failure: set/${part}/down, as: no spare, upTo: 50%, why: small}]}`;
   const required = requiredFailures(shop(["sets.count=3", "services.stock.does=[read: 1]", gate]));
