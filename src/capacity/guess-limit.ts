@@ -1,5 +1,5 @@
 import { SEEDS } from "../ask/base-run.ts";
-import { bracketOf, leapsBetween } from "../ask/limit/bracket.ts";
+import { bracketOf } from "../ask/limit/bracket.ts";
 import { searchNear } from "../ask/limit/search.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
@@ -108,10 +108,7 @@ export async function guessLimit(
   const { at } = bracketOf(cheap, pair.good, pair.bad);
   const testedNear = (load: number) =>
     tested.values.find((x) => span.areClose(x, load, CLOSE / 2)) ?? span.snap(load);
-  const [good, bad] = [
-    Math.max(from, testedNear(BELOW * at)),
-    testedNear(ABOVE * at),
-  ];
+  const [good, bad] = [Math.max(from, testedNear(BELOW * at)), testedNear(ABOVE * at)];
   await tested.test([good, bad], 1);
   const misses = tested.broken(bad).map((goal) => tested.reading(goal, bad).excess.log);
   if (misses.length > 0 && Math.max(...misses) < FAR) await tested.test([bad], SEEDS);

@@ -1,9 +1,9 @@
-import { provokedBudgets } from "../scenario/budgets/provoked.ts";
 import { budgetIdOf } from "../answer/first/goal-words.ts";
 import type { GoalsByWindow } from "../result/ask/failures.ts";
 import { budgetFigure } from "../result/figures/budget-figures.ts";
 import type { Goal, Step } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
+import { provokedBudgets } from "../scenario/budgets/provoked.ts";
 import { coveredSteps } from "../scenario/budgets/uncovered-requests.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
 import { reportedSteps } from "../scenario/steps.ts";

@@ -2,7 +2,6 @@ import { expect, test } from "vitest";
 import { withRequired } from "../../src/ask/goals.ts";
 import { type FailureCase, failureCases } from "../../src/capacity/failure-cases.ts";
 import { peakWindow } from "../../src/capacity/peak.ts";
-import { overloadAfter } from "../../src/experiment/lost-servers.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 
@@ -19,10 +18,7 @@ const rush = (at: string) =>
   `traffic.page.rounds=[{name: sale, at: ${at}, frames: [{after: 0s, rate: 0/s}, {after: 10s, rate: 9k/s}, {after: 20s, rate: 0/s}]}]`;
 
 const casesOf = (more = "", ...sets: string[]) =>
-  failureCases(withRequired(scenarioOf(SHOP + more, sets)) as Scenario) as [
-    FailureCase,
-    ...FailureCase[],
-  ];
+  failureCases(withRequired(scenarioOf(SHOP + more, sets)) as Scenario) as [FailureCase, ...FailureCase[]];
 
 test("The cases are the failures to survive, or else the largest campus, or else a server.", () => {
   expect(casesOf()).toMatchObject([{ id: "server/web/down", isRequired: false }]);
@@ -34,7 +30,11 @@ test("The cases are the failures to survive, or else the largest campus, or else
 });
 
 test("Like parts are one case, which has the rows of them all.", () => {
-  const [one, ...others] = casesOf("sets: {count: 3}\nfailures: {survive: [cell/*/down]}", "services.web.shards=sets", "services.web.servers=6");
+  const [one, ...others] = casesOf(
+    "sets: {count: 3}\nfailures: {survive: [cell/*/down]}",
+    "services.web.shards=sets",
+    "services.web.servers=6",
+  );
   expect([one.rows.length, others]).toEqual([3, []]);
 });
 

@@ -32,7 +32,9 @@ test.each([
 test("A fault of a named cell hurts that cell, and no other.", async () => {
   const budget = "budgets=[{id: blast, figure: blastRadius, max: 25%}]";
   const { series, goals } = await run(withFault("cell: set-02", budget));
-  const hurt = Object.entries(series.parts.sets ?? {}).filter(([, { failedShare = [] }]) => failedShare.some(Boolean));
+  const hurt = Object.entries(series.parts.sets ?? {}).filter(([, { failShare = [] }]) =>
+    failShare.some(Boolean),
+  );
   expect([hurt.map(([set]) => set), goals?.[0]?.value]).toEqual([["set-02"], 0.25]);
 });
 

@@ -127,7 +127,15 @@ test("A plan between the proven load and the missed one is checked, too.", async
   const trials = shopTrials([]);
   const limits = limitsOf(trials.scenarioAt([]));
   const limitFor = async (load: number) => {
-    const searching = { trials, limits, runsMax: 39, spareRuns: 120, flags: [], command: "", plan: () => load };
+    const searching = {
+      trials,
+      limits,
+      runsMax: 39,
+      spareRuns: 120,
+      flags: [],
+      command: "",
+      plan: () => load,
+    };
     const known = await givenRange(loadsBetween(1, 3), searching);
     await known.tested.test([3], 1);
     const guess = { good: 1, bad: 3, window: {} };
@@ -139,7 +147,10 @@ test("A plan between the proven load and the missed one is checked, too.", async
 });
 
 test("A steady system is checked in short runs below the load that fills it, and one whole run confirms that.", async () => {
-  const text = SHOP.replaceAll("50s", "4min").replace("cores: 1, threads: 10, queue: 1000", "cores: 8, threads: 10");
+  const text = SHOP.replaceAll("50s", "4min").replace(
+    "cores: 1, threads: 10, queue: 1000",
+    "cores: 8, threads: 10",
+  );
   const { found } = await search("steady", text.replace("97%", "99%"));
   // Four servers with eight cores carry 800 requests a second.
   expect(found.proven?.firstMs).toBeLessThan(120_000);
@@ -176,5 +187,7 @@ test("With long runs, only the proof has many seeds, and it lies just below the 
   expect(80 * (found.proven?.at.number ?? 0)).toBeGreaterThan(0.92 * 1620);
   expect(80 * (found.proven?.at.number ?? 0)).toBeLessThan(1620);
   expect(80 * (found.limit?.high.number ?? 0)).toBeGreaterThan(1620);
-  expect(found.tested.points.flatMap(({ runs }) => (runs.length > 3 ? runs.length : []))).toEqual([found.proven?.seeds]);
+  expect(found.tested.points.flatMap(({ runs }) => (runs.length > 3 ? runs.length : []))).toEqual([
+    found.proven?.seeds,
+  ]);
 });

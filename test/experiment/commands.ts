@@ -40,8 +40,16 @@ export function commands() {
     },
     /** The goals that a printed `hongbao run` misses. */
     async missedBy(name: string, command: string | null | undefined): Promise<string[]> {
-      const options = optionsOf(command ?? "", ["scale", "from", "to", "seed"]).flatMap((option) => option.split(" "));
-      await call("run", name, ["--no-report", "--no-why", ...out("run"), ...options, ...setFlags(setsOf(command ?? ""))]);
+      const options = optionsOf(command ?? "", ["scale", "from", "to", "seed"]).flatMap((option) =>
+        option.split(" "),
+      );
+      await call("run", name, [
+        "--no-report",
+        "--no-why",
+        ...out("run"),
+        ...options,
+        ...setFlags(setsOf(command ?? "")),
+      ]);
       const { goals = [] } = decodeResult(readFileSync(join(folder, "run", "result.json"), "utf8"));
       return goals.flatMap(({ id, isKept }) => (isKept === false ? id : []));
     },

@@ -77,7 +77,10 @@ test("No row passes if the same fault, written without a repair, misses a goal a
         ...["up", "age", "lag"].map((id) => `budgets.${id}.when={from: ${atMs + withinMs}ms, to: ${toMs}ms}`),
       ]);
       const { goals = [] } = await trials.resultOf({ scenario, seed: String(number), toMs });
-      expect(goals.filter(({ isKept }) => isKept === false), `system ${number}`).toEqual([]);
+      expect(
+        goals.filter(({ isKept }) => isKept === false),
+        `system ${number}`,
+      ).toEqual([]);
     }
   }
   expect(seen.passed).toBeGreaterThanOrEqual(5);

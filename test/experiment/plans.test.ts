@@ -35,7 +35,11 @@ function setup(id: string, sets: readonly string[]) {
 function planOf(id: string, ...sets: string[]) {
   const { trials, failure } = setup(id, sets);
   const { experiments, untested } = new LastingPlanner(trials).plan(failure, "1");
-  return { first: experiments[0] as LastingExperiment, judged: experiments.map(({ judged }) => judged.fromMs), untested };
+  return {
+    first: experiments[0] as LastingExperiment,
+    judged: experiments.map(({ judged }) => judged.fromMs),
+    untested,
+  };
 }
 
 const SERVER = "server/web/down";
@@ -43,19 +47,28 @@ const SERVER = "server/web/down";
 test("A spare is judged at the peak, unless that comes too early.", () => {
   expect(planOf(SERVER, rush("5min")).judged).toContain(300_000);
   expect(planOf(SERVER, rush("5min"), "failures={survive: [server], within: 5s}").judged).toContain(300_000);
-  expect([planOf(SERVER).untested, planOf(SERVER, rush("0s")).untested]).toEqual([undefined, expect.any(String)]);
+  expect([planOf(SERVER).untested, planOf(SERVER, rush("0s")).untested]).toEqual([
+    undefined,
+    expect.any(String),
+  ]);
 });
 
 test("A goal for a later period gets its own start, unless the file's faults may have chosen that period.", () => {
   const late = "budgets=[{id: late, figure: availability, min: 99%, when: {from: 8min, to: 9min}}]";
   expect(planOf(SERVER, late).judged).toEqual([60_000, 510_000]);
-  expect(planOf(SERVER, late, "faults=[{kind: loseServers, service: web, at: 7min, for: 9s}]").judged).toEqual([60_000]);
+  expect(
+    planOf(SERVER, late, "faults=[{kind: loseServers, service: web, at: 7min, for: 9s}]").judged,
+  ).toEqual([60_000]);
 });
 
 test("A run is lengthened twice at most, and only up to 300,000 requests.", () => {
   const lengths = (one: LastingExperiment | undefined): number[] =>
     one === undefined ? [] : [(one.judged.toMs - one.judged.fromMs) / 60_000, ...lengths(one.longer())];
-  expect([0.1, 1, 4].map((load) => lengths(planOf(SERVER, `traffic.load=${load}`).first))).toEqual([[2, 8, 32], [2, 8], [2]]);
+  expect([0.1, 1, 4].map((load) => lengths(planOf(SERVER, `traffic.load=${load}`).first))).toEqual([
+    [2, 8, 32],
+    [2, 8],
+    [2],
+  ]);
 });
 
 test("A single server is simulated at scale 1/1.", () => {
@@ -75,7 +88,10 @@ test("A lost campus takes the servers that a run has placed there.", async () =>
   const { scenario, trials, failure } = setup("campus/a/down", sets);
   const { topology } = await trials.resultOf({ scenario, seed: "1", toMs: 1000 });
   expect(topology.servers).toEqual({ web: ["a"], api: ["b"] });
-  expect(lostServers(scenario, failure)).toMatchObject([{ service: "web", lost: 1 }, { service: "api", lost: 0 }]);
+  expect(lostServers(scenario, failure)).toMatchObject([
+    { service: "web", lost: 1 },
+    { service: "api", lost: 0 },
+  ]);
 });
 
 test("A goal on lag leaves out the replica that the experiment breaks, and no other.", () => {
@@ -91,7 +107,9 @@ test("A goal on lag leaves out the replica that the experiment breaks, and no ot
 
 test("With only packets, the gate tries one of like sets, and those that a budget names.", () => {
   const parts = (...sets: string[]) =>
-    requiredFailures(smallNight("failures={survive: [set/*/down]}", ...sets)).map(({ failure }) => failure.part);
+    requiredFailures(smallNight("failures={survive: [set/*/down]}", ...sets)).map(
+      ({ failure }) => failure.part,
+    );
   const named = "budgets=[{id: lag, figure: lag, sets: [set-02], max: 1s}]";
   expect(parts("budgets=[]")).not.toContain("set-02");
   expect(parts(named)).toEqual(expect.arrayContaining([...parts("budgets=[]"), "set-02"]));

@@ -6,5 +6,6 @@ const PROVOKED: readonly Budget["figure"][] = ["rto", "rpo", "lostWrites", "blas
 /** The budgets that can get their verdicts from the failures which provoke them. */
 export const provokedBudgets = ({ budgets }: Scenario): Budget[] =>
   budgets.filter(
-    (budget) => PROVOKED.includes(budget.figure) && budget.severity !== "off" && !("when" in budget && budget.when),
+    (budget) =>
+      PROVOKED.includes(budget.figure) && budget.severity !== "off" && !("when" in budget && budget.when),
   );

@@ -1,5 +1,5 @@
-import { provokedBudgets } from "../budgets/provoked.ts";
 import type { Span } from "../../result/span.ts";
+import { provokedBudgets } from "../budgets/provoked.ts";
 import { isActiveFault, isWithin, periodOfFault } from "../names.ts";
 import { faultText } from "../parts/faults.ts";
 import type { Budget, Fault, Scenario } from "../scenario.ts";
@@ -46,5 +46,7 @@ export const untestedText = ({ path, fault, budget, why, key, isPartial }: Untes
 /** A gate may provoke a budget in place of a written fault. If it does not, the verdict has the note. */
 export function notesOnUntested(scenario: Scenario): string[] {
   const byGate = scenario.failures && scenario.faults.length === 0 ? provokedBudgets(scenario) : [];
-  return untestedIn(scenario).flatMap((gap) => (gap.budget && byGate.includes(gap.budget) ? [] : untestedText(gap)));
+  return untestedIn(scenario).flatMap((gap) =>
+    gap.budget && byGate.includes(gap.budget) ? [] : untestedText(gap),
+  );
 }

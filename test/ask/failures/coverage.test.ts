@@ -1,8 +1,6 @@
 import { expect, test } from "vitest";
 import { runOf } from "../../../src/ask/edge/trouble.ts";
 import { Gate } from "../../../src/ask/failures/gate.ts";
-import { surveyFailures } from "../../../src/ask/failures/survey.ts";
-import { judgeFailure } from "../../../src/check/judge-failure.ts";
 import { requiredFailures } from "../../../src/scenario/failures/required.ts";
 import { shop, shopTrials } from "./surveyed.ts";
 

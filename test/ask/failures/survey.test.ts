@@ -39,9 +39,8 @@ test("a spare fails if no health check takes the broken server out", async () =>
 });
 
 test("slower health checks get more time, unless the time is given", async () => {
-  const trials = shopTrials(["services.web.health.every=30s"]);
-  const [derived, given] = [{}, { withinMs: 30_000 }].map((options) =>
-    surveyed(["server/web/down"], trials, options),
+  const [derived, given] = [[], ["failures={survive: [server], within: 30s}"]].map((gate) =>
+    surveyed(["server/web/down"], shopTrials(["services.web.health.every=30s", ...gate])),
   );
   expect((await derived)?.rows).toMatchObject([{ verdict: "short gap", withinMs: 90_000, forMs: 120_000 }]);
   expect((await given)?.rows).toMatchObject([{ verdict: "spare fails", withinMs: 30_000 }]);
