@@ -105,6 +105,8 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
   const usualReadings = usual ? readingsOf(experiment, usual) : [];
   const own = all.filter((reading) => {
     const before = usualReadings.find(({ figure }) => figure.id === reading.figure.id);
+    // A survey lists only the harm of a failure.
+    if (depth === "survey" && before !== undefined && isBad(before)) return false;
     if (before === undefined || !mayBeUsual(reading)) return true;
     // Beyond the file's end, its last traffic may be too much even without a failure.
     if (reading.addedFor === undefined) return !(before.isGrowing && isBad(before));

@@ -38,7 +38,7 @@ const keyOf = ({ failure, timing }: FailureExperiment, id = failure.id): string 
 
 /**
  * Breaks parts one at a time, at the peaks of their traffic. If the system seems to survive a failure, the part also stays broken. An interruption,
- * a limit or a failed run only leaves failures in `notRun`.
+ * a limit or a failed run only leaves failures in `notRun`, or rows `untested`.
  */
 export async function surveyFailures(trials: Trials, options: SurveyOptions = {}): Promise<FailureSurvey> {
   const survey = await repairedSurvey(trials, options);
@@ -56,19 +56,15 @@ export async function surveyFailures(trials: Trials, options: SurveyOptions = {}
   await prepare(trials, [...plans.values()], (done, total) =>
     options.onProgress?.(before + done, before + total),
   );
-  const [rows, notRun, judged]: [FailureRow[], FailureSurvey["notRun"], (readonly string[])[]] = [
-    [],
-    [...survey.notRun],
-    [],
-  ];
+  const rows: FailureRow[] = [];
+  const judged: (readonly string[])[] = [];
   for (const { equalTo: _, ...row } of survey.rows) {
     const plan = plans.get(row.id);
     const found = plan && (await survival(trials, plan, "survey"));
-    if (found?.isMissing) notRun.push({ id: row.id, label: row.label, why: found.why ?? "" });
-    else rows.push(found ? withSurvival(row, found, options.commandOf ?? usualCommand) : row);
+    rows.push(found ? withSurvival(row, found, options.commandOf ?? usualCommand) : row);
     if (found?.state === "met") judged.push(found.judged);
   }
-  return { ...survey, rows: ranked(rows), notRun, notJudged: stillUnjudged(survey.notJudged, judged) };
+  return { ...survey, rows: ranked(rows), notJudged: stillUnjudged(survey.notJudged, judged) };
 }
 
 const usualCommand = (flags: readonly string[]): string => hongbao("run", "FILE", ...flags);

@@ -103,8 +103,10 @@ test("an interrupted survey keeps its rows, and goes on where it stopped", async
   const second = await surveyed(["server/web"], shopTrials([], { store }), {
     onProgress: (done) => progress.push(done),
   });
-  expect([progress, second.notRun]).toEqual([[3, 4], []]);
-  expect(second.rows).toContainEqual(first.rows[0]);
+  expect([progress, second.notRun]).toEqual([[3, 4, 5, 6, 7], []]);
+  const [kept] = first.rows;
+  expect(kept?.lasting?.state).toBe("untested");
+  expect(second.rows.find(({ id }) => id === kept?.id)).toMatchObject({ steps: kept?.steps, lasting: { state: "met" } });
 });
 
 test("names stay text on the page", async () => {
