@@ -22,7 +22,9 @@ test.each([
     const out = mkdtempSync(join(folder, "out-"));
     await main(["capacity", file, "--quiet", "--out", out], fakeTerminal());
     const runs = readdirSync(join(out, "runs")).filter((run) => !run.endsWith(".result.json"));
-    const events = sum(runs, (run) => Number(/"events": ?(\d+)/.exec(readFileSync(join(out, "runs", run), "utf8"))?.[1]));
+    const events = sum(runs, (run) =>
+      Number(/"events": ?(\d+)/.exec(readFileSync(join(out, "runs", run), "utf8"))?.[1]),
+    );
     process.stdout.write(`${name}: ${runs.length} runs, ${(events / 1e6).toFixed(1)} M events\n`);
     expect(events).toBeGreaterThan(0);
     expect(events).toBeLessThan(most);

@@ -69,7 +69,12 @@ export function withSurvival(
   const { atMs, forMs } = experiment.timing;
   const command = commandOf(flags());
   const lasting = { state, goals: [...goals], ...(why && { why }), atMs, forMs, loss, lostRecords, command };
-  if (state === "untested") return { ...row, lasting, untested: row.untested ?? (isMissing ? `not run without a repair: ${why}` : why) };
+  if (state === "untested")
+    return {
+      ...row,
+      lasting,
+      untested: row.untested ?? (isMissing ? `not run without a repair: ${why}` : why),
+    };
   if (state !== "missed" || needsAttention(row.verdict)) return { ...row, lasting };
   return { ...row, lasting, verdict: row.hasSpare ? "spare fails" : "no spare" };
 }

@@ -106,7 +106,10 @@ test("an interrupted survey keeps its rows, and goes on where it stopped", async
   expect([progress, second.notRun]).toEqual([[3, 4, 5, 6, 7], []]);
   const [kept] = first.rows;
   expect(kept?.lasting?.state).toBe("untested");
-  expect(second.rows.find(({ id }) => id === kept?.id)).toMatchObject({ steps: kept?.steps, lasting: { state: "met" } });
+  expect(second.rows.find(({ id }) => id === kept?.id)).toMatchObject({
+    steps: kept?.steps,
+    lasting: { state: "met" },
+  });
 });
 
 test("names stay text on the page", async () => {
