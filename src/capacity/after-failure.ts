@@ -1,3 +1,4 @@
+import { listText } from "../result/listed.ts";
 import { windowOf } from "../ask/base-run.ts";
 import { Gate } from "../ask/failures/gate.ts";
 import { Stopped, type Trials } from "../ask/trials.ts";
@@ -82,11 +83,13 @@ export class FailureJudge {
     const isOfLasting = seen?.lasting !== undefined && found.state !== "met";
     if (isOfLasting) return found;
     const isUntested = verdict === "no data" || seen?.untested !== undefined;
+    const goals = seen ? judgedGoals(misses > 0 ? seen.missed : seen.undecided) : [];
+    const omitted = seen?.omitted.length ? `; not set: ${listText(seen.omitted)}` : "";
     return {
       ...found,
       state: misses > 0 ? "missed" : isUntested ? "untested" : "undecided",
-      goals: seen ? judgedGoals(misses > 0 ? seen.missed : seen.undecided) : [],
-      why: why ?? `the gate’s outcome is “${outcome}”`,
+      goals,
+      why: why === null || (misses > 0 && goals.length === 0) ? `the gate’s outcome is “${outcome}”${omitted}` : why,
       command: () => replay ?? found.command(),
     };
   }
