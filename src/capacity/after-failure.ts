@@ -1,4 +1,3 @@
-import { listText } from "../result/listed.ts";
 import { windowOf } from "../ask/base-run.ts";
 import { Gate } from "../ask/failures/gate.ts";
 import { Stopped, type Trials } from "../ask/trials.ts";
@@ -10,6 +9,7 @@ import { plannedFlags, type Survival, survival } from "../experiment/survival.ts
 import { SHIFTS_MS } from "../experiment/timing.ts";
 import { judgedGoals } from "../result/ask/failures.ts";
 import { aboutFile, commandText } from "../result/command-text.ts";
+import { listText } from "../result/listed.ts";
 import { seedsOf } from "../result/seeds.ts";
 import type { RequiredFailure } from "../scenario/failures/required.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -89,7 +89,10 @@ export class FailureJudge {
       ...found,
       state: misses > 0 ? "missed" : isUntested ? "untested" : "undecided",
       goals,
-      why: why === null || (misses > 0 && goals.length === 0) ? `the gate’s outcome is “${outcome}”${omitted}` : why,
+      why:
+        why === null || (misses > 0 && goals.length === 0)
+          ? `the gate’s outcome is “${outcome}”${omitted}`
+          : why,
       command: () => replay ?? found.command(),
     };
   }
