@@ -3,13 +3,14 @@ import type { CheckReport } from "../../../src/check/check-report.ts";
 import { changedCommand } from "../../../src/result/command-text.ts";
 import { wordsOf } from "../../manual/follow-page.ts";
 
-/** Runs the printed command of a cell, with further overrides. Returns whether all required goals pass. */
+/** Runs the printed command of a cell, with further overrides. Returns whether all required goals and all rows of the gate pass. */
 export async function passes(command: string, ...sets: string[]): Promise<boolean> {
   const words = wordsOf(changedCommand(command, sets));
   const { scenarios } = (await documentOf(...words.slice(words.indexOf("check")))) as CheckReport;
-  const required = scenarios
-    .flatMap(({ verdicts }) => verdicts)
-    .filter(({ severity }) => severity === "error");
+  const required = scenarios.flatMap(({ verdicts, failures }) => [
+    ...verdicts.filter(({ severity }) => severity === "error"),
+    ...(failures?.verdicts ?? []),
+  ]);
   return required.length > 0 && required.every(({ verdict }) => verdict === "pass");
 }
 
