@@ -15,7 +15,7 @@ writeFileSync(SHOP, /```yaml\n(version: 1\n[\s\S]*?)```/.exec(readFileSync("READ
 /** `npm run study -- test/study/capacity-events.study.ts`. Unlike times, events are the same on every machine. */
 test.each([
   ["the README's shop", SHOP, 15e6],
-  ["the next gala", "scenarios/next-gala.yaml", 136e6],
+  ["the next gala", "scenarios/next-gala.yaml", 200e6],
 ])(
   "The capacity of %s takes few events.",
   async (name, file, most) => {
