@@ -46,7 +46,7 @@ export async function prove(
   const stepFor = (beyond: number) => {
     if (isLeap) return LEAP_STEPS * Math.abs(good - bad);
     const step = (LONGER * Math.max(0, beyond)) / steepness;
-    return Number.isFinite(steepness) && Number.isFinite(step) ? step : (STEP_MAX / 2) * Math.abs(at);
+    return Number.isFinite(steepness) && !Number.isNaN(step) ? step : STEP_MAX * Math.abs(at);
   };
   const atGood = shortfallAt(tested, good, mostSeeds(tested, good));
   if (tested.binding.length === 0 || isTooShort(tested, good, atGood)) {

@@ -159,9 +159,10 @@ const FORMS: readonly Form<Searched>[] = [
   ["The scenario’s traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
   [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
-    `At ${RATE}, .+ met in \\d+ simulations, so a check passes there`,
+    `At ${RATE}, .+ met in (?:\\d+ simulations, so a check passes there|one whole simulation, .+)`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
+  [`At ${RATE}, a goal was missed`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
     `One simulation carried ${RATE} with .+`,
     (searched, rate) =>
