@@ -1,10 +1,11 @@
 import { pairs, sort } from "d3-array";
+import { SEEDS_MAX } from "../ask/base-run.ts";
 import { type Bracket, bracketOf } from "../ask/limit/bracket.ts";
 import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../ask/limit/search.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
 import { crossing, hasFigure } from "../experiment/excess.ts";
 import type { Guess } from "./guess-limit.ts";
-import { checkAt, PROOF_SEEDS, prove } from "./proof.ts";
+import { checkAt, PROOF_SEEDS, prove, TRIES } from "./proof.ts";
 import type { Note } from "./trying.ts";
 
 export interface Found {
@@ -35,7 +36,7 @@ export async function search(
 ): Promise<Found> {
   const near = guess
     ? { bracket: bracketOf(tested, guess.good, guess.bad), badEnd: guess.bad, isTight: true }
-    : await narrowLimit(tested, endSeeds, PROOF_SEEDS);
+    : await narrowLimit(tested, endSeeds, tested.spareRuns > 0 ? TRIES * SEEDS_MAX : PROOF_SEEDS);
   if (typeof near === "string") return noLimit(tested, near);
   // A guess keeps away from the edge at which a figure may leap.
   const proof = await prove(tested, near.bracket, guess ? false : undefined);
