@@ -50,7 +50,7 @@ async function command(name: string, ...words: string[]) {
 
 test("A check does not pass after five lucky runs if a fault may set off retries.", async () => {
   const { exitCode, stdout } = await command("check", "--set", "traffic.load=0.4827");
-  expect(stdout).toMatch(/the limit is missed by far in \d of 20 runs/);
+  expect(stdout).toMatch(/the limit is missed by far in \d+ of 40 runs/);
   expect(exitCode).toBe(3);
 });
 
