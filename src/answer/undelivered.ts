@@ -40,8 +40,9 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
 
 /** What became of the unprocessed messages of a queue; undefined if some still wait. */
 export function lossWords(result: Result, queue: string): string | undefined {
-  const { lost = 0, dead = 0 } = result.books?.[queue] ?? {};
+  const { lost = 0, dead = 0, expired = 0 } = result.books?.[queue] ?? {};
   if (lost + dead < unprocessedMessages(result, queue).value) return undefined;
+  if (dead === 0 && expired > 0 && expired === lost) return "lost to expiry";
   return dead === 0 ? "lost" : `${lost === 0 ? "" : "lost or "}in the dead-letter queue`;
 }
 

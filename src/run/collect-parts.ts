@@ -132,6 +132,7 @@ function totalOf(queues: readonly Metrics[], windows: number): Metrics {
   const refuses = queues.some((queue) => queue.refusedRps !== undefined);
   return {
     depth: summed(queues, "depth", windows),
+    ...(queues.some(({ ready }) => ready !== undefined) && { ready: summed(queues, "ready", windows) }),
     publishedRps,
     creditedRps: summed(queues, "creditedRps", windows),
     oldestAgeMs: combineMetric(queues, "oldestAgeMs", windows, Math.max),

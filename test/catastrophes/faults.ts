@@ -49,6 +49,18 @@ export const ofQueue = (queue: string) => ({
   lost: { kind: "loseMessages", queue, share: "100%" },
 });
 
+/** @param consumers all that the queue has, counted */
+export const ofConsumers = (queue: string, consumers: number) => ({
+  killed: { kind: "stopConsumers", queue, consumers },
+  frozen: { kind: "stopConsumers", queue, frozen: true },
+  slow: { kind: "stopConsumers", queue, slower: 1_000_000 },
+});
+
+export const ofBroker = (queue: string, broker = 0) => ({
+  broker: { kind: "loseBroker", queue, broker },
+  brokerHangs: { kind: "loseBroker", queue, broker, hangs: true },
+});
+
 const ENTRY = { region: "us", carrier: "mobile" };
 
 export const OF_CARRIER = {

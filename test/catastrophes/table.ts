@@ -10,7 +10,9 @@ import {
   OF_FAR_REGION,
   OF_SET,
   OF_SET_REPLICA,
+  ofBroker,
   ofCampus,
+  ofConsumers,
   ofPart,
   ofQueue,
   ofServers,
@@ -110,10 +112,14 @@ const sets = Object.entries({
   row(`set:${name}`, merged(BASE, file), OF_SET, [...SHARES, budget("blastRadius", { max: "50%" })], TIMES),
 );
 
-function queue(name: string, keys: Keys, more: Keys = {}, faults: Faults = {}): Row {
-  const file = merged(BASE, viaWeb({ publish: "q" }), { queues: { q: { consumers: 4, ...keys } } }, more);
-  return row(`queue:${name}`, file, { ...ofQueue("q"), ...faults }, AGES, RECORDS);
-}
+const withQueue = (keys: Keys, more: Keys = {}) =>
+  merged(BASE, viaWeb({ publish: "q" }), { queues: { q: { consumers: 4, ...keys } } }, more);
+
+const queue = (name: string, keys: Keys, more: Keys = {}, faults: Faults = {}): Row =>
+  row(`queue:${name}`, withQueue(keys, more), { ...ofQueue("q"), ...faults }, AGES, RECORDS);
+
+const CONFIRMING = { confirms: true, brokers: { count: 1 } };
+const ONE_FROZEN = { ...ofConsumers("q", 1).frozen, consumers: 1 };
 
 const NO_DRAIN = { run: { drain: "0s" } };
 
@@ -125,12 +131,30 @@ const queues = [
   queue("batch", { batch: { size: 5 } }),
   queue("spill", { depthMax: 5, whenFull: "spill" }),
   queue("ring", { depthMax: 5, whenFull: "dropOldest" }),
-  queue(
-    "oneBroker",
-    { brokers: { count: 1, failover: "10h" } },
-    {},
-    { broker: { kind: "loseBroker", queue: "q", broker: 0 } },
+  queue("prefetch", { prefetch: 1000 }, {}, ofConsumers("q", 4)),
+  queue("timeouts", { sessionTimeout: "5s", visibilityTimeout: "10s" }, {}, ofConsumers("q", 4)),
+  queue("ttl", { ttl: "3s" }),
+  queue("oneBroker", { brokers: { count: 1 } }, {}, ofBroker("q")),
+  row(
+    "queue:majority",
+    withQueue({ brokers: { count: 3 } }, { faults: [{ ...ofBroker("q", 2).broker, at: "0s" }] }),
+    ofBroker("q", 1),
+    AGES,
+    RECORDS,
   ),
+  row("queue:confirms", withQueue(CONFIRMING), ofBroker("q"), AGES, RECORDS, SHARES, TIMES),
+  row("queue:confirms/closed", withQueue(CONFIRMING, WORLDS.closed), ofBroker("q"), AGES, SHARES, TIMES),
+  row(
+    "queue:confirms/direct",
+    withQueue({ ...CONFIRMING, in: ["b"] }, does({ publish: "q" })),
+    { ...ofBroker("q"), ...ofCampus("b") },
+    AGES,
+    SHARES,
+  ),
+  row("queue:oneConsumer", withQueue({}), { frozen: ONE_FROZEN }, endless("queueAge", { queue: "q" }), [
+    budget("wrongRecords", { of: "q", max: 0 }),
+  ]),
+  row("queue:owner", withQueue({ partitions: 4, readBy: "owner" }), { frozen: ONE_FROZEN }, AGES, RECORDS),
   queue("zone", { in: ["b"] }, {}, ofCampus("b")),
   queue("remote", { in: ["e"] }, TWO_REGIONS, { ...ofCampus("e"), ...OF_FAR_REGION }),
   queue("noDrain", {}, NO_DRAIN),
@@ -387,7 +411,7 @@ export const TIMINGS = {
 /** The rows that are tried with every timing. The others have only an early fault. */
 export const WITH_ALL_TIMINGS = [
   ...["request:plain", "request:plain/web/closed", "set:own", "retry:open", "retry:busy"],
-  ...["queue:plain/consumer", "queue:set", "queue:noDrain", "queue:wallet"],
+  ...["queue:plain/consumer", "queue:set", "queue:owner", "queue:noDrain", "queue:wallet"],
   ...["replica:database", "replica:set", "replica:set/noDrain", "stale:database", "stale:set"],
   ...["primary:database", "primary:sync", "loss:failover", "loss:set", "mask:cells/direct", "load:plain"],
 ];

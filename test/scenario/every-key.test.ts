@@ -271,6 +271,7 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "carriers.interconnect.loss": { when: "an entry is lost for long" },
   "faults.crash.disk": { when: "a copy is rebuilt" },
   "faults.broker.sets": { when: "it names some of the sets" },
+  "queues.mail.sessionTimeout": { when: "a consumer freezes, or a broker hangs" },
   "queues.mail.brokers.count": { when: "the queue has partitions" },
   "queues.mail.bytes": { when: "the queue is in another region" },
   "partners.payments.burst": { when: "the partner refuses calls", text: BURST },

@@ -68,7 +68,7 @@ const RULES: Readonly<Record<string, Rule>> = {
       hasLate && !allowsMore && goal.isKept === true && "only the wait for a consumer counts",
       goal.isKept === false &&
         countsCopies(result, goal) &&
-        "copies that are delivered again after the visibility timeout count, too",
+        "messages that are delivered again count until they are acknowledged",
     ];
   },
 };

@@ -61,11 +61,12 @@ function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
   ];
 }
 
-/** A lost broker's replica takes over, unless the broker is back first. */
+/** Another broker takes over, unless none can or the lost one is back first. A built-in queue always has a replica. */
 function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): Effect[] {
   const lost = result.incidents?.find(({ kind }, place) => kind === "loseBroker" && places.includes(place));
   const time = lost && sumAt(result, "scenario", "resolved", "queues", lost.part, "brokers", "failover");
   if (!time?.value || atMs + time.value >= (untilMs ?? result.clock.endedMs)) return [];
+  if (result.books?.[lost?.part ?? ""]?.brokers?.failoversMs.includes(atMs + time.value) === false) return [];
   return [{ event: "failover", text: msg`a replica of the broker takes over after ${lasting(time, 2)}` }];
 }
 

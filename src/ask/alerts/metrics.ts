@@ -32,6 +32,8 @@ export interface LevelMetric extends Exported {
   /** The table, such as "services", and its column without the unit. */
   readonly family: string;
   readonly metric: string;
+  /** A column that takes its place in the parts that have it. */
+  readonly preferred?: string;
   /** Factor from the column to the metric: a number, or keys of the service, such as "servers*threads". */
   readonly times: number | string;
   /** Whether the metric is the level at full utilisation, such as the size of a pool. */
@@ -85,9 +87,10 @@ const KNOWN: readonly (readonly [names: string, metric: Metric])[] = [
   ["tomcat_threads_config_max_threads", { ...THREADS, isLimit: true }],
   ["process_cpu_usage|system_cpu_usage", { ...level("services", "coresUtilisation"), per: "instance" }],
   ["kafka_consumergroup_lag", { ...level("queues", "depth"), per: "partition" }],
+  ["kafka_consumergroup_lag_sum", level("queues", "depth")],
   [
-    "kafka_consumergroup_lag_sum|rabbitmq_queue_messages_ready|sidekiq_queue_(size|enqueued_jobs)",
-    level("queues", "depth"),
+    "rabbitmq_queue_messages_ready|sidekiq_queue_(size|enqueued_jobs)",
+    { ...level("queues", "depth"), preferred: "ready" },
   ],
   [
     "pg_replication_lag(_seconds)?|mysql_slave_status_seconds_behind_master",

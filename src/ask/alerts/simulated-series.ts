@@ -28,7 +28,8 @@ function levels(need: Need, metric: LevelMetric, day: Day): InputSeries[] {
   return reportersOf(metric, need.view, troubledRun.result).map((reporter) => {
     const ofRun = ({ result, seconds }: RecordedRun): SeriesOfRun => {
       const { partWindowMs, stepWindowMs, parts } = result.series;
-      const column = parts[metric.family]?.[reporter.service]?.[metric.metric] ?? [];
+      const columns = parts[metric.family]?.[reporter.service] ?? {};
+      const column = columns[metric.preferred ?? metric.metric] ?? columns[metric.metric] ?? [];
       const { times } = metric;
       const factor = typeof times === "number" ? times : sizeOf(result, reporter.service, times);
       const windowS = partWindowMs / stepWindowMs;

@@ -11,6 +11,7 @@ import type { SettingChange } from "./change.ts";
 export const shorterStops = (scenario: Scenario): SettingChange[] =>
   scenario.faults.flatMap((fault, place) => {
     if (fault.kind !== "stopConsumers" || !isActiveFault(fault) || fault.for === undefined) return [];
+    if (fault.slower !== undefined) return [];
     const allowedMs = min(scenario.budgets, (budget) =>
       budget.figure === "queueAge" && budget.queue === fault.queue ? budget.max : undefined,
     );

@@ -25,7 +25,7 @@ function ofQueue(name: string): Effect<ActionOn<`queues.${string}.consumers`>> {
   return {
     atIdc: (idc, now, { queues }) => {
       const spec = queuesByName(queues).get(name) as QueueSpec;
-      const consumers = Math.min(now?.to ?? spec.consumers, spec.consumersMax ?? Number.POSITIVE_INFINITY);
+      const consumers = now?.to ?? spec.consumers + (spec.spareConsumers ?? 0);
       for (const { parts } of idc.cells) parts.office.book(name)?.setConsumers(consumers);
     },
   };

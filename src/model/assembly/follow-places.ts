@@ -1,11 +1,13 @@
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import type { Book } from "../messaging/book.ts";
+import { CRASHED, HUNG } from "../messaging/broker-cluster.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { turnsOf } from "../network/steps.ts";
 import { breakLines } from "../places/line-troubles.ts";
 import { reachOfReplicas } from "../places/replica-places.ts";
 import type { SetCell } from "../site/set-cell.ts";
 import type { IdcDistrict } from "./idc-district.ts";
+import { queueBrokers } from "./queue-brokers.ts";
 import type { RegionEdge } from "./region-edge.ts";
 import type { ReplicaFaults } from "./replica-faults.ts";
 import type { WorldParams } from "./world-params.ts";
@@ -35,7 +37,7 @@ export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTrou
   }
 }
 
-/** Lets the sets of a campus, their replicas and their queues follow the places and paths. */
+/** Lets the sets of a campus, their replicas and their queues follow the places, paths and brokers. */
 export function followPlacesAtCampus(
   idc: IdcDistrict,
   params: WorldParams,
@@ -56,9 +58,13 @@ export function followPlacesAtCampus(
       const places = params.queuePlaces(name, district);
       for (const atMs of turnsOf(places.sites))
         sim.callAt(atMs, () => book().placeConsumers(places.sites.map((site) => site.at(atMs) !== NOWHERE)));
-      for (const [broker, outage] of places.brokerOutages.entries())
-        outage.follow(sim, (lost) =>
-          lost === 1 ? book().queue.loseBroker(broker) : book().queue.replaceBroker(broker),
-        );
+      const { outages = [] } = queueBrokers(params, name, cell.parts.index) ?? {};
+      for (const [broker, outage] of outages.entries())
+        outage.follow(sim, (state) => {
+          const { queue } = book();
+          if (state === CRASHED) queue.loseBroker(broker);
+          else if (state === HUNG) queue.stallBroker(broker);
+          else queue.replaceBroker(broker);
+        });
     }
 }

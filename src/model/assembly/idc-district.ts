@@ -16,6 +16,7 @@ import { SetGateway } from "../workflow/set-gateway.ts";
 import { SetService } from "../workflow/set-service.ts";
 import { callsOfCampus } from "./consumer-calls.ts";
 import { LadderLook, takeRungsByHand } from "./ladder-look.ts";
+import { makeConfirmations } from "./make-confirmations.ts";
 import type { PlannedIdc } from "./plan.ts";
 import { makeSetCell } from "./set-cells.ts";
 import type { SharedQueues } from "./shared-queues.ts";
@@ -113,8 +114,20 @@ export class IdcDistrict {
     const { program } = own;
     const [outbox, publisher] = [sharedQueues.outboxOf(district), setsAsPublisher(district)];
     const stream = openStream(seed, `own/${this.idc.id}`);
+    const confirmations = makeConfirmations(params, outbox, cells);
     return (isLost: () => boolean, answer: (visit: Visit) => void) =>
-      new SetWork({ sim: this.sim, program, cells, isLost, answer, outbox, publisher, stream, salt });
+      new SetWork({
+        sim: this.sim,
+        program,
+        cells,
+        isLost,
+        answer,
+        outbox,
+        confirmations,
+        publisher,
+        stream,
+        salt,
+      });
   }
 
   /** Reports writes for copies in other regions to the region's edge; undefined without such copies. */

@@ -407,7 +407,8 @@ export class RegionEdge {
       isAnyFree: hasNewOrders(this.params.scenario),
       usesCells: (step) => step >= FIRST_OWN && program.requests[step - FIRST_OWN].usesCell,
       wasSlow: (slot) => this.users.cells?.wasSlow(slot),
-      visited: (slot, nowMs, degraded, order) => this.users.own?.visited(slot, nowMs, degraded, order),
+      visited: (slot, nowMs, degraded, order, waitMs) =>
+        this.users.own?.visited(slot, nowMs, degraded, order, waitMs),
       refused: (slot, reply) => this.users.own?.refused(slot, reply),
     };
   }

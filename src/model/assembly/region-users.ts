@@ -5,7 +5,7 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { CellCalls } from "../own/cell-calls.ts";
 import { DirectPublishing } from "../own/direct-publishing.ts";
-import { OwnRequests } from "../own/own-requests.ts";
+import { OwnRequests, type OwnRequestsOptions } from "../own/own-requests.ts";
 import type { Program } from "../own/program.ts";
 import type { Partner } from "../service/partner.ts";
 import type { Services } from "../service/services.ts";
@@ -13,6 +13,7 @@ import { OrderKeys } from "../site/ring.ts";
 import { isRemoteCall } from "../workflow/remote-calls.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import type { EdgeForUsers } from "./edge-for-users.ts";
+import { makeConfirmations } from "./make-confirmations.ts";
 import { makeAskers, makeIdempotencyStores } from "./own-parts.ts";
 import { PacketUsers } from "./packet-users.ts";
 import { makePartners } from "./partners.ts";
@@ -60,20 +61,21 @@ export class RegionUsers {
     return new QuasiRandomDraws(this.edge.params.k, step, this.stream(cause));
   }
 
-  private makePublishing(program: Program): DirectPublishing | undefined {
+  private makePublishing(program: Program): Pick<OwnRequestsOptions, "publishing" | "confirmations"> {
     const { params, region, sharedQueues } = this.edge;
     const isPlaced = Array.from(
       queuesByName(params.scenario.queues).values(),
       (queue) => queue.in !== undefined,
     );
-    if (!isPlaced.includes(true)) return undefined;
-    return new DirectPublishing({
-      program,
-      isPlaced,
-      outbox: sharedQueues.outboxOf(region),
-      done: makeIdempotencyStores(params.scenario, program),
-      stream: this.stream("publishing"),
-    });
+    const outbox = isPlaced.includes(true) ? sharedQueues.outboxOf(region) : undefined;
+    const confirmations = makeConfirmations(params, outbox);
+    if (outbox === undefined) return { publishing: undefined, confirmations };
+    const done = makeIdempotencyStores(params.scenario, program);
+    const stream = this.stream("publishing");
+    return {
+      publishing: new DirectPublishing({ program, isPlaced, outbox, confirmations, done, stream }),
+      confirmations,
+    };
   }
 
   private makeCells(): CellCalls | undefined {
@@ -103,7 +105,7 @@ export class RegionUsers {
       leavesOut: this.edge.leavesOut,
       salt: params.salt,
       askers: makeAskers(params, region, entries),
-      publishing: this.makePublishing(program),
+      ...this.makePublishing(program),
       region,
       ownSets: ownSets.map(({ index }) => index),
       homes: router.ring,

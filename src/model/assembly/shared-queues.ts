@@ -17,6 +17,7 @@ const ROOM_CHECK_MS = 10;
 const MESSAGE = 0;
 const MESSAGE_AGAIN = 1;
 const REFUSAL = 2;
+const UNCONFIRMED = 3;
 
 /**
  * Connects publishers with the queues that all sets share. These are simulated in the district of the first set, wherever their places are.
@@ -102,6 +103,7 @@ export class SharedQueues {
         send(REFUSAL, queue, publisher, sim.now, 0);
         return true;
       },
+      giveUp: (queue, publisher, atMs, user) => send(UNCONFIRMED, queue, publisher, atMs, user),
       publish: (queue, publisher, atMs, user, isAgain) =>
         send(isAgain ? MESSAGE_AGAIN : MESSAGE, queue, publisher, atMs, user),
     };
@@ -153,6 +155,10 @@ export class SharedQueues {
     const book = this.office().bookAt(queue);
     if (what === REFUSAL) {
       book.refused++;
+      return;
+    }
+    if (what === UNCONFIRMED) {
+      book.noteUnconfirmed(user, arrivalMs);
       return;
     }
     book.receive(publisher, user, sentMs, dueMs, arrivalMs);

@@ -85,7 +85,7 @@ export class BackOffice {
 
   /** Publishes a user's message at atMs to a queue that the scenario defines, given its index among the books. */
   publish(book: number, atMs: number, user: number): void {
-    this.allBooks[book].owe(atMs, 0, user);
+    this.allBooks[book].send(atMs, user);
   }
 
   /** Counts messages that were published again, because a retry was not recognised. */

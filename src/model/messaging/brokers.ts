@@ -1,5 +1,5 @@
 export interface BrokerOptions {
-  /** Number of brokers. Partitions are assigned to them in turn. */
+  /** Number of brokers that have partitions. Partitions are assigned to them in turn. */
   count: number;
   /** How often a broker flushes new messages and acknowledgements to its disk and its copy [ms]. */
   flush: number;
@@ -16,8 +16,10 @@ export interface BrokerOptions {
 export class Brokers {
   readonly options: BrokerOptions;
   private readonly partitions: number;
-  /** By broker: number of active faults. */
-  private readonly losses: Int32Array;
+  /** By broker: 1 while its partitions stand still. */
+  private readonly isOut: Uint8Array;
+  /** By broker: 1 if it has lost its connections and its memory, and does not just stand still. */
+  private readonly crashed: Uint8Array;
   /** By broker: when it was last lost [ms]. */
   private readonly lostAtMs: Float64Array;
   /** By partition: messages acknowledged since the last flush, and when each was published and acknowledged [ms]. */
@@ -26,7 +28,8 @@ export class Brokers {
   constructor(options: BrokerOptions, partitions: number) {
     this.options = options;
     this.partitions = partitions;
-    this.losses = new Int32Array(options.count);
+    this.isOut = new Uint8Array(options.count);
+    this.crashed = new Uint8Array(options.count);
     this.lostAtMs = new Float64Array(options.count);
     this.acks = Array.from({ length: partitions }, () => ({
       messages: [],
@@ -38,7 +41,12 @@ export class Brokers {
 
   /** Whether the partition's broker is up. */
   isUp(partition: number): boolean {
-    return this.losses[partition % this.options.count] === 0;
+    return this.isOut[partition % this.options.count] === 0;
+  }
+
+  /** Whether the partition's broker has crashed, so that acknowledgements do not reach it. */
+  hasCrashed(partition: number): boolean {
+    return this.crashed[partition % this.options.count] === 1;
   }
 
   /** The extra delay of a message whose broker is lost, while no publisher has noticed the loss [ms]. */
@@ -81,15 +89,22 @@ export class Brokers {
     acks.cleanupAt = Math.max(ACKS_MIN, 2 * unflushed.length);
   }
 
-  /** Starts a fault of a broker at nowMs. Other faults of it may still be active. */
+  /** A broker crashes at nowMs. */
   lose(broker: number, nowMs: number): void {
-    this.lostAtMs[broker] = nowMs;
-    this.losses[broker] = this.losses[broker] + 1;
+    this.stall(broker, nowMs);
+    this.crashed[broker] = 1;
   }
 
-  /** A fault of the broker ends: it is back, or its copy has taken over. */
+  /** A broker stops at nowMs, but keeps all that it has. */
+  stall(broker: number, nowMs: number): void {
+    this.lostAtMs[broker] = nowMs;
+    this.isOut[broker] = 1;
+  }
+
+  /** The broker is back, or another has taken over. */
   replace(broker: number): void {
-    this.losses[broker] = this.losses[broker] - 1;
+    this.isOut[broker] = 0;
+    this.crashed[broker] = 0;
   }
 
   partitionsOf(broker: number): number[] {

@@ -1,170 +1,63 @@
-import { sum } from "d3-array";
-import { InFlight } from "../control/in-flight.ts";
-import { Gauges } from "../service/levels.ts";
-import { Pool } from "../storage/pool.ts";
+import type { Brokers } from "./brokers.ts";
+import type { MessageAges } from "./message-ages.ts";
+import type { MessageAttempts } from "./message-attempts.ts";
+import type { MessageRing } from "./message-ring.ts";
+import type { Partitions } from "./partitions.ts";
+import type { QueueCounts } from "./queue-counts.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
-type ConsumerOptions = Pick<
-  MessageQueueOptions,
-  "consumers" | "k" | "prefetch" | "fetch" | "partner" | "begin"
->;
-
-/**
- * A queue's consumers: when they are free, and when they begin with a message.
- *
- * Without `prefetch` a consumer holds one batch, and fetches the next when that is finished. With `prefetch`,
- * consumers fetch ahead. All of them share a limit on unacknowledged messages, and a free consumer takes the next
- * message.
- *
- * One consumer that holds P messages, each fetched in D and served in S, is a machine repairman model with P machines.
- * Its utilisation is 1 - p0, with 1 / p0 = sum of P! / (P - n)! (S / D)^n over n = 0..P.
- */
-export class Consumers {
-  /** Maximum number of unacknowledged messages held at once; 0 without `prefetch`. */
-  heldPeak = 0;
-  private readonly pool: Pool;
-  private readonly fetch: number;
-  /** Simulated messages that all consumers together may hold. */
-  private heldMax: number;
-  private readonly held: InFlight | undefined;
-  /** Simulated consumers whose work ends at an unknown time, and their maximum number. */
-  private readonly working = new Gauges(1);
-  private workingMax: number;
-  private readonly options: ConsumerOptions;
-
-  constructor(options: ConsumerOptions) {
-    const { consumers, k, prefetch, fetch = 0 } = options;
-    this.options = options;
-    // A partner's response time may change abruptly. So no work may begin early, based on earlier times.
-    const abrupt = options.partner === undefined ? {} : { burstRequests: 0, meanOver: 1 };
-    this.pool = new Pool({ servers: consumers, k, ...abrupt });
-    this.fetch = fetch;
-    this.heldMax = this.heldMaxOf(consumers);
-    this.workingMax = Math.max(1, Math.round(consumers / k));
-    this.held = prefetch === undefined ? undefined : new InFlight();
-  }
-
-  resize(consumers: number, nowMs: number): void {
-    this.pool.resize(consumers, nowMs);
-    this.heldMax = this.heldMaxOf(consumers);
-    this.workingMax = Math.max(1, Math.round(consumers / this.options.k));
-  }
-
-  /** A consumer begins work that ends at an unknown time. */
-  begins(nowMs: number): void {
-    this.working.change(0, 1, nowMs);
-  }
-
-  ends(nowMs: number): void {
-    this.working.change(0, -1, nowMs);
-  }
-
-  private heldMaxOf(consumers: number): number {
-    const { prefetch, k } = this.options;
-    return prefetch === undefined ? 0 : Math.max(1, Math.round((consumers * prefetch) / k));
-  }
-
-  /** Mean busy time of a consumer until nowMs [ms]; 0 without a limit on consumers. */
-  busyMs(nowMs: number): number {
-    if (this.pool.isEndless) return 0;
-    if (this.options.begin !== undefined) return this.working.sumMs(0, nowMs) / this.workingMax;
-    return this.pool.busyMs(nowMs) / this.pool.capacity;
-  }
-
-  /** Total busy time of the simulated consumers until nowMs [ms]. */
-  workedMs(nowMs: number): number {
-    return this.options.begin === undefined ? this.pool.busyMs(nowMs) : this.working.sumMs(0, nowMs);
-  }
-
-  /** When the next consumer can take messages: nowMs or later [ms]. */
-  freeMs(nowMs: number): number {
-    const { held } = this;
-    if (this.options.begin !== undefined)
-      return this.working.value[0] < this.workingMax ? nowMs : Number.POSITIVE_INFINITY;
-    if (held === undefined) return nowMs + this.pool.backlogMs(nowMs);
-    return held.at(nowMs) < this.heldMax ? nowMs : held.nextMs;
-  }
-
-  /** How many messages can be taken at nowMs, which must not be before `freeMs`. */
-  room(nowMs: number): number {
-    return this.held === undefined ? Number.POSITIVE_INFINITY : this.heldMax - this.held.at(nowMs);
-  }
-
-  /** When work begins on messages that are taken at nowMs [ms]. */
-  startMs(nowMs: number): number {
-    const fetchedMs = nowMs + this.fetch;
-    return this.held === undefined ? fetchedMs : fetchedMs + this.pool.backlogMs(fetchedMs);
-  }
-
-  /** Messages were taken at nowMs, and their work of workMs begins at startMs. */
-  take(nowMs: number, startMs: number, workMs: number, messages: number): void {
-    const { pool, fetch } = this;
-    // Without `prefetch`, a consumer waits for its messages and cannot do other work.
-    if (this.held === undefined) pool.arrive(startMs - fetch, fetch + workMs, messages);
-    else pool.arrive(startMs > this.startMs(nowMs) ? startMs : nowMs + fetch, workMs, messages);
-  }
-
-  /** A consumer holds a message until atMs, when it is acknowledged or returned. */
-  hold(atMs: number, nowMs: number): void {
-    const { held } = this;
-    if (held === undefined) return;
-    held.enter();
-    held.leave(atMs);
-    this.heldPeak = Math.max(this.heldPeak, held.at(nowMs));
-  }
+/** A fault of consumers. Without `slower` and `frozen`, they are killed. */
+export interface ConsumerTrouble {
+  /** Number of real consumers that it hits; default: all. */
+  readonly consumers?: number | undefined;
+  readonly slower?: number | undefined;
+  readonly frozen?: boolean | undefined;
 }
 
 /**
- * All consumers of a queue. They take messages from any partition, or each is the only consumer of the partitions assigned to it,
- * as in Kafka.
+ * All consumers of a queue. They take messages from any partition, or each is the only reader of the partitions assigned to it, as in
+ * Kafka. Consumers that read the same partitions are one *reader*.
  */
-export class ConsumerGroup {
-  private readonly options: ConsumerOptions;
-  private readonly hasOwners: boolean;
-  /** All consumers together or, if partitions have owners, each consumer that the group ever had. */
-  private readonly members: Consumers[] = [];
-  /** Number of members that work now. */
-  count = 0;
-  /** Corrects the mean busy time for work that another number of consumers has done [ms]. */
-  private offsetMs = -0;
-
-  constructor(options: ConsumerOptions & Pick<MessageQueueOptions, "readBy">) {
-    this.options = options;
-    this.hasOwners = options.readBy === "owner";
-    this.resize(options.consumers, 0);
-  }
-
-  resize(consumers: number, nowMs: number): void {
-    const { members, options } = this;
-    const busyBeforeMs = this.count === 0 ? 0 : this.busyMs(nowMs);
-    this.count = this.hasOwners ? consumers : 1;
-    while (members.length < this.count)
-      members.push(new Consumers(this.hasOwners ? { ...options, consumers: 1 } : options));
-    if (!this.hasOwners) members[0].resize(consumers, nowMs);
-    this.offsetMs += busyBeforeMs - this.busyMs(nowMs);
-  }
-
-  /** The number of the member that reads a partition. */
-  readerOf(partition: number): number {
-    return this.count === 1 ? 0 : partition % this.count;
-  }
-
-  member(number: number): Consumers {
-    return this.members[number];
-  }
-
-  /** Mean busy time of a consumer until nowMs [ms]; 0 without a limit on consumers. */
-  busyMs(nowMs: number): number {
-    return this.offsetMs + sum(this.members, (member) => member.busyMs(nowMs)) / this.count;
-  }
-
-  /** Total busy time of the simulated consumers until nowMs [ms]. */
-  workedMs(nowMs: number): number {
-    return sum(this.members, (member) => member.workedMs(nowMs));
-  }
-
+export interface Consumers {
+  /** Number of readers. Partitions are assigned to them in turn. */
+  readonly readers: number;
   /** Maximum number of unacknowledged messages held at once; 0 without `prefetch`. */
-  get heldPeak(): number {
-    return sum(this.members, ({ heldPeak }) => heldPeak);
-  }
+  readonly heldPeak: number;
+  /** When a reader can take messages: nowMs or later [ms]; Infinity if it will ask for them itself. */
+  freeMs(reader: number, nowMs: number): number;
+  /** Gives a reader the next batch of a partition. */
+  take(reader: number, partition: number, nowMs: number): void;
+  /** Sets the number of real consumers, including those that stand by. */
+  resize(consumers: number, nowMs: number): void;
+  /** All consumers shut down after their current batches. */
+  shutDown(): void;
+  impair(trouble: ConsumerTrouble): void;
+  mend(trouble: ConsumerTrouble): void;
+  /** Mean busy time of a consumer until nowMs [ms]; 0 without a limit on consumers. */
+  busyMs(nowMs: number): number;
+  /** Total busy time of the simulated consumers until nowMs [ms]. */
+  workedMs(nowMs: number): number;
+  /** For how long faulty consumers will keep the messages that they have now, if their faults last [ms]. */
+  stuckForMs(nowMs: number): number;
+  /** Whether messages wait in a partition whose only reader is frozen. */
+  readonly blocksPartition: boolean;
+}
+
+/** What consumers need of their queue. */
+export interface QueueParts {
+  readonly options: MessageQueueOptions;
+  readonly counts: QueueCounts;
+  readonly ring: MessageRing;
+  readonly partitions: Partitions;
+  readonly brokers: Brokers | undefined;
+  readonly ages: MessageAges;
+  readonly attempts: MessageAttempts;
+  /** Returns a message to the front of its partition, without offering it to consumers yet. */
+  putBack(number: number): void;
+  /** Called after messages have left their lists, or were finished. */
+  tidy(): void;
+  /** Offers the messages of a partition to its reader. */
+  offer(partition: number): void;
+  /** Offers all messages, after the readers have changed. */
+  offerAll(): void;
 }

@@ -9,6 +9,21 @@ const RATE_OVER_MS = 1000;
 /** Fraction of the golden ratio: its multiples are spread evenly over [0, 1). */
 const GOLDEN = 0.6180339887498949;
 
+/** The partition of all messages of a user. */
+export function partitionOfUser(
+  {
+    partitions,
+    ordered,
+    readBy,
+    largest = 0,
+  }: Pick<MessageQueueOptions, "partitions" | "ordered" | "readBy" | "largest">,
+  user: number,
+): number {
+  if (ordered === true && readBy !== "owner" && largest === 0) return user % partitions;
+  const place = scattered(user) / 2 ** 32;
+  return place < largest ? 0 : Math.floor(((place - largest) / (1 - largest)) * partitions);
+}
+
 /**
  * When each partition of a queue has a batch to take, and whose turn it is.
  *
@@ -27,6 +42,8 @@ export class Partitions {
   private readonly simulation: Simulation;
   private readonly ring: MessageRing;
   private readonly brokers: Brokers | undefined;
+  /** Whether the user decides the partition of a message. Otherwise messages go to the partitions in turn. */
+  private readonly isKeyed: boolean;
   private lookGapMs = -0;
   /** By partition: when a consumer may next look at it, and until when a consumer has exclusive access [ms]. */
   private readonly dueMs: Float64Array;
@@ -53,6 +70,8 @@ export class Partitions {
     this.simulation = simulation;
     this.ring = ring;
     this.brokers = brokers;
+    const { ordered = false, confirms = false, readBy, largest = 0 } = options;
+    this.isKeyed = ordered || confirms || readBy === "owner" || largest > 0;
     this.setConsumers(consumers);
     this.dueMs = new Float64Array(partitions);
     this.heldMs = new Float64Array(partitions);
@@ -73,10 +92,7 @@ export class Partitions {
 
   /** The partition of a user's message, which is the ring's next. */
   partitionOf(user: number): number {
-    const { ordered, readBy, largest = 0 } = this.options;
-    if (readBy !== "owner" && largest === 0) return (ordered === true ? user : this.ring.next) % this.count;
-    const place = scattered(user) / 2 ** 32;
-    return place < largest ? 0 : Math.floor(((place - largest) / (1 - largest)) * this.count);
+    return this.isKeyed ? partitionOfUser(this.options, user) : this.ring.next % this.count;
   }
 
   /** Updates the rate for a message that arrives now. */

@@ -1,5 +1,6 @@
 import { range } from "d3-array";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { Confirmations } from "../messaging/confirmations.ts";
 import type { Outbox } from "../messaging/outbox.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import { type IdempotencyStore, keyOfCall, NOT_DONE } from "./idempotency-store.ts";
@@ -11,6 +12,7 @@ interface DirectPublishingOptions {
   /** By queue: whether it has places of its own. */
   isPlaced: readonly boolean[];
   outbox: Outbox;
+  confirmations: Confirmations | undefined;
   /** By place of the program: the messages that were published there. */
   done: readonly IdempotencyStore[];
   stream: RandomStream;
@@ -18,6 +20,8 @@ interface DirectPublishingOptions {
 
 /** Publishing that needs no set: the messages follow no query, and their queues have places of their own. */
 export class DirectPublishing {
+  /** When brokers have confirmed all messages of the last `publish` [ms]; Infinity: never. */
+  confirmedMs = -0;
   private readonly options: DirectPublishingOptions;
   private readonly isDirect: readonly boolean[];
 
@@ -36,16 +40,25 @@ export class DirectPublishing {
 
   /** Publishes the messages of a visit from a location; false if a queue rejects one. */
   publish(first: number, location: number, atMs: number, user: number, step: number, call: number): boolean {
-    const { program, outbox, done, stream } = this.options;
+    const { program, outbox, confirmations, done, stream } = this.options;
     const { unrecognised } = program.requests[step - FIRST_OWN];
     const key = keyOfCall(user, step, call);
+    this.confirmedMs = 0;
     for (let place = first; place < program.next[first]; place++) {
-      const isAgain = done[place].find(key) !== NOT_DONE;
-      if (isAgain && !stream.chance(unrecognised)) continue;
-      if (outbox.refuses(program.which[place], location)) return false;
+      const queue = program.which[place];
+      const earlierMs = done[place].find(key);
+      const isAgain = earlierMs !== NOT_DONE;
+      if (isAgain && !stream.chance(unrecognised)) {
+        this.confirmedMs = Math.max(this.confirmedMs, earlierMs);
+        continue;
+      }
+      if (outbox.refuses(queue, location)) return false;
+      const confirmedMs = confirmations?.confirmedMs(queue, 0, location, user, step, atMs) ?? 0;
+      this.confirmedMs = Math.max(this.confirmedMs, confirmedMs);
+      if (confirmedMs === Number.POSITIVE_INFINITY) break;
       const messages = Math.round(program.law[place]?.sample(stream) ?? 1);
-      for (let i = 0; i < messages; i++) outbox.publish(program.which[place], location, atMs, user, isAgain);
-      done[place].note(key, 0, atMs);
+      for (let i = 0; i < messages; i++) outbox.publish(queue, location, atMs, user, isAgain);
+      done[place].note(key, confirmedMs, atMs);
     }
     return true;
   }

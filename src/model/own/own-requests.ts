@@ -1,6 +1,7 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { DONE, FAILED_LAPSED, FAILED_PARTNER, REFUSED_BY_SET, SOLD_OUT } from "../measure/step-counts.ts";
+import type { Confirmations } from "../messaging/confirmations.ts";
 import type { CarrierEntry } from "../network/carrier.ts";
 import { FAILED, OK } from "../service/link.ts";
 import { callNumber, drawOfRequest, scattered } from "../service/scattered.ts";
@@ -58,6 +59,8 @@ export interface OwnRequestsOptions extends StepParts {
   salt: number;
   /** Only if a queue has places of its own. */
   publishing: DirectPublishing | undefined;
+  /** Only if a queue has `confirms`. */
+  confirmations: Confirmations | undefined;
   region: number;
   /** Sets with the data of this region's users, and the ring that chooses a user's set. */
   ownSets: readonly number[];
@@ -87,6 +90,8 @@ export class OwnRequests implements StepWorkflow {
   private readonly callHandler: number;
   private readonly partnerOkHandler: number;
   private readonly partnerFailedHandler: number;
+  private readonly confirmedHandler: number;
+  private readonly unconfirmedHandler: number;
   private readonly closed: ClosedClients | undefined;
   private users: number;
   /** By slot: the row or order of the request's first attempt. */
@@ -107,6 +112,8 @@ export class OwnRequests implements StepWorkflow {
     this.callHandler = sim.register((slot) => this.call(slot), "call a service");
     this.partnerOkHandler = sim.register((slot) => this.partnerAnswered(slot, true), "partner answers");
     this.partnerFailedHandler = sim.register((slot) => this.partnerAnswered(slot, false), "partner fails");
+    this.confirmedHandler = sim.register((slot) => this.confirmed(slot), "broker confirms");
+    this.unconfirmedHandler = sim.register((slot) => this.refused(slot, "failed"), "broker does not confirm");
     const closed = options.askers.map((asker) => asker.closed);
     this.closed = closed.every((clients) => clients === undefined)
       ? undefined
@@ -215,8 +222,14 @@ export class OwnRequests implements StepWorkflow {
   }
 
   /** Continues after a set's answer, at the place where the visit ended. */
-  visited(slot: number, nowMs: number, degraded: boolean, order: number): void {
+  visited(slot: number, nowMs: number, degraded: boolean, order: number, waitMs: number): void {
     const { requests, program } = this;
+    if (waitMs > 0) {
+      if (degraded) requests.setDegraded(slot, true);
+      requests.setOrder(slot, order);
+      this.awaitBroker(slot, nowMs + waitMs);
+      return;
+    }
     if (requests.isOfService(slot)) {
       this.endVisit(slot, OK, degraded, order);
       return;
@@ -229,6 +242,26 @@ export class OwnRequests implements StepWorkflow {
       this.options.cells?.succeeded(slot);
       this.options.calls.answer(slot, nowMs, requests.isDegraded(slot), DONE);
     } else this.goOn(slot, nowMs, nowMs);
+  }
+
+  /** Waits for the confirmation of a visit's messages: a user until the attempt times out, a service for the timeout of its request. */
+  private awaitBroker(slot: number, confirmedMs: number): void {
+    const { requests } = this;
+    const { sim, journey, confirmations } = this.options;
+    const isOfService = requests.isOfService(slot);
+    const untilMs = isOfService
+      ? sim.now + (confirmations as Confirmations).timeoutMs(requests.step(slot))
+      : Math.max(sim.now, journey.attempts.deadlineMs(slot));
+    if (Math.min(confirmedMs, untilMs) === Number.POSITIVE_INFINITY) return;
+    if (confirmedMs <= untilMs) sim.post(Math.max(sim.now, confirmedMs), this.confirmedHandler, slot);
+    else if (isOfService) sim.post(untilMs, this.unconfirmedHandler, slot);
+    else journey.abandon(slot, untilMs);
+  }
+
+  private confirmed(slot: number): void {
+    const { requests, options } = this;
+    options.journey.catchUp();
+    this.visited(slot, options.sim.now, requests.isDegraded(slot), requests.order(slot), 0);
   }
 
   /** Continues when the access layer has finished its work at `doneMs`: it calls a service or a set, or answers. */
@@ -270,10 +303,13 @@ export class OwnRequests implements StepWorkflow {
     const { program, requests, options } = this;
     const place = requests.place(slot);
     const atMs = Math.max(doneMs, options.sim.now);
-    if (publishing.publish(place, options.region, atMs, requests.member(slot), requests.step(slot), 0)) {
+    if (!publishing.publish(place, options.region, atMs, requests.member(slot), requests.step(slot), 0))
+      options.journey.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
+    else if (publishing.confirmedMs > atMs) this.awaitBroker(slot, publishing.confirmedMs);
+    else {
       requests.setPlace(slot, program.next[place]);
       this.goOn(slot, nowMs, doneMs);
-    } else options.journey.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
+    }
   }
 
   private call(slot: number): void {
@@ -318,7 +354,8 @@ export class OwnRequests implements StepWorkflow {
     // A health check belongs to no request. Its work is done as for the first one.
     const ownStep = Math.max(FIRST_OWN, step);
     const { publishing, services } = options;
-    if (publishing?.replaces(place)) {
+    const isDirect = publishing?.replaces(place) === true;
+    if (isDirect) {
       const isTaken = publishing.publish(
         place,
         services?.locationOf(task) ?? options.region,
@@ -327,8 +364,10 @@ export class OwnRequests implements StepWorkflow {
         ownStep,
         call,
       );
-      services?.visited(task, isTaken ? OK : FAILED, false, about);
-      return;
+      if (!isTaken || publishing.confirmedMs <= options.sim.now) {
+        services?.visited(task, isTaken ? OK : FAILED, false, about);
+        return;
+      }
     }
     const slot = requests.take(ownStep, 0, 0);
     requests.setTask(slot, task, call);
@@ -338,7 +377,8 @@ export class OwnRequests implements StepWorkflow {
     requests.setDegraded(slot, false);
     requests.setRingKey(slot, options.keys.next(user));
     requests.setOrder(slot, about);
-    if (about >= 0) options.calls.call(slot, setOfOrder(about), options.sim.now);
+    if (isDirect) this.awaitBroker(slot, publishing.confirmedMs);
+    else if (about >= 0) options.calls.call(slot, setOfOrder(about), options.sim.now);
     else options.calls.create(slot, options.sim.now);
   }
 

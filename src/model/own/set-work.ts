@@ -1,6 +1,7 @@
 import { ConstantLaw } from "../../kernel/laws.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { Confirmations } from "../messaging/confirmations.ts";
 import type { Outbox } from "../messaging/outbox.ts";
 import { callNumber, drawOfRequest } from "../service/scattered.ts";
 import type { SetCell } from "../site/set-cell.ts";
@@ -48,6 +49,8 @@ export class Visit {
   value = -0;
   degraded = false;
   doneMs = -0;
+  /** When brokers have confirmed its messages [ms]; Infinity: never. The caller waits for that after the answer. */
+  confirmedMs = -0;
 }
 
 /**
@@ -61,6 +64,7 @@ export class SetWork {
   private readonly isLost: () => boolean;
   private readonly answer: (visit: Visit) => void;
   private readonly outbox: Outbox;
+  private readonly confirmations: Confirmations | undefined;
   private readonly publisher: number;
   private readonly stream: RandomStream;
   private readonly salt: number;
@@ -80,6 +84,7 @@ export class SetWork {
     /** Sends the answer to a visit. */
     answer: (visit: Visit) => void;
     outbox: Outbox;
+    confirmations?: Confirmations | undefined;
     /** The number of these sets among publishers. */
     publisher: number;
     stream: RandomStream;
@@ -92,6 +97,7 @@ export class SetWork {
     this.isLost = options.isLost;
     this.answer = options.answer;
     this.outbox = options.outbox;
+    this.confirmations = options.confirmations;
     this.publisher = options.publisher;
     this.stream = options.stream;
     this.salt = options.salt;
@@ -136,6 +142,7 @@ export class SetWork {
     visit.ref = packetOfOrder(order);
     visit.enteredMs = nowMs;
     visit.degraded = false;
+    visit.confirmedMs = 0;
     const cell = this.cells[set] as SetCell;
     const priority = cell.priorityOf(step, order, user, nowMs);
     const hasLogic = program.verb[place] === LOGIC;
@@ -332,7 +339,9 @@ export class SetWork {
   }
 
   private publish(visit: Visit, cell: SetCell, queue: number, place: number): void {
-    if (this.earlierResult(visit, cell, place) !== NOT_DONE) return;
+    const earlierMs = this.earlierResult(visit, cell, place);
+    visit.confirmedMs = Math.max(visit.confirmedMs, earlierMs);
+    if (earlierMs !== NOT_DONE || visit.confirmedMs === NEVER) return;
     const { outbox, publisher } = this;
     const office = outbox.isShared(queue) ? undefined : cell.parts.office;
     if (office?.refuses(queue) ?? outbox.refuses(queue, publisher)) {
@@ -340,13 +349,17 @@ export class SetWork {
       visit.status = SET_BUSY;
       return;
     }
+    const { set, user, step, doneMs } = visit;
+    const confirmedMs = this.confirmations?.confirmedMs(queue, set, publisher, user, step, doneMs) ?? 0;
+    visit.confirmedMs = Math.max(visit.confirmedMs, confirmedMs);
+    if (confirmedMs === NEVER) return;
     const law = this.program.law[place];
     const messages = law === undefined ? 1 : Math.round(law.sample(this.stream));
     for (let i = 0; i < messages; i++)
-      if (office === undefined) outbox.publish(queue, publisher, visit.doneMs, visit.user, this.isTwice);
-      else office.publish(queue, visit.doneMs, visit.user);
+      if (office === undefined) outbox.publish(queue, publisher, doneMs, user, this.isTwice);
+      else office.publish(queue, doneMs, user);
     if (this.isTwice) office?.publishedAgain(queue, messages);
-    this.note(visit, cell, place, 0);
+    this.note(visit, cell, place, confirmedMs);
   }
 
   /** Skips a part for requests that do not need it, and for all requests while the ladder has given up its rung. */

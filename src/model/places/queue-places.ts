@@ -20,26 +20,16 @@ export const setsAsPublisher = (home: number): number => -1 - home;
 export class QueuePlaces {
   /** The queue's sites, to which brokers and consumers go in turn: the location of each, or `NOWHERE` while it takes no part. */
   readonly sites: readonly Steps[];
-  /** By broker: 1 from the loss of its site until another broker has its partitions. Empty if the queue stands and falls with its set. */
-  readonly brokerOutages: readonly Steps[];
+  /** By broker: its site. */
+  readonly brokers: readonly Steps[];
   private readonly params: Params;
-  private readonly brokers: readonly Steps[];
   private readonly paths = new Map<number, Path>();
 
   /** @param home the location of the campus of the queue's set */
-  constructor(params: Params, { in: campuses, brokers: { count, failover } }: QueueSpec, home: number) {
+  constructor(params: Params, { in: campuses, brokers: { count } }: QueueSpec, home: number) {
     this.params = params;
     this.sites = campuses === undefined ? [params.setPlaces[home]] : sitesIn(campuses, params);
-    const brokers = range(count).map((broker) => this.sites[broker % this.sites.length]);
-    this.brokers = brokers;
-    this.brokerOutages = (campuses === undefined ? [] : brokers).map(
-      (own) =>
-        new Steps([...turnsOf(brokers), ...turnsOf([own]).map((atMs) => atMs + failover)], (atMs) => {
-          const isReplaced =
-            atMs >= own.sinceMs(atMs) + failover && brokers.some((other) => other.at(atMs) !== NOWHERE);
-          return Number(own.at(atMs) === NOWHERE && !isReplaced);
-        }),
-    );
+    this.brokers = range(count).map((broker) => this.sites[broker % this.sites.length]);
   }
 
   /** The location of a consumer; `NOWHERE` if no site takes part. */

@@ -42,7 +42,7 @@ export const M_MEMBER = 4;
 export const M_STATUS = 4;
 /**
  * CALL: the caller's deadline, if known to the set [ms]; else Infinity. REPLY: 1 if the answer is degraded, plus twice the number
- * of priorities that the set rejects.
+ * of priorities that the set rejects, plus `mailedWait`.
  */
 export const M_UNTIL = 5;
 export const M_DEGRADED = 5;
@@ -106,6 +106,16 @@ export const mailedPlace = (place: number, call: number): number => place + PLAC
 export const placeOf = (mailed: number): number => mailed % PLACES_MAX;
 export const callOf = (mailed: number): number => Math.floor(mailed / PLACES_MAX);
 const PLACES_MAX = 2 ** 16;
+
+/** How long a caller waits for a broker after a set's answer, in whole milliseconds, above the other flags of the answer. */
+export const mailedWait = (waitMs: number): number => FLAGS_MAX * Math.min(WAIT_MAX, Math.ceil(waitMs));
+export const levelsOf = (flags: number): number => (flags % FLAGS_MAX) >> 1;
+export function waitOf(flags: number): number {
+  const waitMs = Math.floor(flags / FLAGS_MAX);
+  return waitMs < WAIT_MAX ? waitMs : Number.POSITIVE_INFINITY;
+}
+const FLAGS_MAX = 2 ** 23;
+const WAIT_MAX = 2 ** 29;
 
 /** Whether an inbox contains a packet to be shown to a group, here or in another region. */
 export function bringsPacket(inbox: Inbox): boolean {

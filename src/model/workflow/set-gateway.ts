@@ -18,6 +18,7 @@ import {
   M_TAG,
   M_UNTIL,
   M_VALUE,
+  mailedWait,
   OK,
   PENDING,
   placeOf,
@@ -160,14 +161,26 @@ export class SetGateway {
     if (!this.lost) this.reply(from, caller, tag, set, step);
   }
 
-  private answerVisit({ from, caller, tag, set, step, value, status, degraded, doneMs }: Visit): void {
-    this.send(from, caller, tag, set, step, value, status, degraded, doneMs);
+  private answerVisit({
+    from,
+    caller,
+    tag,
+    set,
+    step,
+    value,
+    status,
+    degraded,
+    doneMs,
+    confirmedMs,
+  }: Visit): void {
+    const wait = confirmedMs > doneMs ? +mailedWait(confirmedMs - doneMs) : 0;
+    this.send(from, caller, tag, set, step, value, status, Number(degraded) + wait, doneMs);
   }
 
   /** Sends the answer that `service` has prepared. */
   reply(from: number, caller: number, tag: number, set: number, step: number): void {
     const { value, status, degraded, doneMs } = this.service;
-    this.send(from, caller, tag, set, step, value, status, degraded, doneMs);
+    this.send(from, caller, tag, set, step, value, status, degraded ? 1 : 0, doneMs);
   }
 
   private send(
@@ -178,7 +191,7 @@ export class SetGateway {
     step: number,
     value: number,
     status: number,
-    degraded: boolean,
+    flags: number,
     doneMs: number,
   ): void {
     this.federation.send(
@@ -192,7 +205,7 @@ export class SetGateway {
       set,
       value,
       status,
-      (degraded ? 1 : 0) + 2 * (this.cells[set] as SetCell).levelsRefused,
+      flags + 2 * (this.cells[set] as SetCell).levelsRefused,
       doneMs,
     );
   }

@@ -36,7 +36,7 @@ export function faultConditions(result: Result): Condition[] {
     );
   const groups = faultGroupsOf(result);
   const unmatched = scenarioList(result, "faults").filter(({ off }) => off !== true);
-  return incidents.flatMap((incident, place) => {
+  const ofFaults = incidents.flatMap((incident, place) => {
     const found = unmatched.findIndex((fault) => describes(fault, incident));
     const [fault] = found < 0 ? [] : unmatched.splice(found, 1);
     const text = incident.text.replace(` (${ownFaultName(result, incident)})`, "");
@@ -51,7 +51,16 @@ export function faultConditions(result: Result): Condition[] {
     const targets = fault ? targetsOf(result, fault, text) : incident.part.split(", ").map((id) => ({ id }));
     return targets.map((target) => ({ ...condition, ...target }));
   });
+  return [...ofFaults, ...queuesWithoutBroker(result)];
 }
+
+/** A queue is down while no broker serves it, which may take several faults. */
+const queuesWithoutBroker = ({ books = {} }: Result): Condition[] =>
+  Object.entries(books).flatMap(([name, { brokers }]) =>
+    (brokers?.outages ?? []).map(
+      (span): Condition => ({ id: `queues/${name}`, kind: "down", text: "no broker serves it", ...span }),
+    ),
+  );
 
 /** Incidents are in the order of the scenario's faults, but a fault without any effect has none. */
 function describes(

@@ -5,6 +5,7 @@ import { type Condition, overlaps } from "./condition.ts";
 import { isOneOfMany, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
 import { type Load, type MapFigures, shareText } from "./figures.ts";
 import { titleOf } from "./parts.ts";
+import { placeOf } from "./places.ts";
 import { sizeText } from "./size-text.ts";
 
 /** A text on a part, perhaps after the number of a fault. Its tone is a class of the style. */
@@ -156,15 +157,19 @@ function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
 }
 
 /** What the loss of a region or of campuses means for a part that stands there. */
-function lostPlaces({ part, region, set, shape }: MapNode, load: Load, moment: Moment | undefined) {
+function lostPlaces(node: MapNode, load: Load, moment: Moment | undefined) {
+  const { part, region, set, shape } = node;
   const lossOf = (...ids: string[]) => during(moment, ...ids).find(({ kind }) => kind === "down");
   const campus = shape === "stub" ? undefined : (set ?? part).campus;
   const regions = part.kind === "line" ? (part.members ?? []) : [region];
-  const loss = lossOf(...regions.map((name) => `regions/${name}`), `campuses/${campus}`);
+  const loss =
+    lossOf(...regions.map((name) => `regions/${name}`), `campuses/${campus}`) ?? lossOfQueue(node, moment);
   if (moment === undefined || part.kind === "users") return { isDown: false, notes: [] };
   if (loss !== undefined) {
     const movedMs = loss.fromMs + Number(scenarioValue(moment.figures.result, "sets", "elsewhere"));
-    const hasMoved = part.kind === "set" && movedMs <= moment.fromMs && (load.rate ?? 0) > 0;
+    const followsSet = part.id.startsWith("queues/") && part.settings?.in === undefined;
+    const isWorking = followsSet ? (load.busy ?? 0) > 0 : part.kind === "set" && (load.rate ?? 0) > 0;
+    const hasMoved = isWorking && movedMs <= moment.fromMs;
     const notes: Note[] = hasMoved ? [{ text: "served elsewhere", tone: "active" }] : [];
     return { isDown: !hasMoved, notes };
   }
@@ -173,6 +178,17 @@ function lostPlaces({ part, region, set, shape }: MapNode, load: Load, moment: M
     return lost && isIn(region)(lost) ? [{ ...noteOf(lost), text: `lost in ${name}` }] : [];
   });
   return { isDown: false, notes };
+}
+
+/** The loss of the last place of a queue. Its box stands for the campuses of one region, and its stub for all. */
+function lossOfQueue({ part, region, shape }: MapNode, moment: Moment | undefined): Condition | undefined {
+  if (moment === undefined || !part.id.startsWith("queues/")) return undefined;
+  const losses = (part.campuses ?? []).flatMap((campus) => {
+    const home = placeOf(moment.figures.result, "idc", campus);
+    if (shape !== "stub" && home !== region) return [];
+    return [during(moment, `regions/${home}`, `campuses/${campus}`).find(({ kind }) => kind === "down")];
+  });
+  return losses.includes(undefined) ? undefined : losses[0];
 }
 
 /** The figure of a window may include traffic that comes only after the switch to the line. */

@@ -144,9 +144,11 @@ function located(part: MapPart, result: SimulatedPlaces, names: SeriesNames): Ma
       }),
     ];
   }
-  if (id.startsWith("queues/") && settings.in !== undefined) {
-    const campuses = namesIn(settings.in);
-    return [{ ...part, campuses, regions: [at(campuses[0] ?? "").region] }];
+  if (id.startsWith("queues/")) {
+    // Without `in`, a queue stands beside each set, or beside the first if all sets share it.
+    const sets = nodesOf(result, "set").slice(0, isJsonRecord(settings.consumers) ? 1 : undefined);
+    const campuses = [...new Set(namesIn(settings.in ?? sets.map((set) => set.in)))];
+    return [{ ...part, campuses, regions: [...new Set(campuses.map((campus) => at(campus).region))] }];
   }
   if (!id.startsWith("services/")) return [part];
   const regions = [...new Set(names.of("services", name).flatMap(({ region }) => region ?? []))];

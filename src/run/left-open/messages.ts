@@ -1,7 +1,8 @@
 /** Doubts about messages. Those that a healthy queue is handling when the run ends are neither missing nor wrong. */
-import { mean } from "d3-array";
+import { max, mean } from "d3-array";
 import { lastPartWindow } from "../../result/last-window.ts";
 import { countText } from "../../result/number-text.ts";
+import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { withMore } from "../../stats/log-bins.ts";
@@ -19,7 +20,9 @@ function queueOf(budget: Budget, { world, result }: ObservedRun) {
   const name = budget.figure === "ledgerError" ? "wallet" : queueBehind(budget);
   const { owed = 0, written = 0, missing = 0, rightAgainAtMs = 0 } = result.books?.[name] ?? {};
   const series = result.series.parts.queues?.[name] ?? {};
-  const books = world.idcs.flatMap(({ cells }) => cells.flatMap((cell) => cell.books));
+  const books = world.idcs
+    .flatMap(({ cells }) => cells.flatMap((cell) => cell.books))
+    .filter((book) => book.name === name);
   const { k } = result.scale;
   return {
     name,
@@ -28,7 +31,8 @@ function queueOf(budget: Budget, { world, result }: ObservedRun) {
     rightAgainAtMs,
     // Sums are inexact if k is not a whole number.
     waiting: k * Math.round((owed - written - missing) / k),
-    centres: books.flatMap((book) => (book.name === name ? book.centre : [])),
+    books,
+    centres: books.map(({ centre }) => centre),
     isFedToEnd: (series.publishedRps?.[lastPartWindow(result)] ?? 0) > 0,
   };
 }
@@ -82,6 +86,42 @@ export const stoppedQueue: Source = (budget, _, run) => {
   return isFedToEnd && centres.some(({ missing, lastOwed }) => missing > 0 && lastOwed >= STOPPED_MIN)
     ? {
         why: `the last ${name} messages never arrived, so a longer run may have more that are late or missing`,
+      }
+    : undefined;
+};
+
+/** A faulty consumer keeps its messages, however fast the others are. */
+export const stuckAge: Source = (budget, figure, run) => {
+  const { name, books } = queueOf(budget, run);
+  const stuckMs = max(books, ({ queue }) => queue.stuckForMs) ?? 0;
+  if (stuckMs <= 0 || !reachesEnd(budget, figure, run)) return undefined;
+  return {
+    why: `a faulty consumer still holds ${name} messages when the run ends: a longer \`run.drain\` shows whether they return`,
+    ...(stuckMs < Number.POSITIVE_INFINITY && { worst: withLevel(figure, (ageMs) => ageMs + stuckMs) }),
+  };
+};
+
+/** The messages of a built-in queue stop ageing when they are prefetched. */
+export const prefetchedAge: Source = (budget, figure, run) => {
+  const { name } = queueOf(budget, run);
+  const spec = queuesByName(run.world.params.scenario.queues).get(name);
+  if (spec?.prefetch === undefined || !isBuiltIn(name, spec)) return undefined;
+  const lagMs = run.result.books?.[name]?.lagMs.max ?? 0;
+  return {
+    why: `the age of ${name} leaves out prefetched messages, and some took longer than allowed: limit \`bookLag\` instead`,
+    worst: withLevel(figure, (ageMs) => Math.max(ageMs, lagMs)),
+  };
+};
+
+/** The run ends while some messages cannot pass: their partition waits for a frozen consumer, or no broker confirms them. */
+export const blockedQueue: Source = (budget, figure, run) => {
+  const { name, books } = queueOf(budget, run);
+  if (!reachesEnd(budget, figure, run)) return undefined;
+  if (books.some(({ queue }) => queue.blocksPartition))
+    return { why: `a partition of ${name} still waits for a frozen consumer when the run ends` };
+  return books.some(({ blockedUntilMs }) => blockedUntilMs > run.result.clock.toMs)
+    ? {
+        why: `publishing to ${name} still fails when the traffic ends, and such messages are in no figure of the queue`,
       }
     : undefined;
 };

@@ -122,9 +122,16 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   if (part === undefined || load === undefined) return undefined;
   const { rateRps: leastRps, heldMs } = load;
   const capacityRps = (1000 * part.places) / heldMs;
-  const { depthMax, whenFull, calls = "" } = queuesByName(scenario.queues).get(queue) ?? {};
+  const {
+    depthMax,
+    whenFull,
+    ttl = Number.POSITIVE_INFINITY,
+    calls = "",
+  } = queuesByName(scenario.queues).get(queue) ?? {};
   // Messages that are spilled to disks wait as they would in a queue without a limit.
   if ((depthMax !== undefined && whenFull !== "spill") || isHelped(queue, scenario)) return undefined;
+  // A run that is much longer than the `ttl` shows the losses that limit the backlog.
+  if (2 * ttl < window.toMs - window.fromMs) return undefined;
   const behind = traverseCalls([serviceOf(calls)], callGraphOf(scenario)).met;
   const service = servicesAsked(scenario, flow).find(
     (one) =>

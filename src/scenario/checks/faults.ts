@@ -19,6 +19,7 @@ export function checkFaults(scenario: Scenario): Finding[] {
       ...checkUpdate(fault, path),
       ...checkLock(fault, path, scenario),
       ...checkBroker(fault, path, scenario),
+      ...checkConsumers(fault, path, scenario),
       ...checkCallCache(fault, path, scenario),
       ...checkPart(fault, path, scenario),
       ...checkCalls(fault, path, scenario),
@@ -73,6 +74,20 @@ function checkBroker(fault: Fault, path: KeyPath, { queues }: Scenario): Finding
   if (fault.broker < count) return [];
   const uses: KeyPath = ["queues", fault.queue, "brokers", "count"];
   return [contradiction([...path, "broker"], `a broker of the queue, 0 to ${count - 1}`, [uses])];
+}
+
+function checkConsumers(fault: Fault, path: KeyPath, { queues, actions }: Scenario): Finding[] {
+  if (fault.kind !== "stopConsumers") return [];
+  if (fault.frozen === true && fault.slower !== undefined)
+    return [
+      contradiction([...path, "slower"], "no factor, as frozen consumers do no work", [[...path, "frozen"]]),
+    ];
+  const spec = queuesByName(queues).get(fault.queue);
+  const uses: KeyPath = ["queues", fault.queue, "consumers"];
+  if (spec === undefined || actions.some(({ set }) => set === uses.join("."))) return [];
+  const all = spec.consumers + (spec.spareConsumers ?? 0);
+  if ((fault.consumers ?? 0) <= all) return [];
+  return [contradiction([...path, "consumers"], `at most the ${all} of the queue`, [uses])];
 }
 
 function checkCallCache(fault: Fault, path: KeyPath, { services = {} }: Scenario): Finding[] {

@@ -47,13 +47,13 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   loseEntry:
     "Cuts one carrier's entry into a region. Its users there get no answers until `access.failover` has passed, and then share the entry of the next carrier",
   stopConsumers:
-    "Stops the consumers of a message queue. Messages pile up and are processed late. Requests are only affected if the queue becomes full",
+    "Stops the consumers of a message queue, or kills, freezes or slows some of them. Messages pile up and are processed late. Requests are only affected if the queue becomes full",
   loseMessages:
     "Silently loses a share of a queue's messages, in all sets. Only reconciliation brings them back",
   duplicateMessages:
     "Delivers a share of a queue's messages again, in all sets. Consumers recognise the duplicates, except for the queue's share `unrecognised`",
   loseBroker:
-    "Stops one broker of a message queue. Its partitions stand still until `brokers.failover` has passed, and messages that were not on its disk are lost or published again",
+    "Stops one broker of a message queue. Its partitions stand still until a living broker takes over, after `brokers.failover`. Messages that were not on its disk are lost or published again. With `confirms`, requests wait meanwhile",
   loseIdc:
     "Takes down a whole campus (a data centre, or zone), with its access servers, sets, replicas, servers of services, brokers and consumers. With its last campus, a region also loses its ends of lines",
   isolateCampus:

@@ -91,7 +91,7 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "services.NAME.calls.NAME.poolTo": { gala: "`shard`" },
   "services.NAME.calls.NAME.whenFull": { gala: "none: required with `pool`" },
   "services.NAME.calls.NAME.cache.location": { gala: "`apart`" },
-  "queues.NAME.batch.size": { gala: "1; 16 if the queue has `batch`, `fetch` or `prefetch`" },
+  "queues.NAME.batch.size": { gala: "1; 16 if the queue has `batch` or `fetch`" },
   "queues.NAME.allowedLag": { neutral: "`5s`, or the larger `max` of the queue's `queueAge` budget" },
   "access.cores": { neutral: "a core for each worker; 4 if the file sets `servers`, but not `workers`" },
   "access.blocking": { neutral: "`false`; true if the file sets `servers` or `workers`" },

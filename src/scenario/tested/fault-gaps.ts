@@ -3,7 +3,7 @@ import { stopsAnswers } from "../databases/instances.ts";
 import { operationsOf } from "../flow/operations.ts";
 import { activeFaults, setNames } from "../names.ts";
 import { faultTarget } from "../parts/faults.ts";
-import { queuesByName } from "../parts/queues.ts";
+import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { campusesOfSets, campusesTakenBy, regionOfCampus, regionOfPlace } from "../places/locations.ts";
 import { hostOf } from "../places/service-places.ts";
 import type { Fault } from "../scenario.ts";
@@ -263,9 +263,16 @@ function onQueue(
 }
 
 function onBroker({ queue, broker }: FaultOf<"loseBroker">, { scenario }: PartsInUse) {
-  const { partitions = 0 } = queuesByName(scenario.queues).get(queue) ?? {};
+  const spec = queuesByName(scenario.queues).get(queue);
+  if (spec === undefined) return undefined;
+  // Each broker of a queue without partitions can lead it. So can a spare one, once another is lost.
+  const mayLead =
+    spec.consumersMax === undefined ||
+    activeFaults(scenario).some(
+      (other) => other.kind === "loseBroker" && other.queue === queue && other.broker < spec.partitions,
+    );
   return gapUnless(
-    broker < partitions,
+    broker < spec.partitions || (mayLead && !isBuiltIn(queue, spec)),
     `broker ${broker} has no partition of ${queue}`,
     `\`queues.${queue}.partitions\` above ${broker}`,
   );

@@ -98,3 +98,20 @@ test("Buckets, Caddy, Tomcat and Kafka have the series of their exporters", () =
 test("A rule that Prometheus cannot load or evaluate leaves the others judged", () => {
   expect(verdicts("WrongTemplate", "ManyToMany", "Direct")).toEqual(["unknown", "unknown", "fires"]);
 });
+
+test("Prefetched messages count in the lag, but not among the ready messages", async () => {
+  const prefetching = `
+version: 1
+name: slow consumers
+defaults: neutral
+run: {to: 3min}
+traffic: {buy: {background: [{from: 0s, to: 3min, rate: 10/s}]}}
+requests: {buy: {does: [publish: mails]}}
+queues: {mails: {consumers: 4, serviceTime: 100ms, prefetch: 1000}}
+faults: [{kind: stopConsumers, queue: mails, slower: 20, at: 30s, for: 2min}]
+`;
+  const rules = `groups: [{name: mails, rules: [
+    {alert: Lag, expr: kafka_consumergroup_lag_sum > 100}, {alert: Ready, expr: rabbitmq_queue_messages_ready > 100}]}]`;
+  const { Lag, Ready } = (await judged(prefetching, rules)).by;
+  expect([Lag?.verdict, Ready?.verdict]).toEqual(["fires", "never"]);
+});

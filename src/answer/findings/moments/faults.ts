@@ -111,6 +111,8 @@ export function partsText({ series }: Result, parts: readonly string[]): Sentenc
 /** Figures of what happened to the messages of a queue after a fault. */
 const FATES: readonly (readonly [count: string, what: string])[] = [
   ["lost", "messages were lost"],
+  ["expired", "of them expired"],
+  ["unconfirmed", "publications were not confirmed"],
   ["writtenTwice", "were written twice"],
   ["duplicatesStopped", "duplicates were stopped"],
   ["redelivered", "messages were redelivered"],

@@ -1,8 +1,8 @@
-# The replica of a lost broker takes over long before the fault ends.
+# Nothing takes over from the only broker.
 x-expect:
   - ask: run
     search: none
-    timeline: {event: failover, text: "*10 s"}
+    timeline: {none: {event: failover}}
 
 version: 1
 defaults: neutral

@@ -16,6 +16,6 @@ requests: {upload: {does: [call: api]}}
 services:
   api: {servers: 2, threads: 20, cores: 2, does: [logic: 20ms, publish: jobs]}
   ffmpeg: {servers: 8, threads: 6, cores: 4, does: [logic: {lognormal: {median: 2500ms, p99: 8s}}]}
-queues: {jobs: {consumers: {all: 40}, calls: ffmpeg, visibilityTimeout: 10s}}
+queues: {jobs: {consumers: {all: 40}, calls: ffmpeg, visibilityTimeout: 10s, ackLoss: 2%, failure: 0%, retryPause: 40s}}
 faults: [{kind: grayService, service: ffmpeg, slower: 3, at: 50s, for: 40s}]
 budgets: [{id: soon, figure: queueAge, queue: jobs, max: 30s}]

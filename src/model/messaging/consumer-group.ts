@@ -1,0 +1,150 @@
+import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import { NO_LIMIT } from "../../scenario/units/unit.ts";
+import type { ConsumerTrouble } from "./consumers.ts";
+import type { MessageQueueOptions } from "./queue-options.ts";
+
+/** One consumer. It works on one message at a time. */
+export class Consumer {
+  readonly number: number;
+  /** Number of faults that hit it, and of those that have killed or frozen it. */
+  faults = 0;
+  kills = 0;
+  freezes = 0;
+  slower = 1;
+  /** When its session ends unless it thaws [ms], and whether the broker has dropped it for that. */
+  sessionEndMs = Number.POSITIVE_INFINITY;
+  isDropped = false;
+  /** Whether it gets messages, and whether it waits for its turn to get the next ones. */
+  isMember = false;
+  isInTurn = false;
+  /** Whether it has begun with its first message, and whether that work has ended while it was frozen. */
+  isWorking = false;
+  hasResult = false;
+
+  constructor(number: number) {
+    this.number = number;
+  }
+}
+
+/** The only line of `turns`. */
+const TURNS = 0;
+
+/** Which consumers a broker knows, which of them read partitions while others stand by, and whose turn it is. */
+export class ConsumerGroup {
+  /** Each consumer that the queue ever had. */
+  readonly all: Consumer[] = [];
+  /** The consumers that get messages. */
+  members: Consumer[] = [];
+  readonly hasOwners: boolean;
+  private isAllFrozen = false;
+  /** Number of simulated consumers, and the maximum number of members. */
+  private size = 0;
+  private readonly membersMax: number;
+  /** Number of real consumers that a simulated consumer stands for. */
+  private readonly k: number;
+  /** Members that have room for messages, in the order in which they get them. */
+  private readonly turns = new WaitingLines(1);
+  /** The consumers that each fault hits; undefined if it hits all, including later ones. */
+  private readonly troubles = new Map<ConsumerTrouble, ReadonlySet<Consumer> | undefined>();
+
+  constructor({ readBy, k, partitions, consumersMax = NO_LIMIT }: MessageQueueOptions) {
+    this.hasOwners = readBy === "owner";
+    this.k = this.hasOwners ? 1 : k;
+    this.membersMax = this.hasOwners ? partitions : this.simulated(consumersMax);
+  }
+
+  /** Whether a new consumer starts when none has room. */
+  get canGrow(): boolean {
+    return this.isUnlimited && !this.isAllFrozen;
+  }
+
+  get isUnlimited(): boolean {
+    return Math.min(this.size, this.membersMax) === Number.POSITIVE_INFINITY;
+  }
+
+  /** Sets the number of real consumers. `regroup` must follow. */
+  resize(consumers: number): void {
+    this.size = this.simulated(consumers);
+  }
+
+  /** Chooses the members anew: the first consumers that the broker takes for alive. */
+  regroup(): void {
+    const { all } = this;
+    const size = this.isUnlimited ? all.length : this.size;
+    for (const consumer of this.members) consumer.isMember = false;
+    this.members = [];
+    for (let number = 0; number < size && this.members.length < this.membersMax; number++) {
+      const consumer = all[number] ?? this.add();
+      consumer.isMember = consumer.kills === 0 && !consumer.isDropped;
+      if (consumer.isMember) this.members.push(consumer);
+    }
+    for (const consumer of all) if (!consumer.isMember) this.leaveTurn(consumer);
+  }
+
+  /** Starts another consumer of an unlimited group. */
+  addMember(): Consumer {
+    const consumer = this.add();
+    consumer.isMember = true;
+    this.members.push(consumer);
+    return consumer;
+  }
+
+  /** The member that gets the next batch of a reader; undefined if none has room. */
+  next(reader: number): Consumer | undefined {
+    if (this.hasOwners) return this.members[reader]?.isInTurn ? this.members[reader] : undefined;
+    const first = this.turns.first(TURNS);
+    return first === NOBODY ? undefined : this.all[first];
+  }
+
+  joinTurn(consumer: Consumer): void {
+    if (consumer.isInTurn || !consumer.isMember) return;
+    consumer.isInTurn = true;
+    this.turns.join(TURNS, consumer.number);
+  }
+
+  leaveTurn(consumer: Consumer): void {
+    if (!consumer.isInTurn) return;
+    consumer.isInTurn = false;
+    this.turns.leave(TURNS, consumer.number);
+  }
+
+  /** Begins a fault. It hits members before consumers that stand by, and those that no other fault has hit first. */
+  impair(trouble: ConsumerTrouble): void {
+    const { all } = this;
+    const count = trouble.consumers === undefined ? undefined : this.simulated(trouble.consumers);
+    while (count !== undefined && all.length < Math.min(this.size, count)) this.add();
+    const rank = ({ faults, isMember }: Consumer) => 2 * Math.sign(faults) + Number(!isMember);
+    const candidates = all.slice(0, this.size).sort((a, b) => rank(a) - rank(b));
+    this.troubles.set(trouble, count === undefined ? undefined : new Set(candidates.slice(0, count)));
+    this.examineAll();
+  }
+
+  mend(trouble: ConsumerTrouble): void {
+    this.troubles.delete(trouble);
+    this.examineAll();
+  }
+
+  private examineAll(): void {
+    this.isAllFrozen = [...this.troubles].some(([{ frozen }, hit]) => frozen === true && hit === undefined);
+    for (const consumer of this.all) this.examine(consumer);
+  }
+
+  private examine(consumer: Consumer): void {
+    const own = [...this.troubles].flatMap(([trouble, hit]) => (hit?.has(consumer) === false ? [] : trouble));
+    consumer.faults = own.length;
+    consumer.freezes = own.filter(({ frozen }) => frozen === true).length;
+    consumer.kills = own.filter(({ frozen, slower }) => frozen !== true && slower === undefined).length;
+    consumer.slower = own.reduce((product, { slower = 1 }) => product * slower, 1);
+  }
+
+  private add(): Consumer {
+    const consumer = new Consumer(this.all.length);
+    this.all.push(consumer);
+    if (this.troubles.size > 0) this.examine(consumer);
+    return consumer;
+  }
+
+  private simulated(consumers: number): number {
+    return consumers >= NO_LIMIT ? Number.POSITIVE_INFINITY : Math.max(1, Math.round(consumers / this.k));
+  }
+}

@@ -1,0 +1,160 @@
+import type { QueueParts } from "./consumers.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** A message that was given to a consumer. Its record is reused when neither the broker nor the consumer needs it any more. */
+export class Delivery {
+  /** The message, its number in the ring, and its partition. */
+  message = 0;
+  number = 0;
+  partition = 0;
+  consumer = 0;
+  /** Whether the broker waits for the acknowledgement, and until when [ms]. */
+  isAwaited = false;
+  dueMs = -0;
+  /** Whether the consumer has the message, or had it and has left a call behind. */
+  isWithConsumer = false;
+  isAbandoned = false;
+  /** Whether it is the first and the last of its batch. */
+  isFirst = false;
+  isLast = false;
+  /** When the consumer has fetched it, and when its work begins and ends [ms]. */
+  fetchedMs = -0;
+  startMs = -0;
+  endMs = -0;
+  /** Whether the consumer's call succeeded, and how long after the end of the work it takes effect [ms]; Infinity: never. */
+  isAnswered = true;
+  effectAfterMs = -0;
+}
+
+/** The broker's side of messages that consumers hold: it waits for their acknowledgements, or takes the messages back. */
+export class Deliveries {
+  /** By hand, which is the number of a delivery. */
+  readonly all: Delivery[] = [];
+  private readonly idle: number[] = [];
+  private readonly parts: QueueParts;
+  /** By partition whose messages stay in order: deliveries that the broker waits for, and when a failed message is tried again [ms]. */
+  private readonly awaited: Int32Array;
+  private readonly retryMs: Float64Array;
+  private readonly dueHandler: number;
+
+  constructor(parts: QueueParts) {
+    const { simulation, name, partitions } = parts.options;
+    this.parts = parts;
+    this.awaited = new Int32Array(partitions);
+    this.retryMs = new Float64Array(partitions);
+    this.dueHandler = simulation.register((hand) => this.timeOut(hand), `${name} visible again`);
+  }
+
+  /** Delivers the next message of a partition, and returns its hand. With `isAtWork`, the message stops ageing. */
+  open(partition: number, consumer: number, isAtWork: boolean): number {
+    const { options, ring, partitions, ages } = this.parts;
+    const { simulation, visibilityTimeout, fetch = 0 } = options;
+    const hand = this.idle.pop() ?? this.all.push(new Delivery()) - 1;
+    const delivery = this.all[hand];
+    const number = ring.dequeue(partition);
+    delivery.message = ring.message(number);
+    delivery.number = number;
+    delivery.partition = partition;
+    delivery.consumer = consumer;
+    delivery.isAwaited = true;
+    delivery.isWithConsumer = true;
+    delivery.isAbandoned = false;
+    delivery.dueMs = simulation.now + (visibilityTimeout ?? NEVER);
+    delivery.fetchedMs = Math.max(simulation.now + fetch, ring.publishedMs(number));
+    if (isAtWork) ages.note(number, delivery.fetchedMs);
+    ring.hold(number, isAtWork);
+    if (visibilityTimeout !== undefined) simulation.post(delivery.dueMs, this.dueHandler, hand);
+    if (options.ordered === true && this.awaited[partition]++ === 0) partitions.hold(partition, NEVER);
+    return hand;
+  }
+
+  /** The consumer has done its work. Returns false if the message will be tried again. */
+  complete(hand: number): boolean {
+    const { options, ring, attempts, brokers } = this.parts;
+    const delivery = this.all[hand];
+    const { number } = delivery;
+    const isAcknowledged = this.takeEffect(delivery) && delivery.isAnswered;
+    let isFinished = true;
+    if (isAcknowledged && brokers?.hasCrashed(delivery.partition) !== true) attempts.acknowledgeNow(number);
+    else if (this.isOpen(delivery)) {
+      this.parts.ages.note(number, options.simulation.now);
+      if (isAcknowledged) {
+        ring.markHandled(number);
+        this.redeliver(number);
+      } else this.fail(delivery, +attempts.pauseMs(number));
+      isFinished = ring.isFinished(number);
+    }
+    this.stopWaiting(delivery);
+    this.leave(hand);
+    return isFinished;
+  }
+
+  /** Lets the work on a message take effect. Returns whether an acknowledgement would arrive. */
+  takeEffect({ message, effectAfterMs }: Delivery): boolean {
+    const { options, attempts } = this.parts;
+    return attempts.process(message, options.simulation.now + effectAfterMs);
+  }
+
+  /** Lets a message age again, because its consumer is in trouble. */
+  interrupt(hand: number): void {
+    if (this.isOpen(this.all[hand])) this.parts.ring.interruptWork(this.all[hand].number);
+  }
+
+  /** The broker takes a message back, which does not count as an attempt. */
+  takeBack(hand: number): void {
+    const delivery = this.all[hand];
+    if (this.isOpen(delivery)) this.redeliver(delivery.number);
+    this.stopWaiting(delivery);
+  }
+
+  /** The consumer no longer has a message. */
+  leave(hand: number): void {
+    this.all[hand].isWithConsumer = false;
+    if (!this.all[hand].isAwaited) this.idle.push(hand);
+  }
+
+  /** Whether the broker waits for the acknowledgement of a message that no other consumer has acknowledged. */
+  isOpen({ isAwaited, number }: Delivery): boolean {
+    return isAwaited && !this.parts.ring.isFinished(number);
+  }
+
+  private redeliver(number: number): void {
+    this.parts.counts.redelivered++;
+    this.parts.putBack(number);
+  }
+
+  private fail({ number, partition }: Delivery, pauseMs: number): void {
+    const { options, ring, attempts } = this.parts;
+    const retryMs = attempts.fail(number, options.simulation.now, pauseMs);
+    if (options.ordered !== true || ring.isFinished(number)) return;
+    this.retryMs[partition] = retryMs;
+    this.parts.putBack(number);
+  }
+
+  /** A message that is not acknowledged in time becomes visible to other consumers. Its consumer does not know that. */
+  private timeOut(hand: number): void {
+    const { parts } = this;
+    const delivery = this.all[hand];
+    const nowMs = parts.options.simulation.now;
+    // The record may belong to another delivery by now.
+    if (!delivery.isAwaited || delivery.dueMs !== nowMs) return;
+    if (this.isOpen(delivery)) {
+      parts.ages.note(delivery.number, nowMs);
+      this.fail(delivery, 0);
+    }
+    this.stopWaiting(delivery);
+    if (!delivery.isWithConsumer) this.idle.push(hand);
+    parts.tidy();
+  }
+
+  private stopWaiting(delivery: Delivery): void {
+    const { options, ring, partitions } = this.parts;
+    const { partition } = delivery;
+    if (!delivery.isAwaited) return;
+    delivery.isAwaited = false;
+    if (options.ordered !== true || --this.awaited[partition] > 0) return;
+    partitions.hold(partition, this.retryMs[partition]);
+    if (ring.waiting[partition] > 0) partitions.lookLater(partition);
+  }
+}

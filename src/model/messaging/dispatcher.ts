@@ -1,0 +1,80 @@
+import type { Simulation } from "../../kernel/simulation.ts";
+import type { Consumers, QueueParts } from "./consumers.ts";
+import type { MessageRing } from "./message-ring.ts";
+import type { Partitions } from "./partitions.ts";
+
+/** Gives the batches that are ready to consumers that are free. The partitions of a reader take turns. */
+export class Dispatcher {
+  isStopped = false;
+  private readonly simulation: Simulation;
+  private readonly ring: MessageRing;
+  private readonly partitions: Partitions;
+  private readonly consumers: Consumers;
+  private readonly isJammed: (() => boolean) | undefined;
+  /** By reader: the partition that it reads next, and whether an event will let it read. */
+  private readonly turns: Int32Array;
+  private readonly isDue: Uint8Array;
+  private readonly handler: number;
+
+  /** @param isJammed whether consumers cannot take messages now; default: never */
+  constructor({ options, ring, partitions }: QueueParts, consumers: Consumers, isJammed?: () => boolean) {
+    this.simulation = options.simulation;
+    this.ring = ring;
+    this.partitions = partitions;
+    this.consumers = consumers;
+    this.isJammed = isJammed;
+    this.turns = Int32Array.from({ length: partitions.count }, (_, reader) => reader);
+    this.isDue = new Uint8Array(partitions.count);
+    this.handler = this.simulation.register((reader) => {
+      this.isDue[reader] = 0;
+      if (reader < consumers.readers) this.pump(reader);
+    }, `${options.name} free`);
+  }
+
+  /** Lets the reader of a partition take what it can. */
+  offer(partition: number): void {
+    const { readers } = this.consumers;
+    this.pump(readers === 1 ? 0 : partition % readers);
+  }
+
+  offerAll(): void {
+    for (let reader = 0; reader < this.consumers.readers; reader++) this.pump(reader);
+  }
+
+  /** Assigns the partitions anew, after the readers have changed. */
+  rebalance(): void {
+    this.turns.forEach((_, reader) => {
+      this.turns[reader] = reader;
+    });
+    this.offerAll();
+  }
+
+  /** Assigns the ready batches of a reader's partitions, in turn. Continues when the reader has a free consumer. */
+  private pump(reader: number): void {
+    if (this.isStopped || this.isDue[reader] === 1 || this.isJammed?.() === true) return;
+    const nowMs = this.simulation.now;
+    const { partitions, turns, consumers } = this;
+    const { readers } = consumers;
+    for (let idle = reader; idle < partitions.count; ) {
+      const partition = turns[reader];
+      const next = partition + readers < partitions.count ? partition + readers : reader;
+      if (!partitions.isReady(partition, nowMs)) {
+        if (this.ring.waiting[partition] !== 0) partitions.lookLater(partition);
+        turns[reader] = next;
+        idle += readers;
+        continue;
+      }
+      const freeMs = consumers.freeMs(reader, nowMs);
+      // Compared as times: a wait below the clock's resolution would end at once, and repeat forever.
+      if (freeMs > nowMs) {
+        if (freeMs === Number.POSITIVE_INFINITY) return;
+        this.isDue[reader] = 1;
+        this.simulation.post(freeMs, this.handler, reader);
+        return;
+      }
+      turns[reader] = next;
+      consumers.take(reader, partition, nowMs);
+      idle = reader;
+    }
+  }
+}

@@ -1,0 +1,84 @@
+import { sum } from "d3-array";
+import { type MessageRing, NO_MESSAGE } from "./message-ring.ts";
+import { Spill } from "./spill.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** How old the unfinished messages of a queue are: in the queue, with its consumers, or still at their publishers. */
+export class MessageAges {
+  private readonly ring: MessageRing;
+  private readonly spill: Spill | undefined;
+  /** Messages that wait for a path or a broker, by their way to the queue. The queue has not counted them yet. */
+  private readonly underWay = new Map<number, Spill>();
+  /** The highest age that a message has reached since the last `takePeakMs` [ms]. */
+  private peakMs = -0;
+  /** The latest publication in the queue, and by how much any message that came after a later one was older [ms]. */
+  private latestMs = 0;
+  private disorderMs = 0;
+
+  constructor(ring: MessageRing, spill: Spill | undefined) {
+    this.ring = ring;
+    this.spill = spill;
+  }
+
+  /** Age of the oldest message [ms]; 0 without messages. */
+  oldestMs(nowMs: number): number {
+    return Math.max(0, nowMs - this.earliestMs(this.ring.firstAgeing));
+  }
+
+  recentPeakMs(nowMs: number): number {
+    return Math.max(this.peakMs, this.oldestMs(nowMs));
+  }
+
+  takePeakMs(nowMs: number): number {
+    const peakMs = this.recentPeakMs(nowMs);
+    this.peakMs = 0;
+    return peakMs;
+  }
+
+  /** Records the age of the oldest message, which may leave now. */
+  noteOldest(nowMs: number): void {
+    this.peakMs = this.recentPeakMs(nowMs);
+  }
+
+  /** Records the age that a message has at atMs. */
+  note(number: number, atMs: number): void {
+    const { ring } = this;
+    if (ring.isAgeing(number)) this.noteAge(atMs - ring.publishedMs(number));
+  }
+
+  noteAge(ageMs: number): void {
+    this.peakMs = Math.max(this.peakMs, ageMs);
+  }
+
+  notePublication(publishedMs: number): void {
+    this.latestMs = Math.max(this.latestMs, publishedMs);
+    this.disorderMs = Math.max(this.disorderMs, this.latestMs - publishedMs);
+  }
+
+  /** All messages published before this time are acknowledged, dead or lost [ms]. */
+  watermarkMs(nowMs: number): number {
+    const earliestMs = this.earliestMs(this.ring.isEmpty ? NO_MESSAGE : this.ring.first);
+    return earliestMs === NEVER ? nowMs : earliestMs - this.disorderMs;
+  }
+
+  /** The messages that wait on one way to the queue. */
+  on(way: number): Spill {
+    const waiting = this.underWay.get(way) ?? new Spill();
+    this.underWay.set(way, waiting);
+    return waiting;
+  }
+
+  get atPublishers(): number {
+    return sum(this.underWay.values(), ({ size }) => size);
+  }
+
+  /** The earliest publication of a message in the ring and of all messages at publishers [ms]; Infinity without messages. */
+  private earliestMs(number: number): number {
+    const { ring, spill, underWay } = this;
+    let earliestMs = number === NO_MESSAGE ? NEVER : ring.publishedMs(number);
+    if (underWay.size > 0)
+      for (const { oldestMs } of underWay.values()) earliestMs = Math.min(earliestMs, oldestMs);
+    return spill === undefined ? earliestMs : Math.min(earliestMs, spill.oldestMs);
+  }
+}

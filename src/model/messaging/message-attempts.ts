@@ -1,0 +1,100 @@
+import { power } from "../../kernel/power.ts";
+import type { Brokers } from "./brokers.ts";
+import type { DeadLetters } from "./dead-letters.ts";
+import type { MessageAges } from "./message-ages.ts";
+import type { MessageRing } from "./message-ring.ts";
+import type { QueueCounts } from "./queue-counts.ts";
+import type { MessageQueueOptions } from "./queue-options.ts";
+
+/** Work behind a call without answer or timeout ends later than this, that is never [ms]. */
+export const NEVER_MS = 1e14;
+
+interface AttemptParts {
+  options: MessageQueueOptions;
+  counts: QueueCounts;
+  ring: MessageRing;
+  ages: MessageAges;
+  brokers: Brokers | undefined;
+  deadLetters: DeadLetters;
+  /** The handler that returns a message to its list. */
+  retryHandler: number;
+}
+
+/** What becomes of a message that a consumer has worked on: its effect, and then an acknowledgement, a retry or a dead letter. */
+export class MessageAttempts {
+  /** Share of the attempts whose acknowledgement a fault loses. */
+  extraAckLoss = -0;
+  private readonly parts: AttemptParts;
+
+  constructor(parts: AttemptParts) {
+    this.parts = parts;
+  }
+
+  /** Lets a message take effect at effectMs, unless the attempt fails. Returns whether the consumer's acknowledgement arrives. */
+  process(message: number, effectMs: number): boolean {
+    const { options, counts } = this.parts;
+    const ackLoss = (options.ackLoss ?? 0) + this.extraAckLoss;
+    const draw = options.failure + ackLoss > 0 ? options.stream.uniform() : 1;
+    if (draw < options.failure || effectMs >= NEVER_MS || isPoison(message, options.poison)) return false;
+    if (!options.consume(message, effectMs)) counts.duplicates++;
+    return draw >= options.failure + ackLoss;
+  }
+
+  /** Finishes a message whose acknowledgement comes at atMs, which may be later than nowMs. */
+  acknowledge(number: number, atMs: number, nowMs: number): void {
+    const { counts, ring, brokers } = this.parts;
+    counts.acked++;
+    if (ring.tries(number) > 0) counts.recovered++;
+    brokers?.acknowledge(ring.partition(number), ring.message(number), ring.publishedMs(number), atMs, nowMs);
+    ring.finish(number);
+  }
+
+  /** An acknowledgement arrives now. It counts even if the message has become visible again: a copy that still waits is dropped. */
+  acknowledgeNow(number: number): void {
+    const { options, counts, ring, ages, deadLetters } = this.parts;
+    const nowMs = options.simulation.now;
+    if (!ring.isFinished(number)) {
+      ages.note(number, nowMs);
+      if (ring.isListed(number)) ring.remove(number);
+      this.acknowledge(number, nowMs, nowMs);
+      return;
+    }
+    const letter = deadLetters.withdraw(number);
+    if (letter === undefined) return;
+    ages.noteAge(nowMs - letter.publishedMs);
+    counts.dead--;
+    counts.acked++;
+  }
+
+  isLast(number: number): boolean {
+    return this.parts.ring.tries(number) >= this.parts.options.retries;
+  }
+
+  /** The pause before the next attempt at a message that has failed [ms]. */
+  pauseMs(number: number): number {
+    const { retryPause, backOff = 1, retryPauseMax = Number.POSITIVE_INFINITY } = this.parts.options;
+    return Math.min(retryPauseMax, retryPause * power(backOff, this.parts.ring.tries(number)));
+  }
+
+  /**
+   * An attempt fails at atMs. Returns when the next one may begin [ms], or 0 if the message is dead. If messages are in order, the caller
+   * keeps this one at the front of its partition until then.
+   */
+  fail(number: number, atMs: number, pauseMs: number): number {
+    const { options, counts, ring, deadLetters, retryHandler } = this.parts;
+    if (this.isLast(number)) {
+      counts.dead++;
+      deadLetters.add(ring, number, atMs);
+      ring.finish(number);
+      return 0;
+    }
+    ring.countTry(number);
+    ring.release(number);
+    counts.retried++;
+    if (options.ordered !== true) options.simulation.post(atMs + pauseMs, retryHandler, number);
+    return atMs + pauseMs;
+  }
+}
+
+/** Whether a message fails at every attempt. Such messages are spread evenly, and fail again when they are replayed. */
+const isPoison = (message: number, share = 0): boolean => share > 0 && (message * Math.SQRT2) % 1 < share;

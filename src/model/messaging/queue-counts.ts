@@ -1,0 +1,42 @@
+/** What a queue counts, in simulated messages. At any time, published = acked + dead + lost + depth + onDisk. */
+export class QueueCounts {
+  readonly name: string;
+  published = 0;
+  acked = 0;
+  retried = 0;
+  dead = 0;
+  lost = 0;
+  /** Lost messages that had waited for longer than `ttl`. */
+  expired = 0;
+  /** Messages that a consumer processed again. */
+  duplicates = 0;
+  /** Acknowledged messages that needed more than one attempt. */
+  recovered = 0;
+  /** Dead messages that were returned to the queue. */
+  replayed = 0;
+  /** Publications that were repeated after the loss of a broker, and deliveries after that of a broker or a consumer. */
+  republished = 0;
+  redelivered = 0;
+  /** Messages that found the queue full and went to their publishers' disks, and their current number there. */
+  spilled = 0;
+  onDisk = 0;
+  batches = 0;
+  /** Maximum depth, when it was reached [ms], and when the queue drained after that [ms]; Infinity if not yet. */
+  depthPeak = 0;
+  peakAtMs = 0;
+  drainedAtMs = 0;
+
+  constructor(name: string) {
+    this.name = name;
+  }
+
+  /** Messages in the queue or with its consumers. */
+  get depth(): number {
+    return this.published - this.acked - this.dead - this.lost - this.onDisk;
+  }
+
+  /** Violated invariants; empty if all messages are accounted for. */
+  audit(): string[] {
+    return this.depth >= 0 ? [] : [`${this.name}: ${-this.depth} more messages are done than were published`];
+  }
+}

@@ -1,0 +1,33 @@
+import { sort } from "d3-array";
+import { queueBrokers } from "../model/assembly/queue-brokers.ts";
+import { UP } from "../model/messaging/broker-cluster.ts";
+import { Steps, turnsOf } from "../model/network/steps.ts";
+import type { WorldSnapshot } from "../model/world-snapshot.ts";
+import type { Result } from "../result/result.ts";
+import { queuesByName } from "../scenario/parts/queues.ts";
+
+type Brokers = Pick<NonNullable<Result["books"]>[string], "brokers">;
+
+/** The failovers of an own queue in any set, and the times at which it was down in all. Empty if it loses no broker. */
+export function collectBrokers({ params, nowMs }: WorldSnapshot, name: string): Brokers {
+  const sets = params.plan.sets.slice(
+    0,
+    queuesByName(params.scenario.queues).get(name)?.isShared ? 1 : undefined,
+  );
+  const clusters = sets.flatMap(({ index }) => queueBrokers(params, name, index)?.cluster ?? []);
+  if (clusters.length === 0) return {};
+  const states = clusters.flatMap(({ outages }) => outages);
+  const down = new Steps(turnsOf(states), (atMs) =>
+    Number(clusters.length === sets.length && states.every((state) => state.at(atMs) !== UP)),
+  );
+  return {
+    brokers: {
+      failoversMs: sort(new Set(clusters.flatMap(({ failoversMs }) => failoversMs))).filter(
+        (atMs) => atMs < nowMs,
+      ),
+      outages: down
+        .periodsOf(1)
+        .flatMap(({ fromMs, toMs }) => (fromMs < nowMs ? { fromMs, toMs: Math.min(toMs, nowMs) } : [])),
+    },
+  };
+}
