@@ -1,6 +1,7 @@
 import { groups } from "d3-array";
 import type { Scenario } from "../scenario.ts";
 import { partsInUse } from "../tested/parts-in-use.ts";
+import { consumerParts } from "./consumer-parts.ts";
 import { dataParts } from "./data-parts.ts";
 import { SURVEYED_MODES, type WrittenFault } from "./modes.ts";
 import type { PartFacts } from "./part.ts";
@@ -25,7 +26,13 @@ export interface Failure extends PartFacts {
 
 /** Every failure of every part of a scenario. */
 export function allFailures(scenario: Scenario): Failure[] {
-  const parts = [...serviceParts(scenario), ...dataParts(partsInUse(scenario)), ...placeParts(scenario)];
+  const use = partsInUse(scenario);
+  const parts = [
+    ...serviceParts(scenario),
+    ...dataParts(use),
+    ...consumerParts(use),
+    ...placeParts(scenario),
+  ];
   return groups(parts, ({ group, part, likeness = `=${part}` }) => `${group} ${likeness}`).flatMap(
     ([, alike]) => {
       const like = [...new Set(alike.map(({ part }) => part))];

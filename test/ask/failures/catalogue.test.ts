@@ -17,7 +17,7 @@ import { shop, shopTrials, TWO_REGIONS } from "./surveyed.ts";
 const EVERYTHING = [
   ...TWO_REGIONS,
   "sets={count: 6, cache: {hit: 50%}}",
-  "services.stock={shards: sets, servers: 12, threads: 10, does: [read: 1]}",
+  "services.stock={shards: sets, servers: 12, threads: 10, does: [read: 1, publish: mails]}",
   "services.web.calls.stock={cache: {hit: 50%, entries: 100}}",
   "budgets=[]",
 ];
@@ -33,7 +33,7 @@ test("every group has failures, with unique identifiers and faults that a file a
 
 test("a survey leaves out the parts that only neutral defaults describe", () => {
   const groups = surveyedFailures(allFailures(shop())).map(({ group }) => group);
-  expect([...new Set(groups)]).toEqual(["server", "service", "partner", "queue"]);
+  expect([...new Set(groups)]).toEqual(["server", "service", "partner", "queue", "consumer"]);
 });
 
 test("a survey counts the only server of a service once", () => {
