@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { verdictsOf } from "../gallery/judged.ts";
-import { broker, jobs, jobsScenario } from "./jobs.ts";
+import { AGE, faults, figureWith, QUEUE, runWith } from "../lines/three-regions.ts";
+import { broker, consumers, jobs, jobsScenario } from "./jobs.ts";
 
 const HANG = "hangs: true, at: 20s, for: 20s";
 const lose = (...numbers: number[]) => numbers.map((number) => `name: b${number}, ${broker(number)}`);
@@ -147,3 +148,60 @@ test("The age of a queue gets no verdict while publishing still fails.", async (
   expect(await verdict("at: 20s, for: 20s")).toBe("pass");
   expect(await verdict("at: 20s")).not.toBe("pass");
 });
+
+describe("Requests get no pass if they would have waited with their messages", () => {
+  const ANSWERED = "budgets=[{id: answered, figure: availability, min: 95%}]";
+
+  test("for a thin line", async () => {
+    const isKept = async (confirms: boolean, bandwidth: string) => {
+      const set = [`queues.events.confirms=${confirms}`, `lines.ac.bandwidth=${bandwidth}`];
+      return (await runWith(...QUEUE, ANSWERED, ...set)).goals?.[0]?.isKept;
+    };
+    expect([await isKept(true, "2Mbps"), await isKept(true, "1kbps")]).toEqual([null, null]);
+    expect([await isKept(true, "100Mbps"), await isKept(false, "2Mbps")]).toEqual([true, true]);
+  });
+
+  test("for a lossy line", async () => {
+    const isKept = async (confirms: boolean, loss: string) => {
+      const budget = "budgets=[{id: quick, figure: latency, step: page, quantile: p90, max: 1s}]";
+      const set = [`queues.events.confirms=${confirms}`, `lines.ac.loss=${loss}`];
+      return (await runWith(...QUEUE, budget, ...set)).goals?.[0]?.isKept;
+    };
+    expect(await isKept(true, "20%")).toBeNull();
+    expect([await isKept(true, "0.1%"), await isKept(false, "20%")]).toEqual([true, true]);
+  });
+
+  test("for room in the queue", async () => {
+    const verdict = async (...queue: string[]) =>
+      (await verdictsOf(jobsScenario(["confirms=true", ...queue], [consumers("for: 20s")], ANSWERED)))
+        .answered;
+    expect(await verdict("depthMax=20")).toBe("undecided");
+    expect([await verdict("depthMax=1000"), await verdict("depthMax=20", "whenFull=refuse")]).toEqual([
+      "pass",
+      "fail",
+    ]);
+  });
+});
+
+test("Messages from another region wait for a broker that hangs, and all arrive.", async () => {
+  const { books } = await runWith(
+    ...QUEUE,
+    "queues.events.confirms=true",
+    "queues.events.brokers.count=3",
+    faults("loseBroker, queue: events, broker: 2, hangs: true, at: 10s, for: 20s"),
+  );
+  const { owed, written, lagMs } = books?.events ?? {};
+  expect(written).toBe(owed);
+  expect(lagMs?.max).toBeGreaterThan(18_000);
+});
+
+test.each([true, false])(
+  "With confirms: %s, messages from two regions meet in the order of their arrival.",
+  async (confirms) => {
+    const queue = [`confirms=${confirms}`, "consumers=6", "serviceTime={constant: 100ms}", "failure=0%"];
+    const set = ["regions.a.users=50%", "regions.c.users=50%", "services.web.servers={a: 1, c: 1}"];
+    expect(
+      await figureWith(AGE, ...QUEUE, ...set, ...queue.map((key) => `queues.events.${key}`)),
+    ).toBeLessThan(100);
+  },
+);

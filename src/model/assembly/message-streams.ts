@@ -1,6 +1,7 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
-import { NOWHERE } from "../network/paths.ts";
+import { NOTICED, shortestGoalMs } from "../../scenario/scale/pools.ts";
+import { NOWHERE, type Path } from "../network/paths.ts";
 import { NO_REGION, Stream, type StreamLines } from "../network/stream.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
 import type { WorldParams } from "./world-params.ts";
@@ -8,6 +9,9 @@ import type { WorldParams } from "./world-params.ts";
 /** The messages of a publisher for a queue. */
 interface Connection {
   readonly stream: Stream;
+  readonly path: Path;
+  /** Only with `confirms`: when the messages in the stream would arrive on idle lines, as their requests assume [ms]. */
+  readonly expectedMs: number[] | undefined;
   /** When the book hears of the newest message [ms]. No arrival may come before. */
   owedMs: number;
 }
@@ -24,8 +28,8 @@ interface MessageStreamsOptions {
   linesOf: (region: number) => StreamLines;
   /** Tells the book of a message that waits at its publisher, in mail from a region's edge. Returns when the book hears of it [ms]. */
   owe: (region: number, what: number, queue: number, publisher: number, atMs: number, user: number) => number;
-  /** Called at `home` when the oldest message that waits at a publisher arrives. */
-  arrive: (queue: number, publisher: number) => void;
+  /** Called at `home` when the oldest message that waits at a publisher arrives. With `confirms`, a busy line may have held it up. */
+  arrive: (queue: number, publisher: number, wasHeldUp: boolean) => void;
 }
 
 /** Takes the messages for a shared queue in another region over the lines, where they share the bandwidth with all other traffic. */
@@ -45,7 +49,7 @@ export class MessageStreams {
     const inbox = federation.inbox(home);
     this.arrivalHandler = federation.onMessage(
       home,
-      (slot) => arrive(inbox.arg[slot], inbox.get(slot, 0)),
+      (slot) => arrive(inbox.arg[slot], inbox.get(slot, 0), inbox.get(slot, 1) === 1),
       "message from another region",
     );
     for (const region of params.scenario.regions.keys())
@@ -91,7 +95,7 @@ export class MessageStreams {
     );
     this.addHandler[region] = federation
       .district(region)
-      .register((number) => this.connections[region][number].stream.add(), "message leaves its region");
+      .register((number) => this.add(region, number), "message leaves its region");
   }
 
   private enter(region: number, what: number, queue: number, publisher: number, atMs: number, user: number) {
@@ -103,7 +107,13 @@ export class MessageStreams {
     const connection = this.connections[region][number];
     connection.owedMs = Math.max(connection.owedMs, owe(region, what, queue, publisher, atMs, user));
     if (atMs > sim.now) sim.post(atMs, this.addHandler[region], number);
-    else connection.stream.add();
+    else this.add(region, number);
+  }
+
+  private add(region: number, number: number): void {
+    const { stream, path, expectedMs } = this.connections[region][number];
+    expectedMs?.push(path.arrivalMs(this.options.federation.district(region).now));
+    stream.add();
   }
 
   private connect(region: number, queue: number, publisher: number): number {
@@ -113,10 +123,14 @@ export class MessageStreams {
     const places = this.options.places[queue] as QueuePlaces;
     const source = places.placeOf(publisher);
     const regionAt = (location: number) => (location === NOWHERE ? NO_REGION : paths.regionOf[location]);
+    const { bytes = scenario.bytes.service, confirms } = [...queuesByName(scenario.queues).values()][queue];
+    const path = places.pathFrom(publisher);
+    const expectedMs: number[] | undefined = confirms === true ? [] : undefined;
+    const noticedMs = NOTICED * shortestGoalMs(scenario.budgets);
     const stream = new Stream({
       sim,
-      path: places.pathFrom(publisher),
-      bytes: [...queuesByName(scenario.queues).values()][queue].bytes ?? scenario.bytes.service,
+      path,
+      bytes,
       lines: linesOf(region),
       connections: scenario.network.resend === "tcp" ? "many" : undefined,
       // Sets that have moved to another region no longer use the lines of this one.
@@ -126,11 +140,12 @@ export class MessageStreams {
       },
       arrives: (arrivalMs) => {
         const atMs = Math.max(arrivalMs, connection.owedMs, sim.now + soonestMs(region));
+        const wasHeldUp = arrivalMs > (expectedMs?.shift() ?? arrivalMs) + noticedMs;
         if (atMs < Number.POSITIVE_INFINITY)
-          federation.send(region, home, atMs, this.arrivalHandler, queue, publisher);
+          federation.send(region, home, atMs, this.arrivalHandler, queue, publisher, Number(wasHeldUp));
       },
     });
-    const connection = { stream, owedMs: -0 };
+    const connection = { stream, path, expectedMs, owedMs: -0 };
     return this.connections[region].push(connection) - 1;
   }
 }

@@ -75,7 +75,7 @@ export class SharedQueues {
       soonestMs: (region) => this.soonestMs(region),
       owe: (region, what, queue, publisher, atMs, user) =>
         this.mail(region, what, queue, publisher, atMs, user, false),
-      arrive: (queue, publisher) => office().bookAt(queue).arrive(publisher, sim.now),
+      arrive: (queue, publisher, wasHeldUp) => office().bookAt(queue).arrive(publisher, sim.now, wasHeldUp),
     });
   }
 

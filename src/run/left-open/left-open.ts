@@ -18,6 +18,7 @@ import {
   waitingAge,
   waitingMessages,
 } from "./messages.ts";
+import { unfeltLosses, unfeltWaits } from "./unfelt-waits.ts";
 import { unseenFault } from "./unseen-fault.ts";
 import { exposedWrites, lostDatabase, pendingWrites, stalledSetReplica, unendedOutage } from "./writes.ts";
 
@@ -26,14 +27,14 @@ type Row<Of extends Budget> = readonly [Source<Of>, ...Source<Of>[]] | string;
 
 /** What can keep each figure from passing, although its value is within the limit. Work that is known to be lost belongs in the value. */
 const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
-  latency: [unsentRequests, lastingLosses],
-  meanLatency: [unsentRequests, lastingLosses],
-  availability: [unsentRequests, lastingLosses],
-  failed: [unsentRequests, lastingLosses],
-  refused: [lastingLosses],
-  amplification: [lastingLosses],
-  goodput: [blockedClients, lastingLosses],
-  recovery: [blockedClients],
+  latency: [unsentRequests, lastingLosses, unfeltWaits, unfeltLosses],
+  meanLatency: [unsentRequests, lastingLosses, unfeltWaits],
+  availability: [unsentRequests, lastingLosses, unfeltWaits],
+  failed: [unsentRequests, lastingLosses, unfeltWaits],
+  refused: [lastingLosses, unfeltWaits],
+  amplification: [lastingLosses, unfeltWaits],
+  goodput: [blockedClients, lastingLosses, unfeltWaits],
+  recovery: [blockedClients, unfeltWaits],
   queueAge: [blockedQueue, stuckAge, waitingAge, prefetchedAge, unseenFault],
   lateCredits: [stoppedQueue, blockedQueue, waitingMessages],
   lateRecords: [stoppedQueue, blockedQueue, waitingMessages],
@@ -46,7 +47,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   rto: [lostDatabase, unendedOutage],
   rpo: [lostDatabase, exposedWrites],
   lostWrites: [lostDatabase, exposedWrites],
-  blastRadius: [blockedClients, unseenFault],
+  blastRadius: [blockedClients, unseenFault, unfeltWaits],
   utilisation: [unseenFault],
   staleReads: "it describes the reads that were answered",
   staleAge: "it describes the reads that were answered",

@@ -1,0 +1,54 @@
+/** Doubts about requests that wait for `confirms`. Their wait is computed in advance, from the path to the brokers. */
+import { max, sum } from "d3-array";
+import { countText } from "../../result/number-text.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import { isKeptWell } from "../goals.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+import { type Source, withBadSamples } from "./doubt.ts";
+
+/** Below this share of a queue's messages, it is enough to count each as a bad request. */
+const FEW = 0.01;
+
+const booksOf = ({ idcs }: ObservedRun["world"]) =>
+  idcs.flatMap(({ cells }) => cells.flatMap((cell) => cell.books));
+
+/** A request gets its confirmation as if its message had met no busy line and no full queue. A real one would have waited for these. */
+export const unfeltWaits: Source = (budget, figure, { world, result }) => {
+  const books = booksOf(world);
+  for (const [name, { confirms, whenFull }] of queuesByName(world.params.scenario.queues)) {
+    if (confirms !== true) continue;
+    const own = books.filter((book) => book.name === name);
+    const onLines = sum(own, ({ heldUpOnLines }) => heldUpOnLines);
+    const spilled = whenFull === "spill" || whenFull === "stop" ? sum(own, ({ queue }) => queue.spilled) : 0;
+    const count = onLines + spilled;
+    if (count === 0) continue;
+    const [cause, help] =
+      onLines > spilled
+        ? ["a busy or lossy line", "try more bandwidth or smaller messages"]
+        : ["room in the queue", "set `whenFull: refuse`"];
+    const isFew = count < FEW * sum(own, ({ centre }) => centre.claims);
+    const worst = withBadSamples(budget, figure, () => count);
+    if (isFew && isKeptWell(budget, worst)) continue;
+    return {
+      why: `${countText(count * result.scale.k)} ${name} messages waited for ${cause}, and the wait of their requests for \`confirms\` is not simulated: ${help}`,
+    };
+  }
+  return undefined;
+};
+
+/** Loss adds its mean delay to every confirmation. Really a few are much later, which a quantile may show. */
+export const unfeltLosses: Source = (budget, figure, { world }) => {
+  const { scenario, lineTroubles } = world.params;
+  const losses = [
+    ...scenario.lines.map(({ loss }) => loss),
+    ...lineTroubles.map(({ impairment }) => impairment?.extraLoss ?? 0),
+  ];
+  // A line that loses everything is cut, which requests do feel.
+  const loss = max(losses, (share) => (share < 1 ? share : 0)) ?? 0;
+  const count = sum(booksOf(world), ({ overLines }) => overLines) * (1 - (1 - loss) ** 2);
+  if (count === 0) return undefined;
+  return {
+    why: "requests wait for `confirms` from another region, and a lossy line adds only its mean delay to these waits",
+    worst: withBadSamples(budget, figure, () => Math.round(count)),
+  };
+};
