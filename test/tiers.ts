@@ -73,6 +73,7 @@ const SLOW = [
   "execute/executors",
   "experiment/laws",
   "experiment/verdicts",
+  "failover/*",
   "fit/crowding",
   "fit/fit",
   "fit/fitted-files",

@@ -8,7 +8,6 @@ import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.
 import { SEEDS } from "./base-run.ts";
 import { troubleWords } from "./edge/words.ts";
 import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
-import { runAtAnyPhase } from "./limit/probe-phase.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { segmentOf } from "./suspects.ts";
 
@@ -56,7 +55,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     runWithout: (seeds) => run(quiet.trial.sets, seeds),
     // A goal for the time during or after the fault needs whole windows within the run.
     isValid: (ms) => trials.isValid(setsAt(ms)),
-    run: (ms, seeds) => runAtAnyPhase(trials, trials.scenarioAt(setsAt(ms)) as Scenario, setsAt(ms), seeds),
+    run: (ms, seeds) => run(setsAt(ms), seeds),
   });
   const [longestMs, missedMs] = [limit.kept?.ms ?? null, limit.missed?.ms ?? null];
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);

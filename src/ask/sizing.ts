@@ -2,6 +2,7 @@ import type { Cure } from "../result/cures.ts";
 import type { Result } from "../result/result.ts";
 import { isClearlyMore } from "../result/significance.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
+import { totalOf } from "../scenario/parts/access.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { callsOfService, serverCount } from "../scenario/services/work.ts";
@@ -422,5 +423,5 @@ export const sizeEdit = (
   kind: "size",
   key,
   size,
-  isMinimum: key === `services.${name}.servers` && services?.[name]?.scaling?.min === size.from,
+  isMinimum: key === `services.${name}.servers` && totalOf(services?.[name]?.scaling?.min ?? 0) === size.from,
 });

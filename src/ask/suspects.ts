@@ -10,6 +10,7 @@ import { serviceKey } from "../result/service-key.ts";
 import { harmfulScaleDowns } from "../run/settling/scale-down.ts";
 import { type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../scenario/names.ts";
+import { serversOverride } from "../scenario/parts/access.ts";
 import { queuesByName } from "../scenario/parts/queues.ts";
 import { usualMs } from "../scenario/patience.ts";
 import type { Fault, Scenario } from "../scenario/scenario.ts";
@@ -180,10 +181,9 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     const calm = `services.${part}.scaling.calm=${Math.ceil(scenario.run.to / 3_600_000) + 1}h`;
     return { ...suspectOf(name, [calm]), sinceMs: sinceMs(part) };
   });
-  const capped = cappedServices(scenario).map(({ name: part, max }) => {
-    const name = `the maximum of ${max} servers of ${part}`;
-    const sets = [`services.${part}.scaling.max=${AMPLE * max}`];
-    return { ...suspectOf(name, sets), sinceMs: sinceMs(part) };
+  const capped = cappedServices(scenario).map(({ name: part, servers, max, maxFor }) => {
+    const name = `the maximum of ${max} ${servers}`;
+    return { ...suspectOf(name, [maxFor(AMPLE * max)]), sinceMs: sinceMs(part) };
   });
   const stopping = harmfulScaleDowns(scenario, result).map(({ name: part }) => {
     const name = `the rule that will stop servers of ${part}`;
@@ -218,7 +218,9 @@ export function connectionsUnderSuspicion(scenario: Scenario, result: Result): S
     const { scaling, calls = {} } = services[name] ?? {};
     return scaling === undefined || !refusers.some((to) => to in calls)
       ? []
-      : suspectOf(`the autoscaler’s scale-up of ${name}`, [`services.${name}.scaling.max=${scaling.min}`]);
+      : suspectOf(`the autoscaler’s scale-up of ${name}`, [
+          `services.${name}.scaling.max=${serversOverride(scaling.min)}`,
+        ]);
   });
   return [...limits, ...rules].map((suspect) => ({ ...suspect, isAmplifier: true }));
 }

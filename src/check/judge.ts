@@ -110,9 +110,20 @@ function sideOf(
   const judged = unlessUntested(inTheLongRun(seen, unsettled, limit.max !== undefined), figure);
   const why =
     judged.verdict === "fail"
-      ? (judged.why ?? noteOnUnanswered(figures) ?? noteOnOldReleases(limit, figures, alpha))
+      ? notesOnMiss(
+          judged.why ?? noteOnUnanswered(figures) ?? noteOnOldReleases(limit, figures, alpha),
+          replications,
+        )
       : (judged.why ?? missedAlone(figures));
   return { better, estimate, margin, ...judged, why };
+}
+
+/** Adds the default that may have caused a miss. */
+function notesOnMiss(why: string | null, replications: readonly Replication[]): string | null {
+  const ofDefault = replications
+    .flatMap(({ caveats = [] }) => caveats)
+    .find(({ kind }) => kind === "default");
+  return [why, ofDefault?.text].filter(Boolean).join("; ") || null;
 }
 
 /** A run is far from a limit if it uses more than this multiple of its budget, or less than its inverse. */

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from "node:util";
 import { group, min, sum } from "d3-array";
-import { SERVERS_MAX } from "../scenario/checks/services.ts";
+import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
 import { autoscalersOf, type Scaling, scalingOf } from "./autoscalers.ts";
 import { containersOf } from "./containers.ts";
 import type { LeftOut } from "./fields.ts";

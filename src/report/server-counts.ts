@@ -1,7 +1,7 @@
 import { greatest, sort, sum } from "d3-array";
 import { oncePerResult } from "../answer/once.ts";
 import { withFacts } from "../result/event-facts.ts";
-import { isJsonRecord, scenarioList, scenarioValue } from "../result/resolved.ts";
+import { scenarioList, scenarioValue, totalServers } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 
 /** The number of servers from a moment on, with those that are still starting. */
@@ -24,7 +24,7 @@ const knownOf = oncePerResult((_: Result) => new Map<string, ServerCount[]>());
 function countsOf(result: Result, service: string): ServerCount[] {
   const setting = (...keys: string[]) => scenarioValue(result, "services", service, ...keys);
   const written = setting("servers") ?? setting("scaling", "min") ?? 1;
-  const initial = isJsonRecord(written) ? sum(Object.values(written), Number) : Number(written);
+  const initial = totalServers(written);
   // Events count simulated servers. At a coarse scale, each of them stands for several.
   const each = initial / Math.max(1, Math.round(initial / result.scale.k));
   const scalings = result.timeline.filter(

@@ -5,6 +5,7 @@ import type { Result } from "../result/result.ts";
 import { cachesThatOutlive } from "../scenario/fault-notes.ts";
 import { assumedTimeoutMs } from "../scenario/patience.ts";
 import type { Scenario } from "../scenario/scenario.ts";
+import { doubtfulPromotions } from "./databases/promotion-rules.ts";
 
 type Parts = Result["series"]["parts"];
 
@@ -14,7 +15,7 @@ type Parts = Result["series"]["parts"];
  */
 export function collectNeeds(
   { needs, plan, params }: WorldSnapshot,
-  result: Pick<Result, "services"> & { readonly parts: Parts },
+  result: Pick<Result, "services" | "databases"> & { readonly parts: Parts },
 ): Pick<Result, "needs"> {
   const most = new Map<string, number>();
   const aboveMeasured = new Set(
@@ -31,7 +32,10 @@ export function collectNeeds(
     ...(parts > 1 && /^(?:sets|queues)\./.test(key) ? { parts } : {}),
     ...(aboveMeasured.has(key) ? { aboveMeasured: true } : {}),
   })).filter((need) => need.most > 0);
-  const allNeeds = [...all, ...protectionsOf(params.scenario, result)];
+  const ofPromotions = doubtfulPromotions(params.scenario, result).flatMap(({ key, isStated }) =>
+    isStated ? [] : { key, most: 1 },
+  );
+  const allNeeds = [...ofPromotions, ...all, ...protectionsOf(params.scenario, result)];
   return allNeeds.length === 0 ? {} : { needs: allNeeds };
 }
 

@@ -1,5 +1,6 @@
 import { isActiveFault } from "./names.ts";
 import type { KindOfNote } from "./notes/kind-of-note.ts";
+import { totalOf } from "./parts/access.ts";
 import { faultTarget } from "./parts/faults.ts";
 import type { Scenario } from "./scenario.ts";
 import { serverCount } from "./services/work.ts";
@@ -19,8 +20,9 @@ function notesOnTooMany(scenario: Scenario): string[] {
     if (service === undefined || actions.some(({ set }) => set === `services.${fault.service}.servers`))
       return [];
     const most =
-      service.scaling?.max ??
-      serverCount(service, scenario) + (scenario.databases?.[fault.service]?.replicas.length ?? 0);
+      service.scaling !== undefined
+        ? totalOf(service.scaling.max)
+        : serverCount(service, scenario) + (scenario.databases?.[fault.service]?.replicas.length ?? 0);
     return (fault.servers ?? 0) > most
       ? [`faults.${place}.servers: ${fault.service} has only ${most}, so this fault hits all its servers`]
       : [];
@@ -63,7 +65,7 @@ export function cachesThatOutlive({ faults, services = {} }: Scenario): { servic
     !restarted.has(service) || flushed.has(service)
       ? []
       : Object.entries(calls).flatMap(([to, terms]) =>
-          terms?.cache === undefined || terms.cache.location !== undefined
+          terms?.cache === undefined || (terms.cache.location ?? terms.cache.in) !== undefined
             ? []
             : [{ service, key: `services.${service}.calls.${to}.cache.location` }],
         ),

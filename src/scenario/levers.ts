@@ -1,12 +1,16 @@
 import { sum } from "d3-array";
+import { listText } from "../result/listed.ts";
 import { inOwnWords, PART_KINDS, type PartKind, type Size, withName } from "../result/parts/kinds.ts";
 import { withWrittenServices, writtenKey } from "../result/service-key.ts";
 import { billOf } from "./bill.ts";
 import { withDatabaseMachines } from "./databases/machines.ts";
 import { setCount } from "./names.ts";
+import type { ServerCounts } from "./parts/access.ts";
 import { queuesByName } from "./parts/queues.ts";
+import { byPlace } from "./places/surviving.ts";
 import { placesAt } from "./places-at.ts";
 import type { Scenario } from "./scenario.ts";
+import { isInCells } from "./services/shards.ts";
 import { firstServers, serverCount } from "./services/work.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 import { NO_LIMIT } from "./units/unit.ts";
@@ -26,6 +30,8 @@ export interface SizeParameter {
   readonly size: Size;
   /** Whether the maximum of a scaling rule grows only as far as the new number needs. Otherwise it grows in proportion. */
   readonly keepsMax?: boolean;
+  /** For the servers of a service: the regions and campuses whose numbers stay as they are. */
+  readonly except?: readonly string[];
 }
 
 /** All sizes of a scenario's parts, in the order in which a request meets them. Unlimited parts are left out. */
@@ -98,6 +104,39 @@ export function inRegion(scenario: Scenario, lever: SizeParameter, region: strin
   };
 }
 
+/** The servers of a service outside some places; the size as it is if it has servers in none of them, or only there. */
+export function outside(scenario: Scenario, lever: SizeParameter, places: readonly string[]): SizeParameter {
+  const service = scenario.services?.[lever.name ?? ""];
+  if (service === undefined || lever.key !== `services.${lever.name}.servers` || isInCells(service))
+    return lever;
+  const all = Object.entries(
+    byPlace(scenario, service, firstServers(service) ?? serverCount(service, scenario)),
+  );
+  const left = all.filter(([place, count]) => count > 0 && !places.includes(place));
+  const count = sum(left, ([, servers]) => servers);
+  if (count === 0 || count === sum(all, ([, servers]) => servers)) return lever;
+  return {
+    ...lever,
+    what: `${lever.what} in ${listText(left.map(([place]) => place))}`,
+    count,
+    except: places,
+  };
+}
+
+/** The scenario with the numbers of a service's servers written by place. */
+function withPlaces(scenario: Scenario, name: string): Scenario {
+  const service = scenario.services?.[name];
+  if (service === undefined) return scenario;
+  const { servers, scaling } = service;
+  const placed = (counts: ServerCounts) => byPlace(scenario, service, counts);
+  const written = {
+    ...service,
+    ...(servers !== undefined && { servers: placed(servers) }),
+    ...(scaling && { scaling: { ...scaling, min: placed(scaling.min), max: placed(scaling.max) } }),
+  };
+  return { ...scenario, services: { ...scenario.services, [name]: written } };
+}
+
 const isOfAllSets = (name: string | undefined, { queues }: Scenario): boolean =>
   queuesByName(queues).get(name ?? "")?.isShared === true;
 
@@ -107,14 +146,14 @@ const DIGITS = 12;
 /** The scenario with another number. If each region has its own number, they keep their proportions. */
 export function resized(
   scenario: Scenario,
-  { key: path, size, name, count, isCounted, keepsMax = false }: SizeParameter,
+  { key: path, size, name, count, isCounted, keepsMax = false, except }: SizeParameter,
   to: number,
 ): Scenario {
-  const changed = structuredClone(
-    path === `services.${name}.servers` ? withServers(scenario, name) : scenario,
-  );
+  const sized = path === `services.${name}.servers` ? withServers(scenario, name) : scenario;
+  const changed = structuredClone(except === undefined ? sized : withPlaces(sized, name ?? ""));
   for (const key of size.keys) {
-    const places = path.startsWith("databases.") ? placesAt(changed, path) : placesAt(changed, key, name);
+    const all = path.startsWith("databases.") ? placesAt(changed, path) : placesAt(changed, key, name);
+    const places = all.filter(({ member }) => !except?.includes(member));
     const isKept = keepsMax && key.endsWith(".scaling.max");
     const from = isKept
       ? Math.min(

@@ -1,6 +1,8 @@
 /** A number in a scenario, with a function that changes it. */
 export interface NumberPlace {
   readonly value: number;
+  /** The last segment of its path, such as the region of some servers. */
+  readonly member: string;
   readonly put: (to: number) => void;
   /** The name that matched the key's `*`: a member's name or an element's id; for two stars "shop > provider". */
   readonly name: string | undefined;
@@ -30,7 +32,7 @@ function placesBelow(
       step !== "*" ? name : name === undefined ? idOf(value, at) : `${name} > ${idOf(value, at)}`;
     if (typeof value !== "number") return placesBelow(value, rest, matched);
     const put = (to: number) => void Reflect.set(parent, at, to);
-    return rest.length === 0 ? [{ value, put, name: matched }] : [];
+    return rest.length === 0 ? [{ value, member: at, put, name: matched }] : [];
   });
 }
 

@@ -100,6 +100,40 @@ const called = SPELLINGS.map((spelling) =>
     : row(`request:${spelling.join("/")}`, system(...spelling), ofPart(...spelling), SHARES, TIMES),
 );
 
+/** Five calls a second of 1 s each swamp one core, so the part works only behind a warm cache. */
+const cached = (cache: Keys, ...more: Keys[]) =>
+  merged(
+    system("plain"),
+    {
+      services: {
+        x: { servers: { c: 1 }, does: [{ logic: "1s" }] },
+        web: { calls: { x: { timeout: "900ms", cache: { hit: "100%", entries: 1000, ...cache } } } },
+      },
+    },
+    ...more,
+  );
+const IN_BOTH = { servers: { e: 1 } };
+
+const spares = [
+  row("cache:zone", cached({ in: "b" }), ofCampus("b"), SHARES, TIMES),
+  row(
+    "cache:standby",
+    cached({}, TWO_REGIONS, { access: { elsewhere: "1s" }, services: { x: IN_BOTH, web: IN_BOTH } }),
+    HOME_LOST,
+    SHARES,
+    TIMES,
+  ),
+  row(
+    "scaling:replaced",
+    merged(system("zone"), {
+      services: { x: { scaling: { min: { b: 2 }, max: { b: 4 }, every: "1s", replaceAfter: "1s" } } },
+    }),
+    ofPart("zone"),
+    SHARES,
+    TIMES,
+  ),
+];
+
 const ITEMS = { items: { i: { count: 100 } } };
 const WRITING = merged(BASE, does({ write: 1 }));
 
@@ -241,6 +275,7 @@ const PRIMARIES: readonly Spelling[] = [
   ["remoteDatabase"],
   ["remoteDatabase", "consumer"],
 ];
+const QUICK = { failover: "1s" };
 const USELESS = { errors: gray({ failures: "100%" }), delayed: gray({ delay: "10h" }) };
 
 const primaries = [
@@ -248,6 +283,23 @@ const primaries = [
     row(`primary:${spelling.join("/")}`, system(...spelling), { ...ofPart(...spelling), ...USELESS }, RTO),
   ),
   row("primary:sync", database(NEAR_SYNC), OF_NEAR, RTO),
+  row(
+    "primary:onlySync",
+    database({
+      replicas: [{ in: "a", sync: true }, { in: "b" }],
+      ...QUICK,
+      ackTimeout: "1s",
+      promotion: { candidates: "sync" },
+    }),
+    { ...ofServers({ in: "a" }), ...ofCampus("a") },
+    RTO,
+  ),
+  row(
+    "primary:lagMax",
+    database({ ...NEAR, ...QUICK, promotion: { lagMax: "1kB" } }, { faults: [{ ...APART.apart, at: "0s" }] }),
+    { ...ofServers({ in: "a" }), ...ofCampus("a") },
+    RTO,
+  ),
 ];
 
 const LOST_COUNT = budget("count", { of: "staleness.lostWrites", max: 5 });
@@ -305,6 +357,15 @@ const blastOf = (of: string) => [budget("blastRadius", { of, max: "10%" })];
 const blasts = [
   ...CELLS.map((spelling) =>
     row(`mask:${spelling.join("/")}`, merged(system(...spelling), NO_MASK), ofServers({ shards: 1 }), MASK),
+  ),
+  row(
+    "mask:checks",
+    merged(system("cells"), NO_MASK, {
+      sets: { health: { maskedMax: null, byCalls: false } },
+      services: { x: { health: { answeredBy: "nobody" } } },
+    }),
+    ofServers({ shards: 1 }),
+    MASK,
   ),
   row("mask:sets", merged(WRITING, NO_MASK), OF_SET, MASK),
   row("edge:carriers", EDGE, OF_CARRIER, blastOf("carriers")),
@@ -389,6 +450,7 @@ const sales = [
 
 export const ROWS: readonly Row[] = [
   called,
+  spares,
   sets,
   queues,
   replicas,

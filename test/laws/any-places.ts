@@ -27,6 +27,11 @@ export const anyPlaces = (leastRegions = 1) =>
       decidedBy: fc.constantFrom(undefined, "outside"),
       elsewhere: fc.constantFrom("none", "3s"),
       hasBackup: fc.boolean(),
+      userRetries: fc.constantFrom(0, 2),
+      /** The campus of each region that has the first tier's cache. */
+      cacheIn: fc.constantFrom(undefined, 1, 2),
+      /** What the first tier's maximum of servers names. */
+      scalesIn: fc.constantFrom(undefined, "regions", "campuses"),
     });
   });
 
@@ -61,16 +66,24 @@ export function anyPlaceFaults({ regions }: Places) {
 
 /** The shop as a file would have it. Its first line joins a and b, and its third replicas are in the next region. */
 export function shopIn(places: Places) {
-  const { regions, apiIn, routing, queueIn, elsewhere, hasBackup } = places;
+  const { regions, apiIn, routing, queueIn, elsewhere, hasBackup, cacheIn, scalesIn } = places;
   const line = (id: string, between: string[]) => ({ id, between, bandwidth: "1Gbps", delay: "15ms" });
   const servers = { threads: 50, routing, health: { every: "1s", failures: 2 } };
   const steady = { background: [{ from: "0s", to: "25s", rate: "15/s" }] };
+  const each = (ids: readonly string[], count: number) => Object.fromEntries(ids.map((id) => [id, count]));
+  const scaling = {
+    min: each(regions, 2),
+    max: scalesIn === "regions" ? each(regions, 3) : each(regions.flatMap(campusesOf), 2),
+    every: "2s",
+    replaceAfter: "3s",
+  };
+  const cache = cacheIn && { hit: "50%", entries: 20, in: regions.map((id) => `${id}-${cacheIn}`) };
   return {
     version: 1,
     name: "shop",
     defaults: "neutral",
     run: { from: "2026-11-27 20:00", to: "25s", drain: "40s", seed: `${places.seed}` },
-    client: { retries: 0 },
+    client: { retries: places.userRetries, timeout: { wifi: "5s", cellular: "5s" } },
     regions: regions.map((id, i) => ({
       id,
       users: `${i === 0 ? 130 - 30 * regions.length : 30}%`,
@@ -96,16 +109,17 @@ export function shopIn(places: Places) {
     services: {
       web: {
         ...servers,
-        servers: Object.fromEntries(regions.map((id) => [id, 2])),
+        servers: each(regions, 2),
+        scaling: scalesIn && scaling,
         does: {
           browse: [{ logic: "2ms" }, { call: "api" }],
           buy: [{ read: 1 }, { write: 1 }, { publish: "jobs" }, { logic: "1ms" }, { publish: "jobs" }],
         },
-        calls: { api: { timeout: "1s", ...places.terms } },
+        calls: { api: { timeout: "1s", cache, ...places.terms } },
       },
       api: {
         ...servers,
-        servers: Object.fromEntries((apiIn === undefined ? regions : [apiIn]).map((id) => [id, 2])),
+        servers: each(apiIn === undefined ? regions : [apiIn], 2),
         does: [{ logic: "2ms" }],
       },
     },

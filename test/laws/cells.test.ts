@@ -12,7 +12,11 @@ const SOME = { numRuns: 10, seed: 1, endOnFailure: true };
 
 /** The shop of `any-places.ts` with parts, and with a cell in each campus unless `shards` is 1. */
 function shopWithParts(places: Places, home: string, shards: "sets" | 1 = "sets") {
-  const shop = shopIn({ ...places, consumersCall: places.consumersCall && places.queueIn === "each set" });
+  const shop = shopIn({
+    ...places,
+    scalesIn: undefined,
+    consumersCall: places.consumersCall && places.queueIn === "each set",
+  });
   const { web, api } = shop.services;
   const count = 2 * places.regions.length;
   const browse = [{ read: 1 }, { call: "api" }, { part: "tips", share: "60%", does: [{ call: "api" }] }];

@@ -12,57 +12,78 @@ import { runWorld } from "./small-night.ts";
 
 const SOME = { numRuns: 30, seed: 1, endOnFailure: true };
 
-/** A shop in any places, with any database, under faults of places and of its instances. */
-const anyShop = anyPlaces(2).chain((places) => {
-  const shop = shopIn(places);
-  const campus = fc.constantFrom(...shop.regions.flatMap(({ campuses }) => campuses));
-  const replica = fc.record({
-    in: campus,
-    sync: fc.boolean(),
-    lag: fc.constantFrom("0s", "2s"),
-    applyRate: fc.constantFrom(undefined, "12/s"),
-  });
-  const database = fc.record({
-    primary: campus,
-    replicas: fc.array(replica, { minLength: 1, maxLength: 3 }),
-    failover: fc.constantFrom(undefined, "1s", "2s", "4s"),
-    ackTimeout: fc.constantFrom(undefined, "500ms"),
-    logBytes: fc.constantFrom("300B", "20MB"),
-    maxConnections: fc.constantFrom(12, 97),
-  });
-  const crash = fc
-    .tuple(
-      fc.constantFrom({ kind: "loseServers" }, { kind: "grayService", frozen: true }),
-      fc.record({
-        servers: fc.constantFrom(1, 1, 2),
-        at: fc.constantFrom("0s", "6s", "9s", "12s", "18s"),
-        for: fc.constantFrom(undefined, "1s", "5s"),
-      }),
-    )
-    .map(([kind, when]) => ({ ...kind, ...when, service: "db" }));
-  return fc
-    .tuple(
-      database,
-      fc.constantFrom("replica", "nearest"),
-      anyPlaceFaults(places),
-      fc.array(crash, { minLength: 1, maxLength: 2 }),
-    )
-    .map(([db, from, faults, crashes]) => {
-      const read = { call: "db/get", from };
-      const web = {
-        ...shop.services.web,
-        does: { browse: [read], buy: [{ call: "db/put" }, read] },
-        calls: { db: shop.services.web.calls.api },
-      };
-      const databases = {
-        db: { ...db, reads: { get: [{ wait: "1ms" }] }, writes: { put: [{ logic: "3ms" }] } },
-      };
-      return scenarioWith({ ...shop, services: { web }, databases, queues: undefined }, [
-        ...faults,
-        ...crashes,
-      ]);
+/** A shop in any places, with any database, under faults of places and of its instances. @param keys replace those of the database */
+const anyShopWith = (keys: {
+  failover?: string;
+  ackTimeout?: string;
+  logBytes?: string;
+  promotion?: { candidates: "sync" };
+}) =>
+  anyPlaces(2).chain((places) => {
+    const shop = shopIn(places);
+    const campus = fc.constantFrom(...shop.regions.flatMap(({ campuses }) => campuses));
+    const replica = fc.record({
+      in: campus,
+      sync: fc.boolean(),
+      lag: fc.constantFrom("0s", "2s"),
+      applyRate: fc.constantFrom(undefined, "12/s"),
     });
-});
+    const database = fc.record({
+      primary: campus,
+      replicas: fc.array(replica, { minLength: 1, maxLength: 3 }),
+      failover: fc.constantFrom(undefined, "1s", "2s", "4s"),
+      ackTimeout: fc.constantFrom(undefined, "500ms"),
+      promotion: fc.record({
+        candidates: fc.constantFrom(undefined, "sync"),
+        lagMax: fc.constantFrom(undefined, undefined, "10kB"),
+      }),
+      logBytes: fc.constantFrom("300B", "20MB"),
+      maxConnections: fc.constantFrom(12, 97),
+    });
+    const crash = fc
+      .tuple(
+        fc.constantFrom({ kind: "loseServers" }, { kind: "grayService", frozen: true }),
+        fc.record({
+          servers: fc.constantFrom(1, 1, 2),
+          at: fc.constantFrom("0s", "6s", "9s", "12s", "18s"),
+          for: fc.constantFrom(undefined, "1s", "5s"),
+        }),
+      )
+      .map(([kind, when]) => ({ ...kind, ...when, service: "db" }));
+    return fc
+      .tuple(
+        database,
+        fc.constantFrom("replica", "nearest"),
+        anyPlaceFaults(places),
+        fc.array(crash, { minLength: 1, maxLength: 2 }),
+        fc.boolean(),
+      )
+      .map(([drawn, from, faults, crashes, isSplit]) => {
+        const db = { ...drawn, ...keys };
+        const read = { call: "db/get", from };
+        const web = {
+          ...shop.services.web,
+          does: { browse: [read], buy: [{ call: "db/put" }, read] },
+          calls: { db: shop.services.web.calls.api },
+        };
+        const candidates = db.replicas.some(({ sync }) => sync) ? db.promotion.candidates : undefined;
+        const promotion = db.failover && { ...db.promotion, candidates };
+        const databases = {
+          db: { ...db, promotion, reads: { get: [{ wait: "1ms" }] }, writes: { put: [{ logic: "3ms" }] } },
+        };
+        // The primary's region keeps its users, so both sides have writes for a primary.
+        const [home] = db.primary.split("-");
+        const split = places.regions
+          .filter((other) => other !== home)
+          .map((other) => ({ kind: "partitionRegions", between: [home, other], at: "1s", for: "10s" }));
+        return scenarioWith({ ...shop, services: { web }, databases, queues: undefined }, [
+          ...(isSplit && places.regions.length > 2 ? split : faults),
+          ...crashes,
+        ]);
+      });
+  });
+
+const anyShop = anyShopWith({});
 
 test("any database has one primary at a time, and loses only writes that no surviving replica has", () => {
   const seen = { failovers: 0, lostWrites: 0 };
@@ -118,6 +139,26 @@ test("any database has one primary at a time, and loses only writes that no surv
   fc.assert(law, SOME);
   expect(seen.failovers).toBeGreaterThan(10);
   expect(seen.lostWrites).toBeGreaterThan(100);
+});
+
+test("a database that promotes only synchronous replicas loses no acknowledged write by a failover", () => {
+  const seen = { failovers: 0, refusals: 0 };
+  // On a line that is too thin for the log, a run may break the rule, and then has no verdict.
+  const onlySync = anyShopWith({
+    failover: "2s",
+    ackTimeout: "500ms",
+    logBytes: "300B",
+    promotion: { candidates: "sync" },
+  }).filter(({ databases }) => databases?.db?.promotion?.candidates === "sync");
+  const law = fc.property(onlySync, (scenario) => {
+    const { timeline } = runWorld(scenario).result;
+    const failovers = timeline.filter(({ kind }) => kind === "failover");
+    expect(failovers.filter(({ lostWrites }) => lostWrites)).toEqual([]);
+    seen.failovers += failovers.length;
+    seen.refusals += timeline.filter(({ kind }) => kind === "noFailover").length;
+  });
+  fc.assert(law, SOME);
+  expect(Math.min(seen.failovers, seen.refusals)).toBeGreaterThan(3);
 });
 
 test("databases give the same bytes on one thread and on two", async () => {

@@ -10,7 +10,7 @@ test("a place lists its keys with their defaults and meanings, and only the name
   expect(calls).toMatch(/^# services\.NAME\.calls\.NAME\n/);
   expect(calls).toMatch(/^retries \(count.*\)\n {4}Retries after an attempt/m);
   expect(calls).toContain("Default: without a limit. Example: 1s");
-  expect(calls).toMatch(/^cache: \{hit, entries, location, lostByErrors\}$/m);
+  expect(calls).toMatch(/^cache: \{hit, entries, location, in, lostByErrors\}$/m);
 });
 
 test("a path may contain names from a file, or leave them out", () => {

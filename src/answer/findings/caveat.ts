@@ -23,6 +23,7 @@ import { idleFaultText } from "./idle-fault.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
 import { unmeasuredText } from "./unmeasured.ts";
+import { unreplacedText } from "./unreplaced.ts";
 
 interface Source {
   readonly kind: Caveat["kind"];
@@ -39,6 +40,7 @@ const SOURCES: readonly Source[] = [
   { kind: "untested", textOf: unmeasuredText },
   { kind: "model", textOf: lenientCheckText },
   { kind: "model", textOf: recognisedText },
+  { kind: "default", textOf: unreplacedText },
   { kind: "unrecovered", textOf: stillDegradedText },
   { kind: "blocked", textOf: (result) => atEnd(blockedThreadsText(result)) },
   { kind: "unanswered", textOf: unjudgedLossesText },

@@ -6,7 +6,13 @@ import { lastPartWindow } from "../../result/last-window.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
 import { minus, msg, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
-import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
+import {
+  isJsonRecord,
+  scenarioList,
+  scenarioValue,
+  textMember,
+  totalServers,
+} from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import { hasPackets, stepsOf, stepsOfBudget } from "../../result/steps.ts";
 import { lostIn } from "../../result/unanswered.ts";
@@ -109,8 +115,6 @@ function pendingScaleDown(result: Result): Sentence | undefined {
   const services = scenarioValue(result, "services");
   const name = Object.keys(isJsonRecord(services) ? services : {}).find((service) => {
     const setting = (...path: string[]) => scenarioValue(result, "services", service, ...path);
-    const total = (count: unknown) =>
-      isJsonRecord(count) ? sum(Object.values(count), Number) : Number(count);
     const isOwn = (part: string) => part.split(":")[0] === service;
     const used = max(
       Object.entries(series.parts.services ?? {}).filter(([part]) => isOwn(part)),
@@ -118,7 +122,7 @@ function pendingScaleDown(result: Result): Sentence | undefined {
     );
     return (
       setting("scaling", "down", "select") !== "disabled" &&
-      total(setting("servers")) > total(setting("scaling", "min")) &&
+      totalServers(setting("servers")) > totalServers(setting("scaling", "min")) &&
       (used ?? 1) < IDLE * Number(setting("scaling", "target")) &&
       !timeline.some(({ kind, part }) => kind === "scale" && isOwn(part))
     );

@@ -4,7 +4,7 @@ import { countIn, lasting } from "./cells.ts";
 
 /** The failovers of named databases, their commits without a replica, and their replicas' lag, as entries of the timeline. */
 export function databaseEntries(result: Result) {
-  return result.timeline.flatMap(({ kind, part, instance, untilMs, lostWrites }, place) => {
+  return result.timeline.flatMap(({ kind, part, instance, untilMs, lostWrites, text: why }, place) => {
     const figure = (key: string) => sumAt(result, "timeline", place, key);
     const entry = (event: "failover" | "replicaLag", time: "atMs" | "untilMs", text: Sentence) => ({
       event,
@@ -16,6 +16,7 @@ export function databaseEntries(result: Result) {
     const until = () => (untilMs === null ? ["the end"] : msg`${withTimeText(result, figure("untilMs"))}`);
     if (kind === "alone")
       return entry("replicaLag", "atMs", msg`commits without a synchronous replica until ${until()}`);
+    if (kind === "noFailover") return entry("failover", "atMs", msg`${{ name: why }}`);
     if (instance === undefined) return [];
     const replica = msg`the replica in ${{ name: instance }}`;
     if (kind === "lag")

@@ -68,7 +68,7 @@ function whyUndecided(goal: Goal): Note {
 }
 
 /** Caveats that matter even if all goals are missed. Others only say that met goals promise too much. */
-const OF_ANY_RUN: readonly Caveat["kind"][] = ["standstill", "blocked", "unrecovered", "model"];
+const OF_ANY_RUN: readonly Caveat["kind"][] = ["standstill", "blocked", "unrecovered", "model", "default"];
 
 function caveatNotes(result: Result): Note[] {
   const { goals = [] } = result;

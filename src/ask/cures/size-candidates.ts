@@ -1,8 +1,9 @@
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
-import { inRegion, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
+import { inRegion, outside, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
 import { activeFaults } from "../../scenario/names.ts";
+import { lostPlaces, survivingServers } from "../../scenario/places/surviving.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { serverCount } from "../../scenario/services/work.ts";
 import { limitsExceededBy, shieldedParts, undersizedParameters } from "../lacking.ts";
@@ -84,18 +85,26 @@ function withinLimits(scenario: Scenario, lever: SizeParameter): Lever {
 
 /** A scaling rule whose maximum is enough for the peak keeps it. A higher one would need smaller pools, or cost more. */
 function withMaxKept(scenario: Scenario, lever: SizeParameter): SizeParameter {
-  const { name = "", key, count } = lever;
+  const { name = "", key } = lever;
   const service = scenario.services?.[name];
   if (key !== `services.${name}.servers` || service?.scaling === undefined) return lever;
   const load = estimateLoad(scenario).services.get(name);
   if (load === undefined) return lever;
-  const most = serverCount({ ...service, servers: service.scaling.max }, scenario);
-  return { ...lever, keepsMax: (utilisationOf(load) * count) / most < service.scaling.target };
+  const most = survivingServers(scenario, service, service.scaling.max);
+  return {
+    ...lever,
+    keepsMax: (utilisationOf(load) * serverCount(service, scenario)) / most < service.scaling.target,
+  };
 }
 
-/** Servers are added only in the region that lacks them, if that is a single one. */
+/** Servers are added only in the region that lacks them, if that is a single one, and in no place that a fault takes. */
 function whereNeeded(scenario: Scenario, lever: SizeParameter, rooms: readonly Headroom[]): SizeParameter {
   const lacking = rooms.filter((room) => room.load.name === lever.name && hasLittleHeadroom(room));
   const [region, ...others] = new Set(lacking.map(({ load }) => load.part.split(":")[1]));
-  return region === undefined || others.length > 0 ? lever : inRegion(scenario, lever, region);
+  const lost = lostPlaces(scenario);
+  const narrowed =
+    region === undefined || others.length > 0 || lost.includes(region)
+      ? lever
+      : inRegion(scenario, lever, region);
+  return narrowed === lever ? outside(scenario, lever, lost) : narrowed;
 }

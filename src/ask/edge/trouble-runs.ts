@@ -7,8 +7,7 @@ import { queueOverload } from "../../run/settling/overload.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { runAtAnyPhase } from "../limit/probe-phase.ts";
-import type { TrialOutcome } from "../outcome.ts";
+import { TrialOutcome } from "../outcome.ts";
 import type { Overrides } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
 import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "./trouble.ts";
@@ -108,7 +107,8 @@ export class TroubleRuns {
     const [disturbance = this.disturbance] = disturbancesOf(own, window.fromMs, window.toMs);
     const traffic = { ...own.traffic, ...(load !== 1 && { load: load * (own.traffic.load ?? 1) }) };
     const scenario = ownRunWith({ ...own, traffic } as Scenario, disturbance, lastsMs);
-    return runAtAnyPhase(this.trials, scenario, [], seeds);
+    const tasks = this.trials.setup.seeds.slice(0, seeds).map((seed) => ({ scenario, seed, ...window }));
+    return new TrialOutcome({ sets: [], k: window.k, seeds }, scenario, await this.trials.runAll(tasks));
   }
 
   /** Whether runs are so short that the search can afford trials that its answer could do without. */

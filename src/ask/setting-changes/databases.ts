@@ -15,14 +15,15 @@ import type { SettingChange } from "./change.ts";
 import { FAILOVER_MS, shorterTimesMs } from "./failover.ts";
 
 /** What managed databases do, and a new synchronous replica needs: without it, that replica's loss would stop all writes. */
-const ACK_TIMEOUT = "10s";
+const ACK_TIMEOUT_MS = 10_000;
 
 /** For each named database that the run shows to need them: a quicker failover, a synchronous replica, another replica, reads from the primary. */
 export function databaseChanges(scenario: Scenario, result: Result): SettingChange[] {
   const faults = activeFaults(scenario);
   const lost = faults.flatMap((fault) => ("idc" in fault ? fault.idc : campusesTakenBy(fault, scenario)));
   return Object.entries(scenario.databases ?? {}).flatMap(([name, database]) => {
-    const { lostWrites = 0, staleReads = 0 } = result.databases?.[name] ?? {};
+    const { lostWrites = 0, staleReads = 0, rpoMs } = result.databases?.[name] ?? {};
+    const ackTimeout = withAckTimeout(name, database, rpoMs ?? 0);
     const hasFailover = result.timeline.some(({ kind, part }) => kind === "failover" && part === name);
     const isHit =
       hasFailover ||
@@ -32,8 +33,8 @@ export function databaseChanges(scenario: Scenario, result: Result): SettingChan
       hasFailover || (isHit && database.failover === undefined && database.replicas.length > 0);
     return [
       ...(canFailOver ? quickerFailovers(name, database) : []),
-      ...(lostWrites > 0 ? synchronousReplicas(name, database, lost) : []),
-      ...(isHit ? furtherReplicas(name, database, lost, scenario) : []),
+      ...(lostWrites > 0 ? synchronousReplicas(name, database, lost, ackTimeout) : []),
+      ...(isHit ? furtherReplicas(name, database, lost, ackTimeout, scenario) : []),
       ...(staleReads > 0 ? [readsFromPrimary(name, scenario)] : []),
     ];
   });
@@ -48,16 +49,22 @@ const quickerFailovers = (name: string, { failover }: DatabaseSpec): SettingChan
     }),
   );
 
-const withAckTimeout = (name: string, { ackTimeout, replicas }: DatabaseSpec): string[] =>
-  ackTimeout === undefined && !replicas.some(({ sync }) => sync)
-    ? [`databases.${name}.ackTimeout=${ACK_TIMEOUT}`]
-    : [];
+const lacksAckTimeout = ({ ackTimeout, replicas }: DatabaseSpec): boolean =>
+  ackTimeout === undefined && !replicas.some(({ sync }) => sync);
+
+const ackTimeoutOf = (name: string): string =>
+  `databases.${name}.ackTimeout=${duration.print(ACK_TIMEOUT_MS)}`;
+
+/** A primary that took writes without its replicas for nearly that long would go on alone, and lose writes again. */
+const withAckTimeout = (name: string, database: DatabaseSpec, rpoMs: number): string[] =>
+  lacksAckTimeout(database) && rpoMs < ACK_TIMEOUT_MS / 2 ? [ackTimeoutOf(name)] : [];
 
 /** A commit needs only one synchronous replica, so the chosen one has to be the only one. */
 const synchronousReplicas = (
   name: string,
   database: DatabaseSpec,
   lost: readonly string[],
+  ackTimeout: readonly string[],
 ): SettingChange[] =>
   database.replicas.flatMap((chosen, _, all) => {
     const sets = all.flatMap((replica, i) =>
@@ -66,10 +73,12 @@ const synchronousReplicas = (
         : `databases.${name}.replicas.${i}.sync=${replica === chosen}`,
     );
     if (sets.length === 0 || lost.includes(chosen.in)) return [];
-    return {
-      what: `commits of ${name} that wait for its replica in ${chosen.in}`,
-      sets: [...sets, ...withAckTimeout(name, database)],
-    };
+    const what = `commits of ${name} that wait for its replica in ${chosen.in}`;
+    const plain = { what, sets: [...sets, ...ackTimeout] };
+    if (ackTimeout.length > 0 || database.failover === undefined || !lacksAckTimeout(database)) return plain;
+    // With this rule, a primary that is cut off waits in spite of the timeout.
+    const guarded = [ackTimeoutOf(name), `databases.${name}.promotion.candidates=sync`];
+    return [{ what: `${what}, and the promotion of no other replica`, sets: [...sets, ...guarded] }, plain];
   });
 
 /** A replica in the nearest campus that no fault takes, and that has no instance yet: an asynchronous one, then a synchronous one. */
@@ -77,6 +86,7 @@ function furtherReplicas(
   name: string,
   database: DatabaseSpec,
   lost: readonly string[],
+  ackTimeout: readonly string[],
   scenario: Scenario,
 ): SettingChange[] {
   const taken = [...lost, ...instancesOf(scenario, database).map(({ campus }) => campus)];
@@ -92,7 +102,7 @@ function furtherReplicas(
     sets: [
       `databases.${name}.replicas=${flowText([...database.replicas.map(written), { in: campus, ...(sync && { sync }) }])}`,
       ...(lacksFailover ? [`databases.${name}.failover=${duration.print(FAILOVER_MS)}`] : []),
-      ...(sync ? withAckTimeout(name, database) : []),
+      ...(sync ? ackTimeout : []),
     ],
     cost: scenario.costs?.databaseInstance?.amount,
   }));

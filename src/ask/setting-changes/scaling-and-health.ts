@@ -7,8 +7,10 @@ import { harmfulScaleDowns } from "../../run/settling/scale-down.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../scenario/flow/flow.ts";
 import { sizeParametersOf } from "../../scenario/levers.ts";
 import { activeFaults } from "../../scenario/names.ts";
+import { type ServerCounts, serversOverride } from "../../scenario/parts/access.ts";
+import { raisedTo, survivingHosts, survivingServers } from "../../scenario/places/surviving.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { type ServiceSpec, serverCount, serviceOf } from "../../scenario/services/work.ts";
+import { mostServers, type ServiceSpec, serverCount, serviceOf } from "../../scenario/services/work.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
 import { lostServers, partsWithoutHeadroom, poolsToMatch } from "../lacking.ts";
 import type { Overrides } from "../overrides.ts";
@@ -106,19 +108,37 @@ function earlierChecks(scenario: Scenario): SettingChange[] {
   });
 }
 
-/** Services whose scaling rule would start more servers at the peak of the traffic than its maximum allows. */
-export const cappedServices = (scenario: Scenario): { name: string; max: number; needed: number }[] =>
+/** "servers of web", or "servers of web in eu" if faults take its other regions. */
+function serversText(scenario: Scenario, name: string, service: ServiceSpec): string {
+  const hosts = survivingHosts(scenario, service);
+  return `servers of ${name}${hosts === undefined ? "" : ` in ${listText(hosts)}`}`;
+}
+
+/**
+ * Services whose scaling rule would start more servers at the peak of the traffic than its maximum allows. Regions that a fault takes do
+ * not count. `maxFor` returns the override of a maximum that allows a number of servers.
+ */
+export const cappedServices = (scenario: Scenario) =>
   Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
     if (service.scaling === undefined) return [];
     const { max } = service.scaling;
-    const needed = serversAtPeak(scenario, name, service);
-    return needed > max ? [{ name, max, needed }] : [];
+    const raised = (needed: number) => raisedTo(scenario, service, max, needed);
+    const peak = serversAtPeak(scenario, name, service);
+    if (raised(peak) === max) return [];
+    return {
+      name,
+      servers: serversText(scenario, name, service),
+      max: survivingServers(scenario, service, max),
+      needed: survivingServers(scenario, service, raised(peak)),
+      enough: `services.${name}.scaling.max=${serversOverride(raised(peak))}`,
+      maxFor: (needed: number) => `services.${name}.scaling.max=${serversOverride(raised(needed))}`,
+    };
   });
 
 const higherMaximums = (scenario: Scenario): SettingChange[] =>
-  cappedServices(scenario).map(({ name, max, needed }) => ({
-    what: `a maximum of ${needed} servers of ${name} instead of ${max}`,
-    sets: [`services.${name}.scaling.max=${needed}`],
+  cappedServices(scenario).map(({ servers, max, needed, enough }) => ({
+    what: `a maximum of ${needed} ${servers} instead of ${max}`,
+    sets: [enough],
   }));
 
 /** Factor on a target that lost servers kept out of reach. */
@@ -142,7 +162,7 @@ export function idleScalingRules(scenario: Scenario, result: Result): string[] {
     const service = scenario.services?.[name];
     if (service?.scaling?.by !== "cores" || started.includes(name)) return false;
     const load = estimateLoad(scenario).services.get(name);
-    const hasRoom = service.scaling.max > serverCount(service, scenario);
+    const hasRoom = mostServers(service, scenario) > serverCount(service, scenario);
     return hasRoom && load !== undefined && busyPlaces(load) > load.places;
   });
 }
@@ -167,19 +187,29 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   return [...new Set([...stopped, ...started, ...losing, ...blind])].flatMap((name): SettingChange[] => {
     const service = scenario.services?.[name];
     if (service?.scaling === undefined) return [];
-    const { min, max, by } = service.scaling;
+    const { scaling } = service;
+    const { by } = scaling;
+    const [min, max] = [
+      survivingServers(scenario, service, scaling.min),
+      survivingServers(scenario, service, scaling.max),
+    ];
+    const servers = serversText(scenario, name, service);
+    const raise = (path: string, counts: ServerCounts, count: number) => {
+      const raised = raisedTo(scenario, service, counts, count);
+      return raised === counts ? [] : [`${path}=${serversOverride(raised)}`];
+    };
     const [key, other] = [`services.${name}.scaling`, by === "cores" ? "threads" : "cores"];
     const withMin = (count: number): SettingChange => ({
       what:
         count > max
-          ? `a fixed number of ${count} servers of ${name} instead of ${min === max ? min : `${min} to ${max}`}`
-          : `a minimum of ${count} servers of ${name} instead of ${min}`,
+          ? `a fixed number of ${count} ${servers} instead of ${min === max ? min : `${min} to ${max}`}`
+          : `a minimum of ${count} ${servers} instead of ${min}`,
       sets: [
-        `${key}.min=${count}`,
-        ...(count > max ? [`${key}.max=${count}`] : []),
+        `${key}.min=${serversOverride(raisedTo(scenario, service, scaling.min, count))}`,
+        ...raise(`${key}.max`, scaling.max, count),
         // A service begins with `servers`, even if the minimum is larger. A run that ends before the scale-down would not test a smaller one.
         ...(typeof service.servers === "number" && (service.servers < count || stopping.includes(name))
-          ? [`services.${name}.servers=${count}`]
+          ? [`services.${name}.servers=${serversOverride(raisedTo(scenario, service, scaling.min, count))}`]
           : []),
         ...poolsForMinimum(scenario, name, count),
       ],

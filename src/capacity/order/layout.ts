@@ -106,9 +106,11 @@ export class Layouts {
   /** Raises the maximum of each scaling rule to its minimum. */
   private withScalingRoom(layout: Layout): Layout {
     const maxima = this.sizes.filter(({ key }) => key.endsWith(".scaling.max"));
-    return withCounts(layout, maxima, ({ scales }) =>
-      Math.max(...this.sizes.filter((size) => size.scales === scales).map((size) => countIn(layout, size))),
-    );
+    return withCounts(layout, maxima, (maximum) => {
+      const isPeer = ({ scales, places }: Size) =>
+        scales === maximum.scales && places?.[0]?.region === maximum.places?.[0]?.region;
+      return Math.max(...this.sizes.filter(isPeer).map((size) => countIn(layout, size)));
+    });
   }
 
   private written(layout: Layout): Overrides {

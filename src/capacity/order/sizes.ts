@@ -6,7 +6,9 @@ import type { PartLoad } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { clustersOfCampus, serversByCarrier } from "../../scenario/campus-weights.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../../scenario/levers.ts";
+import { totalOf } from "../../scenario/parts/access.ts";
 import { namedCampuses, serversIn } from "../../scenario/places/service-places.ts";
+import { byPlace } from "../../scenario/places/surviving.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type ServiceSpec, serverCount } from "../../scenario/services/work.ts";
 import { namedText } from "../findings.ts";
@@ -56,7 +58,7 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
         .map(sizeOfLever);
     const what = namedText("servers of *", name, (part) => partLabel(result, part));
     return service.scaling
-      ? scalingLimits(name, what, service.scaling)
+      ? scalingLimits(scenario, name, what, service)
       : byRegions(scenario, serviceServers(scenario, name, what, service), rooms);
   });
   // More slots in a queue would only fill up later.
@@ -106,16 +108,21 @@ function sizesOfSets(scenario: Scenario, levers: readonly SizeParameter[]): Size
 const isOfService = (name: string, load: PartLoad): boolean =>
   load.kind.family === "services" && load.name === name;
 
-/** A scaling rule may stop too early, or start from too few servers for a sudden rush. */
-const scalingLimits = (name: string, what: string, scaling: NonNullable<ServiceSpec["scaling"]>): Size[] =>
-  (["min", "max"] as const).map((end) => ({
-    key: `services.${name}.scaling.${end}`,
-    what: `${what} (scaling ${end === "min" ? "minimum" : "maximum"})`,
-    today: scaling[end],
-    unit: 1,
-    scales: name,
-    relieves: (load) => isOfService(name, load),
-  }));
+/** A scaling rule may stop too early, or start from too few servers for a sudden rush. Limits by place have a size for each region. */
+function scalingLimits(scenario: Scenario, name: string, what: string, service: ServiceSpec): Size[] {
+  const { min = 0, max = 0 } = service.scaling ?? {};
+  return Object.entries({ min, max }).flatMap(([end, limit]): Size[] => {
+    const own = {
+      key: `services.${name}.scaling.${end}`,
+      what: `${what} (scaling ${end === "min" ? "minimum" : "maximum"})`,
+      scales: name,
+    };
+    if (typeof min === "number" && typeof max === "number")
+      return [{ ...own, today: totalOf(limit), unit: 1, relieves: (load) => isOfService(name, load) }];
+    const placed = { ...service, servers: byPlace(scenario, service, limit) };
+    return serviceServers(scenario, name, what, placed).map((size) => ({ ...size, ...own }));
+  });
+}
 
 type RegionalSize = Size & { readonly places: readonly Place[] };
 

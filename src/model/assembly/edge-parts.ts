@@ -97,6 +97,7 @@ export function makeRouter(
       present: ownSets.filter(({ joinsAtMs }) => joinsAtMs <= params.startMs).length,
       virtualNodes: sets.ring.virtualNodes,
       health: { ...sets.health, scaleK: params.k },
+      byCalls: sets.health.byCalls,
       maskedMax: sets.health.maskedMax,
       grayMax: sets.health.gray.maskedMax,
       failsAlike: (index, nowMs) =>

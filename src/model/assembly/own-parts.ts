@@ -73,6 +73,18 @@ export function makeAskers(
   });
 }
 
+/** By region: the sets that its users keep when they move to `host`. They do so if sets have replicas in other regions. */
+export function setsOfGuests(
+  { scenario, plan }: WorldParams,
+  host: number,
+): OwnRequestsOptions["setsOfGuests"] {
+  if (!hasReplicasAbroad(scenario)) return [];
+  return scenario.regions.map((_, home) => {
+    const sets = plan.sets.filter((set) => set.region === plan.ordersIn[home] && set.joinsAtMs === 0);
+    return home === host || sets.length === 0 ? undefined : sets.map(({ index }) => index);
+  });
+}
+
 /** One source for each carrier and each request with a curve. Closed clients stay in their own region. */
 function askersFrom(
   { own, scenario, plan, seed, k }: WorldParams,
@@ -83,9 +95,6 @@ function askersFrom(
 ): OwnRequestsOptions["askers"] {
   const { id, users } = scenario.regions[home];
   const areGuests = home !== region;
-  const sets = plan.sets.filter((set) => set.region === plan.ordersIn[home] && set.joinsAtMs === 0);
-  const homeSets =
-    areGuests && sets.length > 0 && hasReplicasAbroad(scenario) ? sets.map(({ index }) => index) : undefined;
   const { program, curves } = own as OwnParams;
   const { load = 1 } = scenario.traffic;
   const userShares = scenario.regions.flatMap(({ users }, home) =>
@@ -111,7 +120,7 @@ function askersFrom(
         Math.max(1, (k * atOnce) / batch),
       ),
       batch: atOnce,
-      homeSets,
+      home,
       closed: closed && {
         clients: clients[first + i],
         think: compileDistribution(closed.think),

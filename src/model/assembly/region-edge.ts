@@ -238,6 +238,12 @@ export class RegionEdge {
     if (index >= 0) this.router.maskByHand(index, isMasked);
   }
 
+  /** See `Router.reportChecks`. @param set its number among the sets of all regions */
+  reportChecks(set: number, isOut: boolean): void {
+    const own = this.ownSets.findIndex(({ index }) => index === set);
+    if (own >= 0) this.disturb(() => this.router.reportChecks(own, isOut, this.sim.now));
+  }
+
   private scheduleJoins(ownSets: readonly PlannedSet[]): void {
     for (const { atMs, count } of joinsOf(ownSets, this.params.startMs))
       this.sim.callAt(atMs, () => this.disturb(() => this.router.join(count, atMs)));

@@ -14,7 +14,7 @@ import { isRemoteCall } from "../workflow/remote-calls.ts";
 import { FIRST_OWN } from "../workflow/step.ts";
 import type { EdgeForUsers } from "./edge-for-users.ts";
 import { makeConfirmations } from "./make-confirmations.ts";
-import { makeAskers, makeIdempotencyStores } from "./own-parts.ts";
+import { makeAskers, makeIdempotencyStores, setsOfGuests } from "./own-parts.ts";
 import { PacketUsers } from "./packet-users.ts";
 import { makePartners } from "./partners.ts";
 import { makeServices } from "./services.ts";
@@ -109,6 +109,7 @@ export class RegionUsers {
       region,
       ownSets: ownSets.map(({ index }) => index),
       homes: router.ring,
+      setsOfGuests: setsOfGuests(params, region),
       keys: new OrderKeys(() => router.ring, params.k === 1 ? undefined : this.evenly("own ring", GOLDEN)),
       firstUser: region,
       userStep: scenario.regions.length,

@@ -1,9 +1,11 @@
-import { range } from "d3-array";
+import { range, sum } from "d3-array";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { estimateLoad, type PartLoad } from "../../scenario/flow/flow.ts";
-import { locationOfCampus } from "../../scenario/places/locations.ts";
+import { isStandby } from "../../scenario/flow/standby.ts";
+import { campusesOfCache, locationOfCampus, regionOfCampus } from "../../scenario/places/locations.ts";
 import {
+  campusesIn,
   hostsAfar,
   isCalledFromAfar,
   namedCampuses,
@@ -70,6 +72,13 @@ export function makeServices(
         ? Math.ceil(serverCount(services[name], scenario) / params.plan.sets.length / k)
         : undefined,
     isCalledFromAfar: (spec) => isCalledFromAfar(scenario, spec),
+    cacheOf: (name, cache) => {
+      const campus = campusesOfCache(cache).find((campus) => regionOfCampus(scenario, campus) === region);
+      return {
+        isCold: isStandby(scenario, name, region),
+        location: campus === undefined ? undefined : locationOfCampus(scenario, campus),
+      };
+    },
     overloadOf: ({ overload }, speed) =>
       overload &&
       overloadParams(overload, { businesses: makePriorities(scenario, overload).businesses, k: 1, speed }),
@@ -84,6 +93,7 @@ export function makeServices(
     },
     streams: graph.services.map(({ name }) => openStream(seed, `services/${name}/${id}`)),
     balancing: openStream(seed, `balancing/${id}`),
+    checkPhases: graph.services.map(({ name }) => openStream(seed, `health checks/${name}/${id}`).uniform()),
     salt: params.salt,
     ended,
     ...(visit === undefined ? {} : { visit }),
@@ -106,8 +116,13 @@ function placementOf(params: WorldParams, region: number): Placement {
     if (instances !== undefined) return { campuses: [], hosts: [], instances };
     const named = namedCampuses(scenario, region, service);
     const campuses = named.length === 0 ? scenario.regions[region].campuses : named.map(([campus]) => campus);
+    const maxima = new Map(campusesIn(scenario, region, service.scaling?.max));
     return {
       campuses: campuses.map((campus) => locationOfCampus(scenario, campus)),
+      maxShares:
+        maxima.size === 0
+          ? undefined
+          : campuses.map((campus) => (maxima.get(campus) ?? 0) / sum(maxima.values())),
       weights: named.length === 0 ? undefined : named.map(([, servers]) => servers),
       hosts: hostsAfar(scenario, region, service),
       ...(isInCells(service) && {
@@ -138,7 +153,6 @@ function workShareOf({ loads }: Pick<PartLoad, "loads"> = { loads: [] }): number
 export function serversAtScale(real: readonly number[], k: number, workShare = 0): ServersAtScale {
   if (real.every((count) => count === 0)) return { servers: real, size: 1, threadsSize: 1 };
   const servers = real.map((count) => Math.max(Math.min(1, count), Math.round(count / k)));
-  const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   const size = sum(real) / k / sum(servers);
   return { servers, size, threadsSize: workShare + size * (1 - workShare) };
 }

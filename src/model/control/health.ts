@@ -42,17 +42,19 @@ interface Rules {
 }
 
 /**
- * The health of a part as one caller sees it, based only on the results of the caller's own calls.
+ * The health of a part as one caller sees it, based on the results of the caller's own calls.
  *
  * A part is masked for `open` once the share of failures in one of two windows is too high. Then it is half open:
  * single probes are sent until `successes` in a row unmask it. After that, a growing share of its users returns on a
- * ramp.
+ * ramp. A cell is also masked, without probes, while all servers of one of its services fail their health checks.
  */
 export class Health {
   /** Name of the part in the timeline. */
   readonly part: string;
   /** How often the part was masked. */
   masks = 0;
+  /** Number of the cell's services whose servers all fail their health checks. Call `followChecks` after a change. */
+  servicesOut = 0;
   readonly long: CallWindow;
 
   private readonly params: HealthParams;
@@ -66,6 +68,7 @@ export class Health {
   private readonly failsEvenly: (nowMs: number) => boolean;
   private rules: Rules;
   private masked = false;
+  private isMaskedByChecks = false;
   /** Whether independent calls failed, too, when the part was masked. Then their success counts as a success of the part. */
   private isSilent = false;
   private probing = false;
@@ -129,7 +132,7 @@ export class Health {
 
   /** Whether a probe may be sent now. If so, the caller must send it. */
   takesProbe(nowMs: number): boolean {
-    if (!this.masked || nowMs < this.nextProbeMs) return false;
+    if (!this.masked || this.servicesOut > 0 || nowMs < this.nextProbeMs) return false;
     this.probing = true;
     this.nextProbeMs = nowMs + 1000 / this.params.probes;
     this.sink?.({ atMs: nowMs, kind: "probe", part: this.part, text: "probed with one call" });
@@ -167,6 +170,18 @@ export class Health {
     if (!ok && exceeds(independentCalls, this.rules.short)) this.maskFor(independentCalls, nowMs, true);
   }
 
+  /** Masks or unmasks a cell by `servicesOut`. A mask that calls have caused ends only with probes. */
+  followChecks(nowMs: number): void {
+    const why = "all its servers fail their health checks";
+    if (this.servicesOut === 0) {
+      if (this.isMaskedByChecks) this.unmask(nowMs, "a server passes its health checks again");
+    } else if (this.masked) this.probing = false;
+    else if (this.peers.mayMask(false)) {
+      this.isMaskedByChecks = true;
+      this.beginMask(nowMs, why);
+    } else this.holdBack(nowMs, why);
+  }
+
   private maskFor(calls: CallWindow, nowMs: number, isSilent: boolean): void {
     this.isSilent = isSilent;
     this.mask(nowMs, false, `${calls.failures} of its last ${calls.calls} calls had failed`);
@@ -188,7 +203,11 @@ export class Health {
     // Before the first probe, a success may belong to a call made before the failure.
     if (!this.probing) return;
     this.succeeded = ok ? this.succeeded + 1 : 0;
-    if (this.succeeded >= this.params.successes) this.unmask(nowMs);
+    if (this.succeeded < this.params.successes) return;
+    this.unmask(
+      nowMs,
+      `${this.succeeded === 1 ? "a call" : `${this.succeeded} calls in a row`} succeeded again`,
+    );
   }
 
   private mask(nowMs: number, isGray: boolean, why: string): void {
@@ -205,11 +224,15 @@ export class Health {
       });
     const isRelapse = nowMs - this.unmaskedMs < openMax;
     this.openMs = isRelapse ? Math.max(open, Math.min(2 * this.openMs, openMax)) : open;
+    this.nextProbeMs = nowMs + this.openMs;
+    this.beginMask(nowMs, why);
+  }
+
+  private beginMask(nowMs: number, why: string): void {
     this.masked = true;
     this.masks++;
     this.probing = false;
     this.succeeded = 0;
-    this.nextProbeMs = nowMs + this.openMs;
     this.record(nowMs, "mask", "masked", why);
   }
 
@@ -223,15 +246,15 @@ export class Health {
     this.record(nowMs, "detect", "not masked, because too many parts are", why);
   }
 
-  private unmask(nowMs: number): void {
+  private unmask(nowMs: number, why: string): void {
     this.masked = false;
+    this.isMaskedByChecks = false;
     this.unmaskedMs = nowMs;
     this.rampsFromMs = nowMs;
     this.short.clear();
     this.independentCalls.clear();
     this.long.clear();
-    const calls = this.succeeded === 1 ? "a call" : `${this.succeeded} calls in a row`;
-    this.record(nowMs, "unmask", "unmasked", `${calls} succeeded again`);
+    this.record(nowMs, "unmask", "unmasked", why);
   }
 
   private record(atMs: number, kind: TimelineKind, what: string, why: string): void {

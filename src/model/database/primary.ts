@@ -59,6 +59,7 @@ export class Primary {
   commit(task: number, user: number): boolean {
     const { sim, tasks } = this.options;
     const { log } = this;
+    if (!this.isSynchronous && this.mustWait) this.endAlone();
     const write = log.commitMs.push(sim.now) - 1;
     log.ackMs.push(NEVER);
     log.user.push(user);
@@ -107,12 +108,9 @@ export class Primary {
 
   /** A synchronous replica has all writes up to this one. @param isCaughtUp whether all later writes have left for it */
   private received(write: number, isCaughtUp: boolean): void {
-    const { commitMs, alone } = this.log;
+    const { commitMs } = this.log;
     const nowMs = this.options.sim.now;
-    if (!this.isSynchronous && isCaughtUp && nowMs < commitMs[write] + this.ackTimeoutMs) {
-      this.isSynchronous = true;
-      alone[alone.length - 1].toMs = nowMs;
-    }
+    if (!this.isSynchronous && isCaughtUp && nowMs < commitMs[write] + this.ackTimeoutMs) this.endAlone();
     this.release(write, true);
   }
 
@@ -126,13 +124,27 @@ export class Primary {
     const { sim, topology } = this.options;
     this.hasTimer = false;
     if (this.writes.length === 0 || sim.now >= this.term.toMs) return;
-    const isSilent = topology.silent[this.term.primary].at(sim.now) === 1;
-    const dueMs = (isSilent ? sim.now : this.log.commitMs[this.writes[0]]) + this.ackTimeoutMs;
+    const isHeld = this.mustWait || topology.silent[this.term.primary].at(sim.now) === 1;
+    const dueMs = (isHeld ? sim.now : this.log.commitMs[this.writes[0]]) + this.ackTimeoutMs;
     if (dueMs > sim.now) this.setTimer(dueMs);
     else {
       this.goAlone(sim.now);
       this.release(NEVER, true);
     }
+  }
+
+  /** If only a synchronous replica may be promoted, a primary that is cut off cannot give that replica up. */
+  private get mustWait(): boolean {
+    const { sim, topology } = this.options;
+    return (
+      topology.spec.promotion?.candidates === "sync" && topology.fit[this.term.primary].at(sim.now) === 0
+    );
+  }
+
+  private endAlone(): void {
+    const { alone } = this.log;
+    this.isSynchronous = true;
+    alone[alone.length - 1].toMs = this.options.sim.now;
   }
 
   private goAlone(fromMs: number): void {

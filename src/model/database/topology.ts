@@ -1,5 +1,6 @@
-import { greatest, max, range } from "d3-array";
+import { greatest, max, range, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
+import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
 import {
   firstRoles,
   type Instance,
@@ -12,6 +13,7 @@ import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import type { DatabaseSpec } from "../../scenario/parts/databases.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { CUT, Path, type Paths } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/steps.ts";
 
@@ -25,6 +27,15 @@ export interface Term extends Span {
   readonly failedMs: number;
   /** The replicas that took part in the promotion. The new primary begins with all that any of them has received. */
   readonly heirs: readonly number[];
+  /** Whether the database has synchronous replicas, but none with every acknowledged write was there to be promoted. */
+  readonly isOutOfSync: boolean;
+}
+
+/** A failover that was due, but that a rule of `promotion` forbade. */
+export interface Refusal {
+  readonly atMs: number;
+  readonly failedMs: number;
+  readonly rule: "candidates" | "lagMax";
 }
 
 /** Which instances of a database run, reach each other and lead, during the whole run. It follows from the faults, so all regions agree. */
@@ -38,13 +49,18 @@ export class Topology {
   readonly silent: readonly Steps[];
   /** By instance: 1 while it answers, and its region reaches it. */
   readonly usable: readonly Steps[];
+  /** By instance: 1 while it may lead; empty without a failover. */
+  readonly fit: readonly Steps[];
   readonly terms: readonly Term[];
+  readonly refusals: Refusal[] = [];
   private readonly paths: Paths;
+  private readonly scenario: Scenario;
 
   constructor(name: string, spec: DatabaseSpec, scenario: Scenario, paths: Paths) {
     this.name = name;
     this.spec = spec;
     this.paths = paths;
+    this.scenario = scenario;
     this.instances = instancesOf(scenario, spec);
     this.locations = this.instances.map(({ campus }) => locationOfCampus(scenario, campus));
     const periods = (instance: number, test: (fault: Fault) => boolean) =>
@@ -64,6 +80,7 @@ export class Topology {
     );
     this.silent = this.down.map((down, i) => during([...down.periodsOf(1), ...periods(i, stopsAnswers)]));
     this.usable = this.instances.map(({ region }, i) => this.answers(i, region));
+    this.fit = spec.failover === undefined ? [] : this.fitness();
     this.terms = this.elect();
   }
 
@@ -88,9 +105,9 @@ export class Topology {
     );
   }
 
-  /** A primary that has been unfit for the time of a failover is replaced by the fit replica that has received most. */
+  /** A primary that has been unfit for the time of a failover is replaced by the fit replica that has received most, among those that the rules allow. */
   private elect(): Term[] {
-    const { failover } = this.spec;
+    const { failover, promotion } = this.spec;
     let term: Term = {
       fromMs: -NEVER,
       toMs: NEVER,
@@ -98,10 +115,12 @@ export class Topology {
       roles: firstRoles(this.spec),
       failedMs: -NEVER,
       heirs: [],
+      isOutOfSync: false,
     };
     if (failover === undefined) return [term];
-    const [all, fit] = [range(this.instances.length), this.fitness()];
-    const dueMs = fit.flatMap((steps) => steps.periodsOf(0).map(({ fromMs }) => fromMs + failover));
+    const [all, fit] = [range(this.instances.length), this.fit];
+    // A replica that has returned may be allowed once it has caught up.
+    const dueMs = fit.flatMap(({ fromMs }) => Array.from(fromMs, (ms) => ms + failover));
     const ended: Term[] = [];
     let receivedMs = all.map(() => -NEVER);
     for (const atMs of Float64Array.from([...dueMs, ...turnsOf(fit)]).sort()) {
@@ -110,7 +129,17 @@ export class Topology {
       const candidates = all.filter((i) => fit[i].at(atMs) === 1);
       if (candidates.length === 0 || candidates.includes(old.primary) || atMs < failedMs + failover) continue;
       receivedMs = all.map((i) => Math.max(receivedMs[i], lastSentMs(this.path(old, old.primary, i))));
-      const primary = greatest(candidates, (i) => receivedMs[i]) as number;
+      const inSync = this.replicasInSync(old, receivedMs, failedMs).filter((i) => candidates.includes(i));
+      const allowed = promotion?.candidates === "sync" ? inSync : candidates;
+      const primary = greatest(allowed, (i) => receivedMs[i]);
+      if (
+        primary === undefined ||
+        (inSync.length === 0 && this.lacksTooMuch(old, receivedMs[primary], failedMs))
+      ) {
+        if (this.refusals.at(-1)?.failedMs !== failedMs)
+          this.refusals.push({ atMs, failedMs, rule: primary === undefined ? "candidates" : "lagMax" });
+        continue;
+      }
       receivedMs = receivedMs.map((ms) => Math.min(ms, receivedMs[primary]));
       const heirs = all.filter(
         (i) =>
@@ -120,9 +149,42 @@ export class Topology {
       );
       const roles = old.roles.with(old.primary, old.roles[primary]).with(primary, undefined);
       ended.push(old);
-      term = { fromMs: atMs, toMs: NEVER, primary, roles, failedMs, heirs };
+      const isOutOfSync = inSync.length === 0 && roles.some((role) => role?.sync);
+      term = { fromMs: atMs, toMs: NEVER, primary, roles, failedMs, heirs, isOutOfSync };
     }
     return [...ended, term];
+  }
+
+  /**
+   * The synchronous replicas that have every write which the primary can have acknowledged. There are none if it had gone on alone when it
+   * failed.
+   *
+   * @param receivedMs by instance: it has the writes until then
+   */
+  private replicasInSync(term: Term, receivedMs: readonly number[], failedMs: number): number[] {
+    const { ackTimeout = NEVER } = this.spec;
+    const sync = range(term.roles.length).filter((i) => term.roles[i]?.sync);
+    const heardMs =
+      max(sync, (i) => Math.min(receivedMs[i], lastSentMs(this.path(term, i, term.primary)))) ?? -NEVER;
+    // A primary that is promoted without a synchronous replica does not wait for one.
+    const aloneMs = ackTimeout === NEVER ? NEVER : Math.max(term.fromMs, heardMs + ackTimeout);
+    return aloneMs < failedMs ? [] : sync.filter((i) => receivedMs[i] >= heardMs);
+  }
+
+  /**
+   * Whether a replica that has the writes until `receivedMs` lacks more than `promotion.lagMax`. Terms are known before the run, so this
+   * counts the writes that the traffic asks for. `History` has the simulated amount.
+   */
+  private lacksTooMuch({ primary }: Term, receivedMs: number, failedMs: number): boolean {
+    const { promotion: { lagMax = NO_LIMIT } = {}, logBytes } = this.spec;
+    if (lagMax === NO_LIMIT) return false;
+    const writes = sum(this.usable[primary].periodsOf(1), ({ fromMs, toMs }) =>
+      expectedWrites(this.scenario, this.name, {
+        fromMs: Math.max(0, fromMs, receivedMs),
+        toMs: Math.min(toMs, failedMs),
+      }),
+    );
+    return writes * logBytes > lagMax;
   }
 
   /** By instance: 1 while it may lead. It must be usable, and not cut off from a usable instance that reaches more campuses. */

@@ -187,6 +187,12 @@ export class RequestCounts {
     this.windows.addTwo(step * COLUMNS + OFFERED, timeMs);
   }
 
+  /** Adds (1) or removes (-1) a request that moves between regions, with its current attempt. */
+  moved(step: number, firstMs: number, attemptMs: number, by: 1 | -1): void {
+    this.windows.add(step * COLUMNS + OFFERED, firstMs, by);
+    this.windows.add(step * COLUMNS + ATTEMPTS, attemptMs, by);
+  }
+
   /** Counts a user who will come back after a request without success. */
   again(step: number): void {
     this.offeredAgain[step] = this.offeredAgain[step] + 1;

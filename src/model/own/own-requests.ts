@@ -21,6 +21,7 @@ import type { CellCalls } from "./cell-calls.ts";
 import { type ClientGroup, ClosedClients } from "./closed-clients.ts";
 import type { DirectPublishing } from "./direct-publishing.ts";
 import type { ItemPlan } from "./item-plan.ts";
+import { type MovedRequests, type RequestOwner, STAYS } from "./moved-requests.ts";
 import type { Program } from "./program.ts";
 import { CALL, CALLING_PART, END, NONE } from "./program.ts";
 
@@ -39,8 +40,8 @@ interface UserGroup {
   batch: number;
   /** Users of the group who wait for an answer before they send another request. */
   closed: ClientGroup | undefined;
-  /** For users who have moved here and keep their data: the sets of their own region. */
-  homeSets?: readonly number[] | undefined;
+  /** The region in which the users live. */
+  home: number;
   stream: RandomStream;
 }
 
@@ -65,6 +66,8 @@ export interface OwnRequestsOptions extends StepParts {
   /** Sets with the data of this region's users, and the ring that chooses a user's set. */
   ownSets: readonly number[];
   homes: Ring;
+  /** By region: the sets of its users, if they keep these when they move here. */
+  setsOfGuests: readonly (readonly number[] | undefined)[];
   keys: OrderKeys;
   /** The first user number of this region, and the step to the next. Other regions use the numbers in between. */
   firstUser: number;
@@ -79,7 +82,9 @@ export interface OwnRequestsOptions extends StepParts {
  * The requests that a scenario defines, at a region's edge: their arrivals, the set that serves them, the access layer's steps
  * between visits to the set, and the user's next requests.
  */
-export class OwnRequests implements StepWorkflow {
+export class OwnRequests implements StepWorkflow, RequestOwner {
+  /** Only if users move between regions. */
+  moved: MovedRequests | undefined;
   private readonly options: OwnRequestsOptions;
   private readonly requests: RequestTable;
   private readonly program: Program;
@@ -96,15 +101,12 @@ export class OwnRequests implements StepWorkflow {
   private users: number;
   /** By slot: the row or order of the request's first attempt. */
   private about = new Float64Array(1024);
-  /** By slot: the group of its user. Only if some groups have `homeSets`. */
-  private readonly groups: UserGroup[] | undefined;
 
   constructor(options: OwnRequestsOptions) {
     this.options = options;
     this.requests = options.requests;
     this.program = options.program;
     this.users = options.firstUser;
-    if (options.askers.some(({ homeSets }) => homeSets !== undefined)) this.groups = [];
     this.nextMs = new Float64Array(options.askers.length);
     const { sim, calls, journey } = options;
     this.askHandler = sim.register((asker) => this.arrive(asker), "ask");
@@ -118,7 +120,7 @@ export class OwnRequests implements StepWorkflow {
     this.closed = closed.every((clients) => clients === undefined)
       ? undefined
       : new ClosedClients(sim, closed, options.untilMs, (asker) => {
-          const slot = this.ask(asker, options.direct ?? options.entries[options.askers[asker].entry]);
+          const slot = this.ask(asker, options.direct ?? options.entries[options.askers[asker].entry], STAYS);
           journey.begin(slot, sim.now, Number.POSITIVE_INFINITY);
           return slot;
         });
@@ -142,25 +144,26 @@ export class OwnRequests implements StepWorkflow {
   /** Sends the requests of the next `TOGETHER_MS`. Nothing that happens meanwhile changes them, so one event is enough. */
   private arrive(asker: number): void {
     const { journey, sim } = this.options;
-    const { arrivals, stream, batch, entry } = this.options.askers[asker];
+    const { arrivals, stream, batch, entry, home } = this.options.askers[asker];
     const way = this.options.entries[entry];
     const untilMs = Math.min(sim.now + TOGETHER_MS, this.options.untilMs);
     let atMs = this.nextMs[asker];
     do {
       // The handset was idle before.
-      for (let i = 0; i < batch; i++) journey.begin(this.ask(asker, way), atMs, Number.POSITIVE_INFINITY);
+      for (let i = 0; i < batch; i++)
+        journey.begin(this.ask(asker, way, home), atMs, Number.POSITIVE_INFINITY);
       atMs = arrivals.next(atMs, stream);
     } while (atMs < untilMs);
     this.nextMs[asker] = atMs;
     this.schedule(asker);
   }
 
-  private ask(asker: number, way: CarrierEntry): number {
+  private ask(asker: number, way: CarrierEntry, home: number): number {
     const { request, entry, stream } = this.options.askers[asker];
     const slot = this.requests.take(FIRST_OWN + request, entry, way.draw(stream));
     this.users = (this.users + this.options.userStep) | 0;
     this.requests.setMember(slot, this.users);
-    if (this.groups !== undefined) this.groups[slot] = this.options.askers[asker];
+    this.moved?.setHome(slot, home);
     this.address(slot, request, NONE, NO_ORDER);
     return slot;
   }
@@ -185,8 +188,26 @@ export class OwnRequests implements StepWorkflow {
 
   private homeSet(slot: number, user: number): number {
     const { ownSets, homes } = this.options;
-    const sets = this.groups?.[slot]?.homeSets;
+    const sets = this.keptSets(slot);
     return sets === undefined ? ownSets[homes.lookup(user)] : sets[scattered(user) % sets.length];
+  }
+
+  /** The sets of a guest who keeps them. */
+  private keptSets(slot: number): readonly number[] | undefined {
+    const home = this.moved?.homeOf(slot) ?? STAYS;
+    return home === STAYS ? undefined : this.options.setsOfGuests[home];
+  }
+
+  aboutOf(slot: number): number {
+    return this.about[slot];
+  }
+
+  /** A row is the same everywhere. A user's own data are here now, unless guests keep their sets. */
+  adopt(slot: number, about: number): void {
+    const request = this.requests.step(slot) - FIRST_OWN;
+    const isKept = this.program.requests[request].item !== NONE || this.keptSets(slot) !== undefined;
+    this.address(slot, request, NONE, NO_ORDER);
+    if (isKept) this.restart(slot, about);
   }
 
   /** Begins an attempt at the start of the program. */
@@ -206,7 +227,7 @@ export class OwnRequests implements StepWorkflow {
 
   left(slot: number, next: number): void {
     this.closed?.continueInSlot(slot, next);
-    if (this.groups !== undefined) this.groups[next] = this.groups[slot];
+    this.moved?.setHome(next, this.moved.homeOf(slot));
     this.restart(next, this.about[slot]);
   }
 
@@ -436,7 +457,7 @@ export class OwnRequests implements StepWorkflow {
       const { request, share, after } = then[i];
       if (share < 1 && !stream.chance(share)) continue;
       const next = requests.takeNext(FIRST_OWN + request, slot);
-      if (this.groups !== undefined) this.groups[next] = this.groups[slot];
+      this.moved?.setHome(next, this.moved.homeOf(slot));
       this.address(next, request, number, requests.order(slot));
       const delayMs = after.sample(stream);
       options.journey.begin(next, Math.max(options.sim.now, atMs + delayMs), delayMs);

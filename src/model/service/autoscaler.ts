@@ -20,6 +20,8 @@ export interface ScalingTerms {
   readonly calmMs: number;
   /** A server is added only if more servers have been needed for this time [ms]. */
   readonly waitMs: number;
+  /** A server that has been lost for this time is replaced; Infinity: never [ms]. */
+  readonly replaceMs: number;
   readonly up: Ceilings;
   readonly down: Ceilings;
 }
@@ -42,8 +44,8 @@ const USUAL_GROWTH: Ceilings["policies"] = [
 /**
  * Keeps utilisation at its target, like Kubernetes' autoscaler: at each check it divides the amount in use by what each server
  * should have in use. It adds servers after `waitMs`. It removes them only if fewer would have been enough for `calmMs`. Starting
- * and lost servers count as idle. With `request` it limits the growth, too. With `add` it works in steps, like AWS' simple scaling,
- * and counts only servers that have started.
+ * servers count as idle, and so do lost servers until they are replaced. With `request` it limits the growth, too. With `add` it
+ * works in steps, like AWS' simple scaling, and counts only servers that have started.
  */
 export class Autoscaler {
   private readonly options: {
@@ -55,6 +57,11 @@ export class Autoscaler {
     /** Cores or threads in use, and servers that got requests, summed since the last check [ms]. */
     usedMs: () => number;
     serversMs: () => number;
+    /** How many more servers the campuses that work may have; Infinity if only `max` limits them. */
+    room: () => number;
+    hasWorkingPlace: () => boolean;
+    /** Infinity for a server that is not lost [ms]. */
+    lostSinceMs: (server: number) => number;
     name: string;
     sink?: TimelineSink | undefined;
   };
@@ -75,10 +82,34 @@ export class Autoscaler {
     sim.post(sim.now + terms.everyMs, this.handler);
   }
 
+  /** The rule's limits, as far as the campuses that work have room. */
+  private get limits(): { min: number; max: number } {
+    const { terms, fleet, room } = this.options;
+    const max = Math.min(terms.max, fleet.size + room());
+    return { min: Math.min(terms.min, max), max };
+  }
+
+  private replaceLost(): void {
+    const { sim, fleet, terms, lostSinceMs, hasWorkingPlace, name, sink } = this.options;
+    if (terms.replaceMs === Number.POSITIVE_INFINITY || !hasWorkingPlace()) return;
+    const before = fleet.size;
+    const lost = fleet.discard((server) => lostSinceMs(server) + terms.replaceMs <= sim.now);
+    if (lost === 0) return;
+    fleet.resize(Math.max(fleet.size, Math.min(before, this.limits.max)));
+    this.wasSteady = false;
+    const servers = fleet.size - before;
+    const all = `${lost} lost server${lost > 1 ? "s" : ""}`;
+    const text =
+      servers === 0 ? `replaces ${all}` : `gives up ${all}, and has room to replace ${lost + servers}`;
+    sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers });
+  }
+
   private look(): void {
     const { sim, fleet, terms, capacity, usedMs, serversMs, name, sink } = this.options;
-    const { target, min, max, add, everyMs } = terms;
+    const { target, add, everyMs } = terms;
     sim.post(sim.now + everyMs, this.handler);
+    this.replaceLost();
+    const { min, max } = this.limits;
     const inUse = usedMs() / everyMs / (capacity * target);
     const running = serversMs() / everyMs;
     const before = fleet.size;
@@ -113,9 +144,9 @@ export class Autoscaler {
    * @param running mean number of servers that got requests
    */
   private reportMissedOverload(needed: number, running: number): void {
-    const { sim, fleet, terms, name, sink } = this.options;
+    const { sim, fleet, name, sink } = this.options;
     const isMissed =
-      fleet.size < terms.max && Math.round(running) < fleet.size && needed > (1 + TOLERANCE) * running;
+      fleet.size < this.limits.max && Math.round(running) < fleet.size && needed > (1 + TOLERANCE) * running;
     if (isMissed && !this.hasMissed) {
       const text = "starts no server, because servers that are out of use count as idle";
       sink?.({ atMs: sim.now, kind: "scaleMissed", part: name, text });
@@ -126,7 +157,8 @@ export class Autoscaler {
   /** The size that waiting times and policies allow now, if `count` servers are needed. */
   private allowedSize(count: number): number {
     const { sim, fleet, terms } = this.options;
-    const { calmMs, waitMs, up, down, min, max } = terms;
+    const { calmMs, waitMs, up, down } = terms;
+    const { min, max } = this.limits;
     const within = (ms: number) => this.enough.filter(({ atMs }) => atMs > sim.now - ms);
     const most = Math.max(count, ...within(calmMs).map((check) => check.count));
     const least = Math.min(count, ...within(waitMs).map((check) => check.count));
@@ -137,7 +169,8 @@ export class Autoscaler {
     const isOfKubernetes = terms.request !== undefined && terms.add === undefined;
     const wanted = isOfKubernetes || waitMs > 0 ? Math.max(size, least) : most;
     const policies = isOfKubernetes && up.policies.length === 0 ? USUAL_GROWTH : up.policies;
-    return Math.max(min, Math.min(wanted, size + this.allowedChange({ ...up, policies }, 1)));
+    const allowed = Math.min(this.options.room(), this.allowedChange({ ...up, policies }, 1));
+    return Math.max(min, Math.min(wanted, size + allowed));
   }
 
   /** How many servers may be added (1) or removed (-1) now. A policy counts from the size at the beginning of its period. */

@@ -1,9 +1,9 @@
 /** The cache never holds this call's answer. */
-const NO_ENTRY = -1;
+export const NO_ENTRY = -1;
 
 /**
  * Answers of one service that its caller keeps to save calls: in a separate cache that all servers of the caller use, or in the memory
- * of each. The cache starts full. A lost entry returns with the next answer that arrives before its caller gives up. All entries are
+ * of each. The cache starts full, unless it is cold. A missing entry returns with the next answer that arrives before its caller gives up. All entries are
  * equally popular.
  */
 export class CallCache {
@@ -15,6 +15,7 @@ export class CallCache {
   private readonly hitShare: number;
   private readonly entries: number;
   private readonly isInServers: boolean;
+  private readonly isCold: boolean;
   private lostShare = 0;
   private away = 0;
 
@@ -22,15 +23,16 @@ export class CallCache {
    * @param hitShare share of the calls that a full cache answers
    * @param isInServers whether each server of the caller has a cache of its own, with this number of entries
    */
-  constructor(hitShare: number, entries: number, isInServers = false) {
+  constructor(hitShare: number, entries: number, isInServers = false, isCold = false) {
     this.hitShare = hitShare;
     this.entries = entries;
     this.isInServers = isInServers;
+    this.isCold = isCold;
     this.open(0);
   }
 
   private open(place: number): Uint8Array {
-    const store = new Uint8Array(this.entries).fill(1, this.away);
+    const store = new Uint8Array(this.entries).fill(this.isCold ? 0 : 1, this.away);
     this.stores[place] = store;
     return store;
   }

@@ -7,7 +7,7 @@ import type { NamedDatabase } from "../database/database.ts";
 import { CallDeadlines } from "../workflow/call-deadlines.ts";
 import { setOfOrder } from "../workflow/order-number.ts";
 import type { CallBreakers } from "./call-breakers.ts";
-import type { CallCache } from "./call-cache.ts";
+import { type CallCache, NO_ENTRY } from "./call-cache.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
 import type { ServiceGraph } from "./graph.ts";
 import type { HealthChecks } from "./health-checks.ts";
@@ -52,6 +52,8 @@ interface CallsOptions {
   arrive: (task: number) => void;
   /** Takes an answer over its path, to `deliver`; default: no path delays or loses it. */
   sendBack: ((task: number, ending: number) => void) | undefined;
+  /** Whether a server in one location reaches a cache in another now. */
+  reaches: (from: number, to: number) => boolean;
   /** Called when a task's caller gives up and tells the server. */
   cancel: (task: number) => void;
   /** Called when a call made by a task ends. */
@@ -239,7 +241,10 @@ export class Calls {
     const { tasks } = this;
     const place = tasks.entry[task];
     const isWrite = this.options.databases[this.graph.serviceOf[tasks.kind[task]]]?.writes(task);
-    const entry = cache.entryOf(tasks.user[task], place, isWrite ? 0 : this.graph.hit[place]);
+    const location = this.links[tasks.link[task]].plan.cache?.location;
+    const isSkipped =
+      isWrite || (location !== undefined && !this.options.reaches(tasks.origin[task], location));
+    const entry = isSkipped ? NO_ENTRY : cache.entryOf(tasks.user[task], place, this.graph.hit[place]);
     tasks.entry[task] = entry;
     return cache.answers(entry, this.callerIndex(tasks.caller[task]));
   }

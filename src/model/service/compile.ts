@@ -1,7 +1,13 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../kernel/distribution.ts";
 import { queryKind } from "../../scenario/databases/queries.ts";
-import { READ_SOURCES, type ReadSource, type ServiceWork } from "../../scenario/parts/services.ts";
+import type { ServerCounts } from "../../scenario/parts/access.ts";
+import {
+  type CacheSpec,
+  READ_SOURCES,
+  type ReadSource,
+  type ServiceWork,
+} from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
 import { fallbackOf, isOfSet, kindsCalled, listsOf, splitIntoVisits } from "../../scenario/services/work.ts";
@@ -25,14 +31,19 @@ interface CompileOptions {
   partners?: Readonly<Record<string, Pick<PartnerSpec, "made">>>;
   /** By the first step of a visit to a set: where the visit starts in the program of the sets. */
   visits?: ReadonlyMap<object, number>;
-  /** Servers of each shard at the run's scale, and how many real servers each represents. `total`: a new number for all regions together. */
-  serversOf: (name: string, spec: ServiceSpec, total?: number) => ServersAtScale;
+  /** Servers of each shard at the run's scale, and how many real servers each represents. `total`: new numbers, for all regions together or by place. */
+  serversOf: (name: string, spec: ServiceSpec, total?: ServerCounts) => ServersAtScale;
   /** If the region has no servers of a service: those of a shard in the region that it calls instead, at the run's scale. */
   serversAfar?: (name: string) => number | undefined;
   /** If some cells of a service are in other regions: the servers of each, at the run's scale. */
   serversOfCellAfar?: (name: string) => number | undefined;
   /** Whether some region has no servers of a service. */
   isCalledFromAfar?: (spec: ServiceSpec) => boolean;
+  /** Where a service's cache of answers stands in this region, and how it starts. */
+  cacheOf?: (
+    service: string,
+    cache: CacheSpec,
+  ) => Pick<NonNullable<LinkPlan["cache"]>, "isCold" | "location">;
   /** @param size how many real servers a simulated one represents */
   overloadOf?: (spec: ServiceSpec, size: number) => OverloadParams | undefined;
 }
@@ -63,6 +74,7 @@ export function compileServices({
   serversAfar,
   serversOfCellAfar,
   isCalledFromAfar,
+  cacheOf,
   overloadOf,
 }: CompileOptions): ServiceGraph {
   const names = Object.keys({ ...services, ...partners });
@@ -79,7 +91,8 @@ export function compileServices({
     // The number of a partner's servers is unknown, so its pool is for the partner as a whole.
     const poolToEachServer =
       plan.poolToEachServer && services[name] !== undefined && databases[name] === undefined;
-    const number = links.push({ ...plan, poolToEachServer, from, to: names.indexOf(name) }) - 1;
+    const cache = plan.cache && terms?.cache && { ...plan.cache, ...cacheOf?.(names[from], terms.cache) };
+    const number = links.push({ ...plan, cache, poolToEachServer, from, to: names.indexOf(name) }) - 1;
     linkNumbers.set(key, number);
     const fallback = fallbackOf(terms);
     if (fallback !== undefined) fallbacks.push({ link: number, place: callBy(from)(fallback) });
@@ -126,7 +139,7 @@ export function compileServices({
       if (needs !== undefined) places.push(callBy(service)(needs), { verb: verbs.END });
       links.push({ ...linkPlan(), timeoutMs: health.timeout, from: -1, to: service });
     }
-    const serversFor = (servers: number) => serversOf(name, spec, servers).servers;
+    const serversFor = (servers: ServerCounts) => serversOf(name, spec, servers).servers;
     const atScale = serversOf(name, spec);
     const whole = { ...planOf(name, spec), ...atScale, coreSpeed: atScale.size, serversFor };
     const plan = Object.hasOwn(databases, name) ? shrunk(whole) : whole;
@@ -140,6 +153,7 @@ export function compileServices({
           ? undefined
           : {
               everyMs: health.answeredBy === "nobody" ? Number.POSITIVE_INFINITY : health.every,
+              timeoutMs: health.timeout,
               failures: health.failures,
               successes: health.successes,
               outMax: health.outMax,
@@ -204,12 +218,24 @@ function withPoolAfar(
   return { ...plan, poolToEachServer: false, pool: plan.pool * servers, poolMin: plan.poolMin * servers };
 }
 
-/** The scenario's limits count the servers of all regions together. */
+/** The region's part of a scaling rule. */
 function scalingOf(
-  { by, target, request, min, max, add, every, calm, up, down }: NonNullable<ServiceSpec["scaling"]>,
+  {
+    by,
+    target,
+    request,
+    min,
+    max,
+    add,
+    every,
+    calm,
+    up,
+    down,
+    replaceAfter,
+  }: NonNullable<ServiceSpec["scaling"]>,
   serversFor: ServicePlan["serversFor"],
 ): ScalingTerms {
-  const inRegion = (servers: number) => serversFor(servers)[0];
+  const inRegion = (servers: ServerCounts) => serversFor(servers)[0];
   const ceilingsOf = ({ policies = [], select = "max" }: typeof down = {}) => ({
     select,
     policies: policies.map(({ servers = 0, share = 0, per }) => ({
@@ -227,6 +253,7 @@ function scalingOf(
     add: add && inRegion(add),
     everyMs: every,
     calmMs: calm,
+    replaceMs: replaceAfter ?? Number.POSITIVE_INFINITY,
     waitMs: up?.wait ?? 0,
     up: ceilingsOf(up),
     down: ceilingsOf(down),

@@ -163,7 +163,8 @@ export class Crossings {
     tasks.rest(task);
   }
 
-  private connects(origin: number, target: number, atMs: number): boolean {
+  /** Whether a call gets from one location to another, and its answer back. */
+  connects(origin: number, target: number, atMs: number): boolean {
     const { paths, region } = this.options.placement;
     return paths.regionOf[target] === region
       ? paths.carriesCall(origin, target, atMs) && paths.carriesAnswer(origin, target, atMs)

@@ -24,7 +24,7 @@ interface FleetOptions {
   stream: RandomStream;
   /** Builds another server, which gets no requests yet. */
   build: () => number;
-  /** Whether a removed server can be added again, which it cannot while its campus is gone. */
+  /** Whether a removed server can be added again, which it cannot while its campus is gone or full. */
   isReusable: (server: number) => boolean;
   /** Called when a server has started. */
   started: (server: number) => void;
@@ -47,6 +47,8 @@ export class Fleet {
   private readonly spare: number[] = [];
   /** Servers that were stopped for a restart. */
   private readonly stopped = new Set<number>();
+  /** Lost servers that were given up. They stay away when their fault ends. */
+  private readonly discarded = new Set<number>();
   private rollingUpdate: RollingUpdate | undefined;
   /** When each rolling update began and ended; null if it has not ended [ms]. */
   readonly updates: { readonly atMs: number; untilMs: number | null }[] = [];
@@ -87,6 +89,17 @@ export class Fleet {
       if (!this.leave(youngest)) this.options.connections.stop(youngest);
       this.spare.push(youngest);
     }
+  }
+
+  /** Removes the started servers that pass a test, for good. Returns their number. */
+  discard(isLost: (server: number) => boolean): number {
+    const lost = this.members.filter(isLost);
+    for (const server of lost) {
+      this.leave(server);
+      this.discarded.add(server);
+    }
+    this.size -= lost.length;
+    return lost.length;
   }
 
   /**
@@ -154,6 +167,7 @@ export class Fleet {
 
   /** Removes one reason for a server's outage. It starts, and answers again if no other reason is left. */
   restore(server: number): void {
+    if (this.discarded.has(server)) return;
     const { sim, servers, connections } = this.options;
     if (servers.away[server] === 1) connections.start(server);
     this.after(this.drawStartMs(), () => {

@@ -1,4 +1,5 @@
 import type { Distribution } from "../../kernel/distribution.ts";
+import type { ServerCounts } from "../../scenario/parts/access.ts";
 import type { OverloadParams } from "../control/create-overload-control.ts";
 import type { ScalingTerms } from "./autoscaler.ts";
 import type { BreakerTerms } from "./call-breakers.ts";
@@ -97,8 +98,8 @@ export interface ServicePlan {
   readonly madeShare: number;
   readonly health?: HealthTerms | undefined;
   readonly start: StartTerms;
-  /** Servers of each shard if all regions together had `all` servers. */
-  readonly serversFor: (all: number) => readonly number[];
+  /** Servers of each shard if the service had these servers, in all regions together or by place. */
+  readonly serversFor: (all: ServerCounts) => readonly number[];
   readonly scaling?: ScalingTerms | undefined;
   /** Number of the partner, if the service is a partner's. */
   readonly partner?: number | undefined;
@@ -111,6 +112,7 @@ export interface ServicePlan {
 /** How a balancer detects failed servers. */
 export interface HealthTerms {
   readonly everyMs: number;
+  readonly timeoutMs: number;
   /** Consecutive failures that take a server out, and successes that bring it back. */
   readonly failures: number;
   readonly successes: number;
@@ -163,6 +165,10 @@ export interface LinkPlan {
         readonly entries: number;
         readonly lostByErrors: boolean;
         readonly isInServers: boolean;
+        /** Whether it starts empty, because the caller's servers in this region get no calls while all parts work. */
+        readonly isCold?: boolean;
+        /** The campus of a separate cache, as `Paths` numbers it; undefined: it has no place. */
+        readonly location?: number | undefined;
       }
     | undefined;
   /** Sizes of a call and of its answer on a line between regions [bytes]. */

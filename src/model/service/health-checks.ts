@@ -13,37 +13,59 @@ interface HealthChecksOptions {
   terms: HealthTerms;
   /** Name of the service. */
   name: string;
-  /** Sends a health check to a server; `answered` gets the outcome. */
+  /** Share of the interval by which all checks come earlier, 0..1. */
+  phase: number;
+  /** Sends a health check to a server. It calls `answered` or `unanswered`, now or later. */
   ask: (server: number) => void;
   /** Kills a server, and starts it again. */
   restart: (server: number) => void;
+  /** Called when the last server of a group is taken out, and when the first is back. */
+  allOut: (group: number, isOut: boolean) => void;
   sink?: TimelineSink | undefined;
 }
 
 /**
  * A balancer's health checks of one service. A server that fails several in a row gets no requests until it has passed enough. If
  * too many of a shard's servers would be out, all of them get requests, or none does, as the balancer is configured.
+ *
+ * Checks begin at a fixed rate, as in Kubernetes. A server has one check at a time, so a check that is due waits for the previous one.
  */
 export class HealthChecks {
   /** Checked servers, those taken out, and each server's consecutive failures or successes. */
   private readonly checked = new Set<number>();
   private readonly out = new Set<number>();
   private readonly streak = new Map<number, number>();
+  /** Servers with a check under way, and those among them whose next check is due. */
+  private readonly asked = new Set<number>();
+  private readonly due = new Set<number>();
+  /** By server: when its unanswered check times out [ms]. */
+  private readonly timeoutsMs = new Map<number, number>();
+  /** Groups whose servers are all out. */
+  private readonly emptyGroups = new Set<number>();
   /** Consecutive failed calls of each server, and servers that get no calls because of them. */
   private readonly failedCalls = new Map<number, number>();
   private readonly resting = new Set<number>();
   readonly looksAtCalls: boolean;
   private readonly options: HealthChecksOptions;
   private readonly handler: number;
+  private readonly askHandler: number;
+  private readonly timeoutHandler: number;
 
   constructor(options: HealthChecksOptions) {
     this.options = options;
-    const { sim, servers, groups, terms } = options;
+    const { sim, servers, groups, terms, phase } = options;
     this.looksAtCalls = terms.failedCalls < Number.POSITIVE_INFINITY;
     this.handler = sim.register((server) => this.check(server), "health check");
+    this.askHandler = sim.register((server) => this.ask(server), "delayed health check");
+    this.timeoutHandler = sim.register((server) => {
+      if (this.timeoutsMs.get(server) === sim.now) this.answered(server, TIMED_OUT);
+    }, "health check times out");
     const all = groups.flatMap((group) => servers.members[group]);
     // Evenly spread over the interval, so that servers are not checked simultaneously.
-    for (const [i, server] of all.entries()) this.begin(server, (terms.everyMs * (i + 1)) / all.length);
+    for (const [i, server] of all.entries()) {
+      const share = (i + 1) / all.length - phase;
+      this.begin(server, terms.everyMs * (share > 0 ? share : share + 1));
+    }
   }
 
   private begin(server: number, inMs: number): void {
@@ -77,9 +99,25 @@ export class HealthChecks {
     });
   }
 
+  /** Lets a health check wait for its timeout. */
+  unanswered(server: number): void {
+    if (this.timeoutsMs.has(server)) return;
+    const { sim, terms } = this.options;
+    this.timeoutsMs.set(server, sim.now + terms.timeoutMs);
+    sim.post(sim.now + terms.timeoutMs, this.timeoutHandler, server);
+  }
+
+  /** A frozen server that continues answers the check that waits for it, and a server that is lost closes its connection. */
+  serverChanged(server: number): void {
+    if (this.timeoutsMs.has(server) && this.options.terms.kind === undefined) this.options.ask(server);
+  }
+
   /** Records the outcome of a health check. */
   answered(server: number, ending: number): void {
     const { sim, terms, servers, restart } = this.options;
+    this.timeoutsMs.delete(server);
+    if (!this.asked.delete(server)) return;
+    if (this.due.delete(server)) sim.post(sim.now, this.askHandler, server);
     const isOut = this.out.has(server);
     // Only outcomes that contradict the server's current state count.
     const streak = (ending === OK) === isOut ? (this.streak.get(server) ?? 0) + 1 : 0;
@@ -97,27 +135,44 @@ export class HealthChecks {
   }
 
   private check(server: number): void {
-    const { sim, servers, terms, ask } = this.options;
+    const { sim, servers, terms } = this.options;
     if (servers.isMember[server] === 0) {
-      // A removed server starts without a history if it is added again.
-      this.checked.delete(server);
-      this.out.delete(server);
-      this.streak.delete(server);
+      this.forget(server);
       return;
     }
     sim.post(sim.now + terms.everyMs, this.handler, server);
-    ask(server);
+    this.ask(server);
+  }
+
+  private ask(server: number): void {
+    if (this.asked.has(server)) this.due.add(server);
+    else if (this.checked.has(server)) {
+      this.asked.add(server);
+      this.options.ask(server);
+    }
+  }
+
+  /** A removed server starts without a history if it is added again. */
+  private forget(server: number): void {
+    for (const records of [this.checked, this.streak, this.asked, this.due, this.timeoutsMs])
+      records.delete(server);
+    if (this.out.delete(server)) this.report(true);
   }
 
   /** Updates the servers of a group that get requests. */
   deal(group: number): void {
-    const { sim, servers, terms } = this.options;
+    const { sim, servers, terms, allOut } = this.options;
     const members = servers.members[group];
     for (const server of members) if (!this.checked.has(server)) this.begin(server, terms.everyMs);
     const open = members.filter((server) => !this.out.has(server) && !this.resting.has(server));
     const isTooMany = open.length === 0 || members.length - open.length > terms.outMax * members.length;
     const fallback = terms.asksAll ? [...members] : [];
     servers.openTo(group, isTooMany ? fallback : open, sim.now);
+    const isEmpty = open.length === 0;
+    if (isEmpty === this.emptyGroups.has(group)) return;
+    if (isEmpty) this.emptyGroups.add(group);
+    else this.emptyGroups.delete(group);
+    allOut(group, isEmpty);
   }
 
   /** Reports the first server that is out, and the end of the last outage. */

@@ -124,6 +124,7 @@ export class ServiceLink {
         cache.hitShare,
         Math.max(1, Math.round(cache.entries * (cache.isInServers ? callerSize : 1 / k))),
         cache.isInServers,
+        cache.isCold,
       );
     const budget =
       retryShare === undefined

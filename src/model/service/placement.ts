@@ -1,5 +1,6 @@
-import { least } from "d3-array";
+import { least, sum } from "d3-array";
 import type { Paths } from "../network/paths.ts";
+import type { ServiceGraph } from "./graph.ts";
 
 /** Where a region's calls to a service are served. */
 export interface ServicePlace {
@@ -7,6 +8,8 @@ export interface ServicePlace {
   readonly campuses: readonly number[];
   /** The proportions of their servers; default: each shard's servers go to the campuses in turn. */
   readonly weights?: readonly number[] | undefined;
+  /** Their shares of the scaling rule's maximum in the region, if that names campuses. */
+  readonly maxShares?: readonly number[] | undefined;
   /** If the region has no servers: the regions that do, the nearest first. */
   readonly hosts: readonly number[];
   /** The location of each instance of a database, or of each cell, perhaps in another region. An edge stands for its `campuses`. */
@@ -26,23 +29,58 @@ export interface Placement {
 /** Gives new servers their campuses. */
 export class CampusChoice {
   private readonly placement: Placement;
+  private readonly graph: ServiceGraph;
+  private readonly inUse: (service: number) => readonly number[];
   /** Servers placed so far: by group, and by service and campus. */
   private readonly ofGroup: number[] = [];
   private readonly inCampus: readonly number[][];
 
-  constructor(placement: Placement) {
+  /** @param inUse returns the campus of each server that a service with a scaling rule has now */
+  constructor(placement: Placement, graph: ServiceGraph, inUse: (service: number) => readonly number[]) {
     this.placement = placement;
+    this.graph = graph;
+    this.inUse = inUse;
     this.inCampus = placement.services.map(({ campuses }) => campuses.map(() => 0));
   }
 
-  /** The campus for a server that is built at `atMs`: one that is present, if the service has any. */
+  hasPresent(service: number, atMs: number): boolean {
+    const { paths, services } = this.placement;
+    return services[service].campuses.some((campus) => paths.isPresent(campus, atMs));
+  }
+
+  /** Whether a campus is present, and may have another server of a service. */
+  takes(service: number, campus: number, atMs: number): boolean {
+    return this.placement.paths.isPresent(campus, atMs) && this.roomIn(service, campus) > 0;
+  }
+
+  /** How many more servers the present campuses may have. Only a scaling rule's maximum for each campus limits them. */
+  room(service: number, atMs: number): number {
+    const { paths, services } = this.placement;
+    const { campuses, maxShares } = services[service];
+    if (maxShares === undefined) return Number.POSITIVE_INFINITY;
+    return sum(campuses, (campus) => (paths.isPresent(campus, atMs) ? this.roomIn(service, campus) : 0));
+  }
+
+  private roomIn(service: number, campus: number): number {
+    const { campuses, maxShares } = this.placement.services[service];
+    const { scaling } = this.graph.services[service];
+    if (maxShares === undefined || scaling === undefined) return Number.POSITIVE_INFINITY;
+    const most = Math.max(1, Math.round(scaling.max * maxShares[campuses.indexOf(campus)]));
+    return Math.max(0, most - this.inUse(service).filter((used) => used === campus).length);
+  }
+
+  /** The campus for a server that is built at `atMs`: one that is present and has room, if the service has any. */
   next(service: number, shard: number, group: number, atMs: number): number {
     const { paths, services } = this.placement;
     const { campuses, weights, instances } = services[service];
     if (instances !== undefined && instances[shard] !== this.placement.region) return instances[shard];
     const all = [...campuses.keys()];
     const present = all.filter((i) => paths.isPresent(campuses[i], atMs));
-    const among = present.length > 0 ? present : all;
+    // The servers with which a service begins are placed as the scenario says, even beyond a maximum.
+    const withRoom = Number.isFinite(atMs)
+      ? present.filter((i) => this.roomIn(service, campuses[i]) > 0)
+      : present;
+    const among = [withRoom, present].find(({ length }) => length > 0) ?? all;
     const [placed, counts] = [this.ofGroup[group] ?? 0, this.inCampus[service]];
     const chosen =
       weights === undefined

@@ -72,6 +72,8 @@ class ServerTable extends Table {
   delayMs = new Float64Array(this.room);
   failShare = new Float64Array(this.room);
   silentShare = new Float64Array(this.room);
+  /** When its latest outage began [ms]. */
+  awaySinceMs = new Float64Array(this.room);
   /** Whether `Work.serveWaiting` is emptying the server's queue. */
   calling = new Uint8Array(this.room);
 }
@@ -212,6 +214,7 @@ export class Servers extends ServerTable {
     const before = this.away[server];
     const after = before + by;
     this.away[server] = after;
+    if (before === 0) this.awaySinceMs[server] = nowMs;
     const group = this.group[server];
     if ((before === 0) !== (after === 0) && this.isMember[server] === 1)
       this.serving.change(group, after === 0 ? 1 : -1, nowMs);

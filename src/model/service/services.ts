@@ -39,6 +39,8 @@ export interface ServicesOptions {
   streams: readonly RandomStream[];
   /** Random stream for the choice of servers and for pauses before retries. */
   balancing: RandomStream;
+  /** By service: the phase of its health checks, 0..1; default 0. */
+  checkPhases?: readonly number[];
   /** See `drawOfRequest`. */
   salt?: number;
   /** Called when a call from outside ends; `slot` and `tag` are the caller's own. */
@@ -77,6 +79,8 @@ export class Services {
   private readonly lostWithCampus = new Map<number, number[]>();
   /** Health checks, by service. */
   readonly checks: (HealthChecks | undefined)[] = [];
+  /** Called when health checks have taken out the last server of a shard, and when the first is back. */
+  allOut: (service: number, shard: number, isOut: boolean) => void = () => {};
   private readonly connections: ServerConnections;
   /** By group: adds and removes servers. */
   readonly fleets: readonly Fleet[];
@@ -99,7 +103,8 @@ export class Services {
     this.streams = streams;
     const { placement } = options;
     this.placement = placement;
-    this.campuses = placement && new CampusChoice(placement);
+    this.campuses =
+      placement && new CampusChoice(placement, graph, (service) => this.campusesOfFleet(service));
     const crosses = placement !== undefined && callsCrossPaths(placement, graph);
     const { services } = graph;
     let groups = 0;
@@ -125,8 +130,13 @@ export class Services {
       admit: (task) => this.work.admit(task),
       goOn: (task) => this.work.step(task),
     });
-    servers.freezes = (server, isFrozen) =>
-      isFrozen ? this.frozen.freeze(server) : this.frozen.thaw(server);
+    servers.freezes = (server, isFrozen) => {
+      if (isFrozen) this.frozen.freeze(server);
+      else {
+        this.frozen.thaw(server);
+        checks[this.serviceOf(servers.group[server])]?.serverChanged(server);
+      }
+    };
     servers.changesPace = (server, factorOf) =>
       this.cores.changePace(server, (task) => factorOf(graph.part[tasks.place[task] - 1]));
     this.databases = services.map(({ name }, service) =>
@@ -153,6 +163,7 @@ export class Services {
       partners: options.partners ?? [],
       arrive: crosses ? (task) => this.crossings?.send(task) : (task) => this.work.arrive(task),
       sendBack: crosses ? (task, ending) => this.crossings?.sendBack(task, ending) : undefined,
+      reaches: (from, to) => this.crossings?.connects(from, to, sim.now) ?? true,
       cancel: (task) => this.work.cancel(task),
       heard: (caller, ending, isOptional, degraded, about) =>
         this.work.heard(caller, ending, isOptional, degraded, about),
@@ -187,12 +198,12 @@ export class Services {
         firstGroup,
         placement,
       });
-    for (const [service, plan] of services.entries()) checks.push(this.healthChecks(service, plan, sink));
+    for (const [service, plan] of services.entries()) checks.push(this.healthChecks(service, plan, options));
     this.connections = new ServerConnections({
       sim,
       servers,
       limits: this.calls.limits,
-      serviceOf: (group) => firstGroup.findLastIndex((first) => first <= group),
+      serviceOf: (group) => this.serviceOf(group),
     });
     this.fleets = services.flatMap((plan, service) =>
       plan.servers.map((_, shard) => this.fleet(service, shard)),
@@ -200,7 +211,15 @@ export class Services {
     for (const [service, plan] of services.entries()) this.scale(service, plan, sink);
   }
 
-  private healthChecks(service: number, { name, servers, health }: ServicePlan, sink?: TimelineSink) {
+  private serviceOf(group: number): number {
+    return this.firstGroup.findLastIndex((first) => first <= group);
+  }
+
+  private healthChecks(
+    service: number,
+    { name, servers, health }: ServicePlan,
+    { checkPhases, sink }: ServicesOptions,
+  ) {
     if (health === undefined) return undefined;
     return new HealthChecks({
       sim: this.sim,
@@ -208,6 +227,8 @@ export class Services {
       groups: servers.map((_, shard) => this.firstGroup[service] + shard),
       terms: health,
       name,
+      phase: checkPhases?.[service] ?? 0,
+      allOut: (group, isOut) => this.allOut(service, group - this.firstGroup[service], isOut),
       ask: (server) => this.check(service, server, health),
       restart: (server) => {
         this.loseServer(server);
@@ -256,7 +277,7 @@ export class Services {
       stream: this.streams[service],
       build: () => this.addServer(service, shard),
       isReusable: (server) =>
-        this.placement?.paths.isPresent(this.servers.location[server], this.sim.now) ?? true,
+        this.campuses?.takes(service, this.servers.location[server], this.sim.now) ?? true,
       started: (server) => {
         for (const cache of this.cachesOf(service)) cache.serverStarts(this.servers.index[server]);
         for (const { breakers } of this.links) breakers?.serverStarts(server, this.sim.now);
@@ -271,6 +292,21 @@ export class Services {
           for (const server of this.servers.members[group]) this.work.serveWaiting(server);
       },
     });
+  }
+
+  /** The campus of each server of a service without shards. */
+  private campusesOfFleet(service: number): number[] {
+    return this.fleets[this.firstGroup[service]].all.map((server) => this.servers.location[server]);
+  }
+
+  /** Since when a server is down, or isolated with its campus; Infinity if it is neither [ms]. */
+  private lostSinceMs(server: number): number {
+    const { servers, sim } = this;
+    const gone = this.placement?.paths.gone[servers.location[server]];
+    return Math.min(
+      servers.away[server] > 0 ? servers.awaySinceMs[server] : Number.POSITIVE_INFINITY,
+      gone?.at(sim.now) === 1 ? gone.sinceMs(sim.now) : Number.POSITIVE_INFINITY,
+    );
   }
 
   /** Starts the autoscaler of a service, if it has one. */
@@ -293,6 +329,9 @@ export class Services {
       capacity,
       usedMs,
       serversMs,
+      room: () => this.campuses?.room(service, sim.now) ?? Number.POSITIVE_INFINITY,
+      lostSinceMs: (server) => this.lostSinceMs(server),
+      hasWorkingPlace: () => this.campuses?.hasPresent(service, sim.now) ?? true,
       name,
       sink,
     });
@@ -363,18 +402,21 @@ export class Services {
     this.calls.partners.endCallWithoutTask(kind);
   }
 
-  /** Sends a health check to a server. It is answered at once, or waits for a thread like a request. */
+  /** Sends a health check to a server. It is answered at once, waits for a thread like a request, or gets no answer. */
   private check(service: number, server: number, { kind, link }: HealthTerms): void {
     const { tasks, servers } = this;
+    const checks = this.checks[service] as HealthChecks;
     if (this.crossings?.reaches(server) === false) {
-      this.checks[service]?.answered(server, FAILED);
+      checks.unanswered(server);
       return;
     }
     if (kind === undefined || link === undefined) {
       const { away, failShare, silentShare } = servers;
-      const badShare = Math.max(away[server], failShare[server] + silentShare[server]);
-      const isBad = badShare > 0 && this.streams[service].chance(badShare);
-      this.checks[service]?.answered(server, isBad ? FAILED : OK);
+      const badShare = failShare[server] + silentShare[server];
+      const draw = away[server] + badShare > 0 ? this.streams[service].uniform() : 1;
+      if (away[server] > 0 || draw < failShare[server]) checks.answered(server, FAILED);
+      else if (draw < badShare) checks.unanswered(server);
+      else checks.answered(server, OK);
       return;
     }
     const task = tasks.take();
@@ -416,6 +458,7 @@ export class Services {
   loseServer(server: number): void {
     loseServer(this, server);
     this.connections.end(server);
+    this.checks[this.serviceOf(this.servers.group[server])]?.serverChanged(server);
   }
 
   /** Removes one reason for a server's outage. After the last, it starts and is back, idle. */
@@ -569,19 +612,25 @@ export class Services {
       .map(({ server }) => server);
   }
 
-  /** Takes down the servers in a campus, including those that are added later. */
+  /** Takes down the caches and servers in a campus, including servers that are added later. */
   loseCampus(location: number): void {
     const lost = this.fleets
       .flatMap(({ all }) => all)
       .filter((server) => this.servers.location[server] === location);
     this.lostWithCampus.set(location, [...lost]);
     for (const server of lost) this.loseServer(server);
+    for (const cache of this.cachesIn(location)) cache.lose(1);
   }
 
   restoreCampus(location: number): void {
     const lost = this.lostWithCampus.get(location) ?? [];
     this.lostWithCampus.delete(location);
     for (const server of lost) this.restoreServer(server);
+    for (const cache of this.cachesIn(location)) cache.restore(1);
+  }
+
+  private cachesIn(location: number): CallCache[] {
+    return this.links.flatMap(({ plan, cache }) => (plan.cache?.location === location && cache) || []);
   }
 
   /** The location of the server that works on a task; undefined if it has none. */

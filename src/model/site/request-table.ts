@@ -89,6 +89,13 @@ export class RequestTable {
     this.bytes[(slot << 6) | 58] = this.bytes[(slot << 6) | 58] + 1;
   }
 
+  /** Continues a request that began in another region, with the attempt that left the handset at `attemptMs`. */
+  resume(slot: number, attemptMs: number, attempts: number, follows: boolean): void {
+    this.times[(slot << 3) | 1] = attemptMs;
+    this.bytes[(slot << 6) | 58] = attempts;
+    this.bytes[(slot << 6) | 59] = follows ? FOLLOWS : RESTS;
+  }
+
   /** Attempts so far. */
   attempts(slot: number): number {
     return this.bytes[(slot << 6) | 58];

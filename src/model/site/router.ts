@@ -11,6 +11,8 @@ interface RouterParams {
   present?: number;
   virtualNodes: number;
   health: HealthParams;
+  /** Whether failed calls mask a set; default: true. */
+  byCalls?: boolean | undefined;
   /** Maximum share of the sets that may be masked, 0..1. The remaining sets could not carry more load. */
   maskedMax: number;
   /** Maximum share of the sets that may be masked for gray failures, 0..1. If it is above 0, at least one may be. */
@@ -24,7 +26,7 @@ interface RouterParams {
  * existing order's number contains its set.
  *
  * A masked set is probed by single users of its own. A set that was just unmasked, or has joined, gets a growing share of its own
- * users only. The router knows only the calls reported to it, so two regions may disagree for a while.
+ * users only. The router knows only the calls and checks reported to it, so two regions may disagree for a while.
  */
 export class Router {
   /** Ring of the sets in use. */
@@ -96,13 +98,33 @@ export class Router {
    * call needed its database (`proves`).
    */
   report(set: number, ok: boolean, slow: boolean, nowMs: number, proves = true): void {
+    if (this.params.byCalls === false) return;
     const health = this.health[set];
     const was = health.isMasked;
     if (proves) health.report(ok, slow, nowMs);
     else health.reportIndependent(ok, nowMs);
-    if (health.isMasked === was) return;
-    this.masked += was ? -1 : 1;
+    if (health.isMasked !== was) this.changed(set, nowMs);
+  }
+
+  /** Reports that all servers of a service in a set's cell fail their health checks, or that one passes them again. */
+  reportChecks(set: number, isOut: boolean, nowMs: number): void {
+    this.health[set].servicesOut += isOut ? 1 : -1;
+    this.followChecks(set, nowMs);
+  }
+
+  private followChecks(set: number, nowMs: number): void {
+    const health = this.health[set];
+    const was = health.isMasked;
+    health.followChecks(nowMs);
+    if (health.isMasked !== was) this.changed(set, nowMs);
+  }
+
+  private changed(set: number, nowMs: number): void {
+    const { isMasked } = this.health[set];
+    this.masked += isMasked ? 1 : -1;
     this.avoided[set] = 1;
+    // A cell without servers may have stayed in use because too many sets were masked.
+    if (!isMasked) for (const other of this.health.keys()) this.followChecks(other, nowMs);
   }
 
   /** Masks a set for new orders, whatever its health is, or ends this. */

@@ -55,6 +55,14 @@ interface JourneyOptions {
   stream: RandomStream;
 }
 
+/** Users who may be served by another region than their own. */
+export interface Travellers {
+  /** The additional one-way delay between a request's user and this region [ms]. */
+  delayMs(slot: number): number;
+  /** Passes an attempt that comes off the air to the region to which its user has moved; false if it stays here. */
+  takesAway(slot: number): boolean;
+}
+
 /**
  * The common path of every request: handset, carrier, access server, the step's own part, access server, carrier, handset.
  * `Attempts` decides what the handset does without an answer.
@@ -90,6 +98,8 @@ export class Journey {
   workers: BlockingWorkers | undefined;
   /** Only if steps need services: makes their calls. */
   services: NeededServices | undefined;
+  /** Only if users move between regions. */
+  travellers: Travellers | undefined;
   private readonly arriveHandler: number;
   private readonly enterHandler: number;
   private readonly serveHandler: number;
@@ -156,6 +166,7 @@ export class Journey {
     let airMs = entry.accessMs(path, this.stream);
     entry.countTransit();
     if (entry.radiosSleep) airMs += entry.wakeMs(path, idleMs, this.stream);
+    if (this.travellers !== undefined) airMs += this.travellers.delayMs(slot);
     this.requests.setFirstMs(slot, sentMs);
     this.requests.attempt(slot, sentMs);
     this.sim.post(sentMs + airMs, this.arriveHandler, slot);
@@ -328,6 +339,13 @@ export class Journey {
     this.ended(slot, atMs, NOT_REFUSED);
   }
 
+  /** Adds (1) or removes (-1) the counts of a request that moves between regions. */
+  recount(slot: number, by: 1 | -1): void {
+    const { requests } = this;
+    if (this.isCounted(slot))
+      this.countsOf(slot).moved(requests.step(slot), requests.firstMs(slot), requests.attemptMs(slot), by);
+  }
+
   private countsOf(slot: number): RequestCounts {
     return this.counts[this.requests.entry(slot)];
   }
@@ -354,7 +372,8 @@ export class Journey {
     if (this.isCounted(slot)) this.countsOf(slot).count(this.requests.step(slot), ATTEMPTS, nowMs);
     const entry = this.entryOf(slot);
     const path = this.requests.path(slot);
-    const accessMs = entry.accessMs(path, this.stream);
+    let accessMs = entry.accessMs(path, this.stream);
+    if (this.travellers !== undefined) accessMs += this.travellers.delayMs(slot);
     entry.countTransit();
     // The previous attempt has woken the radio.
     if (entry.radiosSleep) entry.radios++;
@@ -364,7 +383,7 @@ export class Journey {
   /**
    * The attempt comes off the air at atMs, unless the handset has timed out by then and closed the connection.
    */
-  private landAt(slot: number, atMs: number): void {
+  landAt(slot: number, atMs: number): void {
     if (atMs <= this.attempts.deadlineMs(slot) && atMs < Number.POSITIVE_INFINITY)
       this.sim.post(atMs, this.enterHandler, slot);
     else this.attempts.unanswered(slot, FAILED_CARRIER);
@@ -372,6 +391,7 @@ export class Journey {
 
   /** Passes an attempt that comes off the air to the carrier's uplink. */
   enter(slot: number, nowMs: number): void {
+    if (this.travellers?.takesAway(slot)) return;
     const bytes = this.upBytes[this.requests.step(slot)];
     const clearMs = this.entryOf(slot).enter(nowMs, bytes);
     if (clearMs - nowMs <= FED_FORWARD_MAX_MS) this.serve(slot, nowMs, clearMs);
@@ -494,7 +514,8 @@ export class Journey {
     const bytes = this.downBytes[requests.step(slot)];
     // An answer that is sent again has its first `leaveMs`, in the past.
     const aheadMs = Math.max(0, leaveMs - nowMs);
-    const readMs = entry.down(nowMs, path, bytes, this.stream, aheadMs);
+    let readMs = entry.down(nowMs, path, bytes, this.stream, aheadMs);
+    if (this.travellers !== undefined) readMs += this.travellers.delayMs(slot);
     if (readMs <= this.attempts.deadlineMs(slot) && readMs < Number.POSITIVE_INFINITY) return readMs;
     this.endWithLateAnswer(slot, readMs, leaveMs, kind, detail);
     return Number.POSITIVE_INFINITY;

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { wholeText } from "../../result/number-text.ts";
-import { isJsonRecord } from "../../result/resolved.ts";
+import { isJsonRecord, totalServers } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { serverCounts } from "../server-counts.ts";
 import type { MapNode } from "./diagram.ts";
@@ -14,10 +14,11 @@ export function sizeText({ part, region }: MapNode, result: Result | undefined, 
   if (shards === "sets") return "a cell in each set";
   const range = isJsonRecord(scaling) ? scaling : undefined;
   // Scaling events count simulated servers.
-  if (range !== undefined && result?.scale.k !== 1) return `${range.min ?? 1} to ${range.max} servers`;
+  if (range !== undefined && result?.scale.k !== 1)
+    return `${totalServers(range.min ?? 1)} to ${totalServers(range.max)} servers`;
   const servers = written ?? range?.min;
   const named = isJsonRecord(servers) ? Object.entries(servers) : undefined;
-  const first = named ? sum(named, ([, count]) => Number(count)) : Number(servers);
+  const first = totalServers(servers);
   const [, ...changes] = result === undefined ? [] : serverCounts(result, part.name);
   const now = changes.findLast(({ atMs }) => atMs < beforeMs)?.count ?? first;
   if (typeof shards === "number" && shards > 1 && Object.is(now, first)) return counted(shards, "shard");

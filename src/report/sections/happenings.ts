@@ -23,6 +23,7 @@ const EVENT_WORDS: Readonly<Record<TimelineEvent["kind"], string>> = {
   switch: "route switched",
   switchBack: "route switched back",
   failover: "leader lost",
+  noFailover: "no failover",
   lag: "replica lag",
   alone: "primary alone",
   rung: "rung",

@@ -138,6 +138,7 @@ export const caveatSchema = z.strictObject({
     "one-kind",
     "harm",
     "unrecovered",
+    "default",
   ]),
   text: z.string(),
 });

@@ -15,6 +15,15 @@ interface Words {
 
 const OF_DATABASE: Words = { who: "database", has: "does", would: "would have to do", unit: " a second" };
 const having = (who: string): Words => ({ who, has: "has", would: "would need", unit: "" });
+const promoting = (replica: string): Words => ({
+  who: "*",
+  has: `promotes ${replica}`,
+  would: `would have to promote ${replica}`,
+  unit: "",
+});
+
+/** Whether a need is that of a promotion which a common rule forbids. Without that promotion, the database stays down. */
+export const isOfPromotion = ({ key }: Need): boolean => /^databases\..+\.promotion\./.test(key);
 
 /**
  * Limits that a scenario may leave open. Needs up to `any` are met by any machine and not reported. From `few` on, hardly any machine meets
@@ -78,6 +87,15 @@ const KINDS = [
       unit: "",
     },
   },
+  // Patroni refuses the first with `synchronous_mode`, and the second by default.
+  {
+    ...{ key: /^databases\.(.+)\.promotion\.candidates$/, any: 0, few: Number.POSITIVE_INFINITY, what: "" },
+    ...promoting("a replica that was not synchronous"),
+  },
+  {
+    ...{ key: /^databases\.(.+)\.promotion\.lagMax$/, any: 0, few: Number.POSITIVE_INFINITY, what: "" },
+    ...promoting("a replica that lacks over 1 MB of its log"),
+  },
   // Users of slow requests wait longer than for a page.
   {
     ...{ key: /^client\.timeout$/, any: 0, few: Number.POSITIVE_INFINITY, what: "s" },
@@ -117,7 +135,10 @@ export const conditionsOf = (needs: readonly Need[]): Need[] =>
 function chosen(needs: readonly Need[], isRelevant: (need: Need) => boolean): Need[] {
   return needs
     .filter(isRelevant)
-    .sort((a, b) => shareOfRareNeed(b) - shareOfRareNeed(a))
+    .sort(
+      (a, b) =>
+        Number(isOfPromotion(b)) - Number(isOfPromotion(a)) || shareOfRareNeed(b) - shareOfRareNeed(a),
+    )
     .slice(0, NEEDS_MAX);
 }
 

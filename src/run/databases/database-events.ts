@@ -1,5 +1,6 @@
 import { max } from "d3-array";
 import type { History } from "../../model/database/history.ts";
+import type { Refusal } from "../../model/database/topology.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
@@ -9,7 +10,13 @@ type TimelineEvent = Result["timeline"][number];
 /** A replica has fallen behind if its lag exceeds its key `lag` by this much [ms]. */
 const BEHIND_MS = 1000;
 
-/** Failovers, commits without a synchronous replica, and replicas that fall behind. @param lags by instance and window [ms] */
+const REFUSALS: Readonly<Record<Refusal["rule"], string>> = {
+  candidates:
+    "no replica is promoted: no synchronous one with every acknowledged write is left (promotion.candidates)",
+  lagMax: "no replica is promoted: each lacks too much of the log (promotion.lagMax)",
+};
+
+/** Failovers, refused promotions, commits without a synchronous replica, and replicas that fall behind. @param lags by instance and window [ms] */
 export function databaseEvents(
   { topology, losses, logs }: History,
   lags: readonly (readonly number[])[],
@@ -26,6 +33,9 @@ export function databaseEvents(
       { ...period(term.failedMs, term.fromMs), kind: "failover", text, instance, lostWrites: k * writes },
     ];
   });
+  const refused = topology.refusals
+    .filter(({ atMs }) => atMs < run.toMs)
+    .map(({ atMs, rule }): TimelineEvent => ({ part, atMs, kind: "noFailover", text: REFUSALS[rule] }));
   const alone = logs
     .flatMap((log) => log.alone)
     .map(
@@ -58,5 +68,5 @@ export function databaseEvents(
       ];
     });
   });
-  return [...failovers, ...alone, ...behind];
+  return [...failovers, ...refused, ...alone, ...behind];
 }

@@ -20,7 +20,14 @@ import {
 } from "./messages.ts";
 import { unfeltLosses, unfeltWaits } from "./unfelt-waits.ts";
 import { unseenFault } from "./unseen-fault.ts";
-import { exposedWrites, lostDatabase, pendingWrites, stalledSetReplica, unendedOutage } from "./writes.ts";
+import {
+  exposedWrites,
+  forbiddenPromotion,
+  lostDatabase,
+  pendingWrites,
+  stalledSetReplica,
+  unendedOutage,
+} from "./writes.ts";
 
 /** The sources of doubt about a figure, or the reason why it has none. */
 type Row<Of extends Budget> = readonly [Source<Of>, ...Source<Of>[]] | string;
@@ -60,7 +67,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
 /** Why a budget that a run meets cannot pass: it is missed if something that the run has left open ends badly. */
 export function leftOpen(budget: Budget, figure: Figure, run: ObservedRun): Doubt | undefined {
   const row = DOUBTS[budget.figure] as Row<Budget>;
-  for (const source of typeof row === "string" ? [] : row) {
+  for (const source of [...(typeof row === "string" ? [] : row), forbiddenPromotion]) {
     const doubt = source(budget, figure, run);
     if (doubt && (doubt.worst === undefined || !isKeptWell(budget, doubt.worst))) return doubt;
   }

@@ -4,6 +4,7 @@ import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
+import { doubtfulPromotions } from "../databases/promotion-rules.ts";
 import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -79,4 +80,14 @@ export const exposedWrites: Source<BudgetOn<"rpo" | "lostWrites">> = (budget, fi
     why: `${budget.of} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept them: ${remedy}`,
     worst: withLevel(figure, (lost) => Math.max(lost, isCount ? k : exposedMs)),
   };
+};
+
+/** Promotions are decided before the run, from its faults and traffic. A replica may be further behind than these show, as on a full line. */
+export const forbiddenPromotion: Source = (_, __, { world, result }) => {
+  const broken = doubtfulPromotions(world.params.scenario, result).find(({ isStated }) => isStated);
+  return (
+    broken && {
+      why: `the run promoted a replica that was further behind than \`${broken.key}\` allows, and a real database would stay down: remove \`failover\` to simulate that`,
+    }
+  );
 };

@@ -27,8 +27,9 @@ export function longestPeriodMs({ client, requests = {}, services = {}, network 
   const serviceTimes = Object.values(services).flatMap(({ scaling, start, health, calls }) => [
     scaling?.every ?? 0,
     scaling?.calm ?? 0,
+    scaling?.replaceAfter ?? 0,
     start.takes + (start.spread ?? 0) + start.for,
-    health.every * Math.max(health.successes, health.failures),
+    Math.max(health.every, health.timeout) * Math.max(health.successes, health.failures),
     health.passive?.rest ?? 0,
     ...Object.values(calls).flatMap((terms) => [terms?.breaker?.open ?? 0, terms?.retryPause ?? 0]),
   ]);

@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { busyCores, busyPlaces, estimateLoad, type LoadEstimate } from "../../scenario/flow/flow.ts";
+import { totalOf } from "../../scenario/parts/access.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { groupCount } from "../../scenario/services/shards.ts";
 import { type ServiceSpec, serverCount } from "../../scenario/services/work.ts";
@@ -17,7 +18,9 @@ export function serversWanted(
   if (scaling?.by !== "cores" || each === undefined) return Number.POSITIVE_INFINITY;
   // Each shard in each region rounds its number of servers up.
   return (
-    Math.max(scaling.min, Math.ceil(busy / each / scaling.target)) + groupCount({ shards }, scenario) - 1
+    Math.max(totalOf(scaling.min), Math.ceil(busy / each / scaling.target)) +
+    groupCount({ shards }, scenario) -
+    1
   );
 }
 

@@ -15,6 +15,7 @@ export const checkDatabases = (scenario: Scenario): Finding[] => [
   ...Object.entries(scenario.databases ?? {}).flatMap(([name, database]) => [
     ...checkQueries(database, ["databases", name]),
     ...checkReplicas(database, ["databases", name]),
+    ...checkPromotion(database, ["databases", name]),
   ]),
   ...checkSources(scenario),
   ...scenario.faults.flatMap((fault, i) => (fault.off ? [] : checkFault(fault, ["faults", i], scenario))),
@@ -68,6 +69,22 @@ function checkReplicas({ replicas, failover, ackTimeout }: DatabaseSpec, at: Key
           `${key} without a replica`,
         ),
   );
+}
+
+function checkPromotion({ promotion, failover, replicas }: DatabaseSpec, at: KeyPath): Finding[] {
+  const path = [...at, "promotion"];
+  if (promotion !== undefined && failover === undefined)
+    return [
+      contradiction(
+        path,
+        "failover, too, as in failover: 30s",
+        [[...at, "failover"]],
+        "promotion without a failover",
+      ),
+    ];
+  return promotion?.candidates === "sync" && !replicas.some(({ sync }) => sync)
+    ? [contradiction([...path, "candidates"], "any, or a replica with sync: true", [[...at, "replicas"]])]
+    : [];
 }
 
 function checkSources(scenario: Scenario): Finding[] {

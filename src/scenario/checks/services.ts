@@ -4,24 +4,25 @@ import { queryKind } from "../databases/queries.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf } from "../flow/operations.ts";
 import { quoted } from "../located.ts";
-import { idcIds } from "../names.ts";
 import type { ServiceWork } from "../parts/services.ts";
-import { namedCampuses, namedServers } from "../places/service-places.ts";
+import { campusesOfCache, regionOfCampus } from "../places/locations.ts";
+import { namedServers } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import {
   callsOfKinds,
   callsOfService,
   fallbackOf,
   kindsOfWork,
+  mostServers,
   SET_VERBS,
   type ServiceSpec,
   type ServiceSpecs,
-  serverCount,
   serviceOf,
 } from "../services/work.ts";
 import { count } from "../units/unit.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkOverload } from "./limits.ts";
+import { checkSizes } from "./service-sizes.ts";
 import { checkVerbs } from "./verbs.ts";
 
 const VERBS = ["logic", "wait", "call", "all", "part", ...SET_VERBS];
@@ -36,8 +37,6 @@ const WITH = {
 
 /** Maximum number of calls for a request. With more, simulating each request would take minutes. */
 const CALLS_OF_REQUEST_MAX = 100_000;
-/** Maximum number of servers of a service. */
-export const SERVERS_MAX = 100_000;
 /** Maximum number of cached answers in the memory of all servers of a service. Each takes a byte. */
 const ENTRIES_MAX = 1e8;
 
@@ -54,9 +53,9 @@ export function checkServices(scenario: Scenario): Finding[] {
     ),
     ...checkCalls(name, service),
     ...checkCaches(name, service, scenario),
-    ...checkServersOf(name, service, scenario),
+    ...checkCachePlaces(name, service, scenario),
+    ...checkSizes(name, service, scenario),
     ...checkShards(name, service),
-    ...checkScaling(name, service, scenario),
     ...(service.overload === undefined
       ? []
       : checkOverload(service.overload, ["services", name, "overload"])),
@@ -90,7 +89,7 @@ function checkStock({ take }: ServiceWork, path: KeyPath, { items = {} }: Scenar
 
 /** Caches in the memory of servers must fit into that of the simulation. */
 function checkCaches(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
-  const servers = Math.max(serverCount(service, scenario), service.scaling?.max ?? 0);
+  const servers = mostServers(service, scenario);
   return Object.entries(service.calls).flatMap(([to, terms]) =>
     terms?.cache?.location === "server" && terms.cache.entries * servers > ENTRIES_MAX
       ? [
@@ -102,6 +101,30 @@ function checkCaches(name: string, service: ServiceSpec, scenario: Scenario): Fi
         ]
       : [],
   );
+}
+
+/** Each region with servers of a service has a cache of its own, so a cache with a place needs one campus in each. */
+function checkCachePlaces(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
+  const hosts = scenario.regions.filter((_, region) => namedServers(scenario, service)?.[region] !== 0);
+  return Object.entries(service.calls).flatMap(([to, { cache } = {}]) => {
+    const path = ["services", name, "calls", to, "cache"];
+    const campuses = campusesOfCache(cache);
+    // `checkReferences` reports unknown campuses.
+    if (campuses.length === 0 || campuses.some((campus) => regionOfCampus(scenario, campus) < 0)) return [];
+    if (cache?.location === "server")
+      return contradiction(
+        [...path, "in"],
+        "location: apart, because the memory of servers has no other place",
+        [[...path, "location"]],
+      );
+    const isOneEach =
+      campuses.length === hosts.length &&
+      hosts.every((host) => host.campuses.some((campus) => campuses.includes(campus)));
+    const expected = `one campus in each region with servers of ${name} (${hosts.map(({ id }) => id).join(", ")}), because each has a cache of its own`;
+    return isOneEach
+      ? []
+      : contradiction([...path, "in"], expected, [["regions"], ["services", name, "servers"]]);
+  });
 }
 
 /** The work of a service, by kind if it has several. */
@@ -169,77 +192,6 @@ const checkShards = (name: string, { shards, largest }: ServiceSpec): Finding[] 
   (shards === 1 || shards === "sets") && largest !== undefined
     ? [contradiction(["services", name, "largest"], "shards above 1")]
     : [];
-
-/** Every shard needs a server in every region that runs the service. */
-function checkServersOf(name: string, service: ServiceSpec, scenario: Scenario): Finding[] {
-  const { servers } = service;
-  // `checkCells` counts the servers of cells.
-  const shards = service.shards === "sets" ? 0 : service.shards;
-  const { regions } = scenario;
-  const path = ["services", name, "servers"];
-  if (servers === undefined) return [];
-  const ids = regions.map(({ id }) => id);
-  const uses = [["services", name, "shards"], ["regions"]];
-  const each = shards === 1 ? "one" : "one for each shard";
-  if (typeof servers === "number") {
-    const least = shards * regions.length;
-    if (servers > SERVERS_MAX) return [contradiction(path, `at most ${SERVERS_MAX} servers`)];
-    return servers >= least ? [] : [contradiction(path, `at least ${least}: ${each} in each region`, uses)];
-  }
-  const places = [...ids, ...idcIds(scenario)];
-  const unknown = Object.keys(servers).filter((id) => !places.includes(id));
-  if (unknown.length > 0)
-    return unknown.map((id) =>
-      badReference([...path, id], id, "id of a region or a campus", places, [["regions"]]),
-    );
-  const named = namedServers(scenario, service) ?? [];
-  if (sum(named) === 0) return [contradiction(path, "servers in a region or a campus", uses, "none")];
-  if (sum(named) > SERVERS_MAX) return [contradiction(path, `at most ${SERVERS_MAX} servers`)];
-  return ids.flatMap((id, region) => {
-    const here = named[region] ?? 0;
-    if (Object.hasOwn(servers, id) && namedCampuses(scenario, region, service).length > 0)
-      return [contradiction([...path, id], `servers either for ${id} or for its campuses`, uses, "both")];
-    return here === 0 || here >= shards
-      ? []
-      : [contradiction(path, `no servers in a region, or at least ${each}`, uses, `${here} in ${id}`)];
-  });
-}
-
-/** Autoscaling needs a utilisation to measure, and a service without shards, so that no data has to move. */
-function checkScaling(name: string, service: ServiceSpec, { regions }: Scenario): Finding[] {
-  const { scaling, shards, threads, cores } = service;
-  if (scaling === undefined) return [];
-  const path = ["services", name, "scaling"];
-  const uses = (key: string): KeyPath[] => [["services", name, key]];
-  if (shards !== 1)
-    return [contradiction(path, "a service without shards, whose data would have to move", uses("shards"))];
-  for (const direction of ["up", "down"] as const) {
-    const { policies = [] } = scaling[direction] ?? {};
-    const unclear = policies.findIndex(
-      ({ servers, share }) => (servers === undefined) === (share === undefined),
-    );
-    if (unclear >= 0)
-      return [contradiction([...path, direction, "policies", unclear], "either servers or share")];
-  }
-  const { request } = scaling;
-  if (scaling.by === "cores" && cores === undefined && request === undefined)
-    return [contradiction([...path, "by"], "a value for cores, or by: threads", uses("cores"))];
-  if (scaling.by === "threads" && request !== undefined)
-    return [contradiction([...path, "request"], "by: cores", [[...path, "by"]])];
-  if (request !== undefined && cores !== undefined && request > cores)
-    return [contradiction([...path, "request"], "at most the limit in cores", uses("cores"))];
-  if (scaling.target > 1 && request === undefined)
-    return [contradiction([...path, "target"], "at most 100%, or request, too")];
-  if (scaling.by === "threads" && threads === "none")
-    return [contradiction([...path, "by"], "a limit for threads, or by: cores", uses("threads"))];
-  const hosts = (namedServers({ regions }, service)?.filter((servers) => servers > 0) ?? regions).length;
-  if (scaling.min < hosts)
-    return [contradiction([...path, "min"], `at least ${hosts}: one in each region`, [["regions"]])];
-  if (scaling.max > SERVERS_MAX) return [contradiction([...path, "max"], `at most ${SERVERS_MAX} servers`)];
-  return scaling.max >= scaling.min
-    ? []
-    : [contradiction([...path, "max"], "at least min", [[...path, "min"]])];
-}
 
 /** Work must not call itself, directly or indirectly, and must not cause too many calls to simulate. */
 function checkEnd(services: ServiceSpecs): Finding[] {

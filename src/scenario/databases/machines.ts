@@ -25,7 +25,18 @@ const plainService = () =>
  */
 export function withDatabaseMachines(scenario: Scenario): Scenario {
   const machines = Object.entries(scenario.databases ?? {}).map(([name, database]) => {
-    const { primary, replicas, failover, ackTimeout, logBytes, health, reads, writes, ...machine } = database;
+    const {
+      primary,
+      replicas,
+      failover,
+      promotion,
+      ackTimeout,
+      logBytes,
+      health,
+      reads,
+      writes,
+      ...machine
+    } = database;
     const servers = { [primaryCampus(scenario, database)]: 1 };
     return [
       name,

@@ -21,9 +21,11 @@ export const placeParts = (scenario: Scenario): Part[] => [
   ...carrierParts(scenario),
 ];
 
-/** The longest time until health checks have found a broken server [ms]. */
+/** The longest time until health checks have found a server that froze just after a check [ms]. */
 export const detectionMs = ({ health }: ServiceSpec): number =>
-  health.answeredBy === "nobody" ? 0 : health.every * health.failures;
+  health.answeredBy === "nobody"
+    ? 0
+    : health.every + (health.failures - 1) * Math.max(health.every, health.timeout) + health.timeout;
 
 /** After a failover, calls to the lost part are still open for a moment [ms]. */
 const SWITCH_MS = 5000;

@@ -8,7 +8,7 @@ import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import type { ScenarioSource } from "../load.ts";
 import { isWritten, nodeAt } from "../located.ts";
 import { customTraffic } from "../parts/traffic.ts";
-import { hostOf } from "../places/service-places.ts";
+import { hostOf, serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { shardCount, shardsCalledBy } from "../services/shards.ts";
 import {
@@ -53,10 +53,17 @@ export function notesOnUploads({ requests = {}, services = {} }: Scenario): Kind
 /** Notes on services that begin with more servers than their scaling rule allows. */
 export function notesOnScalingLimits(scenario: Scenario): string[] {
   return Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
-    const [servers, { max } = { max: Number.POSITIVE_INFINITY }] = [
-      serverCount(service, scenario),
-      service.scaling,
-    ];
+    const limit = service.scaling?.max;
+    if (typeof limit === "object")
+      return scenario.regions.flatMap(({ id }, region) => {
+        const [servers, max] = [undefined, limit].map((counts) =>
+          sum(serversIn(scenario, region, service, counts)),
+        );
+        return Number(servers) <= Number(max)
+          ? []
+          : `services.${name}.scaling.max: ${name} begins with ${servers} servers in ${id}, but its scaling rule keeps at most ${max} there`;
+      });
+    const [servers, max = Number.POSITIVE_INFINITY] = [serverCount(service, scenario), limit];
     return servers <= max
       ? []
       : `services.${name}.scaling.max: ${name} begins with ${servers} servers, but its scaling rule keeps at most ${max}. ` +

@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { z } from "zod";
 import { distribution } from "../distribution.ts";
 import {
@@ -92,7 +93,10 @@ export const accessSchema = z
   .prefault({});
 
 /** Number of servers: in total, or in each region. */
-export type ServerCounts = Count | Readonly<Record<string, Count>>;
+export type ServerCounts = number | Readonly<Record<string, number>>;
+
+export const totalOf = (servers: ServerCounts): number =>
+  typeof servers === "number" ? servers : sum(Object.values(servers));
 
 /** `40`, or `{fra: 16, nyc: 16, sin: 8}`. */
 export function serverCounts(meta: Meta) {
@@ -128,3 +132,7 @@ export function printServers(servers: ServerCounts): string {
     .map(([region, servers]) => `${region}: ${count.print(servers)}`)
     .join(", ");
 }
+
+/** Numbers of servers as `--set` takes them. */
+export const serversOverride = (servers: ServerCounts): string =>
+  typeof servers === "number" ? String(servers) : `{${printServers(servers)}}`;

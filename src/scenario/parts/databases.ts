@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { type CustomNames, mapOf } from "../custom-names.ts";
 import { distribution } from "../distribution.ts";
-import { assumed, flag, positive, quantity, reference, role } from "../leaf.ts";
-import { count, duration, rate, size } from "../units/unit.ts";
+import { assumed, enumLeaf, flag, positive, quantity, reference, role } from "../leaf.ts";
+import { count, duration, rate, size, sizeOrNone } from "../units/unit.ts";
 import { serviceMembers, workRange } from "./services.ts";
 
 /** A run keeps the arrival of each write at each replica. */
@@ -44,6 +44,18 @@ function databaseSchema() {
       duration,
       "Time from when the primary is lost, hangs or is cut off until callers use a promoted replica; never by default",
     ).optional(),
+    promotion: z
+      .strictObject({
+        candidates: enumLeaf(
+          ["any", "sync"],
+          "The replicas that may be promoted. sync: only a synchronous replica with every acknowledged write, as with Patroni's synchronous_mode; then a primary that is cut off never goes on alone. `any` by default",
+        ).optional(),
+        lagMax: quantity(
+          sizeOrNone,
+          "Size of the log that a replica may lack and still be promoted, as Patroni's maximum_lag_on_failover; `none` by default",
+        ).optional(),
+      })
+      .optional(),
     ackTimeout: positive(
       duration,
       "How long a commit waits for a synchronous replica. After that, no commit waits until such a replica has caught up; forever by default",

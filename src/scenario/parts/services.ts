@@ -15,6 +15,8 @@ import {
   quantity,
   quantityJsonSchema,
   read,
+  reference,
+  refersTo,
   role,
   text,
 } from "../leaf.ts";
@@ -265,10 +267,20 @@ const balancer = (description: string): LeafMeta => ({
 /** Health checks, by which a load balancer finds the servers that work. */
 const healthSchema = (custom: CustomNames | undefined) =>
   z.strictObject({
-    every: quantity(duration, kubernetes("Time between two checks of a server"), { min: 100 }).prefault(
-      "10s",
-    ),
-    timeout: positive(duration, role("wait", kubernetes("Timeout of a check"))).prefault("1s"),
+    every: quantity(
+      duration,
+      kubernetes(
+        "Time from the start of one check of a server to that of the next, which also waits until the first has ended",
+      ),
+      { min: 100 },
+    ).prefault("10s"),
+    timeout: positive(
+      duration,
+      role(
+        "wait",
+        kubernetes("How long a check waits for a frozen, silent or unreachable server, or for a thread"),
+      ),
+    ).prefault("1s"),
     failures: positive(
       count,
       kubernetes("Failed checks in a row after which a server gets no more requests"),
@@ -363,11 +375,16 @@ const scalingSchema = z.strictObject({
     "Requested cores of each server, of which `target` is a share, as in Kubernetes; by default, `cores`. With it, and without `add` or `up.policies`, a service grows by at most 4 servers or 100 % within 15 s",
     { max: 10_000 },
   ).optional(),
-  min: positive(
-    count,
-    "Minimum number of servers, in all regions together; a service without `servers` begins with it",
+  min: serverCounts(
+    "Minimum number of servers: in total, or in each region or campus, as in {us: 4, eu: 1}. A service without `servers` begins with it",
   ),
-  max: positive(count, "Maximum number of servers, in all regions together"),
+  max: serverCounts(
+    "Maximum number of servers: in total, which the regions share as they do `servers`, or in each region or campus, as in {us: 12, eu: 12}",
+  ),
+  replaceAfter: positive(
+    duration,
+    "How long a server is down, or isolated with its campus, until it is replaced in a campus that works: about 6 min in Kubernetes. By default it counts as idle until it is back",
+  ).optional(),
   add: positive(
     count,
     "Servers added at each evaluation above the target, even if other servers are still starting; by default, as many as the target needs",
@@ -458,6 +475,14 @@ const callTerms = z.strictObject({
         ["apart", "server"],
         "Where the answers are: in a separate cache, such as Redis, that outlives the caller's servers (apart); or in the memory of each of them, which has nothing when it starts (server)",
       ).optional(),
+      in: refersTo(
+        "campus",
+        leaf(
+          z.union([z.string(), z.array(reference("campus", "A campus with a cache")).min(1)]),
+          "Campus of a separate cache, which is lost with it and comes back empty. Each region of the caller has its own cache, so with several regions this is a list. By default no fault of a campus reaches the cache",
+          { unit: "names", example: "main-1", expected: "a campus, or a list with one in each region" },
+        ),
+      ).optional(),
       lostByErrors: flag(
         assumed("Whether a failed call deletes the cached answer", "errors are not cached"),
       ).prefault(false),
@@ -486,6 +511,8 @@ const callTerms = z.strictObject({
     "Whether the caller may answer without this service; used for advice, not simulated. If omitted, advice depends on it",
   ).optional(),
 });
+
+export type CacheSpec = NonNullable<z.output<typeof callTerms>["cache"]>;
 
 const FAILED_WORDS = ["fail", "goOn"] as const;
 

@@ -58,6 +58,9 @@ const GRAY = "no source; long enough to distinguish 1 failed call in 10 from cha
 /** How a region's access servers detect a failing set by its calls, and mask it: a masked set gets no new orders. */
 const healthSchema = z
   .strictObject({
+    byCalls: flag(
+      "Whether failed calls mask a set; true by default. With false, only a cell whose servers all fail their health checks is masked, as by most proxies",
+    ).optional(),
     window: positive(duration, assumed("Time over which calls to a set are counted", LIMITS)).prefault("1s"),
     minCalls: positive(count, assumed("Minimum number of calls for a decision", LIMITS)).prefault(20),
     failures: positive(

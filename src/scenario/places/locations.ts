@@ -1,6 +1,7 @@
 import { range } from "d3-array";
 import { homesOfSets, idcIds } from "../names.ts";
 import type { QueueSpec } from "../parts/queues.ts";
+import type { CacheSpec } from "../parts/services.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 
 /** A location is a region's edge or a campus. Edges have the numbers of their regions, and the campuses follow, region by region. */
@@ -54,6 +55,9 @@ export const hasReplicasAbroad = (scenario: Scenario): boolean =>
 /** The campuses with the brokers and consumers of a queue. */
 export const campusesOfQueue = (scenario: Scenario, queue: QueueSpec): readonly string[] =>
   queue.in ?? [...new Set(campusesOfSets(scenario).slice(0, queue.isShared ? 1 : undefined))];
+
+/** The campuses that a call's cache names: one in each region of the caller, or none. */
+export const campusesOfCache = (cache: CacheSpec | undefined): string[] => [cache?.in ?? []].flat();
 
 /** The campuses that a fault takes away from users and from all other campuses. */
 export function campusesTakenBy(fault: Fault, { regions }: Pick<Scenario, "regions">): readonly string[] {

@@ -1,4 +1,5 @@
 import { range, sort, sum } from "d3-array";
+import type { ServerCounts } from "../parts/access.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";
@@ -10,7 +11,10 @@ import { campusesOfSets, mainDelayMs, regionOfCampus, regionOfPlace } from "./lo
 type Regions = Pick<Scenario, "regions">;
 
 /** By region: the servers that a service names for it and for its campuses; undefined if the service names no places. */
-export function namedServers(scenario: Regions, { servers }: ServiceSpec): number[] | undefined {
+export function namedServers(
+  scenario: Regions,
+  { servers }: Pick<ServiceSpec, "servers">,
+): number[] | undefined {
   if (typeof servers !== "object") return undefined;
   return scenario.regions.map((_, region) =>
     sum(Object.entries(servers), ([place, count]) => (regionOfPlace(scenario, place) === region ? count : 0)),
@@ -20,13 +24,13 @@ export function namedServers(scenario: Regions, { servers }: ServiceSpec): numbe
 /**
  * Number of real servers of each shard in a region.
  *
- * @param total servers of all regions together, as a scaling rule or an action sets them; by default as the service begins
+ * @param total servers of all regions together or by place, as a scaling rule or an action sets them; by default as the service begins
  */
 export function serversIn(
   scenario: Scenario,
   region: number,
   service: ServiceSpec,
-  total?: number,
+  total?: ServerCounts,
 ): number[] {
   const { shards } = service;
   const all = total ?? firstServers(service);
@@ -37,7 +41,7 @@ export function serversIn(
       namedServers(scenario, service),
       typeof all === "number" ? all : undefined,
     );
-  const named = namedServers(scenario, service)?.[region];
+  const named = namedServers(scenario, typeof all === "object" ? { servers: all } : service)?.[region];
   const own =
     typeof all === "number" && named !== 0
       ? Math.max(shards, distributeByShares(all, sharesOfServers(scenario, service), shards)[region] ?? 0)
@@ -75,10 +79,17 @@ export const hostOf = (scenario: Scenario, region: number, service: ServiceSpec)
   hostsAfar(scenario, region, service)[0] ?? region;
 
 /** The campuses of a region that a service names, with their servers; empty if its servers go to all campuses in turn. */
-export function namedCampuses(
-  { regions }: Regions,
+export const namedCampuses = (
+  scenario: Regions,
   region: number,
   { servers }: ServiceSpec,
+): [string, number][] => campusesIn(scenario, region, servers);
+
+/** The campuses of a region for which some numbers of servers are above 0, with these numbers. */
+export function campusesIn(
+  { regions }: Regions,
+  region: number,
+  servers: ServerCounts | undefined,
 ): [string, number][] {
   return Object.entries(typeof servers === "object" ? servers : {}).filter(
     ([place, count]) =>

@@ -7,7 +7,7 @@ import { serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { isInCells } from "./shards.ts";
-import { asksSet, callsOfKinds, kindsOfWork } from "./work.ts";
+import { asksSet, callsOfKinds, kindsOfWork, serviceOf } from "./work.ts";
 
 /** What some work and all its calls can reach: the servers of a cell, the data of a set, a commit there. */
 export function reachOf(work: readonly WorkStep[], { services = {} }: Scenario) {
@@ -29,6 +29,22 @@ export function reachOf(work: readonly WorkStep[], { services = {} }: Scenario) 
 export const hasNewOrders = (scenario: Scenario): boolean =>
   !hasOnlyCustomRequests(scenario) ||
   Object.values(scenario.requests ?? {}).some(({ home }) => home === "new");
+
+/**
+ * The services by which requests with `home: new` enter a cell, directly or through shared services. A proxy in front of the cells checks
+ * only their servers.
+ */
+export function entriesOfCells({ requests = {}, services = {} }: Scenario): string[] {
+  const kinds = kindsOfWork(services);
+  const isOfCell = (kind: string) => isInCells(services[kinds.get(kind)?.service ?? ""]);
+  const { met } = traverseCalls(
+    Object.values(requests).flatMap(({ home, does }) =>
+      home === "new" ? callsOf(does).map(({ to }) => to) : [],
+    ),
+    new Map([...callsOfKinds(services)].filter(([kind]) => !isOfCell(kind))),
+  );
+  return [...new Set([...met].filter(isOfCell).map(serviceOf))];
+}
 
 /** The names of the sets that a fault hits: their data, their campus, or their servers of a service. */
 export function setsHitBy(fault: Fault, scenario: Scenario): string[] {

@@ -10,7 +10,7 @@ import { ofServers } from "../parts/faults.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { groupCount, shardsCalledBy } from "./shards.ts";
-import { callsOfService, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
+import { callsOfService, mostServers, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
 
 /** The connections that one service opens to another. */
 interface PoolDemand {
@@ -117,7 +117,7 @@ function usualServers(name: string, service: ServiceSpec, scenario: Scenario): n
   const byHand = activeActions(scenario).map(({ set, to }) =>
     set === `services.${name}.servers` && typeof to === "number" ? to : 0,
   );
-  return Math.max(serverCount(service, scenario), service.scaling?.max ?? 0, ...byHand);
+  return Math.max(mostServers(service, scenario), ...byHand);
 }
 
 /** Largest number of a service's servers in each of its rolling updates. */

@@ -10,6 +10,7 @@ import { callsOf, callsOfOperation, type WorkStep, workParts } from "../flow/ope
 import { silencesIn } from "../flow/silence.ts";
 import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
+import { totalOf } from "../parts/access.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
 import { generousTimeoutsIn, hasTimeout, triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
@@ -18,7 +19,7 @@ import { PERIOD_MS, timeWithLimit } from "./cpu-limit.ts";
 import { notesOnGivenUp } from "./given-up.ts";
 import { lentThreads } from "./lent-threads.ts";
 import { groupCount, shardsCalledBy } from "./shards.ts";
-import { listsOf, type ServiceSpec, type ServiceSpecs, serverCount, serviceOf } from "./work.ts";
+import { listsOf, mostServers, type ServiceSpec, type ServiceSpecs, serverCount, serviceOf } from "./work.ts";
 
 type Terms = NonNullable<ServiceSpec["calls"][string]>;
 
@@ -383,7 +384,7 @@ function mostThreads(service: ServiceSpec, scenario: Scenario): { servers: numbe
     threads === "none"
       ? Number.POSITIVE_INFINITY
       : count * Math.max(0, threads - reservedForPeers(service, count, scenario));
-  const [least, most] = [serverCount(service, scenario), scaling?.max ?? 0];
+  const [least, most] = [serverCount(service, scenario), totalOf(scaling?.max ?? 0)];
   // More servers may have fewer free threads, because each reserves threads for every other server.
   const servers = freeOf(most) > freeOf(least) ? most : least;
   return { servers, free: freeOf(servers) };
@@ -440,9 +441,9 @@ function fewCores(
   loads: readonly WorkLoad[],
   scenario: Scenario,
 ): WeighedNote[] {
-  const { cores, scaling } = service;
+  const { cores } = service;
   const needed = busyCores({ loads: loads });
-  const servers = Math.max(serverCount(service, scenario), scaling?.max ?? 0);
+  const servers = mostServers(service, scenario);
   if (cores === undefined || needed <= servers * cores) return [];
   const job = curvesOf(scenario.traffic).find(
     ([kind, { closed }]) => closed !== undefined && scenario.requests?.[kind]?.core === false,

@@ -1,6 +1,6 @@
-import { sum } from "d3-array";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
+import { totalOf } from "../parts/access.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { ServiceWork } from "../parts/services.ts";
@@ -225,6 +225,9 @@ export const firstServers = ({ servers, scaling }: Pick<ServiceSpec, "servers" |
 /** Number of a service's servers in all regions. */
 export function serverCount(service: ServiceSpec, scenario: Pick<Scenario, "regions" | "sets">): number {
   const servers = firstServers(service);
-  if (servers === undefined) return groupCount(service, scenario);
-  return typeof servers === "number" ? servers : sum(Object.values(servers));
+  return servers === undefined ? groupCount(service, scenario) : totalOf(servers);
 }
+
+/** The most servers that a service has in all regions, at first or by its scaling rule. */
+export const mostServers = (service: ServiceSpec, scenario: Pick<Scenario, "regions" | "sets">): number =>
+  Math.max(serverCount(service, scenario), totalOf(service.scaling?.max ?? 0));

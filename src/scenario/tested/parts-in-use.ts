@@ -8,6 +8,7 @@ import type { QueueSpec } from "../parts/queues.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import {
+  campusesOfCache,
   campusesOfQueue,
   campusesOfReplicas,
   campusesOfSets,
@@ -170,11 +171,14 @@ function ordersOf(scenario: Scenario, region: number): number {
   return orders === undefined ? region : regionOfPlace(scenario, orders);
 }
 
-/** The campuses with sets, servers of services or queues that are called; and those with replicas. */
+/** The campuses with sets, servers of services, caches or queues that are called; and those with replicas. */
 export function campusesInUse(use: PartsInUse): { called: string[]; replicas: string[] } {
   const { scenario } = use;
   const [homes, regions] = [homesInUse(use), regionsAtWork(use)];
-  const ofServices = servicesInUse(use).flatMap((service) => campusesOfService(scenario, service));
+  const ofServices = servicesInUse(use).flatMap((service) => [
+    ...campusesOfService(scenario, service),
+    ...Object.values(service.calls).flatMap((terms) => campusesOfCache(terms?.cache)),
+  ]);
   return {
     called: [
       ...homes,

@@ -220,6 +220,7 @@ function orNone<T extends number>(unit: Unit<T>): Unit<T> {
 export const rateOrNone = orNone(rate);
 export const countOrNone = orNone(count);
 export const durationOrNone = orNone(duration);
+export const sizeOrNone = orNone(size);
 
 /** Number of real shakes, or of packets with their groups, for each simulated one. */
 type Scale = number & { readonly unit?: "k" };
@@ -259,10 +260,9 @@ const UNITS = [
   factor,
 ] as readonly Unit<number>[];
 const BY_NAME: ReadonlyMap<string, Unit<number>> = new Map(
-  [...UNITS, utilisation, quantityOfMany, cores, rateOrNone, countOrNone, durationOrNone].map((unit) => [
-    unit.name,
-    unit as Unit<number>,
-  ]),
+  [...UNITS, utilisation, quantityOfMany, cores, rateOrNone, countOrNone, durationOrNone, sizeOrNone].map(
+    (unit) => [unit.name, unit as Unit<number>],
+  ),
 );
 
 /** The unit with this name in a leaf's metadata; undefined for other notations. */

@@ -42,7 +42,7 @@ test("slower health checks get more time, unless the time is given", async () =>
   const [derived, given] = [[], ["failures={survive: [server], within: 30s}"]].map((gate) =>
     surveyed(["server/web/down"], shopTrials(["services.web.health.every=30s", ...gate])),
   );
-  expect((await derived)?.rows).toMatchObject([{ verdict: "short gap", withinMs: 90_000, forMs: 120_000 }]);
+  expect((await derived)?.rows).toMatchObject([{ verdict: "short gap", withinMs: 100_000, forMs: 130_000 }]);
   expect((await given)?.rows).toMatchObject([{ verdict: "spare fails", withinMs: 30_000 }]);
 });
 

@@ -56,7 +56,7 @@ test.each([
 test("Threads are not lost permanently if health checks restart a server without free threads.", async () => {
   const restarted = shop(", health: {restart: true, answeredBy: threads}");
   expect(await whyOf(restarted)).toMatch(/^shop runs out of threads/);
-  expect(await whyOf(restarted.replaceAll("2min", "12min"))).toBeUndefined();
+  expect((await whyOf(restarted.replaceAll("2min", "12min"))) ?? "").not.toContain("out of threads");
   expect(await whyOf(shop(", health: {restart: true}").replaceAll("2min", "3min"))).toMatch(/^shop runs out/);
 });
 

@@ -79,7 +79,10 @@ export function removeReplica(file: EditedText, name: string, index: number): vo
   const path = ["databases", name];
   file.remove([...path, "replicas", index]);
   const left = file.items(...path, "replicas");
-  if (left.length === 0) for (const key of ["failover", "ackTimeout"]) file.remove([...path, key]);
+  if (left.length === 0)
+    for (const key of ["failover", "promotion", "ackTimeout"]) file.remove([...path, key]);
+  if (!left.some((replica) => memberOf(replica, "sync") === true))
+    file.remove([...path, "promotion", "candidates"]);
   if (left.some((replica) => memberOf(replica, "reads") !== false)) return;
   for (const { step, path } of queriesIn(file, ["services"], name))
     if (step.from === "replica") file.remove([...path, "from"]);

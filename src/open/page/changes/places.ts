@@ -2,6 +2,8 @@ import { sum } from "d3-array";
 import { type EditedText, memberOf, type Path } from "../../../scenario/edit/edited-text.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import { idcIds } from "../../../scenario/names.ts";
+import type { ServerCounts } from "../../../scenario/parts/access.ts";
+import { campusesOfCache } from "../../../scenario/places/locations.ts";
 import type { ValidDraft } from "../draft.ts";
 import { NEW_FAILOVER, NEW_LINE } from "./blueprints.ts";
 import { removeReplica } from "./databases.ts";
@@ -115,17 +117,21 @@ export function removeZone(file: EditedText, draft: ValidDraft, region: number, 
   removeItems(file, ["regions", region, "campuses"], (id) => id === zone);
 }
 
-/** Removes the servers and replicas in some places. Primaries, and services that run nowhere else, move to the region `heir`. */
+/** Removes the servers and replicas in some places, and the places of caches there. Primaries, and services that run nowhere else, move to the region `heir`. */
 function vacate(file: EditedText, { scenario }: ValidDraft, places: readonly unknown[], heir: string): void {
-  for (const name of file.keys("services")) {
-    const servers = scenario.services?.[name]?.servers;
-    if (typeof servers !== "object" || !Object.keys(servers).some((place) => places.includes(place)))
-      continue;
+  const moveServers = (path: Path, servers: ServerCounts | undefined) => {
+    if (typeof servers !== "object" || !Object.keys(servers).some((place) => places.includes(place))) return;
     const left = Object.entries(servers).filter(([place, count]) => count > 0 && !places.includes(place));
-    file.setWhole(
-      ["services", name, "servers"],
-      left.length > 0 ? Object.fromEntries(left) : { [heir]: sum(Object.values(servers)) },
-    );
+    file.setWhole(path, left.length > 0 ? Object.fromEntries(left) : { [heir]: sum(Object.values(servers)) });
+  };
+  for (const name of file.keys("services")) {
+    const { servers, scaling, calls = {} } = scenario.services?.[name] ?? {};
+    moveServers(["services", name, "servers"], servers);
+    for (const end of ["min", "max"] as const)
+      moveServers(["services", name, "scaling", end], scaling?.[end]);
+    for (const [to, terms] of Object.entries(calls))
+      if (campusesOfCache(terms?.cache).some((campus) => places.includes(campus)))
+        file.remove(["services", name, "calls", to, "cache", "in"]);
   }
   const zone = scenario.regions.find(({ id }) => id === heir)?.campuses.find((id) => !places.includes(id));
   for (const [name, { primary = idcIds(scenario)[0], replicas }] of Object.entries(

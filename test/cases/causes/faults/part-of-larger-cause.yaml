@@ -85,7 +85,7 @@ faults:
   - kind: loseServers
     service: stock
     at: 40s
-    for: 2s
+    for: 1s
   - kind: loseIdc
     idc: w1
     at: 4s

@@ -10,7 +10,7 @@ name: small
 defaults: neutral
 run: {from: 2026-01-01 12:00, to: 3min, scale: 1/1}
 client: {timeout: {wifi: 3s, cellular: 3s}, retries: 0}
-traffic: {api: {background: [{from: 0s, to: 3min, rate: 70/s}]}, export: {closed: {clients: 4, think: 1s}}}
+traffic: {api: {background: [{from: 0s, to: 3min, rate: 80/s}]}, export: {closed: {clients: 4, think: 1s}}}
 requests: {api: {does: [call: app/api]}, export: {does: [call: app/export], core: false, timeout: 60s}}
 services: {app: {servers: 4, threads: 10, cores: 1, does: {api: [logic: 25ms], export: [logic: 400ms]}}}
 faults: [{kind: grayService, service: app, servers: 1, failures: 10%, at: 30s, for: 30s}]

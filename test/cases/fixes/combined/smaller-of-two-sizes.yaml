@@ -22,5 +22,5 @@ services:
     does: [{logic: 50ms}, {call: cms}]
     calls: {cms: {timeout: 1s, cache: {hit: 95%, entries: 100}}}
   cms: {cores: 2, threads: 10, does: [{logic: 60ms}]}
-faults: [{kind: loseServers, service: web, servers: 1, at: 90s, for: 1min}]
+faults: [{kind: loseServers, service: web, servers: 1, at: 90s, for: 90s}]
 budgets: [{id: up, figure: availability, min: 99%}]

@@ -18,7 +18,7 @@ services:
     servers: 3
     cores: 1
     threads: 20
-    health: {every: 5s}
+    health: {every: 2s, failures: 5}
     does: {ride: [{logic: 20ms}, {call: maps}], track: [{logic: 20ms}]}
     calls: {maps: {timeout: 4s}}
 partners: {maps: {serviceTime: 150ms}}

@@ -3,7 +3,7 @@ x-expect:
   - ask: cure
     verdict: missed
     fixes:
-      first: {keys: services.web.health.passive, set: {services.web.servers: 5}}
+      first: {keys: services.web.health.*, set: {services.web.servers: 5}}
 
 version: 1
 name: small

@@ -12,7 +12,7 @@ defaults: neutral
 run: {from: 2026-11-27 09:00, to: 2min}
 client: {timeout: {wifi: 3s, cellular: 3s}, retries: 2, retryPause: 500ms}
 traffic:
-  login: {background: [{from: 0s, to: 2min, rate: 12/s}]}
+  login: {background: [{from: 0s, to: 2min, rate: 10/s}]}
   refresh: {background: [{from: 0s, to: 2min, rate: 20/s}]}
 requests: {login: {does: [call: auth/login]}, refresh: {does: [call: auth/refresh]}}
 services:

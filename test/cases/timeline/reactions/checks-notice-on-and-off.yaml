@@ -12,5 +12,5 @@ run: {from: 2026-01-01 12:00, to: 3min, scale: 1/1}
 client: {retries: 0}
 traffic: {page: {background: [{from: 0s, to: 3min, rate: 60/s}]}}
 requests: {page: {does: [call: api]}}
-services: {api: {servers: 5, cores: 2, threads: 30, does: [logic: 20ms]}}
+services: {api: {servers: 5, cores: 2, threads: 30, health: {every: 2s}, does: [logic: 20ms]}}
 faults: [{kind: grayService, service: api, servers: 1, failures: 60%, at: 10s}]

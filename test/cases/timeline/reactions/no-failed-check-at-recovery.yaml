@@ -4,8 +4,8 @@ x-expect:
     search: none
     verdict: noGoals
     timeline:
-      has: {event: health, at: 79..81}
-      none: {event: health, at: 82..}
+      has: {event: health, at: 81..91}
+      none: {event: health, at: 92..}
 
 version: 1
 name: small

@@ -1,0 +1,141 @@
+import { expect, test } from "vitest";
+import { databaseChanges } from "../../src/ask/setting-changes/databases.ts";
+import { conditionsOf, isOfPromotion } from "../../src/result/parts/needs.ts";
+import { run } from "../../src/run/run.ts";
+import { LOSE_PRIMARY, shop } from "../databases/small-shop.ts";
+import { runOf, systemOf } from "./systems.ts";
+
+const ONLY_SYNC = "db.promotion.candidates=sync";
+const STANDBY = ["db.replicas=[{in: us-c}, {in: us-b, sync: true}]", "db.ackTimeout=2s"];
+const loseIn = (campus: string, at: string, more = {}) => ({
+  kind: "loseServers",
+  service: "db",
+  in: campus,
+  at,
+  ...more,
+});
+
+async function outcomeOf(faults: readonly object[], ...set: string[]) {
+  const result = await run(shop(faults, "run.to=25s", "db.failover=5s", ...set));
+  return {
+    promoted: result.timeline.flatMap(({ kind, instance }) => (kind === "failover" ? instance : [])),
+    isRefused: result.timeline.some(({ kind }) => kind === "noFailover"),
+    assumed: conditionsOf(result.needs ?? [])
+      .filter(isOfPromotion)
+      .map(({ key }) => key.split(".").at(-1)),
+    ...result.databases?.db,
+    goal: result.goals?.[0],
+  };
+}
+
+test("a synchronous replica is promoted before an equal asynchronous one, and no pass needs an assumption", async () => {
+  expect(await outcomeOf([LOSE_PRIMARY], ...STANDBY, ONLY_SYNC)).toMatchObject({
+    promoted: ["us-b"],
+    lostWrites: 0,
+  });
+  expect(await outcomeOf([LOSE_PRIMARY], ...STANDBY)).toMatchObject({ promoted: ["us-c"], assumed: [] });
+});
+
+test.each([
+  ["is lost, too", loseIn("us-b", "10s")],
+  ["returns after the primary has gone on alone", loseIn("us-b", "2s", { for: "9s" })],
+])(
+  "nothing is promoted if the synchronous replica %s; without the rule, that is assumed",
+  async (_, fault) => {
+    const faults = [LOSE_PRIMARY, fault];
+    expect(await outcomeOf(faults, ...STANDBY, ONLY_SYNC)).toMatchObject({
+      promoted: [],
+      isRefused: true,
+      isDown: true,
+    });
+    expect(await outcomeOf(faults, ...STANDBY)).toMatchObject({ failovers: 1, assumed: ["candidates"] });
+    expect(await outcomeOf(faults, ...STANDBY, "db.promotion.candidates=any")).toMatchObject({
+      failovers: 1,
+      assumed: [],
+    });
+  },
+);
+
+test("a synchronous replica that has caught up again may be promoted", async () => {
+  const outcome = await outcomeOf([LOSE_PRIMARY, loseIn("us-b", "2s", { for: "5s" })], ...STANDBY, ONLY_SYNC);
+  expect(outcome).toMatchObject({ promoted: ["us-b"], lostWrites: 0 });
+  expect(outcome.aloneWrites).toBeGreaterThan(0);
+});
+
+test("of two synchronous replicas, one that lacks acknowledged writes is not promoted", async () => {
+  const faults = [LOSE_PRIMARY, loseIn("us-b", "10s"), loseIn("us-c", "5s", { for: "6s" })];
+  const both = "db.replicas=[{in: us-b, sync: true}, {in: us-c, sync: true}]";
+  expect(await outcomeOf(faults, both, ONLY_SYNC, "services.web.servers={us-a: 1}")).toMatchObject({
+    promoted: [],
+    isRefused: true,
+  });
+});
+
+const CUT = { kind: "cutLine", line: "sea", at: "10s" };
+const MINORITY = [
+  "regions.0.users=50%",
+  "regions.1.users=50%",
+  "services.web.servers=2",
+  "db.primary=eu-a",
+  ...STANDBY,
+];
+
+test("a primary that is cut off does not go on alone", async () => {
+  expect(await outcomeOf([CUT], ...MINORITY, ONLY_SYNC)).toMatchObject({ failovers: 1, lostWrites: 0 });
+  expect((await outcomeOf([CUT], ...MINORITY)).lostWrites).toBeGreaterThan(10);
+});
+
+test("a primary that is alone stops acknowledging when it is cut off", async () => {
+  const faults = [loseIn("us-b", "1s"), CUT];
+  const { writes, failovers } = await outcomeOf(faults, ...MINORITY, ONLY_SYNC);
+  // 20 writes a second until the cut, and not 10 a second after it.
+  expect(failovers).toBe(0);
+  expect(writes).toBeLessThan(250);
+});
+
+test("a replica is promoted only if it lacks at most lagMax of the log", async () => {
+  // 20 writes a second of 20 kB each, for 8 s: 3.2 MB.
+  const behind = (...set: string[]) =>
+    outcomeOf([LOSE_PRIMARY, loseIn("us-b", "2s", { for: "9s" })], "db.logBytes=20kB", ...set);
+  expect(await behind("db.promotion.lagMax=2.5MB")).toMatchObject({ promoted: [], isRefused: true });
+  for (const lagMax of ["4MB", "none"])
+    expect(await behind(`db.promotion.lagMax=${lagMax}`)).toMatchObject({ failovers: 1, assumed: [] });
+  expect(await behind()).toMatchObject({
+    failovers: 1,
+    assumed: ["lagMax"],
+    lackedBytes: expect.closeTo(3.2e6, -6),
+  });
+  expect(await behind("db.logBytes=300B")).toMatchObject({ failovers: 1, assumed: [] });
+});
+
+test("a run that promotes a replica behind a full line, against the rule, meets no goal", async () => {
+  const thin = (lagMax: string) =>
+    outcomeOf(
+      [LOSE_PRIMARY, { kind: "degradeLine", line: "sea", bandwidth: "0.05%", at: "3s", for: "8s" }],
+      "db.replicas=[{in: eu-a}]",
+      "db.logBytes=20kB",
+      "budgets=[{id: rto, figure: rto, of: db, max: 10s}]",
+      `db.promotion.lagMax=${lagMax}`,
+    );
+  expect((await thin("1MB")).goal?.isKept).toBe(null);
+  expect((await thin("10MB")).goal?.isKept).toBe(true);
+});
+
+test.each([
+  [["db.promotion.lagMax=1MB"], "databases.db.promotion:"],
+  [["db.failover=5s", ONLY_SYNC], "databases.db.promotion.candidates:"],
+])("%j is refused", (set, place) => {
+  expect(() => shop([], ...set)).toThrow(place);
+});
+
+test("no fix gives a synchronous replica a timeout after which the cut-off primary loses writes again", async () => {
+  const scenario = systemOf("split-brain");
+  const result = await run(scenario);
+  expect(result.databases?.db?.lostWrites).toBeGreaterThan(200);
+  const fixes = databaseChanges(scenario, result).filter(({ sets }) =>
+    sets.some((set) => set.endsWith(".sync=true")),
+  );
+  expect(fixes).toHaveLength(4);
+  for (const { sets } of fixes)
+    expect((await runOf("split-brain", ...sets)).databases?.db?.lostWrites).toBe(0);
+});
