@@ -87,6 +87,10 @@ export function gateNotes(
       ),
     ),
     labelled(
+      "Assumes the promotion of a replica that is not synchronous or far behind, because the file does not set",
+      rows.flatMap(({ seen }) => seen).flatMap(({ assumed = [] }) => assumed),
+    ),
+    labelled(
       "Parts that only defaults describe",
       rows.flatMap(({ entry: { failure } }) => (failure.isAssumed ? `${failure.group}/${failure.part}` : [])),
     ),

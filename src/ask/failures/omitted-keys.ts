@@ -27,9 +27,18 @@ export function omittedKeys(
       health,
     ),
     ...(mode === "slow" ? [] : failoversOf(scenario)),
+    ...(group === "campus" && effects.missed.settled.length > 0 ? replacementsOf(scenario) : []),
     ...keyIf(data.lost > lostWrites && !scenario.queues.reconciliation.enabled, "queues.reconciliation"),
   ];
 }
+
+const replacementsOf = ({ services = {} }: Scenario): string[] =>
+  Object.entries(services).flatMap(([name, { scaling }]) =>
+    keyIf(
+      scaling !== undefined && scaling.replaceAfter === undefined,
+      `services.${name}.scaling.replaceAfter`,
+    ),
+  );
 
 /** The keys that would end a wait for a service, database or partner. */
 function timeoutsOf(name: string, scenario: Scenario): string[] {
