@@ -40,14 +40,14 @@ async function cured(
 test("If autoscaling stopped servers that were needed, the cure is a higher minimum.", async () => {
   const { cures } = await cured(
     { kind: "scale", servers: -15, text: "stops 15 of 20 servers: 10 % of its cores in use" },
-    { answered: ({ services }) => ({ core: (services?.web?.scaling?.min ?? 0) >= 18 ? 1 : 0.9 }) },
+    { answered: ({ services }) => ({ core: Number(services?.web?.scaling?.min) >= 18 ? 1 : 0.9 }) },
   );
   expect(cures).toEqual([{ goals: ["core"], set: ["services.web.scaling.min=18"], more: [], cost: null }]);
 });
 
 test("A change that meets a goal but leaves more requests unanswered is no cure.", async () => {
   const isChanged = ({ services }: Parameters<MadeUp["answered"]>[0]) =>
-    (services?.web?.scaling?.min ?? 0) >= 18;
+    Number(services?.web?.scaling?.min) >= 18;
   const { search, cures } = await cured(
     { kind: "scale", servers: -15, text: "stops 15 of 20 servers: 10 % of its cores in use" },
     {

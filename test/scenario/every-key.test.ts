@@ -176,7 +176,7 @@ name: a mask that lasts
 defaults: neutral
 run: {from: 2026-01-01 09:00, to: 6s, drain: 2s}
 traffic: {buy: {background: [{from: 0s, to: 6s, rate: 200/s}]}}
-sets: {count: 2, health: {window: 500ms, minCalls: 5, open: 1s, probes: 2/s, successes: 3, ramp: 0s}}
+sets: {count: 2, health: {byCalls: true, window: 500ms, minCalls: 5, open: 1s, probes: 2/s, successes: 3, ramp: 0s}}
 requests: {buy: {home: new, does: [{write: 1}]}}
 faults: [{kind: setDatabaseDown, set: set-00, at: 1s, for: 500ms}]
 `;
@@ -213,6 +213,17 @@ services: {front: {threads: none, measuredCores: 2, does: [{logic: 10ms}]}}
 requests: {look: {does: [{call: front}]}}
 `;
 
+/** One of two servers is lost for good. */
+const REPLACED = `version: 1
+name: a lost server
+defaults: neutral
+run: {from: 2026-01-01 09:00, to: 4s, drain: 1s}
+traffic: {look: {background: [{from: 0s, to: 4s, rate: 20/s}]}}
+services: {store: {threads: 9, scaling: {min: 2, max: 2, every: 1s, replaceAfter: 1s}, does: [{logic: 10ms}]}}
+requests: {look: {does: [{call: store}]}}
+faults: [{kind: loseServers, service: store, servers: 1, at: 500ms}]
+`;
+
 /** Keys that matter neither on a good day nor in this trouble, by when they do; with a scenario, that is tried. */
 const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "client.busyPause": { when: "busy pages are tried again", text: FULL },
@@ -240,6 +251,9 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "sets.elsewhere": { when: "a campus is lost of which others have copies" },
   "sets.health.openMax": { when: "a set is masked again and again" },
   "sets.health.probes": { when: "a mask lasts", text: MASKED },
+  "sets.health.byCalls": { when: "it is false", text: MASKED },
+  "services.front.overload.threshold": { when: "a flood", text: FLOOD },
+  "services.store.scaling.replaceAfter": { when: "a server stays lost", text: REPLACED },
   "sets.health.rampFrom": { when: "a set is unmasked while orders are created" },
   "services.store.overload.threshold": { when: "a flood" },
   "services.store.overload.window": { when: "a flood" },

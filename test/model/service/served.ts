@@ -67,7 +67,7 @@ export function served(text: string, seed = "1", k = 1): Served {
       total = typeof servers === "number" ? servers : Number(shards),
     ) =>
       serversAtScale(
-        Array.from({ length: Number(shards) }, () => total / Number(shards)),
+        Array.from({ length: Number(shards) }, () => Number(total) / Number(shards)),
         k,
         // At a scale, the tests' services either work or wait.
         JSON.stringify(does).includes('"logic"') ? 1 : 0,
