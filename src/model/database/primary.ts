@@ -1,10 +1,7 @@
 import type { Simulation } from "../../kernel/simulation.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
-import type { Path } from "../network/paths.ts";
 import { NO_REGION, Stream, type StreamLines } from "../network/stream.ts";
 import { COMMITS, GONE, HURT, type Tasks } from "../service/tasks.ts";
 import type { TermLog } from "./journal.ts";
-import { LogPath } from "./log-path.ts";
 import type { Term, Topology } from "./topology.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -12,7 +9,6 @@ const NEVER = Number.POSITIVE_INFINITY;
 export interface PrimaryOptions {
   sim: Simulation;
   tasks: Tasks;
-  scenario: Scenario;
   topology: Topology;
   /** Continues a task whose commit has ended. */
   goOn: (task: number) => void;
@@ -80,11 +76,11 @@ export class Primary {
     const { term, log } = this;
     const { region } = topology.instances[replica];
     const to = region === topology.instances[term.primary].region ? NO_REGION : region;
-    const back = this.pathBetween(replica, term.primary);
+    const back = topology.logPath(term, replica, term.primary);
     const handler = sim.register((write) => this.received(write, stream.isCaughtUp), "replica acknowledges");
     const stream: Stream = new Stream({
       sim,
-      path: this.pathBetween(term.primary, replica),
+      path: topology.logPath(term, term.primary, replica),
       bytes: topology.spec.logBytes,
       lines,
       connections: scenario.network.resend === "tcp" ? "one" : undefined,
@@ -96,14 +92,6 @@ export class Primary {
       },
     });
     return stream;
-  }
-
-  private pathBetween(from: number, to: number): Path {
-    const { scenario, topology } = this.options;
-    const path = topology.path(this.term, from, to);
-    return scenario.network.resend === "tcp"
-      ? new LogPath(path, [topology.silent[from], topology.silent[to]])
-      : path;
   }
 
   /** A synchronous replica has all writes up to this one. @param isCaughtUp whether all later writes have left for it */

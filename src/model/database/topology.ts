@@ -16,6 +16,7 @@ import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { CUT, Path, type Paths } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/steps.ts";
+import { LogPath } from "./log-path.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -105,6 +106,14 @@ export class Topology {
     );
   }
 
+  /** The path of replication as a log's connection takes it. */
+  logPath(term: Span, from: number, to: number): Path {
+    const path = this.path(term, from, to);
+    return this.scenario.network.resend === "tcp"
+      ? new LogPath(path, [this.silent[from], this.silent[to]])
+      : path;
+  }
+
   /** A primary that has been unfit for the time of a failover is replaced by the fit replica that has received most, among those that the rules allow. */
   private elect(): Term[] {
     const { failover, promotion } = this.spec;
@@ -128,7 +137,7 @@ export class Topology {
       const failedMs = fit[old.primary].sinceMs(atMs);
       const candidates = all.filter((i) => fit[i].at(atMs) === 1);
       if (candidates.length === 0 || candidates.includes(old.primary) || atMs < failedMs + failover) continue;
-      receivedMs = all.map((i) => Math.max(receivedMs[i], lastSentMs(this.path(old, old.primary, i))));
+      receivedMs = all.map((i) => Math.max(receivedMs[i], lastSentMs(this.logPath(old, old.primary, i))));
       const inSync = this.replicasInSync(old, receivedMs, failedMs).filter((i) => candidates.includes(i));
       const allowed = promotion?.candidates === "sync" ? inSync : candidates;
       const primary = greatest(allowed, (i) => receivedMs[i]);
@@ -165,7 +174,7 @@ export class Topology {
     const { ackTimeout = NEVER } = this.spec;
     const sync = range(term.roles.length).filter((i) => term.roles[i]?.sync);
     const heardMs =
-      max(sync, (i) => Math.min(receivedMs[i], lastSentMs(this.path(term, i, term.primary)))) ?? -NEVER;
+      max(sync, (i) => Math.min(receivedMs[i], lastSentMs(this.logPath(term, i, term.primary)))) ?? -NEVER;
     // A primary that is promoted without a synchronous replica does not wait for one.
     const aloneMs = ackTimeout === NEVER ? NEVER : Math.max(term.fromMs, heardMs + ackTimeout);
     return aloneMs < failedMs ? [] : sync.filter((i) => receivedMs[i] >= heardMs);
@@ -220,6 +229,13 @@ export class Topology {
   }
 }
 
-/** When the last message that arrives over a path is sent [ms]. */
-const lastSentMs = ({ fromMs, values }: Path): number =>
-  max(values, (delayMs, i) => (delayMs < 0 ? undefined : fromMs[i + 1] - delayMs)) ?? -NEVER;
+/** When the last message that arrives over a path is sent, if the sender always has one [ms]. After a cut, it may resume late. */
+function lastSentMs(path: Path): number {
+  const { fromMs, values } = path;
+  let [lastMs, resumeMs] = [-NEVER, -NEVER];
+  for (const [i, delayMs] of values.entries()) {
+    if (delayMs >= 0 && resumeMs < fromMs[i + 1]) lastMs = Math.max(lastMs, fromMs[i + 1] - delayMs);
+    else if (delayMs < 0 && lastMs > -NEVER && resumeMs < fromMs[i]) resumeMs = path.leaveMs(fromMs[i]);
+  }
+  return lastMs;
+}
