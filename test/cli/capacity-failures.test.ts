@@ -46,7 +46,7 @@ async function search(name: string, text: string, ...words: string[]) {
 test("Each failure that must be survived has its limit, which overloads no server, and its command repeats it.", async () => {
   const { code, file, found, page } = await search(
     "survive",
-    `${SHOP}failures: {survive: [server/web/down, service/web/down]}`,
+    `${SHOP.replace("queue: 1000", "queue: 1000, health: {every: 5s}")}failures: {survive: [server/web/down, service/web/down]}`,
   );
   const [server, service] = found.afterFailures ?? [];
   expect(80 * (server?.met?.load ?? 0)).toBeGreaterThan(0.84 * 75);
