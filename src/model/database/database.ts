@@ -1,7 +1,6 @@
 import { queryKind, sourcesOfCalls } from "../../scenario/databases/queries.ts";
 import { accessToDatabase, readsAfterWrites } from "../../scenario/databases/rereads.ts";
 import { READ_SOURCES } from "../../scenario/parts/services.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import { kindsCalled } from "../../scenario/services/work.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { HURT } from "../service/tasks.ts";
@@ -11,10 +10,9 @@ import { emptyJournal, NO_STEP } from "./journal.ts";
 import { Primary, type PrimaryOptions } from "./primary.ts";
 
 /** What a database needs of the region's services. Its instances are their groups of servers from `firstGroup` on. */
-export type DatabaseHost = Omit<PrimaryOptions, "topology"> & { firstGroup: number };
+export type DatabaseHost = Omit<PrimaryOptions, "scenario" | "topology"> & { firstGroup: number };
 
 interface DatabaseOptions extends PrimaryOptions, DatabaseHost {
-  scenario: Scenario;
   region: number;
   /** The end of the warm-up [ms]. */
   fromMs: number;

@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_REGION, Stream, type StreamLines } from "../network/stream.ts";
 import { COMMITS, GONE, HURT, type Tasks } from "../service/tasks.ts";
 import type { TermLog } from "./journal.ts";
@@ -8,6 +9,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 
 export interface PrimaryOptions {
   sim: Simulation;
+  scenario: Scenario;
   tasks: Tasks;
   topology: Topology;
   /** Continues a task whose commit has ended. */
