@@ -55,10 +55,10 @@ test("A spare is judged at the peak, unless that comes too early.", () => {
 
 test("A goal for a later period gets its own start, unless the file's faults may have chosen that period.", () => {
   const late = "budgets=[{id: late, figure: availability, min: 99%, when: {from: 8min, to: 9min}}]";
-  expect(planOf(SERVER, late).judged).toEqual([60_000, 510_000]);
+  expect(planOf(SERVER, late).judged).toEqual([70_000, 510_000]);
   expect(
     planOf(SERVER, late, "faults=[{kind: loseServers, service: web, at: 7min, for: 9s}]").judged,
-  ).toEqual([60_000]);
+  ).toEqual([70_000]);
 });
 
 test("A run is lengthened twice at most, and only up to 300,000 requests.", () => {
