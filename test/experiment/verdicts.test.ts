@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { failureSurveySchema, verdictCommand } from "../../src/result/ask/failures.ts";
 import { cellOf } from "../../src/result/capacity/order.ts";
+import { setsOf } from "../../src/result/command-text.ts";
 import { commands } from "./commands.ts";
 
 const { call, out, check, capacity, missedBy } = commands();
@@ -177,4 +178,28 @@ test("An order names the rows of the gate that its recommended choice does not p
   const sets = [gate, shared, ...work].flatMap((set) => ["--set", set]);
   const { order } = await capacity("uncovered-core", "--plan", "1.05", "--runs", "10", ...sets);
   expect(order?.gate?.open).toEqual(["service/checkout/hangs"]);
+});
+
+const RTO = "rto-and-the-gate";
+
+test("The command of a missed rto misses it, too, beside the default goal.", async () => {
+  const { budgets } = await check(RTO, "budgets.up=null", "databases.db.failover=50s");
+  expect(budgets).toMatchObject([{ id: "rto", verdict: "fail" }]);
+  expect(await missedBy(RTO, budgets[0]?.replay)).toEqual(["rto", "answered"]);
+});
+
+test("An order leaves rto to the gate, and its commands repeat what it says.", async () => {
+  const { stdout, code } = await call("capacity", RTO, ["--plan", "1.5", ...out(RTO)]);
+  const { proven, order } = await capacity(RTO, "--plan", "1.5");
+  const planned = cellOf(order?.choices[0], "planned");
+  expect([code, proven === null, planned?.verdict, order?.gate?.open]).toEqual([0, false, "met", []]);
+  expect(stdout.split("\n").some((line) => line.endsWith(`: ${order?.gate?.command}`))).toBe(true);
+  const sets = setsOf(planned?.command ?? "").flatMap((set) => ["--set", set]);
+  expect((await call("check", RTO, sets)).code).toBe(0);
+});
+
+test("A search does not pass an rto that the gate misses, or does not test.", async () => {
+  const slow = ["--set", "databases.db.failover=50s", "--set", "failures.within=60s"];
+  expect((await capacity(RTO, ...slow)).afterFailures).toMatchObject([{ met: null }]);
+  expect((await capacity(RTO, "--set", "failures.survive=[replica/*/down]")).proven).toBeNull();
 });

@@ -48,7 +48,9 @@ export function orderLines(result: CapacityResult, order: Order): string[] {
     [
       ...inLines(methodOf(result, order).join(" ")),
       ...(choice
-        ? [`Check choice ${letterOf(order, choice)}: ${plainLine(cellOf(choice, "planned")?.command ?? "")}`]
+        ? [
+            `Check choice ${letterOf(order, choice)}: ${plainLine((order.gate ?? cellOf(choice, "planned"))?.command ?? "")}`,
+          ]
         : []),
       `${result.runs} runs for today’s limit, ${order.runs} for the order`,
     ],

@@ -58,7 +58,10 @@ function headlineOf(order: Order): Pick<SearchAnswer, "headline" | "figure"> {
   const choice = recommendedOf(order);
   if (choice === undefined) return { headline: "No purchase carries the plan", figure: "No purchase" };
   const enough = `Today’s system is ${cellOf(choices[0], "planned")?.verdict === "met" ? "" : "probably "}enough for the plan`;
-  if (choice === choices[0]) return { headline: enough, figure: "enough" };
+  if (choice === choices[0])
+    return order.gate?.open.length
+      ? { headline: `${enough}, but does not pass the failure gate`, figure: "does not pass" }
+      : { headline: enough, figure: "enough" };
   const grown = choice.items.filter(({ from, to }) => to > from);
   const paid = grown.filter((item) => !isScalingMinimum(item));
   const sizes = groups(paid.length > 0 ? paid : grown, ({ key }) => key).flatMap(

@@ -155,7 +155,7 @@ export function sureText(result: CapacityResult): string[] {
     return [
       `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is an estimate. No value near it has passed a check, which may take longer runs.`,
     ];
-  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${simulationsText(proven)}.`;
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", apart from its failure gate" : ""}.`;
   if (result.missed) return [passed, `${capitalised(atText(result, result.missed))}, a goal was missed.`];
   // A second limit would compete with the proven one.
   if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
@@ -164,6 +164,11 @@ export function sureText(result: CapacityResult): string[] {
   const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
   return [`The ${what} ${where}${isApart ? ", but a check needs a margin" : ""}.`, passed];
 }
+
+/** Whether a failure that must be survived has not passed the gate at a proven value. */
+const isGateOpen = ({ afterFailures = [], isSurvivalUntested }: CapacityResult, proven: number): boolean =>
+  isSurvivalUntested === true ||
+  afterFailures.some(({ isRequired, met }) => isRequired && (met?.load ?? 0) < proven);
 
 const simulationsText = ({ seeds, firstMs }: NonNullable<CapacityResult["proven"]>): string =>
   firstMs === undefined

@@ -2,11 +2,10 @@ import { greatest, sum } from "d3-array";
 import type { Verdict } from "../../check/check-report.ts";
 import { marginOf } from "../../check/judge.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
+import { takesPrimary } from "../../experiment/left-to-gate.ts";
 import { provokedId } from "../../experiment/window-goals.ts";
 import type { FailureRow } from "../../result/ask/failures.ts";
 import type { Result } from "../../result/result.ts";
-import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
-import { TOTAL_MODES } from "../../scenario/failures/modes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 
 type Provoked = NonNullable<FailureRow["provoked"]>[number];
@@ -51,10 +50,7 @@ function provokedBy(
   if (budget.figure === "blastRadius") return MEMBERS[budget.of].includes(failure.group) ? seen : undefined;
   if (budget.figure !== "rto" && budget.figure !== "rpo" && budget.figure !== "lostWrites") return undefined;
   if (databases?.[budget.of]?.failovers) return seen;
-  const takesPrimary =
-    TOTAL_MODES.includes(failure.mode) &&
-    replicasHitBy(scenario.faults, scenario).some(({ of, number }) => of === budget.of && number === 0);
-  if (!takesPrimary) return undefined;
+  if (!takesPrimary(failure, budget.of, scenario)) return undefined;
   // Without a failover, only the experiment's repair ends the outage.
   return budget.figure === "rto" ? { ...seen, isKept: isKept && null, isUntilRepair: true } : seen;
 }

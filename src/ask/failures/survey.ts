@@ -227,6 +227,9 @@ function setWithMissed(trials: Trials, experiment: FailureExperiment, { missed }
     `budgets.${goal.id}.when={from: ${secondsText(goal.when?.from ?? 0)}, to: ${secondsText(goal.when?.to ?? 0)}}`,
     ...("except" in goal && goal.except ? [`budgets.${goal.id}.except=${flowText(goal.except)}`] : []),
   ]);
+  if (trials.isValid([...set, ...sets])) return [...set, ...sets];
   // An override cannot add the default goal to a list.
-  return trials.isValid([...set, ...sets]) ? [...set, ...sets] : setWithGoals(trials, experiment, goals);
+  const { budgets } = trials.scenarioAt(set) as Scenario;
+  const others = budgets.filter(({ id }) => goals.every((goal) => goal.id !== id));
+  return setWithGoals(trials, experiment, [...others, ...goals]);
 }

@@ -6,6 +6,7 @@ import type { Trials } from "../../ask/trials.ts";
 import { answeredIn } from "../../check/figures-of-runs.ts";
 import type { Window } from "../../execute/task.ts";
 import type { Judgement } from "../../experiment/judge.ts";
+import { leftToGate } from "../../experiment/left-to-gate.ts";
 import { prepare } from "../../experiment/survival.ts";
 import type { Order, OrderCell } from "../../result/capacity/order.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
@@ -144,8 +145,7 @@ export class Cells {
     const cell: OrderCell = {
       ...{ case: kind, verdict: verdictOf(state), goals, seeds: runs.length },
       ...sharesOf(task.scenario, runs),
-      // A check would otherwise add the failures of the gate to the case.
-      command: this.checkCommand(sets, task, task.scenario.failures === undefined ? [] : ["failures=null"]),
+      command: this.checkCommand(sets, task, withoutGate(task.scenario)),
     };
     return { cell, isEnough, runs, result, unjudged: [], ...partsIn(result, 0) };
   }
@@ -227,6 +227,12 @@ export class Cells {
     ]);
   }
 }
+
+/** A check would otherwise add the failures of the gate to a case, or miss them as the test of a goal. */
+const withoutGate = (scenario: Scenario): Overrides =>
+  scenario.failures === undefined
+    ? []
+    : ["failures=null", ...leftToGate(scenario).map((id) => `budgets.${id}.severity=warn`)];
 
 function sharesOf({ ladder }: Scenario, runs: Judgement["runs"]): Pick<OrderCell, "lost" | "degraded"> {
   const asked = sum(runs, ({ people }) => sum(Object.values(people?.asked ?? {})));

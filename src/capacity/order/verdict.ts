@@ -9,9 +9,9 @@ import {
   requiredIn,
   screen,
 } from "../../experiment/judge.ts";
+import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
 import type { OrderCell } from "../../result/capacity/order.ts";
 import { seedsOf } from "../../result/seeds.ts";
-import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 
@@ -44,7 +44,7 @@ export async function cellJudgement(
 ): Promise<CellJudgement> {
   const { scenario } = task;
   const runs = await trials.runAll([task]);
-  const required = requiredIn(limitsOf(scenario), runs);
+  const required = requiredIn(searchLimitsOf(scenario), runs);
   const first = screen(required, runs);
   if (first.state === "missed" || first.state === "overloaded") return { ...first, isEnough: false };
   if (isOverloaded) return { state: "overloaded", goals: [], isEnough: false, runs };
@@ -61,7 +61,7 @@ export async function cellJudgement(
 const USED_MAX = 0.25;
 
 async function checked(trials: Trials<Window>, task: ScenarioTask): Promise<CellJudgement> {
-  const limits = limitsOf(task.scenario);
+  const limits = searchLimitsOf(task.scenario);
   const runsOf = (seeds: number) =>
     trials.runAll(seedsOf(task.seed, seeds).map((seed) => ({ ...task, seed })));
   // All seeds are allowed, so the check comes to a verdict.

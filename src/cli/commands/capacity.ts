@@ -173,10 +173,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
         ? runs.executor
         : withEstimate(runs, { search, atATime: where, workedMs }, terminal);
     const { Trials } = await import("../../ask/trials.ts");
-    const { limitsOf } = await import("../../scenario/budgets/limits-of.ts");
+    const { searchLimitsOf } = await import("../../experiment/left-to-gate.ts");
     const found = await find(ranges, isOpen, mixes, {
       trials: new Trials(setup, { version: buildVersion(), store, executor, signal, onFinding }),
-      limits: limitsOf(withRequired(first, added)),
+      limits: searchLimitsOf(withRequired(first, added)),
       runsMax,
       spareRuns: hasSpareRuns ? SPARE_RUNS : 0,
       flags,
