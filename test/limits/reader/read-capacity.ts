@@ -159,7 +159,7 @@ const FORMS: readonly Form<Searched>[] = [
   ["The scenario’s traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
   [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
-    `At ${RATE}, .+ met in (?:\\d+ simulations, so a check passes there|one whole simulation, .+)`,
+    `At ${RATE}, .+ met in (?:\\d+ simulations, so a check passes there(?:, apart from its failure gate)?|one whole simulation, .+)`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
   [`At ${RATE}, a goal was missed`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
@@ -201,7 +201,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   [
-    `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ so a check passes there|, the goals are met, but the runs have a warning)`,
+    `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ so a check passes there.*|, the goals are met, but the runs have a warning)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
