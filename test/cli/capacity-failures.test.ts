@@ -143,7 +143,10 @@ test("A plan between the proven load and the missed one is checked, too.", async
   };
   // Two servers carry 1.67 times today's traffic.
   expect(await limitFor(1.3)).toMatchObject({ proven: { at: { number: 1.3 } } });
-  expect(await limitFor(2.5)).toMatchObject({ proven: { at: { number: 1 } }, missed: { number: 2.5 } });
+  expect(await limitFor(2.5)).toMatchObject({
+    proven: { at: { number: 1 } },
+    limit: { high: { number: 2.5 } },
+  });
 });
 
 test("A steady system is checked in short runs below the load that fills it, and one whole run confirms that.", async () => {
