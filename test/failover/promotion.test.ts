@@ -1,7 +1,16 @@
 import { expect, test } from "vitest";
+import { windowOf } from "../../src/ask/base-run.ts";
+import { Gate } from "../../src/ask/failures/gate.ts";
+import { gateNotes } from "../../src/ask/failures/gate-row.ts";
+import { memoryStore } from "../../src/ask/memory-store.ts";
 import { databaseChanges } from "../../src/ask/setting-changes/databases.ts";
+import { Trials } from "../../src/ask/trials.ts";
+import { inProcess } from "../../src/execute/in-process.ts";
+import { SHIFTS_MS } from "../../src/experiment/timing.ts";
 import { conditionsOf, isOfPromotion } from "../../src/result/parts/needs.ts";
+import { seedsOf } from "../../src/result/seeds.ts";
 import { run } from "../../src/run/run.ts";
+import { requiredFailures } from "../../src/scenario/failures/required.ts";
 import { LOSE_PRIMARY, shop } from "../databases/small-shop.ts";
 import { runOf, systemOf } from "./systems.ts";
 
@@ -139,3 +148,31 @@ test("no fix gives a synchronous replica a timeout after which the cut-off prima
   for (const { sets } of fixes)
     expect((await runOf("split-brain", ...sets)).databases?.db?.lostWrites).toBe(0);
 });
+
+test.each([
+  [[], true],
+  [["databases.db.promotion.candidates=any"], false],
+])(
+  "the gate passes the loss of a region with %j, and names the assumed promotion: %s",
+  async (set, isNamed) => {
+    const key = "databases.db.promotion.candidates";
+    const sets = [
+      "faults=[]",
+      "traffic.save.background.0.rate=4/s",
+      "budgets=[{id: up, figure: availability, min: 95%}]",
+      "failures={survive: [region/us]}",
+      ...set,
+    ];
+    const read = (all: readonly string[]) => systemOf("standby-lost-too", ...all);
+    const scenario = read(sets);
+    const gate = new Gate(requiredFailures(scenario), (flags) => flags.join(" "));
+    const trials = new Trials(
+      { sets, read, window: windowOf(scenario), seeds: ["1"] },
+      { version: "", store: memoryStore(), executor: inProcess() },
+    );
+    for (const seed of seedsOf("1", SHIFTS_MS.length)) await gate.addSeed(trials, seed);
+    expect(gate.rows.map((row) => gate.verdictOf(row).verdict)).toEqual(["pass"]);
+    expect(gate.rows[0]?.seen[0]?.assumed).toEqual(isNamed ? [key] : undefined);
+    expect(gateNotes(gate.rows, gate.surveys, scenario).some((note) => note.includes(key))).toBe(isNamed);
+  },
+);
