@@ -60,6 +60,20 @@ test("a maximum for each campus holds while another campus is lost", () => {
   expect(serversAtEnd(zones(...rush))).toEqual({ "eu-a": 5, "eu-b": 2 });
 });
 
+test("a minimum for each campus holds when a service shrinks or grows, and when a campus is back", () => {
+  const idle = [
+    "traffic.page.background.0.rate=1/s",
+    "services.web.scaling.min={eu-a: 1, eu-b: 3}",
+    "services.web.scaling.calm=30s",
+  ];
+  for (const set of [
+    ["faults=[]", "services.web.servers={eu-a: 4, eu-b: 4}"],
+    ["faults=[]", "services.web.servers={eu-a: 1, eu-b: 1}"],
+    ["faults.0.for=2min", REPLACED],
+  ])
+    expect(serversAtEnd(zones(...idle, ...set))).toEqual({ "eu-a": 1, "eu-b": 3 });
+});
+
 test.each([
   ["40s", []],
   ["100s", [90_000]],

@@ -116,13 +116,16 @@ function placementOf(params: WorldParams, region: number): Placement {
     if (instances !== undefined) return { campuses: [], hosts: [], instances };
     const named = namedCampuses(scenario, region, service);
     const campuses = named.length === 0 ? scenario.regions[region].campuses : named.map(([campus]) => campus);
-    const maxima = new Map(campusesIn(scenario, region, service.scaling?.max));
+    const sharesOf = (end: "min" | "max") => {
+      const limits = new Map(campusesIn(scenario, region, service.scaling?.[end]));
+      return limits.size === 0
+        ? undefined
+        : campuses.map((campus) => (limits.get(campus) ?? 0) / sum(limits.values()));
+    };
     return {
       campuses: campuses.map((campus) => locationOfCampus(scenario, campus)),
-      maxShares:
-        maxima.size === 0
-          ? undefined
-          : campuses.map((campus) => (maxima.get(campus) ?? 0) / sum(maxima.values())),
+      minShares: sharesOf("min"),
+      maxShares: sharesOf("max"),
       weights: named.length === 0 ? undefined : named.map(([, servers]) => servers),
       hosts: hostsAfar(scenario, region, service),
       ...(isInCells(service) && {

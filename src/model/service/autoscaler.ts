@@ -59,6 +59,8 @@ export class Autoscaler {
     serversMs: () => number;
     /** How many more servers the campuses that work may have; Infinity if only `max` limits them. */
     room: () => number;
+    /** How many servers these campuses need to reach their own minimum. */
+    lack: () => number;
     hasWorkingPlace: () => boolean;
     /** Infinity for a server that is not lost [ms]. */
     lostSinceMs: (server: number) => number;
@@ -82,11 +84,13 @@ export class Autoscaler {
     sim.post(sim.now + terms.everyMs, this.handler);
   }
 
-  /** The rule's limits, as far as the campuses that work have room. */
+  /** The rule's limits, as far as the campuses that work have room, and with the servers that they lack. */
   private get limits(): { min: number; max: number } {
-    const { terms, fleet, room } = this.options;
+    const { terms, fleet, room, lack } = this.options;
     const max = Math.min(terms.max, fleet.size + room());
-    return { min: Math.min(terms.min, max), max };
+    const lacking = lack();
+    const min = Math.max(terms.min, lacking > 0 ? fleet.all.length + lacking : 0);
+    return { min: Math.min(min, max), max };
   }
 
   private replaceLost(): void {
@@ -130,8 +134,12 @@ export class Autoscaler {
     const change =
       more > 0 ? `starts ${more} more server${more > 1 ? "s" : ""}` : `stops ${-more} of ${before} servers`;
     const isForced = wanted === (more > 0 ? min : max) && (more > 0 ? needed < min : needed > max);
+    const limit =
+      more > 0 && wanted > terms.min
+        ? "a campus is below its minimum"
+        : `its ${more > 0 ? "minimum" : "maximum"} is ${wanted}`;
     const reason = isForced
-      ? `its ${more > 0 ? "minimum" : "maximum"} is ${wanted}`
+      ? limit
       : `${share} % of its ${terms.request === undefined ? "" : "requested "}${terms.by} in use`;
     const text = `${change}: ${reason}`;
     sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers: more });

@@ -26,6 +26,8 @@ interface FleetOptions {
   build: () => number;
   /** Whether a removed server can be added again, which it cannot while its campus is gone or full. */
   isReusable: (server: number) => boolean;
+  /** Whether a server's campus keeps its minimum without it. */
+  isDispensable: (server: number) => boolean;
   /** Called when a server has started. */
   started: (server: number) => void;
   /** Tells the balancer that the group's servers have changed. */
@@ -78,12 +80,24 @@ export class Fleet {
     return at < 0 ? this.options.build() : this.spare.splice(at, 1)[0];
   }
 
+  /** The youngest server that its campus can do without, or else the youngest of all. */
+  private nextToRemove(): number | undefined {
+    const { isDispensable } = this.options;
+    const starting = [...this.starting.keys()];
+    return (
+      starting.findLast(isDispensable) ??
+      this.members.findLast(isDispensable) ??
+      starting.at(-1) ??
+      this.members.at(-1)
+    );
+  }
+
   /** Sets the wanted number of servers, at least 1. */
   resize(count: number): void {
     const target = Math.max(1, count);
     for (; this.size < target; this.size++) this.enter(this.another());
     for (; this.size > target; this.size--) {
-      const youngest = [...this.starting.keys()].at(-1) ?? this.members.at(-1);
+      const youngest = this.nextToRemove();
       if (youngest === undefined) return;
       this.starting.delete(youngest);
       if (!this.leave(youngest)) this.options.connections.stop(youngest);

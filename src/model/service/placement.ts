@@ -8,7 +8,8 @@ export interface ServicePlace {
   readonly campuses: readonly number[];
   /** The proportions of their servers; default: each shard's servers go to the campuses in turn. */
   readonly weights?: readonly number[] | undefined;
-  /** Their shares of the scaling rule's maximum in the region, if that names campuses. */
+  /** Their shares of the scaling rule's minimum and maximum in the region, if these name campuses. */
+  readonly minShares?: readonly number[] | undefined;
   readonly maxShares?: readonly number[] | undefined;
   /** If the region has no servers: the regions that do, the nearest first. */
   readonly hosts: readonly number[];
@@ -48,9 +49,35 @@ export class CampusChoice {
     return services[service].campuses.some((campus) => paths.isPresent(campus, atMs));
   }
 
-  /** Whether a campus is present, and may have another server of a service. */
+  /** Whether a campus is present, and may have another server of a service. Those below their minimum come first. */
   takes(service: number, campus: number, atMs: number): boolean {
-    return this.placement.paths.isPresent(campus, atMs) && this.roomIn(service, campus) > 0;
+    return (
+      this.placement.paths.isPresent(campus, atMs) &&
+      this.roomIn(service, campus) > 0 &&
+      (this.surplusIn(service, campus) < 0 || this.lack(service, atMs) === 0)
+    );
+  }
+
+  /** How many servers the present campuses need to reach a scaling rule's minimum for each campus. */
+  lack(service: number, atMs: number): number {
+    const { paths, services } = this.placement;
+    return sum(services[service].campuses, (campus) =>
+      paths.isPresent(campus, atMs) ? Math.max(0, -this.surplusIn(service, campus)) : 0,
+    );
+  }
+
+  /** The servers of a campus beyond its own minimum; Infinity if it has none. */
+  surplusIn(service: number, campus: number): number {
+    const { campuses, minShares } = this.placement.services[service];
+    const { scaling } = this.graph.services[service];
+    if (minShares === undefined || scaling === undefined) return Number.POSITIVE_INFINITY;
+    // Rounded down, so that at a coarse scale the campuses together need no more than their region.
+    const fewest = Math.floor(scaling.min * minShares[campuses.indexOf(campus)] + 1e-9);
+    return this.countIn(service, campus) - fewest;
+  }
+
+  private countIn(service: number, campus: number): number {
+    return this.inUse(service).filter((used) => used === campus).length;
   }
 
   /** How many more servers the present campuses may have. Only a scaling rule's maximum for each campus limits them. */
@@ -66,21 +93,21 @@ export class CampusChoice {
     const { scaling } = this.graph.services[service];
     if (maxShares === undefined || scaling === undefined) return Number.POSITIVE_INFINITY;
     const most = Math.max(1, Math.round(scaling.max * maxShares[campuses.indexOf(campus)]));
-    return Math.max(0, most - this.inUse(service).filter((used) => used === campus).length);
+    return Math.max(0, most - this.countIn(service, campus));
   }
 
-  /** The campus for a server that is built at `atMs`: one that is present and has room, if the service has any. */
+  /** The campus for a server that is built at `atMs`: one that takes it, if the service has any. */
   next(service: number, shard: number, group: number, atMs: number): number {
     const { paths, services } = this.placement;
     const { campuses, weights, instances } = services[service];
     if (instances !== undefined && instances[shard] !== this.placement.region) return instances[shard];
     const all = [...campuses.keys()];
     const present = all.filter((i) => paths.isPresent(campuses[i], atMs));
-    // The servers with which a service begins are placed as the scenario says, even beyond a maximum.
-    const withRoom = Number.isFinite(atMs)
-      ? present.filter((i) => this.roomIn(service, campuses[i]) > 0)
+    // The servers with which a service begins are placed as the scenario says, even outside the limits.
+    const taking = Number.isFinite(atMs)
+      ? all.filter((i) => this.takes(service, campuses[i], atMs))
       : present;
-    const among = [withRoom, present].find(({ length }) => length > 0) ?? all;
+    const among = [taking, present].find(({ length }) => length > 0) ?? all;
     const [placed, counts] = [this.ofGroup[group] ?? 0, this.inCampus[service]];
     const chosen =
       weights === undefined

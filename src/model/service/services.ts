@@ -278,6 +278,7 @@ export class Services {
       build: () => this.addServer(service, shard),
       isReusable: (server) =>
         this.campuses?.takes(service, this.servers.location[server], this.sim.now) ?? true,
+      isDispensable: (server) => (this.campuses?.surplusIn(service, this.servers.location[server]) ?? 1) > 0,
       started: (server) => {
         for (const cache of this.cachesOf(service)) cache.serverStarts(this.servers.index[server]);
         for (const { breakers } of this.links) breakers?.serverStarts(server, this.sim.now);
@@ -330,6 +331,7 @@ export class Services {
       usedMs,
       serversMs,
       room: () => this.campuses?.room(service, sim.now) ?? Number.POSITIVE_INFINITY,
+      lack: () => this.campuses?.lack(service, sim.now) ?? 0,
       lostSinceMs: (server) => this.lostSinceMs(server),
       hasWorkingPlace: () => this.campuses?.hasPresent(service, sim.now) ?? true,
       name,
