@@ -267,9 +267,12 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   rpo: (of) => ({
     text: msg`${{ name: textMember(of.budget, "of") }} loses the writes of ${atMost(of)} ${bound(of)}`,
   }),
-  lag: (of) => ({
-    text: msg`${of.budget.of === undefined ? ["replicas"] : msg`replicas of ${{ name: textMember(of.budget, "of") }}`} ${atMost(of)} ${bound(of)} behind`,
-  }),
+  lag: (of) => {
+    const { of: database, except } = of.budget;
+    const all = database === undefined ? ["replicas"] : msg`replicas of ${{ name: String(database) }}`;
+    const but = Array.isArray(except) ? msg` other than ${{ name: listText(except.map(String)) }}` : [];
+    return { text: msg`${all}${but} ${atMost(of)} ${bound(of)} behind` };
+  },
   queueAge: (of) => ({
     text: msg`${isMinimum(of) ? "some" : "no"} ${queueWord(of, "queue")} message older than ${bound(of)}`,
     value: withLost(of),

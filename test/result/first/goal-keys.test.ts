@@ -51,6 +51,7 @@ const OTHERS: Readonly<Record<string, readonly string[]>> = {
   hurt: ["5%"],
   of: ["archive"],
   "staleReads.steps": ["[open], of: db", "[grab], of: db"],
+  except: ["[set-03/1]"],
   "count.of": ["money.missingCredits"],
   "utilisation.of": ["lines"],
   "blastRadius.of": ["clusters"],
