@@ -100,6 +100,7 @@ const SLOW = [
   "laws/odd-worlds",
   "laws/overload-at-sets",
   "laws/partitions",
+  "laws/places",
   "laws/random-queues",
   "laws/recovery-limit",
   "laws/release-paces",

@@ -137,7 +137,7 @@ test("Each server has a pool for each shard, so a slow shard leaves the connecti
 a: {servers: 2, threads: 100, does: [call: b], calls: {b: {pool: 3, whenFull: fail}}}
 b: {shards: 4, threads: 100, does: [logic: 100ms]}`);
   for (let i = 0; i < 400; i++) system.call("a", i);
-  expect(system.services.servers.held.value.slice(1)).toEqual(Int32Array.of(6, 6, 6, 6));
+  expect(system.services.servers.held.value.slice(1)).toEqual(Float64Array.of(6, 6, 6, 6));
 });
 
 test("A circuit breaker stops the calls to a shard when half of them fail, and lets one through after its pause.", () => {
@@ -208,7 +208,7 @@ c: {threads: none, does: [wait: 1s]}`);
   system.sim.runIdle();
   expect(system.endedMs.get(6)).toBe(1250);
   expect(system.endings).toEqual([1, 0, 0, 0, 0, 0, 5]);
-  expect(system.services.servers.held.value).toEqual(Int32Array.of(0, 0, 0));
+  expect(system.services.servers.held.value).toEqual(Float64Array.of(0, 0, 0));
   expect(system.services.tasks.size).toBe(0);
 });
 
