@@ -1,5 +1,6 @@
 import { askedForm } from "../answer/ask/asked-form.ts";
 import { type AnswerFinding, answerRecords } from "../answer/findings/answer-text.ts";
+import { addedGoals } from "../experiment/goals.ts";
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../result/ask/asked.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import type { Result } from "../result/result.ts";
@@ -8,7 +9,6 @@ import { scenarioHash } from "../scenario/canonical.ts";
 import { type Experiment, trialRecord } from "./answer-details.ts";
 import { closeGoalsOf } from "./close-goals.ts";
 import { doubtsAboutOwnRun, unluckyRuns } from "./doubts.ts";
-import { addedGoals } from "./goals.ts";
 import { QUESTIONS } from "./questions.ts";
 
 /** Answers a question about a scenario, as one document. */

@@ -4,8 +4,8 @@ import type { Cure } from "../result/cures.ts";
 import { listText } from "../result/listed.ts";
 import { plainText } from "../result/message.ts";
 import { durationText } from "../result/number-text.ts";
+import { mergeOverrides, type Overrides } from "../result/override-path.ts";
 import { allOf, type Condition, clauseText, conditionText } from "./condition.ts";
-import { mergeOverrides, type Overrides } from "./overrides.ts";
 
 /** New timeouts of some calls. A search may lengthen them, so their words take the time. */
 export interface TimeoutEdit {

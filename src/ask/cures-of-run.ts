@@ -1,6 +1,7 @@
 import { triedText } from "../answer/trial-text.ts";
 import type { Executor } from "../execute/executor.ts";
 import { CURED_EVENTS, type Cure } from "../result/cures.ts";
+import type { Overrides } from "../result/override-path.ts";
 import type { Result, Tried } from "../result/result.ts";
 import type { Search, TriedChange } from "../result/trials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -12,7 +13,6 @@ import { limitForFixes, seedsForChance } from "./event-budget.ts";
 import { missedIn } from "./goals.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { TrialOutcome } from "./outcome.ts";
-import type { Overrides } from "./overrides.ts";
 import { type SearchSetup, seedsFrom, trialsOf } from "./search-setup.ts";
 import { onsetOfLosses } from "./setting-changes/trouble.ts";
 import { type ResizeFix, Sizing } from "./sizing.ts";

@@ -3,13 +3,13 @@ import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import { warningText } from "../answer/findings/caveat.ts";
 import { hasLastingOutage } from "../answer/findings/outage.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
+import { addedGoals } from "../experiment/goals.ts";
 import type { Cure } from "../result/cures.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS, SEEDS_MAX } from "./base-run.ts";
-import { addedGoals } from "./goals.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
 

@@ -1,6 +1,7 @@
 import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { REPORTED_MIN, windowsWithLosses } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
+import { mergeOverrides } from "../result/override-path.ts";
 import { hasLittleHeadroom, headroomByPart, isGrowing } from "../result/parts/headroom.ts";
 import { BUSY } from "../result/parts/part-loads.ts";
 import type { Result } from "../result/result.ts";
@@ -15,7 +16,7 @@ import { coarseScale, provingScale } from "./coarse-scale.ts";
 import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-harm.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
-import { keyOf, mergeOverrides } from "./overrides.ts";
+import { keyOf } from "./overrides.ts";
 import {
   balancersUnderSuspicion,
   coldCachesUnderSuspicion,

@@ -5,6 +5,7 @@ import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { LOSS_SHARES } from "../result/losses.ts";
+import type { Overrides } from "../result/override-path.ts";
 import { countsRequests } from "../scenario/budgets/counts-requests.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -18,7 +19,6 @@ import { SearchAxis } from "./limit/span.ts";
 import { SearchRuns } from "./limit/tested.ts";
 import { lossesOf, lossesOfOne } from "./losses.ts";
 import { seedsToConfirm, type TrialOutcome } from "./outcome.ts";
-import type { Overrides } from "./overrides.ts";
 import type { Trials } from "./trials.ts";
 
 /** The limit is first estimated at a scale this many times as coarse, to this precision. */

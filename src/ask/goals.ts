@@ -10,8 +10,6 @@ import { coreStepsOf } from "../result/steps.ts";
 import { unansweredRequests } from "../result/unanswered.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
-export * from "../experiment/goals.ts";
-
 /** Whether a goal is met. `edge`: seeds disagree. `unseen`: too few samples to judge. */
 export type GoalState = "kept" | "missed" | "edge" | "unseen";
 

@@ -1,4 +1,5 @@
 import { percentText } from "../result/number-text.ts";
+import type { Overrides } from "../result/override-path.ts";
 import { pathOf } from "../result/override-path.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -9,7 +10,6 @@ import { type Screen, screenOf } from "./coarse-scale.ts";
 import { withManySeeds } from "./doubts.ts";
 import { lossesOf } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
-import type { Overrides } from "./overrides.ts";
 import type { Trials } from "./trials.ts";
 
 /** Each guess is multiplied and divided by this factor. */

@@ -1,9 +1,9 @@
 import { durationText } from "../result/number-text.ts";
+import type { Overrides } from "../result/override-path.ts";
 import { isActiveFault } from "../scenario/names.ts";
 import { curvesOf, endOfRound } from "../scenario/parts/traffic.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import { duration, rate } from "../scenario/units/unit.ts";
-import type { Overrides } from "./overrides.ts";
 import { shorterTimeoutsIn } from "./setting-changes/generous-timeouts.ts";
 import { segmentOf, withoutFaults } from "./suspects.ts";
 

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import type { Overrides } from "../result/override-path.ts";
 import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import { serviceKey } from "../result/service-key.ts";
@@ -13,7 +14,6 @@ import {
   exceedsLimit,
   fittingPools,
 } from "../scenario/services/connections.ts";
-import type { Overrides } from "./overrides.ts";
 
 /**
  * For each saturated part: the settings that enlarge it, the usual one first.

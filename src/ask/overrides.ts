@@ -1,6 +1,4 @@
-import { mergeOverrides, type Overrides, pathOf } from "../result/override-path.ts";
-
-export { mergeOverrides, type Overrides };
+import { type Overrides, pathOf } from "../result/override-path.ts";
 
 /** Pairs paths with values. */
 export const overridesOf = (paths: readonly string[], values: readonly string[]): string[] =>

@@ -2,11 +2,12 @@ import type { Window } from "../execute/task.ts";
 import { judgedOf } from "../experiment/excess.ts";
 import { evidenceOf, type JudgedRun } from "../result/evidence.ts";
 import type { Replication } from "../result/figures/figure.ts";
+import type { Overrides } from "../result/override-path.ts";
 import type { Evidence } from "../result/trials.ts";
 import { verdictOn } from "../run/goals.ts";
 import { limitsOf } from "../scenario/budgets/limits-of.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
-import { keyOf, type Overrides } from "./overrides.ts";
+import { keyOf } from "./overrides.ts";
 
 /** A change at a scale, in a part of the run. */
 type Variant = Window & { readonly sets: Overrides; readonly k: number };

@@ -1,11 +1,11 @@
 import type { Executor } from "../execute/executor.ts";
 import type { Window } from "../execute/task.ts";
+import type { Overrides } from "../result/override-path.ts";
 import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import { SEEDS_MAX, windowOf } from "./base-run.ts";
 import { memoryStore } from "./memory-store.ts";
-import type { Overrides } from "./overrides.ts";
 import type { RunLog } from "./run-log.ts";
 import { type Store, Trials } from "./trials.ts";
 

@@ -3,6 +3,7 @@ import type { AnswerFinding } from "../answer/findings/answer-text.ts";
 import { hasLastingOutage } from "../answer/findings/outage.ts";
 import { listText } from "../result/listed.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
+import type { Overrides } from "../result/override-path.ts";
 import { isClearlyMore } from "../result/significance.ts";
 import { type NumberParameter, numberParametersOf } from "../scenario/dials.ts";
 import { estimateLoad } from "../scenario/flow/flow.ts";
@@ -17,7 +18,6 @@ import { onlyBuffers } from "./lacking.ts";
 import { findEdge } from "./limit/edge.ts";
 import { lossesOf, withMissesOfRun } from "./losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "./outcome.ts";
-import type { Overrides } from "./overrides.ts";
 import { TOO_SHORT } from "./setting-changes/blocking-calls.ts";
 import type { Trials } from "./trials.ts";
 

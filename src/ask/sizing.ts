@@ -1,4 +1,5 @@
 import type { Cure } from "../result/cures.ts";
+import { mergeOverrides, type Overrides } from "../result/override-path.ts";
 import type { Result } from "../result/result.ts";
 import { isClearlyMore } from "../result/significance.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../scenario/levers.ts";
@@ -16,7 +17,6 @@ import { onlyBuffers, poolsToMatch, resizeOverrides } from "./lacking.ts";
 import { halve } from "./limit/edge.ts";
 import { lossesOf } from "./losses.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
-import { mergeOverrides, type Overrides } from "./overrides.ts";
 import { safeFactor } from "./safe-size.ts";
 import { missingTimeouts } from "./setting-changes/blocking-calls.ts";
 import { isDatabase } from "./setting-changes/essential-work.ts";

@@ -3,6 +3,7 @@ import { timeOfDay } from "../result/clock-text.ts";
 import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
 import { durationText, percentText, wholeText } from "../result/number-text.ts";
+import type { Overrides } from "../result/override-path.ts";
 import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts";
 import { isGrowing } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
@@ -23,7 +24,6 @@ import {
   shieldedParts,
   undersizedParameters,
 } from "./lacking.ts";
-import type { Overrides } from "./overrides.ts";
 import { shortTimeouts, TOO_SHORT } from "./setting-changes/blocking-calls.ts";
 import { shortVisibility } from "./setting-changes/consumers.ts";
 import { servicesWithCpuLimit } from "./setting-changes/cpu-limits.ts";

@@ -6,6 +6,7 @@ import type { Task, Window } from "../execute/task.ts";
 import { decodeResult } from "../result/decode.ts";
 import { judgedRun } from "../result/evidence.ts";
 import type { Replication } from "../result/figures/figure.ts";
+import { mergeOverrides, type Overrides } from "../result/override-path.ts";
 import type { Rerun } from "../result/reruns.ts";
 import type { Result } from "../result/result.ts";
 import type { FinishedOutcome } from "../result/sweep/finished-run.ts";
@@ -15,7 +16,6 @@ import { InputError } from "../scenario/input-error.ts";
 import type { AnyScenario, Scenario } from "../scenario/scenario.ts";
 import type { Changed, ExperimentSetup, Trial } from "./base-run.ts";
 import { outcomeOfRun, TrialOutcome } from "./outcome.ts";
-import { mergeOverrides, type Overrides } from "./overrides.ts";
 import { RunLog } from "./run-log.ts";
 
 /** Stores runs at least until the question is answered. */

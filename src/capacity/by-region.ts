@@ -1,5 +1,5 @@
 import { max, rollup, sum } from "d3-array";
-import type { Overrides } from "../ask/overrides.ts";
+import type { Overrides } from "../result/override-path.ts";
 import { headroomByPart } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
 import { inRegion, type SizeParameter } from "../scenario/levers.ts";

@@ -6,7 +6,7 @@ import { goalsText } from "../answer/findings/verdict-text.ts";
 import type { Bracket } from "../ask/limit/bracket.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
-import { type Overrides, overridesOf } from "../ask/overrides.ts";
+import { overridesOf } from "../ask/overrides.ts";
 import { SHORT_EVENTS } from "../check/decide.ts";
 import { crossing, hasFigure, isMeasured } from "../experiment/excess.ts";
 import { LOAD } from "../result/capacity/axis.ts";
@@ -19,6 +19,7 @@ import {
 } from "../result/capacity/capacity-result.ts";
 import type { System } from "../result/capacity/system.ts";
 import { theLimit } from "../result/capacity/the-limit.ts";
+import type { Overrides } from "../result/override-path.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { overloadsOf } from "../run/settling/overload.ts";
 import { architectureOf } from "../scenario/by-kind.ts";

@@ -1,4 +1,3 @@
-import { mergeOverrides, type Overrides } from "../ask/overrides.ts";
 import { amountOf } from "../ask/sizing.ts";
 import { LOAD } from "../result/capacity/axis.ts";
 import {
@@ -8,6 +7,7 @@ import {
   type System,
   type SystemPart,
 } from "../result/capacity/system.ts";
+import { mergeOverrides, type Overrides } from "../result/override-path.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import type { SystemFindings } from "./seen.ts";
 import { type SearchContext, tryOnce } from "./trying.ts";

@@ -1,5 +1,5 @@
-import type { Overrides } from "../ask/overrides.ts";
 import type { System, SystemPart } from "../result/capacity/system.ts";
+import type { Overrides } from "../result/override-path.ts";
 import type { TestedLoad } from "./parts-full.ts";
 
 /** Findings of a search about the parts of a system, for either kind of scenario. */

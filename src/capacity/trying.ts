@@ -1,6 +1,6 @@
 import { windowOf } from "../ask/base-run.ts";
 import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
-import { type Overrides, overridesOf } from "../ask/overrides.ts";
+import { overridesOf } from "../ask/overrides.ts";
 import { faultsUnderSuspicion } from "../ask/suspects.ts";
 import { Trials } from "../ask/trials.ts";
 import { answeredIn, budgetFigures } from "../check/figures-of-runs.ts";
@@ -10,6 +10,7 @@ import { requiredIn, screen } from "../experiment/judge.ts";
 import type { System } from "../result/capacity/system.ts";
 import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
+import type { Overrides } from "../result/override-path.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import type { SweepResult } from "../result/sweep/sweep-result.ts";
 import { architectureOf } from "../scenario/by-kind.ts";

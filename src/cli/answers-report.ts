@@ -61,7 +61,7 @@ async function withCauses(
   if (why !== undefined)
     return { ...result, reruns: (await import("../result/ask/reruns-of.ts")).rerunsOf(why, result) };
   const { explain } = await import("../ask/explain.ts");
-  const { mergeOverrides } = await import("../ask/overrides.ts");
+  const { mergeOverrides } = await import("../result/override-path.ts");
   const read = (sets: readonly string[]) => setup.read(mergeOverrides(setup.sets, sets)) as Scenario;
   return explain(
     result,

@@ -148,8 +148,8 @@ async function loadedArchitecture(
 
   /** Reads the scenario with further overrides, for runs with changes in the same window. */
   async function changeable({ k, fromMs, toMs }: RunOptions) {
-    const { withGoals } = await import("../ask/goals.ts");
-    const { mergeOverrides } = await import("../ask/overrides.ts");
+    const { withGoals } = await import("../experiment/goals.ts");
+    const { mergeOverrides } = await import("../result/override-path.ts");
     const changed = await architectureReader(input);
     const window = {
       ...(k === undefined ? {} : { k }),

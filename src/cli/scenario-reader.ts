@@ -25,7 +25,7 @@ export async function architectureReader(
   input: ScenarioInput,
   hasGoals = true,
 ): Promise<(sets: readonly string[]) => Scenario> {
-  const { withGoals } = await import("../ask/goals.ts");
+  const { withGoals } = await import("../experiment/goals.ts");
   const { architectureOf } = await import("../scenario/by-kind.ts");
   const read = await scenarioReader(input);
   return (sets) => {

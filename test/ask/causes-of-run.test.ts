@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { findingsOf } from "../../src/answer/findings/findings.ts";
 import { causesOfRun } from "../../src/ask/causes-of-run.ts";
-import { withGoals } from "../../src/ask/goals.ts";
 import type { Executor } from "../../src/execute/executor.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";

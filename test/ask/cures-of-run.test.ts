@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { curesOfRun } from "../../src/ask/cures-of-run.ts";
-import { withGoals } from "../../src/ask/goals.ts";
 import type { Executor } from "../../src/execute/executor.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import type { Cure } from "../../src/result/cures.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { changeText, timeoutEdit } from "../../src/ask/change.ts";
 import { explain, type Wanted } from "../../src/ask/explain.ts";
-import { withGoals } from "../../src/ask/goals.ts";
 import { memoryStore } from "../../src/ask/memory-store.ts";
 import { withGenerousTimeouts } from "../../src/ask/setting-changes/generous-timeouts.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { steady, system } from "./small-system.ts";

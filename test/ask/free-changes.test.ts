@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { withGoals } from "../../src/ask/goals.ts";
 import { settingChanges } from "../../src/ask/setting-changes/changes.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import type { TimelineEntry } from "../../src/model/control/timeline.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { sampleResult } from "../result/sample-result.ts";

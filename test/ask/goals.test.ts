@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withGoals, withRequired } from "../../src/ask/goals.ts";
+import { withGoals, withRequired } from "../../src/experiment/goals.ts";
 import type { AnyScenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { mergeOverrides } from "../../src/ask/overrides.ts";
+import { mergeOverrides } from "../../src/result/override-path.ts";
 import { numberParametersOf } from "../../src/scenario/dials.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { system } from "./small-system.ts";

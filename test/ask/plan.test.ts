@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { windowOf } from "../../src/ask/base-run.ts";
-import { withGoals } from "../../src/ask/goals.ts";
 import { memoryStore } from "../../src/ask/memory-store.ts";
 import { Trials } from "../../src/ask/trials.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { sampleResult } from "../result/sample-result.ts";

@@ -1,4 +1,4 @@
-import { withGoals } from "../../src/ask/goals.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

@@ -1,8 +1,8 @@
 import { windowOf } from "../../src/ask/base-run.ts";
-import { withGoals } from "../../src/ask/goals.ts";
 import { memoryStore } from "../../src/ask/memory-store.ts";
 import { Trials } from "../../src/ask/trials.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import { seedsOf } from "../../src/result/seeds.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";

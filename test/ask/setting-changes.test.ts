@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { withGoals } from "../../src/ask/goals.ts";
 import { settingChanges } from "../../src/ask/setting-changes/changes.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";

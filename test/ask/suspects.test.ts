@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { curesOfRun } from "../../src/ask/cures-of-run.ts";
-import { withGoals } from "../../src/ask/goals.ts";
 import { faultsUnderSuspicion, partsUnderSuspicion } from "../../src/ask/suspects.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf, smallNight } from "../laws/small-night.ts";
 import { sampleResult } from "../result/sample-result.ts";

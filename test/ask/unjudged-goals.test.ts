@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { withGoals, withRequired } from "../../src/ask/goals.ts";
+import { withGoals, withRequired } from "../../src/experiment/goals.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 
 const scenarioWith = (spread: string) => {

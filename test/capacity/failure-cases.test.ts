@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { withRequired } from "../../src/ask/goals.ts";
 import { type FailureCase, failureCases } from "../../src/capacity/failure-cases.ts";
 import { peakWindow } from "../../src/capacity/peak.ts";
+import { withRequired } from "../../src/experiment/goals.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

@@ -1,10 +1,10 @@
 import { SEEDS_MAX, windowOf } from "../../src/ask/base-run.ts";
 import { explain } from "../../src/ask/explain.ts";
-import { withGoals } from "../../src/ask/goals.ts";
 import { memoryStore } from "../../src/ask/memory-store.ts";
 import type { QUESTIONS } from "../../src/ask/questions.ts";
 import { Trials } from "../../src/ask/trials.ts";
 import { inProcess } from "../../src/execute/in-process.ts";
+import { withGoals } from "../../src/experiment/goals.ts";
 import type { Result } from "../../src/result/result.ts";
 import { seedsOf } from "../../src/result/seeds.ts";
 import { run } from "../../src/run/run.ts";

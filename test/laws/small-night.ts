@@ -1,6 +1,6 @@
 import { fileURLToPath } from "node:url";
-import { mergeOverrides } from "../../src/ask/overrides.ts";
 import { World } from "../../src/model/world.ts";
+import { mergeOverrides } from "../../src/result/override-path.ts";
 import type { Result } from "../../src/result/result.ts";
 import { collect } from "../../src/run/collect.ts";
 import { FilesRead } from "../../src/scenario/files-read.ts";

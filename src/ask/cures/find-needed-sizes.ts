@@ -1,9 +1,9 @@
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { extraCost, sizeParametersOf } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
 import { resizeOverrides } from "../lacking.ts";
-import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { isDatabase } from "../setting-changes/essential-work.ts";
 import { amountOf, BOUGHT_MAX, sizeEdit, sizeOf } from "../sizing.ts";
 import type { CureSearch } from "./cure-list.ts";

@@ -1,3 +1,4 @@
+import type { Overrides } from "../../result/override-path.ts";
 import { pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { billOf } from "../../scenario/bill.ts";
@@ -8,7 +9,6 @@ import { type Change, combined, isUnconditional } from "../change.ts";
 import { finestFor } from "../coarse-scale.ts";
 import { MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import {

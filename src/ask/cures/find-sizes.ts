@@ -1,3 +1,4 @@
+import type { Overrides } from "../../result/override-path.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import type { Drawback } from "../../result/trials.ts";
@@ -7,7 +8,6 @@ import { effectOf, isRegression } from "../drawbacks.ts";
 import { type IsKept, lossOf, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import { limitsExceededBy, poolsToMatch } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
 import { ALIKE } from "../setting-changes/fixes.ts";
 import { partsHit } from "../setting-changes/trouble.ts";
 import {

@@ -1,5 +1,6 @@
 import { least, sort, sum } from "d3-array";
 import { isWithin } from "../../answer/findings/causes/tried.ts";
+import { mergeOverrides } from "../../result/override-path.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import { SEEDS } from "../base-run.ts";
 import { type Change, combined, sizesOf } from "../change.ts";
@@ -7,7 +8,7 @@ import { isRegression } from "../drawbacks.ts";
 import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import { resizeOverrides } from "../lacking.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { haveSameKeys, mergeOverrides, shareKey } from "../overrides.ts";
+import { haveSameKeys, shareKey } from "../overrides.ts";
 import { advisedAmount, type Lever, MORE, MOST, Sizing, sizeEdit, sizeOf } from "../sizing.ts";
 import type { AddPair, CureList, CureSearch, Found } from "./cure-list.ts";
 import { addIfHarmless } from "./quiet-day.ts";

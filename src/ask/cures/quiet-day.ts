@@ -1,10 +1,9 @@
 import { sum } from "d3-array";
 import { LOSS_SHARES } from "../../result/losses.ts";
-import { pathOf } from "../../result/override-path.ts";
+import { mergeOverrides, type Overrides, pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { withoutFaults } from "../suspects.ts";
 import { trafficUnderSuspicion } from "../traffic-suspects.ts";
 import type { CureList, CureSearch } from "./cure-list.ts";

@@ -2,11 +2,11 @@ import { sum } from "d3-array";
 import type { Cure } from "../../result/cures.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { isClearlyMore } from "../../result/significance.ts";
 import { withUnluckySeed } from "../doubts.ts";
 import { harderTrouble, slowdowns } from "../harder-trouble.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { mergeOverrides, type Overrides } from "../overrides.ts";
 import type { CureSearch, Found } from "./cure-list.ts";
 
 type Search = Pick<CureSearch, "trials" | "scenario">;

@@ -4,6 +4,7 @@ import { peakRateOf } from "../../experiment/traffic.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { billOf } from "../../scenario/bill.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
@@ -12,7 +13,6 @@ import { type AnswerDetails, type Experiment, testedAt } from "../answer-details
 import { SEEDS } from "../base-run.ts";
 import { conditionText } from "../condition.ts";
 import { lastingFindings } from "../limit/lasting.ts";
-import { mergeOverrides, type Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import { segmentOf } from "../suspects.ts";
 import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-edge.ts";

@@ -4,6 +4,7 @@ import { hasRetries } from "../../answer/findings/caveat.ts";
 import { areManyRequests } from "../../answer/findings/count-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { plus, sumAt } from "../../result/message.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import { pathOf } from "../../result/override-path.ts";
 import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
 import { CROWDED } from "../../result/parts/headroom.ts";
@@ -18,7 +19,6 @@ import { regressedGoals } from "../drawbacks.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
 import { missingTimeouts } from "../setting-changes/blocking-calls.ts";
 import type { Trials } from "../trials.ts";
 import {

@@ -1,12 +1,12 @@
 import { sort } from "d3-array";
 import { isWithin } from "../../answer/findings/causes/tried.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { extraCost } from "../../scenario/levers.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { changeText } from "../change.ts";
 import type { Condition } from "../condition.ts";
 import { resizeOverrides, undersizedParameters } from "../lacking.ts";
-import type { Overrides } from "../overrides.ts";
 import type { SettingChange } from "../setting-changes/change.ts";
 import { settingChanges } from "../setting-changes/changes.ts";
 import { conditionOf } from "../sizing.ts";

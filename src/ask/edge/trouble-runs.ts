@@ -1,6 +1,7 @@
 import type { Task } from "../../execute/task.ts";
 import type { Recovery, Replication } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { steadyMs } from "../../run/recovery/recovered.ts";
 import { queueOverload } from "../../run/settling/overload.ts";
@@ -8,7 +9,6 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../scenario/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
 import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "./trouble.ts";
 import { type TroubleWords, troubleWords } from "./words.ts";

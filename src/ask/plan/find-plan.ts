@@ -1,10 +1,10 @@
+import type { Overrides } from "../../result/override-path.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { SEEDS, SEEDS_MAX } from "../base-run.ts";
 import { coarseScale } from "../coarse-scale.ts";
 import { withManySeeds } from "../doubts.ts";
 import { ownOutcome } from "../losses.ts";
 import { reducedHarms, type TrialOutcome } from "../outcome.ts";
-import type { Overrides } from "../overrides.ts";
 import { faultsUnderSuspicion, type Suspect } from "../suspects.ts";
 import { beginOfFault, switchesOf, switchOverrides, type Thrown } from "../switches.ts";
 import type { Trials } from "../trials.ts";

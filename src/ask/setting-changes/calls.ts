@@ -1,6 +1,7 @@
 import { groups } from "d3-array";
 import { listText } from "../../result/listed.ts";
 import { durationText, percentText, wholeText } from "../../result/number-text.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { generousTimeoutMs, hasTimeout } from "../../scenario/patience.ts";
@@ -11,7 +12,6 @@ import { duration, share } from "../../scenario/units/unit.ts";
 import { changeText, type Edit, timeoutEdit } from "../change.ts";
 import { onlyIf } from "../condition.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
-import type { Overrides } from "../overrides.ts";
 import {
   type BlockingCalls,
   blockingCalls,

@@ -1,5 +1,5 @@
+import type { Overrides } from "../../result/override-path.ts";
 import type { Change } from "../change.ts";
-import type { Overrides } from "../overrides.ts";
 
 /** Another value of a setting, at no additional cost. */
 export interface SettingChange extends Change {

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { pathOf } from "../../result/override-path.ts";
+import { type Overrides, pathOf } from "../../result/override-path.ts";
 import type { Drawback } from "../../result/trials.ts";
 import { fewest } from "../causes.ts";
 import { combined, isUnconditional } from "../change.ts";
@@ -7,7 +7,7 @@ import type { TriedChanges } from "../cures/tried-changes.ts";
 import { drawbackOf, effectOf, isRegression, sellsLess } from "../drawbacks.ts";
 import { type IsKept, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import type { TrialOutcome } from "../outcome.ts";
-import { type Overrides, shareKey } from "../overrides.ts";
+import { shareKey } from "../overrides.ts";
 import type { Trials } from "../trials.ts";
 import type { SettingChange } from "./change.ts";
 

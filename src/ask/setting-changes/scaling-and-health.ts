@@ -1,6 +1,7 @@
 import { listText } from "../../result/listed.ts";
 import { takesCampuses } from "../../result/lost-places.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { harmfulScaleDowns } from "../../run/settling/scale-down.ts";
@@ -13,7 +14,6 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { mostServers, type ServiceSpec, serverCount, serviceOf } from "../../scenario/services/work.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
 import { lostServers, partsWithoutHeadroom, poolsToMatch } from "../lacking.ts";
-import type { Overrides } from "../overrides.ts";
 import type { SettingChange } from "./change.ts";
 import { partsHit } from "./trouble.ts";
 

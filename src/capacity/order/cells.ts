@@ -1,15 +1,15 @@
 import { greatest, sum } from "d3-array";
 import { windowOf } from "../../ask/base-run.ts";
-import { addedGoals, USUAL_GOAL } from "../../ask/goals.ts";
-import { mergeOverrides, type Overrides } from "../../ask/overrides.ts";
 import type { Trials } from "../../ask/trials.ts";
 import { answeredIn } from "../../check/figures-of-runs.ts";
 import type { Window } from "../../execute/task.ts";
+import { addedGoals, USUAL_GOAL } from "../../experiment/goals.ts";
 import type { Judgement } from "../../experiment/judge.ts";
 import { leftToGate } from "../../experiment/left-to-gate.ts";
 import { prepare } from "../../experiment/survival.ts";
 import type { Order, OrderCell } from "../../result/capacity/order.ts";
 import { aboutFile, commandText } from "../../result/command-text.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";

@@ -1,7 +1,7 @@
 import { group, groups, sum } from "d3-array";
 import { resizeOverrides } from "../../ask/lacking.ts";
-import { mergeOverrides, type Overrides } from "../../ask/overrides.ts";
 import { isScalingMinimum, type OrderItem } from "../../result/capacity/order.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { roundFigure } from "../../result/round-figure.ts";
 import { parametersOf } from "../../scenario/assumptions.ts";
 import { billOf } from "../../scenario/bill.ts";

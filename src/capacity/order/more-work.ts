@@ -1,7 +1,7 @@
 import { greatest } from "d3-array";
-import type { Overrides } from "../../ask/overrides.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { Order } from "../../result/capacity/order.ts";
+import type { Overrides } from "../../result/override-path.ts";
 import type { Headroom } from "../../result/parts/headroom.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
 import { roundFigure } from "../../result/round-figure.ts";

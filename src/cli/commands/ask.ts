@@ -126,7 +126,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     const { Interrupted } = await import("../../run/interrupted.ts");
     const { answer } = await import("../../ask/answer.ts");
     const { buildVersion } = await import("../../execute/build-version.ts");
-    const { mergeOverrides } = await import("../../ask/overrides.ts");
+    const { mergeOverrides } = await import("../../result/override-path.ts");
     const eventsMax = args.runs === undefined ? EVENTS : Number.POSITIVE_INFINITY;
     const trials = new Trials(setup, {
       version: buildVersion(),

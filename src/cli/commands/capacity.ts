@@ -1,7 +1,7 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
 import type { ExperimentSetup } from "../../ask/base-run.ts";
-import { mergeOverrides, overridesOf } from "../../ask/overrides.ts";
+import { overridesOf } from "../../ask/overrides.ts";
 import type { PricedMixes } from "../../capacity/mix/find-mix.ts";
 import type { SearchContext } from "../../capacity/trying.ts";
 import { buildVersion } from "../../execute/build-version.ts";
@@ -11,6 +11,7 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import { commandText, hongbao } from "../../result/command-text.ts";
 import { durationText } from "../../result/number-text.ts";
+import { mergeOverrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
@@ -115,7 +116,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { RUNS_MIN } = await import("../../capacity/search.ts");
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-capacity`);
   const where = whereOption(args, terminal.env);
-  const { goalsForQueues, withRequired } = await import("../../ask/goals.ts");
+  const { goalsForQueues, withRequired } = await import("../../experiment/goals.ts");
   const architecture = architectureOf(scenario);
   const added = architecture
     ? goalsForQueues(
@@ -300,7 +301,7 @@ async function endsOf(
   const [low, ...higher] = await loadPoints(input, sets, axes, corners);
   if (low === undefined)
     throw new InputError(`--vary: ${ranges.map(({ path }) => path).join(", ")} has no values`);
-  const { isRequired, withRequired } = await import("../../ask/goals.ts");
+  const { isRequired, withRequired } = await import("../../experiment/goals.ts");
   const first = withRequired(low.scenario);
   if (!isRequired(first))
     throw new InputError(

@@ -1,7 +1,7 @@
 import { causesOfRun } from "../../../src/ask/causes-of-run.ts";
 import { curesOfRun } from "../../../src/ask/cures-of-run.ts";
-import { withGoals } from "../../../src/ask/goals.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
+import { withGoals } from "../../../src/experiment/goals.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { windowOf } from "../../../src/ask/base-run.ts";
-import { withGoals } from "../../../src/ask/goals.ts";
 import { memoryStore } from "../../../src/ask/memory-store.ts";
 import { Trials } from "../../../src/ask/trials.ts";
 import type { Executor } from "../../../src/execute/executor.ts";
+import { withGoals } from "../../../src/experiment/goals.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { ratio, runOf } from "../../capacity/made-up.ts";

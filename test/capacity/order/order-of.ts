@@ -1,9 +1,9 @@
-import { withRequired } from "../../../src/ask/goals.ts";
 import { memoryStore } from "../../../src/ask/memory-store.ts";
 import { Trials } from "../../../src/ask/trials.ts";
 import { findOrder } from "../../../src/capacity/order/find-order.ts";
 import { inProcess } from "../../../src/execute/in-process.ts";
 import type { Window } from "../../../src/execute/task.ts";
+import { withRequired } from "../../../src/experiment/goals.ts";
 import { type Order, orderSchema, type Purpose } from "../../../src/result/capacity/order.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
