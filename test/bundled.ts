@@ -28,7 +28,8 @@ export default async function bundleForTests(): Promise<void> {
       ...THREADS.map((module) => [basename(module), compiled(module)]),
     ]),
     platform: "node",
-    external: (id) => !id.startsWith(".") && !isAbsolute(id),
+    // The bundler brings its own helpers.
+    external: (id) => !id.startsWith(".") && !isAbsolute(id) && !id.includes("@oxc-project/runtime"),
     output: {
       dir: BUNDLE,
       minify: false,
