@@ -1,5 +1,6 @@
 import { attemptSeries } from "../attempt-series.ts";
 import { unitOf } from "../csv/header.ts";
+import { lastPartWindow } from "../last-window.ts";
 import { nearest } from "../nearest.ts";
 import type { Result, Step } from "../result.ts";
 import { stepsOf } from "../steps.ts";
@@ -311,11 +312,21 @@ function partFigure(result: Result, whose: string, what: string, name: string): 
     const path = isWhole || named.length > 1 ? null : `parts.${family}.${named[0]}.${metric}`;
     const figure = levelFigure(
       { name, whose, what: metric, path, unit: unitOf(metric), windows },
-      all.length > 1 ? meanOf(all) : (all[0] ?? []),
+      withoutDiluted(result, metric, all.length > 1 ? meanOf(all) : (all[0] ?? [])),
     );
     return metric === "coresUtilisation" ? { ...figure, cores: coresOf(scenario.resolved, own) } : figure;
   }
   return undefined;
+}
+
+/** If the traffic ends within a window, its loads and rates are those of a partly idle system. A run may have no other window. */
+function withoutDiluted(result: Result, metric: string, values: Values): Values {
+  const { clock, series } = result;
+  const next = lastPartWindow(result) + 1;
+  const isCut = next > 0 && series.fromMs + next * series.partWindowMs < clock.toMs;
+  return isCut && /(utilisation|rps)$/i.test(metric)
+    ? values.map((value, w) => (w === next ? null : value))
+    : values;
 }
 
 interface ServiceSize {
