@@ -1,5 +1,5 @@
 /** Whether a system goes on while a part stays broken. The gate, the survey, limits and orders all ask here. */
-import { greatest, max, sum } from "d3-array";
+import { greatest, max, mean, sum } from "d3-array";
 import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { GOAL_STATES, NOTABLE_LOSS } from "../result/ask/failures.ts";
 import type { Figure } from "../result/figures/figure.ts";
@@ -7,6 +7,7 @@ import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { stuckQueues } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
+import type { Span } from "../result/span.ts";
 import { isBeyondLimit, isMissed, verdictOn } from "../run/goals.ts";
 import { queueBehind } from "../run/settling/waits.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
@@ -21,7 +22,7 @@ import { FAILURE_MS } from "./timing.ts";
 import { counterId } from "./window-goals.ts";
 
 /**
- * What earns a longer run. `screen`: a doubt, until the file's traffic ends; it serves searches. `survey`: any doubt, and any wait that grows.
+ * What earns a longer run. `screen`: a doubt, until the file's traffic ends; it serves searches. `survey`: any doubt, and any wait that may grow.
  * `gate`: also a goal with too few samples.
  */
 export type Depth = "screen" | "survey" | "gate";
@@ -113,9 +114,10 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
     return (before.value ?? 1) - (reading.value ?? 0) >= NOTABLE_LOSS;
   });
   const found = survivalOf(runs, experiment, own, run, usual);
-  const wantsMore = own.some(({ goesOn, doubt, isGrowing, isThin }) => {
+  const wantsMore = own.some(({ goal, goesOn, doubt, isGrowing, isThin }) => {
     if (depth === "screen") return goesOn && doubt !== undefined && !isBeyondFile;
-    return goesOn && (doubt !== undefined || isGrowing || (isThin && depth === "gate"));
+    const mayGrow = isGrowing || isNearlyFull(run.result, queueBehind(goal), experiment.judged);
+    return goesOn && (doubt !== undefined || mayGrow || (isThin && depth === "gate"));
   });
   const longer = found.state !== "missed" && wantsMore ? experiment.longer() : undefined;
   return longer === undefined ? found : follow(runs, longer, depth);
@@ -205,6 +207,14 @@ function decidingGoals(readings: readonly Reading[]): Reading[] {
 
 /** A wait that grows by this share of the time earns a longer run, even if that may be chance. */
 const GROWING = 0.01;
+
+/** Consumers that are busy for this share of the time may be too few, although chance hides the growth of their backlog for minutes. */
+const NEARLY_FULL = 0.93;
+
+function isNearlyFull({ series }: Result, queue: string, { fromMs, toMs }: Span): boolean {
+  const [first, last] = [fromMs, toMs].map((ms) => Math.floor((ms - series.fromMs) / series.partWindowMs));
+  return (mean(series.parts.queues?.[queue]?.utilisation?.slice(first, last) ?? []) ?? 0) >= NEARLY_FULL;
+}
 
 type Reading = ReturnType<typeof readingOf>;
 
