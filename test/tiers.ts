@@ -162,13 +162,23 @@ export const LONG_TIER = [...WITH_PROGRAMS, ...SEARCHES, ...SLOW].map((name) => 
 
 /** The rough time of the longest files [s], from the list that a tier prints. It decides only the order of files, and their parts. */
 const SECONDS: Readonly<Record<string, number>> = {
-  "cases/long-1": 300,
-  "cases/long-2": 300,
-  "cases/long-3": 300,
-  "cases/long-4": 300,
+  "cases/long-1": 270,
+  "cases/long-2": 330,
+  "cases/long-3": 240,
+  "cases/long-4": 230,
   "manual/outputs": 300,
-  "cases/random-systems": 150,
+  "cases/random-systems": 130,
+  "catastrophes/every-figure": 100,
+  "experiment/verdicts": 90,
+  "places/verdicts": 65,
+  "open/page": 45,
+  "scenario/outages": 40,
+  "open/kept-work": 35,
+  "catastrophes/checks": 35,
+  "limits/capacity-and-compare": 35,
+  "cli/interrupt": 30,
+  "ask/edge/partner-storm": 30,
 };
-const USUAL_SECONDS = 5;
+const USUAL_SECONDS = 6;
 
 export const secondsOf = (name: string): number => SECONDS[name] ?? USUAL_SECONDS;
