@@ -3,9 +3,7 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSyn
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { main } from "../../src/cli/main.ts";
 import { ROOT } from "../house/sources.ts";
-import { fakeTerminal } from "./fake-terminal.ts";
 
 /** Four seconds of a smaller architecture, with a fault so that every part of the output is filled. */
 const SCENARIO = `version: 1
@@ -59,9 +57,9 @@ await pool.close();`;
 let folder = "";
 let here: Record<Name, string[]>;
 
-beforeAll(async () => {
+beforeAll(() => {
   folder = mkdtempSync(join(tmpdir(), "hongbao-bytes-"));
-  here = await inThisProcess("here");
+  here = inAnotherProcess("here", NAMES, 1);
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -97,24 +95,7 @@ function writtenIn(place: string, names: readonly Name[], printed: readonly stri
   >;
 }
 
-/** Runs all commands in a folder of their own, in this process. */
-async function inThisProcess(place: string) {
-  const before = process.cwd();
-  process.chdir(folderWithScenario(place));
-  try {
-    const printed: string[] = [];
-    for (const words of wordsFor(1, NAMES)) {
-      const terminal = fakeTerminal();
-      expect(await main(words, terminal), terminal.printed.stderr).toBe(0);
-      printed.push(terminal.printed.stdout);
-    }
-    return writtenIn(place, NAMES, printed);
-  } finally {
-    process.chdir(before);
-  }
-}
-
-/** Runs commands in a process and a folder of their own. */
+/** Runs commands in a process and a folder of their own. All use the same build, because a report contains functions as text. */
 function inAnotherProcess(
   place: string,
   names: readonly Name[],
