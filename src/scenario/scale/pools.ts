@@ -1,7 +1,7 @@
 /** How small a simulated pool of threads, cores or connections may be. Each function named `of…` returns limits on the k of a scale 1/k. */
 import type { Scenario } from "../scenario.ts";
 
-const freeShare = (load: number): number => 1 - Math.min(0.95, load);
+export const freeShare = (load: number): number => 1 - Math.min(0.95, load);
 
 /** Free places that a pool needs, in standard deviations of the places in use: if further requests wait, and if they are rejected. */
 const SPARE_MIN = 1.5;

@@ -8,6 +8,7 @@ import type { Scenario } from "../scenario.ts";
 import { groupCount } from "../services/shards.ts";
 import { type ServiceSpec, serverCount, serviceOf } from "../services/work.ts";
 import {
+  freeShare,
   hasSpare,
   NOTICED,
   placesFor,
@@ -70,7 +71,7 @@ function ofServers(service: ServiceSpec, servers: number, part: PartLoad, goalMs
   if (threads !== "none" && !hasSpare(threads, load)) return [1];
   const ofWhole = servers / WHOLE_MIN;
   if (hasLimitsOfEachServer(service) || (threads !== "none" && shards === 1)) return [ofWhole];
-  const slowedMs = longestWorkMs(part) / (1 - Math.min(0.95, busyCores(part) / part.cores));
+  const slowedMs = longestWorkMs(part) / freeShare(busyCores(part) / part.cores);
   return [
     Math.max(ofWhole, (servers * NOTICED * goalMs) / slowedMs),
     ...(threads === "none" ? [] : [(servers * threads) / placesFor(load)]),
