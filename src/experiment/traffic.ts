@@ -64,12 +64,16 @@ function cutRound(round: Round, endMs: number): Round {
 
 /** Makes a short run longer. Traffic that ends with the run goes on at its last rate. */
 export function lastingUntil(runs: Runs, toMs: number): Overrides {
-  const endMs = (runs.scenarioAt([]) as Scenario).run.to;
+  const short = runs.scenarioAt([]) as Scenario;
+  const endMs = short.run.to;
   if (toMs <= endMs) return [];
   const longer = `run.to=${secondsText(toMs)}`;
   const scenario = runs.scenarioAt([longer]) as Scenario;
+  const shortCurves = new Map(curvesOf(short.traffic));
   const traffic = curvesOf(scenario.traffic).flatMap(([name, { background, measured = [], rounds }]) => {
-    const ends = [...background, ...measured].map(({ to }) => to).concat(rounds.map(endOfRound));
+    // A rate without `to` has grown with the run already.
+    const fixed = background.filter(({ to }, i) => to === shortCurves.get(name)?.background[i]?.to);
+    const ends = [...fixed, ...measured].map(({ to }) => to).concat(rounds.map(endOfRound));
     const lastMs = ends.reduce((last, ms) => Math.max(last, ms), 0);
     if (lastMs < endMs || lastMs >= toMs) return [];
     const key = `traffic.${name}.background`;

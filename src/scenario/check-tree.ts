@@ -23,6 +23,7 @@ import { withCallsToShards } from "./services/calls-to-shards.ts";
 import { type Clock, DEFAULT_CLOCK, parseDateTime, parseMoment } from "./units/clock.ts";
 import { isQuantity } from "./units/unit.ts";
 import { parseZone } from "./units/zone.ts";
+import { withWholeRun } from "./whole-run.ts";
 
 type CheckOutcome = { scenario: AnyScenario } | { problems: Problem[] };
 
@@ -35,13 +36,14 @@ export function checkTree(
   written: SourceNode,
   unread: readonly (readonly PropertyKey[])[] = [],
 ): CheckOutcome {
-  const tree = withUsualSpellings(written);
+  const clock = clockOf(written);
+  const tree = withWholeRun(withUsualSpellings(written), clock);
   const file = plainValue(tree);
   const reserved = [...inheritedNames(file), ...namesOfDatabases(file)];
   if (reserved.length > 0) return { problems: reserved.map((finding) => findingProblem(finding, tree)) };
   const schema = schemaOf(tree);
   // zod would compile a parser for each part of the schema, which takes longer than parsing some files without them.
-  const reading: TextContext = { clock: clockOf(tree), jitless: true };
+  const reading: TextContext = { clock, jitless: true };
   const parsed = schema.safeParse(file, reading);
   if (parsed.success) {
     const scenario = byKind<AnyScenario, AnyScenario>(parsed.data, {

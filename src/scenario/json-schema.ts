@@ -77,7 +77,7 @@ function describeLeaf(zodSchema: z.core.$ZodType, jsonSchema: Schema): void {
 
 /** Lets a file that extends another omit any key, give only the id of a list's element, and remove keys with null. */
 function extensible(generated: Schema): Schema {
-  const { shorthand, ...schema } = withFallback(generated);
+  const { shorthand, ...schema } = withFallback(withoutFilled(generated));
   if (typeof shorthand === "string") {
     const { description, ...member } = (schema.properties as Schema)[shorthand] as Schema;
     return { description, anyOf: [member, extensible(schema)] };
@@ -101,6 +101,12 @@ function extensible(generated: Schema): Schema {
   result.patternProperties = OWN_MEMBERS;
   if (Array.isArray(schema.required)) result.required = identifying(schema.required, properties);
   return result;
+}
+
+/** Makes the keys optional that the loader fills in before it applies the schema. */
+function withoutFilled({ filled, ...schema }: Schema): Schema {
+  if (!Array.isArray(filled)) return schema;
+  return { ...schema, required: (schema.required as string[]).filter((key) => !filled.includes(key)) };
 }
 
 /** Makes the key that selects the kind of an object optional for the default kind. */

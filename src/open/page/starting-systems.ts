@@ -28,7 +28,7 @@ defaults: neutral
 run: {from: 2026-01-01 12:00, to: "12:05"}
 
 traffic:
-  visit: {background: [{from: "12:00", to: "12:05", rate: 100/s}]}
+  visit: {background: [{rate: 100/s}]}
 requests:
   visit: {does: [call: web]}
 services:

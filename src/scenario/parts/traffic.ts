@@ -173,11 +173,14 @@ const curve = (what: string, source: string) => z.strictObject(membersOf(what, s
 
 function membersOf(what: string, source: string) {
   const meta = (description: string): LeafMeta => ({ description, mark: "assumed", source });
-  const background = z.strictObject({
-    from: momentLeaf(meta("Start of a steady rate")),
-    to: momentLeaf(meta("End of a steady rate")),
-    rate: quantity(rate, meta(`Steady rate of ${what}`)),
-  });
+  const background = z
+    .strictObject({
+      from: momentLeaf(meta("Start of a steady rate")),
+      to: momentLeaf(meta("End of a steady rate")),
+      rate: quantity(rate, meta(`Steady rate of ${what}`)),
+    })
+    // `withWholeRun` adds the times that a file omits.
+    .meta({ filled: ["from", "to"] });
   const frame = z.strictObject({
     after: quantity(duration, meta("Time of a keyframe, from the start of its round")),
     rate: quantity(rate, meta(`Rate of ${what} at this keyframe`)),

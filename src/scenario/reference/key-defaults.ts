@@ -79,6 +79,12 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   routes: {
     gala: "between any two regions, their lines in the order written, then detours through third regions",
   },
+  ...Object.fromEntries(
+    ["shake", "send", NAMED].flatMap((step) => [
+      [`traffic.${step}.background[].from`, { gala: "the start of the run" }],
+      [`traffic.${step}.background[].to`, { gala: "the end of the run" }],
+    ]),
+  ),
   "traffic.NAME.batch": { gala: "1" },
   "packets.release.pace.kind": { gala: "`even`" },
   "client.timeout.wifi": { gala: `\`12s\`, ${TIMEOUT}` },

@@ -36,10 +36,7 @@ function addUsedPart(
 }
 
 function addUsers(file: EditedText, name: string, home: string | undefined): void {
-  const [other = ""] = file.keys("traffic");
-  const first = file.value(["traffic", other, "background", 0]);
-  const { from = "0s", to = file.value(["run", "to"]) ?? "1h" } = isJsonRecord(first) ? first : {};
-  file.set(["traffic", name], { background: [{ from, to, rate: NEW_RATE }] });
+  file.set(["traffic", name], { background: [{ rate: NEW_RATE }] });
   const step = home === undefined ? { logic: "1ms" } : { call: ownWork(file, home, name) };
   file.set(["requests", name], { does: [step] });
 }
