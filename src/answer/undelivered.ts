@@ -4,6 +4,7 @@ import { moneyText } from "../result/number-text.ts";
 import { roundedCountText } from "../result/people-text.ts";
 import type { Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
+import { countIn } from "./form/cells.ts";
 
 /** Queues of the gala. */
 const BUILT_IN = ["wallet", "lists", "orders", "avatars"];
@@ -35,7 +36,7 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
     .sort((a, b) => b.left.value - a.left.value);
   if (most === undefined) return undefined;
   const [noun, verb] = most.left.value === 1 ? ["message", "was"] : ["messages", "were"];
-  return msg`${withText(most.left, roundedCountText)} ${noun} in the queue ${{ name: most.queue }} ${verb} ${lossWords(result, most.queue) ?? "still not handled"}`;
+  return msg`${countIn(result, most.left, roundedCountText)} ${noun} in the queue ${{ name: most.queue }} ${verb} ${lossWords(result, most.queue) ?? "still not handled"}`;
 }
 
 /** What became of the unprocessed messages of a queue; undefined if some still wait. */

@@ -22,12 +22,28 @@ export const maxSeedDifference = (count: number, k = 1): number => SIGMAS * Math
 /** At a coarse scale, shares are within this of those at a nine times finer scale: `test/study/scale.study.ts`. */
 export const SCALE_ERROR = 0.013;
 
+/** The first multiple of a step that is within a distance of the value, or else the value. */
+const roundedWithin = (value: number, distance: number, steps: readonly number[]): number =>
+  steps
+    .map((step) => Number((step * Math.round(value / step)).toPrecision(3)))
+    .find((near) => Math.abs(near - value) <= distance) ?? value;
+
 /** The roundest number within a tenth of the value: 50,000 for 53,300, 2.5 million for 2,630,000. */
 export function approximate(value: number): number {
   const size = 10 ** Math.ceil(Math.log10(Math.abs(value)));
-  const steps = [size, size / 2, size / 10, size / 20, size / 100];
-  const round = steps.map((step) => Number((step * Math.round(value / step)).toPrecision(3)));
-  return round.find((near) => Math.abs(near - value) <= TENTH * Math.abs(value)) ?? value;
+  return roundedWithin(value, TENTH * Math.abs(value), [size, size / 2, size / 10, size / 20, size / 100]);
+}
+
+/**
+ * A scaled count without the digits that its samples do not carry: 100,000 for 110,240 at 1/1060. A count of n simulated events has a relative
+ * error of about 1/sqrt(n). The result is the roundest number within twice this error, and has at least one digit.
+ *
+ * @param k the scale, 1/k. Counts at 1/1 stay as they are.
+ */
+export function significantCount(count: number, k: number): number {
+  if (k <= 1 || count <= 0) return count;
+  const unit = 10 ** Math.floor(Math.log10(count));
+  return roundedWithin(count, 2 * Math.sqrt(k * count), [unit, unit / 2, unit / 10]);
 }
 
 /** Whether a count is larger than another one beyond chance. */

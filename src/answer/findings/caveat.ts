@@ -7,6 +7,7 @@ import { constant, minus, msg, plainText, type Sentence, sumAt, withText } from 
 import { durationText } from "../../result/number-text.ts";
 import { BUSY, FULL, hasServiceAbove } from "../../result/parts/part-loads.ts";
 import { repeatedMessages } from "../../result/people-of.ts";
+import { roundedCountText } from "../../result/people-text.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { coreStepsOf, hasPackets, stepsOfBudget } from "../../result/steps.ts";
@@ -14,9 +15,10 @@ import { unansweredRequests } from "../../result/unanswered.ts";
 import { failuresOf, optionalCalls } from "../first/gone-without.ts";
 import { mostReduced } from "../first/left-out.ts";
 import { requestNoun } from "../first/words.ts";
+import { countIn } from "../form/cells.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
-import { count, partOf } from "./count-text.ts";
+import { partOf } from "./count-text.ts";
 import { cutOffText } from "./cut-off.ts";
 import { endOfFault } from "./harm-at-time.ts";
 import { idleFaultText } from "./idle-fault.ts";
@@ -116,7 +118,7 @@ function recognisedText(result: Result): Sentence | undefined {
   );
   return queue === undefined
     ? undefined
-    : msg`the simulation assumes that ${{ name: calledBy(queue) }} recognises ${count(copiesIn(queue))} repeated messages from the queue ${{ name: queue }}`;
+    : msg`the simulation assumes that ${{ name: calledBy(queue) }} recognises ${countIn(result, copiesIn(queue), roundedCountText)} repeated messages from the queue ${{ name: queue }}`;
 }
 
 /** Many messages of one of the scenario's own queues that were handled twice. */

@@ -18,6 +18,7 @@ import { type JsonRecord, scenarioList, textMember } from "../../result/resolved
 import type { Goal, Incident, Result, Step } from "../../result/result.ts";
 import { coreStepsOf, customStep, hasPackets, stepsOf, stepsOfBudget } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
+import { countIn } from "../form/cells.ts";
 import { calledFault, faultId } from "./fault-words.ts";
 import { budgetNumber, partText, since, whenText } from "./goal-scope.ts";
 import { familyWord, partLabel, requestNoun } from "./words.ts";
@@ -386,9 +387,9 @@ function withLost(context: GoalContext): Sentence | undefined {
   const lost = sumAt(context.result, "books", textMember(context.budget, "queue"), "missing");
   const late = sumAt(context.result, "books", textMember(context.budget, "queue"), "late");
   if (lost.value > 0 && context.goal.isKept === false && context.goal.text.includes(LOST_COUNTS))
-    return msg`${withText(lost, roundedCountText)} ${lost.value === 1 ? "was" : "were"} lost${late.value > lost.value ? msg`, and ${withText(late, roundedCountText)} were late` : []}`;
+    return msg`${countIn(context.result, lost, roundedCountText)} ${lost.value === 1 ? "was" : "were"} lost${late.value > lost.value ? msg`, and ${countIn(context.result, late, roundedCountText)} were late` : []}`;
   return lost.value > 0 && context.goal.isKept === true
-    ? msg`${figureOf(context)}, apart from ${withText(lost, roundedCountText)} that were lost`
+    ? msg`${figureOf(context)}, apart from ${countIn(context.result, lost, roundedCountText)} that were lost`
     : undefined;
 }
 

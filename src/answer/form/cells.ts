@@ -3,10 +3,18 @@ import { durationText, percentText } from "../../result/number-text.ts";
 import { countWithDigits } from "../../result/people-text.ts";
 import type { ReportCell } from "../../result/report-table.ts";
 import type { Result } from "../../result/result.ts";
+import { significantCount } from "../../result/significance.ts";
 
-/** A count with three digits. At a coarse scale, the third one would be chance. */
-export const countIn = ({ scale }: Result, count: SourcedNumber): FormattedNumber =>
-  withText(count, (value) => countWithDigits(value, scale.k > 1 ? 2 : 3));
+/**
+ * A count of requests or messages, with the digits that its samples carry. Not for parts, faults or goals, which are not scaled.
+ *
+ * @param text default: three digits at 1/1, and at most two at a coarser scale
+ */
+export const countIn = (
+  { scale: { k } }: Result,
+  count: SourcedNumber,
+  text = (value: number): string => countWithDigits(value, k > 1 ? 2 : 3),
+): FormattedNumber => withText(count, (value) => text(significantCount(value, k)));
 
 export const percent = (share: SourcedNumber): FormattedNumber =>
   withText(share, (value) => percentText(value, 2));

@@ -1,10 +1,11 @@
 import { constant, maxAt, msg, type Sentence, sumAt } from "../../result/message.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
+import { count } from "../findings/count-text.ts";
 import { harmAtTimeOf } from "../findings/harm-at-time.ts";
 import { failoverText } from "../first/failover-text.ts";
 import type { FaultGroup } from "../first/fault-groups.ts";
-import { countIn, lasting } from "./cells.ts";
+import { lasting } from "./cells.ts";
 import { faultHarmsOf } from "./fault-harms.ts";
 import { hasReplicaFault, hits, maskingOf, queueLagOf, reroutingOf } from "./reactions.ts";
 
@@ -102,9 +103,9 @@ function queueLag(result: Result, fault: FaultGroup): Effect[] {
 function users(result: Result, fault: FaultGroup): Effect[] {
   return faultHarmsOf(result)
     .filter(({ faults }) => faults.at(-1)?.places[0] === fault.places[0])
-    .map(({ faults, count, what }) => {
+    .map(({ faults, count: harmed, what }) => {
       const shared =
-        faults.length > 1 ? msg`, during ${countIn(result, constant(faults.length))} overlapping faults` : [];
-      return { event: "users", text: msg`${count} ${what}${shared}` };
+        faults.length > 1 ? msg`, during ${count(constant(faults.length))} overlapping faults` : [];
+      return { event: "users", text: msg`${harmed} ${what}${shared}` };
     });
 }

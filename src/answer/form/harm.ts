@@ -12,10 +12,12 @@ import {
   type SourcedNumber,
   sumAt,
   times,
+  withText,
   withTimeText,
 } from "../../result/message.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/people-of.ts";
+import { roundedCountText } from "../../result/people-text.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets, usedSteps } from "../../result/steps.ts";
@@ -88,7 +90,7 @@ const isFew = ({ scale: { k } }: Result, { value }: SourcedNumber): boolean =>
 
 export const harmCount = (result: Result, count: SourcedNumber): Sentence =>
   isFew(result, count)
-    ? msg`fewer than ${countIn(result, times(constant(REPORTED_MIN), sumAt(result, "scale", "k")))}`
+    ? msg`fewer than ${withText(times(constant(REPORTED_MIN), sumAt(result, "scale", "k")), roundedCountText)}`
     : [countIn(result, count)];
 
 /** What users lose without an answer, if the scenario has a word for it. */

@@ -5,6 +5,7 @@ import { LOSS_SHARES } from "../../result/losses.ts";
 import { countText, durationText, moneyText, percentText, rateText } from "../../result/number-text.ts";
 import { hasScaling } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
+import { significantCount } from "../../result/significance.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { clip, clipMiddle } from "../../result/terminal-text.ts";
 import { timesOf, timeText } from "../first/at-servers.ts";
@@ -19,6 +20,12 @@ export const totalsOf = (result: Result): string[] => [
   ...staleness(result),
   ...billLines(result.costs, hasScaling(result)),
 ];
+
+/** Writes the counts of a run with the digits that their samples carry. */
+const counterAt =
+  ({ k }: Result["scale"]) =>
+  (count: number): string =>
+    countText(significantCount(count, k));
 
 /** The share of calls that the cache of each caller answered. */
 function cacheHits({ series }: Result): string[] {
@@ -44,18 +51,19 @@ function atServers(result: Result): string[] {
   return [`Server-side latency (p50, p99)${of}: ${times.join("; ")}`];
 }
 
-function moneyLines({ money, books, headline: of, clock }: Result): string[] {
-  const packets = `${countText(of.packetsWon)} won, ${countText(of.packetsSent)} sent, ${countText(of.packetsReceived)} received`;
+function moneyLines({ money, books, headline: of, clock, scale }: Result): string[] {
+  const counted = counterAt(scale);
+  const packets = `${counted(of.packetsWon)} won, ${counted(of.packetsSent)} sent, ${counted(of.packetsReceived)} received`;
   const right =
     money.rightAgainAtMs === null
       ? "not right by the end"
       : money.rightAgainAtMs === 0
         ? "right all the time"
         : `right again at ${timeOfDay(clock.start, money.rightAgainAtMs)}`;
-  const credits = `late ${countText(money.lateCredits)}, missing ${countText(money.missingCredits)}, repaired ${countText(money.repaired)}`;
+  const credits = `late ${counted(money.lateCredits)}, missing ${counted(money.missingCredits)}, repaired ${counted(money.repaired)}`;
   const { writtenTwice = 0, takenBack = 0 } = books?.wallet ?? {};
   const twice =
-    writtenTwice === 0 ? "" : `; ${countText(writtenTwice)} paid twice, ${countText(takenBack)} taken back`;
+    writtenTwice === 0 ? "" : `; ${counted(writtenTwice)} paid twice, ${counted(takenBack)} taken back`;
   // Packets are counted without the warm-up, but the ledger includes it.
   const openedFen = money.openedFen - (money.warmUpFen ?? 0);
   return [`Packets: ${packets}; ${moneyText(openedFen)} opened`, `Money: ${right}; ${credits}${twice}`];
@@ -64,28 +72,32 @@ function moneyLines({ money, books, headline: of, clock }: Result): string[] {
 /** The results of the scenario's own items, and of the messages in its queues. */
 function ownLines(result: Result): string[] {
   const { items = {}, books = {}, clock } = result;
+  const counted = counterAt(result.scale);
   const ofItems = Object.entries(items).flatMap(([name, of]) => {
     if (of.taken === 0) return [];
     const soldOut = of.soldOutAtMs === null ? "" : `; sold out at ${timeOfDay(clock.start, of.soldOutAtMs)}`;
-    const twice = of.twice === 0 ? "" : `; ${countText(of.twice)} done twice`;
+    const twice = of.twice === 0 ? "" : `; ${counted(of.twice)} done twice`;
+    // The stock, and not chance, decides how much is kept of an item that sells out.
+    const ofStock = of.soldOutAtMs === null ? counted : countText;
     return [
-      `${name}: ${countText(of.taken)} taken, ${countText(of.kept)} kept, ${countText(of.lapsed)} lapsed${soldOut}${twice}`,
+      `${name}: ${ofStock(of.taken)} taken, ${ofStock(of.kept)} kept, ${counted(of.lapsed)} lapsed${soldOut}${twice}`,
     ];
   });
   const ofQueues = Object.entries(books).flatMap(([name, of]) => {
     return of.published === 0
       ? []
       : [
-          `${name}: ${countText(of.published)} messages, ${countText(of.late)} late, ${countText(of.missing)} missing`,
+          `${name}: ${counted(of.published)} messages, ${counted(of.late)} late, ${counted(of.missing)} missing`,
         ];
   });
   return [...ofItems, ...ofQueues].map((line) => clip(line));
 }
 
 /** Errors that are left at the end of the run, in yuan and in records of each book. */
-function remainingErrors({ money, books = {} }: Result): string[] {
+function remainingErrors({ money, books = {}, scale }: Result): string[] {
+  const counted = counterAt(scale);
   const missing = Object.entries(books).flatMap(([book, of]) =>
-    of.missing > 0 ? [`${book} ${countText(of.missing)}`] : [],
+    of.missing > 0 ? [`${book} ${counted(of.missing)}`] : [],
   );
   const excessFen = books.wallet?.excessFen ?? 0;
   const errors = [
@@ -96,10 +108,11 @@ function remainingErrors({ money, books = {} }: Result): string[] {
   return errors.length > 0 ? [clip(`Still wrong: ${errors.join("; ")}`)] : [];
 }
 
-function load({ headline: of, clock }: Result): string[] {
+function load({ headline: of, clock, scale }: Result): string[] {
   if (of.shakes === 0) return [];
+  const counted = counterAt(scale);
   const peak = `${rateText(of.peakSecondRps)} at ${timeOfDay(clock.start, of.peakSecondAtMs)}`;
-  const lines = [`${countText(of.shakes)} shakes, peak ${peak}, best minute ${countText(of.bestMinute)}`];
+  const lines = [`${counted(of.shakes)} shakes, peak ${peak}, best minute ${counted(of.bestMinute)}`];
   const { mean, min, max } = of.accessLoadRps;
   if (mean !== null && min !== null && max !== null)
     lines.push(
@@ -108,10 +121,11 @@ function load({ headline: of, clock }: Result): string[] {
   return lines;
 }
 
-function staleness({ staleness: of, caches }: Result): string[] {
+function staleness({ staleness: of, caches, scale }: Result): string[] {
+  const counted = counterAt(scale);
   const { hedgedReads = 0, hedgesWon = 0 } = of;
   const hedged =
-    hedgedReads === 0 ? [] : [`Hedged reads: ${countText(hedgedReads)},  ${countText(hedgesWon)} won`];
+    hedgedReads === 0 ? [] : [`Hedged reads: ${counted(hedgedReads)},  ${counted(hedgesWon)} won`];
   if (of.staleReads === 0) return hedged;
   const age = of.ageMs.p99 === null ? "" : `, p99 ${durationText(of.ageMs.p99)} old`;
   // Most pages come from caches. So the share of stale pages is far smaller than the share of stale reads from copies.
@@ -120,7 +134,7 @@ function staleness({ staleness: of, caches }: Result): string[] {
       ? of.reads
       : caches.hits + caches.backupHits + caches.sharedReads + caches.databaseReads;
   return [
-    `Stale pages: ${percentText(of.staleReads / Math.max(pages, of.reads))} of ${countText(Math.max(pages, of.reads))}${age}`,
+    `Stale pages: ${percentText(of.staleReads / Math.max(pages, of.reads))} of ${counted(Math.max(pages, of.reads))}${age}`,
     ...hedged,
   ];
 }

@@ -1,11 +1,12 @@
 import { max, min } from "d3-array";
 import { REPORTED_MIN } from "../../../result/loss-windows.ts";
-import { msg, sumAt, withText } from "../../../result/message.ts";
+import { msg, sumAt } from "../../../result/message.ts";
 import { countText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import { failuresOf, optionalCalls } from "../../first/gone-without.ts";
 import { serviceMissing } from "../../first/left-out.ts";
+import { countIn } from "../../form/cells.ts";
 import { TENTH } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { moment, sinceFault, startOf, windowAt } from "./moment.ts";
@@ -32,7 +33,8 @@ export function answeredWithout(result: Result): Moment[] {
     // Single calls may fail long before any user notices.
     const at = start.value + partWindowMs <= noticed.value ? noticed : start;
     const text = msg`${{ name: call.caller }} answers without ${{ name: call.to }}`;
-    const many = serviceMissing(result) === undefined ? [] : msg`${withText(degraded, countText)} requests`;
+    const many =
+      serviceMissing(result) === undefined ? [] : msg`${countIn(result, degraded, countText)} requests`;
     return [moment(result, at, "fallback", text, many, call.caller)];
   });
 }

@@ -5,12 +5,13 @@ import { LOSS_SHARES } from "../../../result/losses.ts";
 import { minus, msg, type SourcedNumber, sumAt, withText, withTimeText } from "../../../result/message.ts";
 import { countText, durationText, percentText } from "../../../result/number-text.ts";
 import { repeatedMessages } from "../../../result/people-of.ts";
-import { approximateCountText } from "../../../result/people-text.ts";
+import { approximateCountText, roundedCountText } from "../../../result/people-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
 import { unansweredForChart } from "../../../result/unanswered.ts";
+import { countIn } from "../../form/cells.ts";
 import { lossWords, unprocessedMessages } from "../../undelivered.ts";
-import { count, inNumber } from "../count-text.ts";
+import { inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { isAfterTraffic } from "../outage.ts";
 import { GAP_MS } from "../outage-times.ts";
@@ -40,7 +41,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const isOver = hasEnded || isQuiet(result, troubled, last, at.value);
   const waiting = sumAt(result, "totals", "*", "inFlight");
   const isWaiting = last === windows.at(-1) && waiting.value / result.scale.k >= REPORTED_MIN;
-  const text = msg`The run ends while ${withText(waiting, countText)} requests still wait for an answer`;
+  const text = msg`The run ends while ${countIn(result, waiting, countText)} requests still wait for an answer`;
   const stillWaiting = [moment(result, sumAt(result, "clock", "endedMs"), "unrecovered", text)];
   // Waiting requests count as lost in the last window, although none of them has failed.
   if (isWaiting && 2 * waiting.value >= last.lost) return stillWaiting;
@@ -48,7 +49,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const crowd = sumAt(result, "series", "steps", "*", "inFlight", windowAt(result, clock.toMs) - 1);
   // Some requests are in flight at any time.
   if (isLater && Math.abs(crowd.value - lost.count.value) <= lost.count.value / 2) {
-    const waits = msg`The traffic ends while ${count(crowd)} requests still wait for an answer`;
+    const waits = msg`The traffic ends while ${countIn(result, crowd, roundedCountText)} requests still wait for an answer`;
     return [moment(result, sumAt(result, "clock", "toMs"), "unrecovered", waits)];
   }
   if (!isLater && (lost?.isOpenEnded === true || (troubled.some(hasTrafficEnd) && !isOver)))
@@ -79,7 +80,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   if (isNearlyAll && hasTail) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];
     const which = tail.value >= LOSS_SHARES.nearlyAll ? "Nearly all" : "Most";
-    const more = msg`${count(since)} more ${since.value === 1 ? "goes" : "go"} unanswered until ${withTimeText(result, at)}`;
+    const more = msg`${countIn(result, since, roundedCountText)} more ${since.value === 1 ? "goes" : "go"} unanswered until ${withTimeText(result, at)}`;
     return tail.value > LOSS_SHARES.most
       ? [moment(result, main, "recovery", msg`${which} requests are answered again; ${more}`)]
       : [moment(result, at, "recovery", ["Nearly all requests are answered again"])];
@@ -105,7 +106,7 @@ function stillFailing(result: Result, lost: Trouble["lost"]): Moment {
   const later = since && lostBetween(result, since.value, end.value);
   const text =
     since && later?.value
-      ? msg`The traffic ends; ${count(later)} more ${inNumber(later, ["requests"])} went unanswered since ${withTimeText(result, since)}`
+      ? msg`The traffic ends; ${countIn(result, later, roundedCountText)} more ${inNumber(later, ["requests"])} went unanswered since ${withTimeText(result, since)}`
       : ["The traffic ends while requests still fail"];
   return moment(result, end, "unrecovered", text);
 }
@@ -188,14 +189,14 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     const lost = left.value > 0 ? lossWords(result, queue) : undefined;
     const state =
       lost !== undefined || missing.value > 0
-        ? msg`${count(left)} ${noun} in the queue ${name} ${verb} ${lost ?? "still not handled"}`
+        ? msg`${countIn(result, left, roundedCountText)} ${noun} in the queue ${name} ${verb} ${lost ?? "still not handled"}`
         : repeatedMessages(result, queue).value > 0
           ? msg`some messages in the queue ${name} were handled twice`
           : msg`not all records of ${name} are right`;
     return moment(result, endedMs, "unrecovered", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
-  const came = msg`${withText(late, approximateCountText)} came late`;
+  const came = msg`${countIn(result, late, approximateCountText)} came late`;
   const text =
     right.value > result.clock.toMs
       ? msg`The queue ${name} catches up only after the traffic has ended`

@@ -54,7 +54,7 @@ export function byHand(result: Result): Moment[] {
         ? []
         : msg` for ${withText(minus(sumAt(result, "timeline", i, "untilMs"), at), durationText)}`;
     const others =
-      i === door && keptOut.value > 0 ? msg`; ${withText(keptOut, countText)} were rejected` : [];
+      i === door && keptOut.value > 0 ? msg`; ${countIn(result, keptOut, countText)} were rejected` : [];
     return [moment(result, at, "operator", msg`${{ name: part }}, ${{ name: text }}${lasts}${others}`)];
   });
 }

@@ -21,6 +21,7 @@ import { scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import { faultsOf, inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
+import { countIn } from "../../form/cells.ts";
 import { inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { endOfFault } from "../harm-at-time.ts";
@@ -125,7 +126,7 @@ function fatesOf(result: Result, queue: string): Sentence[] {
   if (book === undefined || result.incidents?.filter(({ part }) => part === queue).length !== 1) return [];
   return FATES.flatMap(([count, what]) => {
     const figure = sumAt(result, "books", queue, count);
-    return figure.value === 0 ? [] : [msg`${withText(figure, roundedCountText)} ${what}`];
+    return figure.value === 0 ? [] : [msg`${countIn(result, figure, roundedCountText)} ${what}`];
   });
 }
 
@@ -142,7 +143,7 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
   const sum = (...path: Key[]) => places.map((i) => sumAt(result, "incidents", i, ...path)).reduce(plus);
   const effectText = (what: string, above: number, words: string): Sentence[] => {
     const count = sum("touched", what);
-    return count.value > above ? [msg`${withText(count, approximateCountText)} ${words}`] : [];
+    return count.value > above ? [msg`${countIn(result, count, approximateCountText)} ${words}`] : [];
   };
   const needed = sum("blast", "inside", "requests");
   const answered = dividedBy(sum("blast", "inside", "answered"), needed);
@@ -153,9 +154,9 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
     Object.keys(result.services ?? {}).length > 0 ? "calls" : hasPackets(result) ? "requests" : "attempts";
   return [
     ...(needed.value / k >= REPORTED_MIN
-      ? [msg`${share} ${withText(needed, countText)} ${noun} that needed it were answered`]
+      ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed it were answered`]
       : requests.value > 0
-        ? [msg`calls of ${withText(requests, countText)} ${inNumber(requests, ["requests"])} failed`]
+        ? [msg`calls of ${countIn(result, requests, countText)} ${inNumber(requests, ["requests"])} failed`]
         : []),
     ...effectText("membersUnseen", 0, "members were not shown a packet"),
     ...effectText("attemptsWithoutAccess", 0, "attempts were sent to its lost access servers"),

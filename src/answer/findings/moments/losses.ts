@@ -8,10 +8,11 @@ import {
 import { lossShareText } from "../../../result/losses.ts";
 import { constant, minus, msg, type SourcedNumber, withText, withTimeText } from "../../../result/message.ts";
 import { countText } from "../../../result/number-text.ts";
+import { roundedCountText } from "../../../result/people-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
 import { unansweredForChart } from "../../../result/unanswered.ts";
-import { count } from "../count-text.ts";
+import { countIn } from "../../form/cells.ts";
 import type { FindingOf, Moment } from "../finding.ts";
 import { lossesOf } from "../outage.ts";
 import { failingCall, mostLostAt } from "./lost-at.ts";
@@ -52,8 +53,8 @@ export function silence(result: Result, windows: readonly Window[]): Moment[] {
   );
   if (first === undefined) return [];
   const span = earliestSilence(result, first.span);
-  const answered = withText(requests(result, span, "full", "degraded"), countText);
-  const offered = withText(requests(result, span, "offered"), countText);
+  const answered = countIn(result, requests(result, span, "full", "degraded"), countText);
+  const offered = countIn(result, requests(result, span, "offered"), countText);
   const at = sinceFault(result, startOf(result, "stepWindowMs", span[0]), result.series.stepWindowMs);
   const detail = msg`${answered} answer${answered.value === 1 ? "" : "s"} to ${offered} requests in ten seconds`;
   return [
@@ -105,7 +106,7 @@ export function firstLosses(
   const main = lost?.spells[0]?.fromMs ?? start;
   const early = lostBetween(result, start.value, main.value);
   if (main.value >= first.toMs && early.value > 1) {
-    const text = msg`Until ${withTimeText(result, main)}, ${count(early)} requests go unanswered`;
+    const text = msg`Until ${withTimeText(result, main)}, ${countIn(result, early, roundedCountText)} requests go unanswered`;
     return [moment(result, start, "losses", text)];
   }
   const [worst] = busyWindows(troubled)

@@ -58,7 +58,7 @@ export const breakerStrips: StripSource = (result, faults) => {
         slowestOf(reactions, {
           until: ["until a circuit breaker opened"],
           never: ["stopped the calls during the fault"],
-        }) ?? timesFact(result, spans.length, "open"),
+        }) ?? timesFact(spans.length, "open"),
       facts: [],
     };
   });

@@ -1,7 +1,7 @@
 import { greatest, groups } from "d3-array";
+import { count } from "../../../answer/findings/count-text.ts";
 import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
 import { faultsOf } from "../../../answer/first/fault-words.ts";
-import { countIn } from "../../../answer/form/cells.ts";
 import { hits, maskingOf } from "../../../answer/form/reactions.ts";
 import { takesCampuses } from "../../../result/lost-places.ts";
 import { constant, msg, type Sentence } from "../../../result/message.ts";
@@ -82,7 +82,7 @@ export const maskingStrips: StripSource = (result, faults) => {
         slowestOf(reactions, {
           until: [`until the failed ${which} masked`],
           never: [masked.length > 0 ? "masked all failed sets" : "masked automatically"],
-        }) ?? timesFact(result, masked.length, "masked, without a fault of the set"),
+        }) ?? timesFact(masked.length, "masked, without a fault of the set"),
       facts: [],
     },
   ];
@@ -138,7 +138,7 @@ function failedLane(
     labels: [
       ...masked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["masked"]] })),
       ...unmasked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["failed"]] })),
-      { ...wholeRun(result), prefers: "start", tone: "served", texts: [setsText(result, sets, "sets")] },
+      { ...wholeRun(result), prefers: "start", tone: "served", texts: [setsText(sets, "sets")] },
     ],
     faults: own.map(({ fault }) => fault),
   };
@@ -168,8 +168,8 @@ function peersOf(result: Result, sets: readonly string[], failed: readonly strin
   return near.length > 0 ? near : others;
 }
 
-const setsText = (result: Result, sets: readonly string[], noun: string): Sentence =>
-  sets.length === 1 ? [{ name: sets.join() }] : msg`${countIn(result, constant(sets.length))} ${noun}`;
+const setsText = (sets: readonly string[], noun: string): Sentence =>
+  sets.length === 1 ? [{ name: sets.join() }] : msg`${count(constant(sets.length))} ${noun}`;
 
 /** During a mask, the work beyond the peers' even share is the work that they took over. */
 function peersLane(
@@ -195,7 +195,7 @@ function peersLane(
     columns,
     labels: [
       ...(taken === undefined ? [] : [{ ...taken, tone: "served" as const, texts: [["taken over"]] }]),
-      { ...wholeRun(result), tone: "context", texts: [setsText(result, peers, "other sets")] },
+      { ...wholeRun(result), tone: "context", texts: [setsText(peers, "other sets")] },
     ],
   };
 }

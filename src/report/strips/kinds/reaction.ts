@@ -1,7 +1,7 @@
 import { greatest } from "d3-array";
+import { count } from "../../../answer/findings/count-text.ts";
 import { harmAtTimeOf } from "../../../answer/findings/harm-at-time.ts";
 import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
-import { countIn } from "../../../answer/form/cells.ts";
 import { incidentsOf, isDuring } from "../../../answer/form/reactions.ts";
 import { constant, type FormattedNumber, type Sentence } from "../../../result/message.ts";
 import type { Incident, Result } from "../../../result/result.ts";
@@ -55,8 +55,8 @@ export function slowestOf(
 }
 
 /** The figure of a mechanism that acted without a fault: "3 times". */
-export const timesFact = (result: Result, times: number, what: string): Fact => ({
-  value: countIn(result, constant(times)),
+export const timesFact = (times: number, what: string): Fact => ({
+  value: count(constant(times)),
   tone: "late",
   what: [`${times === 1 ? "time" : "times"} ${what}`],
 });

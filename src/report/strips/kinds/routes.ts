@@ -96,7 +96,7 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
       slowestOf(reactions, {
         until: ["until the backup route took over"],
         never: ["switched to a backup route"],
-      }) ?? timesFact(result, detours.length, "switched to a backup route"),
+      }) ?? timesFact(detours.length, "switched to a backup route"),
     facts: [],
   };
 }

@@ -67,7 +67,7 @@ export const serverStrips: StripSource = (result, faults) => {
         slowestOf(reactions, {
           until: ["until health checks took servers out of use"],
           never: ["avoided the failed servers"],
-        }) ?? timesFact(result, masks.length, "servers failed their health checks"),
+        }) ?? timesFact(masks.length, "servers failed their health checks"),
       facts: [],
     };
   });

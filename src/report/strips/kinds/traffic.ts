@@ -17,6 +17,7 @@ import {
   type Sentence,
   type SourcedNumber,
   sumAt,
+  withText,
 } from "../../../result/message.ts";
 import type { Result, Step } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
@@ -264,7 +265,7 @@ function besides(result: Result, shown: readonly Step[]): Twin[] {
     const steps = shown.filter((step) => series[step] !== undefined);
     if (steps.length === 0) return [];
     const goals: Fact = {
-      value: countIn(result, constant(missed.length)),
+      value: withText(constant(missed.length), String),
       tone: missed.length > 0 ? "lost" : "served",
       what: [missed.length === 1 ? "goal missed" : "goals missed"],
     };
