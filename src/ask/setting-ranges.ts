@@ -89,6 +89,9 @@ export const riskyFindings = (risky: Settings["risky"], wanted: readonly string[
 export const isRetry = ({ path }: NumberParameter): boolean =>
   /^(client|network|requests\..+|services\..+)\.(callR|r)etries$/.test(path);
 
+/** The pauses between retries, and their growth. */
+const RETRY_PAUSE = /\.(retryPause|backOff)$/;
+
 /** Settings to consider; default: all. */
 interface Wanted {
   readonly isSetting?: (dial: NumberParameter) => boolean;
@@ -111,7 +114,7 @@ export async function settings(
   const isLasting = hasLastingOutage(await trials.result());
   const isAdvisable = (dial: NumberParameter, factor: number) => {
     const { path } = dial;
-    if (factor <= 1) return factor === 1 || !/\.(retryPause|backoff)\b/.test(path);
+    if (factor <= 1) return factor === 1 || !RETRY_PAUSE.test(path);
     const isBuffer = path.endsWith(".queue")
       ? isLasting
       : onlyBuffers(scenario, { key: path, name: path.split(".")[1] ?? "" });

@@ -1,8 +1,9 @@
 import { greatest, sort, sum } from "d3-array";
 import { oncePerResult } from "../answer/once.ts";
 import { withFacts } from "../result/event-facts.ts";
-import { scenarioList, scenarioValue, totalServers } from "../result/resolved.ts";
+import { scenarioList } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
+import { serversOf } from "../result/servers.ts";
 
 /** The number of servers from a moment on, with those that are still starting. */
 export interface ServerCount {
@@ -22,9 +23,7 @@ export function serverCounts(result: Result, service: string): readonly ServerCo
 const knownOf = oncePerResult((_: Result) => new Map<string, ServerCount[]>());
 
 function countsOf(result: Result, service: string): ServerCount[] {
-  const setting = (...keys: string[]) => scenarioValue(result, "services", service, ...keys);
-  const written = setting("servers") ?? setting("scaling", "min") ?? 1;
-  const initial = totalServers(written);
+  const initial = serversOf(result, service).count;
   // Events count simulated servers. At a coarse scale, each of them stands for several.
   const each = initial / Math.max(1, Math.round(initial / result.scale.k));
   const scalings = result.timeline.filter(

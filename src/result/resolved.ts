@@ -1,4 +1,3 @@
-import { sum } from "d3-array";
 import type { Result } from "./result.ts";
 
 /** A JSON object of the resolved scenario. It is unchecked, because other versions may have other members. */
@@ -39,7 +38,3 @@ export function shardsIn(result: Result, service: string): number {
   const shards = scenarioValue(result, "services", service, "shards") ?? 1;
   return shards === "sets" ? Object.keys(result.series.parts.sets ?? {}).length : Number(shards);
 }
-
-/** A number of servers, or the sum of their numbers by place. */
-export const totalServers = (servers: unknown): number =>
-  isJsonRecord(servers) ? sum(Object.values(servers), Number) : Number(servers);

@@ -2,6 +2,7 @@ import { msg, type Sentence } from "../../result/message.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { serversInOverride, serversOf } from "../../result/servers.ts";
 
 /** Whether calls that time out keep their connections, so that their pool opens further ones. */
 export function keepsConnections(result: Result, from: string, to: string): boolean {
@@ -36,12 +37,12 @@ export function keptConnectionsText(result: Result, set: readonly string[]): Sen
  * Of two such causes, the limit has the sentence.
  */
 export function refusedServersText(result: Result, [change = "", ...others]: readonly string[]): Sentence[] {
-  const [, name, key, value] =
+  const [, name, key, value = ""] =
     /^(?:services|databases)\.([^.]+)\.(scaling\.max|maxConnections)=(.+)/.exec(change) ?? [];
   if (name === undefined || others.length > 0) return [];
   const isLimitTried = (to: string) =>
     result.reruns?.some(({ set }) => set.length === 1 && set[0]?.includes(`.${to}.maxConnections=`));
-  const isMinimum = value === String(scenarioValue(result, "services", name, "scaling", "min"));
+  const isMinimum = serversInOverride(value) === serversOf(result, name).scaling?.min;
   const isAbout = (from: string, to: string) =>
     key === "maxConnections" ? to === name : from === name && isMinimum && !isLimitTried(to);
   const [from, to] =

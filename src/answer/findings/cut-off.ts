@@ -6,14 +6,9 @@ import { lastPartWindow } from "../../result/last-window.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
 import { minus, msg, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
-import {
-  isJsonRecord,
-  scenarioList,
-  scenarioValue,
-  textMember,
-  totalServers,
-} from "../../result/resolved.ts";
+import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
+import { serversOf } from "../../result/servers.ts";
 import { hasPackets, stepsOf, stepsOfBudget } from "../../result/steps.ts";
 import { lostIn } from "../../result/unanswered.ts";
 import { budgetOf } from "../first/goal-words.ts";
@@ -115,6 +110,7 @@ function pendingScaleDown(result: Result): Sentence | undefined {
   const services = scenarioValue(result, "services");
   const name = Object.keys(isJsonRecord(services) ? services : {}).find((service) => {
     const setting = (...path: string[]) => scenarioValue(result, "services", service, ...path);
+    const { count, scaling } = serversOf(result, service);
     const isOwn = (part: string) => part.split(":")[0] === service;
     const used = max(
       Object.entries(series.parts.services ?? {}).filter(([part]) => isOwn(part)),
@@ -122,7 +118,7 @@ function pendingScaleDown(result: Result): Sentence | undefined {
     );
     return (
       setting("scaling", "down", "select") !== "disabled" &&
-      totalServers(setting("servers")) > totalServers(setting("scaling", "min")) &&
+      count > (scaling?.min ?? count) &&
       (used ?? 1) < IDLE * Number(setting("scaling", "target")) &&
       !timeline.some(({ kind, part }) => kind === "scale" && isOwn(part))
     );

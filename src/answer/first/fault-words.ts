@@ -1,14 +1,8 @@
 import { capitalised } from "../../result/message.ts";
 import { GRAY, kind, OLDER } from "../../result/older-fault-words.ts";
-import {
-  isJsonRecord,
-  type JsonRecord,
-  scenarioList,
-  scenarioValue,
-  shardsIn,
-  textMember,
-} from "../../result/resolved.ts";
+import { type JsonRecord, scenarioList, scenarioValue, shardsIn, textMember } from "../../result/resolved.ts";
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
+import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { partLabel, regionName } from "./words.ts";
 
@@ -107,8 +101,8 @@ function serversHit(
     ];
     return hit > 0 && hit < of ? { hit, of, unit: "shard" } : undefined;
   }
-  const of = scenarioValue(result, "services", incident.part, "servers");
-  const regions = isJsonRecord(of) ? Object.keys(of) : scenarioList(result, "regions");
+  const { count: of, places, isDefault, scaling } = serversOf(result, incident.part);
+  const regions = places.length > 0 ? places : scenarioList(result, "regions");
   // A fault hits this number in each region.
   const hit = Math.max(
     ...faults.map(({ servers, region }) => Number(servers) * (region === undefined ? regions.length : 1)),
@@ -116,12 +110,7 @@ function serversHit(
   const isResized = scenarioList(result, "actions").some(
     ({ set, off }) => off !== true && set === `services.${incident.part}.servers`,
   );
-  if (
-    typeof of !== "number" ||
-    isResized ||
-    scenarioValue(result, "services", incident.part, "scaling") !== undefined
-  )
-    return { hit, unit: "server" };
+  if (isDefault || places.length > 1 || isResized || scaling !== undefined) return { hit, unit: "server" };
   return hit < of ? { hit, of, unit: "server" } : undefined;
 }
 

@@ -1,7 +1,7 @@
 import { mean, range, sum } from "d3-array";
 import type { Attempts } from "../../result/attempts.ts";
-import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { serversOf } from "../../result/servers.ts";
 import type { Role } from "./labels.ts";
 import type { LevelMetric, Metric } from "./metrics.ts";
 
@@ -50,16 +50,12 @@ export const namesOf = (reporters: readonly Reporter[], role: Role): string[] =>
   ...new Set(reporters.map((reporter) => reporter[role])),
 ];
 
-const serversOf = (name: string, { attempts }: Result) =>
+const recordedServers = (name: string, { attempts }: Result) =>
   (attempts?.servers ?? []).filter(({ service }) => service === name);
 
 export function hasSeveralServers(service: string, result: Result): boolean {
-  const servers = serversOf(service, result);
-  return (
-    servers.length > 1 ||
-    servers[0]?.server === service ||
-    Number(scenarioValue(result, "services", service, "servers")) > 1
-  );
+  const servers = recordedServers(service, result);
+  return servers.length > 1 || servers[0]?.server === service || serversOf(result, service).count > 1;
 }
 
 /** Servers are evenly loaded if their requests in progress stay this close to the mean of all, in each window. */
@@ -67,8 +63,8 @@ const EVEN = { share: 0.25, requests: 0.1, windowS: 60 };
 
 /** The servers of a service, if its mean level is that of each: all run throughout, and are evenly loaded. */
 function evenServers(service: string, result: Result): string[] | undefined {
-  const servers = serversOf(service, result);
-  const isComplete = servers.length === (scenarioValue(result, "services", service, "servers") ?? 1);
+  const servers = recordedServers(service, result);
+  const isComplete = servers.length === serversOf(result, service).count;
   if (!isComplete || servers.some(({ runs: [first] }) => first?.[0] !== 0 || first[1] !== null))
     return undefined;
   const calls = servers.map(({ server }) =>

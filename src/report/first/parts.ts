@@ -20,6 +20,7 @@ import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
 import { scenarioValue, shardsIn } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { html, type Markup } from "../markup.ts";
 import { rooms } from "../sections/capacity.ts";
@@ -96,8 +97,7 @@ ${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refus
 
 /** A server that stands still rejects calls, although not even that one server is busy. */
 const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
-  load.kind.family === "services" &&
-  full.value * Number(scenarioValue(result, "services", load.name, "servers")) < IDLE_SERVER;
+  load.kind.family === "services" && full.value * serversOf(result, load.name).count < IDLE_SERVER;
 
 const refuserRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
@@ -187,7 +187,7 @@ function busy(result: Result, room: Headroom): Sentence {
       ? [withText(full, () => "fell behind")]
       : msg`at ${share} of the load at which messages become late${spilled}`;
   // A single server may be full and reject requests.
-  const hasServers = Number(scenarioValue(result, "services", load.name, "servers")) > 1;
+  const hasServers = serversOf(result, load.name).count > 1;
   const ofAll =
     isFull || lost === 0
       ? ""

@@ -1,7 +1,8 @@
 import { sum } from "d3-array";
 import { wholeText } from "../../result/number-text.ts";
-import { isJsonRecord, totalServers } from "../../result/resolved.ts";
+import { isJsonRecord } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { totalServers } from "../../result/servers.ts";
 import { serverCounts } from "../server-counts.ts";
 import type { MapNode } from "./diagram.ts";
 import { placeOf } from "./places.ts";

@@ -2,7 +2,9 @@ import { attemptSeries } from "../attempt-series.ts";
 import { unitOf } from "../csv/header.ts";
 import { lastPartWindow } from "../last-window.ts";
 import { nearest } from "../nearest.ts";
+import { scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
+import { serversOf } from "../servers.ts";
 import { stepsOf } from "../steps.ts";
 import { type KnownQuantiles, mergedQuantile } from "./merged-quantile.ts";
 
@@ -294,7 +296,7 @@ const STATUS = /^(?:status )?(\d{3})$/;
 
 /** The tables of a family of parts: figures of one part, or the mean over all. */
 function partFigure(result: Result, whose: string, what: string, name: string): SimulatedFigure | undefined {
-  const { series, scenario } = result;
+  const { series } = result;
   const words = what.toLowerCase().replace("utilization", "utilisation");
   const small = USED[words] ?? words.replace(STATUS, "status$1rps");
   const windows = { fromMs: series.fromMs, windowMs: series.partWindowMs };
@@ -314,7 +316,7 @@ function partFigure(result: Result, whose: string, what: string, name: string): 
       { name, whose, what: metric, path, unit: unitOf(metric), windows },
       withoutDiluted(result, metric, all.length > 1 ? meanOf(all) : (all[0] ?? [])),
     );
-    return metric === "coresUtilisation" ? { ...figure, cores: coresOf(scenario.resolved, own) } : figure;
+    return metric === "coresUtilisation" ? { ...figure, cores: coresOf(result, own) } : figure;
   }
   return undefined;
 }
@@ -329,22 +331,13 @@ function withoutDiluted(result: Result, metric: string, values: Values): Values 
     : values;
 }
 
-interface ServiceSize {
-  readonly cores?: number;
-  readonly servers?: number | Readonly<Record<string, number>>;
-  readonly scaling?: unknown;
-}
-
 /** Number of cores of all servers of a service; undefined if it has an autoscaler. */
-function coresOf(resolved: unknown, name: string): number | undefined {
-  const { services = {} } = resolved as { services?: Readonly<Record<string, ServiceSize>> };
-  const [, size] = Object.entries(services).find(([service]) => service.toLowerCase() === name) ?? [];
-  if (size?.cores === undefined || size.servers === undefined || size.scaling !== undefined) return undefined;
-  const servers =
-    typeof size.servers === "number"
-      ? size.servers
-      : Object.values(size.servers).reduce((total, count) => total + count, 0);
-  return size.cores * servers;
+function coresOf(result: Result, name: string): number | undefined {
+  const services = Object.keys(scenarioValue(result, "services") ?? {});
+  const service = services.find((one) => one.toLowerCase() === name) ?? name;
+  const cores = scenarioValue(result, "services", service, "cores");
+  const { count, isDefault, scaling } = serversOf(result, service);
+  return typeof cores !== "number" || isDefault || scaling !== undefined ? undefined : cores * count;
 }
 
 function meanOf(all: readonly Values[]): Values {

@@ -19,6 +19,7 @@ import { PART_KINDS } from "../../../result/parts/kinds.ts";
 import { approximateCountText, roundedCountText } from "../../../result/people-text.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
+import { serversOf } from "../../../result/servers.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import { faultsOf, inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
 import { countIn } from "../../form/cells.ts";
@@ -170,7 +171,7 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
 function hasSpareServer(result: Result, incident: Incident): boolean {
   return (
     incident.updatedAfterMs !== undefined &&
-    scenarioValue(result, "services", incident.part, "servers") === 1 &&
+    serversOf(result, incident.part).count === 1 &&
     faultsOf(result, incident).every(({ maxUnavailable }) => maxUnavailable === undefined)
   );
 }
@@ -199,10 +200,11 @@ function reactionTo(result: Result, place: number): Sentence[] {
         event.atMs < (untilMs ?? result.clock.toMs),
     );
   const health = (key: string) => scenarioValue(result, "services", part, "health", key);
+  const servers = serversOf(result, part);
   // Health checks change nothing for an only server that is neither restarted nor taken out.
   const staysInUse =
     isService &&
-    (scenarioValue(result, "services", part, "servers") ?? 1) === 1 &&
+    (servers.isDefault || servers.count === 1) &&
     !health("restart") &&
     health("whenMore") !== "askNone";
   const after = (name: string) => sumAt(result, "incidents", place, name);
