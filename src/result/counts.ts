@@ -11,9 +11,6 @@ interface Count {
   readonly value: number | null;
 }
 
-/** Queues of the gala, for paths such as "books.wallet.late" without a result. */
-const BOOKS = { wallet: {}, lists: {}, orders: {}, avatars: {} };
-
 /** All counts of a result, or of one of its members, in schema order. */
 export function countsOf(result: object, member?: string): Count[] {
   const shape = Object.entries(resultSchema.shape).filter(
@@ -22,10 +19,13 @@ export function countsOf(result: object, member?: string): Count[] {
   return walk(Object.fromEntries(shape), result, "");
 }
 
-/** Paths of all counts that budgets can name. */
-export const COUNT_PATHS = countsOf({ books: BOOKS })
+/** Paths of all counts that budgets can name, with `books.NAME` for a queue. */
+export const COUNT_PATHS = countsOf({ books: { NAME: {} } })
   .filter(({ unit }) => unit === "count")
   .map(({ path }) => path) as [string, ...string[]];
+
+/** The queue that the path of a count names: "wallet" in "books.wallet.late". */
+export const queueOfCount = (path: string): string | undefined => /^books\.([^.]+)\./.exec(path)?.[1];
 
 function walk(
   shape: Readonly<Record<string, unknown>>,

@@ -1,3 +1,5 @@
+import type { SourceNode } from "./located.ts";
+import { wordAt } from "./merge.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
 
 type Kind = "architecture" | "lab";
@@ -11,6 +13,9 @@ export function byKind<Any extends { kind: Kind }, Answer>(
     ? handlers.lab(subject as Extract<Any, { kind: "lab" }>)
     : handlers.architecture(subject as Extract<Any, { kind: "architecture" }>);
 }
+
+/** Whether a file, which may be invalid, describes a lab. */
+export const isLabTree = (tree: SourceNode): boolean => wordAt(tree, "kind") === "lab";
 
 /** The scenario if it is an architecture; undefined for a lab, which has neither clock nor scale. */
 export function architectureOf(scenario: AnyScenario): Scenario | undefined {

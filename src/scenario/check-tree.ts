@@ -12,7 +12,16 @@ import { type CustomNames, customNamesIn, customNamesOf } from "./custom-names.t
 import { withDatabaseMachines } from "./databases/machines.ts";
 import { withDependentDefaults } from "./dependent-defaults.ts";
 import { problemsOf, schemaAt } from "./issues.ts";
-import { foundText, locatedAt, nodeAt, pathText, placeOf, plainValue, type SourceNode } from "./located.ts";
+import {
+  foundText,
+  locatedAt,
+  nodeAt,
+  pathText,
+  placeOf,
+  plainValue,
+  type SourceNode,
+  withValue,
+} from "./located.ts";
 import { withOmittedKeys } from "./omitted-keys.ts";
 import type { TextContext } from "./parts/moment.ts";
 import type { Problem } from "./problem.ts";
@@ -211,28 +220,4 @@ function leafPath(path: readonly PropertyKey[], root: SourceNode, schema: z.core
     if (leafOf(schemaAt(schema, root, beginning)) !== undefined) return beginning;
   }
   return [...path];
-}
-
-function withValue(
-  node: SourceNode,
-  path: readonly PropertyKey[],
-  value: SourceNode | undefined,
-): SourceNode {
-  const [key, ...rest] = path;
-  if (key === undefined) return value ?? node;
-  if (node.kind === "list") {
-    const index = Number(key);
-    const items = node.items.map((item, i) => (i === index ? withValue(item, rest, value) : item));
-    return { ...node, items: index < items.length || value === undefined ? items : [...items, value] };
-  }
-  const members = new Map(node.kind === "map" ? node.members : []);
-  const name = String(key);
-  const existing = nodeAt(node, [name]) ?? { kind: "map", members: new Map(), at: node.at };
-  if (rest.length === 0 && value === undefined) members.delete(name);
-  else
-    members.set(name, {
-      keyAt: members.get(name)?.keyAt ?? node.at,
-      value: withValue(existing, rest, value),
-    });
-  return { kind: "map", members, at: node.at };
 }

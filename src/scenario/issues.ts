@@ -2,6 +2,7 @@ import { z } from "zod";
 import { listText } from "../result/listed.ts";
 import { nearest } from "../result/nearest.ts";
 import { helpfulKeys } from "./custom-names.ts";
+import { listedSections, listedValues } from "./gala-words.ts";
 import { choiceText } from "./leaf.ts";
 import {
   foundText,
@@ -13,7 +14,6 @@ import {
   quoted,
   type SourceNode,
 } from "./located.ts";
-import { notSimulated } from "./not-simulated.ts";
 import { whyOdd } from "./odd-text.ts";
 import { complaintOf, type Problem } from "./problem.ts";
 import { elementOf, leafOf, membersOf, ownMember } from "./schema-walk.ts";
@@ -41,7 +41,11 @@ function problemOf(issue: z.core.$ZodIssue, root: SourceNode, schema: Schema): P
     return unknownKeyProblem(path, root, expected, suggestion);
   }
   const node = nodeAt(root, path);
-  const expected = complaint?.expected ?? expectedBy(issue, schemaAt(schema, root, path));
+  const choices = complaint?.choices ?? choicesOf(issue);
+  const expected =
+    choices === undefined
+      ? (complaint?.expected ?? expectedBy(issue, schemaAt(schema, root, path)))
+      : choiceText(listedValues(choices, root));
   if (node === undefined && path.length > 0) {
     const isExact = complaint !== undefined || optionsOf(issue) !== undefined;
     const leaf = isExact ? undefined : leafOf(schemaAt(schema, root, path));
@@ -55,7 +59,7 @@ function problemOf(issue: z.core.$ZodIssue, root: SourceNode, schema: Schema): P
     suggestedBy(issue, node) ??
     forEachKey(issue, node, schemaAt(schema, root, path)) ??
     odd?.suggestion;
-  const why = odd?.why ?? complaint?.why ?? whyNotSimulated(node);
+  const why = odd?.why ?? complaint?.why;
   return {
     kind,
     ...placeOf(root, path),
@@ -66,10 +70,6 @@ function problemOf(issue: z.core.$ZodIssue, root: SourceNode, schema: Schema): P
     suggestion,
   };
 }
-
-/** `whenFull: dropOldest` is a value that users expect. */
-const whyNotSimulated = (node: SourceNode | undefined): string | undefined =>
-  node?.kind === "scalar" && typeof node.value === "string" ? notSimulated(node.value) : undefined;
 
 function missingKey(path: readonly PropertyKey[], root: SourceNode, expected: string): Problem {
   return {
@@ -85,7 +85,8 @@ function unknownKey(path: readonly PropertyKey[], root: SourceNode, schema: Sche
   const parent = path.slice(0, -1);
   const parentSchema = schemaAt(schema, root, parent);
   const keys = Object.keys((parentSchema && membersAt(parentSchema, root, parent)) ?? {});
-  const shownKeys = helpfulKeys(keys, parent.join("."), root);
+  const shownKeys =
+    parent.length === 0 ? listedSections(keys, root) : helpfulKeys(keys, parent.join("."), root);
   return unknownKeyProblem(path, root, shownKeys.join(", "), nearest(String(path.at(-1)), keys));
 }
 
@@ -95,26 +96,20 @@ function unknownKeyProblem(
   expected: string,
   suggestion: string | undefined,
 ): Problem {
-  const key = String(path.at(-1));
-  const why = notSimulated(key);
   return {
     kind: "unknown-key",
     ...keyPlaceOf(root, path),
     path: pathText(root, path.slice(0, -1)),
-    found: quoted(key),
+    found: quoted(String(path.at(-1))),
     expected: expected === "" ? "no key here" : `one of ${expected}`,
-    ...(why === undefined ? { suggestion } : { why }),
+    suggestion,
   };
 }
 
 function expectedBy(issue: z.core.$ZodIssue, schema: Schema | undefined): string {
   switch (issue.code) {
-    case "invalid_value":
-      return choiceText(issue.values.map(String));
-    case "invalid_union": {
-      const options = optionsOf(issue);
-      return options === undefined ? (leafOf(schema)?.expected ?? "another shape") : choiceText(options);
-    }
+    case "invalid_union":
+      return leafOf(schema)?.expected ?? "another shape";
     case "too_small":
       return issue.origin === "array" ? `at least ${issue.minimum} in the list` : "a text that is not empty";
     case "too_big":
@@ -145,6 +140,9 @@ function optionsOf(issue: z.core.$ZodIssue): string[] | undefined {
     : undefined;
 }
 
+const choicesOf = (issue: z.core.$ZodIssue): string[] | undefined =>
+  issue.code === "invalid_value" ? issue.values.map(String) : optionsOf(issue);
+
 function nameOfType(type: string): string {
   switch (type) {
     case "object":
@@ -165,8 +163,7 @@ function suggestedBy(issue: z.core.$ZodIssue, node: SourceNode | undefined): str
   if (node?.kind !== "scalar") return undefined;
   if (issue.code === "invalid_type" && issue.expected === "string" && typeof node.value === "number")
     return node.text;
-  const words = issue.code === "invalid_value" ? issue.values : (optionsOf(issue) ?? []);
-  return typeof node.value === "string" ? nearest(node.value, words.map(String)) : undefined;
+  return typeof node.value === "string" ? nearest(node.value, choicesOf(issue) ?? []) : undefined;
 }
 
 /** `timeout: 5s` stands for `{wifi: 5s, cellular: 5s}` if all keys of a small map accept the value. */

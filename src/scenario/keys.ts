@@ -1,8 +1,8 @@
 import { group } from "d3-array";
 import { nearest } from "../result/nearest.ts";
 import { wrapped } from "../result/terminal-text.ts";
+import { hasWord, OTHER_WORDS, type OtherWord } from "./hints/other-words.ts";
 import { NAME } from "./leaf.ts";
-import { notSimulated } from "./not-simulated.ts";
 import { ELEMENT, keyName, NAMED } from "./reference/key-defaults.ts";
 import { allKeys, isKindKey, type Key, sharedKeys } from "./reference/key-list.ts";
 
@@ -10,19 +10,6 @@ import { allKeys, isKindKey, type Key, sharedKeys } from "./reference/key-list.t
 type FoundKey = Key & { depth: number };
 
 const isName = (part: string | undefined): boolean => part === NAMED || part === ELEMENT;
-
-/** Terms of the field that are no keys, with hongbao's term and its place in a file. */
-const TERMS: readonly { words: RegExp; note: string; place: string }[] = [
-  {
-    words: /^(?:(?:availability)?zones?|az|datacent(?:re|er)s?)$/,
-    note: "A zone, or data centre, is called a campus",
-    place: "regions.campuses",
-  },
-  { words: /^cells?$/, note: "A cell is called a set", place: "sets" },
-  { words: /^(?:slos?|goals?)$/, note: "An SLO, or goal, is written as a budget", place: "budgets" },
-  { words: /^mask(?:s|ing)?$/, note: "Masking is decided by the health of sets", place: "sets.health" },
-  { words: /^degradation$/, note: "Degradation is described by the ladder", place: "ladder" },
-];
 
 interface KeysText {
   lines: string[];
@@ -39,10 +26,34 @@ interface KeysText {
 export function keysText(place: string): KeysText {
   const keys = allKeys();
   const found = placeText(place, keys);
-  const term = TERMS.find(({ words }) => words.test(place.toLowerCase().replace(/[\s_-]/g, "")));
-  if (term === undefined) return found;
-  const others = found.lines.length === 0 ? [] : ["", `# Keys with the word "${place}"`, ...found.lines];
-  return { lines: [`# ${term.note}.`, ...placeText(term.place, keys).lines, ...others] };
+  const rows = otherWordsFor(place, keys);
+  const notes = rows.flatMap((row) => (row.place === undefined ? (row.note ?? []) : []));
+  const [why] = notes;
+  const ours = [...group(rows, (row) => row.place)].flatMap(([at, same]) => {
+    if (at === undefined) return [];
+    const note = same.findLast((row) => row.note !== undefined)?.note ?? `for "${place}", see these keys`;
+    const heading = wrapped(`${note.charAt(0).toUpperCase()}${plain(note).slice(1)}.`, 78);
+    return [[...heading.map((line) => `# ${line.trim()}`), ...placeText(at, keys).lines]];
+  });
+  if (ours.length === 0 && found.lines.length === 0) return { ...found, why };
+  const title = ours.length === 0 ? [] : [`# Keys with the word "${place}"`];
+  const parts = [
+    ...ours,
+    ...(found.lines.length === 0 ? [] : [[...title, ...found.lines]]),
+    ...notes.map((note) => wrapped(`Note: ${note}`)),
+  ];
+  return { lines: parts.flatMap((lines, i) => (i === 0 ? lines : ["", ...lines])) };
+}
+
+/** What hongbao has for a word of other tools. A word that is also the name of a key only gets the terms of the field that mean something else. */
+function otherWordsFor(word: string, keys: readonly Key[]): OtherWord[] {
+  const isNamed = (part: string) => part.split("=").at(-1) === word;
+  const isOurs = keys.some(({ path }) => path.some(isNamed));
+  return OTHER_WORDS.filter((row) => {
+    if (word.includes(".") || !hasWord(row, word) || (row.place ?? row.note) === undefined) return false;
+    if (!isOurs) return true;
+    return row.as === "term" && !(row.place ?? "").split(".").some(isNamed);
+  });
 }
 
 function placeText(place: string, keys: readonly Key[]): KeysText {
@@ -87,10 +98,7 @@ function alikeText(word: string, keys: readonly Key[]) {
     named.length > 0 ? named : keys.filter(({ path }) => path.some((part) => part.toLowerCase() === wanted));
   const words = new Set(keys.flatMap(({ path }) => path.map((part) => part.split("=").at(-1) as string)));
   const meant = nearest(word.split(".").at(-1) ?? "", [...words]);
-  const why = notSimulated(word);
-  const lines = alike.flatMap((key) => keyText(keyName(key.path), key));
-  const note = lines.length === 0 || why === undefined ? [] : ["", ...wrapped(`Note: ${why}`)];
-  return { lines: [...lines, ...note], meant, why };
+  return { lines: alike.flatMap((key) => keyText(keyName(key.path), key)), meant };
 }
 
 /** The keys directly at a place with their meaning, and the names of deeper keys. Keys that all kinds share are listed once. */

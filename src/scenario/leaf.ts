@@ -100,8 +100,7 @@ export function quantity<T extends number>(unit: Unit<T>, meta: Meta, limits: Li
     const text = typeof input === "number" && acceptsBareNumber(unit) ? String(input) : input;
     if (typeof text !== "string") return typeof input === "number" ? { why: "it has no unit" } : undefined;
     const value = unit.parse(text);
-    const why = isQuantity(value) ? whyOutside(value, unit, limits) : undefined;
-    return why === undefined ? value : { why };
+    return (isQuantity(value) ? whyOutside(value, unit, limits) : undefined) ?? value;
   });
 }
 
@@ -129,12 +128,12 @@ function whyOutside<T extends number>(
   value: T,
   unit: Unit<T>,
   { min, max, positive }: Limits,
-): string | undefined {
+): Refusal | undefined {
   if (value === NO_LIMIT) return undefined;
-  if (positive && value === 0) return "it may not be zero";
-  if (min !== undefined && value < min) return `it is below ${unit.print(min as T)}`;
-  if (max !== undefined && value > max) return `it is above ${unit.print(max as T)}`;
-  return undefined;
+  if (positive && value === 0) return { why: "it may not be zero" };
+  if (min !== undefined && value < min) return { expected: `at least ${unit.print(min as T)}` };
+  if (max === undefined || value <= max) return undefined;
+  return { expected: `at most ${unit.print(max as T)}${isQuantity(unit.parse("none")) ? ", or none" : ""}` };
 }
 
 function limitsText<T extends number>(unit: Unit<T>, { min, max, positive }: Limits): string {
@@ -156,19 +155,26 @@ export function read<T>(parse: (input: unknown, sink: z.core.ParsePayload) => T)
   return schema;
 }
 
+/** Why a value is invalid. A value beyond a limit only names the limit, because the examples of its unit may be beyond it, too. */
+export type Refusal = NotAQuantity | { readonly expected: string };
+
 type About = Pick<LeafRecord, "unit" | "example" | "expected"> & Record<string, unknown>;
 
 /** A leaf whose value is read by a function. This returns undefined for a value of another type, or the reason why the value is invalid. */
 export function parsed<T extends number | string | object>(
   meta: Meta,
   about: About,
-  parse: (input: unknown) => T | NotAQuantity | undefined,
+  parse: (input: unknown) => T | Refusal | undefined,
 ) {
   const parseOrReport = (input: unknown, sink: z.core.ParsePayload): T => {
     const found = parse(input);
-    const why = typeof found === "object" && "why" in found ? { why: found.why } : undefined;
-    if (found !== undefined && why === undefined) return found as T;
-    addProblem(sink, input, { kind: "bad-value", expected: about.expected, ...why });
+    const isRefused = typeof found === "object" && ("why" in found || "expected" in found);
+    if (found !== undefined && !isRefused) return found as T;
+    addProblem(sink, input, {
+      kind: "bad-value",
+      expected: about.expected,
+      ...(found as Refusal | undefined),
+    });
     return z.NEVER;
   };
   return leaf(read(parseOrReport), meta, about);
@@ -199,7 +205,11 @@ const TEXT_MAX = 2000;
 /** An id, by which faults, `--set` paths and other places of the file name an object. */
 export function identifier(meta: Meta) {
   const schema = z.string().regex(IDENTIFIER);
-  return leaf(schema, meta, { unit: "text", example: "a", expected: "letters, digits, - and _" });
+  return leaf(schema, meta, {
+    unit: "text",
+    example: "a",
+    expected: "up to 64 letters, digits, - and _, a letter or digit first",
+  });
 }
 
 /** Dots are refused, because they separate the segments of a path. Any script is allowed, as regions may have Chinese names. */

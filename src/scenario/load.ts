@@ -4,6 +4,7 @@ import { withDataFiles } from "./data-files.ts";
 import { withDefaults } from "./defaults.ts";
 import { readExtended } from "./extend.ts";
 import { FilesRead } from "./files-read.ts";
+import { withHints } from "./hints/with-hints.ts";
 import type { SourceNode } from "./located.ts";
 import { withOverrides } from "./overrides.ts";
 import { firstOfEach, type Problem, sortProblems } from "./problem.ts";
@@ -62,7 +63,20 @@ export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded
     problems: firstOfEach(sortProblems(all, files)),
   });
   if (node === undefined) return fail(problems);
-  const overrides = options.set ?? [];
+  const check = (file: SourceNode) => checkFile(file, options.set ?? [], filesRead);
+  const checked = check(node);
+  const { scenario, tree, data } = checked;
+  if (scenario === undefined || problems.length + checked.problems.length > 0)
+    return fail([...problems, ...withHints(node, checked, check)]);
+  return {
+    ok: true,
+    scenario,
+    source: { files: [...files, ...data.files], galleryFiles, tree, notes: data.notes, zones: data.zones },
+  };
+}
+
+/** Applies overrides and defaults to a file's tree, reads its measured values, and checks it. */
+function checkFile(node: SourceNode, overrides: readonly string[], filesRead: FilesRead) {
   // `--set` may choose the defaults, and may change values that come from them.
   const chosen = overrides.filter((override) => override.startsWith("defaults="));
   const selected = withOverrides(node, chosen, schemaOf(node)).node;
@@ -72,16 +86,10 @@ export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded
   const written = withDefaults(overridden, schemaOf(overridden));
   const { node: tree, ...data } = withDataFiles(written, schemaOf(written), clockOf(written), filesRead);
   const checked = checkTree(tree, data.unread);
-  const all = [
-    ...problems,
+  const problems = [
     ...overrideProblems,
     ...data.problems,
     ...("problems" in checked ? withReplaceHints(checked.problems, tree) : []),
   ];
-  if (all.length > 0 || "problems" in checked) return fail(all);
-  return {
-    ok: true,
-    scenario: checked.scenario,
-    source: { files: [...files, ...data.files], galleryFiles, tree, notes: data.notes, zones: data.zones },
-  };
+  return { scenario: "scenario" in checked ? checked.scenario : undefined, tree, data, problems };
 }

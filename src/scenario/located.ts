@@ -81,6 +81,31 @@ export function nodeAt(root: SourceNode | undefined, path: readonly PropertyKey[
   return path.reduce<SourceNode | undefined>(childOf, root);
 }
 
+/** A tree with another value at a path, and with the maps above it. Without a value, the key is removed. */
+export function withValue(
+  node: SourceNode,
+  path: readonly PropertyKey[],
+  value: SourceNode | undefined,
+): SourceNode {
+  const [key, ...rest] = path;
+  if (key === undefined) return value ?? node;
+  if (node.kind === "list") {
+    const index = Number(key);
+    const items = node.items.map((item, i) => (i === index ? withValue(item, rest, value) : item));
+    return { ...node, items: index < items.length || value === undefined ? items : [...items, value] };
+  }
+  const members = new Map(node.kind === "map" ? node.members : []);
+  const name = String(key);
+  const existing = nodeAt(node, [name]) ?? { kind: "map", members: new Map(), at: node.at };
+  if (rest.length === 0 && value === undefined) members.delete(name);
+  else
+    members.set(name, {
+      keyAt: members.get(name)?.keyAt ?? node.at,
+      value: withValue(existing, rest, value),
+    });
+  return { kind: "map", members, at: node.at };
+}
+
 /** Whether a file or a flag sets any part of a node, so that not all of it is default. */
 export function isWritten(node: SourceNode | undefined): boolean {
   if (node === undefined) return false;

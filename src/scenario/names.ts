@@ -16,9 +16,11 @@ export function setCount({ sets }: Pick<Scenario, "sets">): number {
  */
 export function setNames(scenario: Pick<Scenario, "sets">): string[] {
   const count = setCount(scenario);
-  const digits = Math.max(2, String(count - 1).length);
-  return Array.from({ length: count }, (_, i) => `set-${String(i).padStart(digits, "0")}`);
+  return Array.from({ length: count }, (_, i) => setName(i, count));
 }
+
+export const setName = (index: number, count: number): string =>
+  `set-${String(index).padStart(Math.max(2, String(count - 1).length), "0")}`;
 
 /**
  * The campus of each set, as an index into all campuses. Sets are assigned to the campuses in turn. If the last region would get no

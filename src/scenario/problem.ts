@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import type { Edit } from "./hints/edit.ts";
 
 /** An error in the input, as data. `formatProblem` turns it into a message. */
 export interface Problem {
@@ -17,6 +18,8 @@ export interface Problem {
   readonly why?: string | undefined;
   /** The nearest valid value. */
   readonly suggestion?: string | undefined;
+  /** The changes of the file that mend the problem. `why` then says them in words. */
+  readonly edits?: readonly Edit[];
   /** Number of similar or later problems that were left out. */
   readonly more?: number;
 }
@@ -32,7 +35,7 @@ export function formatProblem(problem: Problem): string {
   return message.replace(/[\p{Cc}\u2028\u2029]+/gu, " ");
 }
 
-function sentence({ kind, found, expected, why, suggestion }: Problem): string {
+function sentence({ kind, found, expected, why, suggestion, edits }: Problem): string {
   switch (kind) {
     case "file":
     case "syntax":
@@ -43,11 +46,12 @@ function sentence({ kind, found, expected, why, suggestion }: Problem): string {
     case "duplicate":
       return `${found} is given twice${expected === "" ? "" : `, expected ${expected}`}`;
     case "missing-key":
-      return `${found} is missing, expected ${expected}`;
+      return `${found} is missing${edits === undefined ? `, expected ${expected}` : `: ${why}`}`;
     case "version":
     case "bad-value":
     case "bad-reference":
     case "contradiction":
+      if (edits !== undefined) return `found ${found}: ${why}`;
       return `found ${found}, expected ${expected}${why === undefined ? "" : `: ${why}`}`;
   }
 }
@@ -106,6 +110,8 @@ export interface Complaint {
   /** Description of the wrong value, if its text is not enough. */
   found?: string | undefined;
   suggestion?: string | undefined;
+  /** The valid words, if `expected` lists them. */
+  choices?: readonly string[];
 }
 
 export type ProblemKind =

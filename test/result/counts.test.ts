@@ -25,7 +25,7 @@ test("an optional count is 0 in a run that has its part, and no data in one that
 });
 
 test("counts have the same paths in every run, even for books that are not kept", () => {
-  expect(COUNT_PATHS).toContain("books.orders.late");
+  expect(COUNT_PATHS).toContain("books.NAME.late");
   expect(COUNT_PATHS).toContain("grabs.lockTimeouts");
   expect(COUNT_PATHS).not.toContain("caches.waitMaxMs");
 });

@@ -152,12 +152,12 @@ const CASES: [string, string, string][] = [
   [
     "more logic servers than a set can have",
     "sets: {logic: {servers: 1G}}",
-    'f.yaml:6:25: sets.logic.servers: found "1G", expected a whole number such as 12 or 350M, or none: it is above 10k',
+    'f.yaml:6:25: sets.logic.servers: found "1G", expected at most 10k, or none',
   ],
   [
     "more workers than a database can have",
     "sets: {storage: {workers: {count: 1G}}}",
-    'f.yaml:6:35: sets.storage.workers.count: found "1G", expected a whole number such as 12 or 350M: it is above 10k',
+    'f.yaml:6:35: sets.storage.workers.count: found "1G", expected at most 10k',
   ],
   [
     "an access mix that is no whole",
@@ -192,7 +192,7 @@ const CASES: [string, string, string][] = [
   [
     "an identifier with a dot",
     "regions: [{id: a.b, users: 100%, campuses: [c]}]\nlines: []\nroutes: []",
-    'f.yaml:6:16: regions.0.id: found "a.b", expected letters, digits, - and _',
+    'f.yaml:6:16: regions.0.id: found "a.b", expected up to 64 letters, digits, - and _, a letter or digit first',
   ],
 ];
 

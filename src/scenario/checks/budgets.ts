@@ -1,4 +1,5 @@
 import { limitsIncrease } from "../../result/compare/increase-limits.ts";
+import { queueOfCount } from "../../result/counts.ts";
 import { samplesForQuantile } from "../../result/figures/figure.ts";
 import { SEEDS_MAX } from "../../result/seeds.ts";
 import type { Span } from "../../result/span.ts";
@@ -12,10 +13,12 @@ import {
 } from "../budgets/budget-span.ts";
 import { countsRequests } from "../budgets/counts-requests.ts";
 import { faultSpan, namesOfParts } from "../names.ts";
+import { QUEUES, queuesByName } from "../parts/queues.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { count as countUnit, duration } from "../units/unit.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../windows.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
+import { listedQueues } from "./references.ts";
 import { peakRps } from "./traffic.ts";
 
 /** Maximum number of slices of a budget. */
@@ -31,6 +34,7 @@ export function checkBudgets(scenario: Scenario): Finding[] {
       ...checkLists(budget, at),
       ...checkReaders(budget, at),
       ...checkParts(budget, at, scenario),
+      ...checkCountedQueue(budget, at, scenario),
       ...checkFault(budget, at, scenario),
       ...checkTime(budget, at, scenario),
       ...checkSamples(budget, at),
@@ -72,6 +76,15 @@ function checkParts(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] 
           ]),
         ],
   );
+}
+
+/** A count of a queue needs the queue. Those of the gala may always be named, and have no data if the file lacks them. */
+function checkCountedQueue(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] {
+  const queue = budget.figure === "count" ? queueOfCount(budget.of) : undefined;
+  if (queue === undefined || [...QUEUES, ...queuesByName(scenario.queues).keys()].includes(queue)) return [];
+  return [
+    badReference([...at, "of"], queue, "name of a queue after books", listedQueues(scenario), [["queues"]]),
+  ];
 }
 
 /** A finding if the name at index `i` also occurs before it. */

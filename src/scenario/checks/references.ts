@@ -5,12 +5,12 @@ import type { ArchitectureTarget, LabTarget, Target } from "../leaf.ts";
 import { quoted } from "../located.ts";
 import { faultNames, idcIds, setNames } from "../names.ts";
 import { BANK } from "../parts/bank.ts";
-import { QUEUES, queuesByName } from "../parts/queues.ts";
+import { isBuiltIn, QUEUES, queuesByName } from "../parts/queues.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { elementOf, isPair, leafOf, membersOf, shorthandOf } from "../schema-walk.ts";
 import { ACCESS } from "../services/work.ts";
-import { reportedSteps } from "../steps.ts";
+import { hasOnlyCustomRequests, reportedSteps } from "../steps.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 type Schema = z.core.$ZodType;
@@ -71,9 +71,9 @@ function checkValue(
 
 function checkName(name: string | number, at: KeyPath, { target, names: valid }: NameSet): Finding[] {
   if (valid.has(String(name))) return [];
-  const { what, names, uses, whyNot } = target;
+  const { what, names, listed = names, uses, whyNot } = target;
   if (typeof name === "number") return [contradiction(at, `a ${what} from 0 to ${names.length - 1}`, uses)];
-  const finding = badReference(at, name, what, names, uses);
+  const finding = badReference(at, name, what, listed, uses);
   const reason = whyNot?.(name);
   const why = reason === undefined ? {} : { why: reason };
   return [{ ...finding, complaint: { ...finding.complaint, ...why, found: quoted(name) } }];
@@ -91,6 +91,8 @@ interface TargetNames {
   /** "id of a line" */
   what: string;
   names: readonly string[];
+  /** The names that a message offers; all by default. */
+  listed?: readonly string[];
   /** Paths at which the scenario defines the names. */
   uses: readonly KeyPath[];
   /** Explains why a built-in name is not valid in this scenario. */
@@ -119,9 +121,10 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
   }),
   queue: (scenario) => queueNames("name of a queue", scenario),
   book: (scenario) => queueNames("name of a book", scenario),
-  partner: ({ partners = {} }) => ({
+  partner: (scenario) => ({
     what: "name of a partner",
-    names: Object.keys({ [BANK]: 1, ...partners }),
+    names: Object.keys({ [BANK]: 1, ...scenario.partners }),
+    ...(hasOnlyCustomRequests(scenario) ? { listed: Object.keys(scenario.partners ?? {}) } : {}),
     uses: [["partners"]],
   }),
   service: ({ services = {} }) => ({
@@ -145,9 +148,10 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
     uses: [["databases"]],
   }),
   item: ({ items = {} }) => ({ what: "name of an item", names: Object.keys(items), uses: [["items"]] }),
-  record: ({ items = {}, queues }) => ({
+  record: (scenario) => ({
     what: "name of an item or a queue",
-    names: [...Object.keys(items), ...queuesByName(queues).keys()],
+    names: [...Object.keys(scenario.items ?? {}), ...queuesByName(scenario.queues).keys()],
+    listed: [...Object.keys(scenario.items ?? {}), ...listedQueues(scenario)],
     uses: [["items"], ["queues"]],
   }),
   step: (scenario) => ({
@@ -208,14 +212,21 @@ function idsOf(parts: readonly { id: string }[], at: KeyPath): Pick<TargetNames,
 }
 
 /** Names of the scenario's queues. Built-in queues except the wallet's only exist if the scenario has their key. */
-function queueNames(what: string, { queues }: Scenario): TargetNames {
+function queueNames(what: string, scenario: Scenario): TargetNames {
   return {
     what,
-    names: [...queuesByName(queues).keys()],
+    names: [...queuesByName(scenario.queues).keys()],
+    listed: listedQueues(scenario),
     uses: [["queues"]],
     whyNot: (name) => (QUEUES.some((queue) => queue === name) ? `queues.${name} is not set` : undefined),
   };
 }
+
+/** The gala's queues get no messages unless somebody shakes or sends packets. */
+export const listedQueues = (scenario: Scenario): string[] =>
+  [...queuesByName(scenario.queues)].flatMap(([name, queue]) =>
+    isBuiltIn(name, queue) && hasOnlyCustomRequests(scenario) ? [] : name,
+  );
 
 /** The parts that a request of a lab can visit. */
 function stops(lab: LabScenario): Pick<TargetNames, "names" | "uses"> {

@@ -211,18 +211,28 @@ function checkEnd(services: ServiceSpecs): Finding[] {
   }
   return [...kinds.keys()].flatMap((self): Finding[] => {
     if ((totals.get(self) ?? 0) <= CALLS_OF_REQUEST_MAX) return [];
-    const [name = "", ...kind] = self.split("/");
-    const path = ["services", name, "does", ...kind];
+    const path = workPath(self);
     const cycle = shortestCycle(self, calls);
     return [
       cycle !== undefined
-        ? contradiction(path, `calls without a cycle, but there is ${[self, ...cycle].join(" > ")}`)
+        ? contradiction(
+            path,
+            `calls without a cycle, but there is ${[self, ...cycle].join(" > ")}`,
+            cycle.map(workPath),
+          )
         : contradiction(
             path,
             `at most ${CALLS_OF_REQUEST_MAX} calls for a request, including indirect calls`,
+            [["services"]],
           ),
     ];
   });
+}
+
+/** The path of a kind of work, such as "api/buy". */
+function workPath(work: string): KeyPath {
+  const [name = "", ...kind] = work.split("/");
+  return ["services", name, "does", ...kind];
 }
 
 /** The shortest chain of calls from a kind of work back to itself; undefined if there is none. */

@@ -1,19 +1,23 @@
 import { z } from "zod";
-import { COUNT_PATHS } from "../../result/counts.ts";
+import { COUNT_PATHS, queueOfCount } from "../../result/counts.ts";
 import { BUDGET_FIGURES, type BudgetFigureName } from "../../result/figures/budget-figures.ts";
 import { BUSY, HURTABLE } from "../../result/figures/part-levels.ts";
+import { nearest } from "../../result/nearest.ts";
 import { STEPS, type Step } from "../../result/result.ts";
 import {
+  choiceText,
   enumLeaf,
   identifier,
   leaf,
   positive,
   quantity,
+  read,
   reference,
   refersTo,
   type Target,
   text,
 } from "../leaf.ts";
+import { addProblem } from "../problem.ts";
 import { count, duration, factor, money, rate, share, type Unit } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 import { QUEUES } from "./queues.ts";
@@ -213,7 +217,7 @@ export const budgetsSchema = z
       budget("lapsed", { step: stepLeaf() }),
       budget("ledgerError", {}),
       budget("count", {
-        of: enumLeaf(COUNT_PATHS, "What is counted over the whole run, by its path in result.json"),
+        of: countLeaf(),
       }),
       budget("utilisation", {
         of: enumLeaf(BUSY, "Family of parts"),
@@ -247,6 +251,30 @@ export const budgetsSchema = z
 /** A built-in step, or a request that the scenario defines. */
 function stepLeaf() {
   return reference("step", "The step", STEPS) as unknown as z.ZodType<Step>;
+}
+
+/** The path of a count. `checkBudgets` checks the name of its queue. */
+function countLeaf() {
+  const expected = choiceText(COUNT_PATHS);
+  const parse = (input: unknown, sink: z.core.ParsePayload): string => {
+    const written = typeof input === "string" ? input : "";
+    const paths = COUNT_PATHS.map((path) => path.replace("NAME", () => queueOfCount(written) ?? "NAME"));
+    if (paths.includes(written)) return written;
+    const suggestion = nearest(written, paths);
+    addProblem(sink, input, { kind: "bad-value", expected, choices: COUNT_PATHS, suggestion });
+    return z.NEVER;
+  };
+  const ofQueues = COUNT_PATHS.filter((path) => queueOfCount(path) !== undefined);
+  const patterns = ofQueues.map((path) => path.split(".").slice(2).join("\\."));
+  return leaf(read(parse), "What is counted over the whole run, by its path in result.json", {
+    unit: "word",
+    example: COUNT_PATHS[0],
+    expected,
+    anyOf: [
+      { enum: COUNT_PATHS.filter((path) => !ofQueues.includes(path)) },
+      { type: "string", pattern: `^books\\.[^.]+\\.(?:${patterns.join("|")})$` },
+    ],
+  });
 }
 
 function stepsLeaf() {

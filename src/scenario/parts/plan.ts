@@ -9,7 +9,7 @@ interface PeakLoad {
 }
 
 export const PLAN_EXPECTED =
-  "a factor for today's traffic, such as 1.5, or the requests in the busiest second, such as 120k/s";
+  "a factor for today's traffic, above 0 and up to a million, such as 1.5, or the requests in the busiest second, such as 120k/s";
 
 /** Converts a plan into a function from today's load to the planned `traffic.load`; undefined if the text is not a plan. */
 export function plannedLoad(text: string): ((today: PeakLoad) => number) | undefined {

@@ -14,6 +14,7 @@ import {
   positive,
   quantity,
   quantityJsonSchema,
+  type Refusal,
   read,
   reference,
   refersTo,
@@ -28,7 +29,6 @@ import {
   count,
   duration,
   factor,
-  type NotAQuantity,
   quantityOfMany,
   share,
   size,
@@ -561,11 +561,12 @@ function countOr<const Word extends string>(word: Word, meta: Meta, max = Number
     expected,
     anyOf: [quantityJsonSchema(count), { const: word }],
   };
-  return parsed<Count | Word>(meta, about, (input): Count | Word | NotAQuantity | undefined => {
+  return parsed<Count | Word>(meta, about, (input): Count | Word | Refusal | undefined => {
     if (input === word) return word;
     if (typeof input !== "number" && typeof input !== "string") return undefined;
     const value = count.parse(String(input));
-    if (typeof value === "number" && value > max) return { why: `it may be ${count.print(max)} at most` };
+    if (typeof value === "number" && value > max)
+      return { expected: `at most ${count.print(max)}, or ${word}` };
     return value === 0 ? { why: "it may not be zero" } : value;
   });
 }

@@ -376,7 +376,7 @@ function whyNoSuffix(digits: string, rest: string, suffixes: readonly string[]):
   if (/^\s+$/.test(rest)) return "a space follows the number";
   if (/^\s/.test(rest) && suffixes.includes(rest.trim())) return "there is a space before the unit";
   if (/^[eE][+-]?\d/.test(rest)) return "an exponent is not allowed";
-  return `its unit is none of ${allowed}`;
+  return allowed === "" ? "it takes no unit" : `its unit is none of ${allowed}`;
 }
 
 function patternOf(suffixes: readonly Suffix[], spaced: boolean): string {

@@ -165,7 +165,7 @@ const CASES: [string, string, RegExp][] = [
   [
     "a confidence of 100%",
     "id: a, figure: ledgerError, max: 0 fen, confidence: 100%",
-    /^f\.yaml:9:58: budgets\.a\.confidence: found "100%".*it is above 99\.99%$/,
+    /^f\.yaml:9:58: budgets\.a\.confidence: found "100%", expected at most 99\.99%$/,
   ],
 ];
 

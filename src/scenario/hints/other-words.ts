@@ -1,0 +1,279 @@
+import * as budgets from "./budgets.ts";
+import { cellsAsSets, SHARED_DATABASE } from "./cells.ts";
+import * as databases from "./databases.ts";
+import * as faults from "./faults.ts";
+import * as places from "./places.ts";
+import * as services from "./services.ts";
+import * as traffic from "./traffic.ts";
+import { removed, renamed, type Translate } from "./written.ts";
+
+/** A word of other tools or of the field, and what hongbao has for it. */
+export interface OtherWord {
+  /** Where the word is wrong: as an unknown key, as a value, as a missing key, or as an unknown key or value anywhere. */
+  readonly as: "key" | "value" | "missing" | "term";
+  /** The path of the map with the key, or of the value. */
+  readonly at: RegExp;
+  /** Matches the word in lower case and without separators. Without it, any value fits. */
+  readonly words?: RegExp;
+  /** The keys that `hongbao keys WORD` shows. */
+  readonly place?: string;
+  /** What is true whatever the file says. Messages have it unless `translate` returns a note of its own. */
+  readonly note?: string;
+  readonly translate?: Translate;
+}
+
+/** Whether a row is about a word, however its case and separators are written. */
+export const hasWord = ({ words }: OtherWord, word: string): boolean =>
+  words?.test(word.toLowerCase().replace(/[\s_-]/g, "")) ?? false;
+
+const whole = (words: string): RegExp => new RegExp(`^(?:${words.toLowerCase()})$`);
+
+/** Paths with * for a name or an index, and ** for several. */
+const paths = (...patterns: string[]): RegExp =>
+  new RegExp(
+    `^(?:${patterns
+      .join("|")
+      .replaceAll(".", "\\.")
+      .replace(/\*+/g, (stars) => (stars === "*" ? "[^.]+" : ".+"))})$`,
+  );
+
+const key = (at: string, words: string, place: string, translate: Translate, note?: string): OtherWord => ({
+  as: "key",
+  at: paths(at),
+  words: whole(words),
+  place,
+  translate,
+  ...(note === undefined ? {} : { note }),
+});
+
+/** Keys that only have other names. */
+const renamedKeys = (at: string, section: string, names: Readonly<Record<string, string>>): OtherWord[] =>
+  Object.entries(names).map(([word, ours]) => key(at, word, `${section}.${ours}`, renamed(ours)));
+
+const kind = (words: string, ours: string, translate = faults.ofKind(ours)): OtherWord => ({
+  ...key("faults.*.kind", words, `faults.${ours}`, translate),
+  as: "value",
+});
+
+const figure = (words: string, ours: string, translate = budgets.ofFigure(ours)): OtherWord => ({
+  ...key("budgets.*.figure", words, `budgets.${ours}`, translate),
+  as: "value",
+});
+
+const value = (at: string, translate: Translate): OtherWord => ({ as: "value", at: paths(at), translate });
+
+const missing = (at: string, word: string, translate: Translate): OtherWord => ({
+  as: "missing",
+  at: paths(at),
+  words: whole(word),
+  translate,
+});
+
+/** The keys of `traffic` are names of the writer's own, such as "upload". */
+const ANYWHERE = /^(?!traffic$)/;
+
+const term = (words: RegExp, note: string, place?: string): OtherWord => ({
+  as: "term",
+  at: ANYWHERE,
+  words,
+  note,
+  ...(place === undefined ? {} : { place }),
+});
+
+const ZONES = "(?:availability)?zones?|az|datacent(?:re|er)s?";
+const ZONE = "a zone, or data centre, is called a campus";
+const STEP = "services.*.does.**";
+const CALL = "services.*.calls.*";
+const CACHE =
+  "a cache belongs to the calls of a service, as in `calls: {db: {cache: {hit: 90%, entries: 10k}}}`";
+
+/**
+ * The words that people have written in place of hongbao's. Error messages and `hongbao keys` use them; no row makes a file valid. The first
+ * row that fits gives the hint. Add a row only for a word that somebody wrote.
+ */
+export const OTHER_WORDS: readonly OtherWord[] = [
+  key("run", "for", "run.to", renamed("to")),
+  key("", ZONES, "regions.campuses", places.zonesAsRegion, ZONE),
+  key("regions.*", ZONES, "regions.campuses", renamed("campuses"), ZONE),
+  missing("regions.*", "campuses", places.firstCampus),
+  missing("regions.*", "users", places.allUsers),
+  key("lines.*", "latency", "lines.delay", renamed("delay", "the delay is that of one way")),
+  key(
+    "lines.*",
+    "backup|failover",
+    "routes",
+    places.linesAsRoutes,
+    "a route lists its lines, and switches them",
+  ),
+  key(
+    "",
+    "cells?",
+    "sets",
+    cellsAsSets,
+    "a cell is called a set. `sets.count` is their number, and a service with `shards: sets` has servers in each",
+  ),
+
+  key("traffic.*", "rate", "traffic.background", traffic.rateAsBackground),
+  value("traffic.*.background", traffic.backgroundAsList),
+  key(
+    "traffic.*",
+    "peaks?",
+    "traffic.rounds",
+    traffic.peaksAsRounds,
+    "a peak is called a round, and its rate is added to the background",
+  ),
+  key(
+    "**.logic|**.wait|**.serviceTime",
+    "p50|median|p99",
+    "partners.serviceTime",
+    traffic.quantilesAsLognormal,
+  ),
+  key("**.lognormal", "p50", "partners.serviceTime", renamed("median")),
+
+  key("services.*", `${ZONES}|regions`, "services.servers", places.serversByPlace),
+  key("services.*", "autoscale", "services.scaling", services.autoscaleAsScaling),
+  ...renamedKeys("services.*.scaling", "services.scaling", services.SCALING_NAMES),
+  key("services.*.scaling", "startup", "services.start.takes", services.startupAsStart),
+  key("services.*", "rateLimit", "services.overload.tokenBucket", services.rateLimitAsOverload),
+  key("services.*|partners.*", "errorRate", "faults.grayPartner", services.errorsAsFault),
+  key("partners.*", "latency", "partners.serviceTime", renamed("serviceTime")),
+  key(STEP, "timeout|retries", "services.calls", services.termsOfStep),
+  key(`${CALL}|requests.*|queues.*|client`, "backoff", "services.calls.retryPause", services.backOffAsPause),
+  value(`${CALL}.backOff|requests.*.backOff|queues.*.backOff|client.backOff`, services.backOffAsPause),
+  key(CALL, "circuitBreaker", "services.calls.breaker", services.circuitBreakerAsBreaker),
+  ...renamedKeys(`${CALL}.breaker`, "services.calls.breaker", services.BREAKER_NAMES),
+  key("", "caches", "services.calls.cache", services.cachesOfCalls, CACHE),
+  { as: "key", at: paths(STEP), words: whole("cache|onMiss"), place: "services.calls.cache", note: CACHE },
+  ...renamedKeys(`${CALL}.cache|sets.cache`, "services.calls.cache", { hitRate: "hit" }),
+  key(
+    `${CALL}.cache`,
+    "ttl",
+    "services.calls.cache",
+    removed,
+    "the expiry of cached answers is not simulated. The nearest is a lower `hit`",
+  ),
+
+  key(
+    "services.*",
+    "database",
+    "databases",
+    databases.databaseInSteps,
+    "a service uses the databases that its steps call, as in `call: db/order`",
+  ),
+  value(`${STEP}.read|${STEP}.write|requests.**.read|requests.**.write`, databases.stepAsCall),
+  value("databases.*.replicas|databases.*.replicas.*", databases.replicasAsMaps),
+  key(
+    "databases.*",
+    "replication|lag",
+    "databases.replicas",
+    databases.replicasAsMaps,
+    "each replica has its own `sync` and `lag`",
+  ),
+  value("databases.*.primary|databases.*.replicas.*.in", places.regionAsCampus),
+  key(
+    "databases.*",
+    "readFrom",
+    "services.does.from",
+    databases.readFromInCalls,
+    "each call of a read chooses its instance, with `from: replica` or `from: nearest`",
+  ),
+  ...renamedKeys("databases.*", "databases", { connections: "maxConnections" }),
+  key("databases.*", "shards", "sets", removed, SHARED_DATABASE),
+
+  key(
+    "services.*",
+    "consumes",
+    "queues.calls",
+    services.consumerOfQueue,
+    "a queue has its own `consumers`, and `calls` names the service that works for them",
+  ),
+  key("queues.*", "does", "queues.calls", services.workOfQueue),
+  ...renamedKeys("queues.*", "queues", { maxLength: "depthMax" }),
+  key(
+    "queues.*",
+    "deadLetter",
+    "queues.retries",
+    removed,
+    "a message always becomes a dead letter after its retries",
+  ),
+
+  kind("zoneDown|loseZone", "loseIdc"),
+  kind("lineCut", "cutLine"),
+  kind("degradePartner", "grayPartner"),
+  kind("serviceDown", "loseServers", faults.serviceDown),
+  kind("crash", "loseServers", faults.crashOfTarget),
+  kind("cellDown|loseCell|loseSet", "loseServers", faults.cellDown),
+  key("faults.*", "target", "faults.loseServers", faults.crashOfTarget),
+  key("faults.*", "zone", "faults.loseIdc", faults.renamedKey),
+  key("faults.*", "errorRate|latency", "faults.grayPartner", faults.renamedKey),
+  key("faults.*", "set", "faults.loseServers.cell", faults.setAsCell),
+  { ...value("faults.*.set|faults.*.cell", faults.numberAsSet), words: /^\d+$/ },
+  value("faults.*.shards", faults.listedShard),
+
+  figure("replicationLag", "lag"),
+  figure("queueLag", "queueAge"),
+  figure("backlog", "count", budgets.backlogAsCount),
+  key("budgets.*", "queue", "budgets.queueAge", budgets.lagOfQueue),
+  value("budgets.*.of", budgets.lagOfQueue),
+  missing("budgets.*", "of", budgets.onlyDatabase),
+  key("budgets.*", "percentile", "budgets.latency.quantile", budgets.percentileAsQuantile),
+  key("budgets.*", "window", "budgets.availability.slices", budgets.windowAsSlices),
+  key("budgets.*", "region", "budgets.availability.regions", budgets.regionAsList),
+  value("budgets.*.regions", budgets.nameAsList),
+  key("budgets.*", "cell|sets", "budgets.blastRadius", budgets.cellAsBlastRadius),
+
+  term(whole(ZONES), ZONE, "regions.campuses"),
+  term(
+    whole("cells?"),
+    "a cell is called a set, and a service with `shards: sets` has servers in each",
+    "sets",
+  ),
+  term(whole("slos?|goals?"), "an SLO, or goal, is written as a budget", "budgets"),
+  term(whole("mask(?:s|ing)?"), "masking is decided by the health of sets", "sets.health"),
+  term(whole("degradation"), "degradation is described by the ladder", "ladder"),
+  term(
+    /hedge|speculative|backuprequest/,
+    "a second call while the first has no answer is `hedge` in the terms of the call",
+    "services.calls.hedge",
+  ),
+  term(
+    /fallback|otherwise/,
+    "a second call in place of a failed one is `whenFailed: {call: NAME}` in the terms of the first",
+    "services.calls.whenFailed",
+  ),
+  term(
+    /consecutive|failuresinarow/,
+    "failed calls in a row are `inARow` in `breaker`",
+    "services.calls.breaker.inARow",
+  ),
+  term(/leastconn|leastrequest|leastload/, "the least busy server is `choose: leastBusy`", "services.choose"),
+  term(
+    /replay(?!after)|applyrate|replicationrate/,
+    "the writes that a replica can apply in a second are its `applyRate`",
+    "databases.replicas.applyRate",
+  ),
+  term(
+    /dropoldest|drophead|ringbuffer|overflow/,
+    "only a message queue drops its oldest message (`queues.NAME.whenFull: dropOldest`). A full queue of requests that drops its oldest is not simulated. The nearest is `overload: {kind: codel}`",
+  ),
+  term(
+    /handshake|connecttime|connectiontime|connectioncost|newconnection/,
+    "the time for a new connection between services is not simulated. The nearest is `network`, the round trip of each call",
+  ),
+  term(
+    /upload|transfertime|slowclient/,
+    "the time of an upload is not simulated. The nearest is `wait` in the work of the service whose threads read it",
+  ),
+  term(
+    /grpc|http2|multiplex|keepalive|sticky/,
+    "calls that keep to one connection, and so to one server, are not simulated. The nearest is a service with as many `servers` as its callers",
+  ),
+  term(
+    /rebuild|resync|reseed/,
+    "replicas that are rebuilt after another one is promoted are not simulated. The nearest is the fault `crashReplica` with `disk: lost`",
+  ),
+  term(
+    /saga|compensat|rollback/,
+    "work that undoes earlier work after a failure is not simulated. The nearest is a request that follows another with `then`",
+  ),
+];

@@ -1,0 +1,103 @@
+import type { JsonRecord } from "../../result/resolved.ts";
+import { distributeByShares } from "../places/distribute.ts";
+import { count, duration } from "../units/unit.ts";
+import { remove, set } from "./edit.ts";
+import { amountOf, defined, listOf, moved, recordOf, type Translate, valueAt, wordOf } from "./written.ts";
+
+/** The campuses of a region, or the one that a hint gives it. */
+function campusesOf(region: unknown): string[] {
+  const { id, campuses = `${wordOf(id)}-1` } = recordOf(region);
+  return listOf(campuses).map(wordOf);
+}
+
+/** All campuses of a file, also if it calls them `zones`. */
+export const allCampuses = ({ zones, regions }: JsonRecord): string[] =>
+  zones === undefined ? listOf(regions).flatMap(campusesOf) : listOf(zones).map(wordOf);
+
+/** The campus that a name means: the first campus if it is the name of a region. */
+export function campusFor(name: string, file: JsonRecord): string {
+  const region = listOf(file.regions).find((one) => valueAt(one, "id") === name);
+  return region === undefined || allCampuses(file).includes(name) ? name : (campusesOf(region)[0] ?? name);
+}
+
+export const zonesAsRegion: Translate = (written) =>
+  Array.isArray(written.value)
+    ? moved(written, "regions", [{ id: "main", users: "100%", campuses: written.value }])
+    : undefined;
+
+export const firstCampus: Translate = ({ path, beside }) =>
+  typeof beside.id === "string"
+    ? { edits: [set(path, campusesOf(beside))], note: "a region lists its zones, or data centres" }
+    : undefined;
+
+export const allUsers: Translate = ({ path, file }) =>
+  listOf(file.regions).length === 1 ? { edits: [set(path, "100%")] } : undefined;
+
+export const regionAsCampus: Translate = ({ path, value, file }) => {
+  const campus = campusFor(wordOf(value), file);
+  return campus === wordOf(value)
+    ? undefined
+    : { edits: [set(path, campus)], note: "this is a region, and a database stands in one of its campuses" };
+};
+
+/** `zones: [a, b]` of a service, with `servers` in total. */
+export const serversByPlace: Translate = ({ path, here, value, beside }) => {
+  const places = listOf(value).map(wordOf);
+  const total = amountOf(count, beside.servers);
+  if (total === undefined || places.length === 0 || places.includes("")) return undefined;
+  const shares = places.map(() => 1 / places.length);
+  const each = distributeByShares(Math.max(total, places.length), shares);
+  const servers = Object.fromEntries(places.map((place, i) => [place, each[i]]));
+  return {
+    edits: [set([...here, "servers"], servers), remove(path)],
+    note: `\`servers\` names the number in each place, here ${Math.max(total, places.length)} in all`,
+  };
+};
+
+/** A route detects a cut after this number of hellos, which are at most this far apart by default. */
+const HELLOS = 4;
+const HELLO_MS = 1000;
+
+/** `backup` and `failover` of all lines. These belong to routes, which a file writes all or none. */
+export const linesAsRoutes: Translate = ({ file, has }) => {
+  const lines = listOf(file.lines).map(recordOf);
+  const ofId = new Map(lines.map((line) => [line.id, line]));
+  const used = lines.map((line, i) =>
+    ["backup", "failover"].flatMap((key) => (key in line ? remove(["lines", i, key]) : [])),
+  );
+  const failoversMs = lines.flatMap(({ failover }) =>
+    failover === undefined ? [] : [amountOf(duration, failover)],
+  );
+  if (failoversMs.some((ms) => !ms)) return undefined;
+  const before = listOf(file.routes).map(recordOf);
+  const changes = before.map((route) => {
+    const own = listOf(route.lines).map((id) => ofId.get(id) ?? { id });
+    const ordered = own.toSorted((a, b) => Number(a.backup === true) - Number(b.backup === true));
+    const [failoverMs] = ordered.flatMap(({ failover }) => amountOf(duration, failover) ?? []);
+    return {
+      ...(ordered.every((line, i) => line === own[i]) ? {} : { lines: ordered.map(({ id }) => id) }),
+      ...(failoverMs === undefined ? {} : switchingIn(failoverMs)),
+    };
+  });
+  const order = "the first line between two regions is the main line, and later ones are its backups";
+  if (changes.every((change) => Object.keys(change).length === 0))
+    return failoversMs.length === 0 ? { edits: used.flat(), note: order } : undefined;
+  const routes = before.map(({ via, ...route }, i) =>
+    defined({ ...route, via: listOf(via).length === 0 ? undefined : via, ...changes[i] }),
+  );
+  const edits = has(["routes"])
+    ? changes.flatMap((change, i) => Object.entries(change).map(([key, to]) => set(["routes", i, key], to)))
+    : [set(["routes"], routes)];
+  const time = `. Its failover is the time of ${HELLOS} missed hellos, a second apart by default, plus \`switchTime\``;
+  const note = `a route lists the main line first, then its backups${failoversMs.length === 0 ? "" : time}`;
+  return { edits: [...edits, ...used.flat()], note };
+};
+
+/** The keys of a route that detects a cut and switches lines within this time in all. */
+function switchingIn(totalMs: number): JsonRecord {
+  const everyMs = Math.max(1, Math.min(HELLO_MS, Math.floor(totalMs / (HELLOS + 1))));
+  return {
+    ...(everyMs === HELLO_MS ? {} : { hello: { every: duration.print(everyMs) } }),
+    switchTime: duration.print(Math.max(0, totalMs - HELLOS * everyMs)),
+  };
+}
