@@ -1,4 +1,5 @@
 import type { DistributionSpec } from "../kernel/distribution.ts";
+import { withDatabaseMachines } from "../scenario/databases/machines.ts";
 import { pathOfWork } from "../scenario/databases/queries.ts";
 import { traverseCalls } from "../scenario/flow/call-graph.ts";
 import { callsOf, type WorkStep } from "../scenario/flow/operations.ts";
@@ -81,7 +82,8 @@ export function withLaws(scenario: Scenario, laws: Laws): Scenario {
     if (isAdded) (nodeAt(changed, path) as object[]).push({ wait: law });
     else Reflect.set(nodeAt(changed, path.slice(0, -1)), path.at(-1) ?? "", law);
   }
-  return changed;
+  // A run takes the queries of a database from the service that stands for its machines.
+  return withDatabaseMachines(changed);
 }
 
 const nodeAt = (scenario: object, path: Path): object =>
