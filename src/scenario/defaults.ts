@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { z } from "zod";
 import { impliedLag } from "./allowed-lag.ts";
 import {
@@ -12,14 +13,16 @@ import {
 } from "./located.ts";
 import { mergeNodes, wordAt } from "./merge.ts";
 import { queueNames, withOnlyQueue } from "./only-queue.ts";
+import { PLACES_MAX } from "./parts/regions.ts";
 import { leafOf, membersOf, ownMember } from "./schema-walk.ts";
 
 /**
  * Adds the defaults that depend on the tree: those of `defaults: neutral`, and the lines and routes between its own regions. The schema
  * has all others. A second call replaces the defaults of the first.
  */
-export function withDefaults(tree: SourceNode, schema: z.core.$ZodType): SourceNode {
-  if (tree.kind !== "map") return tree;
+export function withDefaults(given: SourceNode, schema: z.core.$ZodType): SourceNode {
+  if (given.kind !== "map") return given;
+  const tree = withoutAddedMembers(given);
   const filled =
     wordAt(tree, "defaults") === "neutral"
       ? neutral(withOnlyQueue(withoutDefaults(tree, schema)), schema)
@@ -212,15 +215,33 @@ export function regionIds(tree: SourceNode): string[] {
   return regions.items.flatMap((region) => wordAt(region, "id") ?? []);
 }
 
+/** All pairs of regions; none if there are too many places, which the checks report. */
 function pairsOf(tree: LocatedMap): Pair[] {
-  const ids = regionIds(tree);
+  const ids = placeCount(tree) > PLACES_MAX ? [] : regionIds(tree);
   return ids.flatMap((a, i) => ids.slice(i + 1).map((b): Pair => [a, b]));
+}
+
+/** Number of regions and campuses. A region needs at least one campus. */
+function placeCount(tree: LocatedMap): number {
+  const itemsOf = (node: SourceNode | undefined) => (node?.kind === "list" ? node.items : []);
+  return sum(
+    itemsOf(childOf(tree, "regions")),
+    (region) => 1 + Math.max(1, itemsOf(childOf(region, "campuses")).length),
+  );
 }
 
 /** Adds a member with the position of the regions or lines, so that errors in it are reported there. */
 function withMember(tree: LocatedMap, key: string, value: object): LocatedMap {
   const at = placeOf(tree, tree.members.has("regions") ? ["regions"] : ["lines"]);
-  return { ...tree, members: new Map(tree.members).set(key, { keyAt: at, value: locatedAt(value, at) }) };
+  const member: LocatedMember = { keyAt: { ...at, byDefault: true }, value: locatedAt(value, at) };
+  return { ...tree, members: new Map(tree.members).set(key, member) };
+}
+
+/** Removes what `withMember` has added. A `--set` of any part of such a member gives its key a new position, so that the member stays. */
+function withoutAddedMembers(tree: LocatedMap): LocatedMap {
+  const members = new Map(tree.members);
+  for (const key of ["lines", "routes"]) if (members.get(key)?.keyAt.byDefault) members.delete(key);
+  return { ...tree, members };
 }
 
 /** The values of `defaults`, which sets the meaning of omitted keys. */

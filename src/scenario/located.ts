@@ -3,7 +3,7 @@ export interface Place {
   readonly file: string;
   readonly line?: number;
   readonly column?: number;
-  /** Whether the text comes from `defaults: neutral`, not from the file. */
+  /** Whether the text is a default, such as one of `defaults: neutral`, and not from the file. */
   readonly byDefault?: true;
 }
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { assumptionsOf } from "../../src/scenario/assumptions.ts";
 import { queuesByName } from "../../src/scenario/parts/queues.ts";
-import { load, messages } from "./small.ts";
+import { load, messages, problems } from "./small.ts";
 
 const OWN = `version: 1
 name: own
@@ -88,4 +88,33 @@ test("a message is late by the age that its queue's goal allows, unless the file
   expect(lagWith(age("1min"), "queues.mails.allowedLag=10s")).toBe(10_000);
   expect(lagWith(age("1s"))).toBe(5000);
   expect(lagWith(`${age("1min")}, {id: few, figure: lateRecords, of: mails, max: 1%}`)).toBe(5000);
+});
+
+const regionsOf = (...ids: string[]) =>
+  `[${ids.map((id, i) => `{id: ${id}, users: ${i === 0 ? 100 : 0}%, campuses: [${id}-1]}`).join(", ")}]`;
+
+test.each([
+  [["eu"], ["eu", "us"]],
+  [
+    ["eu", "us"],
+    ["eu", "us", "asia"],
+  ],
+  [["eu", "us"], ["eu"]],
+])("a file with the regions %j gets the lines and routes of the regions %j from --set", (written, set) => {
+  expect(load(`${OWN}regions: ${regionsOf(...written)}\n`, [`regions=${regionsOf(...set)}`])).toEqual(
+    load(`${OWN}regions: ${regionsOf(...set)}\n`),
+  );
+});
+
+test("--set changes or removes a default line, and the default route follows", () => {
+  const set = ["lines.eu-us-main.delay=40ms", "lines.eu-us-backup=null"];
+  expect(load(`${OWN}regions: ${regionsOf("eu", "us")}\n`, set)).toMatchObject({
+    lines: [{ id: "eu-us-main", delay: 40 }],
+    routes: [{ lines: ["eu-us-main"] }],
+  });
+});
+
+test("too many regions are refused before the lines between all their pairs are built", () => {
+  const many = regionsOf(...Array.from({ length: 900 }, (_, i) => `r${i}`));
+  expect(problems(`${OWN}regions: ${many}\n`)).toMatchObject([{ path: "regions", found: "1800 of them" }]);
 });

@@ -7,7 +7,7 @@ import { checkCells } from "./cells.ts";
 import { checkDatabases } from "./databases.ts";
 import { checkFaults } from "./faults.ts";
 import { contradiction, type Finding, type KeyPath } from "./finding.ts";
-import { checkLimits, checkOverload, checkPrices } from "./limits.ts";
+import { checkLimits, checkOverload, checkPlaces, checkPrices } from "./limits.ts";
 import { checkLines } from "./lines.ts";
 import { checkNamedShards } from "./named-shards.ts";
 import { checkQueuePlaces } from "./queue-places.ts";
@@ -24,6 +24,9 @@ export function checkScenario(scenario: Scenario): Finding[] {
   // Without `defaults`, further errors may only follow from the wrong default values.
   const withoutDefaults = checkDefaults(scenario);
   if (withoutDefaults.length > 0) return withoutDefaults;
+  // Too many regions get no lines, and other checks would take long for all their pairs.
+  const tooMany = checkPlaces(scenario);
+  if (tooMany.length > 0) return tooMany;
   return [
     ...checkIdentifiers(scenario),
     ...checkShares(scenario),

@@ -1,5 +1,6 @@
 import { setCount } from "../names.ts";
 import type { Overload } from "../parts/overload.ts";
+import { PLACES_MAX } from "../parts/regions.ts";
 import { drainMs } from "../patience.ts";
 import { orderOf, planOfRung } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
@@ -13,14 +14,11 @@ const SETS_MAX = 1000;
 /** Above this product of sets and hours, result.json would exceed 400 MB. V8's longest string has 537 MB. */
 const SET_HOURS_MAX = 8000;
 const HOUR_MS = 3_600_000;
-/** Maximum number of districts in a simulation: one for each region and campus. */
-const PLACES_MAX = 512;
 
 /** Limits that depend on several values. */
 export function checkLimits(scenario: Scenario): Finding[] {
   return [
     ...checkRun(scenario),
-    ...checkPlaces(scenario),
     ...checkSize(scenario),
     ...checkStorage(scenario),
     ...checkPackets(scenario),
@@ -50,7 +48,7 @@ function checkSize(scenario: Scenario): Finding[] {
   return [contradiction(["sets", "count"], expected, [["run", "to"]])];
 }
 
-function checkPlaces({ regions }: Scenario): Finding[] {
+export function checkPlaces({ regions }: Scenario): Finding[] {
   const places = regions.reduce((sum, { campuses }) => sum + 1 + campuses.length, 0);
   if (places <= PLACES_MAX) return [];
   return [

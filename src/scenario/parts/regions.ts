@@ -2,6 +2,9 @@ import { z } from "zod";
 import { assumed, identifier, leaf, type Meta, positive, quantity, reference, text } from "../leaf.ts";
 import { count, duration, factor, share } from "../units/unit.ts";
 
+/** Maximum number of districts in a simulation: one for each region and campus. */
+export const PLACES_MAX = 512;
+
 /** The model stores a user's number of wins in seven bits. */
 const WINS_MAX = 127;
 
