@@ -58,6 +58,13 @@ export function rehearseRoutes(params: NetworkParams): (WayTo | undefined)[][] {
     });
     return ways;
   });
-  federation.run(endMs);
+  if (maySwitch(params)) federation.run(endMs);
   return ends;
 }
+
+/** A route keeps its first line unless hellos are lost there, probes judge the line, or operators choose another one. */
+const maySwitch = ({ scenario: { lines, routes, actions }, lineTroubles }: NetworkParams): boolean =>
+  lineTroubles.length > 0 ||
+  lines.some(({ loss }) => loss > 0) ||
+  routes.some(({ quality }) => quality.kind !== "none") ||
+  actions.some(({ set }) => set === "routes.lines");

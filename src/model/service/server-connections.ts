@@ -33,13 +33,9 @@ export class ServerConnections {
   start(server: number): void {
     this.stopping.delete(server);
     const { servers, limits, serviceOf } = this.options;
-    for (const limit of limits)
-      limit.start(
-        serviceOf(servers.group[server]),
-        servers.index[server],
-        servers.location[server],
-        servers.group[server],
-      );
+    const group = servers.group[server];
+    const service = serviceOf(group);
+    for (const limit of limits) limit.start(service, servers.index[server], servers.location[server], group);
   }
 
   /**

@@ -104,10 +104,11 @@ export type ReplicaSpec = z.output<typeof replica>;
 
 /** Named databases. Each has a primary and its replicas, which are equal machines, and named queries that services call. */
 export function databasesSchema(custom: CustomNames | undefined) {
-  if (custom === undefined) return mapOf(undefined, databaseSchema()).optional();
+  const common = databaseSchema();
+  if (custom === undefined) return mapOf(undefined, common).optional();
   const each = Object.entries(custom.databases).map(([name, { reads, writes }]) => [
     name,
-    databaseSchema().extend({
+    common.extend({
       reads: mapOf(reads, query).optional(),
       writes: mapOf(writes, query).optional(),
       workRange: workRange([...reads, ...writes]),
