@@ -1,3 +1,4 @@
+import { listText } from "../result/listed.ts";
 import { serviceKey } from "../result/service-key.ts";
 import { outlineOf } from "./checks/traffic.ts";
 import { isWritten, nodeAt, type SourceNode } from "./located.ts";
@@ -80,7 +81,7 @@ const USUAL_GAP_MS = 4000;
 export function notesOnIdle(scenario: Scenario, tree: SourceNode): KindOfNote[] {
   const uncalled = uncalledServices(scenario).map((name) => serviceKey(name, scenario.services?.[name]));
   return [
-    uncalled.length === 0 ? [] : [`${uncalled.join(", ")}: no effect, because no request calls it`],
+    uncalled.length === 0 ? [] : [`${listText(uncalled, 8)}: no effect, because no request calls it`],
     notesOnNoThreads(scenario, tree),
     notesOnCrowding(scenario),
     notesOnPolls(scenario, tree),

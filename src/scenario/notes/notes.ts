@@ -43,7 +43,9 @@ import {
   notesOnSingleConnections,
   notesOnUploads,
 } from "./notes-on-services.ts";
+import { notesOnSize } from "./notes-on-size.ts";
 import { notesOnBlockedConsumers, notesOnBlockedPools } from "./notes-on-timeouts.ts";
+import { notesOnTraps } from "./notes-on-traps.ts";
 import { notesOnWalletBudgets } from "./notes-on-wallet-budgets.ts";
 
 /** Where a note appears, in addition to `validate`: before a run, in its summary as a warning or as a default, or with the verdicts of `check`. */
@@ -70,6 +72,8 @@ const ownKinds =
 const RULES: readonly Rule[] = [
   { notes: ownKinds((_scenario, _flow, source) => [...new Set(source?.notes)]), alsoIn: ["run"] },
   { notes: ownKinds(notesOnTraffic), alsoIn: ["run"] },
+  { notes: notesOnSize, alsoIn: ["run"] },
+  { notes: (scenario, _flow, source) => notesOnTraps(scenario, source?.tree), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnWorkers), alsoIn: ["run", "check"] },
   { notes: oneKind(notesOnClosedClients) },
   { notes: notesOnQueues, alsoIn: ["check"] },
