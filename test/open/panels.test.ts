@@ -156,6 +156,42 @@ describe("places and databases", () => {
     }
   });
 
+  const replicaId = (i: number) => `databases/database/replicas/${i}`;
+  const serve = (i: number, isOn: boolean) => enter(replicaId(i), "Serves reads", String(isOn));
+  const ticked = (draft: ValidDraft) =>
+    draft.scenario.databases?.database?.replicas.map(
+      (_, i) =>
+        panelIn(draft, replicaId(i))
+          .sections.flatMap(({ fields = [] }) => fields)
+          .find(({ label }) => label === "Serves reads")?.value === "true",
+    );
+
+  test.each([
+    ["in another region", twoRegions],
+    ["beside its primary", () => changed(shop, add("Database"), add("Replica"))],
+  ])("a replica %s is ticked as serving reads only while reads go there", async (_, system) => {
+    const idle = changed(system(), enter("system", "Factor for all traffic", "0.01"));
+    const serving = changed(idle, serve(0, true));
+    for (const [draft, isServing] of [
+      [idle, false],
+      [serving, true],
+      [changed(serving, serve(0, false)), false],
+    ] as const) {
+      const { series } = await run(draft.scenario, { toMs: 20_000 });
+      const instance = `database:${draft.scenario.databases?.database?.replicas[0]?.in}`;
+      expect(series.parts.services?.[instance]?.callsRps?.some(Boolean)).toBe(isServing);
+      expect(ticked(draft)).toEqual([isServing]);
+    }
+  });
+
+  test("reads that are sent to one replica go to no other", () => {
+    const second = changed(shop, add("Database"), add("Replica"), add("Replica"), serve(1, true));
+    expect([ticked(second), ticked(changed(second, serve(0, true)))]).toEqual([
+      [false, true],
+      [true, true],
+    ]);
+  });
+
   test("a removed region takes its lines, replicas and faults with it", () => {
     const { scenario } = changed(twoRegions(), click("regions/region2", "lost"), remove("regions/region2"));
     expect(scenario).toMatchObject({

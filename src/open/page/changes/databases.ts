@@ -83,7 +83,13 @@ export function removeReplica(file: EditedText, name: string, index: number): vo
     for (const key of ["failover", "promotion", "ackTimeout"]) file.remove([...path, key]);
   if (!left.some((replica) => memberOf(replica, "sync") === true))
     file.remove([...path, "promotion", "candidates"]);
-  if (left.some((replica) => memberOf(replica, "reads") !== false)) return;
+  readPrimaryIfAlone(file, name);
+}
+
+/** Reads from a replica are an error if no replica serves any. */
+export function readPrimaryIfAlone(file: EditedText, name: string): void {
+  if (file.items("databases", name, "replicas").some((replica) => memberOf(replica, "reads") !== false))
+    return;
   for (const { step, path } of queriesIn(file, ["services"], name))
     if (step.from === "replica") file.remove([...path, "from"]);
 }

@@ -1,6 +1,7 @@
 import { idcIds } from "../../../scenario/names.ts";
 import { BLUEPRINTS, NEW_FAILOVER } from "../changes/blueprints.ts";
 import { removeReplica } from "../changes/databases.ts";
+import { replicasServing, setServesReads } from "../changes/replica-reads.ts";
 import type { ValidDraft } from "../draft.ts";
 import { type Field, removal } from "../fields/controls.ts";
 import { fieldAt, fieldsAt } from "../fields/schema-fields.ts";
@@ -72,7 +73,11 @@ export function replicaPanel(draft: ValidDraft, name: string, index: number): Pa
       if (isOn && file.value(limit) === undefined) file.set(limit, ACK_TIMEOUT);
     },
   });
-  const labels = { in: "Runs in", lag: "Lag", applyRate: "Applies writes at most", reads: "Serves reads" };
+  const reads = fieldAt(draft, [...path, "reads"], "Serves reads", {
+    value: replicasServing(draft.scenario, name)[index],
+    write: (file, isOn) => setServesReads(file, draft, name, index, isOn === true),
+  });
+  const labels = { in: "Runs in", lag: "Lag", applyRate: "Applies writes at most" };
   return {
     name,
     kind: `Replica ${index + 1}`,
@@ -81,7 +86,7 @@ export function replicaPanel(draft: ValidDraft, name: string, index: number): Pa
     sections: [
       {
         title: "Settings",
-        fields: [...fieldsAt(draft, path, labels, { lag: "1s", applyRate: "1k/s" }), sync],
+        fields: [...fieldsAt(draft, path, labels, { lag: "1s", applyRate: "1k/s" }), reads, sync],
       },
       {
         title: "Database",
