@@ -201,26 +201,26 @@ function escaped(text: string): string {
 }
 
 /** The text of `hongbao --help`: all commands on one screen of 24 lines. `hongbao COMMAND --help` shows options. */
-export const OVERVIEW = `Usage: hongbao COMMAND ...    FILE is a scenario; - reads it from standard input
-  open [FILE]              draw and change a system in the browser
+export const OVERVIEW = `Usage: hongbao COMMAND ...   Everyday commands (FILE: a scenario; - for stdin):
   init [FILE]              write a scenario to start from, or a CI workflow
+  open [FILE]              draw and change a system in the browser
+  run FILE                 simulate; write the result, tables and a report
+  check FILE...            check budgets, with as many seeds as needed
+  capacity FILE            find the largest load at which all budgets are met
+  ask FILE failures        break each part in turn; also ask why, cure, room ...
   validate FILE...         check scenario files, and report all problems
   keys [PLACE]             explain the keys of scenario files
-  schema [OF]              print the JSON Schema of scenarios or results
+Other commands (all have options and examples under --help; see also --version):
   import NAME FILES        write a scenario from saved metrics and manifests
-  run FILE                 simulate; write the result, tables and a report
-  ask FILE QUESTION        find causes, fixes or headroom by trying changes
   fit FILE DASHBOARD       estimate unknown times from measurements
   trace FILE               follow single requests hop by hop
   report RESULT...         write the report of a result again, or compare two
-  check FILE...            check budgets, with as many seeds as needed
   compare A B              show changes between two scenarios or results
   baseline write|check F   store figures in a file, and later judge changes
   results diff A B         show where two results first differ
   sweep FILE               run with varied values, each with several seeds
   merge FOLDER...          merge the parts of a sweep
   worker                   execute runs from a queue, on any machine
-  capacity FILE            find the largest load at which all budgets are met
+  schema [OF]              print the JSON Schema of scenarios or results
   selftest                 compare simulations with known exact answers
-Options, with examples: hongbao COMMAND --help; all commands: --version, --debug
 Exit codes: 0 ok, 1 budget failed, 2 wrong input, 3 undecided, 4 bug, 130 Ctrl-C`;

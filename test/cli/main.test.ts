@@ -190,6 +190,14 @@ test("the overview names every command, and fits a screen of 24 lines and 80 col
   expect(lines.filter((line) => line.length > 80)).toEqual([]);
 });
 
+test("the overview begins with the eight commands of every day, and names the survey of failures", () => {
+  const [first = "", ...others] = OVERVIEW.split(/^\S.*\n/m).slice(1);
+  const everyday = ["init", "open", "run", "check", "capacity", "ask", "validate", "keys"];
+  expect(first.match(/(?<=^ {2})\w+/gm)).toEqual(everyday);
+  expect(first).toContain("ask FILE failures");
+  expect(others).toHaveLength(1);
+});
+
 for (const words of [
   ["help", "run"],
   ["run", "-h"],
