@@ -8,7 +8,7 @@ const GALLERY = new URL("../../scenarios/", import.meta.url);
 
 /** Folders of the gallery with systems to start from, their headings, and the files that come first or are the only ones. */
 const GROUPS = [
-  { folder: "start", first: ["web-shop", "ticket-sale", "chat", "card-payments"] },
+  { folder: "start", first: ["sale", "web-shop", "ticket-sale", "chat", "card-payments"] },
   { folder: ".", group: "A night on television", only: ["night"] },
   { folder: "classics", group: "Classic failures" },
 ];

@@ -70,8 +70,8 @@ queues: {mails: {consumers: {all: 4}, serviceTime: 50ms}}     # four workers sen
 partners: {provider: {serviceTime: {lognormal: {median: 300ms, p99: 1s}}}}       # external systems
 
 traffic:                      # requests over time; from a dashboard: {file: traffic.csv, unit: /s}
-  browse: {background: [{from: 0s, to: 10min, rate: 500/s}]}
-  order: {background: [{from: 0s, to: 10min, rate: 50/s}]}
+  browse: {background: [{rate: 500/s}]}
+  order: {background: [{rate: 50/s}]}
 requests:
   browse: {does: [call: shop/browse]}
   order:

@@ -1,4 +1,4 @@
-// The processor time of whole commands for the README's shop: their start, their simulations and their reports.
+// The processor time of whole commands for the manual's small shop: their start, their simulations and their reports.
 // Usage: node test/bench/commands.js [--size 0.1]; needs `npm run build` first.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -13,8 +13,8 @@ const COMMANDS = {
   "ask cure": ["ask", "shop.yaml", "cure"],
 };
 
-const readme = readFileSync(new URL("../../README.md", import.meta.url), "utf8");
-const [, shop] = /```yaml\n(version: 1\n[\s\S]*?)```/.exec(readme);
+const page = readFileSync(new URL("../../docs/tutorials/shop.md", import.meta.url), "utf8");
+const [, shop] = /```yaml\n(version: 1\n[\s\S]*?)```/.exec(page);
 const folder = mkdtempSync(join(tmpdir(), "hongbao-bench-"));
 
 /** Processor time of a command with all its threads [s]. A busy machine stretches it less than the time that passes. */

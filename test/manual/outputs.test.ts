@@ -9,6 +9,7 @@ test.each([
   "README.md",
   "docs/tutorials/gala.md",
   "docs/tutorials/own-festival.md",
+  "docs/tutorials/shop.md",
   "docs/tutorials/own-system.md",
   "docs/tutorials/browser.md",
   "docs/how-to/alerts.md",
@@ -22,5 +23,5 @@ test.each([
   "docs/how-to/traces.md",
   "docs/reference/labs.md",
 ])("the commands of %s work, and print what it shows", async (page) => {
-  await expect(await followed(page, filesOf("README.md"))).toMatchFileSnapshot(join(ROOT, page));
+  await expect(await followed(page, filesOf("docs/tutorials/shop.md"))).toMatchFileSnapshot(join(ROOT, page));
 });

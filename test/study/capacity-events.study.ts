@@ -10,11 +10,14 @@ const folder = mkdtempSync(join(tmpdir(), "hongbao-events-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 const SHOP = join(folder, "shop.yaml");
-writeFileSync(SHOP, /```yaml\n(version: 1\n[\s\S]*?)```/.exec(readFileSync("README.md", "utf8"))?.[1] ?? "");
+writeFileSync(
+  SHOP,
+  /```yaml\n(version: 1\n[\s\S]*?)```/.exec(readFileSync("docs/tutorials/shop.md", "utf8"))?.[1] ?? "",
+);
 
 /** `npm run study -- test/study/capacity-events.study.ts`. Unlike times, events are the same on every machine. */
 test.each([
-  ["the README's shop", SHOP, 15e6],
+  ["the small shop", SHOP, 15e6],
   ["the next gala", "scenarios/next-gala.yaml", 200e6],
 ])(
   "The capacity of %s takes few events.",

@@ -4,9 +4,9 @@ import { metricsOf } from "../../../src/ask/alerts/metrics.ts";
 import { askedSchema } from "../../../src/result/ask/asked.ts";
 import { errorShare, judged, rulesFor } from "./judged.ts";
 
-/** The shop in the README: its provider is slow for a minute, from 20:02 on. */
-const README = readFileSync(new URL("../../../README.md", import.meta.url), "utf8");
-const SHOP = /```yaml\n(version: 1\nname: Our shop\n.*?)```/s.exec(README)?.[1] ?? "";
+/** The small shop of the manual: its provider is slow for a minute, from 20:02 on. */
+const PAGE = readFileSync(new URL("../../../docs/tutorials/shop.md", import.meta.url), "utf8");
+const SHOP = /```yaml\n(version: 1\nname: Our shop\n.*?)```/s.exec(PAGE)?.[1] ?? "";
 
 const shareOf = (name: string, code: string) =>
   `sum(rate(${name}{${code}=~"5..",region=~"eu-.*"}[2m])) / sum(rate(${name}{region=~"eu-.*"}[2m])) > 0.02`;
