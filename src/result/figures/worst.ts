@@ -1,3 +1,4 @@
+import { least, max, sum } from "d3-array";
 import { BEYOND_MIN, type Figure } from "./figure.ts";
 
 /** A part's value in a slice. */
@@ -52,14 +53,30 @@ interface WorstSlice {
   part: string;
 }
 
+/**
+ * A slice with few samples may be the worst by chance. It counts if it is judged by itself, or if the quiet slices together are worse than all
+ * others. The first and the last slice of a run may be quiet only because they are cut short.
+ */
+function worstWithEvidence(figure: Figure, shown: readonly Shown[]): Shown | undefined {
+  const sign = figure.better === "less" ? 1 : -1;
+  const worstOf = (some: readonly Shown[]) =>
+    least(some, (a, b) => sign * (b.value - a.value) || a.slice - b.slice);
+  const all = shown.filter(({ value }) => !Number.isNaN(value));
+  const most = max(all, ({ samples }) => samples) ?? 0;
+  const last = max(shown, ({ slice }) => slice);
+  const judged = new Set(judgeable(all, figure));
+  const isSure = (one: Shown) => one.samples >= most / 10 || judged.has(one);
+  const worst = worstOf(all.filter(isSure));
+  const quiet = all.filter((one) => !isSure(one) && one.slice !== 0 && one.slice !== last);
+  const samples = sum(quiet, (one) => one.samples);
+  if (worst === undefined || samples < BEYOND_MIN) return worst;
+  const together = sum(quiet, (one) => one.value * one.samples) / samples;
+  return sign * together > sign * worst.value ? worstOf(quiet) : worst;
+}
+
 /** The worst part and slice of a run, which shows where to look; `decisive` gives the value to judge. */
 export function worstIn(figure: Figure, shown: readonly Shown[]): WorstSlice | undefined {
-  const sign = figure.better === "less" ? 1 : -1;
-  // Slices at the edge of a run may hold few samples, and would always be the worst.
-  const most = shown.reduce((samples, entry) => Math.max(samples, entry.samples), 0);
-  const [worst] = shown
-    .filter(({ value, samples }) => !Number.isNaN(value) && samples >= most / 10)
-    .sort((a, b) => sign * (b.value - a.value) || a.slice - b.slice);
+  const worst = worstWithEvidence(figure, shown);
   if (worst === undefined) return undefined;
   const { value, part, slice } = worst;
   const observation = figure.parts.find((candidate) => candidate.part === part)?.slices[slice];
