@@ -299,3 +299,18 @@ test("work that still reaches a failed set is not drawn as served", async () => 
   const column = strip?.lanes[0]?.columns.find(({ fromMs }) => fromMs === 30_000);
   expect(column?.lost).toBeGreaterThan(10 * Number(column?.served));
 });
+
+test("a queue's lag is not drawn after it has caught up, and it has not caught up while its lag goes on", () => {
+  const laneOf = (result: Result) => stripOf(result, "lag")?.lanes.at(-1);
+  const lateUntil = (result: Result) => laneOf(result)?.columns.findLast(({ late }) => late)?.toMs ?? 0;
+  const rightAt = (rightAgainAtMs: number): Result => ({
+    ...night,
+    money: { ...night.money, rightAgainAtMs },
+  });
+  const endMs = night.money.rightAgainAtMs ?? 0;
+  expect(lateUntil(night)).toBeGreaterThan(0);
+  const lastMs = Math.min(endMs, lateUntil(night)) - 1000;
+  expect([lateUntil(rightAt(lastMs)), laneOf(rightAt(lastMs))?.momentsMs]).toEqual([lastMs, [lastMs]]);
+  expect(stripOf(rightAt(lastMs), "lag")?.toMs).toBeGreaterThan(lastMs);
+  expect(laneOf(rightAt(lastMs - 20_000))?.momentsMs).toEqual([]);
+});

@@ -17,7 +17,17 @@ import {
 import { allowedLagMs } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { hasPackets } from "../../../result/steps.ts";
-import { combined, extentOf, inTone, levelsOf, spanOf, splitAt, type Values, wholeRun } from "../columns.ts";
+import {
+  combined,
+  extentOf,
+  inTone,
+  type Level,
+  levelsOf,
+  spanOf,
+  splitAt,
+  type Values,
+  wholeRun,
+} from "../columns.ts";
 import type { Fact, Label, Lane, StripSource } from "../strip.ts";
 import { faultsAt, faultsNear, faultsWith } from "./reaction.ts";
 
@@ -39,7 +49,8 @@ interface Lag {
   /** Follows the peak: "of replica lag". */
   readonly what: Sentence;
   readonly faults: readonly FaultGroup[];
-  readonly labels: readonly Label[];
+  /** When the last late message of a queue arrived. */
+  readonly lastLate?: FormattedNumber;
   readonly facts: readonly Fact[];
 }
 
@@ -53,9 +64,15 @@ export const lagStrips: StripSource = (result, faults) => {
   if (worst === undefined) return [];
   const lags = all.filter((lag) => largest.includes(lag));
   const lanes = lags.map((lag) => laneOf(result, lag, worst.lagMs === 0 ? 1 : lag.lagMs / worst.lagMs));
+  // The axis goes on after a queue has caught up, so that its lag is seen to end.
+  const spans = lanes.flatMap(({ columns, momentsMs = [] }) =>
+    columns.flatMap(({ fromMs, toMs, late }) =>
+      late ? { fromMs, toMs: toMs + (momentsMs.includes(toMs) ? result.series.partWindowMs : 0) } : [],
+    ),
+  );
   return [
     {
-      ...extentOf(lanes.flatMap(({ columns }) => columns.filter(({ late }) => late))),
+      ...extentOf(spans),
       kind: "lag",
       title: "Eventual-consistency lag",
       about: ["How far replicas and queues are behind"],
@@ -96,7 +113,6 @@ function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
               faultsNear(result, faults, database),
               starts.map(({ atMs }) => atMs),
             ),
-      labels: [],
       facts: [],
     };
   });
@@ -112,13 +128,9 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
       return kind === "late" && of === queue;
     };
     const caughtUp = sumAt(result, ...(hasPackets(result) ? ["money"] : ["books", queue]), "rightAgainAtMs");
-    const time = withTimeText(result, caughtUp);
     const common = {
       faults: faults.filter((fault) => hits(result, fault, queue) || isDelayedBy(fault)),
-      labels:
-        caughtUp.value > 0
-          ? [{ fromMs: time.value, toMs: time.value, texts: [msg`caught up at ${time}`] }]
-          : [],
+      ...(caughtUp.value > 0 && { lastLate: withTimeText(result, caughtUp) }),
       facts: harms
         .filter(
           ({ kind, about }) => about?.includes(queue) && (kind === "missing" || !faults.some(isDelayedBy)),
@@ -158,17 +170,37 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   });
 }
 
-/** @param share the lag as a share of the largest lag */
-function laneOf(result: Result, { name, values, limit, peak, faults, labels }: Lag, share: number): Lane {
+/** The time from which on a lag stayed within its limit. After the last late message, copies of handled ones may still wait. */
+const caughtUpOf = (result: Result, { values, limit, lastLate }: Lag): FormattedNumber | undefined =>
+  lastLate &&
+  levelsOf(result, values).every(({ fromMs, value }) => fromMs <= lastLate.value || value <= limit)
+    ? lastLate
+    : undefined;
+
+/** A window has its highest lag. That lag is drawn neither before the fault that begins it, nor after the queue has caught up. */
+function clippedLevels(result: Result, { values, limit, faults }: Lag, caughtUpMs: number): Level[] {
   const starts = faults.map(({ atMs }) => spanOf(result, { atMs }));
-  const columns = levelsOf(result, values)
-    .flatMap((level, w) => {
-      // A window has its highest lag. The lag that a fault begins is not drawn before the fault.
-      const before = values[w - 1] ?? 0;
-      const pieces = before <= limit ? splitAt(level, starts) : [level];
-      return pieces.map((piece, i) => (i === 0 && pieces.length > 1 ? { ...piece, value: before } : piece));
-    })
-    .flatMap((level) => inTone([level], level.value > limit ? "late" : "context"));
+  return levelsOf(result, values).flatMap((level, w) => {
+    const [before, after] = [values[w - 1] ?? 0, values[w + 1] ?? 0];
+    return (before <= limit ? splitAt(level, starts) : [level])
+      .map((piece, i, all) => (i === 0 && all.length > 1 ? { ...piece, value: before } : piece))
+      .flatMap((piece) => splitAt(piece, [{ fromMs: caughtUpMs, toMs: caughtUpMs }]))
+      .map((piece) =>
+        piece.fromMs >= caughtUpMs && piece.value > limit ? { ...piece, value: after } : piece,
+      );
+  });
+}
+
+/** @param share the lag as a share of the largest lag */
+function laneOf(result: Result, lag: Lag, share: number): Lane {
+  const { name, limit, peak, faults } = lag;
+  const caughtUp = caughtUpOf(result, lag);
+  const labels: Label[] = caughtUp
+    ? [{ fromMs: caughtUp.value, toMs: caughtUp.value, texts: [msg`caught up at ${caughtUp}`] }]
+    : [];
+  const columns = clippedLevels(result, lag, caughtUp?.value ?? Number.POSITIVE_INFINITY).flatMap((level) =>
+    inTone([level], level.value > limit ? "late" : "context"),
+  );
   const { fromMs, toMs } = greatest(columns, ({ late = 0 }) => late) ?? wholeRun(result);
   // The axis may end with the last request, while a queue still falls behind.
   const { steps, stepWindowMs } = result.series;
