@@ -69,7 +69,7 @@ function unprovenFaults(result: Result): Note[] {
       ? undefined
       : harmAtTimeOf(result, fault);
     if (found === undefined || found.count.value < REPORTED_MIN) return [];
-    const harm = msg`${countIn(result, found.count)} ${harmText(result, found.harm, found.count)}`;
+    const harm = msg`${countIn(result, found.count)} ${harmText(result, found)}`;
     return note(
       "unexplained",
       msg`at the time of ${faultName(result, fault)}, which no run proves to be a cause: ${harm}`,

@@ -15,8 +15,12 @@ import type { FaultHarm, Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import type { FaultGroup } from "../first/fault-groups.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
+import { present } from "../form/cells.ts";
 import { inNumber, lateWords } from "./count-text.ts";
 import { requests, windowAt } from "./moments/moment.ts";
+
+/** The user was told to come back later, got no answer, or was never shown the packet of a group. */
+type Outcome = "postponed" | "unanswered" | "unseen";
 
 /** What users suffered while a group of faults lasted, as the run counted it. */
 export interface HarmAtTime {
@@ -24,6 +28,8 @@ export interface HarmAtTime {
   readonly harm: FaultHarm;
   /** The index of the incident with `harm`. */
   readonly place: number;
+  /** What became of the requests, if the count is of those that met the broken part. Other counts are taken from the totals of the run. */
+  readonly outcomes?: readonly Outcome[];
   /** Requests that went unanswered at the same time, of kinds that `count` leaves out; absent if they are few. */
   readonly others?: SourcedNumber;
 }
@@ -49,14 +55,13 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
   });
   const [worst] = all.toSorted((a, b) => b.harm.count - a.harm.count);
   if (worst === undefined || isOfLaterFault(result, atMs, worst.harm)) return undefined;
-  const { kind, of } = worst.harm;
+  const { kind } = worst.harm;
   // Each request belongs to one set, so the counts of several sets add up. Others count the same requests.
-  const isOwn = hasPackets(result) && of === undefined && (kind === "unanswered" || kind === "putOff");
-  const some = isOwn
-    ? all.filter(
-        ({ part, harm }, i) => harm.kind === kind && all.findIndex((other) => other.part === part) === i,
-      )
-    : [worst];
+  const own = all
+    .filter(({ place, harm }) => isOfBrokenPart(result, place, harm))
+    .filter(({ part }, i, others) => others.findIndex((other) => other.part === part) === i);
+  const isOwn = isOfBrokenPart(result, worst.place, worst.harm);
+  const some = isOwn ? own : [worst];
   const count = some.map(({ place }) => sumAt(result, "incidents", place, "harm", "count")).reduce(plus);
   // At a coarse scale, a few simulated requests may be chance, and so may a few slow answers.
   const isFew = (result.scale.k > 1 || kind === "slow") && count.value < REPORTED_MIN * result.scale.k;
@@ -68,8 +73,27 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
     return undefined;
   return {
     ...{ count, harm: worst.harm, place: worst.place },
+    ...(isOwn && { outcomes: some.flatMap(({ place, harm }) => outcomesOf(result, place, harm)) }),
     ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
   };
+}
+
+/** Whether a harm counts the requests that met a broken set or line. The gala does so if other requests show what is usual. */
+export function isOfBrokenPart(result: Result, place: number, { kind, of }: FaultHarm): boolean {
+  const isCompared = (result.incidents?.[place]?.blast?.outside.requests ?? 0) > 0;
+  return kind === "putOff" || (kind === "unanswered" && of === undefined && hasPackets(result) && isCompared);
+}
+
+/** All outcomes that the count of such a harm may include. Its kind tells only the most frequent one. */
+export function outcomesOf(result: Result, place: number, { kind, count }: FaultHarm): Outcome[] {
+  const { blast, touched } = result.incidents?.[place] ?? {};
+  const later = blast?.inside.later ?? 0;
+  if (later === count) return ["postponed"];
+  return present<Outcome>([
+    (kind === "putOff" || later > 0) && "postponed",
+    "unanswered",
+    (touched?.membersUnseen ?? 0) > 0 && "unseen",
+  ]);
 }
 
 /** A fault has done no harm if nearly all harm of its time began only when a later fault came, which counts them, too. */
@@ -103,30 +127,34 @@ export const messagesOf = (result: Result, queue: string): Sentence =>
 
 /** The limit of a slow answer in the harm of a fault [ms]. */
 export const SLOW_MS = 1000;
+/** The age from which the series `oldReads` counts a read [ms]. */
+const OLD_MS = 1000;
 
 const slowText = (result: Result, step = ""): Sentence =>
   msg`${step === "" ? "requests" : requestNoun(result, step as Step)} took over ${withText(constant(SLOW_MS), durationText)}`;
 
-/** Harm as a label after its count: "payments late", "requests unanswered" */
+/** "requests postponed or unanswered" */
+function outcomesText(outcomes: readonly Outcome[]): string {
+  if (!outcomes.includes("unanswered")) return "told to come back later";
+  const ofRequests = outcomes.includes("postponed") ? "postponed or unanswered" : "unanswered";
+  return outcomes.includes("unseen") ? `${ofRequests}, or packets not shown` : ofRequests;
+}
+
+/** Harm as a label that is true of its whole count: "payments late", "requests unanswered" */
 export function harmText(
   result: Result,
-  { kind, of = "" }: Pick<FaultHarm, "kind" | "of">,
-  count: SourcedNumber,
+  { harm: { kind, of = "" }, count, outcomes = ["unanswered"] }: HarmAtTime,
 ): Sentence {
-  // In the gala, packets that a member was never shown count, too.
-  const isSeen = of !== "" || !hasPackets(result);
-  const requests = inNumber(count, of === "" ? ["requests"] : requestNoun(result, of as Step));
   switch (kind) {
     case "unanswered":
-      return isSeen ? msg`${requests} unanswered` : ["packets not seen or not answered"];
     case "putOff":
-      return ["requests answered only later"];
+      return msg`${inNumber(count, of === "" ? ["requests"] : requestNoun(result, of as Step))} ${outcomesText(outcomes)}`;
     case "late":
       return msg`${messagesOf(result, of)} ${lateWords(result)}`;
     case "again":
-      return ["requests sent again"];
+      return msg`${inNumber(count, ["attempts"])} found no access server`;
     case "stale":
-      return ["pages with old data"];
+      return msg`${inNumber(count, ["reads"])} got data over ${withText(constant(OLD_MS), durationText)} old`;
     case "slow":
       return slowText(result, of);
   }

@@ -5,6 +5,15 @@ import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { timeText } from "./at-servers.ts";
 
+type Failover = NonNullable<Result["failovers"]>[number];
+
+/** Every system has sets, whose replicas fail over even if no request reads or writes there. */
+export function isUnusedSet(result: Result, part: string): boolean {
+  const set = result.series.parts.sets?.[part];
+  if (set?.readsRps === undefined || hasPackets(result)) return false;
+  return ![set.readsRps, set.commitsRps, set.failShare].some((values) => values?.some(Boolean));
+}
+
 /** How the failover at this index went. */
 export function failoverText(result: Result, place: number): Sentence {
   const first = result.failovers?.[place];
@@ -22,14 +31,20 @@ export function failoverText(result: Result, place: number): Sentence {
   const isStuck =
     (commits[windowAt(first.atMs) - 1] ?? 0) > 0 &&
     commits[windowAt(first.atMs + first.servesAfterMs) + 1] === 0;
-  // The leader of a lost data centre may be replaced long before requests are sent elsewhere.
-  const isOfCampus = result.incidents?.some(({ kind, atMs }) => takesCampuses(kind) && atMs === first.atMs);
-  const elsewhereMs = Number(scenarioValue(result, "sets", "elsewhere"));
-  const limitation =
-    isOfCampus && !hasPackets(result) && Number.isFinite(elsewhereMs) && elsewhereMs > 2 * first.servesAfterMs
-      ? msg`, but got requests only after ${timeText(constant(elsewhereMs))}`
-      : [isStuck ? ", but committed no writes at first" : ""];
+  const limitation = waitForRequests(result, first) ?? [isStuck ? ", but committed no writes at first" : ""];
   return isBack
     ? msg`no replica took over until the failed one was back, after ${after}`
     : msg`a replica took over, after ${after}${limitation}`;
+}
+
+/** The leader of a lost data centre may be replaced long before requests are sent elsewhere, if they ever are. */
+function waitForRequests(result: Result, { atMs, servesAfterMs }: Failover): Sentence | undefined {
+  const loss = result.incidents?.find((one) => takesCampuses(one.kind) && one.atMs === atMs);
+  if (loss === undefined || hasPackets(result)) return undefined;
+  const lostMs = (loss.untilMs ?? result.clock.endedMs) - atMs;
+  const elsewhereMs = Number(scenarioValue(result, "sets", "elsewhere") ?? 0);
+  if (Math.min(elsewhereMs, lostMs) <= 2 * servesAfterMs) return undefined;
+  return elsewhereMs < lostMs
+    ? msg`, but got requests only after ${timeText(constant(elsewhereMs))}`
+    : [", but got no requests while the data centre was lost"];
 }

@@ -3,7 +3,7 @@ import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { count } from "../findings/count-text.ts";
 import { harmAtTimeOf } from "../findings/harm-at-time.ts";
-import { failoverText } from "../first/failover-text.ts";
+import { failoverText, isUnusedSet } from "../first/failover-text.ts";
 import type { FaultGroup } from "../first/fault-groups.ts";
 import { lasting } from "./cells.ts";
 import { faultHarmsOf } from "./fault-harms.ts";
@@ -73,7 +73,7 @@ function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): 
 
 function failovers(result: Result, fault: FaultGroup): Effect[] {
   const place = (result.failovers ?? []).findIndex(
-    ({ atMs, set }) => atMs === fault.atMs && hits(result, fault, set),
+    ({ atMs, set }) => atMs === fault.atMs && hits(result, fault, set) && !isUnusedSet(result, set),
   );
   return place < 0 ? [] : [{ event: "failover", text: failoverText(result, place) }];
 }

@@ -5,7 +5,13 @@ import type { FaultHarm, Result } from "../../result/result.ts";
 import { hasPackets, usedSteps } from "../../result/steps.ts";
 import { lostIn } from "../../result/unanswered.ts";
 import { inNumber } from "../findings/count-text.ts";
-import { type HarmAtTime, harmAtTimeOf, harmText } from "../findings/harm-at-time.ts";
+import {
+  type HarmAtTime,
+  harmAtTimeOf,
+  harmText,
+  isOfBrokenPart,
+  outcomesOf,
+} from "../findings/harm-at-time.ts";
 import { windowAt } from "../findings/moments/moment.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { oncePerResult } from "../once.ts";
@@ -58,15 +64,15 @@ function countedFor(result: Result, fault: FaultGroup): Counted[] {
   const harm = result.incidents?.[found.place]?.unanswered;
   if (harm === undefined || harm.count < REPORTED_MIN * result.scale.k) return [main];
   const count = sumAt(result, "incidents", found.place, "unanswered", "count");
-  return [{ ...main, member: "unanswered", harm, count, toMs: endMsOf(harm) }, main];
+  const own = isOfBrokenPart(result, found.place, harm) && {
+    outcomes: outcomesOf(result, found.place, harm),
+  };
+  return [{ ...main, ...own, member: "unanswered", harm, count, toMs: endMsOf(harm) }, main];
 }
 
 function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
   // These counts are of the requests that met the broken part. All others are taken from the totals of the run.
-  const isOwn = ({ harm: { kind }, place }: Counted) =>
-    kind === "again" ||
-    kind === "putOff" ||
-    (kind === "unanswered" && hasPackets(result) && result.incidents?.[place]?.blast !== null);
+  const isOwn = ({ harm, outcomes }: Counted) => harm.kind === "again" || outcomes !== undefined;
   const [a, b] = [earlier.harm, next.harm];
   // Unanswered requests without a type include those of each type.
   const isIncluded = a.kind === "unanswered" && !hasPackets(result) && !(a.of && b.of);
@@ -97,13 +103,14 @@ function union(result: Result, { others: _, ...earlier }: Counted, next: Counted
   }
   const { fromMs, windowMs, counts } = next.harm;
   const rest = [Math.round((earlier.toMs - fromMs) / windowMs), counts.length] as const;
-  return {
-    ...both,
-    count: plus(earlier.count, sumAt(result, "incidents", next.place, next.member, "counts", rest)),
-  };
+  const more = sumAt(result, "incidents", next.place, next.member, "counts", rest);
+  // How slow most answers were is known only of each harm by itself.
+  const { mostOverMs, ...ofAnyDelay } = earlier.harm;
+  return { ...both, harm: more.value > 0 ? ofAnyDelay : earlier.harm, count: plus(earlier.count, more) };
 }
 
-function withWords(result: Result, { faults, harm, count, others }: Counted): HarmOfFaults {
+function withWords(result: Result, counted: Counted): HarmOfFaults {
+  const { faults, harm, count, others } = counted;
   const { kind, of, mostOverMs } = harm;
   const most = mostOverMs === undefined ? [] : msg`, most of them over ${lasting(constant(mostOverMs))}`;
   const beside = others
@@ -114,6 +121,6 @@ function withWords(result: Result, { faults, harm, count, others }: Counted): Ha
     kind,
     of,
     count: countIn(result, count),
-    what: msg`${harmText(result, harm, count)}${most}${beside}`,
+    what: msg`${harmText(result, counted)}${most}${beside}`,
   };
 }

@@ -30,7 +30,7 @@ import { harmAtTimeOf, messagesOf, SLOW_MS } from "../findings/harm-at-time.ts";
 import { lossesOf } from "../findings/outage.ts";
 import { slowAnswers } from "../findings/slow-answers.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
-import { serviceMissing } from "../first/left-out.ts";
+import { cameBack, serviceMissing } from "../first/left-out.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
 import { lossWords } from "../undelivered.ts";
@@ -85,7 +85,7 @@ export const harmLines = (result: Result): Line[] =>
   });
 
 /** At a coarse scale, a few simulated requests or messages may be chance. */
-const isFew = ({ scale: { k } }: Result, { value }: SourcedNumber): boolean =>
+export const isFew = ({ scale: { k } }: Result, { value }: SourcedNumber): boolean =>
   k > 1 && value > 0 && value < REPORTED_MIN * k;
 
 export const harmCount = (result: Result, count: SourcedNumber): Sentence =>
@@ -185,7 +185,7 @@ function ofAnswers(result: Result): Harm[] {
       kind: "reduced",
       count: total("answered", "degraded"),
       of,
-      what: msg`answers degraded${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
+      what: msg`answers degraded${cameBack(result, "open").value > 0 ? " or postponed" : ""}${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
     },
     hasRetriesByUsers(result) && {
       kind: "retries",

@@ -32,7 +32,7 @@ export const hits = (result: Result, fault: FaultGroup, part: string): boolean =
       one.maskedSets?.includes(part) || isPartOf(result, part, one.part) || isPartOf(result, one.part, part),
   );
 
-export const isDuring = ({ atMs, untilMs }: FaultGroup, ms: number): boolean =>
+export const isDuring = ({ atMs, untilMs }: Pick<FaultGroup, "atMs" | "untilMs">, ms: number): boolean =>
   atMs <= ms && ms <= (untilMs ?? ms);
 
 /** The time from the start of a fault until an event. */
@@ -41,6 +41,16 @@ export const timeAfter = ({ atMs }: FaultGroup, at: SourcedNumber): FormattedNum
 
 /** The path of a route without a working line, in `network.routes`. */
 const NO_LINE = "no line";
+
+/** A route may switch to a line that is cut, too. A line that is only slow or lossy still works. */
+const isCut = ({ incidents = [] }: Result, line: string, ms: number): boolean =>
+  incidents.some(
+    (one) =>
+      isDuring(one, ms) &&
+      (one.kind === "cutLine"
+        ? one.part === line
+        : one.kind === "partitionRegions" || one.kind === "loseRegion"),
+  );
 
 /** The path that took over from a faulty line; null if no path was left. Each end of a route switches by itself, so the last end counts. */
 export function reroutingOf(
@@ -56,9 +66,8 @@ export function reroutingOf(
   });
   const last = greatest(switches, ({ at }) => at.value);
   if (last === undefined) return undefined;
-  // A route may switch to a line that is cut, too.
-  const isCutOff =
-    incidentsOf(result, fault).every(({ avoidedAfterMs }) => avoidedAfterMs === null) || last.to === NO_LINE;
+  const isAvoided = incidentsOf(result, fault).some(({ avoidedAfterMs }) => avoidedAfterMs !== null);
+  const isCutOff = last.to === NO_LINE || (!isAvoided && isCut(result, last.to, last.at.value));
   return { to: isCutOff ? null : last.to, after: timeAfter(fault, last.at) };
 }
 

@@ -1,4 +1,5 @@
 import { sort } from "d3-array";
+import { isUnusedSet } from "../../answer/first/failover-text.ts";
 import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
 import { withFacts } from "../../result/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
@@ -38,6 +39,7 @@ function captionOf(result: Result, event: TimelineEvent): Caption[] {
   if (kind === "mask" || kind === "unmask")
     return setNames(result).includes(part) ? [[atMs, `${part} is ${kind}ed`]] : [];
   // The text of a failover tells of its end.
-  if (kind === "failover") return untilMs === null ? [] : [[untilMs ?? atMs, `${part}: ${what}`]];
+  if (kind === "failover")
+    return untilMs === null || isUnusedSet(result, part) ? [] : [[untilMs ?? atMs, `${part}: ${what}`]];
   return [[atMs, `${part}: ${what}`]];
 }

@@ -1,4 +1,5 @@
 import { endsOf } from "../../answer/findings/moments/moment.ts";
+import { isUnusedSet } from "../../answer/first/failover-text.ts";
 import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
 import { type EventWithFacts, withFacts } from "../../result/event-facts.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
@@ -71,8 +72,9 @@ function pathOf(result: Result, { part, to }: EventWithFacts): Pick<Condition, "
   ];
 }
 
-const failoversOfSets = ({ failovers = [] }: Result): Condition[] =>
-  failovers.flatMap(({ set, to, atMs, servesAfterMs }): Condition[] => {
+const failoversOfSets = (result: Result): Condition[] =>
+  (result.failovers ?? []).flatMap(({ set, to, atMs, servesAfterMs }, _, failovers): Condition[] => {
+    if (isUnusedSet(result, set)) return [];
     const [id, servesMs, replica] = [`sets/${set}`, atMs + servesAfterMs, to.split("/")[1]];
     const toMs = failovers.find((next) => next.set === set && next.atMs > atMs)?.atMs ?? Infinity;
     return [

@@ -359,8 +359,9 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
   if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)
     return msg`its ${kind.what ?? "work"} cannot keep up`;
   if (has("largest") && !isDuringFault(result, window)) return [];
-  const { byRetry = 0, dead = 0 } = result.books?.[part] ?? {};
-  return byRetry + dead > 0 ? ["messages fail, and wait for their next try"] : [];
+  const { byRetry = 0, dead = 0, late = 0 } = result.books?.[part] ?? {};
+  // A few messages fail in any queue. They are the reason only if they can be most of the late ones.
+  return 2 * (byRetry + dead) > late ? ["messages fail, and wait for their next try"] : [];
 }
 
 /** The first second of a part's window in which requests went unanswered; without any, or if callers retry the part's failures, the start of the window. */
