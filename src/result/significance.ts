@@ -35,16 +35,21 @@ export function approximate(value: number): number {
 }
 
 /**
- * A scaled count without the digits that its samples do not carry: 100,000 for 110,240 at 1/1060. A count of n simulated events has a relative
- * error of about 1/sqrt(n). The result is the roundest number within twice this error, and has at least one digit.
+ * A count or rate without the digits that its samples do not carry. With n samples, its relative error is about 1/sqrt(n). The result is the
+ * roundest number within twice this error, and has at least one digit.
+ */
+export function significant(value: number, samples: number): number {
+  const unit = 10 ** Math.floor(Math.log10(value));
+  return roundedWithin(value, (2 * value) / Math.sqrt(samples), [unit, unit / 2, unit / 10]);
+}
+
+/**
+ * A scaled count as people read it: 100,000 for 110,240 at 1/1060.
  *
  * @param k the scale, 1/k. Counts at 1/1 stay as they are.
  */
-export function significantCount(count: number, k: number): number {
-  if (k <= 1 || count <= 0) return count;
-  const unit = 10 ** Math.floor(Math.log10(count));
-  return roundedWithin(count, 2 * Math.sqrt(k * count), [unit, unit / 2, unit / 10]);
-}
+export const significantCount = (count: number, k: number): number =>
+  k > 1 && count > 0 ? significant(count, count / k) : count;
 
 /** Whether a count is larger than another one beyond chance. */
 export const isClearlyMore = (count: number, other: number, k: number): boolean =>

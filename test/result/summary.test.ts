@@ -105,7 +105,7 @@ test("money and records that stay wrong are listed for each book", () => {
     orders: wallet,
   };
   expect(summary(result, plain)).toContain(
-    "\nStill wrong: 4.59 k CNY owed; missing: wallet 2.87 k, lists 3.83 k\n",
+    "\nStill wrong: 4.59 k CNY owed; missing: wallet 3 k, lists 4 k\n",
   );
   result.books = { wallet: { ...wallet, excessFen: 12_000 } };
   expect(summary(result, plain)).toContain("\nStill wrong: 120 CNY paid too much\n");

@@ -1,4 +1,5 @@
 import { group, max, mean, sum } from "d3-array";
+import { windowsWithLosses } from "../../result/loss-windows.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { stepsOf } from "../../result/steps.ts";
@@ -17,6 +18,8 @@ export interface Load {
   readonly busy?: number | undefined;
   /** Requests, calls or messages a second. */
   readonly rate?: number | undefined;
+  /** The time over which the rate was counted [ms]. Default: a window of the result's parts. */
+  readonly countedMs?: number;
   /** Shares of them that failed or stayed unanswered, that it refused, and that a cache answered. */
   readonly failed?: number | undefined;
   readonly refused?: number | undefined;
@@ -107,8 +110,9 @@ export class MapFigures {
     return Math.max(0, Math.min(this.count - 1, window));
   }
 
-  /** The window in which most requests went unanswered; undefined if all were answered. */
-  worstWindow = (): number | undefined => this.#windowWithMost("lost");
+  /** The window in which most requests went unanswered; undefined if no losses stand out from chance. */
+  worstWindow = (): number | undefined =>
+    windowsWithLosses(this.result).length > 0 ? this.#windowWithMost("lost") : undefined;
 
   /** The window with most requests. */
   busiestWindow = (): number => this.#windowWithMost("offered") ?? 0;
@@ -206,7 +210,11 @@ export class MapFigures {
     const requests = this.#requests.get(name)?.[window];
     if (requests === undefined) return {};
     const { offered, answered, lost } = requests;
-    return { rate: (1000 * offered) / this.windowMs, failed: lost === 0 ? 0 : lost / (answered + lost) };
+    return {
+      rate: (1000 * offered) / this.windowMs,
+      countedMs: this.windowMs,
+      failed: lost === 0 ? 0 : lost / (answered + lost),
+    };
   }
 
   #servers({ part, region, set, instance }: Omit<MapNode, "key" | "shape">, window: number): Load {

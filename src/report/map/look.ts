@@ -7,6 +7,7 @@ import { type Load, type MapFigures, shareText } from "./figures.ts";
 import { titleOf } from "./parts.ts";
 import { placeOf } from "./places.ts";
 import { sizeText } from "./size-text.ts";
+import { withoutChance } from "./without-chance.ts";
 
 /** A text on a part, perhaps after the number of a fault. Its tone is a class of the style. */
 export interface Note {
@@ -64,8 +65,9 @@ const noteOf = ({ text, kind, number }: Condition): Note => ({ text, tone: TONES
 const lossNotes = (share: number | undefined, how: string): Note[] =>
   share ? [{ text: `${shareText(share)} ${how}`, tone: "lost" }] : [];
 const rateOf = ({ rate }: Load): string => (rate ? rateText(rate, rate < 100 ? 2 : 3) : "");
+const windowOf = ({ figures, fromMs }: Moment): number => figures.windowAt(fromMs);
 const loadOf = (node: MapNode, moment: Moment | undefined): Load =>
-  moment?.figures.node(node, moment.figures.windowAt(moment.fromMs)) ?? {};
+  moment ? withoutChance(moment.figures.result, moment.figures.node(node, windowOf(moment))) : {};
 const during = (moment: Moment | undefined, ...ids: string[]): Condition[] =>
   ids.flatMap(
     (id) => moment?.figures.conditionsOf(id).filter((condition) => overlaps(condition, moment)) ?? [],
@@ -197,9 +199,7 @@ function isIdleBackup({ part }: MapNode, { busy = 0 }: Load, moment: Moment | un
   const { figures } = moment;
   const switches = figures.conditionsOf(part.id).filter(({ kind, text }) => kind === "route" && text === "");
   const isSwitched = (span: Span) => switches.some((condition) => overlaps(condition, span));
-  return (
-    !isSwitched(moment) && (busy < IDLE_MAX || isSwitched(figures.span(figures.windowAt(moment.fromMs))))
-  );
+  return !isSwitched(moment) && (busy < IDLE_MAX || isSwitched(figures.span(windowOf(moment))));
 }
 
 /** Faults, reactions and losses, the most important first. A mask or a lag takes the place of the fault that explains it, and gets its number. */
@@ -240,7 +240,9 @@ function arrowLook(arrow: MapArrow, moment: Moment | undefined): Look {
   const name = shape === "cache" ? "cache" : from.part.kind === "access" ? (request ?? "") : "";
   if (during(moment, `regions/${from.region}`).some(({ kind }) => kind === "down"))
     return { name, figure: "", notes: [], states: ["down"] };
-  const load = moment?.figures.arrow(arrow, moment.figures.windowAt(moment.fromMs)) ?? {};
+  const load = moment
+    ? withoutChance(moment.figures.result, moment.figures.arrow(arrow, windowOf(moment)))
+    : {};
   const id = request !== undefined || link.kind === "place" ? `access > ${link.to}` : link.id;
   const hits = load.hit === undefined ? "" : `${shareText(load.hit)} hits`;
   const isFull = (node: MapNode) => (loadOf(node, moment).busy ?? 0) >= FULL_MIN;

@@ -43,17 +43,19 @@ export function busiestMap(stored: Result): Markup {
 
 /**
  * The step that the page opens with. It is in the first whole window of a mask, or else in the window with the most unanswered requests. Of
- * several steps, that with the most kinds of conditions is taken, and then the busiest.
+ * several steps, that with the most kinds of conditions is taken, and then the busiest. A run without faults and losses opens at its peak.
  */
 function stillStep(figures: MapFigures, steps: readonly Moment[]): Moment {
-  const masks = figures.conditions.filter(
+  const mask = figures.conditions.find(
     ({ kind, toMs, fromMs }) => kind === "mask" && toMs - fromMs >= 2 * figures.windowMs,
   );
-  const worst = masks[0] ? figures.windowAt(masks[0].fromMs) + 1 : figures.worstWindow();
-  const window = figures.span(worst ?? figures.busiestWindow());
+  const [lossy, busiest] = [figures.worstWindow(), figures.busiestWindow()];
+  const isCalm = lossy === undefined && !figures.result.timeline.some(({ kind }) => kind === "fault");
+  const chosen = isCalm ? busiest : mask ? figures.windowAt(mask.fromMs) + 1 : lossy;
+  const window = figures.span(chosen ?? busiest);
   const weight = (step: Moment) =>
     new Set(figures.conditions.filter((condition) => overlaps(condition, step)).map(({ kind }) => kind))
-      .size + (overlaps(step, window) ? (worst === undefined ? 0.5 : 100) : 0);
+      .size + (overlaps(step, window) ? (chosen === undefined ? 0.5 : 100) : 0);
   return greatest(steps, weight) as Moment;
 }
 

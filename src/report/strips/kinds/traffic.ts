@@ -6,13 +6,15 @@ import { type Columns, columnsOf } from "../../../answer/first/columns.ts";
 import { degradedAnswers, missingFeatureText, mostReduced } from "../../../answer/first/left-out.ts";
 import { peakOf } from "../../../answer/first/peak.ts";
 import { countIn, lasting, percent, present } from "../../../answer/form/cells.ts";
+import { harmCount, isFew } from "../../../answer/form/harm.ts";
 import { judgementOf } from "../../../answer/judgement.ts";
-import { REPORTED_SHARE_MIN } from "../../../result/loss-windows.ts";
+import { REPORTED_SHARE_MIN, windowsWithLosses } from "../../../result/loss-windows.ts";
 import {
   capitaliseSentence,
   constant,
   dividedBy,
   msg,
+  plainText,
   plus,
   type Sentence,
   type SourcedNumber,
@@ -112,18 +114,17 @@ export function trafficStrips(
   };
 }
 
-/** All requests, the most frequent first. The gala's shakes would hide its other requests, so it shows the one kind that suffered most. */
+/**
+ * All requests, the most frequent first. The gala's shakes would hide its other requests, so it shows one kind: that which suffered most, or
+ * the most frequent one if no harm stands out from chance.
+ */
 function shownSteps(result: Result): [Step, ...Step[]] {
   const { who } = judgementOf(result);
-  if (!hasPackets(result)) {
-    const [most = who.step, ...others] = usedSteps(result).sort(
-      (a, b) => result.totals[b].offered - result.totals[a].offered,
-    );
-    return [most, ...others];
-  }
-  const hurt = [who.step, ...usedSteps(result)];
+  const [most = who.step, ...others] = sort(usedSteps(result), (step) => -result.totals[step].offered);
+  if (!hasPackets(result)) return [most, ...others];
+  const hurt = windowsWithLosses(result).length > 0 ? [who.step, most, ...others] : [];
   return [
-    mostReduced(result)?.step ?? greatest(hurt, (step) => unansweredRequests(result, step).value) ?? who.step,
+    mostReduced(result)?.step ?? greatest(hurt, (step) => unansweredRequests(result, step).value) ?? most,
   ];
 }
 
@@ -212,16 +213,22 @@ function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fa
   const offered = totalFor(steps, (step) => sumAt(result, "totals", step, "offered"));
   const reduced = totalFor(steps, (step) => degradedAnswers(result, step));
   const count = totalFor(steps, (step) => unansweredRequests(result, step));
+  const isChance = isFew(result, count);
+  const isHarm = count.value > 0 && !isChance;
   const lost: Fact = {
-    value: countIn(result, count),
-    tone: count.value > 0 ? "lost" : "served",
+    value: isChance ? plainText(harmCount(result, count)) : countIn(result, count),
+    tone: isHarm ? "lost" : "served",
     what: msg`${noun} unanswered`,
   };
   if (reduced.value <= 0)
     return [
-      count.value > 0
+      isHarm
         ? lost
-        : { value: countIn(result, offered), tone: "served", what: msg`${noun}, none unanswered` },
+        : {
+            value: countIn(result, offered),
+            tone: "served",
+            what: msg`${noun}, ${isChance ? harmCount(result, count) : "none"} unanswered`,
+          },
     ];
   const degraded: Fact = {
     value: percent(dividedBy(reduced, offered)),
