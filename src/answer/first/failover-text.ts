@@ -11,7 +11,9 @@ type Failover = NonNullable<Result["failovers"]>[number];
 export function isUnusedSet(result: Result, part: string): boolean {
   const set = result.series.parts.sets?.[part];
   if (set?.readsRps === undefined || hasPackets(result)) return false;
-  return ![set.readsRps, set.commitsRps, set.failShare].some((values) => values?.some(Boolean));
+  return ![set.readsRps, set.commitsRps, set.createsRps, set.failShare].some((values) =>
+    values?.some(Boolean),
+  );
 }
 
 /** How the failover at this index went. */

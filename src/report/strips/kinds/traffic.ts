@@ -9,6 +9,7 @@ import { countIn, lasting, percent, present } from "../../../answer/form/cells.t
 import { harmCount, isFew } from "../../../answer/form/harm.ts";
 import { judgementOf } from "../../../answer/judgement.ts";
 import { REPORTED_SHARE_MIN, windowsWithLosses } from "../../../result/loss-windows.ts";
+import { LOSS_SHARES } from "../../../result/losses.ts";
 import {
   capitaliseSentence,
   constant,
@@ -213,7 +214,7 @@ function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fa
   const offered = totalFor(steps, (step) => sumAt(result, "totals", step, "offered"));
   const reduced = totalFor(steps, (step) => degradedAnswers(result, step));
   const count = totalFor(steps, (step) => unansweredRequests(result, step));
-  const isChance = isFew(result, count);
+  const isChance = isFew(result, count) && count.value < LOSS_SHARES.some * offered.value;
   const isHarm = count.value > 0 && !isChance;
   const lost: Fact = {
     value: isChance ? plainText(harmCount(result, count)) : countIn(result, count),
