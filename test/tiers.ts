@@ -127,7 +127,6 @@ const SLOW = [
   "report/large",
   "report/map/looks",
   "report/moments",
-  "report/quiet-charts",
   "report/report-beside",
   "report/several",
   "report/strips",

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync } from "node:fs";
 import { engineVersion } from "../result/engine-version.ts";
 import { numberScript } from "../result/number-text.ts";
+import { piecesOf } from "./rows/pieces.ts";
 
 /** The style and scripts of the page. They are separate files, so that the linter checks them. */
 const STYLES = [
@@ -8,6 +9,7 @@ const STYLES = [
   "style/page.css",
   "style/first.css",
   "style/strips.css",
+  "style/rows.css",
   "style/capacity.css",
   "style/verdict.css",
   "style/tables.css",
@@ -23,7 +25,8 @@ const STYLES = [
 const SCRIPTS = [
   "live/words.js",
   "live/unpacked.js",
-  "live/charts.js",
+  "live/data.js",
+  "live/zoom.js",
   "live/pointer.js",
   "live/map.js",
   "live/player.js",
@@ -83,7 +86,7 @@ export function readAssets(): Assets {
     files.map((file) => withoutIndentation(readFileSync(new URL(file, folder), "utf8"))).join("\n");
   return {
     style: compactStyle(readAll(STYLES)),
-    script: `(() => {\n"use strict";\n${withoutIndentation(numberScript())}\n${joinModules(readAll(SCRIPTS))}\n})();`,
+    script: `(() => {\n"use strict";\n${withoutIndentation(`${numberScript()}\nconst piecesOf = ${piecesOf};`)}\n${joinModules(readAll(SCRIPTS))}\n})();`,
   };
 }
 

@@ -1,5 +1,4 @@
 import { clockText, timeOfDay } from "../result/clock-text.ts";
-import type { Frame } from "./drawing/tokens.ts";
 
 const MONTHS = "January February March April May June July August September October November December".split(
   " ",
@@ -35,11 +34,6 @@ export class Clock {
   /** To the second: "22:30:05". */
   second(ms: number): string {
     return timeOfDay(this.#start, ms);
-  }
-
-  /** Ticks of an axis over [fromMs, toMs] in a drawing. */
-  ticksOf({ fromMs, toMs }: { fromMs: number; toMs: number }, { name, width }: Frame): number[] {
-    return this.ticks(fromMs, toMs, name === "wide" ? width / 90 : 4);
   }
 
   /** Round clock times in [fromMs, toMs], at most `countMax` of them, as ms since the scenario's start. */

@@ -1,7 +1,7 @@
 import { group } from "d3-array";
 import { withEnds, withFacts } from "../result/event-facts.ts";
 import type { Result, TimelineEvent } from "../result/result.ts";
-import { mergedSpans, type Span } from "../result/span.ts";
+import type { Span } from "../result/span.ts";
 
 /** Something that lasted: a fault, a mask, a round. */
 export interface Interval extends Span {
@@ -22,22 +22,6 @@ export function rungSpans(timeline: Result["timeline"], toMs: number): RungSpan[
     if (untilMs === undefined || rung === undefined) return [];
     return [{ fromMs: atMs, toMs: untilMs ?? toMs, part, text, rung }];
   });
-}
-
-/** Joins spans until at most `countMax` are left, those with the smallest gaps first. */
-export function joinSpans(sorted: readonly Interval[], countMax: number): readonly Interval[] {
-  if (sorted.length <= countMax) return sorted;
-  const apart = mergedSpans(sorted).map((span) => ({ ...span, part: "", text: "" }));
-  const gaps = apart.slice(1).map(({ fromMs }, i) => ({ before: i + 1, ms: fromMs - (apart[i]?.toMs ?? 0) }));
-  const widest = gaps.sort((a, b) => b.ms - a.ms || a.before - b.before).slice(0, countMax - 1);
-  const open = new Set(widest.map(({ before }) => before));
-  const kept: Interval[] = [];
-  apart.forEach((span, i) => {
-    const last = kept.at(-1);
-    if (last === undefined || open.has(i)) kept.push(span);
-    else kept[kept.length - 1] = { ...last, toMs: span.toMs };
-  });
-  return kept;
 }
 
 /**

@@ -92,8 +92,6 @@ export function tableMarkup({
 const notesMarkup = (notes: readonly string[]): Markup =>
   html`${notes.map((note) => html`<p class="note">${cellMarkup(note)}</p>`)}`;
 
-/** A table that few readers need: it stands behind its title. A link to `id` opens it. */
-export function foldedTable(title: string, table: PageTable, id?: string): Markup {
-  const body = tableMarkup(table);
-  return html`<details><summary>Table: ${title}</summary>${id === undefined ? body : html`<div id="${id}">${body}</div>`}</details>`;
-}
+/** What few readers need stands behind its title. */
+export const folded = (title: string, body: Markup | null): Markup | null =>
+  body && html`<details><summary>${title}</summary>${body}</details>`;

@@ -92,9 +92,7 @@ function withoutZeros(decimal: string): string {
 
 /** The source of these functions, for scripts in reports, which cannot import. */
 export function numberScript(): string {
-  return [inUnits, countText, rateText, percentText, durationText, moneyText, withoutZeros]
-    .map(String)
-    .join("\n");
+  return [inUnits, countText, rateText, percentText, durationText, withoutZeros].map(String).join("\n");
 }
 
 /** "12,500": a setting, with all its digits. */

@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import { resizeOverrides } from "../../src/ask/lacking.ts";
 import { databaseChanges } from "../../src/ask/setting-changes/databases.ts";
-import { chartsOf } from "../../src/report/charts/all.ts";
 import { systemOfScenario } from "../../src/report/map/system.ts";
-import { withoutUnnamed } from "../../src/result/parts/unnamed.ts";
+import { oldData } from "../../src/report/rows/old-data.ts";
+import { viewOf } from "../../src/report/view.ts";
 import { run } from "../../src/run/run.ts";
 import { billOf } from "../../src/scenario/bill.ts";
 import { sizeParametersOf } from "../../src/scenario/levers.ts";
@@ -91,6 +91,7 @@ test.each([
 });
 
 test("the report has charts of the lag and the stale reads of a database", async () => {
-  const charts = chartsOf(withoutUnnamed(await run(shop([])))).map(({ id }) => id);
-  expect(charts).toEqual(expect.arrayContaining(["replica-lag", "stale-reads"]));
+  const result = await run(shop([]));
+  const rows = oldData(viewOf(result), result.clock)?.groups.flatMap((group) => group.rows);
+  expect(rows?.map(({ name }) => name)).toEqual(["all reads", "db"]);
 });

@@ -7,6 +7,7 @@ import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { renderCheck } from "../../src/report/check/check-page.ts";
 import { renderReport } from "../../src/report/report.ts";
+import { percentText } from "../../src/result/number-text.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { HANG_MS } from "../platform.ts";
@@ -18,6 +19,7 @@ import { monsterPage } from "./monster.ts";
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");
 
 const WIDTHS = [1440, 390];
+const PLOTS = ".time-rows section .strip-plot";
 
 test("300 sets with 6,000 masks, 300 faults and 300 rounds make a page below 3 MB", () => {
   const html = monsterPage();
@@ -58,23 +60,18 @@ describe("the report in a real Chromium", () => {
   }
 
   test.each(WIDTHS)(
-    "with scripts blocked every chart is visible and nothing moves sideways at %i px",
+    "with scripts blocked every row lies on the axis and nothing moves sideways at %i px",
     async (width) => {
       const { page, wrongs } = await open(width, false);
-      const charts = await page.locator("figure[data-chart]").count();
-      expect(charts).toBeGreaterThan(18);
-      // What has nothing to say is folded.
-      const hidden = await page.evaluate(`(() => {
-        const folded = [...document.querySelectorAll("details.quiet")];
-        for (const one of folded) one.open = true;
-        const hidden = [...document.querySelectorAll("figure[data-chart]")].filter((figure) => {
-          const svg = figure.querySelector(".plots svg.${width > 719 ? "wide" : "phone"}");
-          return !svg.checkVisibility({ visibilityProperty: true }) || svg.getBoundingClientRect().height <= 60;
-        });
-        for (const one of folded) one.open = false;
-        return hidden.map(({ id }) => id);
+      expect(await page.locator(PLOTS).count()).toBeGreaterThan(60);
+      const offAxis = await page.evaluate(`(() => {
+        const axis = document.querySelector(".row-axis .strip-plot").getBoundingClientRect();
+        return [...document.querySelectorAll("${PLOTS}")].filter((plot) => {
+          const { left, width, height } = plot.firstChild.getBoundingClientRect();
+          return left !== axis.left || width !== axis.width || width < 300 || height < 10;
+        }).map((plot) => plot.ariaLabel);
       })()`);
-      expect(hidden).toEqual([]);
+      expect(offAxis).toEqual([]);
       expect(await page.locator("#player").isVisible()).toBe(false);
       const { scroll, client } = (await page.evaluate(
         "({ scroll: document.documentElement.scrollWidth, client: document.documentElement.clientWidth })",
@@ -97,149 +94,87 @@ describe("the report in a real Chromium", () => {
     },
   );
 
-  test("a phone's drawing shows every line, area and cell of the desk's, as wide as its own plot allows", async () => {
-    const { page } = await open(390, false);
-    const [shown, lost] = (await page.evaluate(`(() => {
-      const outlines = [...document.querySelectorAll("figure[data-chart] svg.wide path[id]")].filter(
-        (path) => path.getAttribute("d") !== "" && !path.getAttribute("id").endsWith("-masks"));
-      const lost = outlines.filter(({ id }) => {
-        const use = document.querySelector('svg.phone use[href="#' + id + '"]');
-        const box = use?.getBoundingClientRect();
-        const page = use?.closest("svg").getBoundingClientRect();
-        return box === undefined || box.width < 1 || box.left < page.left || box.right > page.right + 1;
-      });
-      return [outlines.length, lost.map(({ id }) => id)];
-    })()`)) as [number, string[]];
-    expect(shown).toBeGreaterThan(60);
-    expect(lost).toEqual([]);
-  });
-
-  test("on a phone no word of a chart is cut off at the page's edge", async () => {
+  test("on a phone no label of a row is cut off", async () => {
     const { page } = await open(390, false);
     const cut = await page.evaluate(`
-      [...document.querySelectorAll("figure[data-chart] svg.phone text")]
-        .filter((text) => text.textContent.trim() !== "" && text.getClientRects().length > 0)
+      [...document.querySelectorAll(".row-labels .peak, .row-labels .loss")]
         .filter((text) => {
-          const box = text.getBoundingClientRect();
-          const page = text.closest("svg").getBoundingClientRect();
-          return box.left < page.left - 1 || box.right > page.right + 1 || box.top < page.top - 1 || box.bottom > page.bottom + 1;
+          const [box, plot] = [text, text.closest("svg")].map((one) => one.getBoundingClientRect());
+          return box.left < plot.left - 2 || box.right > plot.right + 2 || box.top < plot.top - 2;
         })
-        .map((text) => text.closest("figure").dataset.chart + ": " + text.textContent)`);
+        .map((text) => text.textContent)`);
     expect(cut).toEqual([]);
   });
 
-  test("hovering shows the clock time and every series, and one cursor in all charts", async () => {
+  const rowOf = (page: Page, name: string) => page.locator(`${PLOTS}[aria-label^="${name}:"]`).first();
+  const zoomedTimes = (page: Page) => page.locator(".row-axis .zoomed .tick").allTextContents();
+
+  /** The place in a row at which it shows a second of the whole run. */
+  async function placeOf(page: Page, name: string, second: number) {
+    await rowOf(page, name).scrollIntoViewIfNeeded();
+    const box = await rowOf(page, name).boundingBox();
+    if (box === null) throw new Error(`${name} has no row`);
+    const toMs = Number(await page.locator(".strips").getAttribute("data-to"));
+    return [box.x + (box.width * 1000 * second) / toMs, box.y + box.height / 2] as const;
+  }
+
+  test("the pointer shows the values of the window below it", async () => {
     const { page, wrongs } = await open(1440, true);
-    await page.locator("#chart-evening svg.wide").hover({ position: { x: 572, y: 120 } });
-    const tip = await page.locator(".tip").textContent();
-    expect(tip).toMatch(/^22:0\d:\d\d/);
-    for (const name of ["answered in full", "degraded", "refused", "failed", "offered"])
-      expect(tip).toContain(name);
-    const visible = await page.locator("svg.wide .cursor:not(.off)").count();
-    expect(visible).toBeGreaterThan(15);
-    expect(wrongs).toEqual([]);
-  });
-
-  test("a period selected in one chart is shown in all, and a button shows the whole run again", async () => {
-    const { page, wrongs } = await open(1440, true);
-    const outline = () => page.locator("#chart-line-load svg.wide .s0_marks path").getAttribute("d");
-    const labels = () => page.locator("#chart-line-load svg.wide .zoomed text").allTextContents();
-    const before = await outline();
-    await page.locator("#chart-evening svg.wide").scrollIntoViewIfNeeded();
-    const box = await page.locator("#chart-evening svg.wide").boundingBox();
-    if (box === null) throw new Error("the evening has no drawing");
-    await page.mouse.move(box.x + 630, box.y + 120);
-    await page.mouse.down();
-    await page.mouse.move(box.x + 695, box.y + 120, { steps: 5 });
-    await page.mouse.up();
-    expect(await outline()).not.toBe(before);
-    expect(await labels()).toContain("22:30");
-    expect(await page.evaluate("String(getSelection())"), "a drag selects no words").toBe("");
-    await page.locator("#reset").click();
-    expect(await outline()).toBe(before);
-    expect(await labels()).toEqual([]);
-    expect(wrongs).toEqual([]);
-  });
-
-  test("a drag over a chart zooms all others, and heat maps and their masks follow", async () => {
-    const { page, wrongs } = await open(1440, true);
-    const shakes = page.locator("#chart-evening svg.wide .s0_marks path");
-    const cells = page.locator("#chart-set-load svg.wide svg");
-    const masks = page.locator("#chart-set-load svg.wide [id$=-masks]");
-    const drawn = async () => [
-      await shakes.getAttribute("d"),
-      await cells.getAttribute("viewBox"),
-      await masks.getAttribute("d"),
-    ];
-    const before = await drawn();
-    const [wide, high] = (before[1] ?? "").split(" ").slice(2).map(Number);
-    await page.locator("#chart-evening svg.wide").scrollIntoViewIfNeeded();
-    const box = await page.locator("#chart-evening svg.wide").boundingBox();
-    if (box === null) throw new Error("the evening has no drawing");
-    await page.mouse.move(box.x + 620, box.y + 120);
-    await page.mouse.down();
-    await page.mouse.move(box.x + 628, box.y + 120, { steps: 5 });
-    await page.mouse.up();
-    const zoomed = await drawn();
-    expect(zoomed[0]).not.toBe(before[0]);
-    const [from = 0, , width = 0, height] = (zoomed[1] ?? "").split(" ").map(Number);
-    expect(height).toBe(high);
-    // Two minutes of an evening of hours.
-    expect(width / (wide ?? 0)).toBeLessThan(0.02);
-    expect(from).toBeGreaterThan(0);
-    // set-07 was away an hour earlier.
-    expect(zoomed[2]).toBe("");
-    await page.locator("#reset").click();
-    expect(await drawn()).toEqual(before);
-    expect(wrongs).toEqual([]);
-  });
-
-  test("on a phone a key zooms in, the outlines and the clock follow, and Escape shows the evening again", async () => {
-    const { page, wrongs } = await open(390, true);
-    const outline = () => page.locator("#chart-line-load svg.wide .s0_marks path").getAttribute("d");
-    const labels = () => page.locator("#chart-line-load svg.phone .zoomed text").allTextContents();
-    const before = await outline();
-    await page.locator("#chart-line-load .plots").focus();
-    await page.keyboard.press("Enter");
-    expect(await outline()).not.toBe(before);
-    expect((await labels()).length).toBeGreaterThan(1);
-    // What lies beyond the part that is shown ends at the plot's edges.
-    const overflow = await page.evaluate(
-      `getComputedStyle(document.querySelector("#chart-line-load svg.phone svg")).overflow`,
-    );
-    expect(overflow).toBe("hidden");
-    await page.keyboard.press("Escape");
-    expect(await outline()).toBe(before);
-    expect(await labels()).toEqual([]);
-    expect(wrongs).toEqual([]);
-  });
-
-  test("a tap on a phone's chart shows its values until the next tap elsewhere", async () => {
-    const { page, wrongs } = await open(390, true);
-    // Far from each other: two taps at one place are a double click, which shows the whole evening.
-    for (const [id, x] of [
-      ["evening", 100],
-      ["stale-reads", 250],
-    ] as const) {
-      await page.locator(`#chart-${id} svg.phone`).tap({ position: { x, y: 100 } });
-      expect(await page.locator(`#chart-${id} .tip`).textContent()).toMatch(/^\d\d:\d\d:\d\d/);
-      expect(await page.locator(".tip").isVisible()).toBe(true);
-    }
-    await page.locator("#chart-stale-reads h3").tap();
+    await page.mouse.move(...(await placeOf(page, "set-03", 9100)));
+    const [, time = "", busy] = await page.locator(".tip > *").allTextContents();
+    const window = (Date.parse(`1970-01-01T${time.slice(0, 8)}Z`) - 20 * 3_600_000) / 10_000;
+    expect(Math.abs(window - 910)).toBeLessThan(4);
+    const share = fixtureResult().series.parts.sets?.["set-03"]?.utilisation?.[window] ?? 0;
+    expect(busy).toBe(`busy ${percentText(share)}`);
+    await page.mouse.move(0, 0);
     expect(await page.locator(".tip").isVisible()).toBe(false);
     expect(wrongs).toEqual([]);
   });
 
-  test("a legend entry switches its series off and on, from the keyboard too", async () => {
+  test("a drag over one row zooms all rows, their axis and their faults, and a button shows the whole run again", async () => {
     const { page, wrongs } = await open(1440, true);
-    const full = page.locator("#chart-evening svg.wide .s0_marks path");
-    const button = page.locator("#chart-evening .legend button").first();
-    await button.focus();
-    await page.keyboard.press("Space");
-    expect(await button.getAttribute("aria-pressed")).toBe("false");
-    expect(await full.getAttribute("d")).toBe("");
-    await page.keyboard.press("Space");
-    expect(await full.getAttribute("d")).toMatch(/^M/);
+    // set-07 is down for the four minutes from 21:36 on.
+    await page.mouse.move(...(await placeOf(page, "set-07", 5520)));
+    await page.mouse.down();
+    await page.mouse.move(...(await placeOf(page, "set-07", 6240)), { steps: 3 });
+    await page.mouse.up();
+    expect(await zoomedTimes(page)).toContain("21:38");
+    expect(await page.locator(`${PLOTS} > .zoomed`).count()).toBe(await page.locator(PLOTS).count());
+    const row = rowOf(page, "set-07");
+    const [plot, frame] = [
+      await row.boundingBox(),
+      await row.locator(".row-labels rect").first().boundingBox(),
+    ];
+    expect(((frame?.x ?? 0) - (plot?.x ?? 0)) / (plot?.width ?? 0)).toBeCloseTo(1 / 3, 1);
+    expect((frame?.width ?? 0) / (plot?.width ?? 0)).toBeCloseTo(1 / 3, 1);
+    expect(await page.evaluate("String(getSelection())"), "a drag selects no words").toBe("");
+    await page.locator("#reset").click();
+    expect(await page.locator(".zoomed").count()).toBe(0);
+    expect(wrongs).toEqual([]);
+  });
+
+  test("keys read values, change the row, zoom in, and show the whole run again", async () => {
+    const { page, wrongs } = await open(390, true);
+    await rowOf(page, "shake").focus();
+    await page.keyboard.press("Home");
+    await page.keyboard.press("ArrowDown");
+    expect(await page.locator(".tip").textContent()).toMatch(/^send20:00:00 to 20:00:10/);
+    await page.keyboard.press("Enter");
+    expect((await zoomedTimes(page)).length).toBeGreaterThan(0);
+    await page.keyboard.press("Escape");
+    expect(await zoomedTimes(page)).toEqual([]);
+    expect(wrongs).toEqual([]);
+  });
+
+  test("a tap on a phone's row shows its values until the next tap elsewhere", async () => {
+    const { page, wrongs } = await open(390, true);
+    for (const name of ["grab", "reads of replicas"]) {
+      await rowOf(page, name).tap();
+      expect(await page.locator(".tip > b").textContent()).toBe(name);
+      expect(await page.locator(".tip").isVisible()).toBe(true);
+    }
+    await page.locator("#old-data h2").tap();
+    expect(await page.locator(".tip").isVisible()).toBe(false);
     expect(wrongs).toEqual([]);
   });
 
@@ -277,14 +212,6 @@ describe("the report in a real Chromium", () => {
     await page.evaluate(`document.getElementById("map").scrollIntoView()`);
     expect((await page.locator(".strip-axis").boundingBox())?.y).toBeCloseTo(0, 0);
     await page.locator("#slider").fill(before);
-    expect(wrongs).toEqual([]);
-  });
-
-  test("arrow keys read a chart's values", async () => {
-    const { page, wrongs } = await open(1440, true);
-    await page.locator("#chart-stale-reads .plots").focus();
-    await page.keyboard.press("ArrowRight");
-    expect(await page.locator(".tip").textContent()).toMatch(/^22:[12]\d:\d\d/);
     expect(wrongs).toEqual([]);
   });
 
@@ -337,8 +264,7 @@ services:
   async function barriers(page: Page): Promise<string[]> {
     // Rows of a table are alike, and the tool takes milliseconds for each cell and each word, shown or not.
     await page.evaluate(`for (const one of document.querySelectorAll("details")) one.open = true;
-      for (const body of document.querySelectorAll("tbody")) for (const row of [...body.rows].slice(2)) row.remove();
-      for (const svg of document.querySelectorAll(".plots svg")) if (!svg.checkVisibility()) svg.remove()`);
+      for (const body of document.querySelectorAll("tbody")) for (const row of [...body.rows].slice(2)) row.remove()`);
     await page.evaluate(axe);
     const { violations } = (await page.evaluate(`axe.run(document, {
       runOnly: ["wcag2a", "wcag2aa", "wcag21a", "wcag21aa", "best-practice"],
@@ -383,33 +309,16 @@ services:
     expect(levels.every((level, i) => level <= (levels[i - 1] ?? 0) + 1)).toBe(true);
   });
 
-  test("its navigation lists all sections in the order of the page", async () => {
-    const { page } = await open(1440, true);
-    const links = (await page.evaluate(
-      "[...document.querySelectorAll('nav a')].map((one) => one.hash.slice(1))",
-    )) as string[];
-    const ids = (await page.evaluate(
-      "[...document.querySelectorAll('#engineers section')].map((one) => one.id)",
-    )) as string[];
-    expect(ids).toEqual(links);
-  });
-
-  test("it prints every chart that has news, without the player", async () => {
+  test("it prints every row, without the player", async () => {
     const { page } = await open(1440, true);
     await page.emulateMedia({ media: "print" });
     expect(await page.locator("#player").isVisible()).toBe(false);
-    const folded = `details:not(#engineers)`;
-    const wrong = await page.evaluate(`[
-      ...[...document.querySelectorAll("figure[data-chart] .plots > svg.wide")].filter(
-        (svg) => svg.checkVisibility() !== (svg.closest("${folded}") === null)),
-      ...[...document.querySelectorAll("details.quiet > summary")].filter((line) => !line.checkVisibility()),
-    ].map((one) => one.outerHTML.slice(0, 100))`);
-    expect(wrong).toEqual([]);
+    expect(await page.locator(`${PLOTS}:visible`).count()).toBe(await page.locator(PLOTS).count());
     const pdf = await page.pdf({ format: "A4" });
     expect(pdf.subarray(0, 5).toString()).toBe("%PDF-");
     const pages = pdf.toString("latin1").match(/\/Type\s*\/Page\b/g)?.length ?? 0;
-    expect(pages).toBeGreaterThan(5);
-    expect(pages).toBeLessThan(60);
+    expect(pages).toBeGreaterThan(2);
+    expect(pages).toBeLessThan(12);
     await page.emulateMedia({ media: null });
   });
 

@@ -17,6 +17,6 @@ export function drawnGala(): { html: string; usedMs: number } {
   return gala;
 }
 
-/** A page without its charts, which take most of the time: all that is told in words and tables. */
+/** A page without style and scripts. */
 export const wordsOf = (result: Result, beside: Parameters<typeof viewOf>[1] = {}): string =>
-  page(viewOf(result, beside), [], { style: "", script: "" }).text;
+  page(viewOf(result, beside), { style: "", script: "" }).text;

@@ -1,7 +1,6 @@
 import { expect, test } from "vitest";
 import { faults } from "../../src/report/sections/faults.ts";
 import { viewOf } from "../../src/report/view.ts";
-import { countLabel } from "../../src/report/words.ts";
 import type { Incident, Result } from "../../src/result/result.ts";
 import { fixtureResult } from "./fixture.ts";
 
@@ -9,7 +8,10 @@ const result = fixtureResult();
 
 /** The rows of the table, by the names of its columns. */
 function rowsOf(result: Result): Record<string, string>[] {
-  const [head = "", ...rows] = faults(viewOf(result)).text.split("<tr>").slice(1);
+  const [head = "", ...rows] = (faults(viewOf(result))?.text ?? "")
+    .replace(/<\/table>.*/s, "")
+    .split("<tr>")
+    .slice(1);
   const cells = (row: string) =>
     row
       .split(/<t[hd][^>]*>/)
@@ -24,7 +26,7 @@ function rowsOf(result: Result): Record<string, string>[] {
   return rows.map((row) => Object.fromEntries(cells(row).map((cell, i) => [names[i] ?? "", cell])));
 }
 
-test("each fault has a row with the times until it was detected, avoided and repaired", () => {
+test("each fault has a row with the times until it was detected and avoided", () => {
   const [set, line, ...others] = rowsOf(result);
   expect(others).toEqual([]);
   expect(set).toMatchObject({
@@ -32,24 +34,20 @@ test("each fault has a row with the times until it was detected, avoided and rep
     lasted: "4 min",
     "detected after": "3 s",
     "avoided after": "4 s",
-    "used again after": "4 min 11 s",
   });
   expect(line).toMatchObject({
     began: "22:01:30",
     "detected after": "1.2 s",
     "avoided after": "never",
-    "used again after": "never",
   });
 });
 
-test("a row compares the requests that a fault affected with all others", () => {
-  const [set, line] = rowsOf(result);
+test("a row says how the requests fared that a fault affected", () => {
+  const [set] = rowsOf(result);
   expect(set).toMatchObject({
     "affected requests": "0.51 %",
     "of them answered": "80.2 %",
-    "of all others answered": "99.999 %",
   });
-  expect(line?.["other effects"]).toContain("1.2 k members who never saw a packet");
 });
 
 test("a fault of a set that no request needed reads differently from one that concerns no set and no line", () => {
@@ -64,20 +62,17 @@ test("a fault of a set that no request needed reads differently from one that co
   expect(needed(() => null) ?? "").toBe("");
 });
 
-test("the table has at most forty faults, and the number of those left out", () => {
+test("the table has at most forty faults, and the number of all", () => {
   const [first] = result.incidents as [Incident];
   const incidents = Array.from({ length: 52 }, (_, i) => ({ ...first, atMs: first.atMs + i }));
   expect(rowsOf({ ...result, incidents })).toHaveLength(40);
-  expect(faults(viewOf({ ...result, incidents })).text).toMatch(/12\s+more rows are in result\.json/);
+  expect(faults(viewOf({ ...result, incidents }))?.text).toMatch(/40\sof\s52/);
 });
 
-test("the same fault in many parts has one row, with its effect on all of them", () => {
+test("the same fault in many parts has one row", () => {
   const [incident] = result.incidents as [Incident];
   const sets = Array.from({ length: 12 }, (_, i) => `set-${String(i + 1).padStart(2, "0")}`);
   const [row, ...others] = rowsOf({ ...result, incidents: sets.map((part) => ({ ...incident, part })) });
   expect(others).toEqual([]);
-  expect(row?.fault).toContain("(12 sets)");
-  expect(row?.["other effects"]).toContain(
-    `${countLabel(12 * incident.touched.requests).replace("\u00a0", " ")} requests`,
-  );
+  expect(row?.fault).toContain("12 sets");
 });

@@ -107,7 +107,7 @@ describe.each(Object.keys(PAGES) as (keyof typeof PAGES)[])("the report of %s", 
   let wrongs: string[];
   beforeAll(async () => {
     result = await PAGES[name]();
-    ({ page, wrongs } = await open(name, pageOf(viewOf(result), [], readAssets()).text));
+    ({ page, wrongs } = await open(name, pageOf(viewOf(result), readAssets()).text));
   });
   afterAll(() => page.close());
 

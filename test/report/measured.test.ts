@@ -5,7 +5,7 @@ import { fixtureResult } from "./fixture.ts";
 
 const night = fixtureResult({ seconds: 1200, setCount: 2 });
 
-test("Measured figures have a section of their own, and appear in the charts of the same figures", () => {
+test("Measured figures have a section of their own, which names their file", () => {
   const readings = Array.from({ length: 10 }, (_, i) => ({
     fromMs: 60_000 * i,
     toMs: 60_000 * (i + 1),
@@ -18,8 +18,6 @@ test("Measured figures have a section of their own, and appear in the charts of 
     readings,
   }));
   const page = renderReport(night, { measured: compareWithMeasured(night, columns, "<b>metrics</b>.csv") });
-  expect(page).toContain('id="chart-measured-0"');
+  expect(page).toContain('id="measured"');
   expect(page).toContain("2 figures were compared with &lt;b&gt;metrics");
-  expect(page.match(/offered, measured/g)?.length).toBeGreaterThan(0);
-  expect(page.match(/p50, measured/g)?.length).toBeGreaterThan(0);
 });

@@ -1,31 +1,15 @@
 import { expect, test } from "vitest";
 import { rungTable } from "../../src/report/sections/rung-table.ts";
 import { viewOf } from "../../src/report/view.ts";
+import { figuresIn } from "./first/figures-in.ts";
 import { fixtureResult } from "./fixture.ts";
 
-const plain = (html: string): string => html.replaceAll("\u00a0", " ").replace(/<[^>]+>/g, "|");
-
-test("a rung that was taken has its thresholds, the server time that it saved, and the requests that did without", () => {
-  const result = fixtureResult({ seconds: 2700, setCount: 4 });
-  const view = viewOf(result);
-  const name = view.rungSpans[0]?.rung ?? "none";
+test("each rung has the time for which it was taken and the requests that did without, the costliest rung first", () => {
+  const rung = { where: "sets" as const, gives: "avatars", parts: 3, taken: 4, savedMs: 1 };
   const ladder = [
-    {
-      where: "sets" as const,
-      rung: name,
-      gives: "avatars",
-      parts: 3,
-      taken: 4,
-      heldMs: 90_000,
-      savedMs: 7200_000,
-      requests: 51_200,
-    },
+    { ...rung, rung: "avatars", heldMs: 90_000, requests: 51_200 },
+    { ...rung, rung: "details", heldMs: 5000, requests: 70_000 },
   ];
-  const resolved = {
-    ...(result.scenario.resolved as object),
-    ladder: { rungs: [{ name, on: 0.9, off: 0.7, saves: 0.1, gives: "avatars" }] },
-  };
-  const scenario = { ...result.scenario, resolved };
-  const text = plain(rungTable(viewOf({ ...result, scenario, ladder })).text);
-  for (const words of [name, "from 90 % busy to below 70 %", "2 h", "51.2 k"]) expect(text).toContain(words);
+  const table = rungTable(viewOf({ ...fixtureResult({ seconds: 60, setCount: 1 }), ladder }));
+  expect(figuresIn(table?.text ?? "").map(({ value }) => value)).toEqual([5000, 70_000, 90_000, 51_200]);
 });

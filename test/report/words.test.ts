@@ -1,7 +1,15 @@
 import { describe, expect, test } from "vitest";
-import { formatOf } from "../../src/report/drawing/value-axis.ts";
 import { packedNumbers, packNumbers } from "../../src/report/packed-numbers.ts";
-import { counted, countLabel, duration, exactText, listText, withNbsp } from "../../src/report/words.ts";
+import {
+  counted,
+  countLabel,
+  duration,
+  exactText,
+  listText,
+  rate,
+  share,
+  withNbsp,
+} from "../../src/report/words.ts";
 
 const plain = (text: string): string => text.replaceAll("\u00a0", " ");
 
@@ -20,9 +28,9 @@ test("Lists are cut short, nouns follow their count, and an exact number has gro
 describe("the live view", () => {
   test("says figures and times in the words of the static page", async () => {
     const live = await import(new URL("../../src/report/live/words.js", import.meta.url).href);
-    for (const unit of ["count", "rate", "share", "ms", "yuan"] as const)
+    for (const [unit, text] of Object.entries({ count: countLabel, rate, share, ms: duration }))
       for (const value of [null, 0, 0.4, 0.99998, 12.34, 999.6, 59_990, 3.4e7])
-        expect(live.said(value, unit)).toBe(plain(formatOf(unit)(value)));
+        expect(live.said(value, unit)).toBe(plain(text(value)));
     expect(live.clock(9_640_000, 72_000_000, false)).toBe("22:40:40");
   });
 

@@ -111,7 +111,7 @@ describe("a report that is asked in a real Chromium without a network", () => {
 
     // The tool looks at every element of the page, whatever it is asked about; the next answer draws the rest anew.
     await page.evaluate(
-      "for (const of of document.querySelectorAll('#first, #engineers > section')) of.replaceChildren()",
+      "for (const of of document.querySelectorAll('#first, #engineers section')) of.replaceChildren()",
     );
     await page.evaluate(axe);
     expect(
@@ -226,12 +226,12 @@ const policyOf = (page: string) =>
 
 /** All but the panel itself. */
 const sectionsOf = (page: Page): Promise<string[]> =>
-  page.evaluate("[...document.querySelectorAll('#first, #engineers > section')].map((of) => of.innerHTML)");
+  page.evaluate("[...document.querySelectorAll('#first, #engineers section')].map((of) => of.innerHTML)");
 
 /** What the page says of all requests, every digit of it: ["totals.shake.offered", "11660000"]. */
 const totalsIn = (page: Page): Promise<[path: string, value: string][]> =>
   page.evaluate(
-    "[...document.querySelectorAll(`#happened [data-figure^='totals.']`)].map((of) => [of.dataset.figure, of.value])",
+    "[...document.querySelectorAll(`#engineers :is([data-figure^='totals.'], [data-figure^='latencyMs.'])`)].map((of) => [of.dataset.figure, of.value])",
   );
 
 function at(result: unknown, path: string): string {

@@ -49,7 +49,7 @@ export const reportCommand: Command = {
       .example("$0 report reports/line-cut", "writes reports/line-cut/report.html")
       .example("$0 report reports/mm1", "a lab's report")
       .example("$0 report last-year.json --out last-year.html", "under another name")
-      .example("$0 report seed-*/result.json --out seeds.html", "bands over seeds")
+      .example("$0 report seed-*/result.json --out seeds.html", "with the worst of all seeds")
       .example("$0 report a/result.json --check check.json", "with verdicts on its budgets")
       .example("$0 report a/result.json --scale-error scale.json", "with the error of its scale")
       .example("$0 report a/result.json --measured metrics.csv", "compared with measured figures")
@@ -158,7 +158,7 @@ async function drawFiles([first, ...others]: readonly string[]): Promise<ReportS
   return { result, extras: { seeds }, target };
 }
 
-/** @throws InputError if two results differ in more than their seeds: bands over seeds would then mean nothing */
+/** @throws InputError if two results differ in more than their seeds: their worst seed would then mean nothing */
 function refuseOtherScenario(first: string, result: Result, source: string, seed: Result): void {
   const difference = otherThanSeed(result, seed);
   if (difference !== undefined)

@@ -61,16 +61,14 @@ function overTime({ series }: LabResult): Markup {
   const parts = labSeries(series);
   const charts = parts
     .slice(0, CHARTS_MAX)
-    .map(({ of, drawing }, i) =>
-      drawnFigure({ id: `part-${i}`, title: shorten(of, TITLE_MAX), size: "half" }, drawing),
-    );
+    .map(({ of, drawing }, i) => drawnFigure(`part-${i}`, shorten(of, TITLE_MAX), drawing));
   const left = parts.length - charts.length;
   const more =
     left > 0
       ? html`<p class="note">${counted(left, "part")} more ${left === 1 ? "is" : "are"} in series.csv.</p>`
       : null;
   return html`<p class="lead">Means over the replications, including the warm-up.</p>
-<div class="figures">${charts.map(({ markup }) => markup)}</div>${more}`;
+<div class="figures">${charts}</div>${more}`;
 }
 
 function listOf(lines: readonly string[]): Markup {

@@ -84,8 +84,7 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
   ];
   startDrawing();
   const svgs = drawSvgs(
-    "demand",
-    { spec: () => ({ layer }), ticks: (frame) => timesIn(frame).map(([x]) => x), keys: [] },
+    { spec: () => ({ layer }), ticks: (frame) => timesIn(frame).map(([x]) => x) },
     [wide, phone],
     [
       `Demand peaks at ${countText(peak)} requests a second`,

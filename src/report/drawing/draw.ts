@@ -2,8 +2,8 @@ import * as vega from "vega";
 import { compile, type TopLevelSpec } from "vega-lite";
 import { escaped } from "../../result/escaped.ts";
 import { titleSvg } from "./axis-title.ts";
-import { inPlace, outlinesSvg, scaledLayers, withHatches, withoutLayers } from "./both-sizes.ts";
-import type { Drawing, Outline } from "./chart.ts";
+import type { Drawing } from "./chart.ts";
+import { inPlace } from "./plot-layer.ts";
 import { rounded, shortPath } from "./short-path.ts";
 import type { Frame } from "./tokens.ts";
 
@@ -40,7 +40,7 @@ export function startDrawing(): void {
   vega.resetSVGDefIds();
 }
 
-type Plot = Omit<Drawing, "lead" | "table">;
+type Plot = Omit<Drawing, "lead" | "table" | "keys">;
 
 function compiled(drawing: Plot, desk: Frame): vega.Spec {
   const whole = {
@@ -69,38 +69,23 @@ function svgOf(
   return slimSvg(svg.replace(/^<svg[^>]*>/, () => opening));
 }
 
-/**
- * A chart as static SVG for desktops and phones. Lines, areas and cells are stored once: the phone's drawing has its own axes and
- * labels, and shows the outlines of the desktop drawing narrower.
- */
+/** A chart as static SVG, for desktops and for phones. */
 export function drawSvgs(
-  id: string,
   drawing: Plot,
-  [wide, phone]: readonly [Frame, Frame],
+  frames: readonly [wide: Frame, phone: Frame],
   label: string,
-): readonly [wide: string, phone: string] {
-  const view = new vega.View(vega.parse(compiled(drawing, wide)), { renderer: "none" }).run();
-  const bare = withHatches(svgOf(view, wide, label), id, drawing.keys);
-  view
-    .signal("width", phone.width)
-    .signal("height", phone.height)
-    .signal("ticks", drawing.ticks(phone))
-    .run();
-  const small = withoutLayers(svgOf(view, phone, label));
+): string[] {
+  const view = new vega.View(vega.parse(compiled(drawing, frames[0])), { renderer: "none" });
+  const svgs = frames.map((frame) => {
+    view
+      .signal("width", frame.width)
+      .signal("height", frame.height)
+      .signal("ticks", drawing.ticks(frame))
+      .run();
+    return inPlace(svgOf(view, frame, label), drawing.axisTitle ? titleSvg(drawing.axisTitle, frame) : "");
+  });
   view.finalize();
-  const title = (frame: Frame): string => (drawing.axisTitle ? titleSvg(drawing.axisTitle, frame) : "");
-  const own = (frame: Frame): readonly Outline[] => drawing.hatches?.(frame) ?? [];
-  const outlines = drawing.outlines?.(wide) ?? [];
-  const below = scaledLayers(bare, id, outlines, wide, phone);
-  // The live view stretches this nested SVG, which cuts off everything outside the plot.
-  const cells =
-    drawing.time === undefined || outlines.length === 0
-      ? outlinesSvg(outlines, id)
-      : `<svg width="${wide.width}" height="${wide.height}" viewBox="0 0 ${wide.width} ${wide.height}" preserveAspectRatio="none">${outlinesSvg(outlines, id)}</svg>`;
-  return [
-    inPlace(bare, title(wide) + cells + outlinesSvg(own(wide), id)),
-    inPlace(small, title(phone) + below + outlinesSvg(own(phone), `${id}-phone`)),
-  ];
+  return svgs;
 }
 
 /** Width of a stretched chart in its own units. */
@@ -133,7 +118,10 @@ export function stretchedChart(
     );
     view.finalize();
     const opening = `<svg width="100%" height="${height}" viewBox="0 0 ${STRETCHED} ${height}" preserveAspectRatio="none" aria-hidden="true">`;
-    return svg.replace(/^<svg[^>]*>/, opening).replace(/ class="[^"]*"/g, "");
+    return svg
+      .replace(/^<svg[^>]*>/, opening)
+      .replace(/ class="[^"]*"/g, "")
+      .replaceAll("<g/>", "");
   };
 }
 
@@ -206,9 +194,8 @@ const withAxisPaths = (svg: string): string =>
 function slimSvg(svg: string): string {
   const plain = svg
     .replace(/<path class="(?:back|fore)ground"[^>]*\/>/g, "")
-    // The whole drawing has a label, so parts need none. The live view looks for the time axis.
-    .replace(/ aria-label="X-axis[^"]*"/g, ' data-axis="x"')
-    .replace(/ aria-label="Y-axis[^"]*"/g, "")
+    // The whole drawing has a label, so parts need none.
+    .replace(/ aria-label="[XY]-axis[^"]*"/g, "")
     .replace(
       / (?:pointer-events="none"|opacity="1"|fill-opacity="1"|stroke-width="1"|font-family="inherit"|font-weight="normal"|aria-hidden="true"|role="graphics-[a-z]*"|aria-roledescription="[^"]*")/g,
       "",

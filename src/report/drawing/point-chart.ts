@@ -2,9 +2,9 @@ import { extent, nice, ticks } from "d3-array";
 import { escapeControls, shortenMiddle } from "../safe-text.ts";
 import type { PageTable } from "../table-markup.ts";
 import { axisBelow, roomForTitle } from "./axis-title.ts";
-import { plotLayer } from "./both-sizes.ts";
 import type { Drawing, Key, Spec } from "./chart.ts";
-import { type Frame, INK, seriesInk } from "./tokens.ts";
+import { plotLayer } from "./plot-layer.ts";
+import { type Frame, LIMIT, seriesInk } from "./tokens.ts";
 import { labels } from "./value-axis.ts";
 
 /** A figure at a place of the axis, perhaps with its interval. */
@@ -35,9 +35,8 @@ const LEVELS = 4;
 /** Means with their intervals, over the varied value. */
 export function pointChart(chart: PointChart): Drawing {
   const many = chart.series.length > 1;
-  const keys = chart.series.map(({ name }, i): Key => ({ name, ink: seriesInk(i), mark: "line" }));
-  const limit: Key[] =
-    chart.limits.length > 0 ? [{ name: "limit of a budget", ink: INK.limit, mark: "line" }] : [];
+  const keys = chart.series.map(({ name }, i): Key => ({ name, ink: seriesInk(i) }));
+  const limit: Key[] = chart.limits.length > 0 ? [{ name: "limit of a budget", ink: LIMIT }] : [];
   return {
     lead: chart.lead,
     spec: () => specOf(chart),
@@ -97,8 +96,8 @@ function specOf(chart: PointChart): Spec {
         mark: {
           type: "rule",
           aria: false,
-          stroke: INK.limit.colour,
-          strokeDash: INK.limit.dash,
+          stroke: LIMIT.colour,
+          strokeDash: LIMIT.dash,
           strokeWidth: 1.5,
         },
         encoding: { y: up },
@@ -112,7 +111,7 @@ function specOf(chart: PointChart): Spec {
 function breakLayer(at: number): Spec {
   return {
     data: { values: [{ x: at }] },
-    mark: { type: "rule", aria: false, stroke: INK.offered.colour, strokeDash: [2, 6], strokeWidth: 1 },
+    mark: { type: "rule", aria: false, stroke: "var(--ink)", strokeDash: [2, 6], strokeWidth: 1 },
     encoding: { x: { field: "x", type: "quantitative" } },
   };
 }

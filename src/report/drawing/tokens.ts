@@ -1,25 +1,13 @@
-/** Design tokens: the only place that names a colour's role, a dash, a hatch or a size. The colours' values stand in style/tokens.css. */
+/** Design tokens: the only place that names a colour's role, a dash or a size. The colours' values stand in style/tokens.css. */
 
-/** How a series is drawn. Colour is never the only sign: lines differ in dash, areas in hatch. */
+/** How a series is drawn. Colour is never the only sign: lines differ in dash. */
 export interface Ink {
   /** A CSS custom property of style/tokens.css. */
   readonly colour: string;
   readonly dash?: readonly number[];
-  /** Id of a pattern in the page's definitions. */
-  readonly hatch?: string;
-  readonly width?: number;
 }
 
-export const INK = {
-  offered: { colour: "var(--ink)", width: 1 },
-  attempts: { colour: "var(--ink)", dash: [3, 3], width: 1 },
-  full: { colour: "var(--full)" },
-  degraded: { colour: "var(--degraded)", hatch: "hatch-degraded" },
-  refused: { colour: "var(--refused)", hatch: "hatch-refused" },
-  failed: { colour: "var(--failed)", hatch: "hatch-failed" },
-  waiting: { colour: "var(--waiting)", hatch: "hatch-waiting" },
-  limit: { colour: "var(--failed)", dash: [2, 3], width: 1.5 },
-} as const satisfies Record<string, Ink>;
+export const LIMIT = { colour: "var(--lost)", dash: [2, 3] } as const satisfies Ink;
 
 /** Looks for series of equal importance. They differ in dash as well as in colour. */
 export const SERIES: readonly Ink[] = [
@@ -35,14 +23,6 @@ export function seriesInk(index: number): Ink {
   return SERIES[index % SERIES.length] ?? { colour: "var(--s1)" };
 }
 
-/** Shades of load on heat maps and the topology map, lightest first: var(--l0) to var(--l7). */
-export const LEVELS = 8;
-
-/** The shade of a utilisation, in eighths of full load. Values above 1 get the darkest shade. */
-export function level(utilisation: number): number {
-  return Math.max(0, Math.min(LEVELS - 1, Math.floor(utilisation * LEVELS)));
-}
-
 /** The plot of a chart on desktops and phones [px]. Each chart is drawn for both, because text must not shrink. */
 export interface Frame {
   readonly name: "wide" | "phone";
@@ -54,15 +34,6 @@ export interface Frame {
   readonly bottom: number;
 }
 
-export const FULL: Frame = {
-  name: "wide",
-  width: 988,
-  height: 220,
-  left: 60,
-  right: 12,
-  top: 40,
-  bottom: 34,
-};
 export const HALF: Frame = {
   name: "wide",
   width: 434,
@@ -81,6 +52,3 @@ export const PHONE: Frame = {
   top: 40,
   bottom: 34,
 };
-
-/** Maximum number of points of a line. Small plots need fewer. */
-export const pointsMax = ({ width }: Frame): number => (width > 600 ? 480 : 320);

@@ -1,5 +1,5 @@
 // The map of the system at a moment of the run. report/map/playback.ts writes its data.
-import { data } from "./charts.js";
+import { data } from "./data.js";
 import { unpackedNumbers } from "./unpacked.js";
 import { clock } from "./words.js";
 

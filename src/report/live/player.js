@@ -1,7 +1,6 @@
-// Playback: the time axis of the strips moves the map and the cursor of all charts through the run.
-import { data, pointAll } from "./charts.js";
+// Playback: the time axis of the strips moves the map and the cursor of the strips through the run.
+import { data } from "./data.js";
 import { showMap } from "./map.js";
-import { listeners, startPointer, zoomTo } from "./pointer.js";
 import { clock } from "./words.js";
 
 /** Time for which playback shows each step of the map, and for the whole run [ms]. */
@@ -11,7 +10,6 @@ const RUN_MS = [8000, 24_000];
 const byId = (id) => document.getElementById(id);
 const slider = byId("slider");
 const play = byId("play");
-const reset = byId("reset");
 const strips = document.querySelector(".strips");
 const cursorTime = byId("cursor-time");
 const [axisFromMs, axisToMs] = [strips.dataset.from, strips.dataset.to].map(Number);
@@ -43,7 +41,6 @@ function moveTo(ms) {
   moved = true;
   now = Math.min(Math.max(axisToMs, data.toMs) - 1, Math.max(axisFromMs, ms));
   showClock();
-  pointAll(now);
   showMap(now);
 }
 
@@ -74,27 +71,8 @@ slider.addEventListener("input", () => {
   moveTo(Number(slider.value));
 });
 play.addEventListener("click", () => setPlaying(!playing));
-reset.addEventListener("click", () => {
-  setPlaying(false);
-  zoomTo(data.fromMs, data.toMs);
-  pointAll(null);
-});
-listeners.moment.push((ms) => {
-  setPlaying(false);
-  moveTo(ms);
-});
-listeners.zoom.push((isZoomed) => {
-  reset.hidden = !isZoomed;
-});
-/** Unfolds the section that a link leads to. */
-function unfold() {
-  const folded = document.getElementById(location.hash.slice(1))?.querySelector(":scope > details");
-  if (folded) folded.open = true;
-}
-addEventListener("hashchange", unfold);
-unfold();
 
-/** "#at=22:31:10" in the address sets the map and all charts to that moment, so that a reader can share it. */
+/** "#at=22:31:10" in the address sets the map to that moment, so that a reader can share it. */
 const links = [...document.querySelectorAll("[data-at]")];
 const follow = (link) => link && moveTo(Number(link.dataset.at));
 for (const link of links)
@@ -104,7 +82,6 @@ for (const link of links)
     follow(link);
     byId("map").scrollIntoView({ block: "nearest" });
   });
-startPointer();
 document.body.classList.add("live");
 byId("player").hidden = false;
 slider.hidden = false;

@@ -1,5 +1,5 @@
 // Texts of tooltips. The page contains the number functions as text (assets.ts), so the import is only for tests and editors.
-import { countText, durationText, moneyText, percentText, rateText } from "../../result/number-text.ts";
+import { countText, durationText, percentText, rateText } from "../../result/number-text.ts";
 
 /** A value of a chart in its unit. */
 export function said(value, unit) {
@@ -7,7 +7,7 @@ export function said(value, unit) {
   if (unit === "ms") return durationText(value);
   if (unit === "share") return percentText(value);
   if (unit === "rate") return rateText(value);
-  return unit === "yuan" ? moneyText(100 * value) : countText(value);
+  return countText(value);
 }
 
 /** Clock time of the scenario, to the second or, on the minute, to the minute. */

@@ -1,64 +1,6 @@
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
-import type { PartKind } from "../../result/parts/kinds.ts";
-import { wasSaturated } from "../../result/parts/part-loads.ts";
-import type { Step } from "../../result/result.ts";
-import { hasPackets, stepsOf } from "../../result/steps.ts";
-import type { View } from "../view.ts";
-
-/** The requests that load a part. Shakes load carriers and access servers; packet requests load sets and lines. */
-type Driver = "shakes" | "packet requests" | "requests";
-
-const LOADED_BY_SHAKES: readonly string[] = ["clusters", "carriers"];
-
-/** The rate of a driver's requests during the peak of a part [1/s]. */
-function offeredThen({ result }: View, driver: Driver, [from, to]: Headroom["span"]): number {
-  const { stepWindowMs, partWindowMs, steps } = result.series;
-  const each = partWindowMs / stepWindowMs;
-  const driving: readonly Step[] = stepsOf(result).filter(
-    (step) => driver === "requests" || (step === "shake") === (driver === "shakes"),
-  );
-  const counts = driving.flatMap((step) => steps[step].offered.slice(from * each, to * each));
-  return (1000 * counts.reduce((sum, count) => sum + count, 0)) / ((to - from) * partWindowMs);
-}
-
-/** The requests that load a part. If there are few shakes, packet requests also load carriers and access servers. */
-function driverOf(view: View, { load, span }: Headroom): Driver {
-  if (!hasPackets(view.result)) return "requests";
-  const packets = offeredThen(view, "packet requests", span);
-  const isShaken =
-    LOADED_BY_SHAKES.includes(load.kind.family) && offeredThen(view, "shakes", span) >= packets;
-  return isShaken ? "shakes" : "packet requests";
-}
-
-/** The request rate at which a part would be full, extrapolated from its peak. */
-export function fullAt(view: View, room: Headroom): { driver: Driver; rps: number | null } {
-  const driver = driverOf(view, room);
-  const { full, load, span } = room;
-  const lost = load.lost.slice(...span).reduce<number>((most, share) => Math.max(most, share ?? 0), 0);
-  // A part with headroom has lost its requests for lack of another resource.
-  const takenRps = offeredThen(view, driver, span) * (hasNoHeadroom(room) ? 1 - lost : 1);
-  return {
-    driver,
-    rps: Math.max(hasNoHeadroom(room) ? filledAt(view, room) : 0, takenRps / Math.min(1, full.value)) || null,
-  };
-}
-
-/** The rate at which a part of the scenario's own first became full; 0 if it never did. What it accepts afterwards can be far less. */
-function filledAt(view: View, { load }: Headroom): number {
-  const first = load.full.findIndex((_, window) => wasSaturated(load, window));
-  const before = load.full[first - 1] ?? 0;
-  if (hasPackets(view.result) || before === 0) return 0;
-  const offeredIn = (window: number) => offeredThen(view, "requests", [window, window + 1]);
-  return Math.min(offeredIn(first - 1) / before, offeredIn(first));
-}
-
-/** The fullest part of each kind, fullest kind first. */
-export function fullestOfEach(found: readonly Headroom[]): Headroom[] {
-  const kinds = new Map<PartKind, Headroom>();
-  for (const room of found) if (!kinds.has(room.load.kind)) kinds.set(room.load.kind, room);
-  return [...kinds.values()];
-}
+import type { Result } from "../../result/result.ts";
 
 /** The headroom of all parts with some load, the fullest part first. A peak without the busiest windows would be too low. */
-export const rooms = ({ result }: View): Headroom[] =>
+export const rooms = ({ result }: { readonly result: Result }): Headroom[] =>
   headroomByPart(result).filter((room) => !room.load.isPartial || hasNoHeadroom(room));

@@ -1,25 +1,37 @@
 import { partsText } from "../../answer/findings/moments/faults.ts";
 import { type FaultGroup, faultGroupsOf } from "../../answer/first/fault-groups.ts";
-import { listText } from "../../result/listed.ts";
+import { ownFaultName } from "../../answer/first/fault-words.ts";
 import { cellAt, memberTable } from "../../result/member-table.ts";
-import { msg, sumAt, withTimeText } from "../../result/message.ts";
-import { countText, durationText } from "../../result/number-text.ts";
-import { firstRows, type ReportCell } from "../../result/report-table.ts";
+import { msg, type Sentence, sumAt, withTimeText } from "../../result/message.ts";
+import { durationText } from "../../result/number-text.ts";
+import type { ReportCell } from "../../result/report-table.ts";
 import type { Incident, Result } from "../../result/result.ts";
+import { badges } from "../first/badges.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
-import { tableMarkup } from "../table-markup.ts";
+import { sentence } from "../sentence.ts";
+import { folded, tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
+import { moments } from "./moments.ts";
 
 const ROWS_MAX = 40;
 const TEXT_MAX = 80;
 
 type Path = readonly (string | number)[];
 
+/** The faults, and all events in order. */
+export function faults(view: View): Markup | null {
+  const [table, timeline] = [faultTable(view.result), folded("Timeline", moments(view))];
+  return (
+    (table ?? timeline) &&
+    html`${table ?? html`<p>Nothing was broken on purpose in this run.</p>`}${timeline}`
+  );
+}
+
 /** Each fault: how soon the system detected and avoided it, and how the affected requests fared. */
-export function faults({ result }: View): Markup {
+function faultTable(result: Result): Markup | null {
   const groups = faultGroupsOf(result);
-  if (groups.length === 0) return html``;
+  if (groups.length === 0) return null;
   // A group has one row, at the path of its first fault.
   const first = ({ places }: FaultGroup) => places[0] ?? 0;
   const groupAt = (path: Path) => groups.find((group) => first(group) === path[1]) as FaultGroup;
@@ -38,9 +50,10 @@ export function faults({ result }: View): Markup {
     result,
     groups.map((group) => ["incidents", first(group)]),
     {
-      caption: "Affected requests: those whose set failed, or is reached over the failed line.",
+      caption: result.incidents?.some(({ blast }) => blast)
+        ? "Affected requests: those whose set failed, or is reached over the failed line."
+        : "The numbers are those on the time axis.",
       columns: {
-        fault: (path) => faultText(result, incidentsAt(path)),
         began: (path) => [withTimeText(result, sumAt(result, ...path, "atMs"))],
         lasted: (path) => {
           const { atMs, untilMs } = groupAt(path);
@@ -50,33 +63,28 @@ export function faults({ result }: View): Markup {
         },
         "detected after": figure("foundAfterMs", "never"),
         "avoided after": figure("avoidedAfterMs", "never"),
-        "used again after": figure("returnedAfterMs", "never"),
         "affected requests": figure("blast.share", "none"),
         "of them answered": figure("blast.inside.availability", "no data"),
-        "of all others answered": figure("blast.outside.availability", "no data"),
-        "other effects": (path) => effectsText(incidentsAt(path)),
       },
     },
   );
-  return html`<h3>How each fault was noticed</h3>${tableMarkup(firstRows(table, ROWS_MAX))}`;
+  const rows = groups.map((group, i) => [
+    html`${badges(groups, [group])}${sentence(faultText(result, incidentsAt(["incidents", first(group)])), TEXT_MAX)}`,
+    ...(table.rows[i] ?? []).map((cell) => cell || "–"),
+  ]);
+  const notes = rows.length > ROWS_MAX ? [`The first ${ROWS_MAX} of ${rows.length} faults.`] : [];
+  return tableMarkup({
+    ...table,
+    columns: ["fault", ...table.columns],
+    rows: rows.slice(0, ROWS_MAX),
+    notes,
+    look: "numbers",
+  });
 }
 
-function faultText(result: Result, all: readonly Incident[]): ReportCell {
-  const texts = [...new Set(all.map(({ text }) => text))].join("; ");
-  return msg`${{ name: shorten(texts, TEXT_MAX) }} (${partsText(result, [...new Set(all.map(({ part }) => part))])})`;
-}
-
-function effectsText(all: readonly Incident[]): string {
-  const sum = (figureOf: (incident: Incident) => number | undefined): number =>
-    all.reduce((total, incident) => total + (figureOf(incident) ?? 0), 0);
-  const effects = [
-    [sum(({ touched }) => touched.requests), "requests with a failed call"],
-    [sum(({ blast }) => blast?.inside.later), "requests asked to come back later"],
-    [sum(({ touched }) => touched.membersUnseen), "members who never saw a packet"],
-    [sum(({ touched }) => touched.attemptsWithoutAccess), "attempts without an access server"],
-    [sum(({ touched }) => touched.messagesLost), "messages lost on its links"],
-    [Math.max(0, ...all.map(({ touched }) => touched.creditsLate ?? 0)), "late credits"],
-  ] as const;
-  const some = effects.filter(([count]) => count > 0).map(([count, what]) => `${countText(count)} ${what}`);
-  return some.length === 0 ? "none" : listText(some, some.length);
+function faultText(result: Result, all: readonly Incident[]): Sentence {
+  const name = all[0] && ownFaultName(result, all[0]);
+  const named = name ? ` (${name})` : "";
+  const texts = `${[...new Set(all.map(({ text }) => text.replace(named, "")))].join("; ")}${named}`;
+  return msg`${partsText(result, [...new Set(all.map(({ part }) => part))])}: ${{ name: shorten(texts, TEXT_MAX) }}`;
 }

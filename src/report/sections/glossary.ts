@@ -28,5 +28,5 @@ export function glossary({ result }: View): Markup {
     ...(hasPackets(result) ? [] : [...STEPS, "credit"]),
     ...(hasSets ? [] : ["set", "masked", "rung"]),
   ];
-  return html`<details><summary>What the words mean</summary><dl class="glossary">${WORDS.filter(([word]) => !others.includes(word)).map(([word, meaning]) => html`<div><dt>${word}</dt><dd>${meaning}</dd></div>\n`)}</dl></details>`;
+  return html`<dl class="glossary">${WORDS.filter(([word]) => !others.includes(word)).map(([word, meaning]) => html`<div><dt>${word}</dt><dd>${meaning}</dd></div>\n`)}</dl>`;
 }

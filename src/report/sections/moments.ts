@@ -7,11 +7,11 @@ import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";
 import type { View } from "../view.ts";
 
-/** After this number of events, only the main ones are listed. The table of events has all. */
+/** After this number of events, only the main ones are listed. timeline.csv has all. */
 const LINKS_MAX = 20;
 
 /**
- * The events of the run, with a mark at the part that broke first. A click on an event moves the map and all charts to its time, and
+ * The events of the run, with a mark at the part that broke first. A click on an event moves the map to its time, and
  * makes an address that other readers can open.
  */
 export function moments(view: View): Markup | null {
@@ -37,7 +37,7 @@ export function moments(view: View): Markup | null {
   const more =
     links.length === events.length
       ? null
-      : html`<p class="note">More in <a href="#events">the list of events</a>.</p>`;
+      : html`<p class="note">All events are in <code>timeline.csv</code>.</p>`;
   return html`<p class="lead">${sentence(worst(view))}</p><ol class="chain">${links}</ol>${more}`;
 }
 

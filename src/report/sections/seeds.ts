@@ -2,7 +2,7 @@ import { titleOf } from "../../answer/form/title.ts";
 import { plainText } from "../../result/message.ts";
 import type { Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
-import { html, type Markup } from "../markup.ts";
+import type { Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
@@ -34,12 +34,13 @@ export function seeds(view: View): Markup | null {
       ...(ofPackets ? [rate(result.headline.peakSecondRps)] : []),
       ...steps.map((step) => duration(result.latencyMs[step].client.p99)),
       ...(ofPackets ? [right] : []),
-      fullest === undefined ? "no data" : `${share(fullest.full.value)} (${shorten(fullest.load.part, 24)})`,
+      fullest === undefined
+        ? "no data"
+        : `${share(Math.min(1, fullest.full.value))} (${shorten(fullest.load.part, 24)})`,
     ];
   });
-  return html`<h3>The same scenario under ${rows.length} seeds</h3>${tableMarkup({
-    caption:
-      "Charts and figures show the first seed. Bands in latency charts span all seeds, and distributions merge them.",
+  return tableMarkup({
+    caption: "Areas and figures show the first seed, and lines the worst of all seeds.",
     columns: [
       "seed",
       "verdict",
@@ -50,5 +51,5 @@ export function seeds(view: View): Markup | null {
       "fullest part",
     ],
     rows,
-  })}`;
+  });
 }

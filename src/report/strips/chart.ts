@@ -1,6 +1,6 @@
 import { stretchedChart } from "../drawing/draw.ts";
 import { type Markup, raw } from "../markup.ts";
-import type { LaneShape } from "./shapes.ts";
+import type { Box, LaneShape } from "./shapes.ts";
 import { TONES, type Tone } from "./strip.ts";
 
 const COLOURS: Readonly<Record<Tone, string>> = {
@@ -16,7 +16,7 @@ const x = { field: "left", type: "quantitative", scale: { domain: [0, 1] }, axis
 const y = { field: "top", type: "quantitative", scale: null, axis: null, stack: null };
 const BOX = { x, x2: { field: "right" }, y, y2: { field: "bottom" } };
 
-/** All strips share one Vega-Lite specification, and differ only in their data. */
+/** All strips and rows share one Vega-Lite specification, and differ only in their data. */
 const draw = stretchedChart({
   layer: [
     { data: { name: "faults" }, mark: { type: "rule", stroke: "var(--grid)" }, encoding: { x } },
@@ -25,6 +25,11 @@ const draw = stretchedChart({
       data: { name: "areas" },
       mark: { type: "area", orient: "vertical", order: false, opacity: 1 },
       encoding: { x, y, y2: BOX.y2, detail: { field: "area" }, fill: { field: "colour", scale: null } },
+    },
+    {
+      data: { name: "lines" },
+      mark: { type: "line", order: false, strokeWidth: 1.5 },
+      encoding: { x, y, detail: { field: "line" }, stroke: { field: "colour", scale: null } },
     },
     {
       data: { name: "outages" },
@@ -41,41 +46,73 @@ const draw = stretchedChart({
   ],
 });
 
-/** The corners of the steps of an area. Between its pieces, the area has no height. */
-function cornersOf({ areas }: LaneShape, tone: Tone) {
-  return areas
-    .filter((area) => area.tone === tone)
-    .flatMap(({ left, right, top, bottom }, i, all) => [
-      ...(all[i - 1]?.right === left ? [] : [{ left, top: bottom, bottom }]),
+/** The steps of one colour, in order of time. */
+interface Steps {
+  readonly colour: string;
+  readonly boxes: readonly Box[];
+}
+
+/** All that a chart over time shows, from back to front. */
+interface Layers {
+  /** The start of each fault, as a share of the time axis. */
+  readonly faults: readonly number[];
+  /** Base lines [px from the top]. */
+  readonly bases: readonly number[];
+  readonly areas: readonly Steps[];
+  /** Lines along the tops of boxes. */
+  readonly lines?: readonly Steps[];
+  readonly outages?: readonly Box[];
+  readonly levels?: readonly Box[];
+  readonly moments?: readonly Box[];
+  readonly gaps?: readonly Box[];
+}
+
+/** Between its pieces, an area has no height. */
+const areaCorners = ({ colour, boxes }: Steps, area: number) =>
+  boxes
+    .flatMap(({ left, right, top, bottom }, i) => [
+      ...(boxes[i - 1]?.right === left ? [] : [{ left, top: bottom, bottom }]),
       { left, top, bottom },
       { left: right, top, bottom },
-      ...(all[i + 1]?.left === right ? [] : [{ left: right, top: bottom, bottom }]),
-    ]);
+      ...(boxes[i + 1]?.left === right ? [] : [{ left: right, top: bottom, bottom }]),
+    ])
+    .map((corner) => ({ ...corner, area, colour }));
+
+/** A new line begins after each gap. */
+function lineCorners({ colour, boxes }: Steps, curve: number) {
+  let piece = 0;
+  return boxes.flatMap(({ left, right, top }, i) => {
+    if (boxes[i - 1]?.right !== left) piece++;
+    return [left, right].map((side) => ({ left: side, top, line: `${curve} ${piece}`, colour }));
+  });
 }
+
+/** A chart over time, without its labels. It takes the width of its container. */
+export const layersSvg = (heightPx: number, { faults, bases, areas, lines = [], ...boxes }: Layers): Markup =>
+  raw(
+    draw(heightPx, {
+      ...boxes,
+      faults: faults.map((left) => ({ left })),
+      bases: bases.map((bottom) => ({ top: bottom + 0.5 })),
+      areas: areas.flatMap(areaCorners),
+      lines: lines.flatMap(lineCorners),
+    }),
+  );
 
 /**
  * The chart of a strip, without its labels.
  *
  * @param faults the start of each fault, as a share of the time axis
  */
-export function chartSvg(shapes: readonly LaneShape[], faults: readonly number[], heightPx: number): Markup {
-  return raw(
-    draw(heightPx, {
-      faults: faults.map((left) => ({ left })),
-      bases: shapes.flatMap(({ lane, bottom }) => (lane.isBar ? [] : { top: bottom + 0.5 })),
-      areas: shapes.flatMap((shape, i) =>
-        TONES.flatMap((tone) =>
-          cornersOf(shape, tone).map((corner) => ({
-            ...corner,
-            area: `${i} ${tone}`,
-            colour: COLOURS[tone],
-          })),
-        ),
-      ),
-      outages: shapes.flatMap(({ outages }) => outages),
-      levels: shapes.flatMap(({ level }) => level ?? []),
-      moments: shapes.flatMap(({ moments }) => moments),
-      gaps: shapes.flatMap(({ gaps }) => gaps),
-    }),
-  );
-}
+export const chartSvg = (shapes: readonly LaneShape[], faults: readonly number[], heightPx: number): Markup =>
+  layersSvg(heightPx, {
+    faults,
+    bases: shapes.flatMap(({ lane, bottom }) => (lane.isBar ? [] : bottom)),
+    areas: shapes.flatMap(({ areas }) =>
+      TONES.map((tone) => ({ colour: COLOURS[tone], boxes: areas.filter((area) => area.tone === tone) })),
+    ),
+    outages: shapes.flatMap(({ outages }) => outages),
+    levels: shapes.flatMap(({ level }) => level ?? []),
+    moments: shapes.flatMap(({ moments }) => moments),
+    gaps: shapes.flatMap(({ gaps }) => gaps),
+  });

@@ -27,9 +27,7 @@ export function renderSweep(result: SweepResult): string {
   startDrawing();
   const shown = byMovement(result).slice(0, FIGURES_MAX);
   const charts = shown.flatMap((at) =>
-    multiples(result, at).map(({ drawing, title }, i) =>
-      drawnFigure({ id: `f${at}-${i}`, title, size: "half" }, drawing),
-    ),
+    multiples(result, at).map(({ drawing, title }, i) => drawnFigure(`f${at}-${i}`, title, drawing)),
   );
   const left = figures.length - shown.length;
   const more =
@@ -47,7 +45,7 @@ export function renderSweep(result: SweepResult): string {
         id: "figures",
         title: "How the figures change with the varied values",
         body: html`<p class="lead">Whiskers are 95 % intervals over the seeds. A quantile is that of all seeds' requests together.</p>
-<div class="figures">${charts.map(({ markup }) => markup)}</div>${more}`,
+<div class="figures">${charts}</div>${more}`,
       },
       { id: "points", title: "The points", body: tableMarkup(pointsTable(result, shown)) },
       ...incompleteRuns(result),

@@ -11,6 +11,16 @@ export interface Table {
   rows: Iterable<readonly Cell[]>;
 }
 
+/** A table from its columns: each has a header and a function that returns the cell of a row. */
+export function tableOf<Row>(
+  file: string,
+  all: readonly Row[],
+  columns: Readonly<Record<string, (row: Row) => Cell>>,
+): Table {
+  const cells = Object.values(columns);
+  return { file, columns: Object.keys(columns), rows: all.map((row) => cells.map((cell) => cell(row))) };
+}
+
 /**
  * The table as CSV (RFC 4180 quoting, "\n" ends a line). A missing figure is an empty cell. Texts that a spreadsheet
  * would run as a formula get a leading apostrophe, because names come from scenario files of unknown origin.

@@ -4,8 +4,9 @@ import { countsOf } from "../counts.ts";
 import type { Quantiles, Result, Step, StepCounts } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { header, unitOf } from "./header.ts";
+import { partTotalsTables } from "./part-totals.ts";
 import { stepsTable } from "./steps.ts";
-import type { Cell, Table } from "./table.ts";
+import { type Cell, type Table, tableOf } from "./table.ts";
 
 /** All tables of a result in a fixed order: steps first, then families of parts by name. */
 export function tables(result: Result): Table[] {
@@ -23,6 +24,7 @@ export function tables(result: Result): Table[] {
     ...(since === undefined ? [] : [since]),
     ...(chain === undefined ? [] : [chain]),
     ...wholeRunTables(result),
+    ...partTotalsTables(result),
     ...families.map((family) => partTable(result, family, result.series.parts[family] ?? {})),
     ...(attempts === undefined ? [] : [partTable(result, "attempts", attempts)]),
   ];
@@ -153,17 +155,10 @@ function incidentsTable({ clock, incidents = [] }: Result): Table {
     "survivors' load, access servers": (incident) => incident.survivors?.access?.meanLoad ?? null,
     harm: (incident) => incident.harm?.kind ?? null,
     "hurt [requests or messages]": (incident) => incident.harm?.count ?? null,
+    "asked to come back later [requests]": (incident) => incident.blast?.inside.later ?? null,
+    "lost on its links [messages]": (incident) => incident.touched.messagesLost ?? null,
+    "late in its queue [messages]": (incident) => incident.touched.creditsLate ?? null,
   });
-}
-
-/** A table from its columns: each has a header and a function that returns the cell of a row. */
-function tableOf<Row>(
-  file: string,
-  all: readonly Row[],
-  columns: Readonly<Record<string, (row: Row) => Cell>>,
-): Table {
-  const cells = Object.values(columns);
-  return { file, columns: Object.keys(columns), rows: all.map((row) => cells.map((cell) => cell(row))) };
 }
 
 /** The timeline: faults, masks, switches, rungs, and late payments. */
@@ -204,10 +199,11 @@ const LISTS = ["ladder", "failovers", "breakers", "joins"] as const satisfies (k
 function wholeRunTables(result: Result): Table[] {
   const counts = Object.entries(COUNTS).flatMap(([member, file]): Table[] => {
     if (OF_PACKETS.includes(member) && !hasPackets(result)) return [];
-    const rows = countsOf(result, member).flatMap(({ path, value, unit, meaning }) =>
-      value === null || (unit === "fen" && !hasPackets(result))
-        ? []
-        : [[path.slice(member.length + 1), unit, value, meaning]],
+    const rows = [...countsOf(result, member), ...timesOf(result, member)].flatMap(
+      ({ path, value, unit, meaning }) =>
+        value === null || (unit === "fen" && !hasPackets(result))
+          ? []
+          : [[path.slice(member.length + 1), unit, value, meaning]],
     );
     return rows.length === 0 ? [] : [{ file, columns: ["figure", "unit", "value", "meaning"], rows }];
   });
@@ -216,6 +212,31 @@ function wholeRunTables(result: Result): Table[] {
     return all.length === 0 ? [] : [listTable(`${member}.csv`, all, result.clock.start)];
   });
   return [...counts, ...lists];
+}
+
+/** Times of a member that are no counts of the schema: quantiles, and moments since the start of the clock. */
+function timesOf({ headline, staleness, books = {} }: Result, member: string) {
+  const time = (path: string, value: number | null, meaning: string) => ({
+    path,
+    value,
+    meaning,
+    unit: "ms",
+  });
+  const quantiles = (path: string, all: Quantiles, meaning: string) =>
+    QUANTILES.map((name) => time(`${path}.${name}`, all[name], `${meaning}, ${name}`));
+  const all = [
+    time("headline.peakSecondAtMs", headline.peakSecondAtMs, "start of the peak second"),
+    ...quantiles("staleness.ageMs", staleness.ageMs, "age of the data of stale reads"),
+    ...Object.entries(books).flatMap(([name, { lagMs, rightAgainAtMs }]) => [
+      ...quantiles(`books.${name}.lagMs`, lagMs, "time from the commit to the record"),
+      time(
+        `books.${name}.rightAgainAtMs`,
+        rightAgainAtMs,
+        "time after which no record is late or missing; 0 if none ever was",
+      ),
+    ]),
+  ];
+  return all.filter(({ path }) => path.startsWith(`${member}.`));
 }
 
 function listTable(file: string, all: readonly object[], start: string): Table {

@@ -20,6 +20,7 @@ test("every table has its own file, and every family of parts its table", () => 
     "caches.csv",
     "later.csv",
     "ladder.csv",
+    "headroom.csv",
     "sets.csv",
     "attempts.csv",
   ]);
@@ -79,6 +80,38 @@ test("a count has a row with its unit and meaning, and an event has a row of its
       "",
     ].join("\n"),
   );
+});
+
+test("lines, routes and campuses have their totals, and each switch of a route has a row", () => {
+  const lost = { full: 7, loss: 0, cut: 2, inFlight: 0 };
+  const network = {
+    lines: [{ id: "main:a>b", peakUtilisation: 0.5, bytes: { calls: 900 }, lost }],
+    routes: [{ id: "a-b:a>b", switches: [{ atMs: 1000, from: "main", to: "backup" }], unsent: 3, resent: 4 }],
+    campuses: [{ id: "a-1", lost: { calls: 5, answers: 6 } }],
+  };
+  const result = sampleResult({ network });
+  expect(text(result, "network-totals.csv").split("\n")).toEqual(
+    expect.arrayContaining([
+      "main:a>b,peakUtilisation,0..1,0.5",
+      "main:a>b,bytes.calls,B,900",
+      "main:a>b,lost.full,messages,7",
+      "a-b:a>b,unsent,messages,3",
+      "a-b:a>b,resent,messages,4",
+      "a-1,lost.answers,messages,6",
+    ]),
+  );
+  expect(text(result, "switches.csv").split("\n")[1]).toBe("2015-02-18T20:00:01,1000,a-b:a>b,main,backup");
+});
+
+test("the totals of queues and of stale reads have the quantiles of their times", () => {
+  const ageMs = { count: 9, mean: 2, p50: 1, p90: 3, p99: 4, p999: 5, max: 6 };
+  const { staleness, books: { wallet } = {} } = sampleResult();
+  const result = sampleResult({
+    staleness: { ...staleness, ageMs },
+    books: wallet ? { wallet: { ...wallet, lagMs: ageMs } } : {},
+  });
+  expect(text(result, "staleness-totals.csv")).toContain("\nageMs.p99,ms,4,");
+  expect(text(result, "book-totals.csv")).toContain("\nwallet.lagMs.max,ms,6,");
 });
 
 test("a window without a sample is an empty cell, not a zero", () => {

@@ -1,0 +1,180 @@
+import { max, range, sum } from "d3-array";
+import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
+import { dividedBy, plus, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/message.ts";
+import { countText, factorText, percentText } from "../../result/number-text.ts";
+import type { Result, Step } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+import { usedSteps } from "../../result/steps.ts";
+import { unansweredForChart, unansweredRequests } from "../../result/unanswered.ts";
+import { html } from "../markup.ts";
+import { shorten } from "../safe-text.ts";
+import { lengthMs } from "../strips/columns.ts";
+import type { View } from "../view.ts";
+import { duration } from "../words.ts";
+import { otherRunKeys, otherRuns, peakOf, topOf } from "./curves.ts";
+import {
+  area,
+  type Curve,
+  type Panel,
+  type Row,
+  type RowGroup,
+  shareText,
+  type WindowValues,
+} from "./row.ts";
+
+/** Up to this length, a run is drawn in its shortest windows [ms]. */
+const SHORT_RUN_MS = 90_000;
+/** A window with few requests is left out if it has less than this share of the requests of the busiest window. */
+const TRICKLE = 0.1;
+/** Attempts per request from which on retries are a noticeable load. */
+const AMPLIFIED = 1.05;
+/** In the order of drawing. */
+const SENT = [
+  { counts: "attempts", name: "with retries", text: "retries", colour: "var(--late)" },
+  { counts: "offered", name: "offered", text: "first attempts", colour: "var(--ok)" },
+] as const;
+const UNANSWERED = { name: "unanswered", unit: "share" } as const;
+const HEADS = ["requests", "answered", "degraded"];
+
+type Counts = readonly number[];
+
+/** For each kind of request, the share without an answer. Runs of `--beside` follow, each on a scale of its own. */
+export function availability(view: View, axis: Span): Panel | undefined {
+  const { result, before } = view;
+  const windowMs = lengthMs(axis) <= SHORT_RUN_MS ? result.series.stepWindowMs : WINDOW_MS;
+  const rows = usedSteps(result).map((step) => {
+    const { offered, attempts, full, degraded } = result.series.steps[step];
+    const rate = (name: string, counts: Counts) => rateOf(result, name, counts, windowMs);
+    const rates = [
+      rate("offered", offered),
+      ...(result.totals[step].attempts > result.totals[step].offered ? [rate("with retries", attempts)] : []),
+      rate("answered in full", full),
+      ...(degraded.some(Boolean) ? [rate("degraded", degraded)] : []),
+    ];
+    const others = otherRuns(view, UNANSWERED, (run) => lossesOf(run, step, windowMs));
+    return {
+      ...rowOf(step, lossesOf(result, step, windowMs), axis, [...others, ...rates]),
+      figures: figuresOf(result, step),
+      figuresBefore: before && figuresOf(before.result, step),
+    };
+  });
+  if (rows.length === 0) return undefined;
+  const none = unansweredRequests(result).value === 0 ? " All requests of this run were answered." : "";
+  const about = `Share of requests unanswered in each ${duration(windowMs)}.${none}`;
+  const own = { ...groupOf(about, rows, axis), keys: otherRunKeys(view) };
+  return {
+    id: "availability",
+    title: "Availability",
+    groups: [own, ...retries(result, axis, windowMs), ...besides(result, axis, windowMs)],
+  };
+}
+
+function summed({ series: { fromMs, stepWindowMs } }: Result, counts: Counts, windowMs: number) {
+  const each = Math.max(1, Math.round(windowMs / stepWindowMs));
+  const values = range(0, counts.length, each).map((w) => sum(counts.slice(w, w + each)));
+  return { fromMs, windowMs: each * stepWindowMs, values };
+}
+
+function rateOf(result: Result, name: string, counts: Counts, windowMs: number): Curve {
+  const windows = summed(result, counts, windowMs);
+  return {
+    ...windows,
+    name,
+    unit: "rate",
+    values: windows.values.map((count) => (1000 * count) / windows.windowMs),
+  };
+}
+
+/** The kinds of requests whose retries were a noticeable load. */
+function retries(result: Result, axis: Span, windowMs: number): RowGroup[] {
+  const rows = usedSteps(result).flatMap((step): Row[] => {
+    const total = (name: string) => sumAt(result, "totals", step, name);
+    const each = dividedBy(total("attempts"), total("offered"));
+    if (each.value < AMPLIFIED) return [];
+    const curves = SENT.map(({ counts, name, colour }) => ({
+      ...rateOf(result, name, result.series.steps[step][counts], windowMs),
+      look: area(colour),
+    }));
+    const figures = [[withText(total("attempts"), countText)], [withText(each, factorText)]];
+    return [
+      {
+        name: step,
+        fullName: `${step}, attempts`,
+        max: topOf(curves, axis),
+        curves,
+        peak: peakOf(curves, axis),
+        figures,
+      },
+    ];
+  });
+  const about = html`<b>Attempts</b> a second, each row up to its own peak.`;
+  return rows.length === 0
+    ? []
+    : [{ about, keys: SENT.toReversed(), heads: ["attempts", "per request"], rows }];
+}
+
+function lossesOf(result: Result, step: Step, windowMs: number): WindowValues | undefined {
+  if (!usedSteps(result).includes(step)) return undefined;
+  const { full, degraded } = result.series.steps[step];
+  const answered = full.map((count, w) => count + (degraded[w] ?? 0));
+  return lostShares(result, answered, unansweredForChart(result, step), windowMs);
+}
+
+/** One lost request of the three that end after a rush would set the scale of all rows. */
+function lostShares(result: Result, answered: Counts, unanswered: Counts, windowMs: number): WindowValues {
+  const lost = summed(result, unanswered, windowMs);
+  const ended = summed(result, answered, windowMs).values.map((count, w) => count + (lost.values[w] ?? 0));
+  const least = Math.min(REPORTED_MIN * result.scale.k, TRICKLE * (max(ended) ?? 0));
+  return {
+    ...lost,
+    values: ended.map((count, w) => (count > 0 && count >= least ? (lost.values[w] ?? 0) / count : null)),
+  };
+}
+
+function rowOf(name: string, losses: WindowValues | undefined, axis: Span, more: readonly Curve[] = []) {
+  const own = losses ? [{ ...losses, ...UNANSWERED, look: area("var(--lost)") }] : [];
+  const peak = peakOf(own, axis);
+  return { name, curves: [...own, ...more], peak: peak && { ...peak, isLoss: true } };
+}
+
+function groupOf(about: RowGroup["about"], rows: readonly Row[], axis: Span): RowGroup {
+  const top = max(rows, ({ curves }) => topOf(curves, axis)) ?? 0;
+  const scale =
+    top > 0 && ` ${rows.length > 1 ? "All rows reach" : "The row reaches"} from 0 to ${shareText(top)}.`;
+  return {
+    about: html`${about}${scale}`,
+    keys: [],
+    heads: HEADS,
+    mainHead: "answered",
+    rows: rows.map((row) => ({ ...row, max: top })),
+  };
+}
+
+const figures = (all: SourcedNumber, answered: SourcedNumber, degraded: SourcedNumber): Sentence[] =>
+  all.value === 0
+    ? []
+    : [
+        [withText(all, countText)],
+        [withText(dividedBy(answered, all), percentText)],
+        [withText(dividedBy(degraded, all), shareText)],
+      ];
+
+function figuresOf(result: Result, step: Step): Sentence[] {
+  const total = (...path: string[]) => sumAt(result, "totals", step, ...path);
+  return figures(total("offered"), total("answered", "*"), total("answered", "degraded"));
+}
+
+function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
+  return (result.reruns ?? []).flatMap(({ series = {}, what = "" }, place) => {
+    const rows = usedSteps(result).flatMap((step) => {
+      const counts = series[step];
+      if (counts === undefined) return [];
+      const total = (name: string) => sumAt(result, "reruns", place, "series", step, name);
+      return {
+        ...rowOf(step, lostShares(result, counts.answered, counts.unanswered, windowMs), axis),
+        figures: figures(plus(total("answered"), total("unanswered")), total("answered"), total("degraded")),
+      };
+    });
+    return rows.length === 0 ? [] : groupOf(html`<b><bdi>${shorten(what, 80)}</bdi>.</b>`, rows, axis);
+  });
+}

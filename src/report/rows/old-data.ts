@@ -1,0 +1,117 @@
+import { groups } from "d3-array";
+import { maxAt, type Sentence, sumAt, withText } from "../../result/message.ts";
+import { countText, durationText } from "../../result/number-text.ts";
+import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { html } from "../markup.ts";
+import type { View } from "../view.ts";
+import { duration } from "../words.ts";
+import { highestOfAll, inPartWindows, otherRunKeys, otherRuns, peakOf, topOf } from "./curves.ts";
+import { area, type Curve, type Panel, type Row, type RowGroup, type WindowValues } from "./row.ts";
+
+/** In the order of drawing. Each count includes those that follow it. */
+const READS = [
+  { metric: "reads", name: "reads", text: "fresh", colour: "var(--grid)" },
+  { metric: "staleReads", name: "stale", text: "stale", colour: "var(--ok)" },
+  { metric: "oldReads", name: "over 1 s", text: "stale by over 1 s", colour: "var(--late)" },
+] as const;
+
+/** Users notice a lag from this length on [ms]. */
+const NOTICED_MS = 1000;
+const LAG = { name: "longest lag", unit: "ms" } as const;
+
+/** Stale reads, and the lag of replicas. */
+export function oldData(view: View, axis: Span): Panel | undefined {
+  const all = [reads(view, axis), lags(view, axis)].filter(({ rows }) => rows.length > 0);
+  return all.length === 0 ? undefined : { id: "old-data", title: "Old data", groups: all };
+}
+
+const readsOf = (result: Result, metric: string): WindowValues | undefined => {
+  const values = result.series.parts.staleness?.all?.[metric];
+  return values && inPartWindows(result, values);
+};
+
+function reads(view: View, axis: Span): RowGroup {
+  const { result, before } = view;
+  const recorded = READS.filter(({ metric }) => readsOf(result, metric));
+  const curves = [
+    ...recorded.map(
+      ({ metric, name, colour }): Curve => ({
+        ...(readsOf(result, metric) as WindowValues),
+        ...{ name, unit: "count", look: area(colour) },
+      }),
+    ),
+    ...otherRuns(view, { name: "stale", unit: "count" }, (run) => readsOf(run, "staleReads")),
+  ];
+  const figuresOf = (run: Result): Sentence[] =>
+    recorded.map(({ metric }) => {
+      const path = metric === "oldReads" ? ["series", "parts", "staleness", "all"] : ["staleness"];
+      return readsOf(run, metric) ? [withText(sumAt(run, ...path, metric), countText)] : [];
+    });
+  const row: Row = {
+    name: hasPackets(result) ? "reads of replicas" : "all reads",
+    max: topOf(curves, axis),
+    curves,
+    peak: peakOf(curves.slice(0, 1), axis),
+    figures: figuresOf(result),
+    figuresBefore: before && figuresOf(before.result),
+  };
+  const hasReplicas = hasPackets(result) || replicasOf(result).length > 0;
+  return {
+    about: `Reads in each ${duration(result.series.partWindowMs)}.`,
+    keys: [...recorded, ...otherRunKeys(view)],
+    heads: recorded.map(({ name }) => name),
+    rows: hasReplicas && row.peak ? [row] : [],
+  };
+}
+
+/** The replicas of each named database; those of all sets are under "". */
+const replicasOf = ({ series, databases = {} }: Result) =>
+  groups(Object.entries(series.parts.replicas ?? {}), ([part]) => {
+    const [name = ""] = part.split("/");
+    return Object.hasOwn(databases, name) ? name : "";
+  });
+
+/** Some runs record the lag only at the end of each window. */
+const lagMetric = (metrics: object): string => (Object.hasOwn(metrics, "lagMaxMs") ? "lagMaxMs" : "lagMs");
+
+function lagOf(result: Result, database: string): WindowValues | undefined {
+  const [, replicas] = replicasOf(result).find(([name]) => name === database) ?? [];
+  return replicas && inPartWindows(result, highestOfAll(replicas.map(([, of]) => of[lagMetric(of)] ?? [])));
+}
+
+function longestLag(result: Result, database: string): Sentence[] {
+  const [, replicas = []] = replicasOf(result).find(([name]) => name === database) ?? [];
+  return replicas
+    .map(([part, metrics]) => maxAt(result, "series", "parts", "replicas", part, lagMetric(metrics)))
+    .toSorted((a, b) => b.value - a.value)
+    .slice(0, 1)
+    .map((longest) => [withText(longest, (ms) => durationText(ms, 2))]);
+}
+
+function lags(view: View, axis: Span): RowGroup {
+  const { result, before } = view;
+  const { mark, shades } = area("var(--ok)");
+  const look = { mark, shades: [...shades, [NOTICED_MS, "var(--late)"] as const] };
+  const rows = replicasOf(result).flatMap(([database]): Row[] => {
+    const own = { ...(lagOf(result, database) as WindowValues), ...LAG, look };
+    const curves = [own, ...otherRuns(view, LAG, (run) => lagOf(run, database))];
+    const top = topOf(curves, axis);
+    const row = {
+      name: database || "all replicas",
+      max: Math.max(NOTICED_MS, top),
+      curves,
+      peak: peakOf([own], axis),
+      figures: longestLag(result, database),
+      figuresBefore: before && longestLag(before.result, database),
+    };
+    return top > 0 ? [row] : [];
+  });
+  return {
+    about: html`<b>Lag</b> of the replica that is furthest behind.`,
+    keys: [{ text: `from ${duration(NOTICED_MS)} on`, colour: "var(--late)" }],
+    heads: ["longest"],
+    rows,
+  };
+}
