@@ -45,7 +45,7 @@ export const summary = (result: Result, options: SummaryOptions): string =>
 
 /** The beginning of the summary: verdict and harm. It can be printed before the search for causes. */
 export function opening(result: Result, colour: boolean): string {
-  const { lines, tone } = explanationOf(result, []);
+  const { lines, tone } = brief(explanationOf(result, []));
   const [verdict = "", ...others] = answerLines(lines.filter(({ question }) => question === "what"));
   const painted = colour ? `\u001b[1;${COLOURS[tone]}m${verdict}\u001b[0m` : verdict;
   return `${[...wrapped(runTitle(result)), "", painted, ...others].join("\n")}\n`;
@@ -58,7 +58,9 @@ export function details(
 ): string {
   const whole = formOf({ ...result, command: withFile(result.command, file) });
   const form = brief(whole);
-  const left = whole.lines.filter((line) => line.isDetail && !isFact(line)).length;
+  const left = whole.lines.filter(
+    (line) => line.isDetail && !isFact(line) && line.kind !== "miss" && line.kind !== "notFound",
+  ).length;
   const more: Line = {
     question: "help",
     kind: "tried",

@@ -44,6 +44,7 @@ const WORDS = {
   isOwnChange: (part: string) => `your team changed “${part}”`,
   shorterLock: () => "the lock can be shortened, as in an online schema change",
   hasRemoteReplicas: () => "the other data centre has replicas of their data",
+  mayCommitAlone: (database: string) => `${database} may acknowledge writes that no replica has`,
   fastFailover: () => "the failover can be that fast",
   fastDatabaseFailover: () =>
     "the database can fail over that fast, and a brief stall does not trigger a needless failover",

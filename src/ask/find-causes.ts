@@ -15,6 +15,7 @@ import { type Causes, causesOf, groupsOf, oneByOne, sameGroup } from "./causes.t
 import { coarseScale, provingScale } from "./coarse-scale.ts";
 import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-harm.ts";
 import { lossesOfOne, ownOutcome } from "./losses.ts";
+import { faultsAtOnset, fullWithoutFault } from "./observed-parts.ts";
 import { reducedHarms, type TrialOutcome } from "./outcome.ts";
 import { keyOf } from "./overrides.ts";
 import {
@@ -48,6 +49,9 @@ import { longWorkUnderSuspicion, slowCallsUnderSuspicion } from "./work-suspects
 const FINER = 4;
 /** If there are too many suspects to try, a scale this many times as coarse selects some. */
 const COARSER = 8;
+
+/** Number of the stages of suspects up to that of saturated parts. */
+const USUAL_STAGES = 3;
 
 /** Harm that is left without all suspects points to another trouble from this share on. */
 const OTHER_TROUBLE = { unanswered: 1 / 3, late: 1 / 2 };
@@ -174,7 +178,7 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     const found = new Map(open.map((goal) => [goal, { goal, ways: [] } as Causes]));
     const isKept = await judgeAt(k);
     let isExplainedTogether = false;
-    for (const stage of stages) {
+    for (const stage of isQuick ? observedFirst() : stages) {
       const left = open.filter((goal) => found.get(goal)?.ways.length === 0);
       const isExplained = left.length < open.length || isExplainedTogether;
       if (isQuick && isExplained ? !(await isHarmLeft(left)) : left.length === 0) break;
@@ -198,6 +202,16 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
         isExplainedTogether = (await withoutAlike([isFault])).some(({ helps }) => helps);
     }
     return found;
+  }
+
+  /** A search that cannot afford all suspects begins with those that the run shows where it misses its goals: the full part, and the faults at work when another miss began. */
+  function observedFirst(): readonly Suspect[][] {
+    const runs = trials.runsLeftAt(k);
+    if (stages.slice(0, USUAL_STAGES).flat().length <= runs) return stages;
+    const atOnset = faultsAtOnset(result);
+    const parts = partsUnderSuspicion(scenario, result, fullWithoutFault(result));
+    const struck = faults.filter(({ incidents }) => incidents.some((place) => atOnset.includes(place)));
+    return parts.length === 0 ? stages : [[...parts, ...struck].slice(0, runs), ...stages];
   }
 
   /** Whether another trouble is at work: without all suspects so far, some of these goals are still missed, or most late messages are still late. */

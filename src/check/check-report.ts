@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { FIGURE_UNITS } from "../result/figures/figure.ts";
 import { gateVerdictSchema } from "../result/gate-verdict.ts";
+import { seenSchema } from "../result/miss.ts";
 import { VERDICTS } from "../result/verdict-table.ts";
 
 export { VERDICTS };
@@ -69,6 +70,8 @@ export const judgedSchema = verdictSchema.extend({
   replay: z.string().nullable(),
   /** The verdict's effect on the build: none, a warning, or a failure. */
   level: z.enum(["none", "warning", "error"]),
+  /** For a missed budget: when, for whom and where one of the runs missed it. Absent for labs, and in older checks. */
+  seen: seenSchema.optional(),
 });
 
 /** The place is that of the failure's entry in the key `failures`. */

@@ -26,11 +26,14 @@ import { workRangeOf } from "../scenario/services/work-range.ts";
 import type { GateOptions } from "./check-gate.ts";
 import type { Checkable, Runnable } from "./engine.ts";
 import { replayCommand } from "./repeat-command.ts";
+import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
 import { scaleOf } from "./window-options.ts";
 
 interface CheckOptions extends GateOptions {
   /** Undefined for the default schedule. */
   looks: readonly number[] | undefined;
+  /** Receives the runs that a page draws. */
+  seenRuns?: SeenRuns;
 }
 
 /** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
@@ -72,26 +75,34 @@ async function checkScenario(runnable: Runnable, options: CheckOptions): Promise
 async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
   const { looks, policy, executor, signal } = options;
   const { scenario, window, limits } = runnable;
-  const judge = async (anyScenario: AnyScenario) => {
+  const judge = async (anyScenario: AnyScenario, runner = executor) => {
     const decision = new Decision(limits, looks);
     const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
-    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, decision, executor, {
+    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, decision, runner, {
       signal,
     });
     return { replicated, verdicts: decision.all };
   };
-  const { replicated, verdicts } = await judge(scenario);
+  const texts = new Map<string, string>();
+  const { replicated, verdicts } = await judge(scenario, keepingMisses(executor, texts));
   const decisive = await atDecidingScale(runnable, replicated, verdicts, options);
   const architecture = architectureOf(scenario);
   const range = architecture && workRangeOf(architecture);
-  if (range === undefined) return checkedScenario(runnable, replicated, verdicts, policy, decisive);
-  const ends = await Promise.all(range.ends.map(judge));
+  const checked = (all: readonly Verdict[]) =>
+    withRows(
+      checkedScenario(runnable, replicated, all, policy, decisive),
+      texts,
+      runnable.flags,
+      options.seenRuns,
+    );
+  if (range === undefined) return checked(verdicts);
+  const ends = await Promise.all(range.ends.map((end) => judge(end)));
   const isSure = ({ id, verdict }: Verdict) =>
     ends.every((end) => end.verdicts.some((other) => other.id === id && other.verdict === verdict));
   const sure = verdicts.map(
     (verdict): Verdict => (isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why }),
   );
-  return checkedScenario(runnable, replicated, sure, policy, decisive);
+  return checked(sure);
 }
 
 /** A run at the deciding scale takes at most as long as this number of coarse runs: about as many as a check may take. */

@@ -28,6 +28,7 @@ interface Watch extends Pick<RunOptions, "look"> {
 /** Executes a task in this thread. The outcome depends only on the task. */
 export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}): Promise<TaskOutcome> {
   const { scenario, withResult, trouble, ...settings } = task;
+  const isRead = Boolean(withResult);
   const recovery = trouble && new RecoveryWatch(trouble);
   const watch: Watch = {
     ...(recovery === undefined ? {} : { look: (world) => recovery.look(world) }),
@@ -49,10 +50,11 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       isBusy,
       hasUserRetries,
       caveats = [],
+      hasMiss,
       encode,
     } = await byKind<AnyScenario, Promise<RunData>>(scenario, {
       architecture: (architecture) =>
-        runOf(architecture, { ...settings, withAssumptions: withResult === true }, watch),
+        runOf(architecture, { ...settings, withAssumptions: isRead, withMisses: isRead }, watch),
       lab: (lab) => runOfLab(lab, settings, watch),
     });
     const { events, complete, incompleteBecause } = result;
@@ -71,7 +73,8 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
       ...(hasUserRetries === true && { hasUserRetries }),
       ...(caveats.length > 0 && { caveats }),
     };
-    return { kind: "done", replication, ...(withResult === true ? { result: encode() } : {}) };
+    const isWanted = withResult === "ifMissed" ? hasMiss : withResult;
+    return { kind: "done", replication, ...(isWanted ? { result: encode() } : {}) };
   } catch (error) {
     if (isInterrupted(error)) return { kind: "skipped" };
     const message = error instanceof Error ? error.message : String(error);
@@ -91,6 +94,7 @@ interface RunData {
   isBusy?: boolean;
   hasUserRetries?: boolean;
   caveats?: Caveat[];
+  hasMiss?: boolean;
   /** The text of result.json. */
   encode: () => string;
 }
@@ -112,6 +116,7 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
     isBusy: hasServiceAbove(result, BUSY),
     hasUserRetries: hasRetriesByUsers(result),
     caveats: caveatsOf(result),
+    hasMiss: (result.goals ?? []).some(({ miss }) => miss !== undefined),
     encode: () => encodeResult(result),
   };
 }

@@ -19,8 +19,8 @@ export interface Task {
   trouble?: Trouble;
   /** See `RunOptions`. Labs ignore it. */
   attemptLimitsMs?: readonly number[];
-  /** Whether the outcome includes the text of result.json. */
-  withResult?: boolean;
+  /** Whether the outcome includes the text of result.json: always, or only if the run shows where it missed a goal. */
+  withResult?: boolean | "ifMissed";
 }
 
 /** Measured time and scale of a run; default the scenario's. */

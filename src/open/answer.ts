@@ -13,7 +13,7 @@ import { withGoals } from "../experiment/goals.ts";
 import { labAnswer } from "../lab/result/lab-summary.ts";
 import { runLab } from "../lab/run/lab-run.ts";
 import type { LabScenario } from "../lab/scenario/lab-scenario.ts";
-import { runStrips } from "../report/strips/run-strips.ts";
+import { stripsWithCurves } from "../report/missed/open-strips.ts";
 import { encodeResult } from "../result/encode.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
@@ -87,7 +87,7 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
   if (signal.aborted) return;
   const plain = asWritten(simulated);
   tell({ kind: "result", result: plain, findings: findingsIn(plain) });
-  if (wanted !== "rehearsal") tell({ kind: "strips", markup: runStrips(plain) });
+  if (wanted !== "rehearsal") tell({ kind: "strips", markup: stripsWithCurves(plain) });
   if (wanted !== "fixes") return;
 
   const search = {

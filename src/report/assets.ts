@@ -10,6 +10,7 @@ const STYLES = [
   "style/first.css",
   "style/strips.css",
   "style/rows.css",
+  "style/missed.css",
   "style/capacity.css",
   "style/verdict.css",
   "style/tables.css",

@@ -5,6 +5,8 @@
 export const hongbao = (...words: readonly string[]): string =>
   `npx --no-install hongbao ${commandText(words)}`;
 
+export const isCommand = (text: string): boolean => text.startsWith(hongbao());
+
 const WORD = "'(?:[^']|'\\\\'')*'|\\S+";
 const RUN = new RegExp(` (?:run|capacity) (${WORD})`);
 

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { MISS_KINDS } from "./miss.ts";
 import type { ReportCell } from "./report-table.ts";
 
 const names = z.array(z.string());
@@ -13,6 +14,8 @@ const lineSchema = z.strictObject({
     // Harm
     ...(["answered", "unanswered", "lost", "slow", "waited", "retries", "reduced"] as const),
     ...(["late", "missing", "twice", "lostWrites", "unseen"] as const),
+    // A missed goal, and where the run shows it
+    ...(["miss", ...MISS_KINDS] as const),
     // Runs with a change
     ...(["cause", "tooSmall", "harmless", "remedy", "rejected"] as const),
     // Facts about such a run

@@ -63,16 +63,33 @@ export const LOOKS = {
   pass: { sign: "✓", tone: "good" },
 } as const;
 
+/** By verdict, errors before warnings, and otherwise in the order of the file. */
+export function worstFirst<Of extends BudgetVerdict>(verdicts: readonly Of[]): Of[] {
+  const order = Object.keys(LOOKS);
+  const rank = ({ verdict, severity }: Of) =>
+    2 * order.indexOf(verdict) + Number(severity === "warn" && verdict !== "pass");
+  return verdicts.toSorted((a, b) => rank(a) - rank(b));
+}
+
+const STATES = { fail: "MISSED", "no data": "no data", undecided: "undecided", pass: "met" } as const;
+
+/** The words with which every output of a check begins a budget. `range` is the interval of the estimate, if it has one. */
+export function budgetWords(judged: BudgetVerdict) {
+  const [estimate = "", range, needs = ""] = figureCells(judged);
+  const state = STATES[judged.verdict];
+  return { state, name: nameOf(judged), estimate, needs, range: range === "-" ? undefined : range };
+}
+
+const nameOf = ({ id, text }: BudgetVerdict): string =>
+  [id, ...(/^(?:in|de)crease(?= of )/.exec(text) ?? [])].join(": ");
+
 /** Each budget with the interval of its figure. Details follow each budget that does not pass. */
 export function verdictTable<Of extends BudgetVerdict>(
   caption: string,
   verdicts: readonly Of[],
   detailsOf: (judged: Of) => readonly string[],
 ): ReportTable {
-  const order = Object.keys(LOOKS);
-  const sorted = verdicts.toSorted(
-    (a, b) => order.indexOf(a.verdict) - order.indexOf(b.verdict) || (a.margin ?? 0) - (b.margin ?? 0),
-  );
+  const sorted = worstFirst(verdicts.toSorted((a, b) => (a.margin ?? 0) - (b.margin ?? 0)));
   const confidences = [...new Set(verdicts.map(({ confidence }) => percentText(confidence)))];
   return {
     caption,
@@ -83,7 +100,7 @@ export function verdictTable<Of extends BudgetVerdict>(
     terminalColumns: 6,
     rows: sorted.map((judged) => [
       `${LOOKS[judged.verdict].sign} ${judged.verdict}`,
-      [judged.id, ...(/^(?:in|de)crease(?= of )/.exec(judged.text) ?? [])].join(": "),
+      nameOf(judged),
       ...figureCells(judged),
       String(judged.replications),
       countText(judged.samples),

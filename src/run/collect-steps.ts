@@ -2,6 +2,7 @@ import type { WorldParams } from "../model/assembly/world-params.ts";
 import type { Latencies, LatencyWindows } from "../model/measure/latencies.ts";
 import {
   ATTEMPTS,
+  BEGUN,
   COLUMNS,
   DEGRADED,
   FAILED,
@@ -142,6 +143,21 @@ export function collectStepSeries(counts: RequestCounts, params: WorldParams): R
     });
     return { ...series, inFlight };
   });
+}
+
+/** Requests without an answer by the window in which they began, multiplied by k; only for steps that have any. */
+export function collectUnanswered(counts: RequestCounts, params: WorldParams): Record<string, number[]> {
+  const { windowMs, windows } = counts.windows;
+  const first = Math.floor(params.fromMs / windowMs);
+  const entries = params.steps.map((name, step) => {
+    const at = (column: number, i: number) => counts.windows.at(step * COLUMNS + column, first + i);
+    const lost = Array.from(
+      { length: Math.max(0, windows - first) },
+      (_, i) => params.k * Math.max(0, at(OFFERED, i) - at(FULL + BEGUN, i) - at(DEGRADED + BEGUN, i)),
+    );
+    return [name, lost] as const;
+  });
+  return Object.fromEntries(entries.filter(([, lost]) => lost.some((count) => count > 0)));
 }
 
 export function collectLatency(latencies: Latencies, steps: readonly Step[]): Result["latencyMs"] {

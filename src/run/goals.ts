@@ -201,7 +201,7 @@ function worstOf(figure: Figure): Goal["worst"] {
   return { value: worst.value, atMs: worst.fromMs, part: worst.part };
 }
 
-function figureOf(observation: Observation, take: Figure["take"]): number {
+export function figureOf(observation: Observation, take: Figure["take"]): number {
   switch (observation.kind) {
     case "level":
       return observation.value ?? Number.NaN;

@@ -38,6 +38,8 @@ export interface RunOptions {
 export interface ObserveOptions extends RunOptions {
   /** Whether the result lists the scenario's assumptions, which only its readers need. Default true. */
   withAssumptions?: boolean;
+  /** Whether missed goals say when and where they were missed. Default true. */
+  withMisses?: boolean;
 }
 
 /** The number of requests without an answer from which a goal is missed, whatever happens afterwards. */

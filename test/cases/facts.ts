@@ -1,4 +1,5 @@
 import { formOf } from "../../src/answer/form/form.ts";
+import { outagesOf } from "../../src/answer/form/outages.ts";
 import { stateOf } from "../../src/answer/form/verdict.ts";
 import type { AskResult } from "../../src/result/ask/asked.ts";
 import type { Cell, Column, Explanation } from "../../src/result/form.ts";
@@ -10,6 +11,7 @@ export function factsOfRun(result: Result) {
   const form = formOf(result);
   return {
     ...factsOfForm(form),
+    outages: outagesIn(outagesOf(result)),
     goals: Object.fromEntries((result.goals ?? []).map((goal) => [goal.id, stateOf(result, goal)])),
     timeline: form.timeline.map(({ event, atMs, part, text }) =>
       plain({ event, at: atMs / 1000, part, text }),
@@ -33,6 +35,11 @@ export function factsOfAnswer(answer: AskResult) {
 
 const plain = <Item extends { text: ReportCell }>(item: Item) => ({ ...item, text: cellText(item.text) });
 
+const outagesIn = (lines: Explanation["lines"]) =>
+  lines.flatMap(({ kind, fromMs = 0, toMs = 0, about, share, isOpenEnded }) =>
+    kind === "outage" ? { from: fromMs / 1000, to: toMs / 1000, about, share, isOpenEnded } : [],
+  );
+
 function factsOfForm(form: Explanation) {
   const lines = form.lines.map(plain);
   const trials = (...kinds: Column["kind"][]) =>
@@ -42,9 +49,7 @@ function factsOfForm(form: Explanation) {
     tone: form.tone,
     lines,
     harm: lines.filter(({ count }) => count !== undefined),
-    outages: lines.flatMap(({ kind, fromMs = 0, toMs = 0, about, share, isOpenEnded }) =>
-      kind === "outage" ? { from: fromMs / 1000, to: toMs / 1000, about, share, isOpenEnded } : [],
-    ),
+    outages: outagesIn(lines),
     causes: trials("cause", "tooSmall"),
     cleared: trials("harmless"),
     fixes: trials("remedy"),

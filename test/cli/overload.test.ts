@@ -54,7 +54,7 @@ test.each(["5k", "50k"])(
       "--on-undecided",
       "pass",
     );
-    expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringMatching(/✗ fail +wait/) });
+    expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringMatching(/MISSED +wait/) });
     expect(stdout).toContain(WHY);
   },
 );

@@ -2,11 +2,11 @@ import { pairs, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { dividedBy, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
+import { type Spell, spellsOf } from "../../result/spells.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { lostIn, unansweredByWindow } from "../../result/unanswered.ts";
 import { TENTH } from "./count-text.ts";
 import { startOf, windowAt } from "./moments/moment.ts";
-import { type Spell, spellsOf } from "./spells.ts";
 
 /** Maximum number of spells that a sentence names. */
 const SPELLS_MAX = 2;

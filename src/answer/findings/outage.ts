@@ -2,6 +2,7 @@ import { cumsum, maxIndex, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { constant, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
+import { type Spell, worstPartOf } from "../../result/spells.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../../result/steps.ts";
 import { lostIn, unansweredRequests } from "../../result/unanswered.ts";
 import { budgetOf } from "../first/goal-words.ts";
@@ -25,7 +26,6 @@ import {
   timesOf,
 } from "./outage-times.ts";
 import { lossWeight } from "./slow-answers.ts";
-import { type Spell, worstPartOf } from "./spells.ts";
 
 /** An outage of another kind of requests is told, too, if it has this share of the losses. */
 const OTHER_OUTAGE = 0.2;

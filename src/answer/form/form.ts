@@ -3,8 +3,10 @@ import type { Result } from "../../result/result.ts";
 import { findingsOf, firstOf } from "../findings/findings.ts";
 import { judgementOf } from "../judgement.ts";
 import { commandsOf, type NextCommand } from "./commands.ts";
-import { besideLines, harmLines, outageLines } from "./harm.ts";
+import { besideLines, harmLines } from "./harm.ts";
+import { missLines } from "./miss-rows.ts";
 import { mergedNotes } from "./note-codes.ts";
+import { untoldOutages } from "./outages.ts";
 import { runNotes } from "./run-notes.ts";
 import { causeSearchLines, fixSearchLines, incompleteLines, triedLines } from "./search-lines.ts";
 import { type TimelineEntry, timelineOf } from "./timeline.ts";
@@ -56,8 +58,9 @@ export function explanationOf(
     lines: [
       verdictLine(result, ofRun.filter(({ level }) => level === "warning").length),
       ...harmLines(result),
-      ...outageLines(result),
+      ...untoldOutages(result),
       ...besideLines(result),
+      ...missLines(result),
       ...incompleteLines(result),
       ...(questions.includes("why") ? [...causeSearchLines(result, findings), ...linesOf("rerun")] : []),
       ...(questions.includes("help")

@@ -4,6 +4,7 @@ import type { SearchEnd } from "../../result/trials.ts";
 import type { Finding } from "../findings/finding.ts";
 import { partLabel } from "../first/words.ts";
 import { triedText, UNTRIED } from "../trial-text.ts";
+import { goalsWithMiss } from "./miss-rows.ts";
 import { isRejected, meetsAll } from "./trials.ts";
 import { verdictOf } from "./verdict.ts";
 
@@ -44,7 +45,13 @@ export function causeSearchLines(result: Result, findings: readonly Finding[]): 
   if (findings.some(({ kind }) => kind === "cause" || kind === "tooSmall")) return [];
   // Older results do not say how a search ended.
   const older = result.reruns?.some(({ set }) => set.length > 0) ? "complete" : undefined;
-  return withoutFind(result, "why", result.search?.causes ?? older);
+  // Below a row that names the full part, "none found" would read as if nothing were known.
+  const hasPart = goalsWithMiss(result).some(({ miss }) =>
+    miss?.periods.some((one) => one.full ?? one.behind),
+  );
+  return withoutFind(result, "why", result.search?.causes ?? older).map((line) =>
+    hasPart && line.kind === "notFound" ? { ...line, isDetail: true } : line,
+  );
 }
 
 export function fixSearchLines(result: Result, findings: readonly Finding[]): Line[] {

@@ -9,6 +9,7 @@ import { clip } from "../../result/terminal-text.ts";
 import { usedOf } from "../first/goal-words.ts";
 import { present } from "./cells.ts";
 import { type Form, formOf } from "./form.ts";
+import { isMissRow } from "./miss-rows.ts";
 import { noteLabel, noteText } from "./note-codes.ts";
 import { EVENT_LABELS } from "./timeline.ts";
 import { totalsOf } from "./totals.ts";
@@ -25,7 +26,7 @@ const labelled = (caption: string, rows: ReportTable["rows"]): ReportTable => ({
   rows,
 });
 
-export const isFact = ({ kind }: Line): boolean => Object.hasOwn(FACT_LABELS, kind);
+export const isFact = (line: Line): boolean => Object.hasOwn(FACT_LABELS, line.kind) || isMissRow(line);
 
 /** A label stands only before the first of several lines. */
 export const linesTable = (lines: readonly Line[]): ReportTable =>

@@ -5,6 +5,7 @@ import { workRangeOf } from "../../scenario/services/work-range.ts";
 import { coarseScale, finestFor } from "../coarse-scale.ts";
 import { lossOf, MOST_ANSWERED_GOAL } from "../halved-harm.ts";
 import { ownOutcome } from "../losses.ts";
+import { fullWithoutFault } from "../observed-parts.ts";
 import type { TrialOutcome } from "../outcome.ts";
 import { settingChanges } from "../setting-changes/changes.ts";
 import type { Settings } from "../setting-ranges.ts";
@@ -104,11 +105,18 @@ async function emptyList(trials: Trials, scenario: Scenario): Promise<CureList> 
   return new CureList(await ownOutcome(trials, scenario), result);
 }
 
-/** Changes without a price come first, in the order of an experienced engineer; then larger sizes, then prepared switches. */
+/**
+ * Changes without a price come first, in the order of an experienced engineer; then larger sizes, then prepared switches. A long run affords
+ * few changes, so sizes come first if a part was full without a fault.
+ */
 async function trySingleChanges(search: CureSearch): Promise<void> {
-  await stage(search, "settings", () => trySettings(search, settingsFor(search)));
-  if (search.list.open.length === 0) return;
-  await stage(search, "sizes", () => trySizes(search).then(() => addSecondServers(search)));
+  const { list } = search;
+  const settings = () => stage(search, "settings", () => trySettings(search, settingsFor(search)));
+  const sizes = () => stage(search, "sizes", () => trySizes(search).then(() => addSecondServers(search)));
+  const isTooSmall = !list.own.isShort && fullWithoutFault(list.result).length > 0;
+  await (isTooSmall ? sizes() : settings());
+  if (list.open.length === 0) return;
+  await (isTooSmall ? settings() : sizes());
   if (search.scenario.switches)
     await stage(search, "switches", () => trySettings(search, switchesFor(search)));
   await findNeededSizes(search);

@@ -3,6 +3,7 @@ import { pathOf } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { combined } from "../change.ts";
+import { advisedChanges } from "./advised.ts";
 import { missingTimeouts } from "./blocking-calls.ts";
 import { callChanges, missingBreakers } from "./calls.ts";
 import type { SettingChange } from "./change.ts";
@@ -26,13 +27,14 @@ import { shorterStops } from "./shorter-stops.ts";
 import { outlastsItsCause } from "./trouble.ts";
 
 /**
- * Changes without a price that may have helped, in the order in which an experienced engineer tries them: take single bad servers and lines out; undo
+ * Changes without a price that may have helped, in the order in which an experienced engineer tries them: do what a warning advises; take single bad servers and lines out; undo
  * or stage what people did; limit waiting; answer less, or fewer at a time; ask users to retry less. Larger sizes come later, because they cost money.
  */
 export function settingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const [calls, queues] = [callChanges(scenario, result), queueAndRetryChanges(scenario, result)];
   const [operators, warmUp] = [operatorChanges(scenario, result), warmUpChanges(scenario)];
   return [
+    ...advisedChanges(scenario, result),
     ...databaseChanges(scenario, result),
     ...badServerChanges(scenario, result),
     ...backupLines(scenario),

@@ -15,20 +15,32 @@ import type { SettingChange } from "./change.ts";
 import { FAILOVER_MS, shorterTimesMs } from "./failover.ts";
 
 /** What managed databases do, and a new synchronous replica needs: without it, that replica's loss would stop all writes. */
-const ACK_TIMEOUT_MS = 10_000;
+export const ACK_TIMEOUT_MS = 10_000;
+
+const lostCampuses = (scenario: Scenario): string[] =>
+  activeFaults(scenario).flatMap((fault) => ("idc" in fault ? fault.idc : campusesTakenBy(fault, scenario)));
+
+const hadFailover = ({ timeline }: Result, name: string): boolean =>
+  timeline.some(({ kind, part }) => kind === "failover" && part === name);
+
+/** Whether a fault of the run acts on an instance of a named database. */
+export function isDatabaseHit(scenario: Scenario, result: Result, name: string): boolean {
+  const [database, lost] = [scenario.databases?.[name], lostCampuses(scenario)];
+  return (
+    hadFailover(result, name) ||
+    (database !== undefined && instancesOf(scenario, database).some(({ campus }) => lost.includes(campus))) ||
+    activeFaults(scenario).some((fault) => "service" in fault && fault.service === name)
+  );
+}
 
 /** For each named database that the run shows to need them: a quicker failover, a synchronous replica, another replica, reads from the primary. */
 export function databaseChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const faults = activeFaults(scenario);
-  const lost = faults.flatMap((fault) => ("idc" in fault ? fault.idc : campusesTakenBy(fault, scenario)));
+  const lost = lostCampuses(scenario);
   return Object.entries(scenario.databases ?? {}).flatMap(([name, database]) => {
     const { lostWrites = 0, staleReads = 0, rpoMs } = result.databases?.[name] ?? {};
     const ackTimeout = withAckTimeout(name, database, rpoMs ?? 0);
-    const hasFailover = result.timeline.some(({ kind, part }) => kind === "failover" && part === name);
-    const isHit =
-      hasFailover ||
-      instancesOf(scenario, database).some(({ campus }) => lost.includes(campus)) ||
-      faults.some((fault) => "service" in fault && fault.service === name);
+    const hasFailover = hadFailover(result, name);
+    const isHit = isDatabaseHit(scenario, result, name);
     const canFailOver =
       hasFailover || (isHit && database.failover === undefined && database.replicas.length > 0);
     return [

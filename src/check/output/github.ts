@@ -2,7 +2,7 @@ import { figureText, intervalText, limitText } from "../../result/figure-text.ts
 import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
-import { troubles, worstText } from "./facts.ts";
+import { seenLines, troubles, worstText } from "./facts.ts";
 
 /** In each step, GitHub shows the first ten annotations of a level and silently drops the rest. */
 const SHOWN_MAX = 10;
@@ -71,6 +71,7 @@ function messageLines(judged: Judged, scenario: CheckedScenario, path: string | 
   return [
     `${text}: ${found} (${intervalText(low, high, unit)}), expected ${limitText(max, min, unit)}`,
     ...(why === null ? [] : [why]),
+    ...seenLines(judged),
     ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
     ...(path === undefined && place.line !== null ? [`${place.file}:${place.line}:${place.column}`] : []),
     ...(replay === null ? [] : [replay]),

@@ -9,7 +9,7 @@ import {
   type Judged,
   type JudgedFailure,
 } from "../check-report.ts";
-import { storyText, worstText } from "./facts.ts";
+import { seenLines, storyText, worstText } from "./facts.ts";
 
 /** The time is left out: readers show NaN for a missing one, but a real one would give the same check other bytes. */
 const TIME = 'time="0"';
@@ -84,6 +84,7 @@ function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): strin
     `interval ${junitInterval(judged.low, judged.high, judged.unit)}, ${judged.samples} samples of ${judged.replications} seeds`,
     ...(judged.why === null ? [] : [judged.why]),
     ...(judged.verdict === "pass" && scenario.onlyIf !== undefined ? [scenario.onlyIf.text] : []),
+    ...seenLines(judged),
     ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
     ...(judged.replay === null ? [] : [judged.replay]),
     place,

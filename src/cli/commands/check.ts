@@ -17,6 +17,7 @@ import type { ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
 import { FolderStore } from "../run-store.ts";
+import type { SeenRuns } from "../seen-misses.ts";
 import { declareVerdicts, policyOf } from "../verdict-options.ts";
 import { loadRunnable, printDoubts, printFinerScales, WINDOW_OPTIONS } from "../window-options.ts";
 import { withRuns } from "../with-runs.ts";
@@ -72,9 +73,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
 
   return withRuns(args, context, where, async ({ endProgress, ...runs }) => {
     const { checkScenarios } = await import("../check-scenarios.ts");
-    const report = await checkScenarios(scenarios, leftOut, { looks, policy, store, ...runs });
+    const seenRuns: SeenRuns = new Map();
+    const report = await checkScenarios(scenarios, leftOut, { looks, policy, store, seenRuns, ...runs });
     endProgress();
-    await deliverCheck(report, targets, args, terminal);
+    await deliverCheck(report, targets, args, terminal, seenRuns);
     return exitOfCheck(report, policy, runs.signal.aborted);
   });
 }

@@ -209,6 +209,7 @@ class Round {
 /** Runs of one key have the same figures, but a result.json contains the whole scenario. */
 function nameOf(task: Task, version: string): string {
   const key = jobKey(task, version);
+  if (task.withResult === "ifMissed") return `${key}-if-missed-${scenarioHash(task.scenario)}`;
   return task.withResult === true ? `${key}-with-result-${scenarioHash(task.scenario)}` : key;
 }
 

@@ -1,9 +1,11 @@
 import { findingsOf } from "../../answer/findings/findings.ts";
 import { brief, explanationOf } from "../../answer/form/form.ts";
+import { isMissRow } from "../../answer/form/miss-rows.ts";
 import type { Explanation, Line } from "../../result/form.ts";
 import { answerHeader } from "../answer.ts";
 import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
+import { withGoalStrips } from "../missed/goal-strip.ts";
 import { changeAnswer } from "../sections/changes.ts";
 import { stripsOf } from "../strips/choose.ts";
 import { stripsMarkup } from "../strips/strips-markup.ts";
@@ -46,14 +48,15 @@ export function first(view: View, map?: Markup): Markup {
           html`Compared: ${scenarioName(view)}, A before a change, B after it`,
         );
   return html`${top}
-${stripsMarkup(run, view.clock, map && { ...PLAYER, map })}
+${stripsMarkup(before === undefined ? withGoalStrips(view.recorded, run) : run, view.clock, map && { ...PLAYER, map })}
 ${harm(rest)}${why(view, rest)}${next(view)}
 <div class="below">${goals(view, run.faults, findingsOf(result, ["why"]))}${requests(view)}${parts(view)}</div>`;
 }
 
 /** The harm of the whole run, and the warnings about it. */
 function harm(form: Explanation): Markup {
-  const isHarm = ({ question, kind }: Line) => question !== "why" && question !== "help" && kind !== "goals";
+  const isHarm = (line: Line) =>
+    !["why", "help"].includes(line.question) && !["goals", "miss"].includes(line.kind) && !isMissRow(line);
   const notes = form.notes.filter(isOnRun);
   const hasWarnings = notes.some(({ level }) => level === "warning");
   return html`<section id="harm" aria-labelledby="harm-title"><h2 id="harm-title">${hasWarnings ? "Harm and warnings" : "The whole run"}</h2>

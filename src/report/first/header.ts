@@ -1,5 +1,6 @@
 import { aboutOf } from "../../answer/first/about.ts";
 import { countIn, quotedList } from "../../answer/form/cells.ts";
+import { namesPart } from "../../answer/form/miss-rows.ts";
 import { titleOf } from "../../answer/form/title.ts";
 import { peakText, verdictOf } from "../../answer/form/verdict.ts";
 import type { Explanation, Line, Note } from "../../result/form.ts";
@@ -24,15 +25,22 @@ const HEADLINE_MAX = 48;
 export const scenarioName = ({ result }: View): Markup =>
   html`<bdi>${shorten(result.scenario.name, NAME_MAX)}</bdi>`;
 
-/** Whether a line belongs on the first screen: a goal that is not met, its main causes and fixes, and an outage without an end. */
-export function isOnTop({ verdict, tone, columns }: Explanation, line: Line): boolean {
+/** Whether a line belongs on the first screen: a goal that is not met, its main causes (or else the full part) and fixes, and an outage without an end. */
+export function isOnTop({ verdict, tone, columns, lines }: Explanation, line: Line): boolean {
   const column = columns.find(({ id }) => id === line.column);
   if (line.kind === "incomplete" || line.isOpenEnded) return true;
   if (line.kind === "goals") return verdict === "missed" || verdict === "undecided";
   if (verdict === "met" && tone !== "bad") return false;
+  if (namesPart(line))
+    return (
+      !columns.some(({ kind }) => kind === "cause" || kind === "tooSmall") && isFirstOfItsKind(lines, line)
+    );
   if (column === undefined) return line.kind === "notFound" && !line.isDetail;
   return !column.isDetail && ["cause", "tooSmall", "remedy"].includes(column.kind);
 }
+
+const isFirstOfItsKind = (lines: readonly Line[], line: Line): boolean =>
+  lines.find(({ kind }) => kind === line.kind) === line;
 
 /** A warning about a cause or a fix stays with its line. */
 export const isWarningOn = (lines: readonly Line[], { level, columns }: Note): boolean =>

@@ -21,17 +21,23 @@ interface BlockingCallee {
 export const callerOf = ({ family }: PartKind, name: string): string | undefined =>
   family === "services" ? name : family === "clusters" ? "access" : undefined;
 
-/** The chain of callees that block most threads: the caller's, that callee's own, and so on. */
+/**
+ * The chain of callees that block most threads: the caller's, that callee's own, and so on.
+ *
+ * @param region the caller's region; default: any
+ */
 export function blockingCallees(
   result: Result,
   caller: string | undefined,
   span: readonly [from: number, to: number],
+  region?: string,
 ): BlockingCallee[] {
   const found: BlockingCallee[] = [];
   const calls = Object.keys(result.series.parts.calls ?? {});
   for (let from = caller; from !== undefined; from = found.at(-1)?.to) {
     const [most] = calls
-      .filter((call) => call.startsWith(`${from} > `))
+      .filter((call) => call.startsWith(`${from} > `) && hasBusyCaller(result, call, span))
+      .filter((call) => found.length > 0 || region === undefined || (call.split(":")[1] ?? region) === region)
       .map((call) => ({
         call,
         to: call.slice(`${from} > `.length).split(":")[0] as string,
@@ -43,6 +49,15 @@ export function blockingCallees(
     found.push(most);
   }
   return found;
+}
+
+/** In the window in which a region is lost, a few last calls are a large share of the threads that its servers have left. */
+function hasBusyCaller({ series }: Result, call: string, span: readonly [from: number, to: number]): boolean {
+  const busy = series.parts.services?.[call.replace(/ > [^:]+/, "")]?.threadsUtilisation;
+  const waiting = series.parts.calls?.[call]?.threadsShare ?? [];
+  const isBlocked = (share: number | null, i: number) =>
+    (share ?? 0) >= BLOCKED_MIN && (busy?.[span[0] + i] ?? 1) > 0;
+  return waiting.slice(...span).some(isBlocked);
 }
 
 /** Number of saturated shards of a service, if most shards were not. The first shard has the largest customer. */

@@ -81,7 +81,8 @@ function spanOf(budget: Budget, { params }: WorldSnapshot): Span {
   return fromMs < toMs ? { fromMs, toMs } : budgeted;
 }
 
-function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetMeasurements {
+/** The measurements of a budget in a period. */
+export function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetMeasurements {
   switch (budget.figure) {
     case "latency":
     case "meanLatency":
@@ -183,7 +184,7 @@ const isDiluted = (
   seen.kind === "level" &&
   (seen.value ?? min) < min;
 
-function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
+export function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
   switch (budget.figure) {
     case "utilisation":
       return { of: loadOf(budget.of), text: `highest utilisation of ${budget.of}` };
@@ -200,7 +201,7 @@ function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
   }
 }
 
-function askedParts(budget: LevelBudget, scenario: Scenario): readonly string[] {
+export function askedParts(budget: LevelBudget, scenario: Scenario): readonly string[] {
   if (budget.figure === "utilisation") return budget.parts ?? namesOfParts(budget.of, scenario);
   if (budget.figure === "lag" && budget.sets === undefined)
     return budget.of === undefined

@@ -1,7 +1,7 @@
 import { mean } from "d3-array";
 import { expect, test } from "vitest";
-import { spellsOf } from "../../../src/answer/findings/spells.ts";
 import { openStream } from "../../../src/kernel/random.ts";
+import { spellsOf } from "../../../src/result/spells.ts";
 
 /** By second, the number of requests lost and answered: "60 s: 90 %, 120 s: 0 %". */
 function counts(losses: string, perS = 100, seed = "spells"): [number[], number[]] {

@@ -1,0 +1,66 @@
+import { highestLevel, type LevelOf, queueAgeOf } from "../../result/figures/part-levels.ts";
+import type { MissPeriod } from "../../result/miss.ts";
+import type { Span } from "../../result/span.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { askedParts, levelOf } from "../observe/observe.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+
+interface BudgetFigure {
+  readonly budget: Budget;
+  readonly figure: { readonly parts: readonly { readonly part: string }[] };
+}
+
+/** The queue of a budget on late messages, whose figure only the whole run has. */
+export function lateQueueOf(budget: Budget): string | undefined {
+  switch (budget.figure) {
+    case "lateCredits":
+    case "bookLag":
+    case "moneyRight":
+      return budget.book;
+    case "lateRecords":
+    case "allRight":
+      return budget.of;
+    default:
+      return undefined;
+  }
+}
+
+/** The series of parts that a figure depends on, each as a part of its own; undefined if the figure is no level of parts. */
+export function watchedLevel({ budget, figure }: BudgetFigure, { world }: ObservedRun): LevelOf | undefined {
+  const narrowed = (level: LevelOf, parts?: readonly string[]): LevelOf => ({
+    ...level,
+    partOf: (series) => {
+      const part = level.partOf(series);
+      return part !== undefined && (parts?.includes(part) ?? true) ? series : undefined;
+    },
+  });
+  const queue = lateQueueOf(budget);
+  if (queue !== undefined) return narrowed(queueAgeOf(queue));
+  if (budget.figure !== "utilisation" && budget.figure !== "queueAge" && budget.figure !== "lag")
+    return undefined;
+  const parts =
+    budget.judge === "each"
+      ? figure.parts.map(({ part }) => part)
+      : askedParts(budget, world.params.scenario);
+  return narrowed(levelOf(budget).of, parts);
+}
+
+/** The part with the highest level in a period. */
+export function worstPartOf(
+  missed: BudgetFigure,
+  span: Span,
+  run: ObservedRun,
+): Pick<MissPeriod, "full" | "behind"> {
+  const level = watchedLevel(missed, run);
+  if (level === undefined) return {};
+  const highest = (metrics: readonly string[]) => {
+    const seen = highestLevel(run.result, { ...level, metrics }, undefined, span);
+    return seen.kind === "level" ? seen : undefined;
+  };
+  const { value = null, part } = highest(level.metrics) ?? {};
+  if (value === null || part === undefined) return {};
+  const { family } = level;
+  if (missed.budget.figure !== "utilisation") return { behind: { family, part, maxMs: value } };
+  const metric = level.metrics.find((one) => highest([one])?.value === value) ?? "";
+  return { full: [{ family, metric, parts: [part], of: 1, busy: value, refused: 0 }] };
+}

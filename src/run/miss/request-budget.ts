@@ -1,0 +1,53 @@
+import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import type { Figure } from "../../result/figures/figure.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import type { LatencyBudget } from "../observe/unanswered.ts";
+
+export type ShareBudget = Extract<Budget, { figure: "availability" | "refused" | "failed" }>;
+
+export const isOfLatency = (budget: Budget): budget is LatencyBudget =>
+  budget.figure === "latency" || budget.figure === "meanLatency";
+
+/** A budget on just the requests of one figure, without slices. Undefined for a figure that does not tell good requests from bad ones. */
+export function requestBudgetOf({
+  budget,
+  figure,
+}: {
+  readonly budget: Budget;
+  readonly figure: Figure;
+}): ShareBudget | LatencyBudget | undefined {
+  switch (budget.figure) {
+    case "recovery": {
+      const { id, severity, confidence, steps, answers, good: min } = budget;
+      return { id, severity, confidence, steps, answers, min, figure: "availability", judge: "together" };
+    }
+    case "availability":
+    case "refused":
+    case "failed":
+    case "latency":
+    case "meanLatency": {
+      const { slices: _, ...whole } = budget;
+      return { ...whole, ...onlyPart(budget.judge, figure.parts[0]?.part ?? "") } as
+        | ShareBudget
+        | LatencyBudget;
+    }
+    default:
+      return undefined;
+  }
+}
+
+/** The keys that restrict a budget to one of the parts that it judges each. */
+function onlyPart(judge: ShareBudget["judge"], part: string) {
+  if (judge === "eachStep") return { judge: "together", steps: part === "won" ? part : [part] };
+  if (judge !== "each") return {};
+  const [region, carrier] = part.split("/");
+  return { judge: "together", regions: [region], ...(carrier !== undefined && { carriers: [carrier] }) };
+}
+
+/** The width of the windows in which the run has counted a budget's requests [ms]. */
+export function finestWindowMs(budget: Budget, { edges, params }: WorldSnapshot): number {
+  if (!isOfLatency(budget)) return STEP_WINDOW_MS;
+  const windows = edges[0]?.latencies[0]?.[`${budget.clock}Windows`];
+  return windows?.[params.steps.lastIndexOf(budget.step)]?.windowMs ?? STEP_WINDOW_MS;
+}

@@ -1,0 +1,105 @@
+import { expect, test } from "vitest";
+import { perform } from "../../src/execute/perform.ts";
+import { run } from "../../src/run/run.ts";
+import { load } from "../scenario/small.ts";
+
+/** Browsing needs only the shop. Buying also needs a provider, and sends a mail. */
+const shop = (budgets: string, ...set: string[]) =>
+  load(
+    `version: 1
+name: shop
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 60s}
+client: {retries: 0}
+regions:
+  - {id: east, users: 50%, campuses: [east-1]}
+  - {id: west, users: 50%, campuses: [west-1]}
+traffic:
+  browse: {background: [{from: 0s, to: 60s, rate: 40/s}]}
+  buy: {background: [{from: 0s, to: 60s, rate: 10/s}]}
+requests: {browse: {does: [call: shop/browse]}, buy: {does: [call: shop/buy]}}
+services:
+  shop:
+    servers: {east: 4, west: 4}
+    threads: 4
+    queue: 5
+    does: {browse: [wait: 50ms], buy: [call: provider, publish: mails]}
+partners: {provider: {serviceTime: 10ms}}
+queues: {mails: {consumers: 4, serviceTime: 10ms}}
+budgets: [${budgets}]
+`,
+    set,
+  );
+
+const UP = "{id: up, figure: availability, min: 99%}";
+const FAILS = "faults=[{kind: grayPartner, partner: provider, failures: 100%, at: 20s, for: 20s}]";
+const SMALL = ["services.shop.servers={east: 1, west: 8}", "services.shop.threads=1"];
+
+const missOf = async (budget: string, ...set: string[]) => (await run(shop(budget, ...set))).goals?.[0]?.miss;
+
+test("A goal that is met, or that expects a failure, has no miss.", async () => {
+  const expecting = "{id: down, figure: availability, max: 50%}";
+  const { goals } = await run(shop(`${UP}, ${expecting}`));
+  expect(goals?.map(({ isKept, miss }) => [isKept, miss])).toEqual([
+    [true, undefined],
+    [false, undefined],
+  ]);
+});
+
+test("A failing partner gives the time, the kind of request, the call and the fault, but no full part.", async () => {
+  const { periods, curve } = (await missOf(UP, FAILS)) ?? {};
+  expect(periods).toEqual([
+    {
+      when: expect.objectContaining({
+        fromMs: expect.closeTo(20_000, -3.5),
+        toMs: expect.closeTo(40_000, -3.5),
+      }),
+      who: [expect.objectContaining({ by: "step", name: "buy" })],
+      lost: expect.objectContaining({ by: "call", name: expect.stringContaining("shop > provider") }),
+      faults: [0],
+    },
+  ]);
+  expect(curve?.values[5]).toBe(1);
+  expect(curve?.values[30]).toBeLessThan(0.99);
+});
+
+test("A region with too few servers is named with its full service, and a call that the requests do not make is not.", async () => {
+  const browsing = "{id: up, figure: availability, steps: [browse], min: 99%}";
+  const [period] = (await missOf(browsing, FAILS, ...SMALL))?.periods ?? [];
+  expect(period?.who).toMatchObject([{ by: "users", name: "east" }]);
+  expect(period?.full).toMatchObject([{ family: "services", parts: ["shop:east"] }]);
+  expect(period?.lost?.by).not.toBe("call");
+});
+
+test("A goal on a quantile gets the curve of that quantile.", async () => {
+  const slow = "faults=[{kind: grayPartner, partner: provider, delay: 1s, at: 20s, for: 20s}]";
+  const goal = "{id: fast, figure: latency, step: buy, quantile: 90%, clock: service, max: 200ms}";
+  const { curve, periods } = (await missOf(goal, slow)) ?? {};
+  const at = (ms: number) => curve?.values[Math.floor(ms / curve.windowMs)];
+  expect(curve).toMatchObject({ unit: "ms", limit: 200 });
+  expect(at(10_000)).toBeLessThan(200);
+  expect(at(30_000)).toBeGreaterThan(1000);
+  expect(periods?.[0]?.when?.fromMs).toBeCloseTo(20_000, -3.5);
+});
+
+test("A goal on a queue gets only its time, the worst part and the faults.", async () => {
+  const stop = "faults=[{kind: stopConsumers, queue: mails, at: 10s, for: 25s}]";
+  const { periods } = (await missOf("{id: fresh, figure: queueAge, queue: mails, max: 5s}", stop)) ?? {};
+  expect(periods).toEqual([
+    {
+      when: { fromMs: 10_000, toMs: 40_000 },
+      behind: {
+        family: "queues",
+        part: expect.stringContaining("mails"),
+        maxMs: expect.closeTo(25_000, -3.5),
+      },
+      faults: [0],
+    },
+  ]);
+});
+
+test("A task that wants its result only after a miss gets none from a healthy run.", async () => {
+  const hasResult = async (...set: string[]) =>
+    "result" in (await perform({ scenario: shop(UP, ...set), seed: "1", withResult: "ifMissed" }));
+  expect([await hasResult(), await hasResult(FAILS)]).toEqual([false, true]);
+});
