@@ -59,8 +59,8 @@ test("A failing partner gives the time, the kind of request, the call and the fa
       faults: [0],
     },
   ]);
-  expect(curve?.values[5]).toBe(1);
-  expect(curve?.values[30]).toBeLessThan(0.99);
+  expect(curve?.values[0]).toBe(1);
+  expect(curve?.values[30_000 / curve.windowMs]).toBeLessThan(0.99);
 });
 
 test("A region with too few servers is named with its full service, and a call that the requests do not make is not.", async () => {

@@ -12,8 +12,15 @@ import { outageLines } from "./harm.ts";
 import { goalsWithMiss } from "./miss-rows.ts";
 
 /** The outages of a run, each dated by when its requests began. Older results know only when they ended. */
-export const outagesOf = (result: Result): Line[] =>
-  outageLines(result).map((line) => (line.kind === "outage" ? byStart(result, line) : line));
+export function outagesOf(result: Result): Line[] {
+  const dated: Line[] = [];
+  for (const line of outageLines(result)) {
+    // Two phases of an outage share no second.
+    const before = dated.findLast(({ about }) => `${about}` === `${line.about}`);
+    dated.push(line.kind === "outage" ? byStart(result, line, before?.toMs) : line);
+  }
+  return dated;
+}
 
 /** The outages that no row "When" of a missed goal dates. One without an end is always told. */
 export function untoldOutages(result: Result): Line[] {
@@ -29,7 +36,7 @@ export function untoldOutages(result: Result): Line[] {
 }
 
 /** Requests fail in about the order in which they began, so the losses of a period are found again by their numbers. */
-function byStart(result: Result, line: Line): Line {
+function byStart(result: Result, line: Line, earliestMs = result.series.fromMs): Line {
   const { about = [], fromMs = 0, toMs = 0, isOpenEnded } = line;
   const { unanswered } = result.series;
   if (unanswered === undefined) return line;
@@ -40,7 +47,7 @@ function byStart(result: Result, line: Line): Line {
   // A period that is cut at the end of the traffic has all later losses, too.
   const last = toMs >= result.clock.toMs ? sum(ended) : lostUntil(toMs);
   const half = result.scale.k / 2;
-  const from = bisectRight(begun, lostUntil(fromMs) + half);
+  const from = Math.max(bisectRight(begun, lostUntil(fromMs) + half), windowAt(result, earliestMs));
   const to = isOpenEnded ? windowAt(result, result.clock.toMs) : bisectLeft(begun, last - half) + 1;
   if (from >= to) return line;
   const total = (...path: [string] | [string, string]) =>

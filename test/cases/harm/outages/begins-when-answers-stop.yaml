@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: missed
-    outages: {from: 10..11, to: 27..28, about: buy}
+    outages: {from: 10..11, to: 18..20, about: buy}
 
 version: 1
 name: small

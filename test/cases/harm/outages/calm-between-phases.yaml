@@ -5,7 +5,7 @@ x-expect:
     verdict: missed
     outages:
       - {from: 9..11, to: 39..41}
-      - {from: 41..43}
+      - {from: 40..43}
 
 version: 1
 name: random system

@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: noGoals
-    outages: {from: 20..29}
+    outages: {from: 9..11, to: 34..36}
     timeline: {event: overload, at: 9..11}
 
 version: 1
