@@ -4,6 +4,7 @@ import { titleOf } from "../../src/answer/form/title.ts";
 import { first } from "../../src/report/first/first.ts";
 import { stripsOf } from "../../src/report/strips/choose.ts";
 import { clippedRates } from "../../src/report/strips/columns.ts";
+import { lagStrips } from "../../src/report/strips/kinds/lag.ts";
 import { LaneLabels } from "../../src/report/strips/labels.ts";
 import { runStrips } from "../../src/report/strips/run-strips.ts";
 import { shapesOf } from "../../src/report/strips/shapes.ts";
@@ -311,6 +312,6 @@ test("a queue's lag is not drawn after it has caught up, and it has not caught u
   expect(lateUntil(night)).toBeGreaterThan(0);
   const lastMs = Math.min(endMs, lateUntil(night)) - 1000;
   expect([lateUntil(rightAt(lastMs)), laneOf(rightAt(lastMs))?.momentsMs]).toEqual([lastMs, [lastMs]]);
-  expect(stripOf(rightAt(lastMs), "lag")?.toMs).toBeGreaterThan(lastMs);
+  expect(lagStrips(rightAt(lastMs), [])[0]?.toMs).toBeGreaterThan(lastMs);
   expect(laneOf(rightAt(lastMs - 20_000))?.momentsMs).toEqual([]);
 });
