@@ -18,19 +18,25 @@ export function servicesInCells(file: JsonRecord): string[] {
   );
 }
 
+/** Undefined if the file leaves the number to the gala's default, or if further sets join. */
 export const cellCount = (file: JsonRecord): number | undefined =>
-  amountOf(count, valueAt(file, "cells", "count") ?? valueAt(file, "sets", "count"));
+  valueAt(file, "sets", "joins") === undefined
+    ? amountOf(count, valueAt(file, "cells", "count") ?? valueAt(file, "sets", "count"))
+    : undefined;
 
 /** The set that a number means. People count from 1, unless they write 0. */
 export function setOfNumber(value: unknown, file: JsonRecord): { set: string | undefined; note: string } {
-  const [number, cells = 1] = [amountOf(count, value), cellCount(file)];
-  const names = `cells, or sets, are named ${setName(0, cells)} to ${setName(cells - 1, cells)}`;
-  if (number === undefined || number > cells) return { set: undefined, note: names };
-  const name = setName(Math.max(0, number - 1), cells);
+  const [number, cells] = [amountOf(count, value), cellCount(file)];
+  const nameOf = (index: number) => setName(index, cells ?? 1);
+  const names = `cells, or sets, are named from ${nameOf(0)} on`;
+  if (number === undefined) return { set: undefined, note: names };
+  if (number > (cells ?? number))
+    return { set: undefined, note: `${names}, and this file has only ${cells}` };
+  const name = nameOf(Math.max(0, number - 1));
   return { set: name, note: number === 0 ? names : `${names}, so number ${number} is ${name}` };
 }
 
-export const SHARED_DATABASE =
+const SHARED_DATABASE =
   "a named database in each cell is not simulated: all cells share it, and only the steps `read: 1` and `write: 1` use a cell's own";
 
 /** `cells: {count: 4, by: user, services: [api], databases: [orders]}`, with the servers of one cell in each service. */
@@ -51,8 +57,9 @@ export const cellsAsSets: Translate = ({ path, value, file }) => {
   const inCells = services.flatMap((name) => {
     const at = ["services", name];
     if (valueAt(file, ...at, "shards") === "sets") return [];
-    const servers = amountOf(count, valueAt(file, ...at, "servers")) ?? 1;
-    return [set([...at, "shards"], "sets"), set([...at, "servers"], servers * cells)];
+    const servers = amountOf(count, valueAt(file, ...at, "servers"));
+    const inAll = servers === undefined ? [] : [set([...at, "servers"], servers * cells)];
+    return [set([...at, "shards"], "sets"), ...inAll];
   });
   const note = "a cell is called a set, and `servers` counts those of all cells";
   return {
@@ -60,3 +67,7 @@ export const cellsAsSets: Translate = ({ path, value, file }) => {
     note: databases.length === 0 ? note : `${note}; ${SHARED_DATABASE}`,
   };
 };
+
+/** `shards: sets` of a database. */
+export const databaseInCells: Translate = ({ path, value }) =>
+  value === "sets" ? { edits: [remove(path)], note: SHARED_DATABASE } : undefined;

@@ -1,10 +1,8 @@
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
+import { REPLICAS_MAX } from "../parts/databases.ts";
 import { type Edit, type Path, remove, set } from "./edit.ts";
 import { allCampuses, campusFor } from "./places.ts";
 import { defined, listOf, namesAt, recordOf, stepsOf, type Translate, valueAt, wordOf } from "./written.ts";
-
-/** More replicas than any database may have. The error for them needs no hint. */
-const LISTED_MAX = 20;
 
 /** `replicas: [b, c]` or `replicas: 1`, together with the database's `replication` and `lag`, which belong to each replica. */
 export const replicasAsMaps: Translate = ({ name, file }) => {
@@ -13,7 +11,8 @@ export const replicasAsMaps: Translate = ({ name, file }) => {
   const { replicas, replication, lag } = database;
   const sync = valueAt({ sync: true, async: false }, wordOf(replication));
   const listed = typeof replicas === "number" ? otherCampuses(replicas, database, file) : listOf(replicas);
-  const isKnown = listed.every((one) => typeof one === "string" || isJsonRecord(one));
+  const isKnown =
+    listed.length <= REPLICAS_MAX && listed.every((one) => typeof one === "string" || isJsonRecord(one));
   if (listed.length === 0 || !isKnown || (replication !== undefined && sync === undefined)) return undefined;
   const maps = listed.map((one) => {
     const replica = typeof one === "string" ? { in: campusFor(one, file) } : recordOf(one);
@@ -29,7 +28,7 @@ export const replicasAsMaps: Translate = ({ name, file }) => {
 
 /** Campuses for a number of replicas, in turn after that of the primary. */
 function otherCampuses(replicas: number, { primary }: JsonRecord, file: JsonRecord): unknown[] {
-  if (!Number.isInteger(replicas) || replicas < 1 || replicas > LISTED_MAX) return [];
+  if (!Number.isInteger(replicas) || replicas < 1 || replicas > REPLICAS_MAX) return [];
   const campuses = allCampuses(file);
   const first = Math.max(0, campuses.indexOf(campusFor(wordOf(primary), file)));
   return Array.from({ length: replicas }, (_, i) => campuses[(first + 1 + i) % campuses.length]);

@@ -82,7 +82,7 @@ export const serviceDown: Translate = (written) => {
 /** `crash` with `target: db/primary`, or with a service as its target. */
 export const crashOfTarget: Translate = (written) => {
   const [name = "", ...instance] = wordOf(written.beside.target).split("/");
-  if (!/^crash/.test(wordOf(written.beside.kind))) return undefined;
+  if (!["crash", "crashReplica", "loseServers"].includes(wordOf(written.beside.kind))) return undefined;
   if (!namesAt(written.file, "databases").includes(name)) return serviceDown(written);
   if (instance.join() !== "primary") return undefined;
   const fault = rewritten(written, { kind: "loseServers", service: name, servers: 1 }, "target");

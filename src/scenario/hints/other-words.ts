@@ -1,5 +1,5 @@
 import * as budgets from "./budgets.ts";
-import { cellsAsSets, SHARED_DATABASE } from "./cells.ts";
+import { cellsAsSets, databaseInCells } from "./cells.ts";
 import * as databases from "./databases.ts";
 import * as faults from "./faults.ts";
 import * as places from "./places.ts";
@@ -28,14 +28,11 @@ export const hasWord = ({ words }: OtherWord, word: string): boolean =>
 
 const whole = (words: string): RegExp => new RegExp(`^(?:${words.toLowerCase()})$`);
 
-/** Paths with * for a name or an index, and ** for several. */
-const paths = (...patterns: string[]): RegExp =>
-  new RegExp(
-    `^(?:${patterns
-      .join("|")
-      .replaceAll(".", "\\.")
-      .replace(/\*+/g, (stars) => (stars === "*" ? "[^.]+" : ".+"))})$`,
-  );
+/** Paths, separated by |, with * for a name or an index, and ** for several. */
+function paths(patterns: string): RegExp {
+  const source = patterns.replaceAll(".", "\\.").replace(/\*+/g, (stars) => (stars === "*" ? "[^.]+" : ".+"));
+  return new RegExp(`^(?:${source})$`);
+}
 
 const key = (at: string, words: string, place: string, translate: Translate, note?: string): OtherWord => ({
   as: "key",
@@ -122,13 +119,13 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     traffic.peaksAsRounds,
     "a peak is called a round, and its rate is added to the background",
   ),
-  key(
-    "**.logic|**.wait|**.serviceTime",
-    "p50|median|p99",
-    "partners.serviceTime",
-    traffic.quantilesAsLognormal,
-  ),
-  key("**.lognormal", "p50", "partners.serviceTime", renamed("median")),
+  {
+    as: "key",
+    at: paths("**.logic|**.wait|**.serviceTime"),
+    words: whole("p50|median|p99"),
+    translate: traffic.quantilesAsLognormal,
+  },
+  { as: "key", at: paths("**.lognormal"), words: whole("p50"), translate: renamed("median") },
 
   key("services.*", `${ZONES}|regions`, "services.servers", places.serversByPlace),
   key("services.*", "autoscale", "services.scaling", services.autoscaleAsScaling),
@@ -178,7 +175,7 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     "each call of a read chooses its instance, with `from: replica` or `from: nearest`",
   ),
   ...renamedKeys("databases.*", "databases", { connections: "maxConnections" }),
-  key("databases.*", "shards", "sets", removed, SHARED_DATABASE),
+  key("databases.*", "shards", "sets", databaseInCells),
 
   key(
     "services.*",

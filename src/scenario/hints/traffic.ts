@@ -1,7 +1,7 @@
 import type { JsonRecord } from "../../result/resolved.ts";
-import { duration } from "../units/unit.ts";
+import { duration, rate as perSecond } from "../units/unit.ts";
 import { add, remove, set } from "./edit.ts";
-import { amountOf, listOf, moved, recordOf, type Translate, wordOf } from "./written.ts";
+import { amountOf, listOf, moved, recordOf, type Translate } from "./written.ts";
 
 export const rateAsBackground: Translate = ({ path, here, value }) => ({
   edits: [add([...here, "background"], { rate: value }), remove(path)],
@@ -9,7 +9,7 @@ export const rateAsBackground: Translate = ({ path, here, value }) => ({
 
 /** `background: 40/s` */
 export const backgroundAsList: Translate = ({ path, value }) =>
-  wordOf(value) === "" ? undefined : { edits: [set(path, [{ rate: value }])] };
+  amountOf(perSecond, value) === undefined ? undefined : { edits: [set(path, [{ rate: value }])] };
 
 export const peaksAsRounds: Translate = (written) => {
   const peaks = listOf(written.value).map(recordOf);

@@ -6,7 +6,7 @@ import { count, duration, rate, size, sizeOrNone } from "../units/unit.ts";
 import { serviceMembers, workRange } from "./services.ts";
 
 /** A run keeps the arrival of each write at each replica. */
-const REPLICAS_MAX = 15;
+export const REPLICAS_MAX = 15;
 
 const replica = z.strictObject({
   in: reference("campus", "The campus of the replica"),

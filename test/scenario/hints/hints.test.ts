@@ -8,7 +8,7 @@ import { locatedAt, type SourceNode, withValue } from "../../../src/scenario/loc
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { ELEMENT, NAMED } from "../../../src/scenario/reference/key-defaults.ts";
 import { allKeys } from "../../../src/scenario/reference/key-list.ts";
-import { load, problems } from "../small.ts";
+import { load, problems, small } from "../small.ts";
 import { DRAFTS, followed } from "./follow.ts";
 
 const SYSTEM = `version: 1
@@ -179,6 +179,7 @@ test.each([
   ["a set that does not exist", fault("kind: setDatabaseDown, set: 4")],
   ["a key that the file has, too", "services.web.calls.db: {retryPause: 1s, backoff: 2s}"],
   ["one of several queries", "databases.db.reads.find: [wait: 1ms]; services.web.does.1: {read: db}"],
+  ["too many replicas", `databases.db.replicas: [${Array(16).fill("{in: b}")}]`],
   ["an unknown kind of replication", "databases.db.replication: semi"],
 ])("There is no edit for %s.", (_, changes) => {
   expect(problems(systemWith(changes)).map(({ edits }) => edits)).toEqual([undefined]);
@@ -190,6 +191,11 @@ test.each([
   ["queues.mails.replayAftr: 1s", "replayAfter"],
 ])("A typing slip keeps its suggestion: %s", (changes, suggestion) => {
   expect(problems(systemWith(changes))).toMatchObject([{ suggestion }]);
+});
+
+test("A number means a set of the gala, too, although the file does not count them.", () => {
+  const { text } = followed(small("faults: [{kind: setDatabaseDown, set: 8, at: 1min}]"));
+  expect(load(text).faults).toMatchObject([{ set: "set-07" }]);
 });
 
 test("An error that no edit mends is reported beside the hints.", () => {
