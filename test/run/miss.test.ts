@@ -82,6 +82,15 @@ test("A goal on a quantile gets the curve of that quantile.", async () => {
   expect(periods?.[0]?.when?.fromMs).toBeCloseTo(20_000, -3.5);
 });
 
+test("A goal on latency is not dated by an outage that another goal counts.", async () => {
+  const faults = `faults=[
+    {kind: grayPartner, partner: provider, failures: 100%, at: 5s, for: 25s},
+    {kind: grayPartner, partner: provider, delay: 1s, at: 40s, for: 10s}]`;
+  const fast = "{id: fast, figure: latency, step: buy, quantile: 90%, clock: service, max: 200ms}";
+  const miss = await missOf(`${fast}, {id: up, figure: availability, steps: [buy], min: 99%}`, faults);
+  expect(miss?.periods).toMatchObject([{ when: { fromMs: expect.closeTo(40_000, -3.5) } }]);
+});
+
 test("A goal on a queue gets only its time, the worst part and the faults.", async () => {
   const stop = "faults=[{kind: stopConsumers, queue: mails, at: 10s, for: 25s}]";
   const { periods } = (await missOf("{id: fresh, figure: queueAge, queue: mails, max: 5s}", stop)) ?? {};

@@ -38,7 +38,7 @@ export function drawnRun(
   });
   const command = (text: string) => html`<code>${text}</code>`;
   return {
-    missed: html`<p class="stand">Charts and rows show one run, the worst for “<bdi>${shorten(worst.id, 60)}</bdi>”. ${NO_PROOF}</p>
+    missed: html`<p class="stand">Charts and rows show one run, seed <bdi>${shorten(seen.seed, 60)}</bdi>, the worst for “<bdi>${shorten(worst.id, 60)}</bdi>”. ${NO_PROOF}</p>
 <div class="missed">${stripsMarkup({ ...run, strips }, clock)}</div>`,
     run: html`${namedRow("The same run", html`<span class="muted">seed <bdi>${seen.seed}</bdi>, scale 1/${result.scale.k}</span>`)}${stripsMarkup(run, clock)}
 ${namedRow("Full report", command(seen.replay))}${namedRow("Prove causes", command(seen.ask))}`,

@@ -1,5 +1,5 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
-import type { Figure } from "../../result/figures/figure.ts";
+import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
@@ -24,13 +24,20 @@ export function requestBudgetOf({
     }
     case "availability":
     case "refused":
-    case "failed":
+    case "failed": {
+      const { slices: _, ...whole } = budget;
+      return { ...whole, ...onlyPart(budget.judge, figure) } as ShareBudget;
+    }
     case "latency":
     case "meanLatency": {
       const { slices: _, ...whole } = budget;
-      return { ...whole, ...onlyPart(budget.judge, figure.parts[0]?.part ?? "") } as
-        | ShareBudget
-        | LatencyBudget;
+      // If the figure leaves out unanswered requests, its slices must, too. A budget with a minimum counts only answers.
+      const hasUnanswered = figure.parts.some(({ slices }) => slices.some((seen) => unansweredIn(seen) > 0));
+      return {
+        ...whole,
+        ...onlyPart(budget.judge, figure),
+        ...(!hasUnanswered && { min: 0 }),
+      } as LatencyBudget;
     }
     default:
       return undefined;
@@ -38,7 +45,8 @@ export function requestBudgetOf({
 }
 
 /** The keys that restrict a budget to one of the parts that it judges each. */
-function onlyPart(judge: ShareBudget["judge"], part: string) {
+function onlyPart(judge: ShareBudget["judge"], { parts }: Figure) {
+  const part = parts[0]?.part ?? "";
   if (judge === "eachStep") return { judge: "together", steps: part === "won" ? part : [part] };
   if (judge !== "each") return {};
   const [region, carrier] = part.split("/");
