@@ -2,6 +2,7 @@ import { tryParseJson } from "../scenario/tables/json-lines.ts";
 import type { Containers } from "./containers.ts";
 import { Fields, type LeftOut } from "./fields.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";
+import { listed } from "./listed.ts";
 import { type Manifest, partAt } from "./manifests.ts";
 
 /** Autoscaling of a service's pods, as the scenario has it. */
@@ -12,6 +13,8 @@ export interface Scaling {
   readonly target: number;
   /** Requested cores of a server. */
   readonly request: number;
+  /** Whether the autoscaler has any `behavior`. Kubernetes lets few pods grow faster then. */
+  readonly hasBehavior: boolean;
   readonly up: Behavior;
   readonly down: Behavior;
 }
@@ -57,18 +60,60 @@ export const isAutoscaler = ({ kind }: Manifest): boolean => KINDS.includes(kind
 export const targetOf = ({ spec }: Manifest): string => String(partAt(spec, "scaleTargetRef").name);
 
 /** The autoscalers of a Deployment, without those that KEDA made from others among them. */
-export function autoscalersOf(name: string, manifests: readonly Manifest[]): Manifest[] {
+function autoscalersOf(name: string, manifests: readonly Manifest[]): Manifest[] {
   const all = manifests.filter((manifest) => isAutoscaler(manifest) && targetOf(manifest) === name);
   return all.filter(
     ({ owner }) => !all.some((other) => other.kind === owner?.kind && other.name === owner.name),
   );
 }
 
+/** What the autoscalers of a Deployment do with it. */
+interface Autoscaling extends AutoscalerRead {
+  /** Whether any autoscaler names it, so that its manifest does not say how many servers run. */
+  readonly isTarget: boolean;
+  /** The number of servers at which KEDA holds it. */
+  readonly heldAt?: number | undefined;
+  readonly leftOut: readonly LeftOut[];
+}
+
+/** @param limit CPU limit of the main container [cores] */
+export function autoscalingOf(
+  name: string,
+  manifests: readonly Manifest[],
+  containers: Containers,
+  limit: number | undefined,
+): Autoscaling {
+  const all = autoscalersOf(name, manifests);
+  const [active, ...further] = all.filter((one) => !isPaused(one));
+  const none = { scaling: undefined, isTarget: all.length > 0, unused: [], leftOut: [] };
+  if (active === undefined) {
+    const heldAt = numberIn(all[0]?.annotations[PAUSED_AT]);
+    const at = heldAt === undefined ? "" : ` at ${heldAt} replicas`;
+    return { ...none, heldAt, unused: all.length === 0 ? [] : [`is paused${at}`] };
+  }
+  if (further.length > 0) {
+    const names = listed([active, ...further].map((one) => one.name));
+    return {
+      ...none,
+      unused: [`does nothing, because Kubernetes stops autoscalers of the same pods: ${names}`],
+    };
+  }
+  return { ...none, ...scalingOf(active, containers, limit) };
+}
+
+const PAUSED = "autoscaling.keda.sh/paused";
+const PAUSED_AT = "autoscaling.keda.sh/paused-replicas";
+
+/** KEDA takes any text for true that is no word for false. */
+const isPaused = ({ kind, annotations }: Manifest): boolean =>
+  kind === "ScaledObject" &&
+  (PAUSED_AT in annotations || !/^(?:0|f|false)$/i.test(annotations[PAUSED] ?? "false"));
+
 /** A target above this multiple of the request is out of reach. */
 const TARGET_MAX = 100;
 
 /** Reads an autoscaler of Kubernetes, in any version of its API, or of KEDA. */
-export function scalingOf(
+function scalingOf(
   autoscaler: Manifest,
   containers: Containers,
   /** CPU limit of the main container [cores]. */
@@ -82,13 +127,13 @@ export function scalingOf(
   };
 }
 
-interface Settings extends Pick<Scaling, "min" | "up" | "down"> {
+interface Settings extends Pick<Scaling, "min" | "hasBehavior" | "up" | "down"> {
   readonly max: number | undefined;
   readonly metrics: readonly Metric[];
 }
 
 function scalingFor(
-  { min, max, metrics, up, down }: Settings,
+  { min, max, metrics, ...behaviors }: Settings,
   containers: Containers,
   limit: number | undefined,
 ): AutoscalerRead {
@@ -113,7 +158,7 @@ function scalingFor(
       unused: ["does nothing, because no server can use as much CPU as its target"],
     };
   return {
-    scaling: { min, max: Math.max(min, max), target: used / requested, request: requested, up, down },
+    scaling: { min, max: Math.max(min, max), target: used / requested, request: requested, ...behaviors },
     unused: others.length === 0 ? [] : [`also follows ${others.join(" and ")}, which the model lacks`],
   };
 }
@@ -130,10 +175,10 @@ function mainUseAt(
   return used ? { used: used * ofMain, requested } : undefined;
 }
 
-/** Version 1 keeps the fields of later versions in annotations, some with capital letters. Annotations pause KEDA. */
+/** Version 1 keeps the fields of later versions in annotations, some with capital letters. KEDA has annotations of its own. */
 function annotatedFields({ annotations }: Manifest): Record<string, unknown> {
   const fields = Object.entries(annotations).flatMap(([name, text]) => {
-    if (name.startsWith("autoscaling.keda.sh/")) return [[name, text]];
+    if (name.startsWith("autoscaling.keda.sh/") && name !== PAUSED) return [[name, text]];
     const [, key] = /^autoscaling\.alpha\.kubernetes\.io\/(metrics|behavior)$/.exec(name) ?? [];
     if (key === undefined) return [];
     return [[key, tryParseJson(text.replace(/"[A-Z](?=\w*"\s*:)/g, (start) => start.toLowerCase())) ?? text]];
@@ -150,7 +195,7 @@ function settingsOf(spec: Fields): Settings {
   return {
     ...{ min: spec.number("minReplicas") || 1, max: spec.number("maxReplicas") },
     metrics: metrics.length === 0 ? [USUAL] : metrics,
-    ...behaviorsOf(spec.part("behavior")),
+    ...behaviorsOf(spec),
   };
 }
 
@@ -163,7 +208,7 @@ function settingsOfKeda(spec: Fields): Settings {
   return {
     ...{ min: spec.number("minReplicaCount") || 1, max: spec.number("maxReplicaCount") ?? 100 },
     metrics: spec.parts("triggers").map(metricOfTrigger),
-    ...behaviorsOf(advanced.part("horizontalPodAutoscalerConfig").skip("name").part("behavior")),
+    ...behaviorsOf(advanced.part("horizontalPodAutoscalerConfig").skip("name")),
   };
 }
 
@@ -207,9 +252,10 @@ function metricOfTrigger(trigger: Fields): Metric {
   };
 }
 
-const behaviorsOf = (behavior: Fields): Pick<Scaling, "up" | "down"> => ({
-  up: behaviorOf(behavior.part("scaleUp")),
-  down: behaviorOf(behavior.part("scaleDown")),
+const behaviorsOf = (spec: Fields): Pick<Scaling, "hasBehavior" | "up" | "down"> => ({
+  hasBehavior: spec.has("behavior"),
+  up: behaviorOf(spec.part("behavior").part("scaleUp")),
+  down: behaviorOf(spec.part("behavior").part("scaleDown")),
 });
 
 function behaviorOf(rules: Fields): Behavior {

@@ -17,6 +17,8 @@ export interface Manifest {
   readonly status: Part;
   readonly labels: Readonly<Record<string, string>>;
   readonly annotations: Readonly<Record<string, string>>;
+  /** When the cluster created it, in UTC; undefined in manifests that were not saved from a cluster. */
+  readonly createdAt?: string | undefined;
   /** The object that created it, such as the Deployment of a ReplicaSet. */
   readonly owner: { readonly kind: string; readonly name: string } | undefined;
   /** The name of the file that holds it, without its folder. */
@@ -98,7 +100,7 @@ function objectsIn(json: unknown, file: string): Manifest[] {
   if (!kind && apiVersion !== undefined && isPart(metadata))
     throw new InputError(`${file}: ${String(metadata.name)} has no kind, such as Deployment`);
   if (typeof kind !== "string" || !isPart(metadata) || typeof metadata.name !== "string") return [];
-  const { name, namespace, labels, annotations } = metadata;
+  const { name, namespace, labels, annotations, creationTimestamp } = metadata;
   const [owner] = partsIn(metadata.ownerReferences);
   return [
     {
@@ -110,6 +112,7 @@ function objectsIn(json: unknown, file: string): Manifest[] {
       status: partAt(json, "status"),
       labels: wordsIn(labels),
       annotations: wordsIn(annotations),
+      createdAt: typeof creationTimestamp === "string" ? creationTimestamp : undefined,
       owner: owner === undefined ? undefined : { kind: String(owner.kind), name: String(owner.name) },
     },
   ];

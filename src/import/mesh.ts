@@ -1,4 +1,4 @@
-import { group, min } from "d3-array";
+import { group, min, sort } from "d3-array";
 import { Fields, type LeftOut } from "./fields.ts";
 import { durationIn } from "./kubernetes-units.ts";
 import { type Manifest, partAt, partsIn, wordsIn } from "./manifests.ts";
@@ -14,6 +14,8 @@ export interface CallLimits {
   /** Whether further calls wait or fail. */
   readonly whenFull?: "wait" | "fail";
   readonly file: string;
+  /** The rule, if it has a route for calls or a traffic policy. Istio follows only one such rule of each kind for a service. */
+  readonly rule?: Pick<Manifest, "kind" | "name">;
   /** Settings that the model cannot express, in words. */
   readonly unused: readonly string[];
 }
@@ -31,19 +33,35 @@ export function isHostOf(host: string, name: string, namespace: string | undefin
   return host === name || (service === name && domain === "svc" && space === (namespace ?? space));
 }
 
-/** Timeouts, retries and pools of the calls to each service, from VirtualService and DestinationRule. */
+/** Timeouts, retries and pools of the calls to each service, from VirtualService and DestinationRule, the oldest rule first. */
 export function callLimitsIn(manifests: readonly Manifest[]): { limits: CallLimits[]; leftOut: LeftOut[] } {
-  const read = manifests.flatMap(({ kind, name, namespace, spec, file }) => {
+  // A rule without a date has yet to be applied.
+  const read = sort(manifests, ({ createdAt = "~" }) => createdAt).flatMap((manifest) => {
+    const { kind, name, namespace, spec } = manifest;
     if (kind !== "VirtualService" && kind !== "DestinationRule") return [];
     const fields = new Fields(spec);
-    const written = kind === "VirtualService" ? routesOf(fields, file) : [poolOf(fields, file)];
+    const written =
+      kind === "VirtualService" ? routesOf(fields, manifest) : [poolOf(fields, manifest, manifests)];
     const limits = written.map((one) => ({ ...one, host: fullHost(one.host, namespace) }));
     return [{ limits, leftOut: fields.leftOut(`${kind} ${name}`) }];
   });
   return { limits: read.flatMap(({ limits }) => limits), leftOut: read.flatMap(({ leftOut }) => leftOut) };
 }
 
-function routesOf(spec: Fields, file: string): CallLimits[] {
+/** What Istio does with calls to a service that these rules are for. It names the rules that an older one overrules. */
+export function joinedLimits(all: readonly CallLimits[]): CallLimits | undefined {
+  const firstOf = (kind: string) => all.find(({ rule }) => rule?.kind === kind)?.rule;
+  const overruled = all.filter(({ rule }) => rule !== undefined && rule !== firstOf(rule.kind));
+  const used = all.filter((one) => !overruled.includes(one));
+  const unused = overruled.flatMap(({ rule }) =>
+    rule === undefined
+      ? []
+      : `${rule.kind} ${rule.name}: Istio follows only ${firstOf(rule.kind)?.name} for this host`,
+  );
+  return used[0] && { ...Object.assign({}, ...used), host: used[0].host, unused };
+}
+
+function routesOf(spec: Fields, { kind, name, file }: Manifest): CallLimits[] {
   const routes = spec
     .skip("hosts")
     .parts("http")
@@ -65,7 +83,7 @@ function routesOf(spec: Fields, file: string): CallLimits[] {
     const all = own.map(({ route }) => route);
     const usual =
       all.find((route) => route.read("match", matchesAll) ?? !route.has("match")) ?? (all.at(-1) as Fields);
-    return { host, file, ...(isForCalls ? limitsOf(usual) : { unused: [] }) };
+    return { host, file, ...(isForCalls ? { rule: { kind, name }, ...limitsOf(usual) } : { unused: [] }) };
   });
 }
 
@@ -92,10 +110,19 @@ function limitsOf(route: Fields): Omit<CallLimits, "host" | "file"> {
   const timeout = timeoutMs === undefined ? {} : { timeoutMs };
   if (!SERVER_ERRORS.test(retryOn))
     return { ...timeout, unused: [`${attempts} retries, which follow only ${retryOn}`] };
+  // The model also retries after a timeout. Envoy does so only until the timeout of all tries has passed.
+  const inTime = whole === undefined ? attempts : Math.ceil(whole / (timeoutMs ?? whole)) - 1;
+  const retries = Math.min(attempts, inTime);
+  const isCutShort = whole !== undefined && (retries + 1) * (timeoutMs ?? 0) > whole;
   return {
-    ...{ ...timeout, retries: Math.min(RETRIES_MAX, attempts) },
+    ...{ ...timeout, ...(retries === 0 ? {} : { retries: Math.min(RETRIES_MAX, retries) }) },
     unused: [
-      ...(whole === undefined ? [] : [`the timeout of ${whole} ms for all tries together`]),
+      ...(retries < attempts
+        ? [
+            `${attempts - retries} of ${attempts} retries, which fit into the timeout of ${whole} ms only after quick errors`,
+          ]
+        : []),
+      ...(isCutShort ? [`the timeout of ${whole} ms for all tries together`] : []),
       ...(retryOn.includes("5xx") ? [] : [`the restriction of retries to ${retryOn}`]),
     ],
   };
@@ -106,7 +133,23 @@ const RETRIES_MAX = 20;
 /** Istio's largest number stands for no limit. */
 const UNLIMITED = 2 ** 31 - 1;
 
-function poolOf(spec: Fields, file: string): CallLimits {
+/** The protocols of a port that Istio speaks as HTTP/2: its `appProtocol`, or else the beginning of its name. */
+const HTTP2 = /^(?:grpc|http2|kubernetes\.io\/h2c)(?:-|$)/i;
+
+const hasHttp2Port = (host: string, manifests: readonly Manifest[]): boolean =>
+  manifests.some(
+    ({ kind, name, namespace, spec }) =>
+      kind === "Service" &&
+      isHostOf(host, name, namespace) &&
+      partsIn(spec.ports).some((port) => HTTP2.test(String(port.appProtocol ?? port.name))),
+  );
+
+function poolOf(
+  spec: Fields,
+  { kind, name, namespace, file }: Manifest,
+  manifests: readonly Manifest[],
+): CallLimits {
+  const host = spec.text("host") ?? "";
   // `isRouted` reads these.
   for (const subset of spec.parts("subsets")) subset.skip("name", "labels");
   const pool = spec.part("trafficPolicy").skip("tls").part("connectionPool");
@@ -115,7 +158,11 @@ function poolOf(spec: Fields, file: string): CallLimits {
     const limit = pool.part(part).read(key, (value) => (typeof value === "number" ? value : undefined));
     return limit !== undefined && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
   };
-  const [connections, requests] = [limitIn("tcp", "maxConnections"), limitIn("http", "http2MaxRequests")];
+  const [written, requests] = [limitIn("tcp", "maxConnections"), limitIn("http", "http2MaxRequests")];
+  const isHttp2 =
+    pool.part("http").oneOf("h2UpgradePolicy", "UPGRADE") !== undefined ||
+    hasHttp2Port(fullHost(host, namespace), manifests);
+  const connections = isHttp2 ? Number.POSITIVE_INFINITY : written;
   // In the model, all further calls wait, or none. Neither is exact, so the field stays among those left out.
   const waiting = Number(pool.part("http").peek("http1MaxPendingRequests"));
   const isQueueShort = waiting > 0 && waiting <= connections;
@@ -123,9 +170,10 @@ function poolOf(spec: Fields, file: string): CallLimits {
   // Calls wait for a connection, unless Istio lets only a few wait, or limits the number of all calls.
   const whenFull = connections <= requests && !isQueueShort ? "wait" : "fail";
   return {
-    ...{ host: spec.text("host") ?? "", file },
+    ...{ host, file, ...(spec.has("trafficPolicy") && { rule: { kind, name } }) },
     ...(most === Number.POSITIVE_INFINITY ? {} : { pool: most, whenFull }),
-    unused: [],
+    unused:
+      connections === written ? [] : ["maxConnections, because one connection of HTTP/2 carries many calls"],
   };
 }
 

@@ -115,7 +115,7 @@ const coresLeft = (cores: number, idle: number): number =>
 const LEAST_CORES = 0.001;
 
 function scalingText(
-  { min, max, target, request, up, down }: Scaling,
+  { min, max, target, request, hasBehavior, up, down }: Scaling,
   { from, idleCores = 0 }: ModelService,
 ): string {
   const { cores = Number.POSITIVE_INFINITY, servers = 1 } = from.workload ?? {};
@@ -123,11 +123,12 @@ function scalingText(
   const idle = digits(idleCores / servers);
   const most = Math.max(LEAST_CORES, Math.min(request, coresLeft(cores, idle)));
   const share = Math.max(0.01, (target * request - idle) / most);
+  const behaviors = [...behaviorText("up", up), ...behaviorText("down", down)];
   const members = [
     `min: ${min}, max: ${max}, target: ${digits(100 * share)}%, request: ${most}`,
     ...(down.windowS === undefined ? [] : [`calm: ${down.windowS}s`]),
-    ...behaviorText("up", up),
-    ...behaviorText("down", down),
+    // Even an empty `up` tells the model that there is a behavior.
+    ...(hasBehavior && behaviors.length === 0 ? ["up: {}"] : behaviors),
   ];
   return `{${members.join(", ")}}`;
 }

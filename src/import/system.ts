@@ -7,7 +7,7 @@ import { listed } from "./listed.ts";
 import { mainContainer } from "./main-container.ts";
 import { type Manifest, podSpecOf } from "./manifests.ts";
 import { type MeasuredService, measuredServices } from "./measured-services.ts";
-import { type CallLimits, callLimitsIn, isHostOf, serviceOfHost } from "./mesh.ts";
+import { type CallLimits, callLimitsIn, isHostOf, joinedLimits, serviceOfHost } from "./mesh.ts";
 import { nearestPod, type PodUse, workloadNames, workloadOfPod } from "./processors.ts";
 import { type Workload, workloadsIn } from "./workloads.ts";
 
@@ -97,6 +97,7 @@ export function systemOf(
         .map(({ name }) => `${name}: no Service leads to it`),
       ...workloads.flatMap(({ idle }) => idle.map((name) => `${name}: Istio sends no requests to it`)),
       ...limits.flatMap(({ host, unused }) => unused.map((what) => `${serviceOfHost(host)}: ${what}`)),
+      ...services.flatMap((service) => service.limits?.unused ?? []),
       ...limits
         .filter(({ host }) => !isUsed(host))
         .map(({ host }) => `${host}: no service here has this name`),
@@ -219,14 +220,6 @@ interface Owner {
   readonly deployment: string;
   /** The container that answers requests. */
   readonly container: string | undefined;
-}
-
-/** Combines several rules of Istio about calls to a service. */
-function joinedLimits(all: readonly CallLimits[]): CallLimits | undefined {
-  const [first] = all;
-  return first === undefined
-    ? undefined
-    : { ...Object.assign({}, ...all), host: first.host, unused: all.flatMap(({ unused }) => unused) };
 }
 
 function idleAutoscalers(manifests: readonly Manifest[], workloads: readonly Workload[]): string[] {

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from "node:util";
 import { group, min, sum } from "d3-array";
 import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
-import { autoscalersOf, type Scaling, scalingOf } from "./autoscalers.ts";
+import { autoscalingOf, type Scaling } from "./autoscalers.ts";
 import { containersOf } from "./containers.ts";
 import type { LeftOut } from "./fields.ts";
 import { coresIn } from "./kubernetes-units.ts";
@@ -126,12 +126,7 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
   const containers = containersOf(pod, { names: aliases, pods, defaults: containerDefaults(near) });
   const { main, limit, unclear } = containers;
   const cores = limit ?? coresOfNode(manifests);
-  const [autoscaler, ...further] = autoscalersOf(name, near);
-  const {
-    scaling,
-    unused = [],
-    leftOut = [],
-  } = (autoscaler && scalingOf(autoscaler, containers, limit)) ?? {};
+  const { scaling, isTarget, heldAt, unused, leftOut } = autoscalingOf(name, near, containers, limit);
   const probes = probesOf(pod, main, name);
   const ownName = names.includes(name) ? name : (names[0] ?? name);
   const isIdle = !isRouted(manifests, { name: ownName, namespace }, labels);
@@ -139,9 +134,9 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
   const measured = Math.round(sum(pods, ({ share }) => share)) || undefined;
   const running = measured ?? own.listed;
   // An autoscaler changes the number of servers, so the manifest does not say how many run.
-  const counted = autoscaler === undefined ? (replicas ?? running) : (running ?? replicas);
+  const counted = heldAt ?? (isTarget ? (running ?? replicas) : (replicas ?? running));
   const servers = Math.max(1, counted ?? scaling?.min ?? 1);
-  const isMeasured = servers !== (replicas ?? 1) && counted !== undefined;
+  const isMeasured = servers !== (replicas ?? 1) && counted !== undefined && heldAt === undefined;
   return {
     name: ownName,
     ...{ namespace, space, cores, scaling, file, aliases, deployments: [name] },
@@ -158,19 +153,14 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
           : `"${unclear}" in ${file} is no CPU quantity`,
     unused: [
       ...unused.map((what) => `the autoscaler of ${name} ${what}`),
-      ...(autoscaler === undefined && replicas && measured !== undefined && measured !== replicas
+      ...(!isTarget && replicas && measured !== undefined && measured !== replicas
         ? [
             `${file} has replicas: ${replicas} for ${name}, which the model uses, but ${measured} ${measured === 1 ? "pod was" : "pods were"} measured`,
           ]
         : []),
     ],
     ...probes,
-    leftOut: [
-      ...leftOut,
-      ...further.map((other) => ({ path: `the second autoscaler ${other.name}`, owner: name })),
-      ...probes.leftOut,
-      ...rolloutLeftOut(own.spec ?? {}, name),
-    ],
+    leftOut: [...leftOut, ...probes.leftOut, ...rolloutLeftOut(own.spec ?? {}, name)],
     isCalled: leading.length > 0,
   };
 }

@@ -136,9 +136,116 @@ test("Kubernetes, its first version and KEDA give the same policies", async () =
     });
 });
 
-test("An annotation that pauses KEDA is named", () => {
-  const { unused } = system(manifests("ScaledObject", {}, { "autoscaling.keda.sh/paused": "true" }));
-  expect(unused).toEqual([expect.stringContaining("paused")]);
+test.for([
+  [{ "autoscaling.keda.sh/paused": "true" }, 1],
+  [{ "autoscaling.keda.sh/paused-replicas": "4" }, 4],
+] as const)("A paused ScaledObject does not scale, and is named: %j", ([annotations, servers]) => {
+  const { services, unused } = system(manifests("ScaledObject", {}, annotations));
+  expect(services[0]?.workload).toMatchObject({
+    servers,
+    scaling: undefined,
+    unused: [expect.stringContaining("paused")],
+  });
+  expect(unused).toEqual([]);
+});
+
+test("A ScaledObject whose pause is switched off scales", () => {
+  const { services, unused } = system(
+    manifests("ScaledObject", {}, { "autoscaling.keda.sh/paused": "false" }),
+  );
+  expect([services[0]?.workload?.scaling?.max, unused]).toEqual([20, []]);
+});
+
+/** The manifests of a kind, with a second object of that kind named "other". */
+function withSecond(
+  kind: string,
+  first: Record<string, unknown>,
+  second: Record<string, unknown>,
+  dates: string[] = [],
+) {
+  const { items } = JSON.parse(manifests(kind, first));
+  const other = JSON.parse(manifests(kind, second)).items.at(-1);
+  other.metadata.name = "other";
+  for (const [i, one] of [items.at(-1), other].entries()) one.metadata.creationTimestamp = dates[i];
+  return system(JSON.stringify({ items: [...items, other] }));
+}
+
+test("Two autoscalers of the same pods stop each other", () => {
+  const { services } = withSecond("HorizontalPodAutoscaler", {}, {});
+  expect(services[0]?.workload).toMatchObject({
+    scaling: undefined,
+    unused: [expect.stringContaining("other")],
+  });
+});
+
+test.for([
+  ["DestinationRule", "trafficPolicy.connectionPool.tcp.maxConnections", [3, 7], "pool"],
+  ["VirtualService", "http.0.timeout", ["3ms", "7ms"], "timeoutMs"],
+] as const)(
+  "Of two %ss for one host, the older counts, or else the first; the other is named",
+  ([kind, path, values, key]) => {
+    const read = (dates?: string[]) => {
+      const { services, unused } = withSecond(kind, { [path]: values[0] }, { [path]: values[1] }, dates);
+      return [services[0]?.limits?.[key], unused.find((text) => text.startsWith(kind))?.split(":")[0]];
+    };
+    expect(read()).toEqual([3, `${kind} other`]);
+    expect(read(["2026-02-01T00:00:00Z", "2026-01-01T00:00:00Z"])).toEqual([7, `${kind} api`]);
+  },
+);
+
+test("A DestinationRule that only names subsets leaves the traffic policy to a later one", () => {
+  const limit = { "trafficPolicy.connectionPool.tcp.maxConnections": 7 };
+  expect(withSecond("DestinationRule", { trafficPolicy: undefined }, limit).services[0]?.limits?.pool).toBe(
+    7,
+  );
+});
+
+test.for([
+  [{ name: "grpc", appProtocol: "grpc" }, 1000],
+  [{ name: "http2-api" }, 1000],
+  [{ name: "grpc", appProtocol: "http" }, 1],
+  [{ name: "http" }, 1],
+] as const)(
+  "maxConnections limits calls only without HTTP/2: the port %j has the pool %i",
+  ([port, pool]) => {
+    const connectionPool = { tcp: { maxConnections: 1 }, http: { http2MaxRequests: 1000 } };
+    const { items } = JSON.parse(
+      manifests("DestinationRule", { "trafficPolicy.connectionPool": connectionPool }),
+    );
+    items[0].spec.ports = [port];
+    const { services, unused } = system(JSON.stringify({ items }));
+    expect([services[0]?.limits?.pool, unused.join().includes("maxConnections")]).toEqual([pool, pool > 1]);
+  },
+);
+
+test.for([
+  ["1s", undefined, undefined],
+  ["1s", "400ms", 2],
+  ["1s", "250ms", 3],
+  [undefined, "400ms", 3],
+] as const)(
+  "With timeout %s and perTryTimeout %s, %s of 3 retries can follow a timeout",
+  ([timeout, perTryTimeout, retries]) => {
+    const changes = {
+      "http.0.timeout": timeout,
+      "http.0.retries": { attempts: 3, retryOn: "5xx", perTryTimeout },
+    };
+    const { services, unused } = system(manifests("VirtualService", changes));
+    expect([services[0]?.limits?.retries, unused.join().includes("of 3 retries")]).toEqual([
+      retries,
+      retries !== 3,
+    ]);
+  },
+);
+
+test.for([
+  [undefined, undefined],
+  [{ scaleDown: { stabilizationWindowSeconds: 60 } }, {}],
+] as const)("The scenario has `up` only if the autoscaler has a behavior: %j", async ([behavior, up]) => {
+  const { code, text } = await importFiles({
+    "k8s.yaml": manifests("HorizontalPodAutoscaler", { behavior }),
+  });
+  expect([code, parse(text).services.api.scaling.up]).toEqual([0, up]);
 });
 
 test.for([

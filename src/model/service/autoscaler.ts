@@ -22,6 +22,8 @@ export interface ScalingTerms {
   readonly waitMs: number;
   /** A server that has been lost for this time is replaced; Infinity: never [ms]. */
   readonly replaceMs: number;
+  /** Whether the rule says how to scale up or down, as Kubernetes' `behavior` does. */
+  readonly hasBehavior: boolean;
   readonly up: Ceilings;
   readonly down: Ceilings;
 }
@@ -35,7 +37,10 @@ interface Ceilings {
 /** No change while utilisation is this close to the target, as a share of it. */
 const TOLERANCE = 0.1;
 
-/** Kubernetes' default for `behavior.scaleUp`. */
+/** Without any `behavior`, a check of Kubernetes at most doubles the servers, or raises them to this number. */
+const FIRST_SIZE = 4;
+
+/** Kubernetes' default for `behavior.scaleUp`, which it fills in only if there is a `behavior`. */
 const USUAL_GROWTH: Ceilings["policies"] = [
   { servers: 4, share: 0, perMs: 15_000 },
   { servers: 0, share: 1, perMs: 15_000 },
@@ -177,8 +182,11 @@ export class Autoscaler {
     const isOfKubernetes = terms.request !== undefined && terms.add === undefined;
     const wanted = isOfKubernetes || waitMs > 0 ? Math.max(size, least) : most;
     const policies = isOfKubernetes && up.policies.length === 0 ? USUAL_GROWTH : up.policies;
-    const allowed = Math.min(this.options.room(), this.allowedChange({ ...up, policies }, 1));
-    return Math.max(min, Math.min(wanted, size + allowed));
+    const allowed =
+      isOfKubernetes && !terms.hasBehavior
+        ? Math.max(size, FIRST_SIZE - size)
+        : this.allowedChange({ ...up, policies }, 1);
+    return Math.max(min, Math.min(wanted, size + Math.min(this.options.room(), allowed)));
   }
 
   /** How many servers may be added (1) or removed (-1) now. A policy counts from the size at the beginning of its period. */

@@ -255,6 +255,7 @@ function scalingOf(
     calmMs: calm,
     replaceMs: replaceAfter ?? Number.POSITIVE_INFINITY,
     waitMs: up?.wait ?? 0,
+    hasBehavior: (up ?? down) !== undefined,
     up: ceilingsOf(up),
     down: ceilingsOf(down),
   };

@@ -372,7 +372,7 @@ const scalingSchema = z.strictObject({
   target: positive(utilisation, autoscaler("Target utilisation")).prefault("80%"),
   request: positive(
     cores,
-    "Requested cores of each server, of which `target` is a share, as in Kubernetes; by default, `cores`. With it, and without `add` or `up.policies`, a service grows by at most 4 servers or 100 % within 15 s",
+    "Requested cores of each server, of which `target` is a share, as in Kubernetes; by default, `cores`. With it, each evaluation at most doubles the servers, or raises them to 4, unless the rule has `add`, `up` or `down`",
     { max: 10_000 },
   ).optional(),
   min: serverCounts(

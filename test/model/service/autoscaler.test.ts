@@ -36,6 +36,13 @@ test.for([
   expect(sizesWith(`down: {${down}}`, { servers: 20, rate: 1 })).toEqual(sizes);
 });
 
+test("Without any behavior, two servers grow to four at first, and with one to six", () => {
+  const [without, withDown] = ["", "down: {select: min}"].map((behavior) =>
+    sizesWith(behavior, { servers: 2, rate: 200 }),
+  );
+  expect([without?.slice(0, 3), withDown?.[0]]).toEqual([[4, 8, 16], 6]);
+});
+
 test("A policy needs either servers or a share", () => {
   expect(() => sizesWith("up: {policies: [{per: 15s}]}", { servers: 2, rate: 1 })).toThrow(
     /servers or share/,

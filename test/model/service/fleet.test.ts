@@ -160,10 +160,10 @@ test.each([
   // It grows at 5 s, 20 s, 35 s and 50 s.
   ["5s", [7, 14, 28, 50, 50]],
 ])(
-  "With requested cores and a check each %s, a service grows by at most 4 servers or twofold within 15 s.",
+  "With requested cores, a behavior and a check each %s, a service grows by at most 4 servers or twofold within 15 s.",
   (every, sizes) => {
     const { sim, services, flow } = served(
-      `a: {servers: 3, threads: 50, cores: 1, scaling: {request: 500m, target: 60%, min: 3, max: 50, every: ${every}}, does: [logic: 100ms]}`,
+      `a: {servers: 3, threads: 50, cores: 1, scaling: {request: 500m, target: 60%, min: 3, max: 50, every: ${every}, up: {}}, does: [logic: 100ms]}`,
     );
     flow("a", 200, 0, 70_000);
     const seen = sizes.map((_, i) => {
