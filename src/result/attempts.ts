@@ -50,6 +50,11 @@ export const attemptsSchema = z.strictObject({
       }),
     )
     .optional(),
+  /**
+   * By instance of a named database, second by second: the age of the oldest write that it has received, but not applied [ms]; null while it
+   * is down. Older results lack them.
+   */
+  replicas: z.record(z.string(), z.array(z.number().nullable())).optional(),
 });
 
 export type Attempts = z.infer<typeof attemptsSchema>;

@@ -14,16 +14,18 @@ const REASONS_MAX = 3;
 export interface AlertsFinding {
   readonly kind: "alerts";
   readonly answer: AlertsAnswer;
-  /** The fault with which the trouble begins; undefined if requests are lost without a fault. */
+  /** The fault with which the trouble begins; undefined if it begins without a fault. */
   readonly fault: { readonly part: string; readonly text: string } | undefined;
-  /** Share of the load on the quiet day; undefined if requests are lost at any load. */
+  /** The queue or replica with which the trouble begins, if it falls behind before any fault and any losses. */
+  readonly behind?: string | undefined;
+  /** Share of the load on the quiet day; undefined if any load overloads the system. */
   readonly quietLoad: number | undefined;
   /** Alerts that cannot be judged: "read metrics that the simulation does not know", and which one. */
   readonly unjudged: readonly { readonly why: string; readonly what: string }[];
 }
 
 /** The alerts with a row in the timetable come right after the lost requests. */
-export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFinding): string[] {
+export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: AlertsFinding): string[] {
   const { missed, start, beganAtMs } = answer;
   const rules = withOwnNames(answer.rules);
   const having = (...verdicts: readonly AlertAnswer["verdict"][]) =>
@@ -36,7 +38,7 @@ export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFindin
     beganAtMs === null
       ? "No fault, and hardly any lost requests"
       : fault === undefined
-        ? `From ${timeOfDay(start, beganAtMs)} on, requests are lost`
+        ? `From ${timeOfDay(start, beganAtMs)} on, ${behind === undefined ? "requests are lost" : `${behind} falls behind`}`
         : `${timeOfDay(start, beganAtMs)} ${fault.part}: ${fault.text}`;
   const wouldFire = ({ why, wouldFireAfterMs: afterMs }: AlertAnswer) =>
     why ??
@@ -68,7 +70,7 @@ export function alertsTexts({ answer, fault, quietLoad, unjudged }: AlertsFindin
     ),
     ...listed("False alarm on a quiet day, and not counted", having("falseAlarm")),
     ...(quietLoad === undefined
-      ? ["False alarms are not judged: requests are lost even at a low load."]
+      ? ["False alarms are not judged: even a low load overloads the system."]
       : quietLoad < 1
         ? [
             `False alarms were tested at ${percentText(quietLoad, 2)} of the load, because the full load overloads the system.`,

@@ -16,22 +16,24 @@ const LATE = 0.5;
 export async function answer({ trials, scenario, alerts: inputs }: Experiment): Promise<AnswerDetails> {
   if (inputs === undefined) throw new Error("alerts need rules");
   const found = await alerts(trials, scenario, inputs);
-  const { troubledRun, lost, quietLoad } = found;
+  const { troubledRun, lost, course, quietLoad } = found;
   const { result } = troubledRun;
   const { timeline } = result;
   const answer = alertsAnswer(found);
   const first = answer.rules.find(({ verdict }) => verdict === "fires");
   const beganMs = answer.beganAtMs ?? Number.NaN;
   const finding: AlertsFinding = {
-    ...{ kind: "alerts", answer, quietLoad },
+    ...{ kind: "alerts", answer, quietLoad, behind: course.behind },
     fault: timeline.find(({ kind, atMs }) => kind === "fault" && Math.abs(atMs - beganMs) < 1000),
     unjudged: found.alerts.flatMap(({ reason }) =>
       reason === undefined ? [] : [{ why: reasonsText(reason.kind), what: reason.what }],
     ),
   };
+  const isJudged = answer.rules.some(({ verdict }) => verdict !== "unknown");
+  const isUnnoticed = lost.total >= 1 || (course.behind !== undefined && isJudged);
   const isLate = (first?.lostBefore ?? 0) > LATE * Math.max(1, lost.total);
   return {
-    tone: first !== undefined ? (isLate ? "warn" : "good") : lost.total < 1 ? "plain" : "bad",
+    tone: first !== undefined ? (isLate ? "warn" : "good") : isUnnoticed ? "bad" : "plain",
     findings: [finding],
     tries: [
       {
@@ -44,10 +46,10 @@ export async function answer({ trials, scenario, alerts: inputs }: Experiment): 
 }
 
 /** The answer as data: all alerts, those that fire first. */
-function alertsAnswer({ troubledRun, lost, alerts, everyS }: AlertsFound): AlertsAnswer {
+function alertsAnswer({ troubledRun, lost, course, alerts, everyS }: AlertsFound): AlertsAnswer {
   const { start, fromMs } = troubledRun.result.clock;
   const atMs = (second: number) => fromMs + 1000 * second;
-  const rules = alerts.map((alert) => ruleAnswer(alert, lost, atMs));
+  const rules = alerts.map((alert) => ruleAnswer(alert, course.beganS ?? 0, lost, atMs));
   const [fires, byScrapes] = [
     rules.filter(({ verdict }) => verdict === "fires"),
     rules.filter(dependsOnScrapes),
@@ -59,7 +61,7 @@ function alertsAnswer({ troubledRun, lost, alerts, everyS }: AlertsFound): Alert
   return {
     everyMs: 1000 * (everyS[0] ?? 0),
     ...{ start, fromMs },
-    beganAtMs: lost.beganS === undefined ? null : atMs(lost.beganS),
+    beganAtMs: course.beganS === undefined ? null : atMs(course.beganS),
     lost: [...lost.perSecond],
     missed: lost.troubles
       .filter(([fromS, toS]) => !isCovered(fromS, toS))
@@ -70,7 +72,8 @@ function alertsAnswer({ troubledRun, lost, alerts, everyS }: AlertsFound): Alert
 
 function ruleAnswer(
   { rule, conditions, reason, never, intervals, wouldFire }: JudgedAlert,
-  { beganS = 0, perSecond }: AlertsFound["lost"],
+  beganS: number,
+  { perSecond }: AlertsFound["lost"],
   atMs: (second: number) => number,
 ): AlertAnswer {
   const answers = intervals.map((interval) => intervalAnswer(interval, beganS));

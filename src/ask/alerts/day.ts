@@ -51,7 +51,8 @@ export class Day {
   levels(troubled: SeriesOfRun, quiet: SeriesOfRun): string {
     return this.samples((atS) => {
       const [run, second] = this.placeOf(atS);
-      return { troubled, quiet }[run].values[Math.floor(second)] ?? 0;
+      const { values, isReported } = { troubled, quiet }[run];
+      return isReported(Math.floor(second)) ? (values[Math.floor(second)] ?? 0) : undefined;
     });
   }
 

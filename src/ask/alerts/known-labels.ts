@@ -17,6 +17,7 @@ import {
   type StatusFormat,
   selectsEndings,
 } from "./labels.ts";
+import { whyUnknownLevel } from "./levels.ts";
 import type { Metric } from "./metrics.ts";
 import { conditionText, isNamed, type Matcher, oneOf, passes, passesAny } from "./promql.ts";
 import { CannotJudge } from "./reasons.ts";
@@ -29,7 +30,7 @@ export interface Selection {
   readonly reporters: readonly Reporter[];
   /** Labels that only the rule names: `job="checkout"`. */
   readonly conditions: readonly string[];
-  /** Why no simulated request can meet a condition. */
+  /** Why no series of the metric can meet a condition. */
   readonly never: string | undefined;
 }
 
@@ -72,7 +73,7 @@ export class KnownLabels {
       const role = this.roleOf(label);
       const names = role === undefined ? [] : namesThatPass(namesOf(this.reporters, role), own);
       if (label === "le") matchers.push(this.buckets(own));
-      else if (this.isStatus(label)) matchers.push(...own);
+      else if (this.isStatus(label)) matchers.push(...this.simulatedStatuses(label, own));
       else if (role === undefined || names.length === 0) assumed.push(...own);
       else {
         // A recording rule may have dropped the label.
@@ -84,6 +85,7 @@ export class KnownLabels {
     // Even the sum of a level needs the number of servers that report it.
     if (this.source.view === "parts" && this.source.metric.per === "instance")
       this.checkApart("instance", reporters);
+    this.checkLevel(reporters);
     const named = assumed.filter(isNamed);
     if (isRecorded)
       matchers.push(...named.map(({ label }): Matcher => ({ label, operator: "!=", value: "" })));
@@ -210,15 +212,25 @@ export class KnownLabels {
     return oneOf("le", passing);
   }
 
+  /** Real requests also end with statuses such as 404 or 502, so a rule on those alone is not known to be silent. */
+  private simulatedStatuses(label: string, own: readonly Matcher[]): readonly Matcher[] {
+    const format = this.source.statuses[label];
+    if (format && !STATUSES.some((status) => own.every((matcher) => passes(matcher, format(status)))))
+      throw new CannotJudge("status", own.map(conditionText).join());
+    return own;
+  }
+
+  private checkLevel(reporters: readonly Reporter[]): void {
+    const { name, metric, result } = this.source;
+    const reason =
+      metric.is === "level" && whyUnknownLevel(name, metric, namesOf(reporters, "service"), result);
+    if (reason) throw new CannotJudge(reason.kind, reason.what);
+  }
+
   private whyNever(matchers: readonly Matcher[]): string | undefined {
     const { name, statuses } = this.source;
-    for (const matcher of matchers.filter((one) => this.isStatus(one.label) && isNamed(one))) {
-      const format = statuses[matcher.label];
-      if (format === undefined) return `${name} has no label ${matcher.label}`;
-      if (!STATUSES.some((status) => passes(matcher, format(status))))
-        return `no simulated request ends with ${conditionText(matcher)}`;
-    }
-    return undefined;
+    const absent = matchers.find((one) => this.isStatus(one.label) && isNamed(one) && !statuses[one.label]);
+    return absent && `${name} has no label ${absent.label}`;
   }
 }
 

@@ -5,8 +5,6 @@ import { stepsOf } from "../../result/steps.ts";
 const TROUBLED = 0.02;
 /** Troubles with less time between them are one [s]. */
 const APART_S = 60;
-/** The last seconds of a run, in which a trouble that is over shows no losses. */
-const CALM_S = 30;
 
 /** Requests that were refused or failed, second by second from the run's start. */
 export interface LostRequests {
@@ -14,12 +12,6 @@ export interface LostRequests {
   readonly total: number;
   /** Part of all requests, from 0 to 1. */
   readonly share: number;
-  /** When the first fault begins, or else the first losses; undefined without either [s]. */
-  readonly beganS: number | undefined;
-  /** Until then, an alert is a false alarm: the first fault, or the run's start if requests are lost without a fault [s]. */
-  readonly quietUntilS: number;
-  /** Whether requests are answered again when the traffic ends. */
-  readonly isOver: boolean;
   /** Periods with losses: first and last second. */
   readonly troubles: readonly (readonly [fromS: number, toS: number])[];
   /** End of the minute with the most losses [s]. */
@@ -27,7 +19,7 @@ export interface LostRequests {
 }
 
 export function lostRequests(result: Result, seconds: number): LostRequests {
-  const { series, timeline, clock } = result;
+  const { series } = result;
   const steps = stepsOf(result).map((step) => series.steps[step]);
   const sumOf = (second: number, kinds: readonly ("refused" | "failed" | "offered")[]) =>
     steps.reduce((sum, step) => sum + kinds.reduce((all, kind) => all + (step[kind][second] ?? 0), 0), 0);
@@ -39,11 +31,6 @@ export function lostRequests(result: Result, seconds: number): LostRequests {
     if (last !== undefined && second - last[1] <= APART_S) last[1] = second;
     else troubles.push([second, second]);
   }
-  const faults = timeline.flatMap(({ kind, atMs }) =>
-    kind === "fault" ? [Math.max(0, Math.round((atMs - clock.fromMs) / 1000))] : [],
-  );
-  const begins = [...faults, ...troubles.map(([fromS]) => fromS)];
-  const beganS = begins.length === 0 ? undefined : Math.min(...begins);
   const total = lostUntil(perSecond, seconds);
   const offered = perSecond.reduce((sum, _, second) => sum + sumOf(second, ["offered"]), 0);
   return {
@@ -51,9 +38,6 @@ export function lostRequests(result: Result, seconds: number): LostRequests {
     troubles,
     total,
     share: total / Math.max(1, offered),
-    beganS,
-    quietUntilS: beganS === undefined ? seconds : faults.includes(beganS) ? beganS : 0,
-    isOver: (troubles.at(-1)?.[1] ?? 0) < seconds - CALM_S,
     worstS: worstMinute(perSecond),
   };
 }

@@ -38,6 +38,8 @@ export interface LevelMetric extends Exported {
   readonly times: number | string;
   /** Whether the metric is the level at full utilisation, such as the size of a pool. */
   readonly isLimit?: boolean;
+  /** The metric is the lag of a database's replica: that of the writes which it has received, or of all. */
+  readonly lagOf?: "received" | "all";
 }
 
 export type Metric = RequestMetric | LevelMetric;
@@ -52,6 +54,7 @@ const level = (family: string, metric: string, times: number | string = 1): Leve
 
 const BACKENDS: RequestMetric = { ...GATEWAY, per: "backend" };
 const THREADS: LevelMetric = { ...level("services", "threadsUtilisation", "threads"), per: "instance" };
+const LAG = level("replicas", "lagMs", 0.001);
 const envoy = (names: string, metric: RequestMetric): [string, Metric][] => [
   [`${names}_rq_xx`, { ...metric, code: "envoy_response_code_class" }],
   [`${names}_rq_(completed|total)`, { ...metric, code: "none" }],
@@ -92,10 +95,10 @@ const KNOWN: readonly (readonly [names: string, metric: Metric])[] = [
     "rabbitmq_queue_messages_ready|sidekiq_queue_(size|enqueued_jobs)",
     { ...level("queues", "depth"), preferred: "ready" },
   ],
-  [
-    "pg_replication_lag(_seconds)?|mysql_slave_status_seconds_behind_master",
-    level("replicas", "lagMs", 0.001),
-  ],
+  // Both are 0 while a replica has applied all that it has received, even if its line is cut.
+  ["pg_replication_lag_seconds|mysql_slave_status_seconds_behind_master", { ...LAG, lagOf: "received" }],
+  // The older name in postgres_exporter is the time since the last transaction that was applied.
+  ["pg_replication_lag", { ...LAG, lagOf: "all" }],
 ];
 
 const PATTERNS = KNOWN.map(([names, metric]) => ({ names: new RegExp(`^(?:${names})$`), metric }));

@@ -19,6 +19,22 @@ const KINDS = {
     one: (what) => `needs separate series by ${what}, which the simulation does not have`,
     several: "need separate series for labels that the simulation does not tell apart",
   },
+  status: {
+    one: (what) => `selects ${what}, a status that is not simulated`,
+    several: "select statuses that are not simulated",
+  },
+  lag: {
+    one: (what) => `reads ${what} during a cut, which needs a database under "databases"`,
+    several: 'read the lag of replicas during a cut, which needs a database under "databases"',
+  },
+  factor: {
+    one: (what) => `needs ${what}, which is no fixed number in this scenario`,
+    several: "need factors that are no fixed numbers in this scenario",
+  },
+  end: {
+    one: () => "depends on what follows the end of the run; let the run go on longer",
+    several: "depend on what follows the end of the run; let the run go on longer",
+  },
   relabel: {
     one: () => "computes labels with label_replace or label_join",
     several: "compute labels with label_replace or label_join",

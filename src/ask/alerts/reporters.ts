@@ -3,7 +3,8 @@ import type { Attempts } from "../../result/attempts.ts";
 import type { Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
 import type { Role } from "./labels.ts";
-import type { LevelMetric, Metric } from "./metrics.ts";
+import { partsOf } from "./levels.ts";
+import type { Metric } from "./metrics.ts";
 
 /**
  * The processes that count: the gateway all requests, or the requests to each service behind it; each server its own answers; the proxies on both
@@ -23,8 +24,6 @@ export interface Reporter extends Readonly<Record<Role, string>> {
   readonly runs: readonly (readonly [fromS: number, toS: number | null])[] | undefined;
 }
 
-/** Maximum number of parts with a series of their own: those with the highest values. */
-const PARTS_MAX = 20;
 const GATEWAY = "gateway";
 
 /** The processes that report a metric in a run. Empty if the system has no such part. */
@@ -136,17 +135,4 @@ function grouped<Call extends Ended>(
     const one = reporter(JSON.parse(key), group);
     return { ...one, runs: runsOf(one) };
   });
-}
-
-/** The parts with a level. */
-function partsOf({ family, metric }: LevelMetric, { series }: Result): string[] {
-  const parts = series.parts[family] ?? {};
-  const highest = (part: string) => Math.max(...(parts[part]?.[metric] ?? []).map((value) => value ?? 0));
-  const names = Object.keys(parts).filter((part) => parts[part]?.[metric] !== undefined);
-  // "wallet" is the sum of the queues "set-00/wallet", "set-01/wallet" ...
-  const isSummed = (part: string) => names.some((sum) => part !== sum && part.endsWith(`/${sum}`));
-  return names
-    .filter((part) => !isSummed(part))
-    .sort((a, b) => highest(b) - highest(a))
-    .slice(0, PARTS_MAX);
 }

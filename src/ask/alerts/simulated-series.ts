@@ -1,6 +1,6 @@
-import type { Result } from "../../result/result.ts";
 import type { Day, RecordedRun, SeriesOfRun } from "./day.ts";
 import type { Labels } from "./labels.ts";
+import { levelOf } from "./levels.ts";
 import type { LevelMetric, RequestMetric } from "./metrics.ts";
 import type { Need } from "./needs.ts";
 import { passes } from "./promql.ts";
@@ -26,32 +26,13 @@ const NONE: SeriesOfRun = { values: [], isReported: isAlways };
 function levels(need: Need, metric: LevelMetric, day: Day): InputSeries[] {
   const { troubledRun, quiet } = day.options;
   return reportersOf(metric, need.view, troubledRun.result).map((reporter) => {
-    const ofRun = ({ result, seconds }: RecordedRun): SeriesOfRun => {
-      const { partWindowMs, stepWindowMs, parts } = result.series;
-      const columns = parts[metric.family]?.[reporter.service] ?? {};
-      const column = columns[metric.preferred ?? metric.metric] ?? columns[metric.metric] ?? [];
-      const { times } = metric;
-      const factor = typeof times === "number" ? times : sizeOf(result, reporter.service, times);
-      const windowS = partWindowMs / stepWindowMs;
-      const valueAt = (second: number) => column[Math.min(column.length - 1, Math.floor(second / windowS))];
-      const values = Array.from(
-        { length: seconds },
-        (_, second) => factor * (metric.isLimit ? 1 : (valueAt(second) ?? 0)),
-      );
-      return { values, isReported: isAlways };
+    const ofRun = (run: RecordedRun): SeriesOfRun => {
+      const values = levelOf(metric, reporter.service, run);
+      return { values: values.map((value) => value ?? 0), isReported: (second) => values[second] !== null };
     };
     const series = seriesName(need.name, labelsOf(need, reporter));
     return { series, values: day.levels(ofRun(troubledRun), ofRun(quiet)) };
   });
-}
-
-/** The product of some keys of a service, such as "servers*threads". */
-function sizeOf({ scenario }: Result, part: string, keys: string): number {
-  const { services = {} } = scenario.resolved as {
-    services?: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
-  };
-  const service = services[part.split(":")[0] ?? ""] ?? {};
-  return keys.split("*").reduce((product, key) => product * Number(service[key.trim()]), 1);
 }
 
 /** Attempts that a series counts. */

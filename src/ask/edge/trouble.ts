@@ -26,6 +26,8 @@ export interface Disturbance {
   readonly lastsMs: number;
   /** Whether the period has another rush, at another time. */
   readonly isOneOfSeveral?: boolean;
+  /** Whether the traffic of its start goes on, even if the end of the run is busier. */
+  readonly isHeldAtStart?: boolean;
 }
 
 /** The faults within a period, or else its highest rush. Rounds that overlap are one rush. */
@@ -54,9 +56,11 @@ export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number)
 }
 
 /** The moment whose traffic goes on: the start of the disturbance, or the end of the run if that is busier after a fault. */
-function heldAtOf(scenario: Scenario, { kind, atMs }: Disturbance): number {
+function heldAtOf(scenario: Scenario, { kind, atMs, isHeldAtStart }: Disturbance): number {
   const endMs = scenario.run.to - 1;
-  return kind === "faults" && rateAt(scenario, endMs) > rateAt(scenario, atMs) ? endMs : atMs;
+  return kind === "faults" && !isHeldAtStart && rateAt(scenario, endMs) > rateAt(scenario, atMs)
+    ? endMs
+    : atMs;
 }
 
 /** First attempts a second at load 1: the steady traffic, or the peak of the rush. */

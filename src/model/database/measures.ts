@@ -54,6 +54,21 @@ export function lagOf(
   return ages.values;
 }
 
+/** The lag that an instance knows of itself at rising times: the age of the oldest write that it has received, but not applied [ms]. */
+export function ownLagOf(
+  { commitMs, arrivalMs, visibleMs, topology }: History,
+  instance: number,
+  timesMs: readonly number[],
+): (number | null)[] {
+  const [arrivals, visible] = [arrivalMs[instance], visibleMs[instance]];
+  let write = 0;
+  return timesMs.map((atMs) => {
+    if (topology.down[instance].at(atMs) === 1) return null;
+    while (write < commitMs.length && (visible[write] <= atMs || arrivals[write] === NEVER)) write++;
+    return write < commitMs.length && arrivals[write] <= atMs ? atMs - commitMs[write] : 0;
+  });
+}
+
 /** The time within a period in which a database with replicas had fewer than two running instances [ms]. */
 export function timeWithoutReplica({ topology: { down } }: History, period: Span): number {
   if (down.length < 2) return 0;

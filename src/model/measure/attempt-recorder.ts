@@ -1,5 +1,8 @@
+import { range } from "d3-array";
 import type { Attempts } from "../../result/attempts.ts";
 import type { RegionEdge } from "../assembly/region-edge.ts";
+import { History } from "../database/history.ts";
+import { ownLagOf } from "../database/measures.ts";
 import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "../service/link.ts";
 import { CHECK } from "../service/tasks.ts";
 import { around } from "../trace/around.ts";
@@ -90,7 +93,26 @@ export class AttemptRecorder {
             calls: this.calls.toSorted(byNames).map(scaledGroup),
             servers: this.servers.flatMap(({ periods }) => periods),
           }),
+      ...(this.world.params.databases.length > 0 && { replicas: this.replicas }),
     };
+  }
+
+  /** The lag that each instance of a database with replicas reports of itself, second by second. */
+  private get replicas(): NonNullable<Attempts["replicas"]> {
+    const { params, edges } = this.world;
+    const timesMs = range(params.fromMs, params.toMs, SECOND_MS);
+    const lags = params.databases.flatMap((topology, number) => {
+      if (topology.instances.length < 2) return [];
+      const journals = edges.flatMap(
+        ({ users }) => users.services?.databases.flatMap((one) => one?.journal ?? [])[number] ?? [],
+      );
+      const history = new History(topology, journals, params.toMs, params.k);
+      return topology.instances.map(({ name }, i) => [
+        `${topology.name}/${name}`,
+        ownLagOf(history, i, timesMs),
+      ]);
+    });
+    return Object.fromEntries(lags);
   }
 
   private add(part: string, status: number, cause: string, fromMs: number, toMs: number): void {

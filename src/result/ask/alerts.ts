@@ -51,7 +51,7 @@ export const alertsSchema = z.strictObject({
   everyMs: z.number(),
   /** "2026-11-27T20:00:00", from which times count. */
   start: z.string(),
-  /** When the first fault begins, or requests are lost first; null without any trouble. */
+  /** When the first fault begins, requests are lost first, or a queue or replica falls behind; null without any trouble. */
   beganAtMs: z.number().nullable(),
   /** Requests without an answer, by second since `fromMs`. */
   fromMs: z.number(),

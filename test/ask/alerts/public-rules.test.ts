@@ -131,7 +131,7 @@ services: {shop: {servers: 2, threads: none, does: [wait: 10ms, publish: mails]}
 queues: {mails: {partitions: 2, consumers: {all: 1}, serviceTime: 10ms}}
 `;
 
-test("38 of 48 public alerts about requests and queues can be judged for a system that has them", async () => {
+test("28 of 48 public alerts about requests and queues can be judged for a system that has them", async () => {
   const result = await run(scenarioOf(SYSTEM), { attemptLimitsMs: [1000] });
   const alerts = Object.entries(PUBLIC).flatMap(([source, reads]) => {
     const named = Object.entries(reads).map(([name, expr]) => [name, { expr }] as const);
@@ -139,19 +139,18 @@ test("38 of 48 public alerts about requests and queues can be judged for a syste
     return candidatesOf({ rules, metrics: new Metrics(), saved: undefined, everyS: [15] }, result);
   });
   expect(alerts).toHaveLength(48);
-  expect(
-    alerts.flatMap(({ reason }) => (reason === undefined ? [] : `${reason.kind} ${reason.what}`)).sort(),
-  ).toEqual([
+  const reasons = alerts.flatMap(({ reason }) =>
+    reason === undefined ? [] : `${reason.kind} ${reason.what}`,
+  );
+  // No simulated request is wrong by itself, so none ends with a 4xx.
+  const isOf4xx = (reason: string) => /^status \S+"\^?4/.test(reason);
+  expect(reasons.filter(isOf4xx)).toHaveLength(13);
+  expect(reasons.filter((reason) => !isOf4xx(reason)).sort()).toEqual([
     ...Array(2).fill("counter nginx_ingress_controller_requests"),
-    ...Array(4).fill("label server"),
-    ...Array(2).fill("label view"),
+    ...Array(2).fill("label server"),
+    "label view",
     "metric haproxy_backend_current_queue",
     "metric haproxy_server_response_errors_total",
   ]);
-  // No simulated request is wrong by itself, so none ends with a 4xx.
-  const silent = alerts.flatMap(({ never }) => never ?? []);
-  expect(silent.filter((why) => /^no simulated request ends with \S+"\^?4/.test(why))).toHaveLength(
-    silent.length,
-  );
-  expect(silent.length).toBe(10);
+  expect(alerts.flatMap(({ never }) => never ?? [])).toEqual([]);
 });
