@@ -10,7 +10,7 @@ if (Number(found.split(".")[0]) < oldest) {
 } else {
   // Since Node 22, compiled code is kept for the next start.
   if (module.enableCompileCache) module.enableCompileCache();
-  // Stack traces then name the TypeScript sources.
+  // In a clone, stack traces then name the TypeScript sources. The package has no source maps, so they name the functions of its bundle.
   const withSources = process.argv.includes("--debug");
   process.setSourceMapsEnabled(withSources);
   import("../dist/bundle/main.js")

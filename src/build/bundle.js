@@ -4,6 +4,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, wri
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 import { bundleCommandLine } from "./command-line.js";
+import { copyDeclarations } from "./declarations.js";
 import { bundleForBrowsers } from "./for-browsers.js";
 import { licencesOf } from "./licences.js";
 import { engineElement, openPage, STYLES } from "./open-page.js";
@@ -12,6 +13,7 @@ import { packed } from "./packed.js";
 const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
 const BUILT = pathOf("../../dist/");
 const BUNDLE = pathOf("../../dist/bundle/");
+const TYPES = pathOf("../../dist/types/");
 const FOR_BROWSERS = pathOf("../../dist/browser/");
 /** The last file that is written: its time shows whether the bundle is complete and up to date. */
 const PAGE = `${FOR_BROWSERS}open.html`;
@@ -43,11 +45,13 @@ const throughMaps = {
 
 async function bundleForNode() {
   rmSync(BUNDLE, { recursive: true, force: true });
+  const modules = [];
+  const listModules = { name: "list-modules", moduleParsed: ({ id }) => void modules.push(id) };
   await build({
     input: Object.fromEntries(Object.entries(ENTRIES).map(([name, file]) => [name, BUILT + file])),
     platform: "node",
     external: APART,
-    plugins: [throughMaps],
+    plugins: [throughMaps, listModules],
     output: {
       dir: BUNDLE,
       chunkFileNames: "[name].js",
@@ -59,7 +63,9 @@ async function bundleForNode() {
     checks: { ineffectiveDynamicImport: false },
     logLevel: "warn",
   });
-  await bundleCommandLine(`${BUILT}cli/main.js`, BUNDLE, [throughMaps]);
+  await bundleCommandLine(`${BUILT}cli/main.js`, BUNDLE, [throughMaps, listModules]);
+  // Users do not install the bundled packages, so their licences come with the bundle.
+  writeFileSync(`${BUNDLE}LICENSES.txt`, `${licencesOf(modules)}\n`);
 }
 
 /** Files whose change requires a new bundle. The compiler updates its build info only if a source has changed. */
@@ -73,6 +79,7 @@ const changedMs = (file) => statSync(file).mtimeMs;
 
 if (!existsSync(PAGE) || SOURCES.some((file) => changedMs(file) > changedMs(PAGE))) {
   await bundleForNode();
+  copyDeclarations(["index", "kernel/index"], BUILT, TYPES);
   const engine = await bundleForBrowsers("open/worker.js", "iife");
   const page = await bundleForBrowsers("open/page/main.js", "es");
   const licences = licencesOf([...engine.modules, ...page.modules]);

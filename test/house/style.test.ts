@@ -73,7 +73,7 @@ test("no module keeps state that changes", () => {
   expect(occurrences(modules, /^(?:export )?(?:let|var) /)).toEqual([]);
 });
 
-test("every package that package.json promises is imported from src, and no other", () => {
+test("every package that package.json lets users install is imported from src", () => {
   const { dependencies, peerDependencies = {} } = JSON.parse(
     readFileSync(join(ROOT, "package.json"), "utf8"),
   ) as Record<"dependencies" | "peerDependencies", Record<string, string>>;
@@ -83,8 +83,9 @@ test("every package that package.json promises is imported from src, and no othe
   const imported = run.flatMap(({ code }) =>
     [...code.matchAll(pattern)].map(([, name = ""]) => packageOf(name)),
   );
-  const packages = new Set(imported.filter((name) => !name.startsWith("node:")));
-  expect([...packages].sort()).toEqual(Object.keys({ ...dependencies, ...peerDependencies }).sort());
+  expect(
+    Object.keys({ ...dependencies, ...peerDependencies }).filter((name) => !imported.includes(name)),
+  ).toEqual([]);
 });
 
 test("every package that a source, the build or a test imports is declared", () => {

@@ -1,4 +1,5 @@
-import { execFileSync, spawnSync } from "node:child_process";
+import { execFileSync, spawn, spawnSync } from "node:child_process";
+import { once } from "node:events";
 import {
   existsSync,
   mkdirSync,
@@ -6,10 +7,11 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  statSync,
   writeFileSync,
 } from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { parse } from "yaml";
 import { main } from "../../src/cli/main.ts";
@@ -24,6 +26,7 @@ let folder = "";
 /** A repository that depends on the tarball and has nothing else: the first step of its workflow has installed it. */
 let repository = "";
 let install: Ended;
+let tarball = "";
 
 /** A small lab of which one budget holds and one does not. */
 const DESK = `version: 1
@@ -42,7 +45,7 @@ beforeAll(async () => {
   folder = mkdtempSync(join(tmpdir(), "hongbao-package-"));
   // The tests run after the build: packing need not build again.
   bash(`npm pack --ignore-scripts --silent --pack-destination "${folder}"`, ROOT);
-  const tarball = readdirSync(folder).find((name) => name.endsWith(".tgz")) ?? "";
+  tarball = readdirSync(folder).find((name) => name.endsWith(".tgz")) ?? "";
   repository = newRepository("dependent");
   const manifest = { private: true, devDependencies: { hongbao: `file:../${tarball}` } };
   writeFileSync(join(repository, "package.json"), JSON.stringify(manifest));
@@ -60,7 +63,7 @@ beforeAll(async () => {
 });
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-test("the tarball holds the program, its gallery and its sources, but no tests", () => {
+test("the tarball holds the program, its gallery and its manual, but no tests", () => {
   const installed = readdirSync(join(repository, "node_modules/hongbao"));
   expect(installed).toEqual(
     expect.arrayContaining(["bin", "dist", "docs", "scenarios", "src", "LICENSE", "README.md"]),
@@ -71,19 +74,74 @@ test("the tarball holds the program, its gallery and its sources, but no tests",
   expect(installed).not.toContain("reports");
 });
 
+const installedFiles = (): string[] =>
+  readdirSync(join(repository, "node_modules/hongbao"), { recursive: true, encoding: "utf8" });
+
+test("the tarball is small enough to commit: it has no source maps, no caches of V8, and few sources", () => {
+  expect(installedFiles().filter((file) => /\.map$|\.cjs\./.test(file))).toEqual([]);
+  expect(installedFiles().filter((file) => /^src.*\.ts$/.test(file)).length).toBeLessThan(10);
+  expect(statSync(join(folder, tarball)).size).toBeLessThan(8e6);
+});
+
+test("the package has each source that its manual links to; `files` in package.json lists them", () => {
+  const root = join(repository, "node_modules/hongbao");
+  const linked = installedFiles()
+    .filter((file) => /^(?:docs|scenarios|README).*\.md$/.test(file))
+    .flatMap((page) =>
+      [...readFileSync(join(root, page), "utf8").matchAll(/\]\(((?:\.\.\/)*src\/[^)#]*)/g)].map(
+        ([, path = ""]) => join(dirname(page), path),
+      ),
+    );
+  expect(linked.length).toBeGreaterThan(5);
+  expect(linked.filter((file) => !existsSync(join(root, file)))).toEqual([]);
+});
+
+test("bundled packages are not installed again, and their licences come with the bundle", () => {
+  const licences = readFileSync(join(repository, "node_modules/hongbao/dist/bundle/LICENSES.txt"), "utf8");
+  for (const name of ["yaml", "@dagrejs/dagre", "@prometheus-io/lezer-promql", "csv-parse", "fflate"])
+    expect([name, existsSync(join(repository, "node_modules", name)), licences.includes(name)]).toEqual([
+      name,
+      false,
+      true,
+    ]);
+});
+
+test("with --debug, a bug in the installed package has a stack with the names of functions", () => {
+  const breakJson = "data:text/javascript,JSON.stringify = () => { throw new Error('planted'); };";
+  const bin = join(repository, "node_modules/hongbao/bin/hongbao.js");
+  const words = ["--import", breakJson, bin, "run", FILE, "--out", "broken", "--debug"];
+  const { stderr } = spawnSync(process.execPath, words, { cwd: repository, encoding: "utf8" });
+  expect(stderr).toMatch(/Error: planted\n.*\bat \w{6,} \([^\n]*command-line\.cjs:\d+/s);
+});
+
+test("the installed hongbao open serves its page for a file", async () => {
+  const bin = join(repository, "node_modules/hongbao/bin/hongbao.js");
+  const file = "node_modules/hongbao/scenarios/read-replicas.yaml";
+  const server = spawn(process.execPath, [bin, "open", file, "--no-browser"], { cwd: repository });
+  try {
+    const [printed] = await once(server.stdout, "data");
+    const page = await fetch(String(printed).split("\n")[0] ?? "");
+    expect([page.status, (await page.text()).includes('id="engine"')]).toEqual([200, true]);
+  } finally {
+    server.kill();
+  }
+});
+
 test("the installed package contains the page of hongbao open", () => {
   const { status, stdout } = hongbao("open", "--no-browser");
   expect(status).toBe(0);
   expect(readFileSync(new URL(stdout.trim()), "utf8")).toContain('id="engine"');
 });
 
-test("the scenario that the installed init writes can be run to its end", () => {
+test('the scenario that the installed init writes can be run to its end, and its report has "What if"', () => {
   expect(hongbao("init", "mine.yaml").status).toBe(0);
   const short = ["--scale", "1/20000", "--to", "5s", "--set", "run.drain=10s", "--quiet"];
   expect(hongbao("run", "mine.yaml", ...short)).toMatchObject({ status: 0, stderr: "" });
   const out = join(repository, "reports/mine");
   expect(JSON.parse(readFileSync(join(out, "result.json"), "utf8"))).toMatchObject({ complete: true });
-  expect(existsSync(join(out, "report.html"))).toBe(true);
+  const report = readFileSync(join(out, "report.html"), "utf8");
+  for (const part of ['<section id="what-if"', 'id="what-if-engine"', "<svg"])
+    expect(report.includes(part), part).toBe(true);
 });
 
 const PAGE = readFileSync(join(ROOT, "docs/reference/library.md"), "utf8");
@@ -91,8 +149,43 @@ const EXAMPLES = [
   ...PAGE.slice(PAGE.indexOf("## The kernel")).matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g),
 ].map(([, code = "", output = ""]) => ({ code, output }));
 
-test("a program can import the package, types included, and the kernel's examples print what its page says", () => {
-  expect(existsSync(join(repository, "node_modules/hongbao/dist/index.d.ts"))).toBe(true);
+/** If a declaration is missing, its types become `any`, and the expected errors do not come. */
+const PROGRAM = `import { loadScenario, renderReport, run } from "hongbao";
+import { Simulation } from "hongbao/kernel";
+
+const loaded = loadScenario({ file: "shop.yaml" });
+if (loaded.ok) {
+  const result = await run(loaded.scenario, { seed: "7" });
+  renderReport(result).toUpperCase();
+  // @ts-expect-error
+  result.clock.fromMs.toUpperCase();
+  // @ts-expect-error
+  loaded.scenario.run.to.toUpperCase();
+}
+// @ts-expect-error
+Simulation.prototype.now.toUpperCase();
+`;
+
+test("a user's program is type-checked with the declarations of the installed package", () => {
+  writeFileSync(join(repository, "program.mts"), PROGRAM);
+  const compilerOptions = {
+    strict: true,
+    module: "nodenext",
+    noEmit: true,
+    skipLibCheck: false,
+    types: ["node"],
+    typeRoots: [join(ROOT, "node_modules/@types")],
+  };
+  writeFileSync(
+    join(repository, "tsconfig.json"),
+    JSON.stringify({ compilerOptions, files: ["program.mts"] }),
+  );
+  const tsc = join(ROOT, "node_modules/typescript/bin/tsc");
+  const { status, stdout } = spawnSync(process.execPath, [tsc, "-p", repository], { encoding: "utf8" });
+  expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
+});
+
+test("a program can import the package, and the kernel's examples print what its page says", () => {
   expect(EXAMPLES.length).toBe(3);
   for (const [i, { code }] of EXAMPLES.entries()) writeFileSync(join(repository, `example-${i}.mjs`), code);
   const script = `
