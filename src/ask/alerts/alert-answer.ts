@@ -30,7 +30,7 @@ export async function answer({ trials, scenario, alerts: inputs }: Experiment): 
     ),
   };
   const isJudged = answer.rules.some(({ verdict }) => verdict !== "unknown");
-  const isUnnoticed = lost.total >= 1 || (course.behind !== undefined && isJudged);
+  const isUnnoticed = lost.total >= 1 || (course.hasBacklog && isJudged);
   const isLate = (first?.lostBefore ?? 0) > LATE * Math.max(1, lost.total);
   return {
     tone: first !== undefined ? (isLate ? "warn" : "good") : isUnnoticed ? "bad" : "plain",

@@ -88,8 +88,7 @@ export async function alerts(trials: Trials, scenario: Scenario, inputs: AlertIn
     how,
   );
   const isWatched = (question: Question) =>
-    isSilent(outcomes.get(question)) ||
-    (course.ending === "open" && !firesInRun(outcomes.get(question), troubledRun));
+    isSilent(outcomes.get(question)) || (course.ending === "open" && !alwaysFires(outcomes.get(question)));
   const silent = lost.total === 0 ? [] : questions.filter(isWatched);
   const [firstS = 0] = everyS;
   const later = await judge(
@@ -105,7 +104,7 @@ export async function alerts(trials: Trials, scenario: Scenario, inputs: AlertIn
   const isUndecided = (question: Question) => {
     if (firesInRun(outcomes.get(question), troubledRun)) return false;
     if (readsBacklogAtEnd(question, course, troubledRun, quiet)) return true;
-    return course.ending === "open" && !isSilent(later.get(question)) && !alwaysFires(outcomes.get(question));
+    return course.ending === "open" && !isSilent(later.get(question));
   };
   return {
     ...{ troubledRun, quietLoad, lost, course, everyS },

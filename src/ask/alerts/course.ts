@@ -27,6 +27,8 @@ export interface Course {
   readonly quietUntilS: number;
   /** What becomes of the losses after the run. `open`: the run does not show it. */
   readonly ending: "over" | "lasts" | "open";
+  /** Whether any queue or replica falls behind. */
+  readonly hasBacklog: boolean;
   /** The families with a part that is still behind when the traffic ends. */
   readonly stillBehind: readonly string[];
 }
@@ -57,6 +59,7 @@ export function courseOf(
     ...{ beganS: first?.fromS, behind: first?.part },
     quietUntilS: first === undefined ? harmlessS : faultsS.includes(first.fromS) ? first.fromS : 0,
     ending: endingOf(scenario, run, lost),
+    hasBacklog: lagging.length > 0,
     stillBehind: lagging.flatMap(({ family, isLasting }) => (isLasting ? family : [])),
   };
 }
