@@ -123,7 +123,8 @@ function databases(tree: SourceNode): number {
     return parts.reduce((most, part) => Math.max(most, highestSet(part)), 0);
   };
   const naming = ["faults", "actions", "switches", "budgets"].flatMap((key) => childOf(tree, key) ?? []);
-  return Math.max(1, homes.length, ...naming.map(highestSet));
+  // Too many regions are reported as such, and not as too many sets.
+  return Math.max(1, Math.min(homes.length, PLACES_MAX), ...naming.map(highestSet));
 }
 
 /** If a campus has a single cluster, budgets may still name it as one of several carriers. */

@@ -115,6 +115,6 @@ test("--set changes or removes a default line, and the default route follows", (
 });
 
 test("too many regions are refused before the lines between all their pairs are built", () => {
-  const many = regionsOf(...Array.from({ length: 900 }, (_, i) => `r${i}`));
-  expect(problems(`${OWN}regions: ${many}\n`)).toMatchObject([{ path: "regions", found: "1800 of them" }]);
+  const many = regionsOf(...Array.from({ length: 1200 }, (_, i) => `r${i}`));
+  expect(problems(`${OWN}regions: ${many}\n`)).toMatchObject([{ path: "regions", found: "2400 of them" }]);
 });

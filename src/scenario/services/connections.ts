@@ -49,11 +49,12 @@ export function connectionDemands(
   moreServers = 1,
 ): ConnectionDemand[] {
   const { services = {} } = scenario;
+  const callers = Object.entries(services).filter(([, { calls }]) => Object.keys(calls).length > 0);
   return Object.entries(services).flatMap(([to, called]): ConnectionDemand[] => {
     const limit = limitOf(called);
     if (limit === undefined) return [];
     const database = scenario.databases?.[to];
-    const all = Object.entries(services).flatMap(([from, caller]): PoolDemand[] => {
+    const all = callers.flatMap(([from, caller]): PoolDemand[] => {
       const { pool, poolMin = pool, poolTo } = caller.calls[to] ?? {};
       if (pool === undefined || poolMin === undefined || !callsOfService(caller).includes(to)) return [];
       const usual = usualServers(from, caller, scenario);
