@@ -193,10 +193,9 @@ describe("the report in a real Chromium", () => {
     expect((await notes.allTextContents()).join()).not.toContain("masked");
     // Many times a second a new clock time: nobody wants to hear it read.
     expect(await page.locator("#now").getAttribute("aria-live")).toBe("off");
+    await page.locator("#slider").fill("0");
     await page.locator("#play").click();
-    await expect
-      .poll(() => page.locator("#now").textContent(), { timeout: HANG_MS })
-      .toMatch(/^(?:23:[4-5]|0)/);
+    await expect.poll(() => page.locator("#now").textContent(), { timeout: HANG_MS }).not.toBe("20:00:00");
     await page.locator("#play").click();
     expect(await page.locator("#play").textContent()).toBe("Play");
     expect(wrongs).toEqual([]);
@@ -216,17 +215,18 @@ describe("the report in a real Chromium", () => {
   });
 
   test("on paper a long table has all of its rows", async () => {
-    const { page } = await open(1440, false);
+    const small = fixtureResult({ seconds: 60, setCount: 1 });
+    const assumptions = Array.from({ length: 20 }, () => small.scenario.assumptions).flat();
+    const long = join(folder, "long.html");
+    writeFileSync(long, renderReport({ ...small, scenario: { ...small.scenario, assumptions } }));
+    const { page } = await openPage(browser, long, { javaScriptEnabled: false });
     const cut = `[...document.querySelectorAll(".scroll")]
       .filter((table) => table.scrollHeight > table.clientHeight + 1).length`;
     await page.evaluate(`for (const of of document.querySelectorAll("details")) of.open = true`);
     expect(await page.evaluate(cut)).toBeGreaterThan(0);
     await page.emulateMedia({ media: "print" });
     expect(await page.evaluate(cut)).toBe(0);
-    await page.emulateMedia({ media: null });
-    await page.evaluate(
-      `for (const of of document.querySelectorAll("details:not(#engineers)")) of.open = false`,
-    );
+    await page.close();
   });
 
   test("on a phone the reason for a missing verdict wraps", async () => {

@@ -16,6 +16,7 @@ const [tip, cursor] = ["tip", "cursor"].map((className) =>
   allRows.appendChild(Object.assign(made("div"), { className, hidden: true })),
 );
 let pointedMs;
+let pointedPlot;
 
 /** The distance of a moment from the left edge of all rows [px]. */
 function offsetOf(ms) {
@@ -41,6 +42,7 @@ function mark(fromMs, toMs = fromMs) {
 function point({ name, curves, outages, plot }, atMs) {
   const ms = withinShown(atMs);
   pointedMs = ms;
+  pointedPlot = plot;
   const windowOf = ({ fromMs, windowMs }) => Math.floor((ms - fromMs) / windowMs);
   const [first] = curves;
   const times = [0, 1].map((end) =>
@@ -126,7 +128,8 @@ function followKeys(row, i) {
     event.preventDefault();
     action();
   });
-  row.plot.addEventListener("blur", hide);
+  // After a tap on another row, that row has its values before this one loses the focus.
+  row.plot.addEventListener("blur", () => pointedPlot === row.plot && hide());
 }
 
 tip.setAttribute("role", "status");

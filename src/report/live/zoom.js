@@ -44,7 +44,7 @@ function curvePaths(curve, scale) {
     end = right;
   }
   return [...paths].map(([colour, d]) =>
-    drawn("path", isLine ? { d, fill: "none", stroke: colour, "stroke-width": 1.5 } : { d, fill: colour }),
+    drawn("path", isLine ? { d, fill: "none", stroke: colour } : { d, fill: colour }),
   );
 }
 

@@ -61,7 +61,7 @@ export function availability(view: View, axis: Span): Panel | undefined {
   if (rows.length === 0) return undefined;
   const none = unansweredRequests(result).value === 0 ? " All requests of this run were answered." : "";
   const about = `Share of requests unanswered in each ${duration(windowMs)}.${none}`;
-  const own = { ...groupOf(about, rows, axis), keys: otherRunKeys(view) };
+  const own = { ...groupOf(about, rows, axis), keys: otherRunKeys(view, UNANSWERED.name) };
   return {
     id: "availability",
     title: "Availability",

@@ -63,9 +63,9 @@ export function otherRuns(
 }
 
 /** The legend of `otherRuns`. */
-export const otherRunKeys = ({ before, seeds }: View): Key[] => [
+export const otherRunKeys = ({ before, seeds }: View, name: string): Key[] => [
   ...(seeds.length > 0
-    ? [{ text: `the worst of ${seeds.length + 1} seeds`, colour: SEEDS, isLine: true }]
+    ? [{ text: `${name} in the worst of ${seeds.length + 1} seeds`, colour: SEEDS, isLine: true }]
     : []),
-  ...(before ? [{ text: "A, before the change", colour: BEFORE, isLine: true }] : []),
+  ...(before ? [{ text: `${name} in A`, colour: BEFORE, isLine: true }] : []),
 ];

@@ -55,7 +55,7 @@ function groupOf(view: View, side: Side, axis: Span): RowGroup {
     about: html`<b>${SIDES[side]},</b> ${isShared ? "all rows on one scale" : "each row up to its own peak"}.`,
     keys: [
       ...(side === "client" ? quantileKeys : []),
-      ...otherRunKeys(view).map((key) => ({ ...key, text: `${compared.name} in ${key.text}` })),
+      ...otherRunKeys(view, compared.name),
       ...(isMeasured ? [MEASURED_KEY] : []),
     ],
     heads: HEADS,

@@ -11,7 +11,7 @@ import { html } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { folded, tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
-import { listText } from "../words.ts";
+import { listText, withNbsp } from "../words.ts";
 import { peakOf, topOf } from "./curves.ts";
 import { area, type Curve, type Key, type Look, line, type Panel, type Row, type Unit } from "./row.ts";
 
@@ -47,7 +47,7 @@ export function measurements({ measured }: View, axis: Span): Panel | undefined 
     id: "measured",
     title: "Measured",
     groups: [{ about: "Each row up to its own peak.", keys: [SIMULATED_KEY, MEASURED_KEY], heads, rows }],
-    notes: html`<p>${measuredSentence(measured)} A difference of +10 % means that 10 % more was measured than simulated.</p>
+    notes: html`<p>${withNbsp(`${measuredSentence(measured)} A difference of +10 % means that 10 % more was measured than simulated.`)}</p>
 ${leftOut.length > 0 && html`<p>Not compared: ${listText(leftOut.map(({ column }) => shorten(column, 40)))}.</p>`}
 ${figures.length > 0 && folded("The largest differences", tableMarkup(measuredTable(measured, TABLE_MAX)))}`,
   };

@@ -60,7 +60,7 @@ function reads(view: View, axis: Span): RowGroup {
   const hasReplicas = hasPackets(result) || replicasOf(result).length > 0;
   return {
     about: `Reads in each ${duration(result.series.partWindowMs)}.`,
-    keys: [...recorded, ...otherRunKeys(view)],
+    keys: [...recorded, ...otherRunKeys(view, "stale")],
     heads: recorded.map(({ name }) => name),
     rows: hasReplicas && row.peak ? [row] : [],
   };
@@ -110,7 +110,7 @@ function lags(view: View, axis: Span): RowGroup {
   });
   return {
     about: html`<b>Lag</b> of the replica that is furthest behind.`,
-    keys: [{ text: `from ${duration(NOTICED_MS)} on`, colour: "var(--late)" }],
+    keys: [{ text: `from ${duration(NOTICED_MS)} on`, colour: "var(--late)" }, ...otherRunKeys(view, "lag")],
     heads: ["longest"],
     rows,
   };

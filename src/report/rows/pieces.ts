@@ -31,7 +31,9 @@ export function piecesOf(
     const colour = shades.findLast(([from]) => value >= from)?.[1];
     if (colour === undefined) continue;
     const heightPx = (scale.bottom - scale.top) * (mark === "cells" ? 1 : value / (scale.max || 1));
-    const top = scale.bottom - Math.max(mark === "area" ? 1 : 0, Math.round(2 * heightPx) / 2);
+    // The smallest area is visible, and a line at 0 lies on the base line below it.
+    const roundedPx = Math.round(2 * heightPx) / 2;
+    const top = scale.bottom - (mark === "line" ? roundedPx - 0.5 : Math.max(1, roundedPx));
     const last = pieces.at(-1);
     if (last?.right === edge(w) && last.top === top && last.colour === colour) last.right = edge(until);
     else pieces.push({ left: edge(w), right: edge(until), top, bottom: scale.bottom, colour });

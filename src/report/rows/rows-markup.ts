@@ -13,10 +13,15 @@ import type { RunStrips } from "../strips/choose.ts";
 import { SPACE_PX, WIDTHS } from "../strips/labels.ts";
 import { shareOf } from "../strips/shapes.ts";
 import { withNbsp } from "../words.ts";
+import { peakOf } from "./curves.ts";
 import { piecesOf, type Scale } from "./pieces.ts";
 import { type Key, type Outage, type Panel, type Peak, type Row, type RowGroup, shareText } from "./row.ts";
 
 const NAME_MAX = 60;
+/** Maximum number of faults with a vertical line. More lines would only be a grey ground. */
+export const FAULTS_MAX = 40;
+/** Maximum number of outages in the text for screen readers. */
+const SPOKEN_MAX = 3;
 /** Space for the label of the peak, the height of curves and of cells, and the font size of labels [px]. */
 const [HEAD_PX, CURVE_PX, CELL_PX, TEXT_PX] = [17, 25, 13, 11.5];
 
@@ -65,20 +70,31 @@ function rowMarkup(row: Row, { heads, mainHead }: RowGroup, run: RunStrips, cloc
     family && "row-first",
     isStrong && "row-strong",
   ];
-  return html`<div class="${looks.filter(Boolean).join(" ")}"><p class="row-name">${family && html`<b>${family}</b> `}<bdi>${shorten(name, NAME_MAX)}</bdi></p><div class="strip-plot" role="img" aria-label="${summaryOf(row, clock)}">${chartOf(row, run)}${labelsOf(row, run.axis)}</div><div class="row-figures">${cells}</div></div>\n`;
+  return html`<div class="${looks.filter(Boolean).join(" ")}"><p class="row-name">${family && html`<b>${family}</b> `}<bdi>${shorten(name, NAME_MAX)}</bdi></p><div class="strip-plot" role="img" aria-label="${summaryOf(row, run.axis, clock)}">${chartOf(row, run)}${labelsOf(row, run.axis)}</div><div class="row-figures">${cells}</div></div>\n`;
 }
 
 const valueText = ({ curve, value }: Peak): string => TEXTS[curve.unit](value, 2);
 
 /** The row in words, for screen readers. */
-function summaryOf({ name, fullName = name, curves, peak, outages = [] }: Row, clock: Clock): string {
-  const course = peak
-    ? `${peak.curve.name} up to ${valueText(peak)} at ${clock.second(peak.fromMs)}`
-    : `${curves[0]?.name}: ${curves[0]?.values.includes(0) ? "none" : "too few samples"}`;
-  const periods = outages.map(
-    ({ text, fromMs, toMs }) => `${text} from ${clock.second(fromMs)} to ${clock.second(toMs)}`,
-  );
-  return `${shorten(fullName, NAME_MAX)}: ${[course, ...periods.slice(0, 3).map((text) => shorten(text, 2 * NAME_MAX))].join("; ")}`;
+function summaryOf(
+  { name, fullName = name, curves, peak, outages = [] }: Row,
+  axis: Span,
+  clock: Clock,
+): string {
+  const peakText = (one: Peak) => `${one.curve.name} up to ${valueText(one)} at ${clock.second(one.fromMs)}`;
+  const texts = [
+    peak
+      ? peakText(peak)
+      : `${curves[0]?.name}: ${curves[0]?.values.includes(0) ? "none" : "too few samples"}`,
+    ...curves.flatMap((curve) => (curve.isTrouble && peakOf([curve], axis)) || []).map(peakText),
+    ...outages
+      .slice(0, SPOKEN_MAX)
+      .map(
+        ({ text, fromMs, toMs }) =>
+          `${shorten(text, NAME_MAX)} from ${clock.second(fromMs)} to ${clock.second(toMs)}`,
+      ),
+  ];
+  return `${shorten(fullName, NAME_MAX)}: ${texts.join("; ")}`;
 }
 
 function chartOf(row: Row, { axis, faults }: RunStrips): Markup {
@@ -100,9 +116,6 @@ function chartOf(row: Row, { axis, faults }: RunStrips): Markup {
     lines: drawn(true),
   });
 }
-
-/** More lines for faults would only be a grey ground. */
-export const FAULTS_MAX = 40;
 
 /** The label of the peak, and the frames of outages. Their places are shares of the axis, so that a zoom only has to widen the drawing. */
 function labelsOf(row: Row, axis: Span): Markup {

@@ -28,7 +28,7 @@ const draw = stretchedChart({
     },
     {
       data: { name: "lines" },
-      mark: { type: "line", order: false, strokeWidth: 1.5 },
+      mark: { type: "line", order: false, strokeWidth: 1 },
       encoding: { x, y, detail: { field: "line" }, stroke: { field: "colour", scale: null } },
     },
     {
