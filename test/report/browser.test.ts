@@ -168,10 +168,11 @@ describe("the report in a real Chromium", () => {
 
   test("a tap on a phone's row shows its values until the next tap elsewhere", async () => {
     const { page, wrongs } = await open(390, true);
-    for (const name of ["grab", "reads of replicas"]) {
-      await rowOf(page, name).tap();
+    // Far from each other: two taps at one place are a double click.
+    for (const [name, x] of Object.entries({ grab: 60, "reads of replicas": 300 })) {
+      await rowOf(page, name).tap({ position: { x, y: 30 } });
       expect(await page.locator(".tip > b").textContent()).toBe(name);
-      expect(await page.locator(".tip").isVisible()).toBe(true);
+      expect(await page.locator(".tip").isVisible(), name).toBe(true);
     }
     await page.locator("#old-data h2").tap();
     expect(await page.locator(".tip").isVisible()).toBe(false);

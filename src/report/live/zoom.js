@@ -94,6 +94,14 @@ function zoomedAxis() {
   return drawn("svg", { class: "zoomed strip-labels", width: "100%", height }, ...marks);
 }
 
+/** The rest of a label at the edge of a row would read as another number. */
+function hideCutLabels() {
+  const { left, right } = axisPlot.getBoundingClientRect();
+  const labels = [...allRows.querySelectorAll(".row-labels :is(.peak, .loss)")];
+  for (const [label, box] of labels.map((one) => [one, one.getBoundingClientRect()]))
+    label.setAttribute("visibility", box.left < left - 2 || box.right > right + 2 ? "hidden" : "visible");
+}
+
 /** Shows a period in all rows; without arguments, the whole run. */
 export function zoom(fromMs = data.axis.fromMs, toMs = data.axis.toMs) {
   const { axis } = data;
@@ -106,6 +114,7 @@ export function zoom(fromMs = data.axis.fromMs, toMs = data.axis.toMs) {
   allRows.style.setProperty("--axis-left", shareAt(axis.fromMs));
   allRows.style.setProperty("--axis-width", shareAt(axis.toMs) - shareAt(axis.fromMs));
   document.getElementById("reset").hidden = !isZoomed;
+  hideCutLabels();
   if (!isZoomed) return;
   axisPlot.prepend(zoomedAxis());
   for (const row of rows) row.plot.prepend(rowChart(row));
