@@ -8,6 +8,7 @@ import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { renderReport } from "../../src/report/report.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { encodeResult } from "../../src/result/encode.ts";
+import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioHash } from "../../src/scenario/canonical.ts";
 import { scenarioOf as loaded } from "../laws/small-night.ts";
@@ -234,6 +235,7 @@ const totalsIn = (page: Page): Promise<[path: string, value: string][]> =>
     "[...document.querySelectorAll(`#engineers :is([data-figure^='totals.'], [data-figure^='latencyMs.'])`)].map((of) => [of.dataset.figure, of.value])",
   );
 
-function at(result: unknown, path: string): string {
-  return String(path.split(".").reduce((value, key) => Object(value)[key], result));
+/** A figure as `result.json` has it. */
+function at(result: Result, path: string): string {
+  return String(path.split(".").reduce((value, key) => Object(value)[key], JSON.parse(encodeResult(result))));
 }
