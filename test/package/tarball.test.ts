@@ -211,7 +211,7 @@ test("the workflow that init writes judges the budgets, in a repository that dep
   expect(stderr.match(/^::error .*?::/gm)).toEqual([
     "::error file=it's a desk.yaml,line=9,col=5,title=fail%3A fails (desk)::",
   ]);
-  expect(readFileSync(summary, "utf8")).toContain("# hongbao check");
+  expect(readFileSync(summary, "utf8")).toContain("## ✗ ");
   expect(readdirSync(join(repository, "hongbao-check")).sort()).toEqual(["index.html", "junit.xml"]);
 });
 
