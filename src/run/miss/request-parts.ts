@@ -57,8 +57,8 @@ const calledIn = ({ kind: { family }, name }: Pick<PartLoad, "kind" | "name">): 
   ["services", "partners", "calls"].includes(family) ? name.split(" > ") : [];
 
 /**
- * The parts on the way of a budget's requests that were saturated in half of a period; without any, the busiest part, if many requests waited
- * for it. Parts that wait for no other part come first.
+ * The parts on the way of a budget's requests that were saturated in half of a period; for a latency without any, the busiest part, if it was
+ * crowded. Parts that wait for no other part come first.
  *
  * @param regions the regions of the users; the access servers and carriers of other regions do not serve them
  */
@@ -85,7 +85,8 @@ export function fullPartsIn(
     const isFull = 2 * sum(windows, ({ at, weight }) => (wasSaturated(load, at) ? weight : 0)) >= 1;
     return { load, region, isFull, busy: meanIn(windows, load.full), refused: meanIn(windows, load.lost) };
   });
-  const busiest = greatest(loads, ({ busy }) => busy);
+  // A part that is only busy makes requests wait, but loses none.
+  const busiest = isOfLatency(budget) ? greatest(loads, ({ busy }) => busy) : undefined;
   const isNamed = loads.some(({ isFull }) => isFull)
     ? (one: (typeof loads)[number]) => one.isFull
     : (one: (typeof loads)[number]) => one.load.kind === busiest?.load.kind && one.busy >= CROWDED;
