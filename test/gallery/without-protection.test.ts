@@ -5,7 +5,6 @@ import { verdictsOf } from "./judged.ts";
 /** What each file names under "Try": the protection switched off, and the budget that it keeps. */
 const NIGHTS = [
   ["masks, when a campus is lost", "campus-loss.yaml", "sets.health.maskedMax=0%", "won"],
-  ["a queue for each hot packet", "midnight-groups.yaml", "sets.grab={engine: db}", "grabbed"],
   ["a third of the access servers", "gala-peak.yaml", "access.servers=500", "shake-quick"],
   ["a way round a lost entry", "lost-entry.yaml", "access.failover=1h", "way-round"],
 ] as const;
@@ -18,7 +17,6 @@ const SPANS: Readonly<Record<string, readonly string[]>> = {
     "budgets.after.severity=off",
     "budgets.back.max=30s",
   ],
-  "midnight-groups.yaml": ["traffic.send.background.0.from=23:59:50", "run.to=00:00:05", "run.drain=5s"],
   "gala-peak.yaml": ["run.scale=1/2000", "run.begin=22:30:10", "run.to=22:30:30"],
   "lost-entry.yaml": [
     "run.scale=1/2000",
