@@ -212,7 +212,7 @@ describe("the night, which extends another file", () => {
       add("Set"),
       enter("sets/set-07", "Logic servers of each set", "60"),
       enter("access/sz", "Access servers in all regions", "800"),
-      enter("lines/sz-sh-backup", "Bandwidth", "900"),
+      enter("lines/sz-sh-backup", "Bandwidth", "900Mbps"),
       enter("carriers/sh/mobile", "Bandwidth to users", "20"),
     );
     expect(scenario).toMatchObject({
