@@ -15,7 +15,7 @@ import { withGoals } from "./goals.ts";
 import { busiestMs, Peaks, tooEarlyText } from "./peaks.ts";
 import type { Runs } from "./runs.ts";
 import { JUDGED_MS, timingOf } from "./timing.ts";
-import { coreWithoutGoal, counterOf, goalsOf, isTimed } from "./window-goals.ts";
+import { coreWithoutGoal, counterOf, earlyCounterId, goalsOf, isTimed } from "./window-goals.ts";
 
 /** The times for which goals are judged, from `within` on. A run that leaves a goal open is repeated with the next [ms]. */
 const LENGTHS_MS = [120_000, 480_000, 1_920_000] as const;
@@ -44,6 +44,8 @@ export interface LastingExperiment extends FailureExperiment {
   readonly goals: readonly LastingGoal[];
   /** The period in which goals count. */
   readonly judged: Span;
+  /** The period before it, from the failure on, as far as the file's run covers it. */
+  readonly early: Span | undefined;
   /** The same experiment with the next length; undefined if it would be too long. */
   longer(): LastingExperiment | undefined;
 }
@@ -106,6 +108,8 @@ export class LastingPlanner {
     const forMs = withinMs + (LENGTHS_MS[look] ?? 0);
     const judged = { fromMs: atMs + withinMs, toMs: atMs + forMs };
     const peak = { fromMs: judged.fromMs, toMs: judged.fromMs + JUDGED_MS };
+    // A failure may begin before the file's run, but the period of a budget may not.
+    const early = overlap({ fromMs: atMs, toMs: judged.fromMs }, { ...judged, fromMs: scenario.run.begin });
     const goals = this.goals.flatMap(({ goal, addedFor }): LastingGoal[] => {
       if (!isTimed(goal)) return [{ goal, addedFor, figureId: `lasting:${goal.id}`, isOfPeak: false }];
       return [judged, peak].flatMap((window) => {
@@ -124,6 +128,9 @@ export class LastingPlanner {
     const budgets = [
       ...goals.map(({ goal, figureId }) => ({ ...withTrend(goal), id: figureId })),
       ...reportedSteps(scenario).map(({ name }) => counterOf("any", name, judged)),
+      ...reportedSteps(scenario).flatMap(({ name }) =>
+        early ? { ...counterOf("any", name, early), id: earlyCounterId(name) } : [],
+      ),
     ];
     const experiment = experimentOf(
       runs,
@@ -137,6 +144,7 @@ export class LastingPlanner {
       ...experiment,
       goals,
       judged,
+      early,
       longer: () => (isLongest ? undefined : this.experiment(failure, seed, atMs, withinMs, look + 1)),
     };
   }

@@ -20,6 +20,9 @@ export function outcomesIn({ replication }: FinishedRun, counter: string, span: 
 
 export const lostShare = ({ all, lost }: Outcomes): number => (all === 0 ? 0 : lost / all);
 
+export const lostShareOfAll = (steps: readonly Outcomes[]): number =>
+  lostShare({ all: sum(steps, ({ all }) => all), lost: sum(steps, ({ lost }) => lost) });
+
 /** Fewer simulated requests than this are chance, unless they are at least half of all. */
 export const REQUESTS_MIN = 3;
 /** Closed clients may send this many fewer requests by chance, or this share. */

@@ -1,5 +1,5 @@
 /** Whether a system goes on while a part stays broken. The gate, the survey, limits and orders all ask here. */
-import { greatest, max, mean, sum } from "d3-array";
+import { greatest, max, mean } from "d3-array";
 import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { GOAL_STATES, NOTABLE_LOSS } from "../result/ask/failures.ts";
 import type { Figure } from "../result/figures/figure.ts";
@@ -15,11 +15,11 @@ import { reportedSteps } from "../scenario/steps.ts";
 import { setWithGoals } from "./failure.ts";
 import type { GoalsState } from "./judge.ts";
 import { isByTrend, type LastingExperiment, type LastingGoal, type LastingPlan } from "./lasting.ts";
-import { beyondChance, inBooks, lostRecords, lostShare, moreLost, outcomesIn } from "./losses.ts";
+import { beyondChance, inBooks, lostRecords, lostShareOfAll, moreLost, outcomesIn } from "./losses.ts";
 import { overloadAfter } from "./lost-servers.ts";
 import { completeRun, type FinishedRun, flagsOf, type PlannedRun, type Runs } from "./runs.ts";
 import { FAILURE_MS } from "./timing.ts";
-import { counterId } from "./window-goals.ts";
+import { counterId, earlyCounterId } from "./window-goals.ts";
 
 /**
  * What earns a longer run. `screen`: a doubt, until the file's traffic ends; it serves searches. `survey`: any doubt, and any wait that may grow.
@@ -41,6 +41,8 @@ export interface Survival {
   readonly loss: number;
   readonly answered: number;
   readonly lostRecords: number;
+  /** The lost share of all requests from the failure until `within`. */
+  readonly lostAtFirst: number;
   /** Queues without a goal that fall behind. */
   readonly lagging: readonly string[];
   readonly experiment: LastingExperiment;
@@ -125,7 +127,7 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
 
 const notRun = (runs: Runs, experiment: LastingExperiment, why: string): Survival => ({
   ...{ state: "untested", why, isMissing: true, goals: [], judged: [], lagging: [] },
-  ...{ loss: 0, answered: 0, lostRecords: 0, experiment },
+  ...{ loss: 0, answered: 0, lostRecords: 0, lostAtFirst: 0, experiment },
   flags: () => plannedFlags(runs, experiment),
 });
 
@@ -155,11 +157,14 @@ function survivalOf(
   run: FinishedRun,
   usual: FinishedRun | undefined,
 ): Survival {
-  const { broken, judged, timing } = experiment;
+  const { broken, judged, early, timing } = experiment;
   const counts = reportedSteps(broken.scenario).map(({ name }) => {
     const [now, before] = [run, usual].map((one) => one && outcomesIn(one, counterId("any", name), judged));
     return { now: now ?? { all: 0, lost: 0 }, before: before ?? { all: 0, lost: 0 } };
   });
+  const atFirst = reportedSteps(broken.scenario).flatMap(({ name }) =>
+    early ? outcomesIn(run, earlyCounterId(name), early) : [],
+  );
   const lost = usual
     ? beyondChance(lostMessages(experiment, run.result), lostMessages(experiment, usual.result), broken.k)
     : 0;
@@ -184,8 +189,8 @@ function survivalOf(
     ...{ goals, experiment, isMissing: false, lostRecords: lost },
     judged: readings.flatMap(({ goal, value }) => (value === null ? [] : goal.id)),
     loss: max(counts, ({ now, before }) => moreLost(now, before)) ?? 0,
-    answered:
-      1 - lostShare({ all: sum(counts, ({ now }) => now.all), lost: sum(counts, ({ now }) => now.lost) }),
+    answered: 1 - lostShareOfAll(counts.map(({ now }) => now)),
+    lostAtFirst: lostShareOfAll(atFirst),
     lagging: laggingQueues(run.result).filter((queue) => !watched.includes(queue)),
     flags: () => flagsWith(runs, experiment, decidingGoals(readings)),
   };

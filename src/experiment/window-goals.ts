@@ -47,6 +47,9 @@ export function coreWithoutGoal(scenario: Scenario): string[] {
 /** The budget that counts a step's answers second by second. */
 export const counterId = (answers: "any" | "full", step: string): string => `${answers}:${step}`;
 
+/** The budget that counts a step's answers from a failure until its goals are judged. */
+export const earlyCounterId = (step: string): string => `early:${step}`;
+
 /** A budget that only counts the answers of a step in a period. */
 export const counterOf = (answers: "any" | "full", step: Step, { fromMs, toMs }: Span): Budget => ({
   id: counterId(answers, step),
