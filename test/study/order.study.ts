@@ -30,11 +30,18 @@ test.each([
       "run.seed=other",
     );
 
-    const minimum = choiceFor(order, "minimum");
+    // Today's system may be the minimum.
+    const isBought = choiceFor(order, "minimum") !== order.choices[0];
+    const smallest = choiceFor(order, isBought ? "minimum" : "reserve");
     const fewer = (servers: string) =>
       String(Number(servers) - Math.max(1, Math.round(Number(servers) / 10)));
-    const smaller = minimum?.sets.map((set) => set.replace(/(?<=[= ])\d+/g, fewer)) ?? [];
-    await expectCheck(smaller.join(" "), false, cellOf(minimum, "planned")?.command, ...smaller);
+    const smaller = smallest?.sets.map((set) => set.replace(/(?<=[= ])\d+/g, fewer)) ?? [];
+    await expectCheck(
+      smaller.join(" "),
+      false,
+      cellOf(smallest, isBought ? "planned" : "moreWork")?.command,
+      ...smaller,
+    );
 
     for (const choice of order.choices)
       await Promise.all(

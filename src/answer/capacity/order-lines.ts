@@ -7,6 +7,7 @@ import {
   choiceColumns,
   itemsTable,
   letterOf,
+  markOf,
   PURPOSE_NAMES,
   purposeOf,
   recommendedOf,
@@ -79,7 +80,8 @@ function choicesTable(order: Order): ReportTable {
     columns: [
       "",
       ...choices.map(
-        (choice) => `${letterOf(order, choice)}${choice === recommendedOf(order) ? ", recommended" : ""}`,
+        (choice) =>
+          `${letterOf(order, choice)}${choice === recommendedOf(order) ? `, ${markOf(order).text.toLowerCase()}` : ""}`,
       ),
     ],
     rows: [["", ...names], ...rows],

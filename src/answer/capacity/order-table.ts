@@ -5,6 +5,8 @@ import {
   type Choice,
   cellOf,
   costOf,
+  judgedLoss,
+  missesGate,
   type Order,
   type OrderCell,
   type OrderItem,
@@ -39,10 +41,11 @@ export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
   minimum: "Minimum",
   reserve: "With reserve",
   survives: "Survives a failure",
+  fullAnswers: "Full answers",
 };
 
 export const letterOf = ({ choices }: Order, choice: Choice): string =>
-  "ABCD".charAt(choices.indexOf(choice));
+  "ABCDE".charAt(choices.indexOf(choice));
 
 /** Of merged choices, doing nothing gives the name, or else the reserve. */
 export const purposeOf = ({ purposes }: Choice): Purpose =>
@@ -54,6 +57,10 @@ export const choiceName = (order: Order, choice: Choice): string =>
 
 export const recommendedOf = ({ choices, recommended }: Order): Choice | undefined =>
   choices[recommended ?? -1];
+
+/** The mark of the choice that an answer is about. */
+export const markOf = (order: Order): { text: string; tone: Tone } =>
+  missesGate(order) ? { text: "Gate not passed", tone: "bad" } : { text: "Recommended", tone: "good" };
 
 /** "20 % more work" */
 export function caseName({ reserve, assumption }: Order, kind: OrderCell["case"]): string {
@@ -100,7 +107,7 @@ export function choiceColumns(order: Order): ChoiceColumn[] {
         ];
   const failure =
     failures.count > 1 ? `the worst of ${failures.count}` : cellOf(choices[0], "failure")?.failure?.label;
-  const isDegraded = choices.some(({ cells }) => cells.some(({ degraded = 0 }) => degraded >= SHARE_MIN));
+  const hasDegraded = choices.some(({ cells }) => cells.some(({ degraded = 0 }) => degraded >= SHARE_MIN));
   return [
     ...sizeColumns(order),
     ...costs,
@@ -108,13 +115,16 @@ export function choiceColumns(order: Order): ChoiceColumn[] {
       head: { text: "Busy at peak", below: [] },
       entryOf: ({ busy }) => ({ text: busy >= 1 ? "full" : percentText(busy, 2), below: [], busy }),
     },
-    ...CASES.filter((kind) => cellOf(choices[0], kind)).map(
-      (kind): ChoiceColumn => ({
+    ...CASES.filter((kind) => cellOf(choices[0], kind)).map((kind): ChoiceColumn => {
+      const shares: Share[] = ["lost"];
+      if (choices.every((choice) => cellOf(choice, kind)?.failure?.lost)) shares.push("lost at first");
+      if (hasDegraded) shares.push("degraded");
+      return {
         head: { text: caseName(order, kind), below: kind === "failure" && failure ? [failure] : [] },
-        shares: isDegraded ? ["lost", "degraded"] : ["lost"],
-        entryOf: (choice) => cellEntry(cellOf(choice, kind) as OrderCell, isDegraded),
-      }),
-    ),
+        shares,
+        entryOf: (choice) => cellEntry(cellOf(choice, kind) as OrderCell, shares),
+      };
+    }),
   ];
 }
 
@@ -134,8 +144,16 @@ function sizeColumns({ choices }: Order): ChoiceColumn[] {
       return { text: signedText(added), below: [amountText(added + sum(sizes, (size) => size.total))] };
     },
   });
-  if (all.length <= SIZE_COLUMNS_MAX && all.every(({ texts }) => texts === undefined))
-    return all.map((size) => total(size.what, [size]));
+  const grown = (size: OrderItem): ChoiceColumn => ({
+    head: { text: capitalised(size.what), below: ["then"] },
+    isAmount: true,
+    entryOf: (choice) => ({
+      text: `+${percentText(addedBy(choice, size) / size.from, 2)}`,
+      below: [choice.items.find(({ key }) => key === size.key)?.texts?.[1] ?? size.texts?.[0] ?? ""],
+    }),
+  });
+  if (all.length <= SIZE_COLUMNS_MAX)
+    return all.map((size) => (size.texts ? grown(size) : total(size.what, [size])));
   const servers = all.filter(({ key }) => /^(?:access|services\..+)\.servers$/.test(key));
   const others = all.filter((size) => !servers.includes(size));
   const counted: ChoiceColumn = {
@@ -174,17 +192,24 @@ export const goalIds = (goals: readonly string[]): string =>
     2,
   );
 
-const cellEntry = ({ verdict, goals, lost, degraded = 0 }: OrderCell, isDegraded: boolean): Entry => ({
-  ...VERDICTS[verdict],
-  ...(lost < SHARE_MIN && goals.length > 0 && { goals: goalIds(goals) }),
-  below: (isDegraded ? [lost, degraded] : [lost]).map(shareText),
+const SHARES = {
+  lost: judgedLoss,
+  "lost at first": ({ failure }: OrderCell) => failure?.lost?.atFirst ?? 0,
+  degraded: ({ degraded = 0 }: OrderCell) => degraded,
+};
+type Share = keyof typeof SHARES;
+
+const cellEntry = (cell: OrderCell, shares: readonly Share[]): Entry => ({
+  ...VERDICTS[cell.verdict],
+  ...(judgedLoss(cell) < SHARE_MIN && cell.goals.length > 0 && { goals: goalIds(cell.goals) }),
+  below: shares.map((name) => shareText(SHARES[name](cell))),
 });
 
 /** What a choice buys, by part and region. With prices, the last row is the total. */
 export function itemsTable({ bill }: Order, choice: Choice): ReportTable {
   const rows = choice.items.map(({ what, region, from, to, texts, cost }) => [
     `${capitalised(what)}${region === undefined ? "" : ` in ${region}`}`,
-    (texts ?? [from, to].map(amountText)).join("\u00a0→\u00a0"),
+    texts?.join("\u00a0→ ") ?? [from, to].map(amountText).join("\u00a0→\u00a0"),
     texts ? `+${percentText(to / from - 1, 2)}` : signedText(to - from),
     ...(bill
       ? [

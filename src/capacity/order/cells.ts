@@ -100,7 +100,13 @@ export class Cells {
           : [],
       ),
     ];
-    return { open, command: this.checkCommand(sizes, this.taskOf(sizes), []) };
+    const inCase = this.failuresWith(sizes).flatMap(({ isRequired, rows }) =>
+      isRequired ? rows.map(({ failure }) => failure.id) : [],
+    );
+    const others = gate.rows.flatMap(({ entry: { failure }, seen }) =>
+      seen.length === 0 || inCase.includes(failure.id) ? [] : failure.id,
+    );
+    return { open, others, command: this.checkCommand(sizes, this.taskOf(sizes), []) };
   }
 
   /** Of several failures, the worst decides, and the parts of all count. @throws TooCoarse */
@@ -160,7 +166,9 @@ export class Cells {
     const all: Outcome[] = [];
     for (const one of failures) {
       const found = await (proof === "guess" ? judge.screen(one) : judge.confirm(one));
-      const { broken, timing, judged } = found.survival.experiment;
+      const { experiment, isMissing, answered, lostAtFirst } = found.survival;
+      const { broken, timing, judged } = experiment;
+      const lost = { atFirst: roundFigure(lostAtFirst, "share"), judged: roundFigure(1 - answered, "share") };
       const result = await this.trials.resultOf(broken);
       const runs = await this.trials.runAll([broken]);
       const isHidden = isPromising(found) && hasHiddenOverload(broken.scenario, result);
@@ -176,7 +184,13 @@ export class Cells {
         ...(found.goals.length === 0 && found.why !== undefined && { why: found.why }),
         seeds: found.seeds,
         ...sharesOf(broken.scenario, runs),
-        failure: { id: one.id, label: labelOf(one), atMs: timing.atMs, judgedFromMs: judged.fromMs },
+        failure: {
+          id: one.id,
+          label: labelOf(one),
+          atMs: timing.atMs,
+          judgedFromMs: judged.fromMs,
+          ...(!isMissing && { lost }),
+        },
         command: this.checkCommand(
           sizes,
           this.taskOf(sizes),
@@ -240,7 +254,7 @@ function sharesOf({ ladder }: Scenario, runs: Judgement["runs"]): Pick<OrderCell
   const hasLadder = ladder.rungs.length + (ladder.access?.rungs.length ?? 0) > 0;
   return {
     lost: roundFigure(1 - answeredIn(runs), "share"),
-    ...(hasLadder && { degraded: roundFigure(degraded, "share") }),
+    ...((hasLadder || degraded > 0) && { degraded: roundFigure(degraded, "share") }),
   };
 }
 
@@ -264,5 +278,7 @@ function partsIn(result: Result, sinceMs: number): Pick<Reading, "rooms" | "bott
 }
 
 /** The catalogue's label of a server has the number of servers, which differs from row to row. */
-const labelOf = ({ label, failure: { group, part, modeLabel } }: FailureCase): string =>
-  group === "server" ? `A server of ${part}: ${modeLabel}` : label;
+export const labelOf = ({ label, failure: { group, part, modeLabel }, rows }: FailureCase): string =>
+  group === "server"
+    ? `A server of ${part}: ${modeLabel}${rows.length > 1 ? ", or a like part" : ""}`
+    : label;

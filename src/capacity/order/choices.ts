@@ -1,14 +1,19 @@
 import { greatest } from "d3-array";
+import { regionName } from "../../answer/first/words.ts";
 import type { Demand } from "../../result/capacity/demand.ts";
-import type { Choice, Purpose } from "../../result/capacity/order.ts";
+import type { Choice, Order, Purpose } from "../../result/capacity/order.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import { conditionsOf } from "../../result/parts/needs.ts";
 import { wholeIn } from "../../result/parts/whole.ts";
+import { scenarioList } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
 import { roundFigure } from "../../result/round-figure.ts";
 import { connectionsAssumed } from "../connections-assumed.ts";
 import { caveatAt } from "../findings.ts";
+import { partName } from "../parts-full.ts";
 import type { Case, Outcome } from "./cells.ts";
-import { areEqual, type Layout, TODAY } from "./layout.ts";
+import { takenRungs } from "./full-answers.ts";
+import { areEqual, covers, type Layout, TODAY } from "./layout.ts";
 import type { Purchase, Purchases } from "./purchases.ts";
 import type { Size } from "./sizes.ts";
 
@@ -47,6 +52,29 @@ export async function rowsOf(
   return rows;
 }
 
+/** Adds a purchase that was found as planned, before the first row that has at least its sizes. */
+export async function addRow(
+  purchases: Purchases,
+  rows: Row[],
+  { purpose, layout, outcome }: Purchase,
+  harder: readonly Case[],
+): Promise<void> {
+  const same = rows.find((row) => areEqual(row.layout, layout));
+  if (same) {
+    same.purposes.push(purpose);
+    same.outcomes[0] = outcome;
+    return;
+  }
+  const smaller = rows.findLast((row) => covers(layout, row.layout));
+  const outcomes = [outcome];
+  for (const column of harder) {
+    const hasPassed = smaller?.outcomes[outcomes.length]?.cell.verdict === "met";
+    outcomes.push(await purchases.outcome(layout, column, hasPassed ? "clear" : "check"));
+  }
+  const larger = rows.findIndex((row) => covers(row.layout, layout));
+  rows.splice(larger < 0 ? rows.length : larger, 0, { layout, purposes: [purpose], outcomes });
+}
+
 /** Adds the case with less work, from the first row to the first that is enough for it. */
 export async function addLessWork(purchases: Purchases, rows: readonly Row[], less: Case): Promise<void> {
   for (const { layout, outcomes } of rows) {
@@ -76,9 +104,9 @@ export function choiceOf(
   );
   const busiest = greatest(parts, busyOf);
   const busy = busiest ? busyOf(busiest) : 0;
-  // Scaling rules and ladders keep a part less busy than its traffic would make it.
-  const isRegulated =
-    bought.some(({ scales }) => scales !== undefined) || (planned.cell.degraded ?? 0) > DEGRADED_MIN;
+  // A scaling rule keeps a part equally busy, whatever its maximum is.
+  const isRegulated = bought.some(({ scales }) => scales !== undefined);
+  const rungs = takenRungs(scenario, planned.result).map(({ name }) => name);
   const [assumes, caveat] = [
     connectionsAssumed(scenario),
     planned.isEnough ? caveatAt(scenario, planned.result, planned.runs) : undefined,
@@ -92,6 +120,8 @@ export function choiceOf(
       demand && busy > 0 && busy < 1 && !isRegulated
         ? roundFigure(demand.simulated.peakPerSecond / busy, "rate")
         : null,
+    next: bought.length > 0 ? nextBottleneck(planned, bought) : null,
+    ...(rungs.length > 0 && { rungs }),
     cells: outcomes.map(({ cell }) => cell),
     needs: conditionsOf(planned.result.needs ?? []),
     ...(assumes !== undefined && { assumes }),
@@ -99,5 +129,22 @@ export function choiceOf(
   };
 }
 
-/** Fewer degraded answers save no work worth mentioning. */
-const DEGRADED_MIN = 0.05;
+/** A part that is less busy is too far from its limit for an estimate. */
+const NEXT_MIN = 0.02;
+
+/** The busiest part that none of these sizes relieves. */
+export function nextBottleneck(planned: Outcome, grown: readonly Size[]): Order["next"] {
+  const next = calmParts(planned).find(({ load }) => !grown.some((size) => size.relieves(load)));
+  return next && next.full.value >= NEXT_MIN
+    ? { part: placedName(planned.result, next), busy: roundFigure(next.full.value, "share") }
+    : null;
+}
+
+/** "service web in Europe", because the order may enlarge the same part in another region. */
+function placedName(result: Result, room: Headroom): string {
+  const { kind, part } = room.load;
+  const [campus = "", region = ""] = part.split(/[:/]/);
+  const place = { services: regionName(result, region), clusters: campus }[kind.family];
+  const name = partName(result, room);
+  return place && scenarioList(result, "regions").length > 1 ? `${name} in ${place}` : name;
+}

@@ -1,11 +1,8 @@
 import { sort } from "d3-array";
-import { regionName } from "../../answer/first/words.ts";
 import type { Trials } from "../../ask/trials.ts";
 import type { Window } from "../../execute/task.ts";
-import { type Order, PURCHASE_FACTOR_MAX } from "../../result/capacity/order.ts";
-import type { Headroom } from "../../result/parts/headroom.ts";
-import { scenarioList } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
+import { isDegraded, NEXT_COMMANDS, type Order, PURCHASE_FACTOR_MAX } from "../../result/capacity/order.ts";
+import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { roundFigure } from "../../result/round-figure.ts";
 import { billOf } from "../../scenario/bill.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
@@ -16,9 +13,9 @@ import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
 import { faultlessOverrides } from "../trying.ts";
-import { Cells, FAILURE, type Outcome, PLANNED } from "./cells.ts";
-import { addLessWork, calmParts, choiceOf, type Row, rowsOf } from "./choices.ts";
-import { countIn, type Layout, Layouts, TODAY } from "./layout.ts";
+import { Cells, FAILURE, labelOf, type Outcome, PLANNED } from "./cells.ts";
+import { addLessWork, addRow, calmParts, choiceOf, nextBottleneck, type Row, rowsOf } from "./choices.ts";
+import { areEqual, countIn, type Layout, Layouts, TODAY } from "./layout.ts";
 import { marginsOf } from "./more-work.ts";
 import { type Purchase, Purchases } from "./purchases.ts";
 import { type Size, sizesOf } from "./sizes.ts";
@@ -60,11 +57,19 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
   }
 
   const rows = await rowsOf(purchases, found(), [PLANNED, ...harder]);
-  if (less && minimum.outcome.isEnough) await addLessWork(purchases, rows, less);
   const recommended = await recommendedOf(
     purchases,
     rows.filter(({ purposes }) => isRequired || purposes[0] !== "survives"),
   );
+  const [asPlanned] = recommended?.outcomes ?? [];
+  if (recommended && isDegraded(asPlanned?.cell)) {
+    const purchase = await purchases.findFullAnswers(recommended.layout, ceiling);
+    tried.push(purchase);
+    if (purchase.outcome.isEnough) await addRow(purchases, rows, purchase, harder);
+  }
+  // Less work cannot make the minimum smaller than no purchase.
+  if (less && minimum.outcome.isEnough && !areEqual(minimum.layout, TODAY))
+    await addLessWork(purchases, rows, less);
   const gate = recommended && (await cells.gate(layouts.overridesOf(recommended.layout)));
   const bought =
     [recommended, rows.at(-1)]
@@ -87,6 +92,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     failures: {
       count: failures.length,
       isRequired,
+      tested: failures.map(labelOf),
       untested: cells.untested.map(({ label }) => label),
       unjudged: [...new Set((rows.at(-1)?.outcomes ?? []).flatMap(({ unjudged }) => unjudged))],
     },
@@ -96,7 +102,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     unmet: tried
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
-    next: recommended ? nextBottleneck(layouts, recommended) : null,
+    next: recommended && asPlanned ? nextBottleneck(asPlanned, grownIn(layouts, recommended.layout)) : null,
     ...(withoutFaults && { withoutFaults }),
     runs: trials.runs - runsBefore,
   };
@@ -160,36 +166,12 @@ function unmetOf(
   recommended: Layout,
 ): Order["unmet"][number] {
   const [full] = outcome.bottlenecks(1);
+  const [verb, ...words] = NEXT_COMMANDS[purpose];
   return {
     purpose,
     cell: outcome.cell,
     // After a failure, parts are also full because they wait for the failed one.
-    full: full && purpose !== "survives" ? partName(outcome.result, full) : null,
-    command: cells.command(
-      "ask",
-      [purpose === "survives" ? "failures" : "cure"],
-      [...layouts.overridesOf(recommended), ...column.sets],
-    ),
+    full: full && purpose !== "survives" && hasNoHeadroom(full) ? partName(outcome.result, full) : null,
+    command: cells.command(verb, words, [...layouts.overridesOf(recommended), ...column.sets]),
   };
-}
-
-/** A part that is less busy is too far from its limit for an estimate. */
-const NEXT_MIN = 0.02;
-
-function nextBottleneck(layouts: Layouts, { layout, outcomes }: Row): Order["next"] {
-  const [planned] = outcomes as [Outcome];
-  const grown = grownIn(layouts, layout);
-  const next = calmParts(planned).find(({ load }) => !grown.some((size) => size.relieves(load)));
-  return next && next.full.value >= NEXT_MIN
-    ? { part: placedName(planned.result, next), busy: roundFigure(next.full.value, "share") }
-    : null;
-}
-
-/** "service web in Europe", because the order may enlarge the same part in another region. */
-function placedName(result: Result, room: Headroom): string {
-  const { kind, part } = room.load;
-  const [campus = "", region = ""] = part.split(/[:/]/);
-  const place = { services: regionName(result, region), clusters: campus }[kind.family];
-  const name = partName(result, room);
-  return place && scenarioList(result, "regions").length > 1 ? `${name} in ${place}` : name;
 }

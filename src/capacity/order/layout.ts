@@ -25,6 +25,10 @@ export const withCounts = (layout: Layout, sizes: readonly Size[], countOf: (siz
 export const areEqual = (a: Layout, b: Layout): boolean =>
   [...a.keys(), ...b.keys()].every((size) => countIn(a, size) === countIn(b, size));
 
+/** Whether a layout has at least each size of another. */
+export const covers = (large: Layout, small: Layout): boolean =>
+  [...large.keys(), ...small.keys()].every((size) => countIn(large, size) >= countIn(small, size));
+
 /** Turns layouts into overrides of a scenario, and into the lines of an order. */
 export class Layouts {
   readonly sizes: readonly Size[];

@@ -1,8 +1,10 @@
+import { min } from "d3-array";
 import type { Purpose } from "../../result/capacity/order.ts";
 import { InputError } from "../../scenario/input-error.ts";
-import type { Case, Cells, Outcome } from "./cells.ts";
+import { type Case, type Cells, type Outcome, PLANNED } from "./cells.ts";
+import { takenRungs, withFullAnswers } from "./full-answers.ts";
 import { countIn, type Layout, type Layouts, withCounts } from "./layout.ts";
-import { PRECISION, smallest } from "./smallest.ts";
+import { PRECISION, type SizeSearch, smallest } from "./smallest.ts";
 import type { Proof } from "./verdict.ts";
 
 /** The smallest layout for a case, or else the largest that was tried. */
@@ -15,6 +17,8 @@ export interface Purchase {
 
 /** The share by which a size grows at least, if the first seed misses a goal. */
 const FIRST_STEP = 0.06;
+/** The first step if it degrades answers. The utilisation then hides the work that rungs save. */
+const DEGRADED_STEP = 0.25;
 
 /** Finds purchases, and judges them in other cases. */
 export class Purchases {
@@ -34,16 +38,41 @@ export class Purchases {
     return withCounts(layout, this.layouts.sizes, (size) => factor * countIn(layout, size));
   }
 
-  /** Searches with one seed, and goes on from there until a check passes. */
-  async find(purpose: Purchase["purpose"], column: Case, least: Layout, ceiling: Layout): Promise<Purchase> {
-    const search = async (floor: Layout, proof: Proof, step: number): Promise<Purchase> => {
-      const read = (layout: Layout) => this.outcome(layout, column, proof);
-      const isValid = (layout: Layout) => this.isValid(layout);
-      const layout = await smallest({ sizes: this.layouts.sizes, floor, ceiling, step, read, isValid });
-      return { purpose, column, layout, outcome: await read(layout) };
+  /** The smallest purchase that meets all goals in a case. */
+  async find(purpose: Purchase["purpose"], column: Case, floor: Layout, ceiling: Layout): Promise<Purchase> {
+    const judge = (layout: Layout, proof: Proof) => this.outcome(layout, column, proof);
+    return { purpose, column, ...(await this.search(judge, { floor, ceiling, step: FIRST_STEP })) };
+  }
+
+  /** The smallest purchase that meets all goals as planned, without degraded answers. */
+  async findFullAnswers(floor: Layout, ceiling: Layout): Promise<Purchase> {
+    const scenario = this.cells.read([]);
+    const rungs = takenRungs(scenario, (await this.outcome(floor, PLANNED, "guess")).result);
+    const judge = async (layout: Layout, proof: Proof) => {
+      const guess = withFullAnswers(scenario, await this.outcome(layout, PLANNED, "guess"), rungs);
+      return guess.isEnough
+        ? withFullAnswers(scenario, await this.outcome(layout, PLANNED, proof), rungs)
+        : guess;
     };
-    const guess = await search(least, "guess", FIRST_STEP);
-    return guess.outcome.isEnough ? search(guess.layout, "check", PRECISION / 2) : guess;
+    const bounds = { floor, ceiling, step: DEGRADED_STEP, tight: min(rungs, ({ on }) => on) };
+    return { purpose: "fullAnswers", column: PLANNED, ...(await this.search(judge, bounds)) };
+  }
+
+  /** Searches with one seed, and goes on from there until a check passes. */
+  private async search(
+    judge: (layout: Layout, proof: Proof) => Promise<Outcome>,
+    bounds: Omit<SizeSearch, "sizes" | "read" | "isValid">,
+  ): Promise<Pick<Purchase, "layout" | "outcome">> {
+    const search = async (proof: Proof, from: typeof bounds) => {
+      const read = (layout: Layout) => judge(layout, proof);
+      const isValid = (layout: Layout) => this.isValid(layout);
+      const layout = await smallest({ ...from, sizes: this.layouts.sizes, read, isValid });
+      return { layout, outcome: await read(layout) };
+    };
+    const guess = await search("guess", bounds);
+    return guess.outcome.isEnough
+      ? search("check", { ...bounds, floor: guess.layout, step: PRECISION / 2 })
+      : guess;
   }
 
   private isValid(layout: Layout): boolean {

@@ -17,13 +17,14 @@ export interface SizeSearch {
   readonly ceiling: Layout;
   /** The least share by which a size grows at first. It doubles with each try. */
   readonly step: number;
+  /** The utilisation at which a part is first expected to be just enough; default nearly full. */
+  readonly tight?: number | undefined;
   isValid(layout: Layout): boolean;
   read(layout: Layout): Promise<Reading>;
 }
 
 /** Sizes are found to this share. */
 export const PRECISION = 0.02;
-/** The utilisation at which a part is first expected to be just enough. */
 const TIGHT = 0.97;
 /** A part that is less busy is not expected to be the reason for a missed goal. */
 const BUSY_MIN = 0.5;
@@ -75,7 +76,7 @@ function relieved(search: SizeSearch, layout: Layout, reading: Reading, step: nu
       ) ?? 0;
     const lacking = search.sizes.filter((size) => neededBy(size) > 0);
     const next = multiplied(search, layout, lacking, (size) =>
-      Math.min(FACTOR_MAX, Math.max(1 + step, neededBy(size) / TIGHT)),
+      Math.min(FACTOR_MAX, Math.max(1 + step, neededBy(size) / (search.tight ?? TIGHT))),
     );
     if (!areEqual(next, layout)) return next;
   }
@@ -110,7 +111,7 @@ async function trimmed(
   sizes: readonly Size[],
   isFirst: boolean,
 ): Promise<Layout> {
-  const { floor, read, isValid } = search;
+  const { floor, read, isValid, tight = TIGHT } = search;
   const { rooms } = await read(layout);
   const busy = (size: Size) => Math.max(PRECISION, busyOf(size, rooms));
   const layoutAt = (utilisation: number) =>
@@ -128,7 +129,7 @@ async function trimmed(
     const next = layoutAt(utilisation);
     if (areEqual(next, last)) continue;
     // A busy part that was trimmed with the others has little left to give.
-    if (utilisation <= TIGHT + PRECISION && (isFirst || idlest < BUSY_MIN)) guess = candidates.length;
+    if (utilisation <= tight + PRECISION && (isFirst || idlest < BUSY_MIN)) guess = candidates.length;
     candidates.push(next);
     last = next;
   }

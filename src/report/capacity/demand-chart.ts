@@ -16,6 +16,8 @@ export interface CapacityLine {
   readonly label: string;
   readonly short: string;
   readonly perSecond: number;
+  /** Other lines are estimates, and dashed. */
+  readonly isProven: boolean;
   /** Demand above the line of `today` is red. */
   readonly look: keyof typeof LOOKS;
 }
@@ -24,8 +26,9 @@ const LOOKS = {
   today: { color: "var(--ink)", strokeWidth: 1 },
   other: { color: "var(--ink)", strokeWidth: 1 },
   chosen: { color: "var(--accent)", strokeWidth: 2.5 },
-  next: { color: "var(--muted)", strokeWidth: 1, strokeDash: [3, 3] },
+  next: { color: "var(--muted)", strokeWidth: 1 },
 };
+const ESTIMATE = { strokeDash: [5, 4] };
 
 const [HEIGHT_PX, TEXT_PX, LINE_PX, LEFT_PX] = [230, 13, 16, 42];
 /** Width of the whole drawing [px], and the most letters of a line's name. */
@@ -51,7 +54,7 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
   const top = 1.08 * Math.max(peak, ...rates) || 1;
   const panels = panelsOf(demand);
   const textOf = (line: CapacityLine, screen: Frame["name"]) =>
-    `${shortenMiddle(escapeControls(screen === "wide" ? line.label : line.short), SCREENS[screen].letters)}: ${countText(line.perSecond)}${line.perSecond > top ? " ↑" : ""}`;
+    `${shortenMiddle(escapeControls(screen === "wide" ? line.label : line.short), SCREENS[screen].letters)}: ${line.isProven ? "" : "≈ "}${countText(line.perSecond)}${line.perSecond > top ? " ↑" : ""}`;
   const frameOf = (name: Frame["name"]): Frame => {
     const right = 8 + Math.max(16, ...lines.map((line) => textWidth(textOf(line, name), TEXT_PX, true)));
     const width = SCREENS[name].px - LEFT_PX - right;
@@ -66,7 +69,7 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
     ...placed(lines, top).flatMap(({ line, yPx }) => [
       {
         data: { values: line.perSecond > top ? [] : [{ y: line.perSecond }] },
-        mark: { type: "rule", aria: false, ...LOOKS[line.look] },
+        mark: { type: "rule", aria: false, ...LOOKS[line.look], ...(!line.isProven && ESTIMATE) },
         encoding: { y: Y },
       },
       label(

@@ -59,6 +59,7 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
             label,
             short: id.split("/").toSpliced(1, 1).join(" "),
             perSecond: rateAt(met.load),
+            isProven: true,
             look: "next",
           },
         ],
@@ -66,7 +67,15 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
   const lines: CapacityLine[] = [
     ...(limit === undefined
       ? []
-      : [{ label: "Limit", short: "Limit", perSecond: rateAt(limit.number), look: "today" } as const]),
+      : [
+          {
+            label: "Limit",
+            short: "Limit",
+            perSecond: rateAt(limit.number),
+            isProven: Boolean(result.proven),
+            look: "today",
+          } as const,
+        ]),
     ...sort(failures, ({ perSecond }) => perSecond).slice(0, LINES_MAX),
   ];
   return html`<section><h2>Demand and capacity</h2><p class="note">Today’s traffic and what the system can carry, in requests a second</p>${demandChart(demand, lines)}</section>`;

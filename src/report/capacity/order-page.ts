@@ -8,6 +8,7 @@ import {
   extraCostText,
   itemsTable,
   letterOf,
+  markOf,
   PURPOSE_NAMES,
   purposeOf,
   recommendedOf,
@@ -15,6 +16,7 @@ import {
 import {
   assumedText,
   assumptionText,
+  commonChoice,
   limitToday,
   methodOf,
   metText,
@@ -22,16 +24,18 @@ import {
   orderAnswer,
   risksOf,
   unmetText,
+  workCases,
   workText,
 } from "../../answer/capacity/order-words.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { type Demand, peakOf } from "../../result/capacity/demand.ts";
-import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
+import type { Choice, Order } from "../../result/capacity/order.ts";
 import { bar, html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
-import { type CapacityLine, demandChart } from "./demand-chart.ts";
+import { capacityLines } from "./capacity-lines.ts";
+import { demandChart } from "./demand-chart.ts";
 import { searchPage, withKeys } from "./search-page.ts";
 
 /**
@@ -98,56 +102,40 @@ function choicesTable(order: Order): Markup {
 
 function choiceLabel(order: Order, choice: Choice): Markup {
   const isRecommended = choice === recommendedOf(order);
+  const mark = markOf(order);
   const merged = choice.purposes
     .filter((purpose) => purpose !== purposeOf(choice))
     .map((purpose) => PURPOSE_NAMES[purpose].toLowerCase());
-  return html`<label><input type="radio" name="choice" value="${letterOf(order, choice)}"${isRecommended && html` checked`}><span><b>${choiceName(order, choice).replace(" ", "\u2002")}</b>${isRecommended && html` <small><b>Recommended</b></small>`}${merged.length > 0 && html` <small>also: ${merged.join(", ")}</small>`}</span></label>`;
+  return html`<label><input type="radio" name="choice" value="${letterOf(order, choice)}"${isRecommended && html` checked`}><span><b>${choiceName(order, choice).replace(" ", "\u2002")}</b>${isRecommended && html` <small><b class="${mark.tone}">${mark.text}</b></small>`}${merged.length > 0 && html` <small>also: ${merged.join(", ")}</small>`}</span></label>`;
 }
 
 function demandSection(result: CapacityResult, order: Order, demand: Demand): Markup {
-  const { choices, next, load } = order;
-  const peak = peakOf(demand);
   const limit = limitToday(result, order);
-  const lines = choices.flatMap((choice, i): CapacityLine[] => {
-    const perSecond = i === 0 && limit ? (peak * limit.number) / load : choice.fullAtPerSecond;
-    const look = i === 0 ? "today" : choice === recommendedOf(order) ? "chosen" : "other";
-    return perSecond === null
-      ? []
-      : [{ label: choiceName(order, choice), short: letterOf(order, choice), perSecond, look }];
-  });
-  // Without a purchase, the next bottleneck is today's limit.
-  if (next && order.recommended !== 0)
-    lines.push({
-      label: "Next bottleneck",
-      short: "Next",
-      perSecond: demand.simulated.peakPerSecond / next.busy,
-      look: "next",
-    });
+  const lines = capacityLines(
+    order,
+    limit && { perSecond: (peakOf(demand) * limit.number) / order.load, isProven: Boolean(result.proven) },
+  );
+  const legend = [
+    "Planned requests a second.",
+    ...(lines.some(({ isProven }) => isProven) ? ["Solid line: proven by a check."] : []),
+    ...(lines.some(({ isProven }) => !isProven) ? ["Dashed: estimated, not simulated."] : []),
+  ];
   return html`<section><h2>Demand and capacity</h2>
-<p class="note">Requests a second: the plan${limit && ", today’s limit"}, and the estimated rates at which parts are full.</p>${demandChart(demand, lines)}</section>`;
+<p class="note">${legend.join(" ")}</p>${demandChart(demand, lines)}</section>`;
 }
 
 function assumptionSection(order: Order): Markup {
-  const { assumption, reserve, choices, bill } = order;
+  const { assumption, bill } = order;
   const [title, origin] = assumptionText(order);
   const next = nextText(order);
-  const rows = (["lessWork", "planned", "moreWork"] as const).flatMap((kind, i) => {
-    if (cellOf(choices[0], kind) === undefined) return [];
-    const [met, open] = ["met", "undecided"].map((verdict) =>
-      choices.find((choice) => cellOf(choice, kind)?.verdict === verdict),
-    );
-    const enough = met ?? open;
-    const time = assumption ? `: ${workText(assumption.meanMs * (1 + (i - 1) * reserve))}` : "";
-    return [
-      [
-        `${caseName(order, kind)}${time}`,
-        enough ? `${met ? "" : "perhaps "}${letterOf(order, enough)}` : "none",
-        ...(bill ? [enough ? extraCostText(enough) : ""] : []),
-      ],
-    ];
-  });
+  const cases = workCases(order);
+  const rows = cases.map(({ kind, factor, enough, isMet }) => [
+    `${caseName(order, kind)}${assumption ? `: ${workText(assumption.meanMs * factor)}` : ""}`,
+    enough ? `${isMet ? "" : "perhaps "}${letterOf(order, enough)}` : "none",
+    ...(bill ? [enough ? extraCostText(enough) : ""] : []),
+  ]);
   return html`<section><h2>${text(title)}</h2><p>${withKeys(origin)}</p>
-${tableMarkup({ caption: "", look: "list", columns: ["Case", "Enough", ...(bill ? [bill.unit] : [])], rows })}
+${commonChoice(cases) ? null : tableMarkup({ caption: "", look: "list", columns: ["Case", "Enough", ...(bill ? [bill.unit] : [])], rows })}
 ${next && paragraph(...next)}</section>`;
 }
 

@@ -6,6 +6,8 @@ import { staticPage } from "../static-page.ts";
 import { withNbsp } from "../words.ts";
 
 const NAME_MAX = 120;
+/** A headline with more letters gets a smaller type. */
+const LONG = 90;
 
 /** The page of a search: one sentence, one picture, details, and a folded table of everything that was tried. */
 export function searchPage(
@@ -42,7 +44,7 @@ function top(name: string, answer: SearchAnswer): Markup {
   const at = headline.indexOf(figure);
   const [before, after] = [headline.slice(0, at), withNbsp(headline.slice(at + figure.length))];
   return html`<header class="top"><p class="kicker"><b>A simulation:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
-<h1 class="headline ${tone}"><bdi>${escapeControls(before)}<em>${escapeControls(figure)}</em>${escapeControls(after)}</bdi></h1>
+<h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${escapeControls(figure)}</em>${escapeControls(after)}</bdi></h1>
 <p class="stand"><bdi>${withNbsp(escapeControls(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p></header>`;
 }
 

@@ -4,11 +4,19 @@ import { demandSchema } from "./demand.ts";
 
 const amount = z.number().nonnegative();
 
-/** What a choice is the smallest purchase for. Each also serves the purposes before it. */
-const PURPOSES = ["nothing", "minimum", "reserve", "survives"] as const;
+/** What a choice is the smallest purchase for. Each also serves the purposes before it, but `fullAnswers` only those of the recommended choice. */
+const PURPOSES = ["nothing", "minimum", "reserve", "survives", "fullAnswers"] as const;
 export const CASES = ["planned", "moreWork", "failure"] as const;
 /** No size of a purchase is more than this multiple of the minimum. */
 export const PURCHASE_FACTOR_MAX = 4;
+
+/** The command that tells more about a purpose that no purchase serves. */
+export const NEXT_COMMANDS = {
+  minimum: ["ask", "cure"],
+  reserve: ["ask", "cure"],
+  survives: ["ask", "failures"],
+  fullAnswers: ["run"],
+} as const;
 
 /** How one choice fared in one case. Of several failures, it shows the worst. */
 const cell = z.strictObject({
@@ -20,11 +28,18 @@ const cell = z.strictObject({
   /** Why a failure is not survived, if no goal says so. */
   why: z.string().optional(),
   seeds: amount,
-  /** Shares of the requests of these runs, from their start: without an answer, and, if there is a ladder, with a degraded one. */
+  /** Shares of the requests of these runs, from their start: without an answer, and with a degraded one, if there is a ladder or any such answer. */
   lost: amount,
   degraded: amount.optional(),
   failure: z
-    .strictObject({ id: z.string(), label: z.string(), atMs: amount, judgedFromMs: amount })
+    .strictObject({
+      id: z.string(),
+      label: z.string(),
+      atMs: amount,
+      judgedFromMs: amount,
+      /** Shares without an answer: of the requests that began from the failure until `judgedFromMs`, and of those that were judged. */
+      lost: z.strictObject({ atFirst: amount, judged: amount }).optional(),
+    })
     .optional(),
   /** The check that repeats it. */
   command: z.string(),
@@ -46,6 +61,8 @@ const item = z.strictObject({
   cost: z.number().nullable(),
 });
 
+const busyPart = z.strictObject({ part: z.string(), busy: amount });
+
 const choice = z.strictObject({
   /** Several, if they need the same sizes. */
   purposes: z.array(z.enum(PURPOSES)).min(1),
@@ -56,6 +73,10 @@ const choice = z.strictObject({
   busy: amount,
   /** The rate at which that part would be full; null if its utilisation does not tell. */
   fullAtPerSecond: amount.nullable(),
+  /** The busiest of the other parts, which may be full sooner. */
+  next: busyPart.nullable().optional(),
+  /** The rungs that are taken as planned, if any. */
+  rungs: z.array(z.string()).optional(),
   cells: z.array(cell),
   /** Loads of parts without a limit in the file, and connections that it does not promise. */
   needs: z.array(needSchema),
@@ -86,6 +107,8 @@ export const orderSchema = z.strictObject({
     /** Number of failures in the case `failure`, and whether the file demands that they are survived. */
     count: amount,
     isRequired: z.boolean(),
+    /** Their labels. */
+    tested: z.array(z.string()).optional(),
     /** Ids of the goals that do not apply to them. */
     unjudged: z.array(z.string()),
     /** Labels of further failures, which do not fit into the run, or need a far finer scale. */
@@ -93,10 +116,17 @@ export const orderSchema = z.strictObject({
   }),
   /** From today's system to the largest purchase. */
   choices: z.array(choice).min(1),
-  /** Index in `choices`; null if no purchase carries the plan. */
+  /** Index in `choices`; null if no purchase carries the plan. It may still miss the gate. */
   recommended: z.number().int().nullable(),
   /** If the file has a gate: its failures and budgets that do not pass with the recommended choice, and the check that shows it. */
-  gate: z.strictObject({ open: z.array(z.string()), command: z.string() }).optional(),
+  gate: z
+    .strictObject({
+      open: z.array(z.string()),
+      /** Ids of its failures that are not in the case `failure`. */
+      others: z.array(z.string()).optional(),
+      command: z.string(),
+    })
+    .optional(),
   /** Purposes that no purchase serves, each with the largest one that was tried, and the part that was still full. */
   unmet: z.array(
     z.strictObject({
@@ -107,7 +137,7 @@ export const orderSchema = z.strictObject({
     }),
   ),
   /** The busiest part that the recommended choice does not enlarge. */
-  next: z.strictObject({ part: z.string(), busy: amount }).nullable(),
+  next: busyPart.nullable(),
   /** The goals that the file's own faults break with any purchase. All cells then leave out these faults. */
   withoutFaults: z.array(z.string()).optional(),
   runs: amount,
@@ -121,6 +151,18 @@ export type Purpose = (typeof PURPOSES)[number];
 
 export const cellOf = (choice: Choice | undefined, kind: OrderCell["case"]): OrderCell | undefined =>
   choice?.cells.find((one) => one.case === kind);
+
+/** The lost share of the requests that a cell has judged. Older orders have only that of the whole run. */
+export const judgedLoss = ({ lost, failure }: OrderCell): number => failure?.lost?.judged ?? lost;
+
+/** Answers count as full if a smaller share of them is degraded. */
+const DEGRADED_MIN = 0.001;
+
+export const isDegraded = (cell: OrderCell | undefined): boolean => (cell?.degraded ?? 0) >= DEGRADED_MIN;
+
+/** Whether the recommended choice does not pass the file's failure gate. */
+export const missesGate = ({ gate, failures, unmet }: Order): boolean =>
+  Boolean(gate?.open.length) || (failures.isRequired && unmet.some(({ purpose }) => purpose === "survives"));
 
 /** A higher minimum of a scaling rule buys nothing, because the service is paid for by its maximum. */
 export const isScalingMinimum = ({ key }: Pick<OrderItem, "key">): boolean => key.endsWith(".scaling.min");

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { shareText } from "../../../src/answer/capacity/order-table.ts";
-import { risksOf } from "../../../src/answer/capacity/order-words.ts";
+import { choiceColumns, markOf, shareText } from "../../../src/answer/capacity/order-table.ts";
+import { commonChoice, risksOf, workCases } from "../../../src/answer/capacity/order-words.ts";
 import { TooCoarse } from "../../../src/capacity/order/cells.ts";
-import { CASES, cellOf, costOf } from "../../../src/result/capacity/order.ts";
+import { CASES, cellOf, costOf, missesGate } from "../../../src/result/capacity/order.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
 
 const TWO_REGIONS = "regions=[{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
@@ -28,10 +28,13 @@ test("Each purchase is the smallest for its case, and a queue that only a longer
     assumption: { key: "services.web.does.0.logic", meanMs: 100 },
   });
   expect(cellOf(order.choices[2], "moreWork")?.seeds).toBeGreaterThanOrEqual(5);
+  expect(commonChoice(workCases(order))).toBeUndefined();
 });
 
 test("A system that is large enough has a single choice, until the file asks for a larger reserve.", async () => {
-  const { choices, recommended } = await orderOf("services.web.servers=7");
+  const order = await orderOf("services.web.servers=7");
+  const { choices, recommended } = order;
+  expect(commonChoice(workCases(order))).toBe(choices[0]);
   expect(choices).toMatchObject([{ purposes: ["nothing", "minimum", "reserve", "survives"], items: [] }]);
   expect(recommended).toBe(0);
   expect(choiceFor(await orderOf("services.web.servers=7", "reserve=100%"), "reserve")?.sets).toEqual([
@@ -48,6 +51,31 @@ test("The spare of a single server is recommended only if the file demands it.",
   for (const order of [free, required])
     expect(order.choices[1]).toMatchObject({ purposes: ["survives"], sets: ["services.web.servers=2"] });
   expect([free.recommended, required.recommended]).toEqual([0, 1]);
+  expect(markOf(required).tone).toBe("good");
+});
+
+test("If no purchase survives a required failure, no choice looks recommended, and each signature accepts that.", async () => {
+  const order = await orderOf("services.web.servers=7", "failures={survive: [service/web/down]}");
+  expect(missesGate(order)).toBe(true);
+  expect(markOf(order).tone).toBe("bad");
+  for (const choice of order.choices) expect(risksOf(order, choice).join()).toContain("service/web/down");
+});
+
+test("A cell shows the losses of the time that was judged, and apart from them those until then.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "services.web.health={every: 5s}",
+    "budgets.up.min=99%",
+  );
+  const [today] = order.choices;
+  const { verdict, lost, failure } = cellOf(today, "failure") ?? {};
+  expect({ verdict, judged: failure?.lost?.judged }).toEqual({ verdict: "met", judged: 0 });
+  expect(lost).toBeGreaterThan(0);
+  // The first 30 s have all losses of a run of 160 s.
+  expect((failure?.lost?.atFirst ?? 0) / (lost ?? 1)).toBeCloseTo(160 / 30, 0);
+  expect(today && choiceColumns(order).at(-1)?.entryOf(today).below).toEqual(
+    [0, failure?.lost?.atFirst ?? 0].map(shareText),
+  );
 });
 
 test("Only the region that lacks servers gets more, and no purchase saves users who cannot leave a lost campus.", async () => {
@@ -146,16 +174,57 @@ test("Faults that no purchase helps against are left out, and the order says so.
   expect(order).toMatchObject({ withoutFaults: ["up"], recommended: 0 });
 });
 
-test("With a ladder, each cell has its degraded share, and the signature accepts it.", async () => {
+test("A failure that has to strike before the file's run begins has its losses counted, too.", async () => {
   const order = await orderOf(
-    "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms]}]",
-    'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
+    "services.web.servers=7",
+    "run.begin=60s",
+    "run.to=90s",
+    "traffic.page.background=[{from: 0s, to: 70s, rate: 12/s}, {from: 70s, to: 90s, rate: 2/s}]",
   );
+  const { failure } = cellOf(order.choices[0], "failure") ?? {};
+  expect(failure?.lost).toBeDefined();
+});
+
+const LADDER = [
+  "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms]}]",
+  'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
+];
+
+test("If the recommended choice degrades answers, the signature accepts it, and the smallest purchase that ends it is a choice.", async () => {
+  const order = await orderOf(...LADDER);
   const [today] = order.choices;
   const share = shareText(cellOf(today, "planned")?.degraded ?? Number.NaN);
   expect(today && risksOf(order, today)[0]).toContain(share);
   for (const kind of CASES) expect(cellOf(today, kind)?.degraded).toBeGreaterThan(0.5);
   expect(cellOf(today, "planned")?.verdict).toBe("met");
+  expect({ recommended: order.recommended, rungs: today?.rungs }).toEqual({
+    recommended: 0,
+    rungs: ["extras"],
+  });
+
+  const full = choiceFor(order, "fullAnswers");
+  expect(cellOf(full, "planned")).toMatchObject({ verdict: "met", degraded: 0 });
+  const servers = full?.items[0]?.to ?? 0;
+  const [fewer, enough] = [
+    await orderOf(...LADDER, `services.web.servers=${servers - 1}`),
+    await orderOf(...LADDER, `services.web.servers=${servers}`),
+  ];
+  expect(choiceFor(fewer, "fullAnswers")?.sets).toEqual(full?.sets);
+  expect(choiceFor(enough, "fullAnswers")).toBeUndefined();
+});
+
+test("No purchase is offered against answers that a partner degrades.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "services.web.does=[logic: 50ms, call: hints]",
+    "services.web.calls={hints: {whenFailed: goOn, timeout: 100ms}}",
+    "partners={hints: {serviceTime: 1s}}",
+  );
+  expect(order).toMatchObject({
+    recommended: 0,
+    choices: [{ items: [] }],
+    unmet: [{ purpose: "fullAnswers" }],
+  });
 });
 
 test("A goal that runs are too short to prove is not green, and buys no servers.", async () => {

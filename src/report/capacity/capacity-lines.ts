@@ -1,0 +1,79 @@
+import { choiceName, letterOf, recommendedOf } from "../../answer/capacity/order-table.ts";
+import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
+import type { CapacityLine } from "./demand-chart.ts";
+
+/** A rate that some choices can carry; without a choice, that of the next bottleneck. */
+interface Level {
+  readonly choices: readonly Choice[];
+  readonly perSecond: number;
+  readonly isProven?: boolean;
+  /** The part that is full at this rate, if the order does not enlarge it. */
+  readonly part?: string;
+}
+
+/** Estimates that differ by less than this factor share a line. */
+const ALIKE = 1.05;
+
+/**
+ * The lines of an order's chart, in ascending order. The line of a choice ends where its first part is full, whether the order enlarges that
+ * part or not.
+ *
+ * @param today the limit of today's system, if a search has found it
+ */
+export function capacityLines(order: Order, today?: Pick<Level, "perSecond" | "isProven">): CapacityLine[] {
+  const { choices, next } = order;
+  const estimates = [
+    ...choices.slice(today ? 1 : 0).flatMap((choice) => estimateOf(order, choice) ?? []),
+    // Without a purchase, the next bottleneck is today's limit.
+    ...(next && order.recommended !== 0 ? [levelOf(order, next, [])] : []),
+  ];
+  const levels: Level[] = today ? [{ ...today, choices: choices.slice(0, 1) }] : [];
+  for (const level of estimates) {
+    const last = levels.at(-1);
+    if (last && !last.isProven && last.part === level.part && level.perSecond < ALIKE * last.perSecond)
+      levels.splice(-1, 1, {
+        ...last,
+        choices: [...last.choices, ...level.choices],
+        perSecond: Math.min(last.perSecond, level.perSecond),
+      });
+    // A larger system degrades fewer answers, which can make it busier. It does not carry less.
+    else if (level.perSecond > (last?.perSecond ?? 0)) levels.push(level);
+  }
+  return levels.map((level) => lineOf(order, level));
+}
+
+const levelOf = (
+  { demand }: Order,
+  { part, busy }: NonNullable<Order["next"]>,
+  choices: Choice[],
+): Level => ({
+  choices,
+  part,
+  perSecond: (demand?.simulated.peakPerSecond ?? 0) / busy,
+});
+
+function estimateOf(order: Order, choice: Choice): Level | undefined {
+  const { fullAtPerSecond, next = order.next } = choice;
+  const { verdict } = cellOf(choice, "planned") ?? {};
+  if (fullAtPerSecond === null || verdict === "missed" || verdict === "overloaded") return undefined;
+  const other = next && levelOf(order, next, [choice]);
+  return other && other.perSecond < fullAtPerSecond
+    ? other
+    : { choices: [choice], perSecond: fullAtPerSecond };
+}
+
+function lineOf(order: Order, { choices, perSecond, isProven = false, part }: Level): CapacityLine {
+  const [first] = choices;
+  if (first === undefined)
+    return { label: "Next bottleneck", short: "Next", perSecond, isProven, look: "next" };
+  const short = choices.map((choice) => letterOf(order, choice)).join(", ");
+  const isChosen = choices.some((choice) => choice === recommendedOf(order));
+  const name = choices.length > 1 ? short : choiceName(order, first);
+  return {
+    label: part === undefined ? name : `${short} (${part} full)`,
+    short,
+    perSecond,
+    isProven,
+    look: first === order.choices[0] ? "today" : isChosen ? "chosen" : "other",
+  };
+}
