@@ -5,6 +5,7 @@
 const WITH_PROGRAMS = [
   "ask/alerts/alerts",
   "ask/alerts/cluster",
+  "ask/alerts/lag-and-backlog",
   "ask/alerts/own-rules",
   "ask/alerts/replay",
   "ask/alerts/small-shops",
@@ -42,6 +43,7 @@ const SEARCHES = [
 
 /** Other files that take long. The quick tier has ten minutes of processor time in all, so a file has a few seconds. */
 const SLOW = [
+  "answer/true-facts",
   "ask/duration",
   "ask/edge/partner-storm",
   "ask/failures/coverage",
@@ -144,10 +146,12 @@ const SLOW = [
   "scenario/every-key",
   "scenario/fuzz",
   "scenario/gallery-commands",
+  "scenario/hints/hints",
   "scenario/outages",
   "scenario/shortest",
   "scenario/tables/round-trip/round-trip",
   "scenario/traffic-file",
+  "scenario/traps",
   "scenario/written",
   "sweep/examples",
   "theory/cores",
@@ -168,9 +172,13 @@ const SECONDS: Readonly<Record<string, number>> = {
   "manual/outputs": 300,
   "cases/random-systems": 130,
   "catastrophes/every-figure": 100,
+  "limits/questions": 90,
   "experiment/verdicts": 90,
+  "gallery/protections": 65,
   "places/verdicts": 65,
+  "scenario/every-key": 55,
   "open/page": 45,
+  "ask/alerts/lag-and-backlog": 40,
   "scenario/outages": 40,
   "open/kept-work": 35,
   "catastrophes/checks": 35,

@@ -1,9 +1,10 @@
-import { execFileSync } from "node:child_process";
-import { copyFileSync, mkdtempSync, rmSync } from "node:fs";
+import { execFileSync, spawnSync } from "node:child_process";
+import { copyFileSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT } from "../house/sources.ts";
+import { filesOf } from "../manual/follow-page.ts";
 import { launch, openPage } from "../report/chromium.ts";
 
 const SAMPLE = join(ROOT, "reports/sample");
@@ -36,6 +37,20 @@ test("the sample is the report of `npm start`, and its picture shows the strips 
 
 test("the sample of a capacity report is that of the README's command", async () => {
   const file = renew("capacity.html", "capacity", "scenarios/next-gala.yaml");
+  const browser = await launch();
+  const { wrongs } = await openPage(browser, file, {});
+  await browser.close();
+  expect(wrongs).toEqual([]);
+});
+
+test("the sample of a failed check is that of the README's sale", async () => {
+  const folder = mkdtempSync(join(tmpdir(), "hongbao-sample-"));
+  const file = join(SAMPLE, "check.html");
+  writeFileSync(join(folder, "sale.yaml"), filesOf("README.md")["sale.yaml"] ?? "");
+  const command = [join(ROOT, "bin/hongbao.js"), "check", "sale.yaml", "--html", file];
+  const { status } = spawnSync(process.execPath, command, { cwd: folder });
+  rmSync(folder, { recursive: true });
+  expect(status).toBe(1);
   const browser = await launch();
   const { wrongs } = await openPage(browser, file, {});
   await browser.close();
