@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
+import { csvLines } from "../../src/result/csv/table.ts";
 import { run } from "../../src/run/run.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
@@ -46,15 +47,11 @@ test.each(NAMES)("%s: each statement has a budget, or names the missing mechanis
   }
 });
 
-/** Write anew what the page says of them with: npm run unit -- test/scenario/outages.test.ts -t page --update */
+/** To renew the page and its table of statements: npm run unit -- test/scenario/outages.test.ts -t page --update */
 test("the page of the record matches the files", async () => {
   const page = readFileSync(`${FOLDER}/README.md`, "utf8");
-  const renewed = withTable(
-    withTable(page, "## The count\n", count()),
-    "## Every statement\n",
-    everyStatement(),
-  );
-  await expect(renewed).toMatchFileSnapshot(`../../${FOLDER}/README.md`);
+  await expect(withTable(page, "## The count\n", count())).toMatchFileSnapshot(`../../${FOLDER}/README.md`);
+  await expect(everyStatement()).toMatchFileSnapshot(`../../${FOLDER}/statements.csv`);
 });
 
 /** The page with another table below a heading. */
@@ -76,15 +73,14 @@ const FIRST: Record<Statement["first"], string> = {
 };
 
 function everyStatement(): string {
-  return table([
+  return csvLines([
     ["outage", "what was published", "at first", "today"],
-    ["---", "---", "---", "---"],
     ...NAMES.flatMap((name) =>
       statementsOf(name).map(({ says, first, decides, lacks, budget }) => [
         name,
         says,
         decides === undefined ? FIRST[first] : `${FIRST[first]}: ${decides}`,
-        budget === undefined ? (lacks === undefined ? "" : `missing: ${lacks}`) : `shown by \`${budget}\``,
+        budget === undefined ? (lacks === undefined ? "" : `missing: ${lacks}`) : `shown by ${budget}`,
       ]),
     ),
   ]);

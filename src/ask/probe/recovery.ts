@@ -15,6 +15,7 @@ import { findEdge } from "../limit/edge.ts";
 
 /** A window is good if at least this share of its core requests is answered. */
 const GOOD_SHARE = 0.99;
+/** Requests count as answered again after this number of good stretches in a row, which have to last until the traffic ends. */
 const [STRETCH_S, STRETCHES] = [5, 3];
 /** Minimum time after the trigger [ms]. */
 const LEFT_MIN_MS = 30_000;
