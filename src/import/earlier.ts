@@ -2,7 +2,7 @@ import { parse } from "yaml";
 import { duration, rate, type Unit } from "../scenario/units/unit.ts";
 import type { ModelService } from "./model.ts";
 
-/** Values that moved by less than this share stay. */
+/** Values that moved by less than this share stay, so that a changed line means a changed system. */
 const MOVED = 0.1;
 /** So do values that moved by fewer standard errors than this, for a number that varies like a count of requests. */
 const ERRORS = 2;
