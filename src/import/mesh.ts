@@ -33,10 +33,13 @@ export function isHostOf(host: string, name: string, namespace: string | undefin
   return host === name || (service === name && domain === "svc" && space === (namespace ?? space));
 }
 
+/** A rule without a date has yet to be applied. */
+const oldestFirst = (manifests: readonly Manifest[]): Manifest[] =>
+  sort(manifests, ({ createdAt = "~" }) => createdAt);
+
 /** Timeouts, retries and pools of the calls to each service, from VirtualService and DestinationRule, the oldest rule first. */
 export function callLimitsIn(manifests: readonly Manifest[]): { limits: CallLimits[]; leftOut: LeftOut[] } {
-  // A rule without a date has yet to be applied.
-  const read = sort(manifests, ({ createdAt = "~" }) => createdAt).flatMap((manifest) => {
+  const read = oldestFirst(manifests).flatMap((manifest) => {
     const { kind, name, namespace, spec } = manifest;
     if (kind !== "VirtualService" && kind !== "DestinationRule") return [];
     const fields = new Fields(spec);
@@ -136,13 +139,16 @@ const UNLIMITED = 2 ** 31 - 1;
 /** The protocols of a port that Istio speaks as HTTP/2: its `appProtocol`, or else the beginning of its name. */
 const HTTP2 = /^(?:grpc|http2|kubernetes\.io\/h2c)(?:-|$)/i;
 
-const hasHttp2Port = (host: string, manifests: readonly Manifest[]): boolean =>
-  manifests.some(
-    ({ kind, name, namespace, spec }) =>
-      kind === "Service" &&
-      isHostOf(host, name, namespace) &&
-      partsIn(spec.ports).some((port) => HTTP2.test(String(port.appProtocol ?? port.name))),
-  );
+const HTTP1 = /^http(?:-|$)/i;
+/** The name of a port that takes no calls. */
+const MONITORING = /metrics|prom|health|monitor/i;
+
+const protocolsOf = (host: string, manifests: readonly Manifest[]): string[] =>
+  manifests
+    .filter(({ kind, name, namespace }) => kind === "Service" && isHostOf(host, name, namespace))
+    .flatMap(({ spec }) => partsIn(spec.ports))
+    .filter(({ name }) => !MONITORING.test(String(name)))
+    .map((port) => String(port.appProtocol ?? port.name));
 
 function poolOf(
   spec: Fields,
@@ -159,9 +165,10 @@ function poolOf(
     return limit !== undefined && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
   };
   const [written, requests] = [limitIn("tcp", "maxConnections"), limitIn("http", "http2MaxRequests")];
+  const protocols = protocolsOf(fullHost(host, namespace), manifests);
+  const [hasHttp1, hasHttp2] = [HTTP1, HTTP2].map((kind) => protocols.some((one) => kind.test(one)));
   const isHttp2 =
-    pool.part("http").oneOf("h2UpgradePolicy", "UPGRADE") !== undefined ||
-    hasHttp2Port(fullHost(host, namespace), manifests);
+    pool.part("http").oneOf("h2UpgradePolicy", "UPGRADE") !== undefined || (hasHttp2 && !hasHttp1);
   const connections = isHttp2 ? Number.POSITIVE_INFINITY : written;
   // In the model, all further calls wait, or none. Neither is exact, so the field stays among those left out.
   const waiting = Number(pool.part("http").peek("http1MaxPendingRequests"));
@@ -172,9 +179,30 @@ function poolOf(
   return {
     ...{ host, file, ...(spec.has("trafficPolicy") && { rule: { kind, name } }) },
     ...(most === Number.POSITIVE_INFINITY ? {} : { pool: most, whenFull }),
-    unused:
-      connections === written ? [] : ["maxConnections, because one connection of HTTP/2 carries many calls"],
+    unused: [
+      ...(connections === written
+        ? []
+        : ["maxConnections, because one connection of HTTP/2 carries many calls"]),
+      ...(hasHttp2 && connections < requests
+        ? [
+            "its port for HTTP/2, where maxConnections does not limit calls; the model calls the one for HTTP/1",
+          ]
+        : []),
+    ],
   };
+}
+
+/** The VirtualServices, without those whose hosts all have an older one. Only a gateway joins the routes of several. */
+function followedRoutes(manifests: readonly Manifest[]): Manifest[] {
+  const taken = new Set<string>();
+  return oldestFirst(manifests).filter(({ kind, spec, namespace }) => {
+    if (kind !== "VirtualService") return false;
+    const gateways = [spec.gateways ?? "mesh"].flat();
+    const hosts = [spec.hosts ?? []].flat().map((host) => fullHost(String(host), namespace));
+    const isOverruled = hosts.length > 0 && hosts.every((host) => taken.has(host));
+    if (gateways.includes("mesh") && spec.http !== undefined) for (const host of hosts) taken.add(host);
+    return !isOverruled || gateways.some((gateway) => gateway !== "mesh");
+  });
 }
 
 /**
@@ -189,15 +217,13 @@ export function isRouted(
 ): boolean {
   const isOf = (host: unknown, namespace: string | undefined) =>
     isHostOf(fullHost(String(host), namespace), service.name, service.namespace);
-  const goals = manifests
-    .filter(({ kind }) => kind === "VirtualService")
-    .flatMap(({ spec, namespace }) =>
-      partsIn(spec.http)
-        .flatMap(({ route }) => partsIn(route))
-        .filter(({ weight }) => weight !== 0)
-        .map((to) => partAt(to, "destination"))
-        .filter(({ host }) => isOf(host, namespace)),
-    );
+  const goals = followedRoutes(manifests).flatMap(({ spec, namespace }) =>
+    partsIn(spec.http)
+      .flatMap(({ route }) => partsIn(route))
+      .filter(({ weight }) => weight !== 0)
+      .map((to) => partAt(to, "destination"))
+      .filter(({ host }) => isOf(host, namespace)),
+  );
   const rules = manifests.filter(
     ({ kind, spec, namespace }) => kind === "DestinationRule" && isOf(spec.host, namespace),
   );

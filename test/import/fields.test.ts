@@ -3,6 +3,7 @@ import { parse } from "yaml";
 import { manifestsIn } from "../../src/import/manifests.ts";
 import { systemOf } from "../../src/import/system.ts";
 import { importFiles } from "./import-files.ts";
+import { deployment } from "./made-up-manifests.ts";
 
 const BEHAVIOR = `{scaleUp: {selectPolicy: Min, stabilizationWindowSeconds: 30, policies: [{type: Pods, value: 10, periodSeconds: 180}]},
     scaleDown: {selectPolicy: Disabled, stabilizationWindowSeconds: 60, policies: [{type: Percent, value: 10, periodSeconds: 60}]}}`;
@@ -217,6 +218,36 @@ test.for([
     expect([services[0]?.limits?.pool, unused.join().includes("maxConnections")]).toEqual([pool, pool > 1]);
   },
 );
+
+test.for([
+  ["http", 1],
+  ["http-metrics", undefined],
+] as const)("Beside a gRPC port, the port %s leaves the pool %s, and the output says so", ([name, pool]) => {
+  const connectionPool = { tcp: { maxConnections: 1 } };
+  const { items } = JSON.parse(
+    manifests("DestinationRule", { "trafficPolicy.connectionPool": connectionPool }),
+  );
+  items[0].spec.ports = [{ name: "grpc" }, { name }];
+  const { services, unused } = system(JSON.stringify({ items }));
+  expect([services[0]?.limits?.pool, unused.join().includes("maxConnections")]).toEqual([pool, true]);
+});
+
+test.for([
+  ["", 2],
+  ["gateways: [public],", 5],
+] as const)("A version that only an overruled route names has no servers: %s %i", ([gateways, servers]) => {
+  const route = (subset: string, more = "") => `
+apiVersion: networking.istio.io/v1
+kind: VirtualService
+metadata: {name: ${subset}}
+spec: {${more} hosts: [api], http: [{route: [{destination: {host: api, subset: ${subset}}}]}]}
+---`;
+  const versions = [2, 3].map((count, i) =>
+    deployment("api", { version: `-v${i + 1}`, replicas: `replicas: ${count}` }),
+  );
+  const { services } = system([...versions, route("v1"), route("v2", gateways)].join(""));
+  expect(services[0]?.workload?.servers).toBe(servers);
+});
 
 test.for([
   ["1s", undefined, undefined],
