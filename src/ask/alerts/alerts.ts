@@ -7,7 +7,7 @@ import { runOf } from "../edge/trouble.ts";
 import type { Trials } from "../trials.ts";
 import type { AlertStates } from "./alert-states.ts";
 import { type Candidate, candidatesOf, limitsFor, type RuleInputs } from "./candidates.ts";
-import { type Course, courseOf, isFallingBehind } from "./course.ts";
+import { type Course, courseOf, fallingBehind } from "./course.ts";
 import { type RecordedRun, recordedRun } from "./day.ts";
 import { judge, type Outcome, type Plan, type TroubledRun } from "./judge.ts";
 import { levelOf, partsOf } from "./levels.ts";
@@ -149,10 +149,11 @@ const firesInRun = (outcomes: readonly Outcome[] | undefined, { seconds }: Recor
 /** A backlog that is left at the end of a run goes on to grow or shrink. Neither a quiet time nor a repeated minute shows that. */
 const readsBacklogAtEnd = (
   { needs }: Question,
-  { stillBehind }: Course,
+  { stillBehind, unsettled }: Course,
   run: RecordedRun,
   quiet: RecordedRun,
 ) =>
+  needs.some(({ metric }) => metric.is === "level" && unsettled.includes(metric.family)) ||
   needs.some(
     ({ metric }) =>
       metric.is === "level" &&
@@ -259,7 +260,7 @@ async function quietRun(
   for (const quietLoad of QUIET_LOADS) {
     quiet = await runAt(quietLoad);
     const { share } = lostRequests(quiet.result, quiet.seconds);
-    if (share <= HEALTHY && !isFallingBehind(quiet)) return { quiet, quietLoad };
+    if (share <= HEALTHY && fallingBehind(quiet).length === 0) return { quiet, quietLoad };
   }
   return { quiet: quiet as RecordedRun, quietLoad: undefined };
 }

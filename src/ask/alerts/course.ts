@@ -31,6 +31,8 @@ export interface Course {
   readonly hasBacklog: boolean;
   /** The families with a part that is still behind when the traffic ends. */
   readonly stillBehind: readonly string[];
+  /** The families with a part whose backlog is yet to come, whatever its level is when the traffic ends. */
+  readonly unsettled: readonly string[];
 }
 
 export function courseOf(
@@ -45,32 +47,45 @@ export function courseOf(
   );
   const usual = new Map(agesOf(quiet).map(({ family, part, agesMs }) => [`${family} ${part}`, max(agesMs)]));
   const lagging = agesOf(run).flatMap(({ family, part, agesMs }) => {
-    const limitMs = Math.max(BEHIND.ms, BEHIND.times * (usual.get(`${family} ${part}`) ?? 0));
+    const usualMs = BEHIND.times * (usual.get(`${family} ${part}`) ?? 0);
+    const limitMs = Math.max(BEHIND.ms, usualMs);
     const fromS = agesMs.findIndex((ageMs) => ageMs > limitMs);
-    return fromS < 0 ? [] : [{ family, part, fromS, isLasting: (agesMs.at(-1) ?? 0) > limitMs }];
+    if (fromS < 0) return [];
+    // An alert on a small backlog fires before the limit is reached, so times count from when the age began to rise.
+    const risesS = agesMs.slice(0, fromS).findLastIndex((ageMs) => ageMs <= usualMs) + 1;
+    return [{ family, part, fromS, risesS, isLasting: (agesMs.at(-1) ?? 0) > limitMs }];
   });
-  const first = least<{ fromS: number; part?: string }>(
+  const first = least<{ fromS: number; risesS?: number; part?: string }>(
     [...faultsS.map((fromS) => ({ fromS })), ...lost.troubles.map(([fromS]) => ({ fromS })), ...lagging],
     ({ fromS }) => fromS,
   );
   const hasRush = peakRateOf(scenario, clock.fromMs, clock.toMs) > RUSH * rateAt(scenario, clock.fromMs);
-  const harmlessS = hasRush ? 0 : run.seconds;
+  const harmlessS = hasRush || scenario.actions.some(({ off }) => !off) ? 0 : run.seconds;
+  const stillBehind = lagging.flatMap(({ family, isLasting }) => (isLasting ? family : []));
+  const isReplicaAway =
+    stillBehind.includes("replicas") ||
+    Object.values(run.result.attempts?.replicas ?? {}).some((lagsMs) => lagsMs.at(-1) === null);
+  const isReturning = activeFaults(scenario).some(
+    ({ at, for: lasts }) => lasts !== undefined && at + lasts > clock.toMs - 1000 * END_S.minute,
+  );
   return {
-    ...{ beganS: first?.fromS, behind: first?.part },
+    ...{ beganS: first?.risesS ?? first?.fromS, behind: first?.part },
     quietUntilS: first === undefined ? harmlessS : faultsS.includes(first.fromS) ? first.fromS : 0,
     ending: endingOf(scenario, run, lost),
     hasBacklog: lagging.length > 0,
-    stillBehind: lagging.flatMap(({ family, isLasting }) => (isLasting ? family : [])),
+    stillBehind,
+    // A replica learns how far it is behind only when its fault has ended.
+    unsettled: [...fallingBehind(quiet), ...(isReplicaAway && isReturning ? ["replicas"] : [])],
   };
 }
 
-/** Whether a queue or a replica falls further and further behind in a run with steady traffic. */
-export const isFallingBehind = (run: RecordedRun): boolean =>
-  agesOf(run).some(({ agesMs }) => {
+/** The families with a part that falls further and further behind in a run with steady traffic. */
+export const fallingBehind = (run: RecordedRun): string[] =>
+  agesOf(run).flatMap(({ family, agesMs }) => {
     const [early = 0, late = 0] = [agesMs.slice(0, run.seconds / 2), agesMs.slice(-run.seconds / 3)].map(
       (some) => max(some),
     );
-    return late > Math.max(BEHIND.ms, GROWING * early);
+    return late > Math.max(BEHIND.ms, GROWING * early) ? family : [];
   });
 
 const agesOf = (run: RecordedRun) =>

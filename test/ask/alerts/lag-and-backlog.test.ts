@@ -141,3 +141,52 @@ test.for([
   const { by } = await judged(failing("slower: 50, for: 1min", servers), rules, { own });
   expect(by.Busy?.verdict).toBe(verdict);
 });
+
+const withReplica = (replica: string, faults = "") =>
+  system(
+    2,
+    `regions: [{id: us, users: 100%, campuses: [a, b]}]
+traffic: {save: {background: [{from: 0s, to: 2min, rate: 2/s}]}}
+requests: {save: {does: [call: db/put, call: web]}}
+services: {web: {servers: 2, threads: 10, does: [wait: 5ms]}}
+databases: {db: {primary: a, replicas: [${replica}], writes: {put: [wait: 5ms]}}}
+faults: [${faults}]`,
+  );
+const LOST_REPLICA = "kind: loseServers, service: db, in: b, at: 1min";
+
+test.for([
+  ["is delayed by more than the run", "unknown", withReplica("{in: b, lag: 10min}")],
+  ["returns after the run", "unknown", withReplica("{in: b}", `{${LOST_REPLICA}, for: 10min}`)],
+  ["never returns", "never", withReplica("{in: b}", `{${LOST_REPLICA}}`)],
+  [
+    "no fault touches",
+    "never",
+    withReplica("{in: b}", "{kind: grayService, service: web, slower: 2, at: 1min, for: 10min}"),
+  ],
+] as const)("An alert on the lag of a replica that %s is %s", async ([, verdict, scenario]) => {
+  const { by } = await judged(scenario, rulesFor({ Lag: { expr: "pg_replication_lag_seconds > 400" } }));
+  expect(by.Lag?.verdict).toBe(verdict);
+});
+
+/** The consumers take 10 messages a second from 1 min on, and 12 arrive. */
+const fewerConsumers = (until: string) =>
+  system(
+    3,
+    `traffic: {build: {background: [{from: 0s, to: 3min, rate: 12/s}]}}
+requests: {build: {does: [publish: notify]}}
+queues: {notify: {consumers: 4, serviceTime: 100ms}}
+actions: [{set: queues.notify.consumers, to: 1, at: 1min}, {set: queues.notify.consumers, to: 4, at: ${until}}]`,
+  );
+const SMALL_BACKLOG = rulesFor({ Backlog: { expr: "sum(rabbitmq_queue_messages_ready) > 8" } });
+
+test("The time of an alert counts from when the backlog began to grow", async () => {
+  const { answer } = await judged(fewerConsumers("2min"), SMALL_BACKLOG);
+  expect(answer.beganAtMs).toBeGreaterThanOrEqual(60_000);
+  expect(answer.beganAtMs).toBeLessThanOrEqual(70_000);
+});
+
+test("A brief backlog that an action causes is no false alarm", async () => {
+  const { answer, by } = await judged(fewerConsumers("75s"), SMALL_BACKLOG);
+  expect(answer.beganAtMs).toBeNull();
+  expect(by.Backlog?.verdict).toMatch(/^(?:fires|edge)$/);
+});
