@@ -120,7 +120,7 @@ function checkMended(broken: SourceNode, schema: ScenarioSchema, reading: TextCo
   const { tree, touched, value } = mended;
   const scenario = byKind<AnyScenario, AnyScenario>(value, {
     lab: (lab) => lab,
-    architecture: withDatabaseMachines,
+    architecture: (architecture) => withDependentDefaults(withDatabaseMachines(architecture), tree),
   });
   const findings = checkAny(scenario).filter(({ path, uses }) =>
     [path, ...uses].every((usedPath) => !touched.some((other) => overlap(usedPath, other))),

@@ -81,7 +81,11 @@ const USUAL_GAP_MS = 4000;
 export function notesOnIdle(scenario: Scenario, tree: SourceNode): KindOfNote[] {
   const uncalled = uncalledServices(scenario).map((name) => serviceKey(name, scenario.services?.[name]));
   return [
-    uncalled.length === 0 ? [] : [`${listText(uncalled, 8)}: no effect, because no request calls it`],
+    uncalled.length === 0
+      ? []
+      : [
+          `${listText(uncalled, 8)}: no effect, because no request calls ${uncalled.length === 1 ? "it" : "them"}`,
+        ],
     notesOnNoThreads(scenario, tree),
     notesOnCrowding(scenario),
     notesOnPolls(scenario, tree),

@@ -1,9 +1,12 @@
 import { withWrittenServices } from "../result/service-key.ts";
+import { operationsOf, type WorkStep } from "./flow/operations.ts";
 import { isWritten, nodeAt, type SourceNode } from "./located.ts";
 import { activeFaults } from "./names.ts";
 import { customTraffic } from "./parts/traffic.ts";
 import { usualCallTimeout } from "./patience.ts";
 import type { Scenario } from "./scenario.ts";
+import { kindsOfWork } from "./services/work.ts";
+import { hasOnlyCustomRequests } from "./steps.ts";
 import { share } from "./units/unit.ts";
 
 /** Keys whose defaults can decide a verdict, so that verdicts name them if the file omits them. */
@@ -30,11 +33,24 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   );
   const ofClients = hasClosedClients ? ["carriers"] : [];
   // A scenario that describes a cache, but not its hit rate, gets that of the 2015 gala.
-  const ofCache = scenario.defaults === "neutral" && sets.cache.hit > 0 ? ["sets.cache.hit"] : [];
+  const hasCache = scenario.defaults === "neutral" && sets.cache.hit > 0;
+  const ofCache = hasCache && readsFromSets(scenario) ? ["sets.cache.hit"] : [];
   const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofStarts, ...ofCache].filter(isOmitted);
   if (scenario.defaults !== "neutral" || !isOmitted("network.callTimeout")) return { ...scenario, silent };
   const network = { ...scenario.network, callTimeout: usualCallTimeout(scenario) };
   return { ...scenario, network, silent: [...silent, "network.callTimeout"] };
+}
+
+function readsFromSets(scenario: Scenario): boolean {
+  const { requests = {}, services = {} } = scenario;
+  const steps = [
+    ...Object.values(requests).flatMap(({ does }): readonly WorkStep[] => does),
+    ...[...kindsOfWork(services).values()].flatMap(({ work }) => work),
+  ];
+  return (
+    !hasOnlyCustomRequests(scenario) ||
+    operationsOf(steps).some(({ operation }) => operation.read !== undefined)
+  );
 }
 
 /** Any key of the cache gives a neutral scenario a cache, which nobody expects of a key such as its latency. */

@@ -45,6 +45,18 @@ export const backlogAsCount: Translate = (written) => {
   };
 };
 
+export const errorsAsAvailability: Translate = ({ here, beside }) => {
+  const { max, ...others } = beside;
+  const most = amountOf(share, max);
+  if (most === undefined || "min" in others) return undefined;
+  return {
+    edits: [set(here, { ...others, figure: "availability", min: restOf(most) })],
+    note: "`availability` counts failed and refused requests, after the retries of clients",
+  };
+};
+
+const restOf = (part: number): string => share.print(Number((1 - part).toFixed(9)));
+
 /** `percentile: 99` */
 export const percentileAsQuantile: Translate = (written) => {
   const { value } = written;
@@ -71,7 +83,7 @@ export const cellAsBlastRadius: Translate = ({ path, here, beside, file }) => {
   const { id, figure, min, [String(path.at(-1))]: _, ...others } = beside;
   const [cells = 0, least] = [cellCount(file), amountOf(share, min)];
   if (figure !== "availability" || least === undefined || cells < 2) return undefined;
-  const hurt = share.print(Number((1 - least).toFixed(9)));
+  const hurt = restOf(least);
   const budget = defined({ id, figure: "blastRadius", hurt, max: `${Math.ceil(100 / cells)}%`, ...others });
   return {
     edits: [set(here, budget)],

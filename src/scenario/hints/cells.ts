@@ -43,7 +43,8 @@ const SHARED_DATABASE =
 export const cellsAsSets: Translate = ({ path, value, file }) => {
   const {
     count: written,
-    by = "user",
+    routeBy = "user",
+    by = routeBy,
     services: _,
     databases: __,
     contains: ___,
@@ -52,7 +53,8 @@ export const cellsAsSets: Translate = ({ path, value, file }) => {
   const [cells, members, services] = [amountOf(count, written), membersOf(value), servicesInCells(file)];
   const databases = namesAt(file, "databases").filter((name) => members.includes(name));
   const isKnown = members.every((name) => services.includes(name) || databases.includes(name));
-  if (!cells || services.length === 0 || by !== "user" || !isKnown || Object.keys(others).length > 0)
+  const isByUser = by === "user" || by === "tenant";
+  if (!cells || services.length === 0 || !isByUser || !isKnown || Object.keys(others).length > 0)
     return undefined;
   const inCells = services.flatMap((name) => {
     const at = ["services", name];
@@ -61,7 +63,8 @@ export const cellsAsSets: Translate = ({ path, value, file }) => {
     const inAll = servers === undefined ? [] : [set([...at, "servers"], servers * cells)];
     return [set([...at, "shards"], "sets"), ...inAll];
   });
-  const note = "a cell is called a set, and `servers` counts those of all cells";
+  const tenants = by === "tenant" ? "; each user keeps to one cell, and tenants are not simulated" : "";
+  const note = `a cell is called a set, and \`servers\` counts those of all cells${tenants}`;
   return {
     edits: [set(["sets", "count"], written), remove(path), ...inCells],
     note: databases.length === 0 ? note : `${note}; ${SHARED_DATABASE}`,

@@ -4,11 +4,20 @@ import { type Edit, type Path, remove, set } from "./edit.ts";
 import { allCampuses, campusFor } from "./places.ts";
 import { defined, listOf, namesAt, recordOf, stepsOf, type Translate, valueAt, wordOf } from "./written.ts";
 
+const SYNONYMS = { readReplicas: "replicas", replicationLag: "lag" };
+
 /** `replicas: [b, c]` or `replicas: 1`, together with the database's `replication` and `lag`, which belong to each replica. */
 export const replicasAsMaps: Translate = ({ name, file }) => {
   const at = ["databases", name];
   const database = recordOf(valueAt(file, ...at));
-  const { replicas, replication, lag } = database;
+  const {
+    readReplicas,
+    replicas = readReplicas,
+    replication,
+    replicationLag,
+    lag = replicationLag,
+  } = database;
+  if (Object.entries(SYNONYMS).some((keys) => keys.every((key) => key in database))) return undefined;
   const sync = valueAt({ sync: true, async: false }, wordOf(replication));
   const listed = typeof replicas === "number" ? otherCampuses(replicas, database, file) : listOf(replicas);
   const isKnown =
@@ -18,7 +27,9 @@ export const replicasAsMaps: Translate = ({ name, file }) => {
     const replica = typeof one === "string" ? { in: campusFor(one, file) } : recordOf(one);
     return defined({ ...replica, sync: replica.sync ?? sync, lag: replica.lag ?? lag });
   });
-  const old = ["replication", "lag"].flatMap((key) => (key in database ? remove([...at, key]) : []));
+  const old = ["replication", "lag", ...Object.keys(SYNONYMS)].flatMap((key) =>
+    key in database ? remove([...at, key]) : [],
+  );
   const meaning = lag === undefined ? "" : ". Its `lag` delays reads, and loses no write";
   return {
     edits: [set([...at, "replicas"], maps), ...old],

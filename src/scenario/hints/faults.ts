@@ -3,6 +3,7 @@ import { servicesInCells, setOfNumber } from "./cells.ts";
 import { add, remove, set } from "./edit.ts";
 import {
   calleeOf,
+  defined,
   type Hint,
   listOf,
   moved,
@@ -17,7 +18,7 @@ import {
   wordOf,
 } from "./written.ts";
 
-const GRAY_NAMES = { errorRate: "failures", latency: "delay" };
+const GRAY_NAMES = { errorRate: "failures", rate: "failures", latency: "delay" };
 
 /** Other names of the keys of faults, by kind. */
 const NAMES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
@@ -52,6 +53,53 @@ export const renamedKey: Translate = (written) => {
   const key = valueAt(NAMES, wordOf(written.beside.kind), String(written.path.at(-1)));
   return typeof key === "string" ? moved(written, key, written.value) : undefined;
 };
+
+/** `errors` or `badDeploy`, if it says what goes wrong with a partner or a service. */
+export const errorsOfPart: Translate = (written) => {
+  const { beside } = written;
+  const kind = "partner" in beside ? "grayPartner" : "grayService";
+  const fault = withNames(rewritten(written, { kind }), { rollbackAfter: "for" });
+  if (!("partner" in fault || "service" in fault) || !("failures" in fault || "delay" in fault))
+    return undefined;
+  if (!("cell" in fault)) return asEntry(written, fault);
+  const { set: cell, note } = cellOf(written);
+  return cell === undefined ? { edits: [], note } : asEntry(written, { ...fault, cell }, note);
+};
+
+/** The services that cache the answers to their calls, in hongbao's words or in a section `caches`. */
+function cachingServices(file: JsonRecord, cache: unknown): string[] {
+  const isNamed = (name: string) => name === cache && namesAt(file, "caches").includes(name);
+  const users = stepsOf(file).filter(({ step }) => isNamed(calleeOf(step.cache ?? step.call)));
+  return namesAt(file, "services").filter(
+    (name) =>
+      users.some(({ service }) => service === name) ||
+      Object.values(recordOf(valueAt(file, "services", name, "calls"))).some(
+        (terms) => "cache" in recordOf(terms),
+      ),
+  );
+}
+
+/** `flushCache`, or `loseCache` with the name of a cache, where one service has a cache. */
+export const cacheOfCalls: Translate = (written) => {
+  const { kind, cache, for: lasts = kind === "flushCache" ? "1s" : undefined } = written.beside;
+  const service = onlyOf(cachingServices(written.file, cache));
+  if (service === undefined || !["flushCache", "loseCache", "loseCallCache"].includes(wordOf(kind)))
+    return undefined;
+  const fault = rewritten(written, { kind: "loseCallCache", service }, "cache");
+  return asEntry(
+    written,
+    defined({ ...fault, for: lasts }),
+    "the fault names the service that has the cache, which comes back empty",
+  );
+};
+
+/** `brokerDown`, or `loseBroker` without a number. */
+export const brokerDown: Translate = (written) =>
+  asEntry(
+    written,
+    rewritten(written, defined({ kind: "loseBroker", queue: written.beside.queue, broker: 0 })),
+    "brokers count from 0, and another takes over unless the queue has `brokers: {count: 1}`. Requests wait for a broker only with `confirms: true`",
+  );
 
 /** `serviceDown`. The consumers of a queue would go on calling a lost worker, so they are what stops. */
 export const serviceDown: Translate = (written) => {

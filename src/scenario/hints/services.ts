@@ -4,6 +4,7 @@ import { add, type Edit, remove, set } from "./edit.ts";
 import {
   amountOf,
   calleeOf,
+  defined,
   listOf,
   moved,
   namesAt,
@@ -17,15 +18,32 @@ import {
 } from "./written.ts";
 
 /** Other names of the keys of `scaling` and of `breaker`. */
-export const SCALING_NAMES = { cpu: "target", targetCpu: "target" };
-export const BREAKER_NAMES = { errorRate: "failures", openFor: "open" };
+export const SCALING_NAMES = { cpu: "target", targetCpu: "target", cooldown: "calm" };
+export const BREAKER_NAMES = { errorRate: "failures", errorThreshold: "failures", openFor: "open" };
 
 export const autoscaleAsScaling: Translate = (written) => {
   if (!isJsonRecord(written.value)) return undefined;
-  const { startup, ...scaling } = withNames(written.value, SCALING_NAMES);
-  const hint = moved(written, "scaling", scaling);
+  const { startup, ...rule } = withNames(written.value, SCALING_NAMES);
+  const { scaling, note } = withoutMetric(rule);
+  const hint = moved(written, "scaling", scaling, note);
   const start = startup === undefined ? [] : [set([...written.here, "start", "takes"], startup)];
-  return hint && { edits: [...hint.edits, ...start] };
+  return hint && { ...hint, edits: [...hint.edits, ...start] };
+};
+
+/** A rule that scales by the depth of a queue, as the nearest rule that is simulated. Other rules stay. */
+function withoutMetric(rule: JsonRecord): { scaling: JsonRecord; note?: string } {
+  const { metric, target: _, ...others } = rule;
+  if (metric !== "queueDepth") return { scaling: rule };
+  return {
+    scaling: { ...others, by: "threads" },
+    note: "scaling by the depth of a queue is not simulated. The nearest is the utilisation of the threads that work for its consumers",
+  };
+}
+
+export const metricOfScaling: Translate = ({ here, beside }) => {
+  const { scaling, note } = withoutMetric(beside);
+  const old = ["metric", "target"].flatMap((key) => (key in beside ? remove([...here, key]) : []));
+  return note === undefined ? undefined : { edits: [set([...here, "by"], scaling.by), ...old], note };
 };
 
 export const startupAsStart: Translate = ({ path, name, value }) => ({
@@ -38,15 +56,37 @@ export const circuitBreakerAsBreaker: Translate = (written) =>
 export const rateLimitAsOverload: Translate = (written) =>
   moved(written, "overload", { kind: "tokenBucket", rate: written.value }, "the rate is that of each server");
 
-export const backOffAsPause: Translate = (written) =>
-  amountOf(duration, written.value) === undefined
-    ? undefined
-    : moved(
-        written,
-        "retryPause",
-        written.value,
-        "`backOff` is the factor by which each further pause is longer",
-      );
+export const rateLimitOfPartner: Translate = (written) => {
+  const hint = moved(written, "limit", written.value);
+  const whenFull = [...written.here, "whenFull"];
+  if (hint === undefined || written.has(whenFull)) return hint;
+  return {
+    edits: [...hint.edits, set(whenFull, "refuse")],
+    note: "calls beyond the `limit` wait, unless the partner refuses them",
+  };
+};
+
+/** `backoff: 100ms`, or `backoff: {initial: 100ms, multiplier: 2, max: 2s}`. */
+export const backOffAsPause: Translate = (written) => {
+  const { path, here, value, has } = written;
+  const { initial = value, multiplier, ...others } = recordOf(value);
+  if (amountOf(duration, initial) === undefined || has([...here, "retryPause"])) return undefined;
+  const { max, ...rest } = others;
+  const hasLongest = here[0] === "client" || here[0] === "queues";
+  const terms = defined({
+    retryPause: initial,
+    backOff: multiplier,
+    retryPauseMax: hasLongest ? max : undefined,
+  });
+  const old = String(path.at(-1)) in terms ? [] : [remove(path)];
+  return {
+    edits: [...Object.entries(terms).map(([key, to]) => set([...here, key], to)), ...old],
+    note: `\`backOff\` is the factor by which each further pause is longer${leftOutText(Object.keys(hasLongest ? rest : others))}`,
+  };
+};
+
+const leftOutText = (keys: readonly string[]): string =>
+  keys.length === 0 ? "" : `. Left out: ${keys.map((key) => `\`${key}\``).join(", ")}`;
 
 /** `{call: api/buy, timeout: 1s, retries: 1}` */
 export const termsOfStep: Translate = ({ here, name, beside }) => {
@@ -72,12 +112,35 @@ export const errorsAsFault: Translate = ({ path, name, value }) => {
   };
 };
 
-/** `consumes: orders` of a service. Each of its threads is a consumer. */
+/** A consumer for each thread that a service can have, so that scaling adds to the work done; 0 without a limit. */
+function consumersFor(service: unknown): number {
+  const { servers, threads, autoscale, scaling = autoscale } = recordOf(service);
+  const most = amountOf(count, valueAt(scaling, "max")) ?? amountOf(count, servers) ?? 1;
+  return most * (amountOf(count, threads) ?? 0);
+}
+
+/** `consumer: workers/store` or `consumers: workers/store` of a queue. */
+export const serviceAsConsumer: Translate = ({ path, here, value, file, has }) => {
+  const service = valueAt(file, "services", calleeOf(value));
+  if (service === undefined || has([...here, "calls"])) return undefined;
+  const [consumers, isOurKey] = [consumersFor(service), path.at(-1) === "consumers"];
+  const isSized = consumers > 0 && (isOurKey || !has([...here, "consumers"]));
+  return {
+    edits: [
+      set([...here, "calls"], value),
+      ...(isSized ? [set([...here, "consumers"], consumers)] : []),
+      ...(isSized && isOurKey ? [] : [remove(path)]),
+    ],
+    note: "`consumers` is the number of messages in work at a time, and `calls` names the service that does the work",
+  };
+};
+
+/** `consumes: orders` of a service. */
 export const consumerOfQueue: Translate = ({ path, name, value, beside, file, has }) => {
   const [queue, kinds] = [wordOf(value), namesAt(beside, "does")];
   const at = ["queues", queue];
   if (!namesAt(file, "queues").includes(queue) || kinds.length > 1 || has([...at, "calls"])) return undefined;
-  const consumers = (amountOf(count, beside.servers) ?? 1) * (amountOf(count, beside.threads) ?? 0);
+  const consumers = consumersFor(beside);
   const size = consumers === 0 || has([...at, "consumers"]) ? [] : [set([...at, "consumers"], consumers)];
   return { edits: [remove(path), set([...at, "calls"], [name, ...kinds].join("/")), ...size] };
 };
@@ -104,28 +167,31 @@ export const cachesOfCalls: Translate = ({ path, value, file }) => {
   const caches = recordOf(value);
   const uses = stepsOf(file).flatMap(({ service, path: at, step }) => {
     const { cache: named, call, onMiss, ...others } = step;
-    const cache = valueAt(caches, wordOf(named ?? call));
+    const cache = valueAt(caches, calleeOf(named ?? call));
     if (cache === undefined) return [];
-    const { hitRate: hit, miss = onMiss, ...lost } = recordOf(cache);
-    const behind = recordOf(onlyOf(listOf(miss)));
-    const edit = hit === undefined ? undefined : cacheBefore(behind, service, hit);
+    const { hitRate: hit, miss = onMiss, in: campuses, ...rest } = recordOf(cache);
+    const next = onlyOf(listOf(miss));
+    const behind = typeof next === "string" ? { call: next } : recordOf(next);
+    const edit = hit === undefined ? undefined : cacheBefore(behind, service, hit, campuses);
+    const lost = defined({ ...rest, in: "read" in behind ? campuses : undefined });
     return [{ edits: edit && [set(at, { ...behind, ...others }), edit], lost, isOfSets: "read" in behind }];
   });
   if (uses.length === 0 || uses.some(({ edits }) => edits === undefined)) return undefined;
-  const lost = [...new Set(uses.flatMap((use) => Object.keys(use.lost)))].map((key) => `\`${key}\``);
-  const note = [
-    uses.every(({ isOfSets }) => isOfSets)
-      ? "the cache of the sets answers a share of every `read`"
-      : `a cache answers a share of a service's calls to another part, and ${EXAMPLE_ENTRIES} entries are only an example`,
-    ...(lost.length === 0 ? [] : [`Not simulated: ${lost.join(", ")}`]),
-  ].join(". ");
+  const lost = [...new Set(uses.flatMap((use) => Object.keys(use.lost)))];
+  const meaning = uses.every(({ isOfSets }) => isOfSets)
+    ? "the cache of the sets answers a share of every `read`"
+    : `a cache answers a share of a service's calls to another part, and ${EXAMPLE_ENTRIES} entries are only an example`;
+  const note = `${meaning}${leftOutText(lost)}`;
   return { edits: [remove(path), ...uses.flatMap(({ edits = [] }) => edits)], note };
 };
 
-function cacheBefore(step: JsonRecord, service: string, hit: unknown): Edit | undefined {
+function cacheBefore(step: JsonRecord, service: string, hit: unknown, campuses: unknown): Edit | undefined {
   if (typeof step.read === "number") return set(["sets", "cache", "hit"], hit);
   const callee = calleeOf(step.call);
   return callee === ""
     ? undefined
-    : set(["services", service, "calls", callee, "cache"], { hit, entries: EXAMPLE_ENTRIES });
+    : set(
+        ["services", service, "calls", callee, "cache"],
+        defined({ hit, entries: EXAMPLE_ENTRIES, in: campuses }),
+      );
 }

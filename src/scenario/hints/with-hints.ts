@@ -57,8 +57,8 @@ export function withHints(
   return problems.filter((problem) => problem.edits !== undefined || left.has(identityOf(problem)));
 }
 
-const identityOf = ({ file, line, column, path }: Problem): string =>
-  JSON.stringify([file, line, column, path]);
+const identityOf = ({ file, line, column, path, kind, found }: Problem): string =>
+  JSON.stringify([file, line, column, path, kind === "missing-key" ? found : ""]);
 
 /** Lists with ids that people write as maps, like `services`. */
 const LISTS = ["regions", "lines"];

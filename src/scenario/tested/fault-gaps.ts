@@ -61,8 +61,11 @@ const ACTS_ON: {
     onDatabase(fault, use) ?? ((fault.factor ?? 1) === 1 ? onReplication(fault, use) : undefined),
   graySet: (fault, use) => onCells(use) ?? onSets(fault, use),
   loseCache: (fault, use) =>
-    gapUnless(use.reads, "no request reads from the cache of a set", "`read` in `does`") ??
-    onSets(fault, use),
+    gapUnless(
+      use.reads,
+      "no request reads from the cache of a set",
+      "`read` in `does`, or `kind: loseCallCache` for the cache of a service's calls",
+    ) ?? onSets(fault, use),
   grayPartner: ({ partner }, use) =>
     use.hasPackets && isBuiltInBank(partner, use.scenario) ? undefined : withoutCalls(partner, use),
   loseServers: onServers,

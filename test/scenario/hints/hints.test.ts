@@ -33,6 +33,7 @@ const line = (id: string, more = "") =>
 const lines = (...each: string[]) => `${TWO_REGIONS}; lines: [${each.join(", ")}]`;
 const route = (more: string) => `routes: [{id: eu-us, between: [eu, us], lines: [main, vpn], ${more}}]`;
 const fault = (keys: string) => `faults: [{${keys}, at: 1min}]`;
+const CACHED = "services.web.calls.db.cache: {hit: 80%, entries: 5}";
 const budget = (keys: string) => `budgets: [{id: goal, ${keys}}]`;
 
 /** The system with other values: "path: value; path: value". */
@@ -80,6 +81,32 @@ const MEANINGS: readonly (readonly [string, string])[] = [
     "services.web.calls.db.cache: {hitRate: 80%, entries: 5, ttl: 60s}",
     "services.web.calls.db.cache: {hit: 80%, entries: 5}",
   ],
+  [
+    "services.web.calls.db.backOff: {initial: 100ms, multiplier: 3}",
+    "services.web.calls.db: {timeout: 1s, retryPause: 100ms, backOff: 3}",
+  ],
+  ["client: {backoff: {initial: 2s, max: 9s}}", "client: {retryPause: 2s, retryPauseMax: 9s}"],
+  ["services.web.calls.db.breaker: {errorThreshold: 30%}", "services.web.calls.db.breaker: {failures: 30%}"],
+  ["partners.bank.rateLimit: 9/s", "partners.bank.limit: 9/s; partners.bank.whenFull: refuse"],
+  [
+    "services.web.scaling: {min: 2, max: 8, metric: queueDepth, target: 100, cooldown: 9s}",
+    "services.web.scaling: {min: 2, max: 8, by: threads, calm: 9s}",
+  ],
+  ["queues.mails.consumers: app", "queues.mails: {consumers: 27, calls: app}"],
+  [
+    `caches: {meta: {hitRate: 80%, in: a}}; services.web.does.1: {call: meta/get, onMiss: db/get}; ${fault("kind: flushCache, cache: meta")}`,
+    `services.web.calls.db.cache: {hit: 80%, entries: 10k, in: a}; ${fault("kind: loseCallCache, service: web, for: 1s")}`,
+  ],
+  [
+    `${CACHED}; ${fault("kind: loseCache, cache: meta")}`,
+    `${CACHED}; ${fault("kind: loseCallCache, service: web")}`,
+  ],
+  [fault("kind: loseBroker, queue: mails"), fault("kind: loseBroker, queue: mails, broker: 0")],
+  [
+    fault("kind: grayService, service: web, rate: 5%, rollbackAfter: 9s"),
+    fault("kind: grayService, service: web, failures: 5%, for: 9s"),
+  ],
+  [budget("figure: errorRate, max: 0.1%"), budget("figure: availability, min: 99.9%")],
   ["services.web.does.1: {read: db}", ""],
   ["databases.db.readFrom: replicas", "services.web.does.1.from: replica"],
   ["databases.db.replication: sync", "databases.db.replicas.0.sync: true"],
@@ -118,9 +145,12 @@ const MEANINGS: readonly (readonly [string, string])[] = [
 /** Amounts of the drafts that become something else, such as the number of a cell, or are not simulated. Each message says so. */
 const CHANGED: Readonly<Record<string, readonly string[]>> = {
   cells: ["1", "2", "2"],
+  ingest: ["100"],
   line: ["5s"],
   news: ["60s", "1ms"],
+  payments: ["2s", "1%"],
   regions: ["2", "10s"],
+  saas: ["1", "2", "2", "3", "99.9%"],
   tenants: ["1", "2", "2", "99.9%"],
   zones: ["1", "6"],
 };
@@ -180,6 +210,8 @@ test.each([
   ["a key that the file has, too", "services.web.calls.db: {retryPause: 1s, backoff: 2s}"],
   ["one of several queries", "databases.db.reads.find: [wait: 1ms]; services.web.does.1: {read: db}"],
   ["too many replicas", `databases.db.replicas: [${Array(16).fill("{in: b}")}]`],
+  ["a deploy without an effect", fault("kind: badDeploy, service: web")],
+  ["a cache that no service has", fault("kind: flushCache")],
   ["an unknown kind of replication", "databases.db.replication: semi"],
 ])("There is no edit for %s.", (_, changes) => {
   expect(problems(systemWith(changes)).map(({ edits }) => edits)).toEqual([undefined]);
@@ -205,6 +237,24 @@ test("An error that no edit mends is reported beside the hints.", () => {
     ["services.web", true],
     ["queues.mails.retries", false],
   ]);
+});
+
+test("A missing key that an edit gives is left out, and other missing keys are not.", () => {
+  const found = problems(systemWith(lines("{id: main, between: [eu, us], latency: 9ms}")));
+  expect(found.map((problem) => problem.found)).toEqual(['"bandwidth"', '"latency"']);
+});
+
+test("An error elsewhere does not make an autoscaler without cores wrong.", () => {
+  const found = problems(systemWith("services.web.scaling: {min: 2, max: 8}; queues.mails.retries: x"));
+  expect(found.map(({ path }) => path)).toEqual(["queues.mails.retries"]);
+});
+
+test("The hit rate of a lost cache counts as assumed only if something reads from that cache.", () => {
+  const isAssumed = (step: string) =>
+    load(systemWith(`services.app.does: [${step}]; ${fault("kind: loseCache, sets: all")}`)).silent?.includes(
+      "sets.cache.hit",
+    );
+  expect(["read: 1", "logic: 1ms"].map(isAssumed)).toEqual([true, false]);
 });
 
 test("Regions that are written as a map hide no error inside.", () => {
