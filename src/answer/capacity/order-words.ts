@@ -22,6 +22,7 @@ import { listText } from "../../result/listed.ts";
 import { capitalised, plainText } from "../../result/message.ts";
 import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
 import { needsSentence } from "../../result/parts/needs.ts";
+import { FULL } from "../../result/parts/part-loads.ts";
 import { caseName, goalIds, isPartlyPriced, letterOf, recommendedOf, shareText } from "./order-table.ts";
 import { perSecondText, requestsText, type SearchAnswer, valueTexts } from "./search-words.ts";
 import { moreText } from "./size-words.ts";
@@ -349,6 +350,8 @@ export function nextText({ next }: Order): [title: string, text: string] | undef
   if (next === null) return undefined;
   return [
     `The next bottleneck: ${next.part}.`,
-    `${percentText(next.busy, 2)} busy at the planned peak, and full at about ${factorText(1 / next.busy, 2)} times the plan.`,
+    next.busy >= FULL
+      ? "It is already full at the planned peak."
+      : `${percentText(next.busy, 2)} busy at the planned peak, and full at about ${factorText(1 / next.busy, 2)} times the plan.`,
   ];
 }

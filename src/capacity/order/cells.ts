@@ -131,15 +131,16 @@ export class Cells {
         ? await this.afterFailures(sizes, proof)
         : [await this.withoutFailure(mergeOverrides(sizes, column.sets), column, proof)];
     const lacking = all.filter(({ isEnough }) => !isEnough);
+    const deciding = lacking.length > 0 ? lacking : all;
     const worst = greatest(
-      lacking.length > 0 ? lacking : all,
+      deciding,
       ({ cell }) => BEST_FIRST.indexOf(cell.verdict) + cell.lost / 2,
     ) as Outcome;
     return {
       ...worst,
       unjudged: [...new Set(all.flatMap(({ unjudged }) => unjudged))],
       rooms: all.flatMap(({ rooms }) => rooms),
-      bottlenecks: (busyMin) => lacking.flatMap(({ bottlenecks }) => bottlenecks(busyMin)),
+      bottlenecks: (busyMin) => deciding.flatMap(({ bottlenecks }) => bottlenecks(busyMin)),
     };
   }
 
@@ -171,7 +172,7 @@ export class Cells {
       const lost = { atFirst: roundFigure(lostAtFirst, "share"), judged: roundFigure(1 - answered, "share") };
       const result = await this.trials.resultOf(broken);
       const runs = await this.trials.runAll([broken]);
-      const isHidden = isPromising(found) && hasHiddenOverload(broken.scenario, result);
+      const isHidden = isPromising(found) && hasHiddenOverload(broken.scenario, result, judged.fromMs);
       const state = isHidden ? "overloaded" : found.state;
       const isEnough =
         !isHidden && (proof === "guess" ? isPromising(found) : state === "met" || state === "untested");

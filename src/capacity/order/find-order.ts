@@ -63,7 +63,10 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
   );
   const [asPlanned] = recommended?.outcomes ?? [];
   if (recommended && isDegraded(asPlanned?.cell)) {
-    const purchase = await purchases.findFullAnswers(recommended.layout, ceiling);
+    const kept = harder.filter(
+      (column, i) => recommended.outcomes[i + 1]?.isEnough && (isRequired || column !== FAILURE),
+    );
+    const purchase = await purchases.findFullAnswers(recommended.layout, ceiling, kept);
     tried.push(purchase);
     if (purchase.outcome.isEnough) await addRow(purchases, rows, purchase, harder);
   }

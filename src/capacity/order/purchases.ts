@@ -44,8 +44,23 @@ export class Purchases {
     return { purpose, column, ...(await this.search(judge, { floor, ceiling, step: FIRST_STEP })) };
   }
 
-  /** The smallest purchase that meets all goals as planned, without degraded answers. */
-  async findFullAnswers(floor: Layout, ceiling: Layout): Promise<Purchase> {
+  /**
+   * The smallest purchase that meets all goals as planned, without degraded answers.
+   *
+   * @param kept cases that it is to meet, too. Full answers need parts that a smaller system did without.
+   */
+  async findFullAnswers(floor: Layout, ceiling: Layout, kept: readonly Case[]): Promise<Purchase> {
+    let full = await this.fullAsPlanned(floor, ceiling);
+    for (const column of kept) {
+      if (!full.outcome.isEnough || (await this.outcome(full.layout, column, "clear")).isEnough) continue;
+      const larger = await this.find("fullAnswers", column, full.layout, ceiling);
+      const both = larger.outcome.isEnough ? await this.fullAsPlanned(larger.layout, ceiling) : undefined;
+      if (both?.outcome.isEnough) full = both;
+    }
+    return full;
+  }
+
+  private async fullAsPlanned(floor: Layout, ceiling: Layout): Promise<Purchase> {
     const scenario = this.cells.read([]);
     const rungs = takenRungs(scenario, (await this.outcome(floor, PLANNED, "guess")).result);
     const judge = async (layout: Layout, proof: Proof) => {

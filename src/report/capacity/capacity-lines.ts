@@ -1,5 +1,7 @@
+import { sort } from "d3-array";
 import { choiceName, letterOf, recommendedOf } from "../../answer/capacity/order-table.ts";
-import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
+import { type Choice, cellOf, isDegraded, type Order, type OrderCell } from "../../result/capacity/order.ts";
+import { FULL } from "../../result/parts/part-loads.ts";
 import type { CapacityLine } from "./demand-chart.ts";
 
 /** A rate that some choices can carry; without a choice, that of the next bottleneck. */
@@ -25,7 +27,7 @@ export function capacityLines(order: Order, today?: Pick<Level, "perSecond" | "i
   const estimates = [
     ...choices.slice(today ? 1 : 0).flatMap((choice) => estimateOf(order, choice) ?? []),
     // Without a purchase, the next bottleneck is today's limit.
-    ...(next && order.recommended !== 0 ? [levelOf(order, next, [])] : []),
+    ...(next && next.busy < FULL && order.recommended !== 0 ? [levelOf(order, next, [])] : []),
   ];
   const levels: Level[] = today ? [{ ...today, choices: choices.slice(0, 1) }] : [];
   for (const level of estimates) {
@@ -36,10 +38,11 @@ export function capacityLines(order: Order, today?: Pick<Level, "perSecond" | "i
         choices: [...last.choices, ...level.choices],
         perSecond: Math.min(last.perSecond, level.perSecond),
       });
-    // A larger system degrades fewer answers, which can make it busier. It does not carry less.
-    else if (level.perSecond > (last?.perSecond ?? 0)) levels.push(level);
+    // A larger system degrades fewer answers, which can make it busier. It carries less only if that fills another part.
+    else if (level.perSecond > ((level.part && level.choices.length > 0 ? today : last)?.perSecond ?? 0))
+      levels.push(level);
   }
-  return levels.map((level) => lineOf(order, level));
+  return sort(levels, ({ perSecond }) => perSecond).map((level) => lineOf(order, level));
 }
 
 const levelOf = (
@@ -52,14 +55,23 @@ const levelOf = (
   perSecond: (demand?.simulated.peakPerSecond ?? 0) / busy,
 });
 
+const fails = (cell: OrderCell | undefined): boolean =>
+  cell?.verdict === "missed" || cell?.verdict === "overloaded";
+
 function estimateOf(order: Order, choice: Choice): Level | undefined {
   const { fullAtPerSecond, next = order.next } = choice;
-  const { verdict } = cellOf(choice, "planned") ?? {};
-  if (fullAtPerSecond === null || verdict === "missed" || verdict === "overloaded") return undefined;
+  const planned = cellOf(choice, "planned");
+  // The load of a saturated part does not tell at which rate it became full.
+  if (fullAtPerSecond === null || fails(planned) || (next?.busy ?? 0) >= FULL) return undefined;
   const other = next && levelOf(order, next, [choice]);
-  return other && other.perSecond < fullAtPerSecond
-    ? other
-    : { choices: [choice], perSecond: fullAtPerSecond };
+  const level =
+    other && other.perSecond < fullAtPerSecond ? other : { choices: [choice], perSecond: fullAtPerSecond };
+  // Rungs keep parts less busy than they are in the seconds before, so runs may refute the estimate.
+  const isRefuted =
+    isDegraded(planned) &&
+    fails(cellOf(choice, "moreWork")) &&
+    level.perSecond > (1 + order.reserve) * (order.demand?.simulated.peakPerSecond ?? 0);
+  return isRefuted ? undefined : level;
 }
 
 function lineOf(order: Order, { choices, perSecond, isProven = false, part }: Level): CapacityLine {

@@ -213,6 +213,31 @@ test("If the recommended choice degrades answers, the signature accepts it, and 
   expect(choiceFor(enough, "fullAnswers")).toBeUndefined();
 });
 
+test("Full answers survive a required failure of a part that degraded answers do without.", async () => {
+  const order = await orderOf(
+    ...LADDER,
+    "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms, call: search]}]",
+    "services.search={servers: 1, threads: 50, cores: 1, does: [logic: 1ms]}",
+    "failures={survive: [server/search/down]}",
+  );
+  const full = choiceFor(order, "fullAnswers");
+  expect(order.recommended).toBe(0);
+  expect(full?.sets).toContain("services.search.servers=2");
+  expect(cellOf(full, "planned")?.degraded).toBe(0);
+  expect(cellOf(full, "failure")?.verdict).toBe("met");
+});
+
+test("A partner at its limit is named, and no servers are bought against it.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "services.web.does=[logic: 50ms, call: hints]",
+    "services.web.calls={hints: {whenFailed: goOn, timeout: 300ms}}",
+    "partners={hints: {serviceTime: 20ms, limit: 20/s}}",
+  );
+  expect(order.choices).toHaveLength(1);
+  expect(order.unmet).toMatchObject([{ purpose: "fullAnswers", full: expect.stringContaining("hints") }]);
+});
+
 test("No purchase is offered against answers that a partner degrades.", async () => {
   const order = await orderOf(
     "services.web.servers=7",

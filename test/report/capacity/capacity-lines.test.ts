@@ -10,6 +10,7 @@ function linesOf(todayPerSecond: number, ...purchases: Partial<Choice>[]) {
     demand: { simulated: { peakPerSecond: 100 } },
     choices: [{}, ...purchases].map((choice) => ({ purposes: ["minimum"], cells: [], ...choice })),
     recommended: 1,
+    reserve: 0.1,
     next: network(0.8),
   } as unknown as Order;
   return capacityLines(order, { perSecond: todayPerSecond, isProven: true }).map(
@@ -50,4 +51,30 @@ test("The next bottleneck has a line of its own, unless a choice that enlarges i
 
 test("No estimate lies below the proven limit of a smaller system.", () => {
   expect(linesOf(130, { fullAtPerSecond: 120, next: network(0.8) })).toEqual([["A", 130, true]]);
+});
+
+test("A larger choice has a lower line if its full answers fill another part.", () => {
+  const lines = linesOf(
+    70,
+    { fullAtPerSecond: 120, next: network(0.8) },
+    { fullAtPerSecond: 150, next: network(0.9) },
+  );
+  expect(lines.map(([short]) => short)).toEqual(["A", "C", "B", "Next"]);
+});
+
+test("A part that is saturated as planned gives no estimate.", () => {
+  const lines = linesOf(70, { fullAtPerSecond: 150, next: network(0.999) });
+  expect(lines.map(([short]) => short)).not.toContain("B");
+});
+
+test("A choice that degrades answers has no line above a load at which it missed a goal.", () => {
+  const shortsWith = (verdict: string) => {
+    const cells = [
+      { case: "planned", verdict: "met", degraded: 0.9 },
+      { case: "moreWork", verdict },
+    ] as Choice["cells"];
+    return linesOf(70, { fullAtPerSecond: 120, cells }).map(([short]) => short);
+  };
+  expect(shortsWith("met")).toContain("B");
+  expect(shortsWith("missed")).not.toContain("B");
 });
