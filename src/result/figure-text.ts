@@ -42,8 +42,9 @@ function distinctText(
   const text = TEXTS[unit];
   const readsLike = (other: number | null, digits: number): boolean =>
     other !== null && other !== value && text(other, digits) === text(value, digits);
+  const distinct = others.filter((other) => !readsLike(other, DIGITS_MAX));
   let digits = digitsMin;
-  while (digits < DIGITS_MAX && others.some((other) => readsLike(other, digits))) digits++;
+  while (distinct.some((other) => readsLike(other, digits))) digits++;
   return text(value, digits);
 }
 

@@ -96,6 +96,9 @@ export type MissRow = z.infer<typeof missRowSchema>;
 /** A row without its label. */
 export const rowText = ({ what, detail }: MissRow): string => (detail === "" ? what : `${what} (${detail})`);
 
+/** Equal for rows that read the same. */
+export const rowsKey = (rows: readonly MissRow[]): string => rows.map(rowText).join("\n");
+
 export const NO_PROOF = "These are observations, not proven causes.";
 
 /** The rows of a missed budget in one run of a check. */

@@ -19,6 +19,7 @@ services: {web: {servers: 1, threads: 1, queue: 5, does: [wait: 50ms]}}
 budgets:
   - {id: up, figure: availability, min: 99%}
   - {id: lax, figure: availability, min: 10%}
+  - {id: twin, figure: availability, min: 98%}
 `;
 
 test("Every output of a check names the full part of a missed budget, as text, and a budget that is met has no rows.", async () => {
@@ -42,11 +43,13 @@ test("Every output of a check names the full part of a missed budget, as text, a
   expect(met).not.toHaveProperty("seen");
   for (const text of [checkText(report, { colour: false }), terminal.printed.stderr])
     expect(text).toContain("<img> front");
+  for (const text of [checkText(report, { colour: false }), readFileSync(path("markdown"), "utf8")])
+    expect(text.match(/ front/g)).toHaveLength(1);
   for (const text of formats.map((name) => readFileSync(path(name), "utf8"))) {
     expect(text).toContain("&lt;img&gt; front");
     expect(text).not.toContain("<img>");
   }
   expect(readFileSync(path("html"), "utf8").match(/<section class="strip" data-strip="goal"/g)).toHaveLength(
-    1,
+    2,
   );
 });

@@ -4,12 +4,14 @@ import { panelsOf } from "../../src/report/rows/panels.ts";
 import { piecesOf } from "../../src/report/rows/pieces.ts";
 import { area, type Curve, type Row } from "../../src/report/rows/row.ts";
 import { rowsIn, scaleOf } from "../../src/report/rows/rows-markup.ts";
+import { faults } from "../../src/report/sections/faults.ts";
 import { viewOf } from "../../src/report/view.ts";
 import { compareWithMeasured } from "../../src/result/measured/beside-measured.ts";
 import { plainText } from "../../src/result/message.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
+import { load } from "../scenario/small.ts";
 import { fixtureResult, withSteps } from "./fixture.ts";
 
 const SMALL = { seconds: 1200, setCount: 2 };
@@ -216,4 +218,26 @@ test("a comparison has the run before the change in every row: as a line with it
   const busy = (rows: readonly Row[]) => rows.map(({ curves }) => curves[0]?.values);
   const [a, b] = [busy(rowsOf("load", before)), busy(rowsOf("load", night))];
   expect(busy(rowsOf("load", night, extras))).toEqual(a.flatMap((values, i) => [values, b[i]]));
+});
+
+test("a system of services gets no count of affected orders, and no idle pool where calls pass", async () => {
+  const result = await run(
+    load(`version: 1
+name: two regions
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 20s}
+regions: [{id: eu, users: 50%, campuses: [eu-a]}, {id: us, users: 50%, campuses: [us-a]}]
+lines: [{id: atlantic, between: [eu, us], bandwidth: 1Gbps, delay: 40ms}]
+traffic: {save: {background: [{rate: 10/s}]}}
+requests: {save: {does: [call: web]}}
+services: {web: {servers: 2, threads: 50, does: [call: db/put]}}
+databases: {db: {primary: eu-a, writes: {put: [wait: 4ms]}}}
+faults: [{kind: cutLine, line: atlantic, at: 5s, for: 10s}]
+`),
+  );
+  const table = faults(viewOf(result))?.text;
+  expect(table).toContain("detected after");
+  expect(table).not.toMatch(/affected requests/i);
+  const pools = rowsOf("load", result).filter(({ name }) => name.startsWith("web → db"));
+  expect(pools.map(({ figures }) => plainText(figures[0] ?? []))).toEqual(["no limit", "no limit"]);
 });

@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import { timelineOf } from "../../src/answer/form/timeline.ts";
 import { titleOf } from "../../src/answer/form/title.ts";
 import { first } from "../../src/report/first/first.ts";
+import { stripsWithCurves } from "../../src/report/missed/open-strips.ts";
 import { stripsOf } from "../../src/report/strips/choose.ts";
 import { clippedRates } from "../../src/report/strips/columns.ts";
 import { lagStrips } from "../../src/report/strips/kinds/lag.ts";
 import { LaneLabels } from "../../src/report/strips/labels.ts";
-import { runStrips } from "../../src/report/strips/run-strips.ts";
 import { shapesOf } from "../../src/report/strips/shapes.ts";
 import { faultsIn, type Lane, type Strip } from "../../src/report/strips/strip.ts";
 import { viewOf } from "../../src/report/view.ts";
@@ -197,7 +197,7 @@ test("a cause and a fix stand once on the page", async () => {
 
 test.each(STORED)("the strips of the stored result %s have its figures, and need no inline style", (name) => {
   const result = stored(name);
-  const html = runStrips(result);
+  const html = stripsWithCurves(result);
   expect(html).toContain('data-strip="latency"');
   expect(html).not.toMatch(/ style=| id=|NaN|undefined/);
   for (const { from, value } of figuresIn(html)) expect(workOut(result, from), from).toBeCloseTo(value, 6);

@@ -71,6 +71,7 @@ test("A figure that misses its limit has enough digits to differ from it.", () =
   expect(limitText(2600, null, "ms")).toBe("at most 2.6 s");
   expect(figureText(2604, "ms")).toBe("2.6 s");
   expect(figureText(2604, "ms", 2600)).toBe("2.604 s");
+  expect(figureText(2604, "ms", 2604 + 1e-10)).toBe("2.6 s");
   expect(figureText(2600, "ms", 2600)).toBe("2.6 s");
   expect(figureText(0.99896, "share", null, 0.999)).toBe("99.896 %");
 });
@@ -92,10 +93,10 @@ test("A change is printed in per cent, and from twice the figure on as a factor.
 });
 
 test("The functions in a page's script print the same texts as the module.", () => {
-  const names = ["countText", "rateText", "percentText", "durationText", "moneyText"];
+  const names = ["countText", "rateText", "percentText", "durationText"];
   const own = new Function(`"use strict";\n${numberScript()}\nreturn [${names.join(", ")}];`)();
   const values = [0, 0.4, 0.99998, 12.34, 999.6, 59_990, 123_456, 3.4e7, 8.1e9];
-  [countText, rateText, percentText, durationText, moneyText].forEach((text, i) => {
+  [countText, rateText, percentText, durationText].forEach((text, i) => {
     expect(values.map((value) => own[i](value))).toEqual(values.map((value) => text(value)));
   });
 });

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { missLines } from "../../src/answer/form/miss-rows.ts";
 import { perform } from "../../src/execute/perform.ts";
 import { run } from "../../src/run/run.ts";
 import { load } from "../scenario/small.ts";
@@ -89,6 +90,56 @@ test("A goal on latency is not dated by an outage that another goal counts.", as
   const fast = "{id: fast, figure: latency, step: buy, quantile: 90%, clock: service, max: 200ms}";
   const miss = await missOf(`${fast}, {id: up, figure: availability, steps: [buy], min: 99%}`, faults);
   expect(miss?.periods).toMatchObject([{ when: { fromMs: expect.closeTo(40_000, -3.5) } }]);
+});
+
+test("The few slow answers of calm times do not prolong the period of a goal on latency.", async () => {
+  const slow = "faults=[{kind: grayService, service: shop, region: west, delay: 400ms, at: 120s, for: 20s}]";
+  const goal = "{id: fast, figure: latency, step: browse, quantile: 99%, max: 300ms}";
+  const longer = ["run.to=180s", "traffic.browse.background=[{rate: 40/s}]", "services.shop.threads=20"];
+  expect((await missOf(goal, slow, ...longer))?.periods).toMatchObject([
+    { when: { fromMs: expect.closeTo(120_000, -4), toMs: expect.closeTo(140_000, -4) } },
+  ]);
+});
+
+test("A pool whose database is gone is not full.", async () => {
+  const miss = await missOf(
+    UP,
+    "regions=[{id: east, users: 100%, campuses: [a, b]}]",
+    "services.shop={servers: 2, threads: 60, does: {browse: [call: db/get], buy: [call: db/put, publish: mails]}}",
+    "databases.db={primary: a, replicas: [{in: b}], failover: 10s, reads: {get: [wait: 1ms]}, writes: {put: [wait: 1ms]}}",
+    "faults=[{kind: loseServers, service: db, servers: 1, at: 10s}]",
+  );
+  expect(miss?.periods[0]?.full).toBeUndefined();
+  expect(miss?.periods[0]?.lost).toMatchObject({ by: "call", name: "shop > db" });
+});
+
+test("A few failed calls do not stand for an outage of their caller.", async () => {
+  const faults = `faults=[
+    {kind: grayPartner, partner: provider, failures: 20%, at: 20s, for: 20s},
+    {kind: grayService, service: shop, failures: 50%, at: 20s, for: 20s}]`;
+  const { periods = [] } = (await missOf(UP, faults)) ?? {};
+  expect(periods).toHaveLength(1);
+  expect(periods[0]?.lost?.by).not.toBe("call");
+});
+
+test("A recovery is not dated by the outage of a later fault.", async () => {
+  const faults = `faults=[
+    {kind: grayService, name: first, service: shop, failures: 100%, at: 5s, for: 10s},
+    {kind: grayService, service: shop, failures: 100%, at: 100s, for: 15s}]`;
+  const back = "{id: back, figure: recovery, fault: first, good: 90%, max: 2s}";
+  const miss = await missOf(back, faults, "run.to=120s", "traffic.browse.background=[{rate: 20/s}]");
+  expect(miss?.periods).toMatchObject([{ when: { toMs: expect.closeTo(15_000, -3.5) }, faults: [0] }]);
+});
+
+test("Goals with the same rows share them, and one slow consumer is no stopped queue.", async () => {
+  const faults = FAILS.replace(
+    "]",
+    ", {kind: stopConsumers, queue: mails, consumers: 1, slower: 2, at: 10s}]",
+  );
+  const lines = missLines(await run(shop(`${UP}, {id: lax, figure: availability, min: 98%}`, faults)));
+  expect(lines.filter(({ kind }) => kind === "miss")).toHaveLength(2);
+  expect(lines.filter(({ kind }) => kind === "when")).toMatchObject([{ goals: ["up", "lax"] }]);
+  expect(lines.find(({ kind }) => kind === "broken")?.text).toMatch(/consumer of mails is slow/);
 });
 
 test("A goal on a queue gets only its time, the worst part and the faults.", async () => {

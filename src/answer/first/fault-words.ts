@@ -19,6 +19,14 @@ function adjectiveOf({ frozen, silent, failures, slower, delay }: FaultKeys): st
   return (slower || delay) && !silent && !failures ? "slow" : undefined;
 }
 
+/** A queue goes on if only some of its consumers stop, or if they are only slow. */
+function consumerWords(keys: FaultKeys): FaultWords {
+  const state = adjectiveOf(keys) ?? "stopped";
+  return keys.consumers === 1
+    ? kind(`${state} consumer`, `${state} consumers`, `a consumer of * is ${state}`)
+    : kind(`${state} consumers`, `groups of ${state} consumers`, `consumers of * are ${state}`);
+}
+
 /** Words for a fault's kind; for an unknown kind, the fault's text. */
 export function faultWords(
   { kind: id, text, words: own }: Pick<Incident, "kind" | "text" | "words">,
@@ -27,6 +35,8 @@ export function faultWords(
   const words = own ?? older(id) ?? kind(text, text, `*: ${text}`);
   if (keys.kind === "lockTable" && keys.work === undefined)
     return { ...words, happens: "all tables of * are locked" };
+  if (keys.kind === "stopConsumers" && (keys.consumers || keys.slower || keys.frozen))
+    return { ...words, ...consumerWords(keys) };
   const adjective = words.happens === GRAY ? adjectiveOf(keys) : undefined;
   if (adjective === undefined) return words;
   const withAdjective = (noun: string) => noun.replace("failing", adjective);

@@ -11,7 +11,7 @@ import { significantCount } from "../../result/significance.ts";
  * @param text default: three digits at 1/1, and at most two at a coarser scale
  */
 export const countIn = (
-  { scale: { k } }: Result,
+  { scale: { k } }: { readonly scale: Pick<Result["scale"], "k"> },
   count: SourcedNumber,
   text = (value: number): string => countWithDigits(value, k > 1 ? 2 : 3),
 ): FormattedNumber => withText(count, (value) => text(significantCount(value, k)));

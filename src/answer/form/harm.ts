@@ -1,7 +1,6 @@
 import { greatest } from "d3-array";
 import type { Line } from "../../result/form.ts";
 import { LONG_MS, REPORTED_MIN } from "../../result/loss-windows.ts";
-import { LOSS_SHARES } from "../../result/losses.ts";
 import {
   constant,
   dividedBy,
@@ -13,7 +12,6 @@ import {
   sumAt,
   times,
   withText,
-  withTimeText,
 } from "../../result/message.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/people-of.ts";
@@ -24,15 +22,12 @@ import { hasPackets, usedSteps } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
 import { sumOf } from "../findings/accounts.ts";
 import { hasRetriesByUsers } from "../findings/caveat.ts";
-import { kinds, SHARE_MIN } from "../findings/count-text.ts";
-import type { FindingOf } from "../findings/finding.ts";
 import { harmAtTimeOf, messagesOf, SLOW_MS } from "../findings/harm-at-time.ts";
-import { lossesOf } from "../findings/outage.ts";
 import { slowAnswers } from "../findings/slow-answers.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { cameBack, serviceMissing } from "../first/left-out.ts";
 import { partLabel, requestNoun } from "../first/words.ts";
-import { isWorse, judgementOf } from "../judgement.ts";
+import { judgementOf } from "../judgement.ts";
 import { lossWords } from "../undelivered.ts";
 import { countIn, lasting, percent, present } from "./cells.ts";
 
@@ -213,51 +208,6 @@ function slowDuringFault(result: Result): Harm[] {
       what: msg`${which}answers over ${lasting(constant(SLOW_MS))} during a fault`,
     },
   ];
-}
-
-type Period = FindingOf<"unanswered">["spells"][number];
-
-/** The times in which a notable share of the requests went unanswered. */
-export function outageLines(result: Result): Line[] {
-  const lost = lossesOf(result);
-  if (lost === undefined || lost.count.value < REPORTED_MIN) return [];
-  const { spells, steps, rest, isOnAndOff, isOpenEnded } = lost;
-  const end = sumAt(result, "clock", "toMs");
-  const lines = spells.flatMap((spell, i) => {
-    const isLast = i === spells.length - 1 || spell.toMs.value >= end.value;
-    return spell.share.value < SHARE_MIN ? [] : outageLine(result, spell, isOpenEnded && isLast, isOnAndOff);
-  });
-  // Losses that are spread over the whole run may hide a bad minute.
-  const { worst } = judgementOf(result);
-  if (
-    worst !== undefined &&
-    isWorse(worst, Math.max(LOSS_SHARES.some, 2 * lost.share.value)) &&
-    lines.length === 0
-  ) {
-    const share = minus(constant(1), worst.answered);
-    const minute = { fromMs: worst.at, toMs: worst.until, steps: [worst.step], share };
-    lines.push({ ...outageLine(result, minute, false), kind: "worstMinute", label: "Bad minute" });
-  }
-  if (rest !== undefined)
-    lines.push(
-      outageLine(result, { fromMs: minus(end, rest.forMs), toMs: end, steps, share: rest.share }, true),
-    );
-  return lines;
-}
-
-function outageLine(result: Result, period: Period, isOpenEnded: boolean, isOnAndOff = false): Line {
-  const { fromMs, toMs, steps, share } = period;
-  // After the traffic, only requests that were still waiting end, so no share describes them.
-  const isAfter = fromMs.value >= result.clock.toMs;
-  const until = isOpenEnded && !isAfter ? "the end, NOT RECOVERED" : withTimeText(result, toMs);
-  const what = isAfter
-    ? msg`waiting ${kinds(result, steps)} failed after the traffic had ended`
-    : msg`${percent(share)} of ${kinds(result, steps)} unanswered`;
-  return {
-    ...{ question: "what", kind: "outage", label: "Outage", about: [...steps] },
-    ...{ fromMs: fromMs.value, toMs: toMs.value, share: share.value, isOpenEnded: isOpenEnded && !isAfter },
-    text: msg`${withTimeText(result, fromMs)} to ${until}${isOnAndOff ? ", on and off" : ""}: ${what}`,
-  };
 }
 
 /** Other scenarios that were simulated over the same hours, by the requests that the picture shows. */

@@ -1,9 +1,16 @@
-import { sort } from "d3-array";
+import { groups, sort } from "d3-array";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { limitText } from "../../result/figure-text.ts";
 import type { Line } from "../../result/form.ts";
 import { plainText } from "../../result/message.ts";
-import { type FullParts, MISS_LABELS, type MissPeriod, type MissRow, rowText } from "../../result/miss.ts";
+import {
+  type FullParts,
+  MISS_LABELS,
+  type MissPeriod,
+  type MissRow,
+  rowsKey,
+  rowText,
+} from "../../result/miss.ts";
 import { durationText, percentText, rateText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { scenarioList } from "../../result/resolved.ts";
@@ -48,24 +55,24 @@ export function missRows(result: Result, { miss }: Goal): RowWithFault[] {
   );
 }
 
-/** Each missed goal with its figure, and its rows below it. */
-export const missLines = (result: Result): Line[] =>
-  goalsWithMiss(result).flatMap((goal, i): Line[] => {
-    const rows = missRows(result, goal);
-    const line = { question: "what" as const, goals: [goal.id], isDetail: i >= GOALS_MAX };
-    const text = `“${goal.id}”: ${goalFigure(goal, goal.value)}, needs ${limitText(goal.max, goal.min, goal.unit)}`;
-    return rows.length === 0
-      ? []
-      : [
-          { ...line, kind: "miss", label: "Goal", text },
-          ...rows.map((row) => ({
-            ...line,
-            kind: row.kind,
-            label: MISS_LABELS[row.kind],
-            text: rowText(row),
-          })),
-        ];
+/** Each missed goal with its figure, and its rows below it. Goals with the same rows share them. */
+export function missLines(result: Result): Line[] {
+  const all = goalsWithMiss(result).map((goal) => ({ goal, rows: missRows(result, goal) }));
+  const shown = all.filter(({ rows }) => rows.length > 0);
+  return groups(shown, ({ rows }) => rowsKey(rows)).flatMap(([, alike], i): Line[] => {
+    const line = { question: "what" as const, isDetail: i >= GOALS_MAX };
+    const goals = alike.map(({ goal }) => goal.id);
+    return [
+      ...alike.map(({ goal }): Line => {
+        const text = `“${goal.id}”: ${goalFigure(goal, goal.value)}, needs ${limitText(goal.max, goal.min, goal.unit)}`;
+        return { ...line, goals: [goal.id], kind: "miss", label: "Goal", text };
+      }),
+      ...(alike[0]?.rows ?? []).map(
+        (row): Line => ({ ...line, goals, kind: row.kind, label: MISS_LABELS[row.kind], text: rowText(row) }),
+      ),
+    ];
   });
+}
 
 export const isMissRow = ({ kind }: Line): boolean => Object.hasOwn(MISS_LABELS, kind);
 

@@ -1,14 +1,17 @@
 import { bisectLeft, bisectRight, cumsum, range, sum } from "d3-array";
 import type { Line } from "../../result/form.ts";
-import { dividedBy, msg, plus, sumAt, withTimeText } from "../../result/message.ts";
+import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { LOSS_SHARES } from "../../result/losses.ts";
+import { constant, dividedBy, minus, msg, plus, sumAt, withTimeText } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
 import { customStep } from "../../result/steps.ts";
-import { kinds } from "../findings/count-text.ts";
+import { kinds, SHARE_MIN } from "../findings/count-text.ts";
+import type { FindingOf } from "../findings/finding.ts";
 import { startOf, windowAt } from "../findings/moments/moment.ts";
 import { lossesOf } from "../findings/outage.ts";
 import { endsByWindow } from "../findings/outage-times.ts";
+import { isWorse, judgementOf } from "../judgement.ts";
 import { percent } from "./cells.ts";
-import { outageLines } from "./harm.ts";
 import { goalsWithMiss } from "./miss-rows.ts";
 
 /** The outages of a run, each dated by when its requests began. Older results know only when they ended. */
@@ -35,6 +38,51 @@ export function untoldOutages(result: Result): Line[] {
   });
 }
 
+type Period = FindingOf<"unanswered">["spells"][number];
+
+/** The times in which a notable share of the requests went unanswered, by when these ended. */
+function outageLines(result: Result): Line[] {
+  const lost = lossesOf(result);
+  if (lost === undefined || lost.count.value < REPORTED_MIN) return [];
+  const { spells, steps, rest, isOnAndOff, isOpenEnded } = lost;
+  const end = sumAt(result, "clock", "toMs");
+  const lines = spells.flatMap((spell, i) => {
+    const isLast = i === spells.length - 1 || spell.toMs.value >= end.value;
+    return spell.share.value < SHARE_MIN ? [] : outageLine(result, spell, isOpenEnded && isLast, isOnAndOff);
+  });
+  // Losses that are spread over the whole run may hide a bad minute.
+  const { worst } = judgementOf(result);
+  if (
+    worst !== undefined &&
+    isWorse(worst, Math.max(LOSS_SHARES.some, 2 * lost.share.value)) &&
+    lines.length === 0
+  ) {
+    const share = minus(constant(1), worst.answered);
+    const minute = { fromMs: worst.at, toMs: worst.until, steps: [worst.step], share };
+    lines.push({ ...outageLine(result, minute, false), kind: "worstMinute", label: "Bad minute" });
+  }
+  if (rest !== undefined)
+    lines.push(
+      outageLine(result, { fromMs: minus(end, rest.forMs), toMs: end, steps, share: rest.share }, true),
+    );
+  return lines;
+}
+
+function outageLine(result: Result, period: Period, isOpenEnded: boolean, isOnAndOff = false): Line {
+  const { fromMs, toMs, steps, share } = period;
+  // After the traffic, only requests that were still waiting end, so no share describes them.
+  const isAfter = fromMs.value >= result.clock.toMs;
+  const until = isOpenEnded && !isAfter ? "the end, NOT RECOVERED" : withTimeText(result, toMs);
+  const what = isAfter
+    ? msg`waiting ${kinds(result, steps)} failed after the traffic had ended`
+    : msg`${percent(share)} of ${kinds(result, steps)} unanswered`;
+  return {
+    ...{ question: "what", kind: "outage", label: "Outage", about: [...steps] },
+    ...{ fromMs: fromMs.value, toMs: toMs.value, share: share.value, isOpenEnded: isOpenEnded && !isAfter },
+    text: msg`${withTimeText(result, fromMs)} to ${until}${isOnAndOff ? ", on and off" : ""}: ${what}`,
+  };
+}
+
 /** Requests fail in about the order in which they began, so the losses of a period are found again by their numbers. */
 function byStart(result: Result, line: Line, earliestMs = result.series.fromMs): Line {
   const { about = [], fromMs = 0, toMs = 0, isOpenEnded } = line;
@@ -54,11 +102,6 @@ function byStart(result: Result, line: Line, earliestMs = result.series.fromMs):
     steps.map((step) => sumAt(result, "series", path[0], step, ...path.slice(1), [from, to])).reduce(plus);
   const share = dividedBy(total("unanswered"), total("steps", "offered"));
   const [start, end] = [startOf(result, "stepWindowMs", from), startOf(result, "stepWindowMs", to)];
-  const until = isOpenEnded ? "the end, NOT RECOVERED" : withTimeText(result, end);
-  const how = lossesOf(result)?.isOnAndOff ? ", on and off" : "";
-  return {
-    ...line,
-    ...{ fromMs: start.value, toMs: end.value, share: share.value },
-    text: msg`${withTimeText(result, start)} to ${until}${how}: ${percent(share)} of ${kinds(result, steps)} unanswered`,
-  };
+  const period = { fromMs: start, toMs: end, steps, share };
+  return outageLine(result, period, isOpenEnded === true, lossesOf(result)?.isOnAndOff);
 }

@@ -130,7 +130,7 @@ function countRows(result: Result, trials: readonly Trial[]): Row[] {
       if (count === undefined) return { text: "-" };
       const { value } = count;
       const isMore = isHarm && (was === 0 ? value > 0 : isClearlyMore(value, was, account.k));
-      const text = msg`${isMore ? "▲ " : ""}${account.k === own.k ? "" : "~"}${countIn(result, count)}`;
+      const text = msg`${isMore ? "▲ " : ""}${account.k === own.k ? "" : "~"}${countIn({ scale: account }, count)}`;
       return { text, value, isMore };
     });
     const [least = 0, most = 0] = extent(cells, ({ value }) => value);

@@ -4,7 +4,7 @@ import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { budgetWords, LOOKS, worstFirst } from "../../result/verdict-table.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
-import { countsText, detailsOf, leftOutText, notesOf, runText, seenRuns } from "./facts.ts";
+import { countsText, detailsOf, leftOutText, notesOf, runText, sameRowsText, seenRuns } from "./facts.ts";
 import { markdownRows, markdownTable, paragraphs, withinBytes } from "./markdown-document.ts";
 import { BYTES_MAX, bytes, codeFence, markdownCode, markdownSafe } from "./safe-text.ts";
 
@@ -62,10 +62,9 @@ function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
   const { verdict, seen, replay, replications } = judged;
   const { name, estimate, needs, range } = budgetWords(judged);
   const [story = "", ...details] = detailsOf(judged, scenario);
-  const items = [
-    ...details.map(markdownSafe),
-    ...(seen ? seen.rows.map(rowItem) : replay === null ? [] : [markdownCode(replay)]),
-  ];
+  const same = sameRowsText(judged, scenario);
+  const rows = same === undefined ? seen?.rows.map(rowItem) : [markdownSafe(same)];
+  const items = [...details.map(markdownSafe), ...(rows ?? (replay === null ? [] : [markdownCode(replay)]))];
   const figure =
     verdict === "fail" ? estimate : judged.estimate === null ? verdict : `${verdict}, ${estimate}`;
   return [

@@ -4,7 +4,7 @@ import { terminalTable } from "../../result/terminal-table.ts";
 import { columnsOf, plainLine } from "../../result/terminal-text.ts";
 import { budgetWords, LOOKS, worstFirst } from "../../result/verdict-table.ts";
 import type { CheckedScenario, CheckReport } from "../check-report.ts";
-import { countsText, detailsOf, leftOutText, notesOf, runText, seenRuns } from "./facts.ts";
+import { countsText, detailsOf, leftOutText, notesOf, runText, sameRowsText, seenRuns } from "./facts.ts";
 
 type Paint = NonNullable<Parameters<typeof terminalTable>[1]>;
 
@@ -44,16 +44,18 @@ function scenarioBlocks(scenario: CheckedScenario, paint: Paint, told: readonly 
 /** A block for each budget that does not pass, and one for all others. */
 function budgetBlocks(scenario: CheckedScenario, paint: Paint): string[][] {
   const verdicts = worstFirst(scenario.verdicts);
-  const rows = verdicts.map((judged) => {
+  const cells = verdicts.map((judged) => {
     const { state, name, estimate, needs, range } = budgetWords(judged);
     return [state, name, estimate, `needs ${needs}`, range && judged.verdict !== "pass" ? `(${range})` : ""];
   });
   const marks = verdicts.map(({ verdict }) => ({ tone: LOOKS[verdict].tone }));
-  const heads = terminalTable({ caption: "", columns: [], rows, marks }, paint);
-  const indent = " ".repeat(2 + Math.max(0, ...new Set(rows.map(([state = ""]) => state.length))));
+  const heads = terminalTable({ caption: "", columns: [], rows: cells, marks }, paint);
+  const indent = " ".repeat(2 + Math.max(0, ...new Set(cells.map(([state = ""]) => state.length))));
   const blocks = verdicts.map((judged, i) => {
     const { seen, replay, verdict } = judged;
-    const below = seen ? rowLines(seen.rows) : verdict !== "pass" && replay !== null ? [replay] : [];
+    const same = sameRowsText(judged, scenario);
+    const rows = same === undefined ? seen && rowLines(seen.rows) : [same];
+    const below = rows ?? (verdict !== "pass" && replay !== null ? [replay] : []);
     const lines = [...detailsOf(judged, scenario), ...below].map((line) => `${indent}${plainLine(line)}`);
     return { isMet: verdict === "pass", lines: [heads[i] ?? "", ...lines] };
   });

@@ -44,7 +44,7 @@ export function goalStrip(result: Result, goal: Goal, run: RunStrips, shown: Sho
   );
   const needs = words(`needs ${limitText(max, min, unit)}`);
   return {
-    kind: "goal" as Strip["kind"],
+    kind: "goal",
     title: id,
     about: words(about),
     lanes: miss?.curve === undefined ? [] : [laneOf(miss.curve, run.axis)],

@@ -1,4 +1,5 @@
 import { max, range, sum } from "d3-array";
+import { countIn } from "../../answer/form/cells.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
 import { dividedBy, plus, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/message.ts";
 import { countText, factorText, percentText } from "../../result/number-text.ts";
@@ -95,7 +96,7 @@ function retries(result: Result, axis: Span, windowMs: number): RowGroup[] {
       ...rateOf(result, name, result.series.steps[step][counts], windowMs),
       look: area(colour),
     }));
-    const figures = [[withText(total("attempts"), countText)], [withText(each, factorText)]];
+    const figures = [[countIn(result, total("attempts"), countText)], [withText(each, factorText)]];
     return [
       {
         name: step,
@@ -150,18 +151,23 @@ function groupOf(about: RowGroup["about"], rows: readonly Row[], axis: Span): Ro
   };
 }
 
-const figures = (all: SourcedNumber, answered: SourcedNumber, degraded: SourcedNumber): Sentence[] =>
+const figures = (
+  result: Result,
+  all: SourcedNumber,
+  answered: SourcedNumber,
+  degraded: SourcedNumber,
+): Sentence[] =>
   all.value === 0
     ? []
     : [
-        [withText(all, countText)],
+        [countIn(result, all, countText)],
         [withText(dividedBy(answered, all), percentText)],
         [withText(dividedBy(degraded, all), shareText)],
       ];
 
 function figuresOf(result: Result, step: Step): Sentence[] {
   const total = (...path: string[]) => sumAt(result, "totals", step, ...path);
-  return figures(total("offered"), total("answered", "*"), total("answered", "degraded"));
+  return figures(result, total("offered"), total("answered", "*"), total("answered", "degraded"));
 }
 
 function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
@@ -172,7 +178,12 @@ function besides(result: Result, axis: Span, windowMs: number): RowGroup[] {
       const total = (name: string) => sumAt(result, "reruns", place, "series", step, name);
       return {
         ...rowOf(step, lostShares(result, counts.answered, counts.unanswered, windowMs), axis),
-        figures: figures(plus(total("answered"), total("unanswered")), total("answered"), total("degraded")),
+        figures: figures(
+          result,
+          plus(total("answered"), total("unanswered")),
+          total("answered"),
+          total("degraded"),
+        ),
       };
     });
     return rows.length === 0 ? [] : groupOf(html`<b><bdi>${shorten(what, 80)}</bdi>.</b>`, rows, axis);

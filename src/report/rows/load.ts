@@ -171,6 +171,8 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
   const share = withText(sumAt(result, "series", "parts", kind.family, part, metric, window), (value) =>
     shareText(Math.min(1, value)),
   );
+  // Only a pool without a limit has calls, but no connections in use.
+  const isUnlimited = kind.family === "calls" && result.series.parts.calls?.[part]?.callsRps?.some(Boolean);
   return {
     curves: [
       busy,
@@ -179,7 +181,7 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
       ...troubleOf(result, loads),
     ],
     peak,
-    figures: peak ? [[share], [resourceOf(busiest)]] : [["idle"], []],
+    figures: peak ? [[share], [resourceOf(busiest)]] : [[isUnlimited ? "no limit" : "idle"], []],
   };
 }
 

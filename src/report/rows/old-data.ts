@@ -1,4 +1,5 @@
 import { groups } from "d3-array";
+import { countIn } from "../../answer/form/cells.ts";
 import { maxAt, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -47,7 +48,7 @@ function reads(view: View, axis: Span): RowGroup {
   const figuresOf = (run: Result): Sentence[] =>
     recorded.map(({ metric }) => {
       const path = metric === "oldReads" ? ["series", "parts", "staleness", "all"] : ["staleness"];
-      return readsOf(run, metric) ? [withText(sumAt(run, ...path, metric), countText)] : [];
+      return readsOf(run, metric) ? [countIn(run, sumAt(run, ...path, metric), countText)] : [];
     });
   const row: Row = {
     name: hasPackets(result) ? "reads of replicas" : "all reads",
@@ -58,8 +59,12 @@ function reads(view: View, axis: Span): RowGroup {
     figuresBefore: before && figuresOf(before.result),
   };
   const hasReplicas = hasPackets(result) || replicasOf(result).length > 0;
+  const meaning =
+    Object.keys(result.databases ?? {}).length > 0
+      ? " A read of a named database is stale only if it misses a write of its own user."
+      : "";
   return {
-    about: `Reads in each ${duration(result.series.partWindowMs)}.`,
+    about: `Reads in each ${duration(result.series.partWindowMs)}.${meaning}`,
     keys: [...recorded, ...otherRunKeys(view, "stale")],
     heads: recorded.map(({ name }) => name),
     rows: hasReplicas && row.peak ? [row] : [],

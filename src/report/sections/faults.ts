@@ -19,6 +19,12 @@ const TEXT_MAX = 80;
 
 type Path = readonly (string | number)[];
 
+/** Only faults of sets and lines can be avoided. */
+const isAvoidable = (incident?: Incident): boolean => incident?.blast != null;
+
+/** `blast` counts only requests to sets, so it says nothing about those of services. */
+const meetsOrders = (incident?: Incident): boolean => incident?.blast?.share != null;
+
 /** The faults, and all events in order. */
 export function faults(view: View): Markup | null {
   const [table, timeline] = [faultTable(view.result), folded("Timeline", moments(view))];
@@ -37,20 +43,19 @@ function faultTable(result: Result): Markup | null {
   const groupAt = (path: Path) => groups.find((group) => first(group) === path[1]) as FaultGroup;
   const incidentsAt = (path: Path): Incident[] =>
     groupAt(path).places.flatMap((place) => result.incidents?.[place] ?? []);
-  /** A figure that only a single fault has. */
+  /** A figure that only a single fault has. `none` stands for a missing value, if the fault could have one. */
   const figure =
-    (name: string, none: string) =>
+    (name: string, none: string, hasIt: (incident?: Incident) => boolean) =>
     (path: Path): ReportCell => {
       const [incident, ...others] = incidentsAt(path);
       if (others.length > 0) return "";
-      // Without a value, `none` stands for faults of sets and lines. Other faults cannot be avoided, and have no `blast`.
-      return cellAt(result, [...path, ...name.split(".")]) || (incident?.blast == null ? "" : none);
+      return cellAt(result, [...path, ...name.split(".")]) || (hasIt(incident) ? none : "");
     };
   const table = memberTable(
     result,
     groups.map((group) => ["incidents", first(group)]),
     {
-      caption: result.incidents?.some(({ blast }) => blast)
+      caption: result.incidents?.some(meetsOrders)
         ? "Affected requests: those whose set failed, or is reached over the failed line."
         : "The numbers are those on the time axis.",
       columns: {
@@ -61,10 +66,10 @@ function faultTable(result: Result): Markup | null {
           if (updatedAfterMs !== null) return durationText(updatedAfterMs);
           return untilMs === null ? "to the end" : durationText(untilMs - atMs);
         },
-        "detected after": figure("foundAfterMs", "never"),
-        "avoided after": figure("avoidedAfterMs", "never"),
-        "affected requests": figure("blast.share", "none"),
-        "of them answered": figure("blast.inside.availability", "no data"),
+        "detected after": figure("foundAfterMs", "never", isAvoidable),
+        "avoided after": figure("avoidedAfterMs", "never", isAvoidable),
+        "affected requests": figure("blast.share", "", meetsOrders),
+        "of them answered": figure("blast.inside.availability", "no data", meetsOrders),
       },
     },
   );

@@ -1,6 +1,8 @@
 import { sort } from "d3-array";
+import { countIn } from "../../answer/form/cells.ts";
 import { cellAt, membersAt, memberTable } from "../../result/member-table.ts";
 import { sumAt } from "../../result/message.ts";
+import { countText } from "../../result/number-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
@@ -22,7 +24,7 @@ export function rungTable({ result }: View): Markup | null {
         },
         for: (rung) =>
           sumAt(result, ...rung, "parts").value === 0 ? "–" : cellAt(result, [...rung, "heldMs"]),
-        "requests without it": "requests",
+        "requests without it": (rung) => [countIn(result, sumAt(result, ...rung, "requests"), countText)],
       },
     }),
     look: "numbers",

@@ -1,3 +1,4 @@
+import { countIn } from "../../answer/form/cells.ts";
 import { amountText, costText } from "../../result/bill.ts";
 import { membersAt, memberTable, schemaTable } from "../../result/member-table.ts";
 import { msg, sumAt, withText } from "../../result/message.ts";
@@ -28,7 +29,7 @@ export function money(view: View): Markup | null {
     withText(sumAt(result, "money", name), text);
   const [amount, count] = [
     (name: string) => figure(name, moneyText),
-    (name: string) => figure(name, countText),
+    (name: string) => countIn(result, sumAt(result, "money", name), countText),
   ];
   const refunded = result.money.refundedFen > 0 ? msg` + ${amount("refundedFen")} refunded` : "";
   const ledger = msg`${amount("createdFen")} put in = ${amount("openedFen")} opened${refunded} + ${amount("remainingFen")} still in packets.`;

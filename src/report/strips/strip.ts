@@ -62,7 +62,8 @@ export interface Strip {
     | "breaker"
     | "lag"
     | "scaling"
-    | "latency";
+    | "latency"
+    | "goal";
   readonly title: string;
   /** What the chart shows. */
   readonly about: Sentence;

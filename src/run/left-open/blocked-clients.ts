@@ -5,6 +5,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { LONG_MS } from "../../result/loss-windows.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Step } from "../../result/result.ts";
+import { significantCount } from "../../result/significance.ts";
 import type { Span } from "../../result/span.ts";
 import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import { curvesOf, isOfClosedClients } from "../../scenario/parts/traffic.ts";
@@ -42,7 +43,7 @@ export const blockedClients: Source = (budget, figure, run) => {
 
 function blockedText(kinds: ReturnType<typeof blockedKinds>, { result }: ObservedRun): string {
   const all = result.scale.k * sum(kinds, ({ blocked }) => sum(blocked, ({ clients }) => clients));
-  return `closed clients send nothing while they wait, and ${countText(all)} of them never got an answer: give their requests a short \`timeout\``;
+  return `closed clients send nothing while they wait, and ${countText(significantCount(all, result.scale.k))} of them never got an answer: give their requests a short \`timeout\``;
 }
 
 function blockedKinds(budget: Budget, figure: Figure, run: ObservedRun) {

@@ -2,6 +2,7 @@
 import { max, mean } from "d3-array";
 import { lastPartWindow } from "../../result/last-window.ts";
 import { countText } from "../../result/number-text.ts";
+import { significantCount } from "../../result/significance.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
@@ -37,13 +38,13 @@ function queueOf(budget: Budget, { world, result }: ObservedRun) {
   };
 }
 
-const waitingText = (count: number, queue: string): string =>
-  `${countText(count)} ${queue} messages still wait when the run ends, and may come too late: a longer \`run.drain\` shows it`;
+const waitingText = (count: number, queue: string, { result }: ObservedRun): string =>
+  `${countText(significantCount(count, result.scale.k))} ${queue} messages still wait when the run ends, and may come too late: a longer \`run.drain\` shows it`;
 
 export const waitingMessages: Source = (budget, figure, run) => {
   const { name, waiting } = queueOf(budget, run);
   return {
-    why: waitingText(waiting, name),
+    why: waitingText(waiting, name, run),
     worst: withBadSamples(budget, figure, () => waiting / run.result.scale.k),
   };
 };
@@ -59,7 +60,7 @@ export const unwrittenRecords: Source = (budget, figure, run) => {
       : seen,
   );
   return {
-    why: `${countText(waiting + missing)} ${name} messages have not arrived when the run ends`,
+    why: `${countText(significantCount(waiting + missing, k))} ${name} messages have not arrived when the run ends`,
     worst: withBadSamples(budget, written, () => counted + waiting / k),
   };
 };
@@ -77,7 +78,7 @@ export const waitingAge: Source = (budget, figure, run) => {
   if (!isToEnd && ageMs > 0 && oldestFromMs >= figure.toMs) return undefined;
   const windows = Math.min(RECENT, Math.floor(ageMs / PART_WINDOW_MS)) || RECENT;
   const rate = mean(doneRps.slice(-windows), (value) => value ?? 0) ?? 0;
-  return { why: waitingText(all, name), worst: withLevel(figure, () => ageMs + (1000 * all) / rate) };
+  return { why: waitingText(all, name, run), worst: withLevel(figure, () => ageMs + (1000 * all) / rate) };
 };
 
 /** The run ends during an outage of a queue: its newest messages never arrived, and some are overdue. */

@@ -1,6 +1,7 @@
 /** Doubts about requests that wait for `confirms`. Their wait is computed in advance, from the path to the brokers. */
 import { max, sum } from "d3-array";
 import { countText } from "../../result/number-text.ts";
+import { significantCount } from "../../result/significance.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { isKeptWell } from "../goals.ts";
 import type { ObservedRun } from "../observe/observed.ts";
@@ -30,7 +31,7 @@ export const unfeltWaits: Source = (budget, figure, { world, result }) => {
     const worst = withBadSamples(budget, figure, () => count);
     if (isFew && isKeptWell(budget, worst)) continue;
     return {
-      why: `${countText(count * result.scale.k)} ${name} messages waited for ${cause}, and the wait of their requests for \`confirms\` is not simulated: ${help}`,
+      why: `${countText(significantCount(count * result.scale.k, result.scale.k))} ${name} messages waited for ${cause}, and the wait of their requests for \`confirms\` is not simulated: ${help}`,
     };
   }
   return undefined;

@@ -3,7 +3,8 @@ import type { Observation } from "../../result/figures/figure.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import type { MissPeriod } from "../../result/miss.ts";
 import type { Span } from "../../result/span.ts";
-import { type Spell, spellsOf } from "../../result/spells.ts";
+import { type Spell, spellsOf, worstPartOf } from "../../result/spells.ts";
+import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { observeLatency, observeRequests } from "../observe/observe-requests.ts";
 import type { ObservedRun } from "../observe/observed.ts";
@@ -27,21 +28,22 @@ export function badRequestsOf(
   const { k } = run.result.scale;
   const each = finestWindowMs(budget, run.world);
   const sliced = { ...budget, judge: "together", slices: { each, bad: 0 } } as RequestBudget;
-  const { span, parts } = countsOf(sliced, missed.figure, run);
+  const { span, parts } = countsOf(sliced, countedSpan(missed), run);
   const windows = parts[0]?.slices ?? [];
   const bad = windows.map((window) => window.bad);
   const badIn = (spell: Spell) => sum(bad.slice(...spell));
   const allBad = sum(bad);
   if (allBad === 0) return [];
-  const spells = spellsOf(
-    bad,
-    windows.map((window) => window.all - window.bad),
-  );
+  const good = windows.map((window) => window.all - window.bad);
+  const spells = spellsOf(bad, good);
   const largest = sort(spells, (spell) => -badIn(spell))
     .slice(0, 2)
     .filter((spell, i) => i === 0 || badIn(spell) >= (1 - MOST) * allBad);
   const isOnAndOff = spells.length > largest.length && 2 * sum(largest, badIn) < allBad;
-  const told: Spell[] = isOnAndOff ? [[spells[0]?.[0] ?? 0, spells.at(-1)?.[1] ?? 0]] : largest;
+  // A few requests are bad all the time, and can prolong a spell far beyond its outage.
+  const told: Spell[] = isOnAndOff
+    ? [[spells[0]?.[0] ?? 0, spells.at(-1)?.[1] ?? 0]]
+    : largest.map((spell) => worstPartOf(spell, bad, good) ?? spell);
   return sort(told, ([from]) => from).map((spell) => {
     const period = { fromMs: span.fromMs + spell[0] * each, toMs: span.fromMs + spell[1] * each };
     const all = sum(range(...spell), (w) => windows[w]?.all);
@@ -61,6 +63,14 @@ export function badRequestsOf(
       ...(lost && { lost }),
     };
   });
+}
+
+/** The time whose requests count. A recovery ends when it is reached: a later outage is no part of it. */
+function countedSpan({ budget, figure }: MissedLimit): Span {
+  const seen = figure.parts[0]?.slices[0];
+  return budget.figure === "recovery" && seen?.kind === "level" && seen.atMs !== undefined
+    ? { fromMs: figure.fromMs, toMs: Math.min(figure.toMs, seen.atMs + STEP_WINDOW_MS) }
+    : figure;
 }
 
 /** The simulated requests that began in each slice, and those among them that count against the budget. */

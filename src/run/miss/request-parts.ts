@@ -17,6 +17,8 @@ import { isOfLatency, type ShareBudget } from "./request-budget.ts";
 export const MOST = 0.8;
 /** A smaller share of failed calls is left out. */
 const NOTABLE = 0.01;
+/** A call is named only if it failed at least this often for each bad request. Some failures come after the period. */
+const FAILURES_MIN = 1 / 3;
 const FULL_MAX = 2;
 
 /** The windows of parts in a period, each with the share of the period that lies in it. */
@@ -82,8 +84,10 @@ export function fullPartsIn(
       calledIn(load).every((name) => dependsOn(name).isCalled) &&
       !(isAtEdge && regions?.includes(region ?? "") === false);
     if (!isOnTheWay) return [];
-    const isFull = 2 * sum(windows, ({ at, weight }) => (wasSaturated(load, at) ? weight : 0)) >= 1;
-    return { load, region, isFull, busy: meanIn(windows, load.full), refused: meanIn(windows, load.lost) };
+    const [busy, refused] = [meanIn(windows, load.full), meanIn(windows, load.lost)];
+    const saturated = sum(windows, ({ at, weight }) => (wasSaturated(load, at) ? weight : 0));
+    // A part that refuses far more than it is busy is not full: a pool, for example, whose database is gone.
+    return { load, region, isFull: 2 * saturated >= 1 && 2 * busy >= refused, busy, refused };
   });
   // A part that is only busy makes requests wait, but loses none.
   const busiest = isOfLatency(budget) ? greatest(loads, ({ busy }) => busy) : undefined;
@@ -134,13 +138,17 @@ export function lostIn(
   const windows = windowsIn(result, period);
   const dependsOn = dependenceOf(budget, scenario);
   const counts = "answers" in budget && budget.answers === "full" ? "isCalled" : "isNeeded";
-  const failing = Object.entries(result.series.parts.calls ?? {}).flatMap(([name, { failShare }]) => {
+  const calls = Object.entries(result.series.parts.calls ?? {}).flatMap(([name, { failShare, callsRps }]) => {
     const [from = "", to = ""] = (name.split(":")[0] ?? "").split(" > ");
     const share = meanIn(windows, failShare);
+    const failedRps = sum(windows, ({ at }) => (failShare?.[at] ?? 0) * (callsRps?.[at] ?? 0));
     return share > NOTABLE && dependsOn(from).isCalled && dependsOn(to)[counts]
-      ? { name, from, to, share }
+      ? { name, from, to, share, failures: (failedRps * result.series.partWindowMs) / 1000 }
       : [];
   });
+  const failing = calls.filter(
+    ({ to }) => sum(calls, (call) => (call.to === to ? call.failures : 0)) >= FAILURES_MIN * count,
+  );
   const deepest = greatest(
     failing.filter(({ to }) => failing.every(({ from }) => from !== to)),
     ({ share }) => share,

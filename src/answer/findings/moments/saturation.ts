@@ -30,7 +30,7 @@ import {
   partLoads,
   wasSaturated,
 } from "../../../result/parts/part-loads.ts";
-import { scenarioValue, shardsIn } from "../../../result/resolved.ts";
+import { scenarioList, scenarioValue, shardsIn, textMember } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
@@ -471,16 +471,18 @@ function bottleneckOfOthers(
 /** What most threads of a service wait for: it is saturated because the part it calls is slow. */
 function waitsFor(
   result: Result,
-  { kind, name }: PartLoad,
+  { kind, name, part }: PartLoad,
   span: readonly [number, number],
   isAlone: boolean,
 ): Sentence {
   const what = kind.family === "clusters" ? "workers" : "threads";
+  const regions = scenarioList(result, "regions").map((region) => textMember(region, "id"));
   // Threads that are blocked only later are no reason for busy cores.
   const waited = blockingCallees(
     result,
     callerOf(kind, name),
     kind.what === "cores" ? [span[0], span[0] + 1] : span,
+    regions.find((id) => id === part.split(":")[1]),
   );
   const [first] = waited;
   if (first === undefined) return [];
