@@ -134,6 +134,7 @@ const SLOW = [
   "report/strips",
   "run/fault-harm",
   "run/headline",
+  "run/miss",
   "run/observe/lost-messages",
   "run/observe/recovery",
   "run/settling/backlog-growth",

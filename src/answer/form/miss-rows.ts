@@ -116,7 +116,7 @@ function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
     parts.length > 1 &&
       parts.length < of &&
       `${parts.length} of ${of} ${family === "services" ? "shards" : kind?.many}`,
-    `${resource}${isPeak ? "up to " : ""}${percent(busy)} ${kind?.used ?? "busy"}`,
+    `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}`,
     refused > NOTABLE && `${percent(refused)} ${family === "carriers" ? "dropped" : "refused"}`,
     waitsFor !== undefined && `waits for ${partLabel(result, waitsFor)}`,
   ]);
