@@ -50,7 +50,7 @@ test("a row says how the requests fared that a fault affected", () => {
   });
 });
 
-test("a fault of a set that no request needed reads differently from one that concerns no set and no line", () => {
+test("a fault that met no request to a set has no share of affected requests, because it may have met those of services", () => {
   const needed = (change: (blast: Incident["blast"]) => Incident["blast"]) => {
     const incidents = (result.incidents ?? []).map((incident) => ({
       ...incident,
@@ -58,7 +58,7 @@ test("a fault of a set that no request needed reads differently from one that co
     }));
     return rowsOf({ ...result, incidents })[0]?.["affected requests"];
   };
-  expect(needed((blast) => blast && { ...blast, share: null })).toBe("none");
+  expect(needed((blast) => blast && { ...blast, share: null }) ?? "").toBe("");
   expect(needed(() => null) ?? "").toBe("");
 });
 

@@ -19,5 +19,5 @@ test("Measured figures have a section of their own, which names their file", () 
   }));
   const page = renderReport(night, { measured: compareWithMeasured(night, columns, "<b>metrics</b>.csv") });
   expect(page).toContain('id="measured"');
-  expect(page).toContain("2 figures were compared with &lt;b&gt;metrics");
+  expect(page).toContain("&lt;b&gt;metrics&lt;/b&gt;.csv");
 });

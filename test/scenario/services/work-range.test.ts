@@ -66,10 +66,10 @@ test("check is undecided if the ends of a range have different verdicts.", async
   const checked = async (...set: string[]) => {
     const terminal = fakeTerminal({ input: SHOP });
     const code = await main(
-      ["check", "-", "--quiet", "--seeds", "5", ...set.flatMap((text) => ["--set", text])],
+      ["check", "-", "--quiet", "--json", "--seeds", "5", ...set.flatMap((text) => ["--set", text])],
       terminal,
     );
-    return [code, /\b(pass|fail|undecided) +all\b/.exec(terminal.printed.stdout)?.[1]];
+    return [code, JSON.parse(terminal.printed.stdout).scenarios[0].verdicts[0].verdict];
   };
   expect(await checked()).toEqual([0, "pass"]);
   expect(await checked(FOUR_TIMES_THE_ORDERS)).toEqual([3, "undecided"]);
