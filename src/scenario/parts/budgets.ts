@@ -271,7 +271,10 @@ function countLeaf() {
     example: COUNT_PATHS[0],
     expected,
     anyOf: [
-      { enum: COUNT_PATHS.filter((path) => !ofQueues.includes(path)) },
+      // Editors offer the counts of the gala's queues by name.
+      {
+        enum: [...new Set(QUEUES.flatMap((queue) => COUNT_PATHS.map((path) => path.replace("NAME", queue))))],
+      },
       { type: "string", pattern: `^books\\.[^.]+\\.(?:${patterns.join("|")})$` },
     ],
   });
