@@ -209,7 +209,9 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     const runs = trials.runsLeftAt(k);
     if (stages.slice(0, USUAL_STAGES).flat().length <= runs) return stages;
     const atOnset = faultsAtOnset(result);
-    const parts = partsUnderSuspicion(scenario, result, fullWithoutFault(result));
+    // The size of a service that scales is up to its rule, which is a suspect of its own.
+    const fixed = fullWithoutFault(result).filter(({ load }) => !scenario.services?.[load.name]?.scaling);
+    const parts = partsUnderSuspicion(scenario, result, fixed);
     const struck = faults.filter(({ incidents }) => incidents.some((place) => atOnset.includes(place)));
     return parts.length === 0 ? stages : [[...parts, ...struck].slice(0, runs), ...stages];
   }
