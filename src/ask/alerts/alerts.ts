@@ -143,8 +143,11 @@ const isSilent = (outcomes: readonly Outcome[] = []): boolean =>
 const alwaysFires = (outcomes?: readonly Outcome[]): boolean =>
   firingsOf(outcomes).every((firing) => firing.length > 0);
 
+/** Whether, with some time between two scrapes, an alert fires before the end of each run. */
 const firesInRun = (outcomes: readonly Outcome[] | undefined, { seconds }: RecordedRun): boolean =>
-  firingsOf(outcomes).every((firing) => firing.some((atS) => atS <= seconds));
+  outcomes?.some((outcome) =>
+    firingsOf([outcome]).every((firing) => firing.some((atS) => atS <= seconds)),
+  ) === true;
 
 /** A backlog that is left at the end of a run goes on to grow or shrink. Neither a quiet time nor a repeated minute shows that. */
 const readsBacklogAtEnd = (
