@@ -88,13 +88,14 @@ function countText(
 ): string {
   const judged = rules.filter(({ verdict }) => verdict !== "unknown").length;
   if (judged === 0) return "None of the alerts can be judged.";
+  const which = judged < rules.length ? "judged " : "";
   const countOf = ({ length }: readonly AlertAnswer[]) =>
-    `${length} of ${judged} ${judged < rules.length ? "judged " : ""}alerts ${length === 1 ? "fires" : "fire"}`;
+    `${length} of ${judged} ${which}alerts ${length === 1 ? "fires" : "fire"}`;
   const [first] = fires;
   if (first !== undefined)
     return `${countOf(fires)}, the first after ${durationText(first.firesAfterMs?.[0] ?? 0)}.`;
   if (byScrapes.length > 0) return `${countOf(byScrapes)}, but only with some scrape intervals.`;
-  return `No alert fires${rules.some(({ verdict }) => verdict === "edge") ? " in every run" : ""}.`;
+  return `No ${which}alert fires${rules.some(({ verdict }) => verdict === "edge") ? " in every run" : ""}.`;
 }
 
 /** "ErrorBudgetBurn: after 1 min 5 s to 2 min 30 s, after 96 % of the losses" */
