@@ -21,7 +21,7 @@ const WITHOUT = "#c4122f";
 const TICKS = [0, 1e5, 1e6, 1e7, 1e8, 1e9];
 
 /** A dumbbell chart as SVG. Its axis is logarithmic, but has a place for 0. */
-export function worthChart(rows: readonly Worth[]): Promise<string> {
+export async function worthChart(rows: readonly Worth[]): Promise<string> {
   const x = (field: keyof Worth) => ({
     field,
     type: "quantitative",
@@ -81,5 +81,11 @@ export function worthChart(rows: readonly Worth[]): Promise<string> {
       },
     },
   };
-  return new View(parse(compile(spec as unknown as TopLevelSpec).spec), { renderer: "none" }).toSVG();
+  const svg = await new View(parse(compile(spec as unknown as TopLevelSpec).spec), {
+    renderer: "none",
+  }).toSVG();
+  // Screen readers get one title, and the page's table, instead of the roles of Vega's groups.
+  return svg
+    .replace(/ (?:role|aria-roledescription)="[^"]*"/g, "")
+    .replace(">", "><title>What is lost with and without each protection</title>");
 }
