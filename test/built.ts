@@ -33,7 +33,7 @@ export function importBuilt(fileOf = compiledFile): Plugin {
 
 /** Before the tests: builds anew where a source has changed since. */
 export default function build(): () => void {
-  const { status } = spawnSync(process.execPath, [join(ROOT, "test/fresh.js")], { stdio: "inherit" });
+  const { status } = spawnSync(process.execPath, [join(ROOT, "src/build/build.js")], { stdio: "inherit" });
   if (status !== 0) throw new Error("the build failed");
   // The tests' processes inherit this folder, so that their temporary files are removed with it.
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "hb-"));

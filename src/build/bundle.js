@@ -1,22 +1,15 @@
-// Runs after the compiler. It bundles the modules for Node.js into few files, which start faster and run faster, and the modules for
-// browsers into the engine that reports contain, and into the page of `hongbao open`.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { fileURLToPath } from "node:url";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { build } from "rolldown";
 import { bundleCommandLine } from "./command-line.js";
-import { copyDeclarations } from "./declarations.js";
+import { DIST, PAGE } from "./files.js";
 import { bundleForBrowsers } from "./for-browsers.js";
 import { licencesOf } from "./licences.js";
-import { engineElement, openPage, STYLES } from "./open-page.js";
+import { engineElement, openPage } from "./open-page.js";
 import { packed } from "./packed.js";
 
-const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
-const BUILT = pathOf("../../dist/");
-const BUNDLE = pathOf("../../dist/bundle/");
-const TYPES = pathOf("../../dist/types/");
-const FOR_BROWSERS = pathOf("../../dist/browser/");
-/** The last file that is written: its time shows whether the bundle is complete and up to date. */
-const PAGE = `${FOR_BROWSERS}open.html`;
+const BUNDLE = join(DIST, "bundle/");
+const FOR_BROWSERS = join(DIST, "browser/");
 
 /** Where the engine stands in the page that reports contain. */
 const HERE = "@engine@";
@@ -38,7 +31,7 @@ const APART = ["piscina", "vega", "vega-lite", "bullmq", "ioredis"];
 const throughMaps = {
   name: "through-maps",
   load: (id) =>
-    id.startsWith(BUILT)
+    id.startsWith(DIST)
       ? { code: readFileSync(id, "utf8"), map: readFileSync(`${id}.map`, "utf8") }
       : undefined,
 };
@@ -48,7 +41,7 @@ async function bundleForNode() {
   const modules = [];
   const listModules = { name: "list-modules", moduleParsed: ({ id }) => void modules.push(id) };
   await build({
-    input: Object.fromEntries(Object.entries(ENTRIES).map(([name, file]) => [name, BUILT + file])),
+    input: Object.fromEntries(Object.entries(ENTRIES).map(([name, file]) => [name, DIST + file])),
     platform: "node",
     external: APART,
     plugins: [throughMaps, listModules],
@@ -63,23 +56,17 @@ async function bundleForNode() {
     checks: { ineffectiveDynamicImport: false },
     logLevel: "warn",
   });
-  await bundleCommandLine(`${BUILT}cli/main.js`, BUNDLE, [throughMaps, listModules]);
+  await bundleCommandLine(`${DIST}cli/main.js`, BUNDLE, [throughMaps, listModules]);
   // Users do not install the bundled packages, so their licences come with the bundle.
   writeFileSync(`${BUNDLE}LICENSES.txt`, `${licencesOf(modules)}\n`);
 }
 
-/** Files whose change requires a new bundle. The compiler updates its build info only if a source has changed. */
-const SOURCES = [
-  ...["", ".kernel", ".scenario", ".model", ".page"].map((part) => `../../dist/tsbuildinfo${part}.json`),
-  ...["../../package-lock.json", "../what-if/vega.js"],
-  ...["../open/page/page.html", ...STYLES],
-  ...readdirSync(pathOf("./")),
-].map(pathOf);
-const changedMs = (file) => statSync(file).mtimeMs;
-
-if (!existsSync(PAGE) || SOURCES.some((file) => changedMs(file) > changedMs(PAGE))) {
+/**
+ * Bundles the compiled modules for Node.js into few files, which start faster and run faster. Bundles those for browsers into the engine
+ * that reports contain, and into the page of `hongbao open`.
+ */
+export async function bundle() {
   await bundleForNode();
-  copyDeclarations(["index", "kernel/index"], BUILT, TYPES);
   const engine = await bundleForBrowsers("open/worker.js", "iife");
   const page = await bundleForBrowsers("open/page/main.js", "es");
   const licences = licencesOf([...engine.modules, ...page.modules]);

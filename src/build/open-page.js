@@ -6,7 +6,7 @@ const read = (path) => readFileSync(new URL(path, import.meta.url), "utf8");
 const hashOf = (text) => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
 
 /** The colours, the map, the strips and the form are those of reports. */
-export const STYLES = [
+const STYLES = [
   "../report/style/tokens.css",
   "../report/style/system-map.css",
   "../report/style/form.css",
