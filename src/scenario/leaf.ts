@@ -20,6 +20,8 @@ export interface LeafMeta {
   source: string;
   /** Absent if the parameter has none of these roles. */
   role?: Role;
+  /** If the default limits or delays something: a value at which it does not, as `--set` takes it. */
+  lifted?: string;
 }
 
 /** A value that this project has chosen because no source names it, with the reason. */
@@ -249,6 +251,9 @@ export function choiceText(words: readonly string[]): string {
 }
 
 export const role = (name: Role, meta: Meta): LeafMeta => ({ ...metaOf(meta), role: name });
+
+/** Declares the value at which a default no longer limits or delays anything. It is tried when a budget is missed. */
+export const lifted = (value: string, meta: Meta): LeafMeta => ({ ...metaOf(meta), lifted: value });
 
 /** The metadata of an assumed value. */
 export function assumed(description: string, why: string): LeafMeta {

@@ -7,6 +7,7 @@ import {
   flag,
   type LeafMeta,
   leaf,
+  lifted,
   type Meta,
   positive,
   quantity,
@@ -43,33 +44,46 @@ export const accessSchema = z
     ).prefault(4),
     cores: positive(
       count,
-      assumed("Cores that a server's workers share; without it, each worker has its own core", "no source"),
+      lifted(
+        "200",
+        assumed("Cores that a server's workers share; without it, each worker has its own core", "no source"),
+      ),
       { max: 10_000 },
     ).optional(),
-    blocking: flag({
-      description:
-        "Whether a request that waits for a set, service, partner or the bank keeps its worker thread",
-      mark: "published",
-      source:
-        "libco, Tencent's library of coroutines: in WeChat's services since 2013; a waiting request takes no thread",
-    }).prefault(false),
+    blocking: flag(
+      lifted("false", {
+        description:
+          "Whether a request that waits for a set, service, partner or the bank keeps its worker thread",
+        mark: "published",
+        source:
+          "libco, Tencent's library of coroutines: in WeChat's services since 2013; a waiting request takes no thread",
+      }),
+    ).prefault(false),
     balancing: enumLeaf(["carrier", "region"], {
       description:
         "Which users a server serves: those of its carrier, who connect to it directly; or all users of the region, through one load balancer",
       assumed: "each carrier had clusters of its own",
     }).prefault("carrier"),
-    serviceTime: distribution(duration, role("size", capacity)).prefault({ exponential: "170us" }),
-    relayTime: distribution(duration, {
-      description: "Worker time to forward a request to a set",
-      assumed: "a tenth of a shake's worker time, because the request is only passed on",
-    }).prefault({ exponential: "20us" }),
+    serviceTime: distribution(duration, lifted("1us", role("size", capacity))).prefault({
+      exponential: "170us",
+    }),
+    relayTime: distribution(
+      duration,
+      lifted("1us", {
+        description: "Worker time to forward a request to a set",
+        assumed: "a tenth of a shake's worker time, because the request is only passed on",
+      }),
+    ).prefault({ exponential: "20us" }),
     queueMax: quantity(
       count,
-      role("room", {
-        description: "Requests that may wait at a server; further requests are refused",
-        mark: "published",
-        source: "PhxQueue's sample configuration: 20,480",
-      }),
+      lifted(
+        "10M",
+        role("room", {
+          description: "Requests that may wait at a server; further requests are refused",
+          mark: "published",
+          source: "PhxQueue's sample configuration: 20,480",
+        }),
+      ),
     ).prefault(20480),
     overload: overloadSchema.prefault({}),
     admit: quantity(
@@ -80,10 +94,13 @@ export const accessSchema = z
         assumed: "no source",
       }),
     ).prefault("100%"),
-    failover: quantity(duration, {
-      description: "Time until the handsets of a lost cluster have connected to another cluster",
-      assumed: "about one racing connect timeout",
-    }).prefault("10s"),
+    failover: quantity(
+      duration,
+      lifted("0s", {
+        description: "Time until the handsets of a lost cluster have connected to another cluster",
+        assumed: "about one racing connect timeout",
+      }),
+    ).prefault("10s"),
     elsewhere: quantity(durationOrNone, {
       description:
         "Time until the users of a completely lost region are served by the other regions; none: never. If `sets.storage.regions` places replicas there, these users also wait for the failover of their sets. Otherwise the other regions are assumed to have replicas of their data",

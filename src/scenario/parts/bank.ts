@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { positive, quantity, role } from "../leaf.ts";
+import { lifted, positive, quantity, role } from "../leaf.ts";
 import { count, duration, rate, share } from "../units/unit.ts";
 
 /** The bank's name in faults. */
@@ -8,11 +8,14 @@ export const BANK = "bank";
 /** The bank behind the wallets: an external system that takes payments of senders and credits of sets, from all regions. */
 export const bankSchema = z
   .strictObject({
-    payments: positive(rate, {
-      description: "Payments for personal packets that the bank processes; further payments wait",
-      mark: "published",
-      source: "payment system for 2016: above 20 k/s on ordinary days of late 2015",
-    }).prefault("20k/s"),
+    payments: positive(
+      rate,
+      lifted("1000M/s", {
+        description: "Payments for personal packets that the bank processes; further payments wait",
+        mark: "published",
+        source: "payment system for 2016: above 20 k/s on ordinary days of late 2015",
+      }),
+    ).prefault("20k/s"),
     credits: positive(rate, {
       description: "Credits to wallets that the bank processes, from all sets together; unlimited by default",
       assumed: "the consumers of the wallet queues stand for the published rate",

@@ -1,6 +1,17 @@
 import { z } from "zod";
 import { distribution } from "../distribution.ts";
-import { assumed, choice, enumLeaf, identifier, type Meta, positive, quantity, role, text } from "../leaf.ts";
+import {
+  assumed,
+  choice,
+  enumLeaf,
+  identifier,
+  lifted,
+  type Meta,
+  positive,
+  quantity,
+  role,
+  text,
+} from "../leaf.ts";
 import { bandwidth, duration, share } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 
@@ -56,7 +67,7 @@ function radioSchema({ after, wake: [min, max, meta] }: RadioDefaults) {
         duration,
         assumed("Time without a message after which the radio sleeps", "an inactivity timer of the network"),
       ).prefault(after),
-      wake: distribution(duration, meta).prefault({ uniform: { min, max } }),
+      wake: distribution(duration, lifted("0ms", meta)).prefault({ uniform: { min, max } }),
     }),
   ]).prefault({});
 }
@@ -129,11 +140,14 @@ export const carriersSchema = z
     uplink: link("up", "8.4Gbps", "1.5 times the bytes of a city-carrier's peak"),
     downlink: link("down", "16.8Gbps", "1.5 times the bytes of a city-carrier's peak"),
     interconnect: interconnect(),
-    cityRtt: quantity(duration, {
-      description: "Round trip between a carrier's network and the access cluster of the same city",
-      mark: "weak",
-      source: "latency measurements of 2023, same carrier and city: mean 8 ms",
-    }).prefault("8ms"),
+    cityRtt: quantity(
+      duration,
+      lifted("0ms", {
+        description: "Round trip between a carrier's network and the access cluster of the same city",
+        mark: "weak",
+        source: "latency measurements of 2023, same carrier and city: mean 8 ms",
+      }),
+    ).prefault("8ms"),
   })
   .prefault({});
 
@@ -141,28 +155,40 @@ export const carriersSchema = z
 function interconnect() {
   const tenth = "a tenth of a city-carrier's own capacity; peering was scarce and full in 2015";
   const path = (which: string, bandwidthText: string) =>
-    positive(bandwidth, {
-      description: `Bandwidth ${which} between two carriers of a city, for users whose own entry is lost`,
-      assumed: tenth,
-    }).prefault(bandwidthText);
+    positive(
+      bandwidth,
+      lifted("1000Gbps", {
+        description: `Bandwidth ${which} between two carriers of a city, for users whose own entry is lost`,
+        assumed: tenth,
+      }),
+    ).prefault(bandwidthText);
   return z
     .strictObject({
       up: path("up", "0.84Gbps"),
       down: path("down", "1.68Gbps"),
       buffer: quantity(
         duration,
-        assumed(
-          "Longest queue there; a message that would wait longer is lost",
-          "a router's buffer of 200 ms",
+        lifted(
+          "1min",
+          assumed(
+            "Longest queue there; a message that would wait longer is lost",
+            "a router's buffer of 200 ms",
+          ),
         ),
       ).prefault("200ms"),
       extraRtt: quantity(
         duration,
-        assumed("Additional round-trip time through another carrier", "40 to 120 ms on that evening"),
+        lifted(
+          "0ms",
+          assumed("Additional round-trip time through another carrier", "40 to 120 ms on that evening"),
+        ),
       ).prefault("80ms"),
       loss: quantity(
         share,
-        assumed("Additional share of the messages lost between two carriers", "2 to 8 % on that evening"),
+        lifted(
+          "0%",
+          assumed("Additional share of the messages lost between two carriers", "2 to 8 % on that evening"),
+        ),
         {
           max: LOSS_MAX,
         },
@@ -210,13 +236,16 @@ interface AccessDefaults {
 function access({ rtt: [mean, sd, rttMeta], loss: [loss, lossMeta], retransmit, radio }: AccessDefaults) {
   return z
     .strictObject({
-      rtt: distribution(duration, rttMeta).prefault({ lognormal: { mean, sd } }),
-      loss: quantity(share, lossMeta, { max: LOSS_MAX }).prefault(loss),
+      rtt: distribution(duration, lifted("0ms", rttMeta)).prefault({ lognormal: { mean, sd } }),
+      loss: quantity(share, lifted("0%", lossMeta), { max: LOSS_MAX }).prefault(loss),
       bursts: burstsSchema.optional(),
-      retransmit: quantity(duration, {
-        description: "Time until TCP resends a lost message",
-        assumed: "a round trip and its variation",
-      }).prefault(retransmit),
+      retransmit: quantity(
+        duration,
+        lifted("1ms", {
+          description: "Time until TCP resends a lost message",
+          assumed: "a round trip and its variation",
+        }),
+      ).prefault(retransmit),
       radio: radioSchema(radio),
     })
     .prefault({});
@@ -242,7 +271,13 @@ function ownLink(way: "up" | "down") {
 function buffer(way: "up" | "down") {
   return quantity(
     duration,
-    assumed(`Longest queue ${way}; a message that would wait longer is lost`, "a router's buffer of 200 ms"),
+    lifted(
+      "1min",
+      assumed(
+        `Longest queue ${way}; a message that would wait longer is lost`,
+        "a router's buffer of 200 ms",
+      ),
+    ),
   ).prefault("200ms");
 }
 
@@ -251,7 +286,7 @@ function link(way: "up" | "down", bandwidthText: string, why: string) {
     .strictObject({
       bandwidth: positive(
         bandwidth,
-        role("size", assumed(`Bandwidth ${way} of each carrier in each city`, why)),
+        lifted("100000Gbps", role("size", assumed(`Bandwidth ${way} of each carrier in each city`, why))),
       ).prefault(bandwidthText),
       buffer: buffer(way),
     })

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type CustomNames, mapOf } from "../custom-names.ts";
 import { distribution } from "../distribution.ts";
-import { assumed, enumLeaf, flag, positive, quantity, reference, role } from "../leaf.ts";
+import { assumed, enumLeaf, flag, lifted, positive, quantity, reference, role } from "../leaf.ts";
 import { count, duration, rate, size, sizeOrNone } from "../units/unit.ts";
 import { serviceMembers, workRange } from "./services.ts";
 
@@ -62,18 +62,24 @@ function databaseSchema() {
     ).optional(),
     logBytes: positive(
       size,
-      assumed(
-        "Size of a write in the log, which takes bandwidth to each replica in another region",
-        "PostgreSQL 15 sent 296 bytes for a row of 100",
+      lifted(
+        "1B",
+        assumed(
+          "Size of a write in the log, which takes bandwidth to each replica in another region",
+          "PostgreSQL 15 sent 296 bytes for a row of 100",
+        ),
       ),
     ).prefault("300B"),
     maxConnections: positive(
       count,
-      role("room", {
-        description:
-          "Maximum number of open connections to each instance, from all regions together and with idle ones",
-        assumed: "PostgreSQL's 100, less 3 for superusers",
-      }),
+      lifted(
+        "1M",
+        role("room", {
+          description:
+            "Maximum number of open connections to each instance, from all regions together and with idle ones",
+          assumed: "PostgreSQL's 100, less 3 for superusers",
+        }),
+      ),
       { max: 10_000_000 },
     ).prefault(97),
     threads: threads.prefault("none"),
@@ -84,12 +90,17 @@ function databaseSchema() {
     start: start.unwrap().omit({ spread: true }).prefault({}),
     health: z
       .strictObject({
-        every: quantity(duration, ofProxy("Time between two checks of an instance"), { min: 100 }).prefault(
-          "3s",
-        ),
+        every: quantity(duration, lifted("1s", ofProxy("Time between two checks of an instance")), {
+          min: 100,
+        }).prefault("3s"),
         failures: positive(
           count,
-          ofProxy("Failed checks in a row after which reads from a replica or the nearest avoid an instance"),
+          lifted(
+            "1",
+            ofProxy(
+              "Failed checks in a row after which reads from a replica or the nearest avoid an instance",
+            ),
+          ),
         ).prefault(3),
       })
       .prefault({}),

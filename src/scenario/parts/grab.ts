@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { distribution } from "../distribution.ts";
-import { assumed, choice, enumLeaf, type LeafMeta, positive, quantity, role } from "../leaf.ts";
+import { assumed, choice, enumLeaf, type LeafMeta, lifted, positive, quantity, role } from "../leaf.ts";
 import { count, duration } from "../units/unit.ts";
 
 /** The key of a grab engine, with its description and the source of that. */
@@ -21,12 +21,18 @@ const fifo = z.strictObject({
   ),
   serialTime: quantity(
     duration,
-    assumed("Time for which a grab blocks its packet's queue", "one operation on the local cache"),
+    lifted(
+      "0ms",
+      assumed("Time for which a grab blocks its packet's queue", "one operation on the local cache"),
+    ),
   ).prefault("0.1ms"),
-  transactionsMax: positive(count, {
-    description: "Concurrent database transactions for each packet",
-    assumed: "the cap exists, its value is not published",
-  }).prefault(4),
+  transactionsMax: positive(
+    count,
+    lifted("1000", {
+      description: "Concurrent database transactions for each packet",
+      assumed: "the cap exists, its value is not published",
+    }),
+  ).prefault(4),
 });
 
 const db = z.strictObject({
@@ -45,11 +51,14 @@ const cas = z.strictObject({
     "weak",
     "notes on the architecture of 2015: no queue, one record a packet",
   ),
-  operation: distribution(duration, {
-    description: "Time of one operation on the counter",
-    mark: "published",
-    source: "Redis documentation: 0.2 to 0.3 ms inside a data centre",
-  }).prefault({ exponential: "0.25ms" }),
+  operation: distribution(
+    duration,
+    lifted("0ms", {
+      description: "Time of one operation on the counter",
+      mark: "published",
+      source: "Redis documentation: 0.2 to 0.3 ms inside a data centre",
+    }),
+  ).prefault({ exponential: "0.25ms" }),
   retries: quantity(
     count,
     role("retry", assumed("Retries after another grab has changed the counter", "one operation each")),

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { assumed, enumLeaf, flag, type LeafMeta, positive, quantity, role } from "../leaf.ts";
+import { assumed, enumLeaf, flag, type LeafMeta, lifted, positive, quantity, role } from "../leaf.ts";
 import { count, duration, share, size } from "../units/unit.ts";
 
 const hystrix = (description: string): LeafMeta => ({
@@ -96,8 +96,12 @@ export const bytesSchema = z
       .prefault({}),
     other: z
       .strictObject({
-        up: quantity(size, assumed("Size of a request of any other step", WHY)).prefault("500B"),
-        down: quantity(size, assumed("Size of an answer of any other step", WHY)).prefault("1kB"),
+        up: quantity(size, lifted("1B", assumed("Size of a request of any other step", WHY))).prefault(
+          "500B",
+        ),
+        down: quantity(size, lifted("1B", assumed("Size of an answer of any other step", WHY))).prefault(
+          "1kB",
+        ),
       })
       .prefault({}),
     prepush: flag({
@@ -112,9 +116,12 @@ export const bytesSchema = z
     }).prefault("37.5kB"),
     service: quantity(
       size,
-      assumed(
-        "Size of a message on a line between two regions: a call, a read or a write, its answer, a write to a replica, or a message for a queue",
-        WHY,
+      lifted(
+        "1B",
+        assumed(
+          "Size of a message on a line between two regions: a call, a read or a write, its answer, a write to a replica, or a message for a queue",
+          WHY,
+        ),
       ),
     ).prefault("500B"),
   })

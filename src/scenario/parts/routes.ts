@@ -1,5 +1,15 @@
 import { z } from "zod";
-import { assumed, choice, enumLeaf, identifier, positive, quantity, reference, role } from "../leaf.ts";
+import {
+  assumed,
+  choice,
+  enumLeaf,
+  identifier,
+  lifted,
+  positive,
+  quantity,
+  reference,
+  role,
+} from "../leaf.ts";
 import { bandwidth, count, duration, share, size } from "../units/unit.ts";
 
 /** Dedicated lines between regions. */
@@ -13,22 +23,34 @@ export const linesSchema = z
       ]),
       bandwidth: positive(
         bandwidth,
-        role(
-          "size",
-          assumed(
-            "Bandwidth of the line in each direction",
-            "the bandwidth between the two cities is not published",
+        lifted(
+          "100000Gbps",
+          role(
+            "size",
+            assumed(
+              "Bandwidth of the line in each direction",
+              "the bandwidth between the two cities is not published",
+            ),
           ),
         ),
       ),
       delay: positive(
         duration,
-        assumed("One-way propagation delay", "about 1,200 km by fibre with equipment: 30 ms there and back"),
+        lifted(
+          "1ms",
+          assumed(
+            "One-way propagation delay",
+            "about 1,200 km by fibre with equipment: 30 ms there and back",
+          ),
+        ),
       ),
-      buffer: quantity(duration, {
-        description: "Longest queue before the line; a message that would wait longer is lost",
-        assumed: "a router's buffer of 50 ms",
-      }).prefault("50ms"),
+      buffer: quantity(
+        duration,
+        lifted("1min", {
+          description: "Longest queue before the line; a message that would wait longer is lost",
+          assumed: "a router's buffer of 50 ms",
+        }),
+      ).prefault("50ms"),
       loss: quantity(
         share,
         assumed("Share of the messages lost on the line", "a dedicated line loses nothing"),
@@ -111,22 +133,25 @@ export const routesSchema = z
         .strictObject({
           every: quantity(
             duration,
-            {
+            lifted("100ms", {
               description: "Time between two hellos on the line in use",
               assumed: "with `dead`, a failure is detected after about 4 s",
-            },
+            }),
             { min: 1 },
           ).prefault("1s"),
           dead: positive(
             count,
-            assumed("Missed hellos after which a line counts as down", "usual for routers"),
+            lifted("1", assumed("Missed hellos after which a line counts as down", "usual for routers")),
           ).prefault(4),
         })
         .prefault({}),
-      switchTime: quantity(duration, {
-        description: "Time between the detection and the switch to the backup",
-        assumed: "with detection about 5 s; the article gives no figure",
-      }).prefault("1s"),
+      switchTime: quantity(
+        duration,
+        lifted("0s", {
+          description: "Time between the detection and the switch to the backup",
+          assumed: "with detection about 5 s; the article gives no figure",
+        }),
+      ).prefault("1s"),
       holdDown: quantity(
         duration,
         assumed("How long the main line must be up before traffic returns to it", "against flapping"),

@@ -9,6 +9,7 @@ import {
   flag,
   type LeafMeta,
   leaf,
+  lifted,
   type Meta,
   parsed,
   positive,
@@ -135,10 +136,13 @@ export function serviceMembers(custom: CustomNames | undefined) {
     ).optional(),
     queue: quantity(
       count,
-      role("room", {
-        description: "Requests that may wait for a thread of a server; further requests are refused",
-        assumed: "short; Apache Tomcat lets 8,092 wait",
-      }),
+      lifted(
+        "1M",
+        role("room", {
+          description: "Requests that may wait for a thread of a server; further requests are refused",
+          assumed: "short; Apache Tomcat lets 8,092 wait",
+        }),
+      ),
     ).prefault(100),
     whenFull: enumLeaf(["refuse", "drop"], {
       description:
@@ -269,8 +273,11 @@ const healthSchema = (custom: CustomNames | undefined) =>
   z.strictObject({
     every: quantity(
       duration,
-      kubernetes(
-        "Time from the start of one check of a server to that of the next, which also waits until the first has ended",
+      lifted(
+        "1s",
+        kubernetes(
+          "Time from the start of one check of a server to that of the next, which also waits until the first has ended",
+        ),
       ),
       { min: 100 },
     ).prefault("10s"),
@@ -283,7 +290,7 @@ const healthSchema = (custom: CustomNames | undefined) =>
     ).prefault("1s"),
     failures: positive(
       count,
-      kubernetes("Failed checks in a row after which a server gets no more requests"),
+      lifted("1", kubernetes("Failed checks in a row after which a server gets no more requests")),
     ).prefault(3),
     successes: positive(
       count,
@@ -389,7 +396,9 @@ const scalingSchema = z.strictObject({
     count,
     "Servers added at each evaluation above the target, even if other servers are still starting; by default, as many as the target needs",
   ).optional(),
-  every: quantity(duration, autoscaler("Time between two evaluations"), { min: 1000 }).prefault("15s"),
+  every: quantity(duration, lifted("1s", autoscaler("Time between two evaluations")), { min: 1000 }).prefault(
+    "15s",
+  ),
   calm: quantity(
     duration,
     autoscaler("How long fewer servers must have been sufficient before servers are stopped"),

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { distribution } from "../distribution.ts";
-import { assumed, flag, type LeafMeta, positive, quantity, role } from "../leaf.ts";
+import { assumed, flag, type LeafMeta, lifted, positive, quantity, role } from "../leaf.ts";
 import { count, countOrNone, duration, durationOrNone, factor, rate, share } from "../units/unit.ts";
 import { grabSchema } from "./grab.ts";
 import { momentLeaf } from "./moment.ts";
@@ -16,7 +16,7 @@ const LATENCY: LeafMeta = {
 /** A set's cache in front of its replica group. */
 const cacheSchema = z
   .strictObject({
-    latency: distribution(duration, LATENCY).prefault({ exponential: "0.25ms" }),
+    latency: distribution(duration, lifted("0ms", LATENCY)).prefault({ exponential: "0.25ms" }),
     hit: quantity(
       share,
       assumed(
@@ -31,7 +31,7 @@ const cacheSchema = z
     }).prefault(false),
     backup: z
       .strictObject({
-        latency: distribution(duration, LATENCY).prefault({ exponential: "0.25ms" }),
+        latency: distribution(duration, lifted("0ms", LATENCY)).prefault({ exponential: "0.25ms" }),
         hit: quantity(
           share,
           assumed(
@@ -201,7 +201,10 @@ function logic() {
       ).prefault(28),
       serviceTime: distribution(
         duration,
-        role("size", assumed("Time that a logic server works on a step of a request", "no source")),
+        lifted(
+          "1us",
+          role("size", assumed("Time that a logic server works on a step of a request", "no source")),
+        ),
       ).prefault({ exponential: "0.8ms" }),
       overload: overloadSchema.prefault({}),
     })

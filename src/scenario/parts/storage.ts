@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { distribution } from "../distribution.ts";
-import { assumed, enumLeaf, type LeafMeta, positive, quantity, role } from "../leaf.ts";
+import { assumed, enumLeaf, type LeafMeta, lifted, positive, quantity, role } from "../leaf.ts";
 import { count, duration, factor, rate, rateOrNone } from "../units/unit.ts";
 
 /** Transactions of a set's database: their limits, times and locks. */
@@ -28,12 +28,15 @@ export const databaseMembers = {
     description: "Time of a transaction's statements, between locking its row and the commit",
     assumed: "included in `legs`",
   }).prefault("0ms"),
-  deadlockCheck: quantity(duration, {
-    description:
-      "Time that deadlock detection blocks the lock manager when a transaction starts to wait for a row, for each transaction ahead of it",
-    assumed:
-      "25us to 75us make a row with 300 waiting transactions 3 to 10 times as slow; no measurement found",
-  }).prefault("40us"),
+  deadlockCheck: quantity(
+    duration,
+    lifted("0ms", {
+      description:
+        "Time that deadlock detection blocks the lock manager when a transaction starts to wait for a row, for each transaction ahead of it",
+      assumed:
+        "25us to 75us make a row with 300 waiting transactions 3 to 10 times as slow; no measurement found",
+    }),
+  ).prefault("40us"),
   lockWait: positive(
     duration,
     role("wait", {
@@ -86,16 +89,25 @@ export const storageSchema = z
       .strictObject({
         count: positive(
           count,
-          role("size", {
-            description: "Workers (cores or threads) of a set's database, which reads and commits share",
-            assumed: WORKERS,
-          }),
+          lifted(
+            "10k",
+            role("size", {
+              description: "Workers (cores or threads) of a set's database, which reads and commits share",
+              assumed: WORKERS,
+            }),
+          ),
           { max: 10_000 },
         ).prefault(32),
-        read: distribution(duration, assumed("Time that a read occupies a worker", WORKERS)).prefault({
+        read: distribution(
+          duration,
+          lifted("1us", assumed("Time that a read occupies a worker", WORKERS)),
+        ).prefault({
           exponential: "0.2ms",
         }),
-        commit: distribution(duration, assumed("Time that a commit occupies a worker", WORKERS)).prefault({
+        commit: distribution(
+          duration,
+          lifted("1us", assumed("Time that a commit occupies a worker", WORKERS)),
+        ).prefault({
           exponential: "1ms",
         }),
       })
@@ -139,25 +151,31 @@ export const storageSchema = z
     }).optional(),
     legs: z
       .strictObject({
-        write: distribution(duration, assumed("Time for a write to reach a replica", LEGS)).prefault(
-          law("1.5ms", "6ms"),
-        ),
-        ack: distribution(duration, assumed("Time for a replica's acknowledgement to return", LEGS)).prefault(
-          law("0.5ms", "2ms"),
-        ),
-        read: distribution(duration, assumed("Time for a read to reach a replica", LEGS)).prefault(
-          law("0.3ms", "1.5ms"),
-        ),
+        write: distribution(
+          duration,
+          lifted("0ms", assumed("Time for a write to reach a replica", LEGS)),
+        ).prefault(law("1.5ms", "6ms")),
+        ack: distribution(
+          duration,
+          lifted("0ms", assumed("Time for a replica's acknowledgement to return", LEGS)),
+        ).prefault(law("0.5ms", "2ms")),
+        read: distribution(
+          duration,
+          lifted("0ms", assumed("Time for a read to reach a replica", LEGS)),
+        ).prefault(law("0.3ms", "1.5ms")),
         reply: distribution(
           duration,
-          assumed("Time for a replica's reply to a read to return", LEGS),
+          lifted("0ms", assumed("Time for a replica's reply to a read to return", LEGS)),
         ).prefault(law("0.3ms", "1.5ms")),
       })
       .prefault({}),
-    asyncLag: distribution(duration, {
-      description: "Additional time until a write reaches the replicas that it did not wait for",
-      assumed: "mean 5 ms, a heavy tail at write peaks",
-    }).prefault({
+    asyncLag: distribution(
+      duration,
+      lifted("0ms", {
+        description: "Additional time until a write reaches the replicas that it did not wait for",
+        assumed: "mean 5 ms, a heavy tail at write peaks",
+      }),
+    ).prefault({
       mixture: [
         { weight: "99%", of: { exponential: "5ms" } },
         { weight: "1%", of: { exponential: "200ms" } },
@@ -175,13 +193,16 @@ export const storageSchema = z
       .strictObject({
         detection: distribution(
           duration,
-          assumed("Time until the other replicas detect the loss of a primary", FAILOVER),
+          lifted("0ms", assumed("Time until the other replicas detect the loss of a primary", FAILOVER)),
         ).prefault("700ms"),
-        election: distribution(duration, {
-          description:
-            "Time until another replica takes writes, after the detection and once enough replicas are reachable (`decidedBy`)",
-          assumed: FAILOVER,
-        }).prefault("300ms"),
+        election: distribution(
+          duration,
+          lifted("0ms", {
+            description:
+              "Time until another replica takes writes, after the detection and once enough replicas are reachable (`decidedBy`)",
+            assumed: FAILOVER,
+          }),
+        ).prefault("300ms"),
         decidedBy: enumLeaf(["copies", "outside"], {
           description:
             "What decides that another replica takes over. copies: a majority of them, so that of two replicas none ever takes over; outside: a separate system, as with managed databases, Patroni or Sentinel, so that a single standby is enough",
@@ -189,11 +210,14 @@ export const storageSchema = z
         }).prefault("copies"),
       })
       .prefault({}),
-    recovery: quantity(duration, {
-      description: "Time until a replica that returns has caught up",
-      mark: "published",
-      source: "PaxosStore paper (2017): 95 % of the throughput within 3 min",
-    }).prefault("180s"),
+    recovery: quantity(
+      duration,
+      lifted("0s", {
+        description: "Time until a replica that returns has caught up",
+        mark: "published",
+        source: "PaxosStore paper (2017): 95 % of the throughput within 3 min",
+      }),
+    ).prefault("180s"),
     catchUp: quantity(
       factor,
       {
