@@ -94,7 +94,6 @@ export const EXPERIMENTS: Experiment[] = [
     real: [541, 53, 7228],
     calls: 1577,
     ...LONG,
-    misses: ["p99"],
   },
   { name: "loss of 1 %", set: [loss("1%")], real: [0, 52, 307], calls: 1590, ...LONG },
   {

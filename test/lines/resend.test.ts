@@ -43,6 +43,51 @@ describe("on a line", () => {
     });
   });
 
+  describe("a new connection tries again after 1, 2, 3, 4, 5, 7, 11, 19, 35, 67 and 131 s", () => {
+    const cutFor = (seconds: number) => [
+      "regions=[{id: a, users: 100%, campuses: [a-1]}, {id: c, users: 0%, campuses: [c-1]}]",
+      "lines=[{id: ac, between: [a, c], bandwidth: 100Mbps, delay: 8ms}]",
+      "routes=[{id: r, between: [a, c], lines: [ac], switchTime: 0s, holdDown: 0s, holdDownMax: 0s, hello: {every: 100ms}}]",
+      faults(`cutLine, line: ac, at: 5s, for: ${seconds}s`),
+    ];
+    const secondsUntilAnswer = async (cutS: number, ...set: string[]) => {
+      const { latencyMs } = await runWith(
+        ...cutFor(cutS),
+        "traffic.page.background=[{from: 5s, to: 5200ms, rate: 50/s}]",
+        "requests.page.timeout=200s",
+        "run.drain=200s",
+        ...set,
+      );
+      return (latencyMs.page?.client.p50 ?? Number.NaN) / 1000;
+    };
+
+    test.each([
+      [3.5, 4],
+      [6, 7],
+      [12, 19],
+      [25, 35],
+      [70, 131],
+      [133.5, 134],
+    ])("a cut of %d s delays its first calls by %d s, with or without a timeout", async (cutS, delayS) => {
+      for (const set of [[], ["services.web.calls.api.timeout=180s"]])
+        expect((await secondsUntilAnswer(cutS, ...set)) / delayS).toBeCloseTo(1, 1);
+    });
+
+    test("a cut fails calls whose timeout is longer than the cut, but ends before their next try", async () => {
+      const answeredIn = (cutS: number) =>
+        figureWith(
+          `${ANSWERED}, when: {from: 5s, to: 30s}`,
+          ...cutFor(cutS),
+          "services.web.calls.api.timeout=30s",
+          "services.web.threads=1000",
+          "requests.page.timeout=1min",
+        );
+      // Linux answered 195 of 250 calls. The calls of the first 6 s have their last try before the cut ends.
+      expect(await answeredIn(25)).toBeCloseTo(195 / 250, 1);
+      expect(await answeredIn(15)).toBe(1);
+    });
+  });
+
   test("calls without a timeout to a lost region fail when it returns, and free their threads", async () => {
     const lost = faults("loseRegion, region: c, at: 10s, for: 10s");
     expect(await figureWith(`${ANSWERED}, when: {from: 10s, to: 20s}`, lost)).toBeLessThan(0.05);

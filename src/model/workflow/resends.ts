@@ -1,12 +1,15 @@
-import { Inbox } from "../../kernel/inbox.ts";
+import { Inbox, MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { RETRANSMISSIONS_MAX, RETRANSMIT_MAX_MS, RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
 import type { Steps } from "../network/steps.ts";
 import { M_ON_LINE, toRegion } from "./mail.ts";
 import type { RegionLines } from "./region-lines.ts";
 
-/** A cut uses up the open connections, and the first packet of a new one is repeated after this time [ms]. */
-const CONNECT_MS = 1000;
+/**
+ * A cut uses up the open connections. These are Linux's pauses between the tries of a new connection, with the defaults of
+ * `tcp_syn_linear_timeouts` and `tcp_syn_retries` [ms]. After the last pause Linux gives up, and the caller is assumed to connect again.
+ */
+const CONNECT_PAUSES_MS = [1000, 1000, 1000, 1000, 1000, 2000, 4000, 8000, 16_000, 32_000, 64_000];
 
 /** Time between two looks whether messages without a deadline have a path again [ms]. */
 const LOOK_MS = 50;
@@ -14,18 +17,28 @@ const LOOK_MS = 50;
 /** Stands for a missing deadline in a stamp [ms]. */
 const UNTIL_MAX_MS = 2 ** 44;
 const LOSSES = RETRANSMISSIONS_MAX + 1;
+const STATES = LOSSES * CONNECT_PAUSES_MS.length;
 
-/** A stamp is the state of TCP for a message, in one number: when its sender gives up [ms], and how often it was lost by chance. */
-export const firstStamp = (untilMs: number): number => LOSSES * Math.min(UNTIL_MAX_MS, Math.ceil(untilMs));
-export const untilMsOf = (stamp: number): number => Math.floor(stamp / LOSSES);
+/**
+ * A stamp is the state of TCP for a message, in one number: when its sender gives up [ms], how many tries of its connection a cut has
+ * lost, and how often it was lost by chance.
+ */
+export const firstStamp = (untilMs: number): number => STATES * Math.min(UNTIL_MAX_MS, Math.ceil(untilMs));
+export const untilMsOf = (stamp: number): number => Math.floor(stamp / STATES);
+const connectTriesOf = (stamp: number): number => Math.floor((stamp % STATES) / LOSSES);
 
-/** The stamp for the next try. A cut does not lengthen the pauses. */
-export const nextStamp = (stamp: number, isCut: boolean): number =>
-  isCut || stamp % LOSSES === RETRANSMISSIONS_MAX ? stamp : stamp + 1;
+/** The stamp for the next try. */
+export function nextStamp(stamp: number, isCut: boolean): number {
+  if (!isCut) return stamp % LOSSES === RETRANSMISSIONS_MAX ? stamp : stamp + 1;
+  const tries = connectTriesOf(stamp);
+  return stamp + LOSSES * (((tries + 1) % CONNECT_PAUSES_MS.length) - tries);
+}
 
 /** The time from a lost try to the next one [ms]. */
 export const pauseMsOf = (stamp: number, isCut: boolean, roundTripMs: number): number =>
-  isCut ? CONNECT_MS : Math.min(RETRANSMIT_MAX_MS, (RETRANSMIT_MIN_MS + roundTripMs) * 2 ** (stamp % LOSSES));
+  isCut
+    ? CONNECT_PAUSES_MS[connectTriesOf(stamp)]
+    : Math.min(RETRANSMIT_MAX_MS, (RETRANSMIT_MIN_MS + roundTripMs) * 2 ** (stamp % LOSSES));
 
 interface ResendsOptions {
   sim: Simulation;
@@ -84,9 +97,15 @@ export class Resends {
       return;
     }
     const parked = this.parked[to];
+    const { fields } = this.held;
     for (let i = 0; i < parked.length; i += 2) {
-      const sinceTryMs = (sim.now - parked[i + 1]) % CONNECT_MS;
-      sim.post(sim.now + CONNECT_MS - sinceTryMs, this.dueHandler, parked[i]);
+      const at = parked[i] * MESSAGE_FIELDS + M_ON_LINE;
+      let tryMs = parked[i + 1];
+      while (tryMs <= sim.now) {
+        tryMs += pauseMsOf(fields[at], true, 0);
+        fields[at] = nextStamp(fields[at], true);
+      }
+      sim.post(tryMs, this.dueHandler, parked[i]);
     }
     parked.length = 0;
   }

@@ -3,7 +3,7 @@ import type { Fault } from "../scenario.ts";
 /** What each kind of fault does, and which parts it reaches, for `hongbao keys` and the manual. */
 export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   cutLine:
-    "Cuts a line between two regions. Calls on it are lost until the route switches to a backup; with `network.resend: tcp` they are sent again each second. Replication and published messages wait. Requests that need only their own region are not affected",
+    "Cuts a line between two regions. Calls on it are lost until the route switches to a backup; with `network.resend: tcp` they are sent again, at first each second. Replication and published messages wait. Requests that need only their own region are not affected",
   flapLine:
     "Cuts and restores a line between two regions, again and again. It reaches the same calls and messages as `cutLine`",
   degradeLine:
