@@ -90,6 +90,17 @@ test("the coarsest scale keeps sets that can handle the grabs of an average grou
   expect([10, 100, 500].map(coarsest)).toEqual([1060, 140, 28]);
 });
 
+test("groups whose members react within 4 s need a finer scale, in proportion to the median reaction", () => {
+  const coarsest = (median: string) =>
+    coarsestScale(
+      load(SMALL, [
+        "packets.group={members: {constant: 500}, taking: 100%}",
+        `packets.reaction={lognormal: {median: ${median}, p99: 1min}}`,
+      ]),
+    );
+  expect(["10ms", "1s", "2s", "4s", "8s"].map(coarsest)).toEqual([1, 7, 14, 28, 28]);
+});
+
 test("A pool with waits below saturation needs full scale, because a coarser simulation has no waits", async () => {
   const text = `version: 1
 name: a small partner
