@@ -3,7 +3,7 @@ import { addProblem } from "./problem.ts";
 import { isQuantity, NO_LIMIT, type NotAQuantity, type Unit } from "./units/unit.ts";
 
 /** How well a default value is known: see "Sources of defaults" in docs/reference/scenario-files.md. */
-type Mark = "published" | "derived" | "weak" | "assumed";
+type Mark = "published" | "measured" | "derived" | "weak" | "assumed";
 
 /**
  * The role of a parameter for operators: how long a caller waits; whether, how soon and how often it retries; a maximum number at a time; when

@@ -54,23 +54,27 @@ describe("one packet that everybody wants", () => {
     },
   );
 
-  test("with deadlock checks the queue is no faster for ten grabbers, but over five times as fast for 300", async () => {
+  test("with deadlock checks the queue is no faster for ten grabbers, but 1.6 times as fast for 300", async () => {
     const few = (await opened("fifo", 10)) / (await opened("db", 10));
     const many = (await opened("fifo", 300)) / (await opened("db", 300));
     expect(few).toBeLessThan(1);
-    expect(many).toBeGreaterThan(5);
-    expect(many).toBeLessThan(6);
+    expect(many).toBeCloseTo(1.6, 1);
     // The counter in the cache spares nothing: openings wait for the row all the same.
     expect((await opened("cas", 300)) / (await opened("db", 300))).toBeCloseTo(1, 1.5);
   });
 
-  test("smaller tables save only the time of statements, and only with the queue engine", async () => {
+  test("with the cheap deadlock checks of current servers the queue gains under 5 % for 300 grabbers", async () => {
+    const withRowLock = await opened("db", 300, "sets.set.database.deadlockCheck=2us");
+    expect((await opened("fifo", 300)) / withRowLock).toBeLessThan(1.05);
+  });
+
+  test("smaller tables save only the time of statements, and less under a row lock", async () => {
     const work = "sets.set.database.work=0.5ms";
     expect((await opened("fifo", 300)) / (await opened("fifo", 300, work))).toBeCloseTo(
       1 + 0.0005 / COMMIT_S,
       1.5,
     );
-    expect((await opened("db", 300)) / (await opened("db", 300, work))).toBeLessThan(1.03);
+    expect((await opened("db", 300)) / (await opened("db", 300, work))).toBeLessThan(1 + 0.0005 / COMMIT_S);
   });
 });
 
@@ -79,9 +83,9 @@ describe("other packets in the database of a hot packet", () => {
 
   test("wait while the database checks a crowd for deadlocks; those in other sets do not", async () => {
     const figure = await figuresOf("hot-neighbour", [small]);
-    // 500 waiters: 40 us x 500^2 / 2 = 5 s.
-    expect(figure("beside", "response.p99")).toBeGreaterThan(4500);
-    expect(figure("beside", "response.p99")).toBeLessThan(5100);
+    // 500 waiters: 8 us x 500^2 / 2 = 1 s.
+    expect(figure("beside", "response.p99")).toBeGreaterThan(800);
+    expect(figure("beside", "response.p99")).toBeLessThan(1020);
     expect(figure("elsewhere", "response.p99")).toBeLessThan(8);
   });
 

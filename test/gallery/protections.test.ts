@@ -34,6 +34,14 @@ test.each(PROTECTIONS.filter(({ name, goal }) => goal !== undefined && !ONLY_IN_
   },
 );
 
+test.each(PROTECTIONS.filter(({ gainsNothing }) => gainsNothing))(
+  "$file meets its budget on grabs with $name and without, as the page says",
+  async (protection) => {
+    for (const set of [protection.on, protection.off])
+      expect(await isGoalMet({ ...protection, goal: "grabbed" }, set)).toBe(true);
+  },
+);
+
 test.each(PROTECTIONS)("the page has the command without $name, whose overrides are valid", (protection) => {
   expect(readFileSync(PAGE, "utf8")).toContain(`\`${commandWithout(protection)}\``);
   expect(scenarioWith(protection, protection.off)).not.toEqual(scenarioWith(protection, protection.on));

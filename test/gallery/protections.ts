@@ -15,6 +15,8 @@ export interface Protection {
   readonly saves?: "payments";
   /** The file's budget that is met with the protection, and missed without it. */
   readonly goal?: string;
+  /** Set if the file does as well without the protection, which the page has to say. */
+  readonly gainsNothing?: true;
 }
 
 export const PAGE = "docs/explanation/protections.md";
@@ -54,7 +56,7 @@ export const PROTECTIONS: readonly Protection[] = [
     key: "sets.grab",
     file: "midnight-groups.yaml",
     off: ["sets.grab={engine: db}"],
-    goal: "grabbed",
+    gainsNothing: true,
   },
   {
     name: "N = 3 with W = 2",

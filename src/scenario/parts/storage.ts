@@ -26,17 +26,18 @@ export const databaseMembers = {
   }).optional(),
   work: distribution(duration, {
     description: "Time of a transaction's statements, between locking its row and the commit",
-    assumed: "included in `legs`",
+    assumed: "included in `legs`; a short transaction took 0.9 ms of processor time in MySQL",
   }).prefault("0ms"),
   deadlockCheck: quantity(
     duration,
     lifted("0ms", {
       description:
         "Time that deadlock detection blocks the lock manager when a transaction starts to wait for a row, for each transaction ahead of it",
-      assumed:
-        "25us to 75us make a row with 300 waiting transactions 3 to 10 times as slow; no measurement found",
+      mark: "measured",
+      source:
+        "MySQL 5.7.20: 4us to 8us with 450 waiting transactions; write 2us for current MySQL and MariaDB",
     }),
-  ).prefault("40us"),
+  ).prefault("8us"),
   lockWait: positive(
     duration,
     role("wait", {
