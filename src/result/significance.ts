@@ -51,6 +51,22 @@ export function significant(value: number, samples: number): number {
 export const significantCount = (count: number, k: number): number =>
   k > 1 && count > 0 ? significant(count, count / k) : count;
 
+/**
+ * In a scaled run, a count of fewer simulated requests than this can be off severalfold, because errors come in bursts: one decision of a
+ * simulated server refuses a hundred. `test/study/night-scale.study.ts` measures this on a congested carrier.
+ */
+export const ROUGH_BELOW = 300;
+/** Stands before a rough count. */
+export const ROUGH_MARK = "~";
+
+/** Whether a count at scale 1/k rests on few simulated requests or messages. */
+export const isRoughCount = (count: number, k: number): boolean =>
+  k > 1 && count > 0 && count < ROUGH_BELOW * k;
+
+/** A count at scale 1/k with its significant digits, marked if it is rough: "~60,000". */
+export const scaledCountText = (count: number, k: number, text: (value: number) => string): string =>
+  `${isRoughCount(count, k) ? ROUGH_MARK : ""}${text(significantCount(count, k))}`;
+
 /** Whether a count is larger than another one beyond chance. */
 export const isClearlyMore = (count: number, other: number, k: number): boolean =>
   count > other && isSignificant(other, count, k);

@@ -1,12 +1,12 @@
 import { type FormattedNumber, type Sentence, type SourcedNumber, withText } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
-import { countWithDigits } from "../../result/people-text.ts";
+import { approximateCountText, countWithDigits, roundedCountText } from "../../result/people-text.ts";
 import type { ReportCell } from "../../result/report-table.ts";
 import type { Result } from "../../result/result.ts";
-import { significantCount } from "../../result/significance.ts";
+import { isRoughCount, scaledCountText } from "../../result/significance.ts";
 
 /**
- * A count of requests or messages, with the digits that its samples carry. Not for parts, faults or goals, which are not scaled.
+ * A count of requests or messages, with the digits that its samples carry, and marked if they are few. Not for parts, faults or goals, which are not scaled.
  *
  * @param text default: three digits at 1/1, and at most two at a coarser scale
  */
@@ -14,7 +14,11 @@ export const countIn = (
   { scale: { k } }: { readonly scale: Pick<Result["scale"], "k"> },
   count: SourcedNumber,
   text = (value: number): string => countWithDigits(value, k > 1 ? 2 : 3),
-): FormattedNumber => withText(count, (value) => text(significantCount(value, k)));
+): FormattedNumber => withText(count, (value) => scaledCountText(value, k, text));
+
+/** "about 410 million", or "~60,000" if the count is rough. */
+export const approximateCountIn = (result: Result, count: SourcedNumber): FormattedNumber =>
+  countIn(result, count, isRoughCount(count.value, result.scale.k) ? roundedCountText : approximateCountText);
 
 export const percent = (share: SourcedNumber): FormattedNumber =>
   withText(share, (value) => percentText(value, 2));

@@ -11,6 +11,7 @@ import {
 } from "../../result/parts/needs.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import { ROUGH_BELOW, ROUGH_MARK } from "../../result/significance.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { caveatsOf } from "../findings/caveat.ts";
 import { growingQueueText } from "../findings/saturated-at-end.ts";
@@ -104,6 +105,10 @@ function assumptionNotes(result: Result): Note[] {
     })),
     scenarioValue(result, "failures") !== undefined &&
       note("gate", "a run does not judge the key `failures`; `hongbao check` does"),
-    k > 1 && note("scale", `counts are rough: 1 in ${wholeText(k)} requests was simulated`),
+    k > 1 &&
+      note(
+        "scale",
+        `1 in ${wholeText(k)} requests was simulated. A count of fewer than ${ROUGH_BELOW} simulated requests is marked ${ROUGH_MARK}, and can be off severalfold`,
+      ),
   ]);
 }

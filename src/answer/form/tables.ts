@@ -4,7 +4,7 @@ import type { Explanation, Line } from "../../result/form.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import type { ReportDocument, ReportTable } from "../../result/report-table.ts";
 import type { Goal, Result } from "../../result/result.ts";
-import { significantCount } from "../../result/significance.ts";
+import { scaledCountText } from "../../result/significance.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { clip } from "../../result/terminal-text.ts";
 import { usedOf } from "../first/goal-words.ts";
@@ -112,7 +112,7 @@ export function requestsTable(result: Result): ReportTable {
     ];
     return [
       step,
-      countText(significantCount(offered, result.scale.k)),
+      scaledCountText(offered, result.scale.k, countText),
       ...parts.map((part) => (offered > 0 ? percentText(part / offered) : "-")),
       ...[p50, p99].map((ms) => (ms === null ? "-" : durationText(ms))),
     ];

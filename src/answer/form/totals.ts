@@ -5,7 +5,7 @@ import { LOSS_SHARES } from "../../result/losses.ts";
 import { countText, durationText, moneyText, percentText, rateText } from "../../result/number-text.ts";
 import { hasScaling } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { significantCount } from "../../result/significance.ts";
+import { scaledCountText } from "../../result/significance.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { clip, clipMiddle } from "../../result/terminal-text.ts";
 import { timesOf, timeText } from "../first/at-servers.ts";
@@ -25,7 +25,7 @@ export const totalsOf = (result: Result): string[] => [
 const counterAt =
   ({ k }: Result["scale"]) =>
   (count: number): string =>
-    countText(significantCount(count, k));
+    scaledCountText(count, k, countText);
 
 /** The share of calls that the cache of each caller answered. */
 function cacheHits({ series }: Result): string[] {

@@ -4,7 +4,7 @@ import type { Cell, Row } from "../../result/form.ts";
 import { constant, minus, msg, plainText, type SourcedNumber, sumAt } from "../../result/message.ts";
 import { latencyLimits } from "../../result/people-of.ts";
 import type { Goal, Result } from "../../result/result.ts";
-import { isClearlyMore } from "../../result/significance.ts";
+import { isClearlyMore, isRoughCount, ROUGH_MARK } from "../../result/significance.ts";
 import { hasPackets, stepsOf, usedSteps } from "../../result/steps.ts";
 import type { GoalEvidence } from "../../result/trials.ts";
 import { type Account, ownAccount, sumOf } from "../findings/accounts.ts";
@@ -130,7 +130,9 @@ function countRows(result: Result, trials: readonly Trial[]): Row[] {
       if (count === undefined) return { text: "-" };
       const { value } = count;
       const isMore = isHarm && (was === 0 ? value > 0 : isClearlyMore(value, was, account.k));
-      const text = msg`${isMore ? "▲ " : ""}${account.k === own.k ? "" : "~"}${countIn({ scale: account }, count)}`;
+      // A rough count has the mark already.
+      const mark = account.k === own.k || isRoughCount(value, account.k) ? "" : ROUGH_MARK;
+      const text = msg`${isMore ? "▲ " : ""}${mark}${countIn({ scale: account }, count)}`;
       return { text, value, isMore };
     });
     const [least = 0, most = 0] = extent(cells, ({ value }) => value);

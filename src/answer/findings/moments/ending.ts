@@ -5,11 +5,11 @@ import { LOSS_SHARES } from "../../../result/losses.ts";
 import { minus, msg, type SourcedNumber, sumAt, withText, withTimeText } from "../../../result/message.ts";
 import { countText, durationText, percentText } from "../../../result/number-text.ts";
 import { repeatedMessages } from "../../../result/people-of.ts";
-import { approximateCountText, roundedCountText } from "../../../result/people-text.ts";
+import { roundedCountText } from "../../../result/people-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
 import { unansweredForChart } from "../../../result/unanswered.ts";
-import { countIn } from "../../form/cells.ts";
+import { approximateCountIn, countIn } from "../../form/cells.ts";
 import { lossWords, unprocessedMessages } from "../../undelivered.ts";
 import { inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
@@ -196,7 +196,7 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     return moment(result, endedMs, "unrecovered", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
-  const came = msg`${countIn(result, late, approximateCountText)} came late`;
+  const came = msg`${approximateCountIn(result, late)} came late`;
   const text =
     right.value > result.clock.toMs
       ? msg`The queue ${name} catches up only after the traffic has ended`

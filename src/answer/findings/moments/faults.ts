@@ -16,13 +16,13 @@ import {
 } from "../../../result/message.ts";
 import { countText, durationText, percentText } from "../../../result/number-text.ts";
 import { PART_KINDS } from "../../../result/parts/kinds.ts";
-import { approximateCountText, roundedCountText } from "../../../result/people-text.ts";
+import { roundedCountText } from "../../../result/people-text.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { serversOf } from "../../../result/servers.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import { faultsOf, inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
-import { countIn } from "../../form/cells.ts";
+import { approximateCountIn, countIn } from "../../form/cells.ts";
 import { inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { endOfFault } from "../harm-at-time.ts";
@@ -144,7 +144,7 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
   const sum = (...path: Key[]) => places.map((i) => sumAt(result, "incidents", i, ...path)).reduce(plus);
   const effectText = (what: string, above: number, words: string): Sentence[] => {
     const count = sum("touched", what);
-    return count.value > above ? [msg`${countIn(result, count, approximateCountText)} ${words}`] : [];
+    return count.value > above ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
   };
   const needed = sum("blast", "inside", "requests");
   const answered = dividedBy(sum("blast", "inside", "answered"), needed);
