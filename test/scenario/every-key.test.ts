@@ -243,6 +243,7 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "sets.logic.overload.users": { when: "a flood", text: FLOOD },
   "sets.cache.singleFlight": { when: "many miss the same row", text: HOT_ROW },
   "sets.storage.ackTimeout": { when: "copies are slow to acknowledge", text: HOT_ROW },
+  "sets.storage.applyRate": { when: "a row is read soon after it was written", text: HOT_ROW },
   "sets.storage.read": { when: "copies lag" },
   "sets.storage.failover.decidedBy": { when: "no majority of the copies is left" },
   "sets.storage.readFallback": { when: "too few copies are left", text: ALONE },

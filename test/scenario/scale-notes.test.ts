@@ -90,6 +90,11 @@ test("the coarsest scale keeps sets that can handle the grabs of an average grou
   expect([10, 100, 500].map(coarsest)).toEqual([1060, 140, 28]);
 });
 
+test("the coarsest scale keeps replicas that apply 100 simulated writes a second", () => {
+  const coarsest = (rate: string) => coarsestScale(load(SMALL, [`sets.storage.applyRate=${rate}`]));
+  expect(["24/s", "5k/s"].map(coarsest)).toEqual([1, 50]);
+});
+
 test("groups whose members react within 4 s need a finer scale, in proportion to the median reaction", () => {
   const coarsest = (median: string) =>
     coarsestScale(

@@ -18,7 +18,8 @@ interface PoolOptions {
   among?: PlaceInLoad | undefined;
 }
 
-const BURST_REQUESTS = 12;
+/** Number of simulated requests that may coincide by chance without a wait, when k is large. */
+export const BURST_REQUESTS = 12;
 /** Burst of a pool that shares its load with similar pools, which makes the load smoother. */
 export const SHARED_BURST = 6;
 

@@ -1,4 +1,4 @@
-import { backlogWaitedFor, SHARED_BURST } from "./pool.ts";
+import { BURST_REQUESTS, backlogWaitedFor, SHARED_BURST } from "./pool.ts";
 import type { PlaceInLoad } from "./shared-load.ts";
 
 /** A limit on a rate at scale 1/k. */
@@ -12,8 +12,6 @@ interface RateLimitOptions {
   /** When k > 1: the limit's place among similar limits that share their load; default: no shared load. */
   among?: PlaceInLoad | undefined;
 }
-
-const BURST_REQUESTS = 12;
 
 /**
  * At most ratePerS / k operations a second, in the order of the calls: the commit rate of a database.

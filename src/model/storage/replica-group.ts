@@ -1,6 +1,7 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import { InvariantError } from "../../kernel/invariant.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { ApplyLimit } from "./appliers.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
 import { type Failover, type FailoverLaws, Replicas } from "./replicas.ts";
 import { type Recorder, Staleness } from "./staleness.ts";
@@ -35,6 +36,8 @@ export interface ReplicaGroupOptions {
   asyncLag?: Distribution;
   /** In `log`: how long a primary waits for the W-th answer before it acknowledges alone [ms]; default: forever. */
   ackTimeout?: number | undefined;
+  /** In `log`: how fast a replica applies the writes that it has acknowledged; default: at once. */
+  applyLimit?: ApplyLimit | undefined;
   /** How long a replica that was down takes to catch up [ms], as an upper bound with `catchUpFactor`. */
   recovery: number;
   /** Speed at which a replica applies missed writes, relative to their original rate, > 1; default: always `recovery`. */
@@ -131,9 +134,18 @@ export class ReplicaGroup {
     if (asyncLag !== undefined) this.asyncLags = new AsyncLags(n, asyncLag, LAG_HOLD_MS, options.stream);
     if (ackTimeout !== undefined) this.semiSync = new SemiSync(ackTimeout);
     this.staleness = new Staleness(options.stalenessMs);
-    const { recovery, catchUpFactor, failover, versionsMax = ENTRIES_MAX } = options;
+    const { recovery, catchUpFactor, failover, applyLimit, versionsMax = ENTRIES_MAX } = options;
     const { ordered } = this;
-    this.state = new Replicas({ count: n, write, ordered, recovery, catchUpFactor, failover, versionsMax });
+    this.state = new Replicas({
+      count: n,
+      write,
+      ordered,
+      recovery,
+      catchUpFactor,
+      failover,
+      applyLimit,
+      versionsMax,
+    });
     this.addedLagMs = new Float64Array(n);
     this.leftMs = new Float64Array(n);
     this.thereMs = new Float64Array(n);
@@ -174,6 +186,7 @@ export class ReplicaGroup {
     this.state.trim(nowMs);
     this.version = this.state.log.add(nowMs, ackMs, previous, this.thereMs, item);
     if (this.ordered) this.state.bringOlder(this.version);
+    this.state.appliers?.add(this.version, this.primary);
     return ackMs;
   }
 
@@ -277,13 +290,14 @@ export class ReplicaGroup {
   }
 
   /**
-   * From `nowMs` on a replica's legs take `factor` times as long, and writes reach it `lagMs` later. If that is sooner than before, it
+   * From `nowMs` on a replica's legs and its applier take `factor` times as long, and writes reach it `lagMs` later. If that is sooner than before, it
    * applies its backlog.
    */
   slow(replica: number, factor: number, lagMs = 0, nowMs = 0): void {
     const { state, addedLagMs } = this;
     const [pace, lagBeforeMs] = [factor / state.slowness[replica], addedLagMs[replica]];
     state.slowness[replica] = factor;
+    state.appliers?.slow(replica, factor, nowMs);
     addedLagMs[replica] = lagMs;
     if (pace >= 1 && lagMs >= lagBeforeMs) return;
     const [wayMs, heldMs] = [this.ways.directMs[replica], this.ways.heldMs[replica]];
@@ -298,7 +312,7 @@ export class ReplicaGroup {
     return this.state.isUp(replica);
   }
 
-  /** How far a replica is behind at nowMs [ms]: the age of the oldest acknowledged write that it does not have. */
+  /** How far a replica is behind at nowMs [ms]: the age of the oldest acknowledged write that its reads miss. */
   lagOfMs(replica: number, nowMs: number): number {
     return this.state.lagMs(replica, nowMs);
   }

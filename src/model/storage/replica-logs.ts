@@ -1,3 +1,4 @@
+import { Appliers, type ApplyLimit } from "./appliers.ts";
 import { APART, MISSED, WriteLog } from "./write-log.ts";
 
 /** Writes that reached every replica this long ago are deleted [ms], because writes may be computed this far ahead of reads. */
@@ -12,6 +13,8 @@ export interface ReplicaLogsOptions {
   recovery: number;
   /** Speed at which it applies missed writes, relative to their original rate, > 1; default: always `recovery`. */
   catchUpFactor: number | undefined;
+  /** How fast a replica applies the writes that it has received; default: at once. */
+  applyLimit?: ApplyLimit | undefined;
   /** Maximum number of stored writes. */
   versionsMax: number;
 }
@@ -26,6 +29,8 @@ export interface ReplicaLogsOptions {
 export class ReplicaLogs {
   readonly count: number;
   readonly log: WriteLog;
+  /** Absent if replicas apply writes as they arrive. */
+  readonly appliers: Appliers | undefined;
   /** By replica: when its newest copy arrives [ms]. */
   readonly lastArrivalMs: Float64Array;
   /** Acknowledged writes that are on no disk any longer, or that a new primary never received. */
@@ -46,8 +51,8 @@ export class ReplicaLogs {
   /** By replica: when it began to apply its last backlog, and when the oldest write of that was made [ms]. */
   private readonly applyingMs: Float64Array;
   private readonly backlogFromMs: Float64Array;
-  /** By replica: all versions before this one have arrived. */
-  private readonly arrivedTo: Float64Array;
+  /** By replica: reads see all versions before this one. */
+  private readonly visibleTo: Float64Array;
 
   constructor(options: ReplicaLogsOptions) {
     const { count } = options;
@@ -65,7 +70,8 @@ export class ReplicaLogs {
     this.lastArrivalMs = new Float64Array(count).fill(-NEVER);
     this.applyingMs = new Float64Array(count).fill(-NEVER);
     this.backlogFromMs = new Float64Array(count);
-    this.arrivedTo = new Float64Array(count);
+    this.visibleTo = new Float64Array(count);
+    if (options.applyLimit !== undefined) this.appliers = new Appliers(this, options.applyLimit);
   }
 
   isUp(replica: number): boolean {
@@ -110,20 +116,26 @@ export class ReplicaLogs {
     return Math.min(inStepMs, backMs + (this.takesMs[replica] * missedMs) / (inStepMs - goneMs));
   }
 
-  /** The newest write of a key, going back from `version`, that a replica has at atMs. */
+  /** Whether reads at a replica see a version at `atMs`. */
+  private isVisible(version: number, replica: number, atMs: number): boolean {
+    if (this.arrivalMs(version, replica) > atMs) return false;
+    return this.appliers === undefined || this.appliers.hasApplied(version, replica, atMs);
+  }
+
+  /** The newest write of a key, going back from `version`, that reads at a replica see at atMs. */
   newestSeen(version: number, replica: number, atMs: number): number {
     const { log } = this;
     let seen = version;
-    while (seen >= log.tail && this.arrivalMs(seen, replica) > atMs) seen = log.previous[log.at(seen)];
+    while (seen >= log.tail && !this.isVisible(seen, replica, atMs)) seen = log.previous[log.at(seen)];
     return seen;
   }
 
-  /** Age at `nowMs` of the oldest acknowledged write that a replica lacks [ms]; 0 if it has all. */
+  /** Age at `nowMs` of the oldest acknowledged write that reads at a replica miss [ms]; 0 if they see all. */
   lagMs(replica: number, nowMs: number): number {
     const { log } = this;
-    let version = Math.max(this.arrivedTo[replica], log.tail);
-    while (version < log.head && this.arrivalMs(version, replica) <= nowMs) version++;
-    this.arrivedTo[replica] = version;
+    let version = Math.max(this.visibleTo[replica], log.tail);
+    while (version < log.head && this.isVisible(version, replica, nowMs)) version++;
+    this.visibleTo[replica] = version;
     return version === log.head ? 0 : Math.max(0, nowMs - log.acknowledgedMs[log.at(version)]);
   }
 
@@ -175,7 +187,7 @@ export class ReplicaLogs {
       const at = log.at(log.tail);
       if (log.acknowledgedMs[at] === NEVER) {
         if (log.beganMs[at] > beforeMs) return;
-      } else for (let i = 0; i < this.count; i++) if (this.arrivalMs(log.tail, i) > beforeMs) return;
+      } else for (let i = 0; i < this.count; i++) if (!this.isVisible(log.tail, i, beforeMs)) return;
       log.tail++;
     }
   }
@@ -283,7 +295,7 @@ export class ReplicaLogs {
       log.arrivalMs[at * this.count + replica] = settledMs;
     }
     // A check ahead of the clock may have counted a missed copy as arrived.
-    this.arrivedTo[replica] = log.tail;
+    this.visibleTo[replica] = log.tail;
   }
 
   /** Write time up to which a replica has all writes at `nowMs`: the inverse of the linear catch-up. */

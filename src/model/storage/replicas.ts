@@ -44,6 +44,7 @@ export class Replicas extends ReplicaLogs {
   }
 
   crash(replica: number, nowMs: number): void {
+    this.appliers?.applyUntil(replica, nowMs);
     this.halt(replica, nowMs);
     this.down[replica] = 1;
     if (!this.ordered || replica !== this.leader.replica) return;
@@ -53,6 +54,7 @@ export class Replicas extends ReplicaLogs {
 
   restart(replica: number, nowMs: number): void {
     this.down[replica] = 0;
+    this.appliers?.resume(replica, nowMs);
     // A cut-off replica catches up after the division.
     if (this.sides.isApart(replica)) return;
     if (this.wiped[replica] === 0) this.catchUp(replica, nowMs);
@@ -137,8 +139,8 @@ export class Replicas extends ReplicaLogs {
       best = i;
     }
     if (reachable <= (this.needsMajority ? this.count / 2 : 0)) return;
-    this.leader.elect(best, nowMs);
     this.truncate(best, nowMs);
+    this.leader.elect(best, nowMs, this.appliers?.applyUntil(best, NEVER) ?? nowMs);
   }
 
   private isBetter(replica: number, than: number, nowMs: number): boolean {
@@ -301,11 +303,11 @@ class Leader {
     this.detectedMs = nowMs + (this.laws?.detectionMs.sample(this.laws.stream) ?? 0);
   }
 
-  /** Makes a replica the leader, at `nowMs`. */
-  elect(replica: number, nowMs: number): void {
+  /** Makes a replica the leader, at `nowMs`. It serves no sooner than `appliedMs`, when it has applied the writes that it received. */
+  elect(replica: number, nowMs: number, appliedMs: number): void {
     this.replica = replica;
     const knownMs = Math.max(nowMs, this.detectedMs);
-    this.servesMs = knownMs + (this.laws?.electionMs.sample(this.laws.stream) ?? 0);
+    this.servesMs = Math.max(appliedMs, knownMs + (this.laws?.electionMs.sample(this.laws.stream) ?? 0));
     const { from, goneMs, detectedMs, servesMs } = this;
     this.failovers.push({ from, to: replica, goneMs, detectedMs, servesMs });
   }

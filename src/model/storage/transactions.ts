@@ -4,7 +4,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { Table } from "../../kernel/table.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import type { TransactionCounts } from "./grab-engine.ts";
-import { Pool } from "./pool.ts";
+import { BURST_REQUESTS, Pool } from "./pool.ts";
 import { NO_ROW, RowLocks } from "./row-locks.ts";
 
 export interface TransactionsOptions {
@@ -41,9 +41,6 @@ const WAITS_FOR_CONNECTION = 2;
 const WAITS_FOR_ROW = 3;
 const WORKS = 4;
 const ENDS = 5;
-
-/** Number of simulated transactions that may coincide without a queue: see `RateLimit`. */
-const BURST_REQUESTS = 12;
 
 /** Columns, by ticket. */
 class TicketTable extends Table {

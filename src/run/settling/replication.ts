@@ -5,7 +5,20 @@ import { mainLine } from "../../scenario/places/locations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 
 /** The writes that each replica gets, and those that it can apply and that its line can carry. The log has room for any backlog. */
-export function replicasAsked(scenario: Scenario, flow: LoadEstimate) {
+export const replicasAsked = (scenario: Scenario, flow: LoadEstimate) => [
+  ...ofSets(scenario, flow),
+  ...ofDatabases(scenario, flow),
+];
+
+function ofSets({ sets }: Scenario, { storage }: LoadEstimate) {
+  const { applyRate, commits } = sets.storage;
+  if (applyRate === undefined) return [];
+  const leastRps = Math.min(commits, sum(storage.loads, ({ rateRps }) => rateRps) / sets.count);
+  const label = "a replica of a set's database";
+  return [{ id: "sets", label, leastRps, capacityRps: applyRate, room: Number.POSITIVE_INFINITY }];
+}
+
+function ofDatabases(scenario: Scenario, flow: LoadEstimate) {
   const streams = Object.entries(scenario.databases ?? {}).flatMap(([id, database]) => {
     const [primary, ...replicas] = instancesOf(scenario, database);
     const leastRps = flow.databases.get(id)?.writesRps ?? 0;

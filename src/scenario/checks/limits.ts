@@ -62,7 +62,7 @@ export function checkPlaces({ regions }: Scenario): Finding[] {
 }
 
 function checkStorage({ sets }: Scenario): Finding[] {
-  const { replicas, placement, regions, read, hedge, mode, ackTimeout } = sets.storage;
+  const { replicas, placement, regions, read, hedge, mode, ackTimeout, applyRate } = sets.storage;
   const uses = [["sets", "storage", "replicas"]];
   const at = (key: string) => ["sets", "storage", key];
   return [
@@ -82,6 +82,15 @@ function checkStorage({ sets }: Scenario): Finding[] {
     ...(ackTimeout === undefined || mode === "leader"
       ? []
       : [contradiction(at("ackTimeout"), "mode: leader, whose primary waits for replicas", [at("mode")])]),
+    ...(applyRate === undefined || (mode === "leader" && replicas > 1)
+      ? []
+      : [
+          contradiction(
+            at("applyRate"),
+            "mode: leader and at least 2 replicas, which apply the primary's writes",
+            [at("mode"), at("replicas")],
+          ),
+        ]),
     ...(hedge === undefined || (read === 1 && mode === "leader")
       ? []
       : [

@@ -182,6 +182,13 @@ export const storageSchema = z
         { weight: "1%", of: { exponential: "200ms" } },
       ],
     }),
+    applyRate: positive(
+      rate,
+      assumed(
+        "Writes that each replica can apply. It acknowledges them on receipt, so more writes make reads stale and a failover longer, but delay no commit; no limit by default",
+        "a what-if; MySQL's semi-synchronous replicas acknowledge a write before they apply it",
+      ),
+    ).optional(),
     ackTimeout: positive(
       duration,
       role("wait", {

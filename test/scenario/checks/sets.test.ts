@@ -51,6 +51,14 @@ test("scenarios that are too large to simulate or to store are refused", () => {
 test.each([
   ["queues.wallet.retries=255", "254"],
   ["queues.wallet.brokers.failover=0s", "may not be zero"],
+  [
+    "sets.storage={mode: leaderless, applyRate: 1k/s}",
+    "mode: leader and at least 2 replicas, which apply the primary's writes",
+  ],
+  [
+    "sets.storage={replicas: 1, write: 1, applyRate: 1k/s}",
+    "mode: leader and at least 2 replicas, which apply the primary's writes",
+  ],
   ["sets.storage={mode: leaderless, ackTimeout: 1s}", "mode: leader, whose primary waits for replicas"],
   [
     "ladder={rungs: [{name: a, gives: avatars, on: 90%, off: 70%, saves: 1%}], byHand: [{rung: a, at: 1min, regions: [hs]}]}",
