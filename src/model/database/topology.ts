@@ -7,6 +7,7 @@ import {
   instancesHit,
   instancesOf,
   type Roles,
+  replaySlowdown,
   stopsAnswers,
 } from "../../scenario/databases/instances.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
@@ -65,13 +66,7 @@ export class Topology {
     this.instances = instancesOf(scenario, spec);
     this.locations = this.instances.map(({ campus }) => locationOfCampus(scenario, campus));
     const periods = (instance: number, test: (fault: Fault) => boolean) =>
-      activeFaults(scenario)
-        .filter(
-          (fault) =>
-            "service" in fault && fault.service === name && instancesHit(scenario, fault).includes(instance),
-        )
-        .filter(test)
-        .map(periodOfFault);
+      this.faultsOf(instance).filter(test).map(periodOfFault);
     this.down = this.locations.map((location, i) =>
       during(
         [...paths.lost[location].periodsOf(1), ...periods(i, ({ kind }) => kind === "loseServers")].map(
@@ -94,6 +89,23 @@ export class Topology {
     ]);
     return new Steps(turnsOf([silent, ...ways]), (atMs) =>
       Number(silent.at(atMs) === 0 && ways.every((path) => path.works(atMs))),
+    );
+  }
+
+  /** The factor by which faults lengthen the time that an instance needs to apply a write. */
+  replaySlowness(instance: number): Steps {
+    const faults = this.faultsOf(instance).filter((fault) => replaySlowdown(fault) !== 1);
+    const active = faults.map((fault) => during([periodOfFault(fault)]));
+    return new Steps(turnsOf(active), (atMs) =>
+      faults.reduce((all, fault, i) => (active[i].at(atMs) === 1 ? all * replaySlowdown(fault) : all), 1),
+    );
+  }
+
+  private faultsOf(instance: number): Fault[] {
+    const { name, scenario } = this;
+    return activeFaults(scenario).filter(
+      (fault) =>
+        "service" in fault && fault.service === name && instancesHit(scenario, fault).includes(instance),
     );
   }
 

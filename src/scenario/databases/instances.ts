@@ -70,3 +70,7 @@ export function instancesServing(
 /** Whether a fault leaves a running instance without any good answer. Then it counts as failed, and takes no part in replication. */
 export const stopsAnswers = (fault: Fault): boolean =>
   fault.kind === "grayService" && (fault.frozen === true || (fault.silent ?? 0) + (fault.failures ?? 0) >= 1);
+
+/** The factor by which a fault slows the replay of the replicas that it hits. */
+export const replaySlowdown = (fault: Fault): number =>
+  fault.kind === "grayService" && fault.part === undefined ? (fault.slower ?? 1) : 1;

@@ -1,7 +1,8 @@
-import { instancesHit } from "../databases/instances.ts";
+import { instancesHit, replaySlowdown } from "../databases/instances.ts";
 import { queryKind } from "../databases/queries.ts";
 import { accessToDatabase, accessToItem, type DataAccess, readsAfterWrites } from "../databases/rereads.ts";
 import { singleCalls } from "../flow/operations.ts";
+import type { Fault } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
 import { type Gap, gapUnless } from "./gaps.ts";
 import type { PartsInUse } from "./parts-in-use.ts";
@@ -101,19 +102,30 @@ export function inAnyDatabase(
   return gaps.includes(undefined) ? undefined : gaps[0];
 }
 
-/** A fault that only slows or fails some queries needs an instance that can get any. It does not touch replication. */
-export function withoutQueries(fault: Parameters<typeof instancesHit>[1], use: PartsInUse): Gap | undefined {
-  const { service: name } = fault;
-  const { scenario, operations } = use;
-  if (scenario.databases?.[name] === undefined) return undefined;
-  const isRead = operations
+/** Whether any call reads from a database's replicas. */
+export const hasReplicaReads = (name: string, { operations }: PartsInUse): boolean =>
+  operations
     .flatMap(singleCalls)
     .some(({ call = "", from = "primary" }) => serviceOf(call) === name && from !== "primary");
+
+/** A fault that slows or fails queries needs an instance that can get any. `slower` also reaches a replica's `applyRate`. */
+export function withoutQueries(
+  fault: Extract<Fault, { kind: "grayService" | "lockTable" }>,
+  use: PartsInUse,
+): Gap | undefined {
+  const { service: name } = fault;
+  const { scenario } = use;
+  if (scenario.databases?.[name] === undefined) return undefined;
+  const isRead = hasReplicaReads(name, use);
+  const slowsReplay = replaySlowdown(fault) !== 1;
+  const isFelt = (instance: number) => {
+    const replica = replicasOf(name, use)[instance - 1];
+    return instance === 0 || (isRead && replica?.reads) || (slowsReplay && replica?.applyRate !== undefined);
+  };
   const mayBePromoted = scenario.databases?.[name]?.failover !== undefined && scenario.faults.length > 1;
   return gapUnless(
-    mayBePromoted ||
-      instancesHit(scenario, fault).some((i) => i === 0 || (isRead && replicasOf(name, use)[i - 1]?.reads)),
-    `no query goes to that replica of ${name}, and this fault does not slow replication`,
-    "`from: replica` in a call, or `applyRate` in the replica",
+    mayBePromoted || instancesHit(scenario, fault).some(isFelt),
+    `no query goes to that replica of ${name}, and ${slowsReplay ? "it applies any number of writes at once" : "this fault does not slow replication"}`,
+    `\`from: replica\` in a call${slowsReplay ? ", or `applyRate` in the replica" : ""}`,
   );
 }
