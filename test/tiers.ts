@@ -51,6 +51,7 @@ const SLOW = [
   "ask/plan",
   "ask/settings",
   "ask/suspects",
+  "assumed/*",
   "bench/benches",
   "brokers/*",
   "capacity/order/order",

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { FIGURE_UNITS } from "../result/figures/figure.ts";
 import { gateVerdictSchema } from "../result/gate-verdict.ts";
 import { seenSchema } from "../result/miss.ts";
+import { assumesSchema } from "../result/verdict-assumption.ts";
 import { VERDICTS } from "../result/verdict-table.ts";
 
 export { VERDICTS };
@@ -72,6 +73,8 @@ export const judgedSchema = verdictSchema.extend({
   level: z.enum(["none", "warning", "error"]),
   /** For a missed budget: when, for whom and where one of the runs missed it. Absent for labs, and in older checks. */
   seen: seenSchema.optional(),
+  /** For a met budget: the assumptions on which the verdict depends. */
+  assumes: assumesSchema,
 });
 
 /** The place is that of the failure's entry in the key `failures`. */

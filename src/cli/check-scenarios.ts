@@ -12,6 +12,7 @@ import {
 } from "../check/check-report.ts";
 import { coarseVerdict } from "../check/coarse-verdict.ts";
 import { Decision } from "../check/decide.ts";
+import { budgetFigures } from "../check/figures-of-runs.ts";
 import { FURTHER_LOOK, LOOKS } from "../check/limit.ts";
 import { type ReplicationOutcome, replicate } from "../execute/replicate.ts";
 import { engineVersion } from "../result/engine-version.ts";
@@ -20,6 +21,7 @@ import { msg, plainText } from "../result/message.ts";
 import type { Need } from "../result/parts/need.ts";
 import { conditionsOf, keysSentence, needsSentence } from "../result/parts/needs.ts";
 import { seedsOf } from "../result/seeds.ts";
+import { mergedAssumptions } from "../result/verdict-assumption.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
 import type { AnyScenario } from "../scenario/scenario.ts";
 import { workRangeOf } from "../scenario/services/work-range.ts";
@@ -173,6 +175,7 @@ export function checkedScenario(
       place: places[verdict.budget] ?? { file, line: null, column: null },
       replay: verdict.worst === null ? null : replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags]),
       level: levelOf(verdict, policy),
+      ...(verdict.verdict === "pass" && mergedAssumptions(budgetFigures(replications, verdict.id))),
     })),
   };
 }

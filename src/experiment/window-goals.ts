@@ -3,6 +3,7 @@ import type { GoalsByWindow } from "../result/ask/failures.ts";
 import { budgetFigure } from "../result/figures/budget-figures.ts";
 import type { Goal, Step } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
+import { mergedAssumptions } from "../result/verdict-assumption.ts";
 import { provokedBudgets } from "../scenario/budgets/provoked.ts";
 import { coveredSteps } from "../scenario/budgets/uncovered-requests.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
@@ -102,6 +103,15 @@ export function goalsThat(
     after: inWindow("after"),
     data: inWindow("data"),
   };
+}
+
+/** The assumptions that only a failure brings about. Budgets may be missed while it begins, so that window does not count. */
+export function assumptionsOfFailure(goals: readonly Goal[], baseline: readonly Goal[]) {
+  const usual = new Set(mergedAssumptions(baseline).assumes?.map(({ key }) => key));
+  const judged = goals.filter(({ id }) => !id.startsWith("during:"));
+  return mergedAssumptions(
+    judged.map(({ assumes }) => ({ assumes: assumes?.filter(({ key }) => !usual.has(key)) })),
+  );
 }
 
 /** The budgets that are no goals of experiments, or that have too few samples in every baseline. */

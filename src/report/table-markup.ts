@@ -29,15 +29,17 @@ export interface PageTable extends Omit<ReportTable<PageCell>, "marks"> {
 }
 
 const TEXT_MAX = 200;
+/** A line below a row has the whole width, and often ends with what to write. */
+const DETAIL_MAX = 600;
 /** With more columns, each is as narrow as its longest word. */
 const WIDE_MAX = 6;
 /** Only text that runs from right to left would rearrange its neighbours. */
 const RIGHT_TO_LEFT = /[\u0590-\u08ff\ufb1d-\ufefc]/;
 
-function cellMarkup(cell: PageCell): Markup | string {
+function cellMarkup(cell: PageCell, lengthMax = TEXT_MAX): Markup | string {
   if (cell instanceof Markup) return cell;
-  if (typeof cell !== "string") return sentence(cell, TEXT_MAX);
-  const text = withNbsp(shorten(escapeControls(cell), TEXT_MAX));
+  if (typeof cell !== "string") return sentence(cell, lengthMax);
+  const text = withNbsp(shorten(escapeControls(cell), lengthMax));
   return RIGHT_TO_LEFT.test(text) ? html`<bdi>${text}</bdi>` : text;
 }
 
@@ -70,7 +72,9 @@ export function tableMarkup({
         ? html`<th scope="row">${cellMarkup(cell)}`
         : html`<td${label(i, row.length)}>${cellMarkup(cell)}`,
     );
-    const below = more.map((text) => html`<tr class="more"><td colspan="${row.length}">${cellMarkup(text)}`);
+    const below = more.map(
+      (text) => html`<tr class="more"><td colspan="${row.length}">${cellMarkup(text, DETAIL_MAX)}`,
+    );
     return html`<tr${tone === undefined ? null : html` class="${tone}"`}>${cells}${below}`;
   });
   const head =

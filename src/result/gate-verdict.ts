@@ -3,6 +3,7 @@ import { FAILURE_VERDICTS } from "./ask/failure-verdicts.ts";
 import { figureText } from "./figure-text.ts";
 import { wholeText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
+import { assumesSchema, assumptionLines } from "./verdict-assumption.ts";
 import { LOOKS, VERDICTS } from "./verdict-table.ts";
 
 /** The verdict of the failure gate on a single failure. */
@@ -34,6 +35,8 @@ export const gateVerdictSchema = z.strictObject({
       isNeeded: z.boolean(),
     })
     .optional(),
+  /** For a pass: the assumptions on which it depends. */
+  assumes: assumesSchema,
   /** The command that repeats the worst run. */
   replay: z.string().nullable(),
 });
@@ -68,7 +71,10 @@ export function gateSummary(judged: GateVerdict): string {
 /** What failed, why that has not passed, what the file accepts, and the command that repeats it. */
 export function gateDetails(judged: GateVerdict): string[] {
   const { text, verdict, why, replay } = judged;
-  const lines = verdict === "pass" ? [acceptedText(judged)] : [text, why, acceptedText(judged), replay];
+  const lines =
+    verdict === "pass"
+      ? [acceptedText(judged), ...assumptionLines(judged)]
+      : [text, why, acceptedText(judged), replay];
   return lines.filter((line) => line !== null);
 }
 

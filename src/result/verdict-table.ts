@@ -12,11 +12,12 @@ import type { FigureUnit } from "./figures/figure.ts";
 import { listText } from "./listed.ts";
 import { countText, durationText, percentText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
+import { assumptionLines, type WithAssumptions } from "./verdict-assumption.ts";
 
 export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
 
 /** The verdict of a check on one budget. */
-export interface BudgetVerdict {
+export interface BudgetVerdict extends WithAssumptions {
   readonly id: string;
   /** The figure in words. */
   readonly text: string;
@@ -83,6 +84,12 @@ export function budgetWords(judged: BudgetVerdict) {
 const nameOf = ({ id, text }: BudgetVerdict): string =>
   [id, ...(/^(?:in|de)crease(?= of )/.exec(text) ?? [])].join(": ");
 
+/** The lines beside a met budget: what the pass does not cover, and what it assumes. */
+export const passDetails = (judged: BudgetVerdict): string[] => [
+  ...(judged.why === null ? [] : [judged.why]),
+  ...assumptionLines(judged),
+];
+
 /** Each budget with the interval of its figure. Details follow each budget that does not pass. */
 export function verdictTable<Of extends BudgetVerdict>(
   caption: string,
@@ -108,7 +115,10 @@ export function verdictTable<Of extends BudgetVerdict>(
     ]),
     marks: sorted.map((judged) => {
       const { tone } = LOOKS[judged.verdict];
-      if (judged.verdict === "pass") return judged.why === null ? { tone } : { tone, more: [judged.why] };
+      if (judged.verdict === "pass") {
+        const more = passDetails(judged);
+        return more.length === 0 ? { tone } : { tone, more };
+      }
       const warning = judged.severity === "warn" ? ["a warning: it ends no build"] : [];
       return {
         tone,

@@ -51,6 +51,7 @@ export function goalsOf(
       ...(isClose || (between !== undefined && isWide(between)) ? { between } : {}),
       isKept,
       ...(figure.alone === undefined ? {} : { alone: figure.alone }),
+      ...(figure.assumes && { assumes: figure.assumes }),
       ...(unsettled === undefined ? {} : { unsettled }),
       worst: worstOf({ ...byMinute(budget, figure, world, result), better }),
     };
@@ -98,6 +99,10 @@ export function isKeptWell({ max, min }: Budget, figure: Figure): boolean {
 /** The value that is compared with a budget's limits. */
 export const comparedValue = ({ max, min }: Budget, figure: Figure): number | null =>
   decisiveSide(figure, max ?? null, min ?? null).value;
+
+/** A run with too few samples for a verdict of its own still counts towards a pass of all seeds. */
+export const withAnySamples = (budget: Budget, figure: Figure): Figure =>
+  comparedValue(budget, figure) === null ? { ...figure, samplesMin: 1 } : figure;
 
 /** The share of requests answered within a limit, if the quantile compared with it falls on requests without an answer. */
 function inTimeOf({ take, parts }: Figure, shown: Shown | undefined, max: number | null): number | undefined {

@@ -12,11 +12,15 @@ import { share } from "./units/unit.ts";
 /** Keys whose defaults can decide a verdict, so that verdicts name them if the file omits them. */
 const OF_USERS = ["client.retries", "client.timeout", "run.drain"];
 const OF_SERVICE = ["health", "queue"];
+export const DECIDED_BY = "sets.storage.failover.decidedBy";
 
-/** Adds the list of important keys that the file omits, if the scenario defines requests. */
+/** Adds the list of important keys that the file omits. Most matter only if the scenario defines requests. */
 export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario {
   const { requests, services = {}, sets } = withWrittenServices(scenario);
-  if (requests === undefined) return scenario;
+  const isOmitted = (key: string) => !isWritten(nodeAt(tree, key.split(".")));
+  const isParted = activeFaults(scenario).some(({ kind }) => kind === "partitionReplicas");
+  const ofReplicas = isParted && isOmitted(DECIDED_BY) ? [DECIDED_BY] : [];
+  if (requests === undefined) return ofReplicas.length === 0 ? scenario : { ...scenario, silent: ofReplicas };
   const ofServices = Object.keys(services).flatMap((name) =>
     OF_SERVICE.map((key) => `services.${name}.${key}`),
   );
@@ -27,7 +31,6 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const ofStarts = Object.entries(services).flatMap(([name, { scaling, start }]) =>
     start.takes === 0 && (scaling !== undefined || isUpdated(name)) ? [`services.${name}.start.takes`] : [],
   );
-  const isOmitted = (key: string) => !isWritten(nodeAt(tree, key.split(".")));
   const hasClosedClients = Object.keys(requests).some(
     (name) => customTraffic(scenario.traffic, name)?.closed !== undefined,
   );
@@ -35,7 +38,9 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   // A scenario that describes a cache, but not its hit rate, gets that of the 2015 gala.
   const hasCache = scenario.defaults === "neutral" && sets.cache.hit > 0;
   const ofCache = hasCache && readsFromSets(scenario) ? ["sets.cache.hit"] : [];
-  const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofStarts, ...ofCache].filter(isOmitted);
+  const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofStarts, ...ofCache, ...ofReplicas].filter(
+    isOmitted,
+  );
   if (scenario.defaults !== "neutral" || !isOmitted("network.callTimeout")) return { ...scenario, silent };
   const network = { ...scenario.network, callTimeout: usualCallTimeout(scenario) };
   return { ...scenario, network, silent: [...silent, "network.callTimeout"] };

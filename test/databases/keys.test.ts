@@ -46,7 +46,7 @@ test("notes, sizes, prices, maps and written files know a database by its own ke
     "db.cores=1",
     "db.threads=1",
     "db.writes.put=[logic: 90ms]",
-    "db.replicas.0.sync=true",
+    "db.ackTimeout=10s",
     "costs={serviceServer: 1 USD/month, databaseInstance: 10 USD/month}",
   );
   const keys = notesOn(scenario).flatMap((note) => note.match(/\b(services|databases)\.db\.\w+/g) ?? []);

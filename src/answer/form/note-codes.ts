@@ -23,6 +23,7 @@ export const NOTE_LEVELS = {
   blocked: "warning",
   harm: "warning",
   model: "warning",
+  assumption: "warning",
   coarse: "warning",
   "side-effect": "warning",
   backfires: "warning",

@@ -2,6 +2,7 @@ import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import { gateTable } from "../../result/gate-verdict.ts";
 import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
+import { assumptionLines } from "../../result/verdict-assumption.ts";
 import { budgetWords, LOOKS, worstFirst } from "../../result/verdict-table.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
 import { countsText, detailsOf, leftOutText, notesOf, runText, sameRowsText, seenRuns } from "./facts.ts";
@@ -38,6 +39,9 @@ function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
     ...metLines(
       verdicts.filter(({ verdict }) => verdict === "pass"),
       hasGood,
+    ),
+    ...paragraphs(
+      verdicts.flatMap((judged) => assumptionLines(judged).map((line) => `“${judged.id}” is met. ${line}`)),
     ),
     ...paragraphs(notesOf(scenario)),
     ...(failures === undefined ? [] : markdownTable(gateTable(`${file}: failure gate`, failures), hasGood)),

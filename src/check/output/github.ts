@@ -1,7 +1,8 @@
 import { figureText, intervalText, limitText } from "../../result/figure-text.ts";
 import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
 import { plainLine } from "../../result/terminal-text.ts";
-import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
+import { assumptionLines } from "../../result/verdict-assumption.ts";
+import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
 import { seenLines, troubles, worstText } from "./facts.ts";
 
 /** In each step, GitHub shows the first ten annotations of a level and silently drops the rest. */
@@ -43,13 +44,27 @@ export function checkAnnotations(
   return [...lines, ...notices(report, repositoryPath)].join("");
 }
 
-/** A notice for each assumption of passing budgets, at the line in the scenario. */
+/** A notice for each pass with assumptions, and for the conditions of a whole scenario, each at its line. */
 function notices({ scenarios }: CheckReport, repositoryPath: (file: string) => string | undefined): string[] {
-  return scenarios.slice(0, SHOWN_MAX).flatMap(({ name, onlyIf }) => {
-    if (onlyIf === undefined) return [];
-    const { place, text } = onlyIf;
+  const all = scenarios.flatMap((scenario) => {
+    const { name, onlyIf } = scenario;
+    const ofPasses = allVerdicts(scenario).map((judged) => ({
+      place: judged.place,
+      title: `pass with an assumption: ${judged.id} (${name})`,
+      lines: assumptionLines(judged),
+    }));
+    return [
+      ...ofPasses.filter(({ lines }) => lines.length > 0),
+      ...(onlyIf
+        ? [{ place: onlyIf.place, title: `passes on a condition (${name})`, lines: [onlyIf.text] }]
+        : []),
+    ];
+  });
+  const more = all.length - SHOWN_MAX;
+  return all.slice(0, SHOWN_MAX).map(({ place, title, lines }, i) => {
     const path = place.line === null ? undefined : repositoryPath(place.file);
-    return [command({ level: "notice", place }, path, `passes on a condition (${name})`, [text])];
+    const rest = more > 0 && i === SHOWN_MAX - 1 ? `, and ${more} more` : "";
+    return command({ level: "notice", place }, path, `${title}${rest}`, lines);
   });
 }
 

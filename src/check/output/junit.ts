@@ -2,6 +2,7 @@ import { escaped } from "../../result/escaped.ts";
 import { marginText } from "../../result/figure-text.ts";
 import type { FigureUnit } from "../../result/figures/figure.ts";
 import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
+import { assumptionLines } from "../../result/verdict-assumption.ts";
 import {
   allVerdicts,
   type CheckedScenario,
@@ -83,6 +84,7 @@ function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): strin
     summaryOf(judged),
     `interval ${junitInterval(judged.low, judged.high, judged.unit)}, ${judged.samples} samples of ${judged.replications} seeds`,
     ...(judged.why === null ? [] : [judged.why]),
+    ...assumptionLines(judged),
     ...(judged.verdict === "pass" && scenario.onlyIf !== undefined ? [scenario.onlyIf.text] : []),
     ...seenLines(judged),
     ...(worst === undefined ? [] : [`worst seed: ${worst}`]),

@@ -108,6 +108,20 @@ export function lostPeriodsOf({ losses }: History, run: Span): number[] {
   return ages.values;
 }
 
+/** For each primary whose last commits were lost without an acknowledgement: the period in which it ran, and they waited. */
+export function lostWaitsOf({ logs, lostMs, topology }: History): Span[] {
+  let first = 0;
+  return logs.flatMap(({ term, commitMs, ackMs }) => {
+    const offset = first;
+    first += commitMs.length;
+    const fromMs = commitMs.find((_, write) => ackMs[write] === NEVER && lostMs[offset + write] < NEVER);
+    if (fromMs === undefined) return [];
+    const { primary, toMs } = topology.terms[term];
+    const silent = topology.silent[primary];
+    return silent.at(fromMs) === 1 ? [] : { fromMs, toMs: Math.min(toMs, silent.untilMs(fromMs)) };
+  });
+}
+
 /** Calls `found` for each read that missed an acknowledged write of its user, with the time since the oldest such write. */
 export function findStaleReads(
   { user, ackMs, visibleMs, lostMs }: History,

@@ -1,6 +1,7 @@
 import { bisectRight, range, sort } from "d3-array";
+import type { Span } from "../../result/span.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
-import { Steps, turnsOf } from "../network/steps.ts";
+import { during, Steps, turnsOf } from "../network/steps.ts";
 import { scattered } from "../service/scattered.ts";
 import { partitionOfUser } from "./partitions.ts";
 
@@ -16,13 +17,16 @@ const QUORUM_MIN = 3;
 
 /**
  * When the brokers of a queue serve it, during the whole run. A queue without partitions has one leader. Otherwise each of the first
- * brokers leads some partitions, and gets them back when it returns.
+ * brokers leads some partitions, and gets them back when it returns. With `minInsyncReplicas`, every broker has a copy of each partition, and
+ * writes wait for all copies that seem to be in sync, as in Kafka with acks=all.
  */
 export class BrokerCluster {
   /** By first leader: the state of its partitions. */
   readonly outages: readonly Steps[];
   /** When a broker takes over from another [ms]. */
   readonly failoversMs: number[] = [];
+  /** The periods in which a broker is lost, but the others have not noticed that yet. */
+  readonly undetectedLosses: readonly Span[];
   private readonly spec: QueueSpec;
   private readonly routing: Parameters<typeof partitionOfUser>[0];
   private readonly states: readonly Steps[];
@@ -37,22 +41,36 @@ export class BrokerCluster {
     this.routing = { ...spec, ordered: spec.order === "user" };
     this.states = states;
     this.needsMajority = !hasPartitions && states.length >= QUORUM_MIN;
+    this.undetectedLosses = states
+      .flatMap((state) => new Steps(turnsOf([state]), (atMs) => (state.at(atMs) === UP ? 0 : 1)).periodsOf(1))
+      .map(({ fromMs, toMs }) => ({ fromMs, toMs: Math.min(toMs, fromMs + spec.brokers.failover) }));
     const leading = hasPartitions ? Math.min(spec.partitions, states.length) : 1;
     this.outages = range(leading).map((first) => this.follow(first, hasPartitions));
+  }
+
+  /** The periods in which the number of living brokers passes a test. */
+  periodsWith(test: (living: number) => boolean): Span[] {
+    return new Steps(turnsOf(this.states), (atMs) => Number(test(this.livingAt(atMs).length))).periodsOf(1);
+  }
+
+  private livingAt(atMs: number): number[] {
+    return range(this.states.length).filter((broker) => this.states[broker].at(atMs) === UP);
   }
 
   /** Follows the leaders of some partitions through the run, and returns the state of these partitions. */
   private follow(first: number, returns: boolean): Steps {
     const { states } = this;
-    const { failover } = this.spec.brokers;
+    const { failover, minInsyncReplicas } = this.spec.brokers;
+    const needed = this.needsMajority ? Math.floor(states.length / 2) + 1 : (minInsyncReplicas ?? 1);
+    const waitsForCopy = during(minInsyncReplicas === undefined ? [] : this.undetectedLosses);
     const timesMs = sort(new Set(turnsOf(states).flatMap((atMs) => [atMs, atMs + failover])));
     /** By number of `timesMs` that have passed. The moments of an outage share their record, because its end decides its state. */
     const moments = [{ leader: first, outage: { state: UP } }];
     let lostMs = NEVER;
     for (const atMs of timesMs) {
       let { leader, outage } = moments[moments.length - 1];
-      const living = range(states.length).filter((broker) => states[broker].at(atMs) === UP);
-      const canServe = this.needsMajority ? 2 * living.length > states.length : living.length > 0;
+      const living = this.livingAt(atMs);
+      const canServe = living.length >= needed;
       if (returns && living.includes(first)) leader = first;
       lostMs = living.includes(leader) ? NEVER : Math.min(lostMs, atMs);
       if (canServe && atMs >= lostMs + failover) {
@@ -61,7 +79,7 @@ export class BrokerCluster {
         outage.state = CRASHED;
         this.failoversMs.push(atMs);
       }
-      if (canServe && lostMs === NEVER) outage = { state: UP };
+      if (canServe && lostMs === NEVER && waitsForCopy.at(atMs) === 0) outage = { state: UP };
       else if (outage.state === UP) outage = { state: HUNG };
       if (states[leader].at(atMs) === CRASHED) outage.state = CRASHED;
       moments.push({ leader, outage });

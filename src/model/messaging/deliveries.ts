@@ -18,7 +18,8 @@ export class Delivery {
   /** Whether it is the first and the last of its batch. */
   isFirst = false;
   isLast = false;
-  /** When the consumer has fetched it, and when its work begins and ends [ms]. */
+  /** When the broker has given it out, when the consumer has fetched it, and when its work begins and ends [ms]. */
+  givenMs = -0;
   fetchedMs = -0;
   startMs = -0;
   endMs = -0;
@@ -61,6 +62,7 @@ export class Deliveries {
     delivery.isWithConsumer = true;
     delivery.isAbandoned = false;
     delivery.dueMs = simulation.now + (visibilityTimeout ?? NEVER);
+    delivery.givenMs = simulation.now;
     delivery.fetchedMs = Math.max(simulation.now + fetch, ring.publishedMs(number));
     if (isAtWork) ages.note(number, delivery.fetchedMs);
     ring.hold(number, isAtWork);
@@ -71,9 +73,10 @@ export class Deliveries {
 
   /** The consumer has done its work. Returns false if the message will be tried again. */
   complete(hand: number): boolean {
-    const { options, ring, attempts, brokers } = this.parts;
+    const { options, ring, attempts, brokers, counts } = this.parts;
     const delivery = this.all[hand];
     const { number } = delivery;
+    counts.heldMaxMs = Math.max(counts.heldMaxMs, options.simulation.now - delivery.givenMs);
     const isAcknowledged = this.takeEffect(delivery) && delivery.isAnswered;
     let isFinished = true;
     if (isAcknowledged && brokers?.hasCrashed(delivery.partition) !== true) attempts.acknowledgeNow(number);

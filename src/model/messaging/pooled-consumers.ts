@@ -2,7 +2,9 @@ import { sum } from "d3-array";
 import { OK } from "../service/link.ts";
 import { ConsumerPool } from "./consumer-pool.ts";
 import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
+import { NEVER_MS } from "./message-attempts.ts";
 import { NO_MESSAGE } from "./message-ring.ts";
+import { keepsHeld } from "./queue-options.ts";
 
 /**
  * Consumers as a capacity, at any scale. A batch occupies one consumer for the sum of its messages' service times. It needs about one
@@ -16,7 +18,7 @@ export class PooledConsumers implements Consumers {
   private readonly parts: QueueParts;
   private readonly hasOwners: boolean;
   /** Whether messages stay in the queue until they are acknowledged, which costs an event for each. */
-  private readonly keepsPrefetched: boolean;
+  private readonly keepsHeld: boolean;
   /** All consumers together or, if partitions have owners, each consumer that the queue ever had. */
   private readonly pools: ConsumerPool[] = [];
   private readonly troubles = new Set<ConsumerTrouble>();
@@ -28,10 +30,10 @@ export class PooledConsumers implements Consumers {
   private readonly ackHandler: number;
 
   constructor(parts: QueueParts) {
-    const { simulation, name, readBy, isOwn, prefetch, consumers } = parts.options;
+    const { simulation, name, readBy, consumers } = parts.options;
     this.parts = parts;
     this.hasOwners = readBy === "owner";
-    this.keepsPrefetched = isOwn === true && prefetch !== undefined;
+    this.keepsHeld = keepsHeld(parts.options);
     this.ackHandler = simulation.register((number) => {
       parts.attempts.acknowledgeNow(number);
       parts.tidy();
@@ -111,7 +113,7 @@ export class PooledConsumers implements Consumers {
       const number = ring.head(partition);
       // A message published ahead of the clock cannot be served before its publication.
       startMs = Math.max(startMs, ring.publishedMs(number));
-      if (options.isOwn === true && !this.keepsPrefetched) ages.note(number, startMs);
+      if (options.isOwn === true && !this.keepsHeld) ages.note(number, startMs);
       const messageMs = batchMs === undefined ? this.slower * this.workMs(nowMs, workMs) : 0;
       workMs += messageMs;
       const isUsual = partner === undefined && batchMs === undefined;
@@ -145,8 +147,9 @@ export class PooledConsumers implements Consumers {
 
   /** Makes an attempt that ends at atMs. Returns when to repeat it [ms], or 0 if it is the last. */
   private attempt(number: number, atMs: number, nowMs: number): number {
-    const { options, ring, attempts, ages } = this.parts;
+    const { options, ring, attempts, ages, counts } = this.parts;
     const { partner, simulation, visibilityTimeout } = options;
+    if (atMs < NEVER_MS) counts.heldMaxMs = Math.max(counts.heldMaxMs, atMs - nowMs);
     // A partner may do its work after the consumer has stopped waiting.
     const effectMs = partner === undefined ? atMs : atMs + (partner.effectMs - partner.doneMs);
     const isAcknowledged =
@@ -156,7 +159,7 @@ export class PooledConsumers implements Consumers {
       return attempts.fail(number, nowMs, visibilityTimeout);
     }
     if (!isAcknowledged) return attempts.fail(number, atMs, +attempts.pauseMs(number));
-    if (this.keepsPrefetched) {
+    if (this.keepsHeld) {
       ring.hold(number, false);
       simulation.post(atMs, this.ackHandler, number);
       return 0;

@@ -21,6 +21,8 @@ export class QueueCounts {
   spilled = 0;
   onDisk = 0;
   batches = 0;
+  /** The longest time from the delivery of a message until its consumer was done with it [ms]. */
+  heldMaxMs = -0;
   /** Maximum depth, when it was reached [ms], and when the queue drained after that [ms]; Infinity if not yet. */
   depthPeak = 0;
   peakAtMs = 0;

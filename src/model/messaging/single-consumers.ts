@@ -8,6 +8,7 @@ import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
 import { Deliveries } from "./deliveries.ts";
 import { NEVER_MS } from "./message-attempts.ts";
 import { NO_MESSAGE } from "./message-ring.ts";
+import { keepsHeld } from "./queue-options.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 
@@ -63,7 +64,8 @@ export class SingleConsumers implements Consumers {
     const consumer = group.next(reader) ?? group.addMember();
     const size = Math.min(partitions.batchMax, ring.waiting[partition], this.roomOf(consumer));
     // Such a batch is left out of the age, as that of pooled consumers is. So a fault changes no age before it begins.
-    const isAtWork = options.prefetch === undefined && !this.hasCalls && consumer.faults === 0;
+    const isAtWork =
+      options.prefetch === undefined && !keepsHeld(options) && !this.hasCalls && consumer.faults === 0;
     counts.batches++;
     if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, this.simulation.now);
     for (let i = 1; i <= size; i++) {

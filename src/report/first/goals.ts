@@ -22,6 +22,7 @@ import {
 import { countText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import { assumptionText } from "../../result/verdict-assumption.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { sentence } from "../sentence.ts";
@@ -128,9 +129,12 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><span>${sentence(capitaliseSentence(text), 160)} <code>${shorten(goal.id, ID_MAX)}</code>${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><span>${sentence(capitaliseSentence(text), 160)} <code>${shorten(goal.id, ID_MAX)}</code>${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}${assumptions(goal)}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
 }
+
+const assumptions = ({ isKept, assumes = [] }: Goal): Markup[] =>
+  isKept ? assumes.map((one) => html`<small><bdi>${assumptionText(one)}</bdi></small>`) : [];
 
 const isLateness = (result: Result, goal: Goal): boolean =>
   budgetFigure(figureOfGoal(result, goal))?.ofLateness === true;

@@ -2,6 +2,7 @@ import { z } from "zod";
 import { needSchema } from "../parts/need.ts";
 import { peopleSchema } from "../people.ts";
 import type { Span } from "../span.ts";
+import { assumesSchema } from "../verdict-assumption.ts";
 
 /**
  * A figure of one run, in a form that replications can merge first: times as histograms (never as quantiles), shares and rates as two
@@ -85,6 +86,8 @@ export const figureSchema = z.strictObject({
   untested: z.string().optional(),
   /** The kind of request that misses the limit by far, although all kinds together meet it, and its value. */
   alone: z.strictObject({ step: z.string(), value: z.number() }).optional(),
+  /** If this run meets the budget: the assumptions on which that depends. */
+  assumes: assumesSchema,
   /** Growth of the waits that the figure depends on, over the last steady stretch of the run, and the number of arrivals. */
   waits: z
     .array(z.strictObject({ of: z.string(), grownMs: z.number(), apartMs: z.number(), samples: z.number() }))

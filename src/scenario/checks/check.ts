@@ -10,6 +10,7 @@ import { contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { checkLimits, checkOverload, checkPlaces, checkPrices } from "./limits.ts";
 import { checkLines } from "./lines.ts";
 import { checkNamedShards } from "./named-shards.ts";
+import { checkQueueBrokers } from "./queue-brokers.ts";
 import { checkQueuePlaces } from "./queue-places.ts";
 import { checkDefaults, checkRequests } from "./requests.ts";
 import { checkOwnRungs } from "./rungs.ts";
@@ -45,6 +46,7 @@ export function checkScenario(scenario: Scenario): Finding[] {
     ...checkCells(scenario),
     ...checkOwnRungs(scenario),
     ...checkQueuePlaces(scenario),
+    ...checkQueueBrokers(scenario),
     ...checkStepCalls(scenario),
     ...checkFaults(scenario),
     ...checkActions(scenario),

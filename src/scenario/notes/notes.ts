@@ -89,7 +89,7 @@ const RULES: readonly Rule[] = [
   { notes: notesOnWaiting },
   { notes: oneKind(notesOnBlockedPools) },
   { notes: oneKind(notesOnBlockedConsumers) },
-  { notes: notesOnDatabases, alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnDatabases), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnFailover), alsoIn: ["summary", "check"] },
   {
     notes: oneKind((scenario, _flow, source) => notesOnQuotas(scenario, source)),

@@ -133,13 +133,17 @@ function largestMessage({ scenario, queues }: PartsInUse): number {
   );
 }
 
+/** The sizes of a request type's request and response [bytes]. */
+export function bytesOfStep({ requests = {}, bytes }: Scenario, step: string): { up: number; down: number } {
+  if (Object.hasOwn(requests, step)) return requests[step]?.bytes ?? bytes.other;
+  if (step !== "shake") return bytes.other;
+  return { up: bytes.shake.up, down: bytes.shake.down + (bytes.prepush ? 0 : bytes.static) };
+}
+
 /** The largest request and the largest answer of users [bytes]. */
-function largestOfUsers({ scenario: { requests = {}, bytes }, hasPackets }: PartsInUse) {
-  const shake = { up: bytes.shake.up, down: bytes.shake.down + (bytes.prepush ? 0 : bytes.static) };
-  const all = [
-    ...(hasPackets ? [shake, bytes.other] : []),
-    ...Object.values(requests).map((request) => request.bytes ?? bytes.other),
-  ];
+function largestOfUsers({ scenario, hasPackets }: PartsInUse) {
+  const steps = [...(hasPackets ? ["shake", "open"] : []), ...Object.keys(scenario.requests ?? {})];
+  const all = steps.map((step) => bytesOfStep(scenario, step));
   return { up: max(all, ({ up }) => up) ?? 0, down: max(all, ({ down }) => down) ?? 0 };
 }
 

@@ -1,0 +1,35 @@
+import type { Figure } from "../../result/figures/figure.ts";
+import { mergedAssumptions } from "../../result/verdict-assumption.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { isKeptWell, withAnySamples } from "../goals.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+import { ignoredSize } from "./carriers.ts";
+import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";
+import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
+import { instantReplay, instantSetReplay } from "./replay.ts";
+import type { AssumptionSource } from "./source.ts";
+
+const SOURCES: readonly AssumptionSource[] = [
+  unawaitedFollower,
+  fewCopies,
+  longHold,
+  sharedBacklog,
+  waitingPrimary,
+  waitingSetPrimary,
+  instantReplay,
+  instantSetReplay,
+  ignoredSize,
+];
+
+/**
+ * The assumptions without which this run might miss a budget that it meets. A doubt (`left-open`) withholds the pass; an assumption
+ * stands beside it.
+ */
+export function assumptionsOf(budget: Budget, seen: Figure, run: ObservedRun): Pick<Figure, "assumes"> {
+  const figure = withAnySamples(budget, seen);
+  if (!isKeptWell(budget, figure)) return {};
+  const assumes = SOURCES.flatMap((source) => source(budget, figure, run))
+    .filter(({ worst }) => worst === undefined || !isKeptWell(budget, worst))
+    .map(({ key, text, advice }) => ({ key, text, advice }));
+  return mergedAssumptions([{ assumes }]);
+}

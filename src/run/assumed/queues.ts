@@ -1,0 +1,135 @@
+/** Assumptions about limits that Kafka and RabbitMQ have by default. None of their rules was measured. */
+
+import { max, sum } from "d3-array";
+import type { Figure } from "../../result/figures/figure.ts";
+import { durationText } from "../../result/number-text.ts";
+import type { Span } from "../../result/span.ts";
+import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { clustersOf } from "../collect-brokers.ts";
+import { comparedValue } from "../goals.ts";
+import { withBadSamples, withLevel } from "../left-open/doubt.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+import { countIn } from "../observe/request-outcomes.ts";
+import { outagesBehind, type QueueBehind, queuesBehind, stepsBehind } from "../queues-behind.ts";
+import type { AssumptionSource } from "./source.ts";
+
+/** Defaults of Kafka's max.poll.interval.ms and of RabbitMQ's consumer_timeout [ms]. */
+const POLL_INTERVAL_MS = 300_000;
+const CONSUMER_TIMEOUT_MS = 1_800_000;
+/** Kafka's usual replication factor. */
+const COPIES = 3;
+/** The prefetch count of a consumer of a RabbitMQ quorum queue that sets none. */
+const UNLIMITED_PREFETCH = 2000;
+
+const ofMessages = (budget: Budget, run: ObservedRun): QueueBehind[] =>
+  queuesBehind(budget, run).filter(({ isOfMessages }) => isOfMessages);
+
+/** The queue's measurements in each set. */
+const measuredIn = ({ world }: ObservedRun, queue: string) =>
+  world.idcs
+    .flatMap(({ cells }) => cells.flatMap(({ books }) => books))
+    .flatMap((book) => (book.name === queue ? book.queue : []));
+
+/** The age at which a message counts against a budget on its queue [ms]; Infinity if the budget is not about time. */
+function allowedAgeMs({ figure, max: limit }: Budget, { spec }: QueueBehind): number {
+  if (figure === "wrongRecords" || figure === "count") return Number.POSITIVE_INFINITY;
+  return (figure === "queueAge" || figure === "bookLag" ? limit : spec.allowedLag) ?? 0;
+}
+
+/** With acks=all, a write waits for every in-sync replica, also for a lost one until it has left that set. */
+export const unawaitedFollower: AssumptionSource = (budget, figure, run) =>
+  queuesBehind(budget, run).flatMap((queue) => {
+    const { name, spec, isOfMessages } = queue;
+    const { count, failover, minInsyncReplicas } = spec.brokers;
+    const isOpen = spec.consumersMax !== undefined && count > 1 && minInsyncReplicas === undefined;
+    if (!isOpen || spec.confirms !== true) return [];
+    const all = clustersOf(run.world.params, name).flatMap(({ undetectedLosses }) => undetectedLosses);
+    const stalls = outagesBehind(all, queue, figure, run);
+    const longestMs = max(stalls, ({ fromMs, toMs }) => toMs - fromMs);
+    if (longestMs === undefined || (isOfMessages && longestMs <= allowedAgeMs(budget, queue))) return [];
+    return {
+      key: `queues.${name}.brokers.minInsyncReplicas`,
+      text: `writes to ${name} do not wait for a lost broker that only has a copy of their partition`,
+      advice: `In Kafka with acks=all, they wait until the loss is detected, here for ${durationText(failover)}. To simulate that, set queues.${name}.brokers.minInsyncReplicas=${Math.min(2, count - 1)}.`,
+      worst: isOfMessages ? undefined : withStalls(budget, figure, run, stalls, longestMs),
+    };
+  });
+
+/** A metric of requests if all wait during some periods; undefined if there is no estimate. */
+function withStalls(
+  budget: Budget,
+  figure: Figure,
+  run: ObservedRun,
+  stalls: readonly Span[],
+  longestMs: number,
+): Figure | undefined {
+  if (figure.unit === "ms" && (comparedValue(budget, figure) ?? 0) + longestMs <= (budget.max ?? 0))
+    return figure;
+  if (budget.figure === "recovery") return withLevel(figure, (ms) => Math.max(ms, longestMs));
+  if (figure.unit !== "share" && budget.figure !== "latency") return undefined;
+  const counts = run.world.edges.flatMap((edge) => edge.counts);
+  return withBadSamples(budget, figure, (slice) =>
+    sum(stalls, (stall) => {
+      const [fromMs, toMs] = [Math.max(stall.fromMs, slice.fromMs), Math.min(stall.toMs, slice.toMs)];
+      return fromMs < toMs
+        ? countIn(counts, stepsBehind(budget, run), inStepWindows({ fromMs, toMs })).offered
+        : 0;
+    }),
+  );
+}
+
+/** The simulation keeps a copy of each partition on every broker. In a larger cluster, the lost brokers may have most copies of one. */
+export const fewCopies: AssumptionSource = (budget, figure, run) =>
+  queuesBehind(budget, run).flatMap((queue) => {
+    const { name } = queue;
+    const { count, minInsyncReplicas: needed } = queue.spec.brokers;
+    if (needed === undefined || needed >= COPIES || count <= COPIES) return [];
+    const periods = clustersOf(run.world.params, name).flatMap((cluster) =>
+      cluster.periodsWith((living) => living >= needed && count - living > COPIES - needed),
+    );
+    if (outagesBehind(periods, queue, figure, run).length === 0) return [];
+    return {
+      key: `queues.${name}.brokers.count`,
+      text: `each partition of ${name} has a copy on all ${count} brokers`,
+      advice: `With ${COPIES} copies, the lost brokers can stop a partition. Set queues.${name}.brokers.count to the replication factor.`,
+    };
+  });
+
+/** A broker takes messages back from a consumer that holds them for too long, and refuses its acknowledgement. */
+export const longHold: AssumptionSource = (budget, _, run) =>
+  ofMessages(budget, run).flatMap(({ name, spec: { consumersMax, visibilityTimeout } }) => {
+    const heldMs = max(measuredIn(run, name), ({ heldMaxMs }) => heldMaxMs) ?? 0;
+    const key = `queues.${name}.visibilityTimeout`;
+    const text = `a consumer of ${name} may hold a message for ${durationText(heldMs)}`;
+    if (consumersMax === undefined)
+      return visibilityTimeout !== undefined || heldMs <= CONSUMER_TIMEOUT_MS
+        ? []
+        : {
+            key,
+            text,
+            advice: `RabbitMQ requeues it after consumer_timeout, 30 min by default. Write your broker's limit as ${key}.`,
+          };
+    // A `visibilityTimeout` repeats only the overdue messages, so it is too mild for Kafka once it is reached.
+    return heldMs <= (visibilityTimeout ?? POLL_INTERVAL_MS)
+      ? []
+      : {
+          key,
+          text,
+          advice: `Kafka drops the consumer after max.poll.interval.ms, 5 min by default, and delivers its whole batch again. Lower queues.${name}.batch.size, or write a longer interval as ${key}.`,
+        };
+  });
+
+/** Without a prefetch count, RabbitMQ has dealt a backlog out before new consumers arrive. Batches and partitions mean another broker. */
+export const sharedBacklog: AssumptionSource = (budget, _, run) =>
+  ofMessages(budget, run).flatMap((queue) => {
+    const { name, spec } = queue;
+    if (spec.prefetch !== undefined || spec.consumersMax !== undefined || spec.batch.size > 1) return [];
+    const ageMs = max(measuredIn(run, name), ({ unsharedAgeMs }) => unsharedAgeMs) ?? 0;
+    if (ageMs <= allowedAgeMs(budget, queue)) return [];
+    return {
+      key: `queues.${name}.prefetch`,
+      text: `new consumers of ${name} take over a part of its backlog`,
+      advice: `In RabbitMQ without a prefetch count, the earlier consumers already hold these messages. Set queues.${name}.prefetch to your count, or to ${UNLIMITED_PREFETCH} if there is none.`,
+    };
+  });
