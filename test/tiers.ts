@@ -58,6 +58,7 @@ const SLOW = [
   "capacity/search",
   "catastrophes/*",
   "cells/verdicts",
+  "check/obvious",
   "check/scale-table",
   "cli/capacity-failures",
   "cli/ask-failures",

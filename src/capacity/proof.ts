@@ -1,9 +1,8 @@
-import { sum } from "d3-array";
 import { SEEDS_MAX } from "../ask/base-run.ts";
 import type { Bracket } from "../ask/limit/bracket.ts";
 import type { SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
 import { mayHideCollapse } from "../check/decide.ts";
-import { alphaOf, LOOKS, limitCount } from "../check/limit.ts";
+import { alphaOf, LOOKS } from "../check/limit.ts";
 import { excessOfBounds } from "../experiment/excess.ts";
 import { check, forecast } from "../experiment/judge.ts";
 import { tQuantile } from "../stats/student.ts";
@@ -100,9 +99,8 @@ function isTooShort(tested: SearchRuns, x: number, { short }: Shortfall): boolea
 }
 
 /** Half width of a check's confidence interval with `PROOF_SEEDS` seeds, in standard deviations of a run. */
-function reachOf({ judged, binding }: SearchRuns): number {
-  const limits = sum(judged, ({ limit }) => limitCount(limit));
-  const alphas = binding.map(({ limit }) => alphaOf(limit.confidence, LOOKS.length + 1, limits));
+function reachOf({ binding }: SearchRuns): number {
+  const alphas = binding.map(({ limit }) => alphaOf(limit.confidence, LOOKS.length + 1));
   return tQuantile(1 - Math.min(...alphas), PROOF_SEEDS - 1) / Math.sqrt(PROOF_SEEDS);
 }
 

@@ -90,6 +90,8 @@ function ratioOf(seen: readonly Extract<Observation, { kind: "ratio" }>[], { uni
   const value = whole > 0 ? part / whole : Number.NaN;
   const without = () => shareWithoutEach(0);
   if (unit === "share") {
+    if (part === 0 && seen.every(({ isImpossible }) => isImpossible))
+      return { value, without, bounds: () => ({ low: 0, high: 0 }) };
     // Counts the rarer of the two outcomes.
     const rare = seen.map((observation) =>
       2 * part > whole ? observation.whole - observation.part : observation.part,
@@ -135,31 +137,40 @@ type Times = Extract<Observation, { kind: "times" }>;
 /**
  * A quantile of the merged histograms and its bounds. The quantile lies above x if a share of more than 1 - p lies
  * above x; the error of that share is the jackknife's over replications (Woodruff 1952 did so for clustered samples).
- * The upper bound is the least x above which surely at most 1 - p lie. Far out, where most runs have nothing, values
- * are assumed to be as clustered as at the quantile. The quantile's own jackknife is far too short where a few bad
- * spells decide: it passed 7 of 100 figures that were 3 % beyond their limit.
+ * The upper bound is the least x above which surely at most 1 - p lie, but at least the bound from the quantile's own jackknife. Each
+ * alone is too low: the first if all runs lack a long queue, the second if a few more timeouts would move the quantile.
  */
-function quantileOf(
-  seen: readonly Times[],
-  p: number,
-): { value: number; bounds(reach: Reach): Bounds; without(): readonly number[] } {
-  const all = new LogBinSum(seen[0]?.binsAnOctave ?? 1);
+function quantileOf(seen: readonly Times[], p: number): Merged {
+  const binsAnOctave = seen[0]?.binsAnOctave ?? 1;
+  const all = new LogBinSum(binsAnOctave);
   for (const observation of seen) all.add(observation);
   const value = all.quantile(p);
+  /** The quantile of a sum with each run added to it, or taken from it. */
+  const withEach = (sum: LogBinSum, sign: 1 | -1) =>
+    seen.map((observation) => {
+      sum.add(observation, sign);
+      const quantile = sum.quantile(p);
+      sum.add(observation, sign === 1 ? -1 : 1);
+      return Number.isNaN(quantile) ? value : quantile;
+    });
+  const without = () => withEach(all, -1);
+  // A verdict asks for bounds twice, and most other callers never do.
+  let spread: { tails: Tails; without: number[]; each: number[] } | undefined;
   return {
     value,
-    without: () =>
-      seen.map((observation) => {
-        all.add(observation, -1);
-        const left = all.quantile(p);
-        all.add(observation);
-        return Number.isNaN(left) ? value : left;
-      }),
+    without,
     bounds: (reach) => {
-      const tails = new Tails(seen, p);
+      spread ??= {
+        tails: new Tails(seen, p),
+        without: without(),
+        each: withEach(new LogBinSum(binsAnOctave), 1),
+      };
       return {
-        low: tails.leastWhere(reach, ({ low }) => low < 1 - p),
-        high: tails.leastWhere(reach, ({ high }) => high <= 1 - p),
+        low: spread.tails.leastWhere(reach, ({ low }) => low < 1 - p),
+        high: Math.max(
+          spread.tails.leastWhere(reach, ({ high }) => high <= 1 - p),
+          valueBounds(value, spread.without, reach, spread.each).high,
+        ),
       };
     },
   };
@@ -183,6 +194,10 @@ class Tails {
    */
   private readonly above: readonly Float64Array[];
 
+  /**
+   * The least size of a cluster of values: as at the quantile, but at most `TOGETHER`. After a stall the share above the quantile varies
+   * widely although the quantile hardly moves, which is no reason to expect such clusters far above it.
+   */
   private readonly clustering: number;
 
   constructor(seen: readonly Times[], p: number) {
@@ -200,7 +215,8 @@ class Tails {
     this.first = first;
     this.bins = this.zeros + Math.max(0, last - first + 1);
     this.above = seen.map((observation) => this.tailOf(observation));
-    this.clustering = this.clusteringAt(this.bisect((place) => this.at(place).part <= (1 - p) * this.whole));
+    const quantile = this.bisect((place) => this.at(place).part <= (1 - p) * this.whole);
+    this.clustering = Math.min(TOGETHER, this.clusteringAt(quantile));
   }
 
   /** The smallest x for which `holds` accepts the share of values above x. It must accept the share for any larger x, too. */

@@ -3,8 +3,8 @@ import type { Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import type { Verdict } from "./check-report.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
-import { judge, marginOf, type PlacedBudget, seedWithoutLevel } from "./judge.ts";
-import { alphaOf, FURTHER_LOOK, isJudged, type Limit, LOOKS, limitCount } from "./limit.ts";
+import { judge, type Look, marginOf, type PlacedBudget, seedWithoutLevel } from "./judge.ts";
+import { alphaAt, isJudged, type Limit, LOOKS, limitCount, looksFor } from "./limit.ts";
 
 /** From fewer seeds, a figure on the wrong side of its limit proves nothing, even if a queue grows. */
 const SEEDS_MIN = 20;
@@ -32,10 +32,12 @@ export class Decision {
   private readonly mayLookFurther: boolean;
   private readonly asked: readonly PlacedBudget[];
   private readonly verdicts = new Map<string, Verdict>();
+  /** Number of limits, which share the risk of a false fail. */
+  private limits = 0;
   private look = 0;
   private seen: readonly Replication[] = [];
 
-  /** @param looks the ascending numbers of replications after which to evaluate the budgets; by default, short runs may get `FURTHER_LOOK` */
+  /** @param looks the ascending numbers of replications after which to evaluate the budgets; by default, cheap runs get further looks */
   constructor(budgets: readonly Limit[], looks?: readonly number[]) {
     this.usualLooks = looks ?? LOOKS;
     this.mayLookFurther = looks === undefined;
@@ -44,8 +46,7 @@ export class Decision {
 
   /** All looks that may be taken. They share the risk of a wrong verdict, whether they are needed or not. */
   private get looks(): readonly number[] {
-    const isShort = (this.seen[0]?.events ?? 0) < SHORT_EVENTS;
-    return this.mayLookFurther && isShort ? [...this.usualLooks, FURTHER_LOOK] : this.usualLooks;
+    return this.mayLookFurther ? looksFor(this.seen[0]?.events ?? 0) : this.usualLooks;
   }
 
   private get hasUsualLooks(): boolean {
@@ -54,10 +55,15 @@ export class Decision {
 
   /** Number of replications for the next look; undefined if no further look can help. */
   get wanted(): number | undefined {
-    const settled = this.look > 0 && this.all.every((verdict) => this.isSettled(verdict));
+    const next = this.looks[this.look];
     // If a replication was cut short, more replications do not help.
     const broken = this.seen.some(({ complete }) => !complete);
-    return settled || broken || this.asked.length === 0 ? undefined : this.looks[this.look];
+    if (next === undefined || broken || this.asked.length === 0) return undefined;
+    if (this.look === 0) return next;
+    const open = this.all.filter((verdict) => !this.isSettled(verdict));
+    // Few seeds give a poor forecast, so the first further look is always taken.
+    const needsHope = this.look > this.usualLooks.length;
+    return open.some((verdict) => !needsHope || this.mayDecide(verdict, next)) ? next : undefined;
   }
 
   /** The verdicts in the order of the scenario. */
@@ -77,6 +83,26 @@ export class Decision {
     if (seedWithoutLevel(id, this.seen) !== undefined) return true;
     const most = this.looks.at(-1) ?? 0;
     return (2 * samples * most) / replications < samplesMin;
+  }
+
+  /**
+   * Whether more runs like those so far would pass a budget by the last look, or fail it at the next. A budget beyond its limit gets no more
+   * than that, because further looks could pass it by luck after a check with a looser limit has given up.
+   */
+  private mayDecide(judged: Verdict, next: number): boolean {
+    const { id, verdict, samples, samplesMin, replications } = judged;
+    const last = this.looks.at(-1) ?? next;
+    if (verdict === "no data") return samples < samplesMin && (samples * last) / replications >= samplesMin;
+    const asked = this.asked.find(({ index }) => index === judged.budget) as PlacedBudget;
+    const [seeds, hoped] = isMissed(judged) ? ([next, "fail"] as const) : ([last, "pass"] as const);
+    const look = { ...this.lookAt(seeds, asked.budget), forecastSeeds: seeds };
+    return judge(asked, id, this.seen, look).verdict === hoped;
+  }
+
+  private lookAt(seeds: number, { confidence }: Limit): Look {
+    const { looks, usualLooks, limits } = this;
+    const alpha = alphaAt(confidence, seeds, usualLooks, looks.slice(usualLooks.length));
+    return { alpha, limits, isLast: looks.every((look) => look <= seeds) };
   }
 
   /**
@@ -111,13 +137,13 @@ export class Decision {
       index,
       ids: first.budgets.map(({ id }) => id).filter((id) => budgetIdOf({ id }) === budget.id),
     }));
-    const limits = figures.reduce((sum, { budget, ids }) => sum + ids.length * limitCount(budget), 0);
+    this.limits = figures.reduce((sum, { budget, ids }) => sum + ids.length * limitCount(budget), 0);
     for (const { ids, ...asked } of figures) {
-      const alpha = alphaOf(asked.budget.confidence, this.looks.length, limits);
+      const look = this.lookAt(replications.length, asked.budget);
       for (const id of ids) {
         const before = this.verdicts.get(id);
         if (before?.verdict === "fail" || (before?.verdict === "pass" && !this.mayTip(before))) continue;
-        const judged = judge(asked, id, replications, alpha);
+        const judged = judge(asked, id, replications, look);
         this.verdicts.set(id, this.isLost(judged) ? { ...judged, verdict: "fail" } : judged);
       }
     }

@@ -20,18 +20,31 @@ export interface Estimate {
   slice: number;
 }
 
+export interface EstimateOptions {
+  /** Number of limits that are judged together. */
+  readonly limits?: number;
+  /** Gives the bounds that this number of runs would have, with the same value and scatter. They prove nothing. */
+  readonly forecastSeeds?: number;
+}
+
 /**
  * Merges the replications of a figure and bounds it.
  *
  * A budget may cover many parts and slices, and allow b bad slices. The figure is then the value of the worst part in the (b + 1)-th
  * worst slice. Many parts and slices make a wrong verdict more likely, so alpha is divided:
- * - A verdict is a wrong fail if any part in any slice looks too bad by chance. So this bound gets alpha / (parts x slices).
- * - A verdict is a wrong pass if one of b + 1 truly bad slices looks good. So this bound gets alpha / (b + 1).
+ * - A verdict is a wrong fail if any part in any slice looks too bad by chance, for any limit of the check. So this bound gets
+ *   alpha / (parts x slices x limits).
+ * - A verdict is a wrong pass if one of b + 1 truly bad slices looks good. So this bound gets alpha / (b + 1). Other limits cost
+ *   nothing here, because a check passes only if each of its missed limits passes.
  *
  * @param alpha the probability with which each bound may be wrong
  * @returns undefined if no slice has enough samples
  */
-export function estimateOf(figures: readonly Figure[], alpha: number): Estimate | undefined {
+export function estimateOf(
+  figures: readonly Figure[],
+  alpha: number,
+  { limits = 1, forecastSeeds = figures.length }: EstimateOptions = {},
+): Estimate | undefined {
   const [figure] = figures;
   if (figure === undefined) return undefined;
   const cells = cellsOf(figures);
@@ -39,8 +52,8 @@ export function estimateOf(figures: readonly Figure[], alpha: number): Estimate 
   const slices = new Set(cells.map(({ slice }) => slice)).size;
   const value = decisive(judged, figure);
   if (value === undefined) return undefined;
-  const toFail = boundsOf(judged, alpha / judged.length, figures.length);
-  const toPass = boundsOf(judged, alpha / (figure.badSlices + 1), figures.length);
+  const toFail = boundsOf(judged, alpha / (judged.length * limits), figures.length, forecastSeeds);
+  const toPass = boundsOf(judged, alpha / (figure.badSlices + 1), figures.length, forecastSeeds);
   const more = figure.better === "more";
   const good = decisive(judged, figure, (i) => (more ? toFail[i]?.high : toFail[i]?.low) ?? Number.NaN);
   const bad = decisive(judged, figure, (i) => (more ? toPass[i]?.low : toPass[i]?.high) ?? Number.NaN);
@@ -58,11 +71,20 @@ export function estimateOf(figures: readonly Figure[], alpha: number): Estimate 
   };
 }
 
-function boundsOf(cells: readonly Cell[], alpha: number, replications: number): Bounds[] {
+function boundsOf(
+  cells: readonly Cell[],
+  alpha: number,
+  replications: number,
+  forecastSeeds: number,
+): Bounds[] {
   // With one replication the scatter is unknown.
   if (replications < 2)
     return cells.map(() => ({ low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY }));
-  const reach = { t: tQuantile(1 - alpha, replications - 1), z: tQuantile(1 - alpha, 1e9) };
+  const shrink = Math.sqrt(replications / forecastSeeds);
+  const reach = {
+    t: shrink * tQuantile(1 - alpha, forecastSeeds - 1),
+    z: shrink * tQuantile(1 - alpha, 1e9),
+  };
   return cells.map((cell) => cell.bounds(reach));
 }
 

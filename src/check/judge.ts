@@ -2,13 +2,13 @@ import { max as greatest } from "d3-array";
 import { CHANCE_DECIDES } from "../result/figure-text.ts";
 import type { Figure, Observation, Replication } from "../result/figures/figure.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
-import { worstIn } from "../result/figures/worst.ts";
+import { countedSlice, worstIn } from "../result/figures/worst.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
 import { percentText } from "../result/number-text.ts";
 import type { Bounds } from "./bounds.ts";
 import { cellsOf } from "./cell.ts";
 import type { Verdict, VerdictWord } from "./check-report.ts";
-import { type Estimate, estimateOf } from "./estimate.ts";
+import { type Estimate, type EstimateOptions, estimateOf } from "./estimate.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import type { Limit } from "./limit.ts";
 import { openText, WITHIN } from "./settle.ts";
@@ -19,26 +19,32 @@ export interface PlacedBudget {
   index: number;
 }
 
+/** One evaluation of the budgets. */
+export interface Look extends EstimateOptions {
+  /** The probability with which each bound may be wrong. */
+  readonly alpha: number;
+  /** Whether no more seeds may follow. */
+  readonly isLast?: boolean;
+}
+
 const WORST_FIRST: readonly VerdictWord[] = ["fail", "undecided", "no data", "pass"];
 
 /**
  * Judges a figure of a budget by all replications together. If the budget covers several parts or slices, the worst of them decides.
  * With a maximum and a minimum, the worse verdict counts.
- *
- * @param alpha the probability with which each bound may be wrong at one look at one limit
  */
 export function judge(
   { budget, index }: PlacedBudget,
   id: string,
   replications: readonly Replication[],
-  alpha: number,
+  look: Look,
 ): Verdict {
   const { max, min } = budget;
   const figures = budgetFigures(replications, id);
   const [figure] = figures as [Figure, ...Figure[]];
   const sides = [
-    ...(max === undefined ? [] : [sideOf({ max }, "less", figures, replications, alpha)]),
-    ...(min === undefined ? [] : [sideOf({ min }, "more", figures, replications, alpha)]),
+    ...(max === undefined ? [] : [sideOf({ max }, "less", figures, replications, look)]),
+    ...(min === undefined ? [] : [sideOf({ min }, "more", figures, replications, look)]),
   ];
   const [{ better, estimate, margin, verdict, why }] = sides.sort(
     (a, b) =>
@@ -88,23 +94,30 @@ function sideOf(
   better: Figure["better"],
   figures: readonly Figure[],
   replications: readonly Replication[],
-  alpha: number,
+  look: Look,
 ): Side {
+  const { alpha } = look;
   const [figure] = figures as [Figure, ...Figure[]];
   const estimate = estimateOf(
     figures.map((figure) => ({ ...figure, better })),
     alpha,
+    look,
   );
   const unsettled = unsettledIn(figures);
   const hasMargin = estimate !== undefined && unsettled === undefined;
   const margin = hasMargin ? marginOf(estimate.value, limit.max ?? null, limit.min ?? null) : null;
-  const decision = decided(limit, figure, estimate, replications);
+  const strict = decided(limit, figure, estimate, replications);
+  const provable = provableLimit(limit, figure, estimate);
+  const isFlawless = look.isLast && decided(provable, figure, estimate, replications).verdict === "pass";
+  const decision: Decided =
+    strict.why === WITHIN && isFlawless ? { verdict: "pass", why: NO_EXCEPTION } : strict;
   // A single run has no scatter to extrapolate.
   const seen =
     decision.why === WITHIN && estimate !== undefined && replications.length > 1
       ? {
           ...decision,
-          why: farMissesText(limit, figures) ?? whyOpen(limit, figure, estimate, replications.length, alpha),
+          why:
+            farMissesText(limit, figures) ?? whyOpen(provable, figure, estimate, replications.length, alpha),
         }
       : decision;
   const judged = unlessUntested(inTheLongRun(seen, unsettled, limit.max !== undefined), figure);
@@ -116,6 +129,27 @@ function sideOf(
         )
       : (judged.why ?? missedAlone(figures));
   return { better, estimate, margin, ...judged, why };
+}
+
+/** Runs without an exception must prove that exceptions are rarer than this share. */
+const EXCEPTIONS_MAX = 0.001;
+
+const NO_EXCEPTION = "no run has an exception, but there are too few samples to rule out rare ones";
+
+/**
+ * The limit that is enough at the last look. No interval proves a share of 0 % or 100 %, so runs without any exception only have to prove
+ * 0.1 % or 99.9 %. This holds for the limits in between, too; otherwise 100 % would be easier to pass than 99.99 %.
+ */
+function provableLimit(
+  limit: Pick<Limit, "max" | "min">,
+  { unit }: Figure,
+  estimate: Estimate | undefined,
+): Pick<Limit, "max" | "min"> {
+  const { max, min } = limit;
+  if (unit !== "share") return limit;
+  if (max !== undefined && estimate?.value === 0) return { max: Math.max(max, EXCEPTIONS_MAX) };
+  if (min !== undefined && estimate?.value === 1) return { min: Math.min(min, 1 - EXCEPTIONS_MAX) };
+  return limit;
 }
 
 /** Adds the default that may have caused a miss. */
@@ -157,10 +191,7 @@ function whyOpen(
   seeds: number,
   alpha: number,
 ): string {
-  const { value } = estimate;
   const isShare = unit === "share";
-  if (isShare && min === 1 && value === 1)
-    return "no number of seeds proves 100 %: a limit such as 99.99 % can be kept";
   const limit = max ?? min ?? Number.NaN;
   const open = { ...estimate, limit, seeds, alpha, isShare };
   return openText(open, (enough) => `--seeds ${enough}`, isShare ? toMs - fromMs : undefined);
@@ -291,7 +322,7 @@ function badSlices(figures: readonly Figure[], max: number | null, min: number |
     ({ value, samples }) =>
       samples >= samplesMin && ((max !== null && value > max) || (min !== null && value < min)),
   );
-  return new Set(bad.map(({ slice }) => slice)).size;
+  return new Set(bad.map(({ slice }) => countedSlice(slice, figures[0]?.overlap))).size;
 }
 
 /** Number of simulated samples in the part and slice with the most samples. */

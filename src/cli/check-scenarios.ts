@@ -13,7 +13,7 @@ import {
 import { coarseVerdict } from "../check/coarse-verdict.ts";
 import { Decision } from "../check/decide.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
-import { FURTHER_LOOK, LOOKS } from "../check/limit.ts";
+import { LOOKS, looksFor } from "../check/limit.ts";
 import { type ReplicationOutcome, replicate } from "../execute/replicate.ts";
 import { engineVersion } from "../result/engine-version.ts";
 import { asksForGood, type Replication } from "../result/figures/figure.ts";
@@ -45,8 +45,8 @@ export async function checkScenarios(
   options: CheckOptions,
 ): Promise<CheckReport> {
   const checked = await Promise.all(scenarios.map((scenario) => checkScenario(scenario, options)));
-  const hasLookedFurther = checked.some(({ seeds }) => seeds.length === FURTHER_LOOK);
-  return reportOf(checked, options.looks ?? (hasLookedFurther ? [...LOOKS, FURTHER_LOOK] : LOOKS), leftOut);
+  const most = Math.max(...LOOKS, ...checked.map(({ seeds }) => seeds.length));
+  return reportOf(checked, options.looks ?? looksFor(0).filter((seeds) => seeds <= most), leftOut);
 }
 
 /** The document of a check. */
@@ -75,8 +75,10 @@ async function checkScenario(runnable: Runnable, options: CheckOptions): Promise
 }
 
 async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
-  const { looks, policy, executor, signal } = options;
-  const { scenario, window, limits } = runnable;
+  const { policy, executor, signal } = options;
+  const { scenario, window, limits, tooCoarse } = runnable;
+  // No number of seeds passes a budget at a scale that is too coarse.
+  const looks = options.looks ?? (tooCoarse === undefined ? undefined : LOOKS);
   const judge = async (anyScenario: AnyScenario, runner = executor) => {
     const decision = new Decision(limits, looks);
     const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);

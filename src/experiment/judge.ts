@@ -61,7 +61,7 @@ const EARLY = [1, 2];
 const USUAL_SEEDS = Math.max(...LOOKS);
 
 interface CheckTerms {
-  /** The check gives up once this many runs like those so far would not pass. By default, as many as `hongbao check` may take. */
+  /** The check gives up once this many runs like those so far would not pass. By default 20, or 40 for short runs: a search makes many checks. */
   readonly seedsMax?: number;
   /** A pass needs this many seeds even if `hongbao check` takes fewer: where a figure leaps, a few may miss that it does. */
   readonly seedsMin?: number;

@@ -81,6 +81,10 @@ export function budgetWords(judged: BudgetVerdict) {
   return { state, name: nameOf(judged), estimate, needs, range: range === "-" ? undefined : range };
 }
 
+/** Names the interval of an estimate. Single runs often lie outside of it. */
+export const intervalLabel = ({ confidence, replications }: BudgetVerdict): string =>
+  `${percentText(confidence)} confidence interval from ${replications} seeds`;
+
 const nameOf = ({ id, text }: BudgetVerdict): string =>
   [id, ...(/^(?:in|de)crease(?= of )/.exec(text) ?? [])].join(": ");
 

@@ -15,7 +15,8 @@ import type { Goal, Result } from "../result/result.ts";
 import { maxSeedDifference } from "../result/significance.ts";
 import type { Budget } from "../scenario/scenario.ts";
 import { LogBinSum } from "../stats/log-bins.ts";
-import { observeBudget } from "./observe/observe.ts";
+import { observed } from "./observe/observe.ts";
+import { figuresOf } from "./observe/observed.ts";
 
 const MINUTE_MS = 60_000;
 const NEARLY_ALL = 0.999999;
@@ -180,7 +181,10 @@ function byMinute(budget: Budget, figure: Figure, world: WorldSnapshot, result: 
   if (!isWhole || figure.sliceMs < 2 * MINUTE_MS || budgetFigure(budget.figure)?.byMinute !== true)
     return figure;
   const sliced = { ...budget, slices: { each: MINUTE_MS, bad: 0 } } as Budget;
-  return observeBudget(sliced, world, result).find(({ id }) => id === figure.id) ?? figure;
+  return (
+    figuresOf(sliced, observed(sliced, { world, result }, figure)).find(({ id }) => id === figure.id) ??
+    figure
+  );
 }
 
 /** The value of every part in every slice. */

@@ -135,8 +135,9 @@ export class LogBinSum {
     let sum = this.zeros;
     if (sum > 0 && sum >= rank) return 0;
     let [place, count, before] = [0, 0, 0];
-    visitBins(this.counts, this.far, (...visited) => {
-      [place, count] = visited;
+    visitBins(this.counts, this.far, (bin, inBin) => {
+      place = bin;
+      count = inBin;
       before = sum;
       sum += count;
       return sum >= rank;

@@ -104,7 +104,17 @@ describe("bounds of a quantile", () => {
     for (let i = 0; i < 2000; i++) spell.add(500);
     quiet?.merge(spell);
     const runs = [quiet, ...others].filter((run) => run !== undefined);
-    expect(cellOf(timesOf(runs), { take: 0.99 }).bounds(REACH).high).toBe(Number.POSITIVE_INFINITY);
+    expect(cellOf(timesOf(runs), { take: 0.99 }).bounds(REACH).high).toBeGreaterThan(500);
+  });
+
+  test("stay near the quantile if each run has the same stall, of a slightly different length", () => {
+    const runs = [24, 24.5, 25, 24.2, 25.6].map((seconds) => {
+      const histogram = new Histogram();
+      for (let i = 0; i < 20_000; i++) histogram.add(i < 4000 ? 1000 * seconds - i / 2 : 10);
+      return histogram;
+    });
+    const reach = { t: tQuantile(0.999, 4), z: tQuantile(0.999, 1e9) };
+    expect(cellOf(timesOf(runs), { take: 0.99 }).bounds(reach).high).toBeLessThan(30_000);
   });
 });
 

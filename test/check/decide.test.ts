@@ -1,12 +1,12 @@
 import { describe, expect, test } from "vitest";
 import { Decision } from "../../src/check/decide.ts";
-import { alphaOf } from "../../src/check/limit.ts";
+import { alphaAt, alphaOf, LOOKS, looksFor } from "../../src/check/limit.ts";
 import { openText } from "../../src/check/settle.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import type { Figure, Observation, Replication } from "../../src/result/figures/figure.ts";
 import { seedsOf } from "../../src/result/seeds.ts";
 import type { Budget } from "../../src/scenario/scenario.ts";
-import { figureOf } from "./figure-of.ts";
+import { figureOf, ratio } from "./figure-of.ts";
 
 type MeanLatency = Extract<Budget, { figure: "meanLatency" }>;
 type Limits = Partial<Pick<MeanLatency, "max" | "min" | "severity" | "confidence">>;
@@ -45,6 +45,20 @@ function runs(mean: number, spread: number, id = "a"): (n: number) => Replicatio
       figures: [],
     }));
 }
+
+/** Replications with this number of requests, of which the first run loses `errors`. */
+const answered =
+  (requests: number, errors = 0) =>
+  (n: number) =>
+    runs(
+      0,
+      0,
+    )(n).map((run, i) => ({
+      ...run,
+      budgets: [
+        figure("a", ratio(requests - (i === 0 ? errors : 0), requests), { unit: "share", better: "more" }),
+      ],
+    }));
 
 function decide(budgets: readonly Budget[], make: (n: number) => Replication[], looks = [5, 10, 20]) {
   const decision = new Decision(budgets, looks);
@@ -144,16 +158,12 @@ describe("a budget", () => {
   });
 
   test("names the seeds that would show whether that is chance, and is decided by them", () => {
-    // 3,600 requests of each run, all answered.
-    const ratio = { kind: "ratio", part: 3600, whole: 3600, samples: 3600 } as const;
-    const answered = (n: number) =>
-      runs(1, 0)(n).map((run) => ({ ...run, budgets: [{ ...figure("a", ratio), unit: "share" as const }] }));
     const limits = [budget("a", { min: 0.999 })];
-    const [open] = decide(limits, answered).verdicts;
+    const [open] = decide(limits, answered(3600)).verdicts;
     const enough = Number(/: --seeds (\d+) would likely decide it$/.exec(open?.why ?? "")?.[1]);
     expect(enough).toBeGreaterThan(20);
-    expect(decide(limits, answered, [enough]).verdicts[0]?.verdict).toBe("pass");
-    expect(decide(limits, answered, [Math.round(enough / 2)]).verdicts[0]?.verdict).toBe("undecided");
+    expect(decide(limits, answered(3600), [enough]).verdicts[0]?.verdict).toBe("pass");
+    expect(decide(limits, answered(3600), [Math.round(enough / 2)]).verdicts[0]?.verdict).toBe("undecided");
   });
 
   test("keeps a pass or fail when more replications come", () => {
@@ -204,16 +214,29 @@ describe("a budget", () => {
     expect(decide([budget("a", { min: 1, max: 9 })], runs(5, 0.1)).verdicts[0]?.verdict).toBe("pass");
   });
 
-  test("of 100 % is never proven, and says so", () => {
-    const all: Observation = { kind: "ratio", part: 5000, whole: 5000, samples: 5000 };
-    const make = (n: number) =>
-      runs(
-        0,
-        0,
-      )(n).map((run) => ({ ...run, budgets: [figure("a", all, { unit: "share", better: "more" })] }));
-    expect(decide([budget("a", { min: 1 })], make).verdicts).toMatchObject([
-      { verdict: "undecided", why: expect.stringContaining("no number of seeds proves 100 %") },
-    ]);
+  test("of 100 % passes at the last look if no run has an error and 99.9 % would pass, and says that this is no proof", () => {
+    const verdictOf = (requests: number, errors = 0) =>
+      decide([budget("a", { min: 1 })], answered(requests, errors)).verdicts[0];
+    expect(verdictOf(100_000)).toMatchObject({ verdict: "pass", replications: 20, why: expect.any(String) });
+    expect(verdictOf(5000)?.verdict).toBe("undecided");
+    expect(verdictOf(100_000, 1)?.verdict).not.toBe("pass");
+  });
+
+  test("is never easier to pass with a stricter limit", () => {
+    const limits = [0.9, 0.99, 0.998, 0.999, 0.9995, 0.9999, 0.999999, 1];
+    const passCounts = new Set<number>();
+    for (const looks of [[5], undefined])
+      for (const requests of [100, 1000, 50_000])
+        for (const errors of [0, 1, 50]) {
+          const passes = limits.map((min) => {
+            const decision = new Decision([budget("a", { min })], looks);
+            while (decision.wanted !== undefined) decision.see(answered(requests, errors)(decision.wanted));
+            return Number(decision.all[0]?.verdict === "pass");
+          });
+          expect(passes).toEqual(passes.toSorted((a, b) => b - a));
+          passCounts.add(passes.filter(Boolean).length);
+        }
+    expect([...passCounts]).toEqual(expect.arrayContaining([0, 2, limits.length]));
   });
 
   test("that is off is not judged, and without any nothing is run", () => {
@@ -223,7 +246,7 @@ describe("a budget", () => {
     });
   });
 
-  test("that judges each part has a verdict for each, and all share the risk", () => {
+  test("that judges each part has a verdict for each, and all share the risk of a false fail, but not of a false pass", () => {
     const parts = (n: number) =>
       runs(
         5,
@@ -237,7 +260,8 @@ describe("a budget", () => {
     const each = decide([budget("a", { max: 10 })], parts, [5]).verdicts;
     const alone = decide([budget("a", { max: 10 })], runs(5, 1), [5]).verdicts;
     expect(each.map(({ id }) => id)).toEqual(["a[x]", "a[y]", "a[z]"]);
-    expect(each[0]?.high).toBeGreaterThan(alone[0]?.high ?? Number.POSITIVE_INFINITY);
+    expect(each[0]?.low).toBeLessThan(alone[0]?.low ?? 0);
+    expect(each[0]?.high).toBe(alone[0]?.high);
   });
 });
 
@@ -356,6 +380,15 @@ test("Looks and limits share half of the allowed risk.", () => {
   expect(alphaOf(0.95, 3, 8)).toBeCloseTo(0.025 / 24, 12);
 });
 
+test.each([0, 2e5, 5e5, 1e6, 1e7])(
+  "All looks together use exactly that half, for runs of %d events.",
+  (events) => {
+    const looks = looksFor(events);
+    const alphas = looks.map((seeds) => alphaAt(0.99, seeds, LOOKS, looks.slice(LOOKS.length)));
+    expect(alphas.reduce((sum, alpha) => sum + alpha)).toBeCloseTo(0.005, 12);
+  },
+);
+
 describe("the default schedule", () => {
   function byDefault(make: (n: number) => Replication[], changes: Partial<Replication> = {}) {
     const decision = new Decision([budget("a", { max: 10 })]);
@@ -373,7 +406,24 @@ describe("the default schedule", () => {
     ]);
   });
 
-  test("pays for that look with wider intervals, even if it is not needed", () => {
+  test("doubles the seeds while all runs together stay cheap", () => {
+    expect(byDefault(runs(9.7, 1))).toMatchObject({ verdict: "pass", replications: 320 });
+    expect(byDefault(runs(9.7, 1), { events: 5e5 })?.verdict).toBe("undecided");
+    expect(byDefault(runs(10.5, 1))).toMatchObject({ verdict: "fail", replications: 80 });
+  });
+
+  test("stops after 40 seeds if more of them would not decide the budget", () => {
+    for (const mean of [9.95, 10, 10.05])
+      expect(byDefault(runs(mean, 1))).toMatchObject({ verdict: "undecided", replications: 40 });
+    const untested = (n: number) =>
+      runs(
+        9.7,
+        1,
+      )(n).map((run) => ({ ...run, budgets: run.budgets.map((own) => ({ ...own, untested: "idle" })) }));
+    expect(byDefault(untested)).toMatchObject({ verdict: "undecided", replications: 40 });
+  });
+
+  test("pays for all further looks as for a single one, even if they are not needed", () => {
     const highAfter = (looks: number[]) =>
       decide([budget("a", { max: 10 })], runs(5, 1), looks).verdicts[0]?.high;
     expect(byDefault(runs(5, 1))?.high).toBe(highAfter([5, 10, 20, 40]));

@@ -35,3 +35,27 @@ test("five seeds pass a figure far within its limit, even if only a few runs hav
     expect({ pass, replications }).toEqual({ pass: CHECKS, replications: expect.closeTo(5, 9) });
   }
 });
+
+test.each([
+  ["a share of failures of which every second run sees none", spells(0.7, 10, 100_000)],
+  ["a level that differs from run to run", levels(0.5)],
+])("%s: the further looks of cheap runs do not pass it beyond its limit by 3 percent", (_, known) => {
+  expect(tallyOf(known, 0.03, CHECKS, 1, 0).pass).toBeLessThan(5);
+});
+
+/** The converse promise. Lower these numbers of seeds when checks get better, but never raise them. */
+test.each([
+  ["a quantile of a busy queue", responses(0.8, 2000, 0.99), 10],
+  ["a share of failures that come in clusters", failures(0.01, 100_000, 0.5), 7],
+  ["a share of failures of which every second run sees none", spells(0.7, 10, 100_000), 15],
+  ["a share of failures that come in one run of five", badRuns(5, 25, 100_000), 19],
+  ["a level that differs from run to run", levels(0.5), 7],
+  ["the worst of twenty slices", slicesOf(failures(0.01, 10_000, 0.05), 20), 5],
+])(
+  "%s: at a tenth of its limit it always passes, and the mean number of seeds does not grow",
+  (_, known, seeds) => {
+    const { pass, replications } = tallyOf(known, 1 / 10 - 1, 40, 1, 0);
+    expect(pass).toBe(40);
+    expect(replications).toBeLessThan(seeds + 1e-9);
+  },
+);

@@ -120,8 +120,15 @@ export interface Tally {
  * Checks the figure against a limit that it is `beyond` (0.03: the truth is 3 % above), each with seeds of its own.
  *
  * @param budgets how many are judged together, each being as sure as all together have to be.
+ * @param events of each run, which decide the number of looks; by default the last is at 40 seeds
  */
-export function tallyOf(known: KnownFigure, beyond: number, checks: number, budgets = 1): Tally {
+export function tallyOf(
+  known: KnownFigure,
+  beyond: number,
+  checks: number,
+  budgets = 1,
+  events = 1e6,
+): Tally {
   const budget: Budget = {
     id: "known",
     figure: "meanLatency",
@@ -138,7 +145,7 @@ export function tallyOf(known: KnownFigure, beyond: number, checks: number, budg
     const replications: Replication[] = [];
     for (let wanted = decision.wanted; wanted !== undefined; wanted = decision.wanted) {
       for (const seed of seedsOf(`check ${check}`, wanted).slice(replications.length))
-        replications.push(replicationOf(known, seed));
+        replications.push({ ...replicationOf(known, seed), events });
       decision.see(replications);
     }
     const [verdict] = decision.all;

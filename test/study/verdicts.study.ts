@@ -36,10 +36,13 @@ const KNOWN: readonly KnownFigure[] = [
   slicesOf(failures(0.01, 10_000, 0.05), 20),
 ];
 
+/** Cheap runs get up to 640 seeds. Simulating queues takes too long for that, so quantiles get 40. */
+const eventsOf = ({ take }: KnownFigure): number => (take === undefined ? 0 : 1e6);
+
 /** Prints a row for each figure: per cent that pass / fail / are undecided / seeds taken. Summed up in docs/explanation/verdicts.md. */
 test("a figure 3 % beyond its limit passes in under 1 of 100 checks, one 3 % inside fails in under 5, at the limit most are undecided", () => {
   const rows = KNOWN.map((known) => {
-    const [beyond, at, inside] = [0.03, 0, -0.03].map((by) => tallyOf(known, by, CHECKS));
+    const [beyond, at, inside] = [0.03, 0, -0.03].map((by) => tallyOf(known, by, CHECKS, 1, eventsOf(known)));
     return { name: known.name, beyond, at, inside };
   });
   for (const { name, beyond, at, inside } of rows)
@@ -59,6 +62,21 @@ test("a figure far within its limit is decided after few seeds, be it made of ra
     expect(hundred?.pass, known.name).toBeGreaterThan(0.99 * CHECKS);
   }
 });
+
+/** The limits of the guarantee, which docs/explanation/verdicts.md lists. Each has the events of a run, which decide the last look. */
+test.each([
+  [spells(0.36, 100, 100_000), 0],
+  [responses(0.9, 5000, 0.99), 1e6],
+  [badRuns(13, 20_000, 100_000), 0],
+  [spells(0.2, 4, 100_000), 1e7],
+] as const)(
+  "a figure outside the guarantee passes in over 1 of 100 checks at 3 percent beyond its limit: %#",
+  (known, events) => {
+    const tally = tallyOf(known, 0.03, CHECKS, 1, events);
+    process.stdout.write(`| ${known.name} | ${cell(tally)} |\n`);
+    expect(tally.pass).toBeGreaterThan(0.01 * CHECKS);
+  },
+);
 
 function cell(tally: Tally | undefined): string {
   return [tally?.pass, tally?.fail, tally?.undecided]

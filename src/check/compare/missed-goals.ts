@@ -12,7 +12,10 @@ export function missedGoals(
     const index = limits.findIndex((limit) => limit.id === budgetIdOf({ id }));
     const budget = limits[index];
     if (budget === undefined || !isJudged(budget)) return [];
-    return judge({ budget, index }, id, runs, alphaOf(budget.confidence, 1, limits.length));
+    return judge({ budget, index }, id, runs, {
+      alpha: alphaOf(budget.confidence, 1),
+      limits: limits.length,
+    });
   });
   return {
     clearly: verdicts.flatMap(({ id, verdict }) => (verdict === "fail" ? id : [])),

@@ -3,7 +3,7 @@ import { gateTable } from "../../result/gate-verdict.ts";
 import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
-import { budgetWords, LOOKS, worstFirst } from "../../result/verdict-table.ts";
+import { budgetWords, intervalLabel, LOOKS, worstFirst } from "../../result/verdict-table.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
 import { countsText, detailsOf, leftOutText, notesOf, runText, sameRowsText, seenRuns } from "./facts.ts";
 import { markdownRows, markdownTable, paragraphs, withinBytes } from "./markdown-document.ts";
@@ -63,7 +63,7 @@ function headingOf(scenario: CheckedScenario): string {
 }
 
 function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
-  const { verdict, seen, replay, replications } = judged;
+  const { verdict, seen, replay } = judged;
   const { name, estimate, needs, range } = budgetWords(judged);
   const [story = "", ...details] = detailsOf(judged, scenario);
   const same = sameRowsText(judged, scenario);
@@ -73,7 +73,7 @@ function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
     verdict === "fail" ? estimate : judged.estimate === null ? verdict : `${verdict}, ${estimate}`;
   return [
     ...[`### ${markdownSafe(`${name}: ${figure}, needs ${needs}`)}`, ""],
-    ...paragraphs([range === undefined ? story : `${story}; ${replications} seeds: ${range}`]),
+    ...paragraphs([range === undefined ? story : `${story}; ${intervalLabel(judged)}: ${range}`]),
     ...(items.length === 0 ? [] : [...items.map((item) => `- ${item}`), ""]),
   ];
 }

@@ -36,7 +36,7 @@ export const checkCommand: Command = {
         .option(
           "seeds",
           oneValue(
-            "Evaluate after this many seeds; stop when every budget has a verdict [default: 5,10,20, and 40 for short runs]",
+            "Evaluate after this many seeds; stop when every budget has a verdict [default: 5,10,20, and up to 640 for short runs]",
           ),
         )
         .options(WHERE_OPTIONS)

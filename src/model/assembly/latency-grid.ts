@@ -27,6 +27,8 @@ export function latencyGrid({
     // Other budgets only need the histograms of the whole run.
     if (isMisfit(span) || (when === undefined && slices === undefined)) continue;
     const bounds = [span.fromMs - fromMs, slices?.each ?? 0, when === undefined ? 0 : span.toMs - fromMs];
+    // A short last slice begins one slice before the traffic ends.
+    if (slices !== undefined) bounds.push(Math.ceil(toMs / STEP_WINDOW_MS) * STEP_WINDOW_MS - fromMs);
     if (bounds.some((ms) => ms % PART_WINDOW_MS !== 0))
       grid[budget.clock][steps.lastIndexOf(budget.step)] = STEP_WINDOW_MS;
   }

@@ -1,6 +1,6 @@
 import { NO_PROOF, type Seen } from "../../result/miss.ts";
 import type { Result } from "../../result/result.ts";
-import { type BudgetVerdict, budgetWords } from "../../result/verdict-table.ts";
+import { type BudgetVerdict, budgetWords, intervalLabel } from "../../result/verdict-table.ts";
 import { html, type Markup } from "../markup.ts";
 import { goalStrip } from "../missed/goal-strip.ts";
 import { shorten } from "../safe-text.ts";
@@ -31,7 +31,7 @@ export function drawnRun(
     const { estimate, range } = budgetWords(judged);
     const about = judged.why === null ? judged.text : `${judged.text}; ${judged.why}`;
     const remark = [
-      ...(range === undefined ? [] : [`${judged.replications} seeds: ${range}`]),
+      ...(range === undefined ? [] : [`${intervalLabel(judged)}: ${range}`]),
       ...(judged.severity === "warn" ? ["only warns"] : []),
     ].join("; ");
     return goal === undefined ? [] : goalStrip(recorded, goal, run, { estimate, about, remark });

@@ -34,6 +34,8 @@ const observation = z.discriminatedUnion("kind", [
     triedAgain: z.number().optional(),
     /** Number of requests that one trouble would hit, if the run shows that it would be few. */
     together: z.number().optional(),
+    /** Set if the design of the system rules out the counted event, so that a `part` of 0 is no luck. */
+    isImpossible: z.literal(true).optional(),
   }),
   z.strictObject({
     kind: z.literal("level"),
@@ -78,6 +80,8 @@ export const figureSchema = z.strictObject({
   fromMs: z.number(),
   toMs: z.number(),
   sliceMs: z.number(),
+  /** The slice that the end of the period or of the traffic would cut short. It begins earlier instead, and overlaps the slice before it. */
+  overlap: z.strictObject({ slice: z.number(), fromMs: z.number() }).optional(),
   /** The parts, of which the worst counts; a single one named "" covers all. */
   parts: z.array(z.strictObject({ part: z.string(), slices: z.array(observation) })),
   /** Set if a queue grows without limit, so that a longer run would give another value. */
@@ -184,6 +188,15 @@ export const asksForGood = (
   { better }: Pick<Figure, "better">,
   { max, min }: { readonly max?: number | null | undefined; readonly min?: number | null | undefined },
 ): boolean => (better === "less" ? max : min) != null;
+
+/** The period of a slice. */
+export function sliceSpan({ fromMs, toMs, sliceMs, overlap }: Figure, slice: number): Span {
+  const startMs = fromMs + slice * sliceMs;
+  return {
+    fromMs: slice === overlap?.slice ? overlap.fromMs : startMs,
+    toMs: Math.min(toMs, startMs + sliceMs),
+  };
+}
 
 /** Minimum number of samples beyond a quantile: a p99 of 512 samples rests on 5. */
 export const BEYOND_MIN = 10;

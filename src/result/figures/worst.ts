@@ -1,5 +1,5 @@
 import { least, max, sum } from "d3-array";
-import { BEYOND_MIN, type Figure } from "./figure.ts";
+import { BEYOND_MIN, type Figure, sliceSpan } from "./figure.ts";
 
 /** A part's value in a slice. */
 export interface Shown {
@@ -29,19 +29,27 @@ export function judgeable<S extends Shown>(
   );
 }
 
+/** The number under which a slice counts as bad. Two slices that overlap may show the same outage, so they count as one. */
+export const countedSlice = (slice: number, overlap: Figure["overlap"]): number =>
+  slice === overlap?.slice ? slice - 1 : slice;
+
 /** The value that a limit applies to, and its index: the worst part's, in the worst slice after the ignored ones. Undefined if too few slices count. */
 export function decisive(
   shown: readonly Shown[],
-  { better, badSlices }: Pick<Figure, "better" | "badSlices">,
+  { better, badSlices, overlap }: Pick<Figure, "better" | "badSlices" | "overlap">,
   valueAt: (i: number) => number = (i) => shown[i]?.value ?? Number.NaN,
 ): { value: number; at: number } | undefined {
   const sign = better === "less" ? 1 : -1;
   const worstOf = new Map<number, { value: number; at: number }>();
   shown.forEach(({ slice }, at) => {
     const value = valueAt(at);
-    const before = worstOf.get(slice);
-    if (before === undefined || sign * value > sign * before.value) worstOf.set(slice, { value, at });
+    const counted = countedSlice(slice, overlap);
+    const before = worstOf.get(counted);
+    if (before === undefined || sign * value > sign * before.value) worstOf.set(counted, { value, at });
   });
+  // If all slices might be bad, the budget could not fail. Then the overlapping slices count separately.
+  if (overlap !== undefined && worstOf.size <= badSlices)
+    return decisive(shown, { better, badSlices }, valueAt);
   return [...worstOf.values()].sort((a, b) => sign * (b.value - a.value) || a.at - b.at)[badSlices];
 }
 
@@ -84,6 +92,5 @@ export function worstIn(figure: Figure, shown: readonly Shown[]): WorstSlice | u
     const { atMs } = observation;
     return { value, fromMs: atMs, toMs: atMs, part: observation.part ?? part };
   }
-  const fromMs = figure.fromMs + slice * figure.sliceMs;
-  return { value, fromMs, toMs: Math.min(figure.toMs, fromMs + figure.sliceMs), part };
+  return { value, ...sliceSpan(figure, slice), part };
 }

@@ -1,8 +1,8 @@
-import type { Figure, Observation } from "../../result/figures/figure.ts";
+import { type Figure, type Observation, sliceSpan } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { withMore } from "../../stats/log-bins.ts";
-import { type ObservedRun, slicesOf } from "../observe/observed.ts";
+import type { ObservedRun } from "../observe/observed.ts";
 import { BEYOND } from "../observe/unanswered.ts";
 
 /** Something that a run has left open, and that is not in the value of a figure. */
@@ -32,10 +32,9 @@ export const coversPart = ({ parts }: Figure, name: string): boolean =>
   parts.some(({ part }) => part === "" || part === name);
 
 export function withSlices(figure: Figure, change: (seen: Observation, slice: Span) => Observation): Figure {
-  const spans = slicesOf(figure, figure.sliceMs);
   const parts = figure.parts.map(({ part, slices }) => ({
     part,
-    slices: slices.map((seen, i) => change(seen, spans[i] ?? figure)),
+    slices: slices.map((seen, i) => change(seen, sliceSpan(figure, i))),
   }));
   return { ...figure, parts };
 }

@@ -21,12 +21,14 @@ import { budgetSpan, inPartWindows, inStepWindows, isMisfit } from "../../scenar
 import { faultInWords, faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
+import { readsAreNeverStale } from "../../scenario/storage-quorums.ts";
 import { share } from "../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { staleAges } from "../collect-money.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { observeDatabase } from "../databases/database-budgets.ts";
+import { withFullLastSlice } from "./last-slice.ts";
 import { ageOfLost, withLastAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
@@ -35,7 +37,10 @@ import { observeTimeToMask } from "./time-to-mask.ts";
 
 /** The figure that a budget limits, as measured in a run: a single figure, or one for each part. */
 export function observeBudget(budget: Budget, world: WorldSnapshot, result: Result): Figure[] {
-  const seen = observed(budget, { world, result }, spanOf(budget, world));
+  const run = { world, result };
+  const seen = withFullLastSlice(budget, observed(budget, run, spanOf(budget, world)), world, (whole, span) =>
+    observed(whole, run, span),
+  );
   return figuresOf(budget, {
     ...seen,
     text: `${seen.text}${whereText(budget)}${whenText(budget, world, result)}`,
@@ -246,10 +251,11 @@ function observeStaleReads(
   const slices = everything
     ? [readsRatio(staleReads, reads, result)]
     : slicesOf(span, budget.slices?.each).map((slice) => readsIn(result, slice, series));
+  const isImpossible = readsAreNeverStale(world.params.scenario);
   return {
     text: `stale reads${of && ` of ${of}`}${steps ? ` by ${listText(steps)} requests` : ""}`,
     span,
-    parts: [{ part: "", slices }],
+    parts: [{ part: "", slices: isImpossible ? slices.map((seen) => ({ ...seen, isImpossible })) : slices }],
   };
 }
 

@@ -17,13 +17,14 @@ export interface BudgetMeasurements {
   take?: Figure["take"];
   text: string;
   span: Span;
+  overlap?: Figure["overlap"];
   parts: { part: string; slices: Observation[] }[];
 }
 
 /** The figures that a budget is judged by: one, or one for each part. */
 export function figuresOf(budget: Budget, seen: BudgetMeasurements): Figure[] {
   const { unit, better } = BUDGET_FIGURES[budget.figure];
-  const { take = "mean", text, span, parts } = seen;
+  const { take = "mean", text, span, overlap, parts } = seen;
   const slices = "slices" in budget ? budget.slices : undefined;
   const { fromMs, toMs } = span;
   const figure = {
@@ -35,6 +36,7 @@ export function figuresOf(budget: Budget, seen: BudgetMeasurements): Figure[] {
     fromMs,
     toMs,
     sliceMs: slices?.each ?? toMs - fromMs,
+    ...(overlap && { overlap }),
   };
   // If there is no part to judge, the figure appears without data.
   const isEach = "judge" in budget && (budget.judge === "each" || budget.judge === "eachStep");

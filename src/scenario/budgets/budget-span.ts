@@ -5,6 +5,7 @@ import { curvesOf } from "../parts/traffic.ts";
 import { drainMs } from "../patience.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../windows.ts";
+import { countsRequests } from "./counts-requests.ts";
 
 const FAULT = "the name of a fault";
 
@@ -36,6 +37,11 @@ export function inPartWindows({ fromMs, toMs }: Span, originMs: number): Span {
   const first = Math.ceil((fromMs - originMs) / PART_WINDOW_MS);
   const end = Math.floor((toMs - originMs) / PART_WINDOW_MS);
   return { fromMs: originMs + first * PART_WINDOW_MS, toMs: originMs + end * PART_WINDOW_MS };
+}
+
+/** Width of the windows in which a budget's figure is measured [ms]. */
+export function windowOf(budget: Budget): number {
+  return countsRequests(budget) || "step" in budget ? STEP_WINDOW_MS : PART_WINDOW_MS;
 }
 
 export function inStepWindows({ fromMs, toMs }: Span): Span {

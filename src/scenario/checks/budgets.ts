@@ -10,13 +10,14 @@ import {
   isMisfit,
   recoveryStart,
   wholeRun,
+  windowOf,
 } from "../budgets/budget-span.ts";
 import { countsRequests } from "../budgets/counts-requests.ts";
 import { faultSpan, namesOfParts } from "../names.ts";
 import { QUEUES, queuesByName } from "../parts/queues.ts";
 import type { Budget, Scenario } from "../scenario.ts";
 import { count as countUnit, duration } from "../units/unit.ts";
-import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../windows.ts";
+import { STEP_WINDOW_MS } from "../windows.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 import { listedQueues } from "./references.ts";
 import { peakRps } from "./traffic.ts";
@@ -161,11 +162,6 @@ function checkTime(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] {
     ...checkSlices(budget, at, covered, scenario, uses),
     ...checkArrivals(budget, at, covered, scenario),
   ];
-}
-
-/** Width of the windows in which a budget's figure is measured [ms]. */
-function windowOf(budget: Budget): number {
-  return countsRequests(budget) || "step" in budget ? STEP_WINDOW_MS : PART_WINDOW_MS;
 }
 
 function checkSlices(

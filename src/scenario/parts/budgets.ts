@@ -28,7 +28,7 @@ export const confidence = quantity(
   share,
   {
     description:
-      "Confidence of the verdicts: at 99%, at most 1 in 100 checks passes although a budget is broken, with all budgets and interim looks counted",
+      "Confidence of the verdicts: at 99%, at most 1 in 100 checks passes a budget that is missed, unless the miss comes from rare events that no run shows",
     assumed: "one wrong pass in a hundred",
   },
   { min: 0.5, max: 0.9999 },

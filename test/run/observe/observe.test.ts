@@ -40,6 +40,7 @@ describe("budgets on requests", async () => {
     "id: core, figure: availability, min: 99%",
     "id: full, figure: availability, steps: [open], answers: full, min: 99%",
     "id: halves, figure: availability, steps: whole, min: 99%, slices: {each: 45s}",
+    "id: overlap, figure: availability, steps: whole, min: 99%, when: {from: 15s, to: 45s}",
     "id: whole, figure: availability, steps: whole, min: 99%",
     "id: by-region, figure: failed, steps: whole, judge: each, max: 1%",
     "id: failed, figure: failed, steps: whole, max: 1%",
@@ -61,11 +62,13 @@ describe("budgets on requests", async () => {
     expect(only(byId.get("full"))).toMatchObject({ part: simulated.open.answered.full });
   });
 
-  test("the requests of all slices add up to those of the whole run", () => {
+  test("the requests of all slices add up to those of the whole run and of the overlap", () => {
     const slices = byId.get("halves")?.parts[0]?.slices ?? [];
     const whole = only(byId.get("whole"));
     expect(slices).toHaveLength(2);
-    expect(slices.reduce((sum, slice) => sum + slice.samples, 0)).toBe(whole.samples);
+    expect(slices.reduce((sum, slice) => sum + slice.samples, 0)).toBe(
+      whole.samples + only(byId.get("overlap")).samples,
+    );
   });
 
   test("`judge: each` gives a figure for each region, and their requests add up to all", () => {
