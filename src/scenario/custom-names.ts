@@ -1,3 +1,4 @@
+import { sort } from "d3-array";
 import { z } from "zod";
 import { nearest } from "../result/nearest.ts";
 import { isJsonRecord } from "../result/resolved.ts";
@@ -5,6 +6,7 @@ import { withWrittenServices } from "../result/service-key.ts";
 import { leaf, type Meta, read } from "./leaf.ts";
 import { childOf, plainValue, type SourceNode } from "./located.ts";
 import { addProblem } from "./problem.ts";
+import { remember } from "./remember.ts";
 
 /**
  * The names that a scenario defines for its requests, services and other parts. The schema is built for these names, so that it
@@ -176,6 +178,31 @@ export function mapOf<T extends z.ZodType>(names: readonly string[] | undefined,
   return withNames(z.strictObject({}), names, each) as unknown as z.ZodType<Record<string, z.output<T>>>;
 }
 
+/**
+ * Like `mapOf`, for a map that has only a few of its possible keys. zod visits every key of a schema, so the `calls` of thousands of
+ * services would take quadratic time. This schema lists all keys, but reads a map with a schema of the keys that the map has.
+ */
+export function sparseMapOf<T extends z.ZodType>(
+  names: readonly string[] | undefined,
+  each: z.ZodOptional<T>,
+) {
+  const schema = mapOf(names, each);
+  if (names === undefined) return schema;
+  const positions = new Map(names.map((name, i) => [name, i]));
+  const schemas = remember<z.ZodType>(SPARSE_SCHEMAS_MAX);
+  schema._zod.run = (payload, context) => {
+    const keys = isJsonRecord(payload.value) ? Object.keys(payload.value) : [];
+    const known = sort(
+      keys.filter((key) => positions.has(key)),
+      (key) => positions.get(key),
+    );
+    return schemas(JSON.stringify(known), () => mapOf(known, each))._zod.run(payload, context);
+  };
+  return schema;
+}
+
+const SPARSE_SCHEMAS_MAX = 1000;
+
 /** Adds the given keys to a map's schema; without `names`, any key is valid, for editors. */
 export function withNames<T extends z.ZodObject>(
   map: T,
@@ -191,8 +218,9 @@ const membersOf = (names: readonly string[], each: z.ZodType) =>
 
 /** The schema of a reference to a name that the scenario defines. */
 export function customName(names: readonly string[] | undefined, what: string, meta: Meta) {
+  const known = names && new Set(names);
   const parse = (input: unknown, sink: z.core.ParsePayload): string => {
-    if (typeof input === "string" && (names === undefined || names.includes(input))) return input;
+    if (typeof input === "string" && (known?.has(input) ?? true)) return input;
     addProblem(sink, input, unknownName(input, names ?? [], what));
     return z.NEVER;
   };

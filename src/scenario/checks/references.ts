@@ -8,7 +8,7 @@ import { BANK } from "../parts/bank.ts";
 import { isBuiltIn, QUEUES, queuesByName } from "../parts/queues.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
-import { elementOf, isPair, leafOf, membersOf, shorthandOf } from "../schema-walk.ts";
+import { elementOf, isPair, leafOf, membersOf, ownMember, shorthandOf } from "../schema-walk.ts";
 import { ACCESS } from "../services/work.ts";
 import { hasOnlyCustomRequests, reportedSteps } from "../steps.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
@@ -63,10 +63,12 @@ function checkValue(
   if (typeof value !== "object" || value === null) return [];
   const members = value as Record<string, unknown>;
   const short = shorthandOf(schema);
-  return Object.entries(membersOf(schema, (key) => members[key]) ?? {}).flatMap(([key, member]) =>
+  const schemas = membersOf(schema, (key) => members[key]);
+  return Object.entries(members).flatMap(([key, member]) => {
+    const memberSchema = ownMember(schemas, key);
     // A value that may be written as a bare name has no key to point to.
-    checkValue(members[key], member, key === short ? at : [...at, key], namesOf),
-  );
+    return memberSchema ? checkValue(member, memberSchema, key === short ? at : [...at, key], namesOf) : [];
+  });
 }
 
 function checkName(name: string | number, at: KeyPath, { target, names: valid }: NameSet): Finding[] {

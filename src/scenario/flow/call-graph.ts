@@ -1,3 +1,5 @@
+import { rollup } from "d3-array";
+
 /** The direct calls of each caller. */
 export type CallGraph = ReadonlyMap<string, readonly string[]>;
 
@@ -37,11 +39,17 @@ export function traverseCalls(
   return { met, calledFirst };
 }
 
+/** The direct callers of each name that is called. */
+export const callersIn = (calls: CallGraph): CallGraph =>
+  rollup(
+    [...calls].flatMap(([from, called]) => called.map((to) => ({ from, to }))),
+    (pairs) => pairs.map(({ from }) => from),
+    ({ to }) => to,
+  );
+
 /** Groups of names that call each other, directly or indirectly. A name that calls itself is a group, too. */
 export function callCycles(calls: CallGraph): ReadonlySet<string>[] {
-  const callers = new Map<string, string[]>();
-  for (const [from, called] of calls)
-    for (const to of called) callers.set(to, [...(callers.get(to) ?? []), from]);
+  const callers = callersIn(calls);
   const visited = new Set<string>();
   // Kosaraju's algorithm: in reverse order of completion, following callers from a name stays within its cycle.
   return traverseCalls(calls.keys(), calls)

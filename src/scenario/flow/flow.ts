@@ -139,6 +139,7 @@ function wholeLoad(scenario: Scenario, during?: Span): Omit<LoadEstimate, "datab
   const { atAccess, atServices, calledRps } = withConsumers(scenario, during, queues);
   const all = [...atAccess, ...atServices];
   const messagesRps = (queue: string) => sum(all, ({ rateRps, work }) => rateRps * messagesTo(queue, work));
+  const byService = group(atServices, ({ service }) => service);
   const servers = accessServers(scenario);
   const unlimited = { places: NO_LIMIT, cores: NO_LIMIT, limitRps: NO_LIMIT };
   return {
@@ -180,7 +181,7 @@ function wholeLoad(scenario: Scenario, during?: Span): Omit<LoadEstimate, "datab
       return {
         ...unlimited,
         key: serviceKey(name, service),
-        loads: atServices.filter((load) => load.service === name),
+        loads: byService.get(name) ?? [],
         places: threads === "none" ? NO_LIMIT : count * threads,
         cores: count * cores,
       };

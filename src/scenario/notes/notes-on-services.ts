@@ -74,11 +74,11 @@ export function notesOnScalingLimits(scenario: Scenario): string[] {
 /** Notes on services that call themselves through a pool, as if a request needed a second connection of the first pool. */
 export function notesOnSecondConnections({ services = {} }: Scenario): string[] {
   return Object.entries(services).flatMap(([name, { calls }]) => {
-    const pool = calls[name]?.pool;
+    if (calls[name]?.pool === undefined) return [];
     const caller = Object.entries(services).find(
       ([other, service]) => other !== name && service.calls[name]?.pool !== undefined,
     );
-    if (pool === undefined || caller === undefined) return [];
+    if (caller === undefined) return [];
     return [
       `services.${name}.calls.${name}.pool: these are other connections than those of ${caller[0]}. A request that needs two connections of one pool is not simulated. ` +
         `Such requests block each other for good once all connections are taken, unless the pool has more connections than ${caller[0]} has threads`,

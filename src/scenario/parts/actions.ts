@@ -188,7 +188,8 @@ function changeOf<More extends z.ZodRawShape>(custom: CustomNames | undefined, m
   const named = (Object.keys(NAMED) as Pattern[]).flatMap((pattern) => {
     const { to, settings } = NAMED[pattern];
     const open = custom === undefined ? [shape(openSetting(pattern), to)] : [];
-    return [...settings(custom ?? NO_NAMES).map((path) => shape(enumLeaf([path], SET), to)), ...open];
+    const [first, ...others] = settings(custom ?? NO_NAMES);
+    return first === undefined ? open : [shape(enumLeaf([first, ...others], SET), to), ...open];
   });
   const shapes: readonly unknown[] = [...builtIn, ...named];
   return z.discriminatedUnion("set", shapes as [ChangeSchema<More>, ...ChangeSchema<More>[]]);

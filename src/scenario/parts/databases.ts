@@ -2,6 +2,7 @@ import { z } from "zod";
 import { type CustomNames, mapOf } from "../custom-names.ts";
 import { distribution } from "../distribution.ts";
 import { assumed, enumLeaf, flag, lifted, positive, quantity, reference, role } from "../leaf.ts";
+import { remember } from "../remember.ts";
 import { count, duration, rate, size, sizeOrNone } from "../units/unit.ts";
 import { serviceMembers, workRange } from "./services.ts";
 
@@ -117,13 +118,16 @@ export type ReplicaSpec = z.output<typeof replica>;
 export function databasesSchema(custom: CustomNames | undefined) {
   const common = databaseSchema();
   if (custom === undefined) return mapOf(undefined, common).optional();
+  const schemas = remember<z.ZodType>();
   const each = Object.entries(custom.databases).map(([name, { reads, writes }]) => [
     name,
-    common.extend({
-      reads: mapOf(reads, query).optional(),
-      writes: mapOf(writes, query).optional(),
-      workRange: workRange([...reads, ...writes]),
-    }),
+    schemas(JSON.stringify([reads, writes]), () =>
+      common.extend({
+        reads: mapOf(reads, query).optional(),
+        writes: mapOf(writes, query).optional(),
+        workRange: workRange([...reads, ...writes]),
+      }),
+    ),
   ]);
   const map = z.strictObject(Object.fromEntries(each));
   return (map as unknown as z.ZodType<Record<string, DatabaseSpec>>).optional();

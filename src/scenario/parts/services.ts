@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { isJsonRecord } from "../../result/resolved.ts";
-import { type CustomNames, calledNames, customName, mapOf, unknownName } from "../custom-names.ts";
+import { type CustomNames, calledNames, customName, mapOf, sparseMapOf, unknownName } from "../custom-names.ts";
 import { distribution } from "../distribution.ts";
 import {
   assumed,
@@ -24,6 +24,7 @@ import {
 } from "../leaf.ts";
 import { quoted } from "../located.ts";
 import { addProblem } from "../problem.ts";
+import { remember } from "../remember.ts";
 import {
   type Count,
   cores,
@@ -55,8 +56,9 @@ export function servicesSchema(custom: CustomNames | undefined) {
   const members = serviceMembers(custom);
   const list = z.array(work(custom)).min(1);
   if (custom === undefined) return mapOf(undefined, service(members, list, undefined)).optional();
+  const schemas = remember<ReturnType<typeof service>>();
   const each = Object.entries(custom.services).map(
-    ([name, kinds]) => [name, service(members, list, kinds)] as const,
+    ([name, kinds]) => [name, schemas(JSON.stringify(kinds), () => service(members, list, kinds))] as const,
   );
   const map = z.strictObject(Object.fromEntries(each));
   return (map as unknown as z.ZodType<Record<string, z.output<ReturnType<typeof service>>>>).optional();
@@ -159,7 +161,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     scaling: scalingSchema.optional(),
     overload: overloadSchema.optional(),
     made: madeOfAll("service"),
-    calls: mapOf(
+    calls: sparseMapOf(
       custom && [...Object.keys({ ...custom.services, ...custom.databases }), ...custom.partners],
       callTerms.extend({ whenFailed: whenFailed(custom).prefault("fail") }).optional(),
     ).prefault({}),
@@ -528,6 +530,7 @@ const FAILED_WORDS = ["fail", "goOn"] as const;
 /** A word, or `{call: copy}` for a fallback. */
 function whenFailed(custom: CustomNames | undefined) {
   const names = custom && [...calledNames(custom), ...custom.partners];
+  const known = names && new Set(names);
   const call = { type: "string", ...(names === undefined ? {} : { enum: names }) };
   const about = {
     unit: "word",
@@ -539,11 +542,11 @@ function whenFailed(custom: CustomNames | undefined) {
     ],
   };
   const parse = (input: unknown, sink: z.core.ParsePayload) => {
-    const word = FAILED_WORDS.find((known) => known === input);
+    const word = FAILED_WORDS.find((word) => word === input);
     if (word !== undefined) return word;
     const { call, ...others } = isJsonRecord(input) ? input : {};
     const isCall = typeof call === "string" && Object.keys(others).length === 0;
-    if (isCall && (names?.includes(call) ?? true)) return { call };
+    if (isCall && (known?.has(call) ?? true)) return { call };
     const { expected } = about;
     addProblem(
       sink,

@@ -3,14 +3,14 @@ import { sourcesOfCalls } from "../databases/queries.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { campusShares, usualInstances } from "../flow/instance-shares.ts";
 import { callsOf } from "../flow/operations.ts";
-import { meanMs, timesNeeded } from "../flow/times.ts";
+import { meanMs, timesNeeded, type WorkTimes } from "../flow/times.ts";
 import { activeActions } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
 import { ofServers } from "../parts/faults.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { groupCount, shardsCalledBy } from "./shards.ts";
-import { callsOfService, mostServers, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
+import { callersWithTerms, callsOfService, mostServers, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
 
 /** The connections that one service opens to another. */
 interface PoolDemand {
@@ -49,12 +49,14 @@ export function connectionDemands(
   moreServers = 1,
 ): ConnectionDemand[] {
   const { services = {} } = scenario;
-  const callers = Object.entries(services).filter(([, { calls }]) => Object.keys(calls).length > 0);
+  const callers = callersWithTerms(services);
+  const times = timesNeeded(scenario, meanMs);
   return Object.entries(services).flatMap(([to, called]): ConnectionDemand[] => {
     const limit = limitOf(called);
     if (limit === undefined) return [];
     const database = scenario.databases?.[to];
-    const all = callers.flatMap(([from, caller]): PoolDemand[] => {
+    const all = (callers.get(to) ?? []).flatMap((from): PoolDemand[] => {
+      const caller = services[from] as ServiceSpec;
       const { pool, poolMin = pool, poolTo } = caller.calls[to] ?? {};
       if (pool === undefined || poolMin === undefined || !callsOfService(caller).includes(to)) return [];
       const usual = usualServers(from, caller, scenario);
@@ -66,7 +68,7 @@ export function connectionDemands(
           ? (shards * serverCount(called, scenario)) / groupCount(called, scenario)
           : shards;
       const poolEach = pool * places;
-      const used = connectionsUsed(scenario, flow, from, to);
+      const used = connectionsUsed(times, flow, from, to);
       const openEach = Math.min(poolEach, Math.max(poolMin * places, likelyMaximum(used / servers)));
       return [{ from, servers, isUpdated: most > usual, poolEach, openEach, used }];
     });
@@ -143,8 +145,7 @@ function serversInUpdate(
 }
 
 /** Mean number of connections that a service uses at the same time to call another one, at the peak. */
-function connectionsUsed(scenario: Scenario, flow: LoadEstimate, from: string, to: string): number {
-  const { ofCall } = timesNeeded(scenario, meanMs);
+function connectionsUsed({ ofCall }: WorkTimes, flow: LoadEstimate, from: string, to: string): number {
   return sum(flow.services.get(from)?.loads ?? [], ({ rateRps, work }) =>
     sum(callsOf(work), (call) =>
       serviceOf(call.to) === to ? (rateRps * call.times * ofCall(call.to)) / 1000 : 0,

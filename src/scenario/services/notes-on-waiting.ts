@@ -4,7 +4,7 @@ import { countText, durationText } from "../../result/number-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { accessServers } from "../campus-weights.ts";
 import { peakRps } from "../checks/traffic.ts";
-import { type CallGraph, callCycles, traverseCalls } from "../flow/call-graph.ts";
+import { type CallGraph, callCycles, callersIn, traverseCalls } from "../flow/call-graph.ts";
 import { busyCores, busyPlaces, estimateLoad, type LoadEstimate, type WorkLoad } from "../flow/flow.ts";
 import { callsOf, callsOfOperation, type WorkStep, workParts } from "../flow/operations.ts";
 import { silencesIn } from "../flow/silence.ts";
@@ -244,6 +244,7 @@ const loadsOf = (flow: LoadEstimate, service: string): WorkLoad[] =>
 function ofServices(services: ServiceSpecs, context: Context): KindOfNote[] {
   const { flow, scenario, calls } = context;
   const cycles = callCycles(calls);
+  const callers = callersIn(new Map(Object.entries(services).map(([name, { calls }]) => [name, Object.keys(calls)])));
   const all = Object.entries(services).map(([name, service]) => {
     return { name, service, loads: loadsOf(flow, name) };
   });
@@ -261,7 +262,7 @@ function ofServices(services: ServiceSpecs, context: Context): KindOfNote[] {
     all.flatMap(({ name, service, loads }) => fewCores(name, service, loads, scenario)),
     all.flatMap(({ name, service, loads }) => lowCpuLimit(name, service, loads)),
     blocked,
-    allCalls.flatMap(({ name, to, terms }) => lateCalls(name, to, terms, services)),
+    allCalls.flatMap(({ name, to, terms }) => lateCalls(name, to, terms, services, callers)),
     allCalls.flatMap(({ name, to, terms }) => queueTooLong(name, to, terms, services, flow)),
   ];
   return [
@@ -337,11 +338,12 @@ function lateCalls(
   to: string,
   terms: Terms | undefined,
   services: ServiceSpecs,
+  callers: CallGraph,
 ): WeighedNote[] {
   const { timeout, retries = 0 } = terms ?? {};
   if (timeout === undefined) return [];
-  return Object.entries(services).flatMap(([caller, { calls }]) => {
-    const patience = calls[name]?.timeout;
+  return (callers.get(name) ?? []).flatMap((caller) => {
+    const patience = services[caller]?.calls[name]?.timeout;
     if (patience === undefined || patience >= timeout * (1 + retries)) return [];
     const attempts = retries === 0 ? "" : ` (${1 + retries} attempts)`;
     const text = `${caller} gives up on ${name} after ${durationText(patience)}, but ${name} waits up to ${durationText(timeout * (1 + retries))}${attempts} for ${to}: lower the timeout or retries in services.${name}.calls.${to}`;

@@ -1,4 +1,4 @@
-import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
+import { type CallGraph, callersIn, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import { totalOf } from "../parts/access.ts";
 import { faultTarget } from "../parts/faults.ts";
@@ -134,6 +134,10 @@ export function callsOfService(service: ServiceSpec | undefined): string[] {
     ...new Set([...withFallbacks(calls, service), ...(needs === undefined ? [] : [needs])].map(serviceOf)),
   ];
 }
+
+/** For each service or partner, the services that have an entry for it in their `calls`. */
+export const callersWithTerms = (services: ServiceSpecs): CallGraph =>
+  callersIn(new Map(Object.entries(services).map(([name, { calls }]) => [name, Object.keys(calls)])));
 
 /** The given services and partners, and all that they call, directly or indirectly. */
 export const partsMet = (called: Iterable<string>, services: ServiceSpecs = {}): ReadonlySet<string> =>
