@@ -19,13 +19,13 @@ interface KeysText {
 
 /**
  * Describes the keys of scenario files at a place, such as "services.calls", in lines for a terminal. Names from the file may be left
- * out. A word that is no place is searched for in all keys.
+ * out. A word that is no place is searched for in the names of all keys, and then in their descriptions.
  *
  * @returns no lines if nothing matches; `meant` is the most similar word that exists, `why` the reason if hongbao does not simulate it
  */
 export function keysText(place: string): KeysText {
   const keys = allKeys();
-  const found = placeText(place, keys);
+  const named = placeText(place, keys);
   const rows = otherWordsFor(place, keys);
   const notes = rows.flatMap((row) => (row.place === undefined ? (row.note ?? []) : []));
   const [why] = notes;
@@ -35,11 +35,12 @@ export function keysText(place: string): KeysText {
     const heading = wrapped(`${note.charAt(0).toUpperCase()}${plain(note).slice(1)}.`, 78);
     return [[...heading.map((line) => `# ${line.trim()}`), ...placeText(at, keys).lines]];
   });
-  if (ours.length === 0 && found.lines.length === 0) return { ...found, why };
+  if (ours.length === 0 && named.lines.length === 0)
+    return { ...named, lines: why === undefined ? describedText(place, keys) : [], why };
   const title = ours.length === 0 ? [] : [`# Keys with the word "${place}"`];
   const parts = [
     ...ours,
-    ...(found.lines.length === 0 ? [] : [[...title, ...found.lines]]),
+    ...(named.lines.length === 0 ? [] : [[...title, ...named.lines]]),
     ...notes.map((note) => wrapped(`Note: ${note}`)),
   ];
   return { lines: parts.flatMap((lines, i) => (i === 0 ? lines : ["", ...lines])) };
@@ -100,6 +101,26 @@ function alikeText(word: string, keys: readonly Key[]) {
   const meant = nearest(word.split(".").at(-1) ?? "", [...words]);
   return { lines: alike.flatMap((key) => keyText(keyName(key.path), key)), meant };
 }
+
+/** The keys whose name, description or source of the default has a word in any form: "sharding" finds "shards". */
+function describedText(word: string, keys: readonly Key[]): string[] {
+  const wanted = wordsIn(word);
+  const described = keys.filter(({ path, meaning, leaf }) => {
+    const words = wordsIn(`${path.at(-1)} ${meaning} ${leaf.source}`);
+    return wanted.length > 0 && wanted.every((one) => words.includes(one));
+  });
+  if (described.length === 0) return [];
+  return [
+    `# Keys whose description has "${word}"`,
+    ...described.flatMap((key) => keyText(keyName(key.path), key)),
+  ];
+}
+
+/** The words of a text, in lower case and without their endings. */
+const wordsIn = (text: string): string[] =>
+  (text.toLowerCase().match(/[\p{L}\d]+/gu) ?? []).map((word) =>
+    word.replace(/(?<=.{3})(?:ing|ed|es|e|s)$/, ""),
+  );
 
 /** The keys directly at a place with their meaning, and the names of deeper keys. Keys that all kinds share are listed once. */
 function membersText(found: readonly FoundKey[]): string[] {

@@ -98,3 +98,12 @@ test.each(["gala", "neutral"] as const)(
     expect(load([...new Set(set), ...cores])).toEqual(usual);
   },
 );
+
+test.each([
+  ["redis", /^\S*(?:cache|\.is)\b/m],
+  ["Kafka", /^queues\./m],
+  ["hpa", /^services\.NAME\.scaling\.target /m],
+  ["sharding", /^services\.NAME\.shards /m],
+])("A word that names no key is searched for in descriptions: %s.", (word, key) => {
+  expect(text(word)).toMatch(key);
+});

@@ -1,6 +1,13 @@
 import { z } from "zod";
 import { isJsonRecord } from "../../result/resolved.ts";
-import { type CustomNames, calledNames, customName, mapOf, sparseMapOf, unknownName } from "../custom-names.ts";
+import {
+  type CustomNames,
+  calledNames,
+  customName,
+  mapOf,
+  sparseMapOf,
+  unknownName,
+} from "../custom-names.ts";
 import { distribution } from "../distribution.ts";
 import {
   assumed,
@@ -366,7 +373,7 @@ const startSchema = z.strictObject({
 const autoscaler = (description: string): LeafMeta => ({
   description,
   mark: "published",
-  source: "defaults of Kubernetes' horizontal pod autoscaler",
+  source: "defaults of Kubernetes' horizontal pod autoscaler (HPA)",
 });
 
 /** Autoscaling: adds and removes servers. */
