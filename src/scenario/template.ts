@@ -40,7 +40,7 @@ const OWN_TEMPLATE = `# Your own system: its requests, the work for each request
 version: 1
 name: Our shop
 defaults: neutral             # omitted keys have the values of a modern system
-run: {from: 2026-01-01 09:00, to: 10min, scale: 1/1}        # 1/10 simulates a tenth of the users, which is faster
+run: {from: 2026-01-01 09:00, to: 10min}
 
 regions:                      # users, and data centres of the region
   - {id: east, users: 60%, campuses: [east-1, east-2]}
