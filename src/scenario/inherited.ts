@@ -1,4 +1,3 @@
-import { sum } from "d3-array";
 import { compileDistribution } from "../kernel/compile-distribution.ts";
 import { durationText, moneyText, percentText, rateText } from "../result/number-text.ts";
 import type { KeyPath } from "./checks/finding.ts";
@@ -6,6 +5,7 @@ import { peakRps } from "./checks/traffic.ts";
 import { isWritten, nodeAt, type SourceNode } from "./located.ts";
 import { usesCarriers } from "./parts/traffic.ts";
 import type { Scenario } from "./scenario.ts";
+import { NETWORK_TYPES, type Networks, networkQuantileMs } from "./users-networks.ts";
 
 /** A value that affects figures, as a text: "10 %". */
 interface Influence {
@@ -34,7 +34,6 @@ export function notesOnDefaults(scenario: Scenario, tree: SourceNode): string[] 
   });
 }
 
-const TYPES = ["wifi", "4g", "3g", "2g"] as const;
 /** Share of the slowest requests' time on the air that a value has to save, to be named. */
 const SAVED_MIN = 0.25;
 
@@ -42,7 +41,7 @@ const SAVED_MIN = 0.25;
 function onLatency({ carriers: { mix, access }, regions }: Scenario): Influence[] {
   if (regions.every((region) => region.mix !== undefined)) return [];
   const most = (1 - SAVED_MIN) * slowestMs({ mix, access });
-  return TYPES.flatMap((type) => {
+  return NETWORK_TYPES.flatMap((type) => {
     const { rtt, loss } = access[type];
     const msWith = (change: object) =>
       slowestMs({ mix, access: { ...access, [type]: { ...access[type], ...change } } });
@@ -64,25 +63,7 @@ function onLatency({ carriers: { mix, access }, regions }: Scenario): Influence[
     .sort((a, b) => a.ms - b.ms);
 }
 
-/** Time on the air, there and back, that 99 % of requests do not exceed. Each is lost at most once [ms]. */
-function slowestMs({ mix, access }: Pick<Scenario["carriers"], "mix" | "access">): number {
-  const types = TYPES.map((type) => {
-    const { rtt, loss, retransmit } = access[type];
-    return { users: mix[type], law: compileDistribution(rtt), lost: 1 - (1 - loss) ** 2, retransmit };
-  });
-  const users = sum(types, (type) => type.users);
-  const usersWithin = (ms: number) =>
-    sum(types, ({ users: typeUsers, law, lost, retransmit }) =>
-      typeUsers === 0 ? 0 : typeUsers * ((1 - lost) * law.cdf(ms) + lost * law.cdf(ms - retransmit)),
-    );
-  let [low, high] = [0, 60_000];
-  while (high - low > 1) {
-    const middle = (low + high) / 2;
-    if (usersWithin(middle) < 0.99 * users) low = middle;
-    else high = middle;
-  }
-  return high;
-}
+const slowestMs = (networks: Networks): number => networkQuantileMs(networks, 0.99);
 
 /** Values that affect the money: those of packets won by shaking or of packets sent by users, whichever hold more. */
 function onMoney({ packets: { release, won, personal }, traffic }: Scenario): Influence[] {

@@ -18,6 +18,7 @@ import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetSpan, inPartWindows, inStepWindows, isMisfit } from "../../scenario/budgets/budget-span.ts";
+import { quantileText } from "../../scenario/budgets/quantile-text.ts";
 import { faultInWords, faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
@@ -31,7 +32,7 @@ import { observeDatabase } from "../databases/database-budgets.ts";
 import { withFullLastSlice } from "./last-slice.ts";
 import { ageOfLost, withLastAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
-import { type BudgetMeasurements, figuresOf, type ObservedRun, quantileText, slicesOf } from "./observed.ts";
+import { type BudgetMeasurements, figuresOf, type ObservedRun, slicesOf } from "./observed.ts";
 import { stepNumbers } from "./request-outcomes.ts";
 import { observeTimeToMask } from "./time-to-mask.ts";
 

@@ -4,7 +4,6 @@ import { type Figure, type Observation, samplesForQuantile } from "../../result/
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { plainDecimal } from "../../scenario/units/decimal.ts";
 
 /** Minimum number of samples for a verdict: the budget's `samples`, the number that its quantile needs, or 1. */
 function samplesNeeded(budget: Budget): number {
@@ -63,9 +62,4 @@ export function slicesOf(span: Span, eachMs: number | undefined): Span[] {
     const fromMs = span.fromMs + i * eachMs;
     return { fromMs, toMs: Math.min(span.toMs, fromMs + eachMs) };
   });
-}
-
-/** 0.999 -> "p99.9" */
-export function quantileText(quantile: number): string {
-  return `p${plainDecimal(Number((100 * quantile).toPrecision(12)))}`;
 }

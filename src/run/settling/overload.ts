@@ -6,15 +6,10 @@ import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/campus-weights.ts";
+import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
-import {
-  busyCores,
-  estimateLoad,
-  type LoadEstimate,
-  type OfferedLoad,
-  utilisationOf,
-} from "../../scenario/flow/flow.ts";
-import { callsOf, messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
+import { busyCores, type LoadEstimate, type OfferedLoad, utilisationOf } from "../../scenario/flow/flow.ts";
+import { operationsOf } from "../../scenario/flow/operations.ts";
 import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
@@ -86,7 +81,7 @@ interface Overload {
  */
 export function overloadMessage(scenario: Scenario, window: Span, run?: Result): string | undefined {
   const wasFull = (id: string) => (run?.services?.[id]?.refused ?? 0) >= REPORTED_MIN * (run?.scale.k ?? 1);
-  const minimumLoad = estimateLoad(scenario, window);
+  const minimumLoad = admittedLoad(scenario, window);
   const calledForUsers = traverseCalls(callsOfAccess(scenario), callGraphOf(scenario)).met;
   const asks: Overload[] = [
     ...accessAsked(scenario, minimumLoad),
@@ -115,7 +110,7 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
 
 /** The message if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
 export function queueOverload(queue: string, scenario: Scenario, window: Span): string | undefined {
-  const flow = estimateLoad(scenario, window);
+  const flow = admittedLoad(scenario, window);
   const { queues, partners } = flow;
   const part = queues.get(queue);
   const [load] = part?.loads ?? [];
@@ -142,7 +137,7 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
     return `${service.label} receives ${asked} and can serve ${can}, so the queue ${queue} grows without limit`;
   }
   // With random arrivals, a backlog also grows if consumers can do exactly as much as comes.
-  if (CERTAINLY_MORE * (leastRps - heldBackRps(queue, scenario, flow)) <= capacityRps) return undefined;
+  if (CERTAINLY_MORE * leastRps <= capacityRps) return undefined;
   const partner = partners.get(calls);
   // Requests that fail at an overloaded service publish nothing, so the run may show a lower rate.
   const isHeldBack = servicesAsked(scenario, flow).some(
@@ -154,26 +149,6 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
   const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));
   return `${calls}, which the consumers of ${queue} call, receives ${asked} and can serve ${can}`;
-}
-
-/** Messages that are never published, because their work fails or waits at an overloaded partner before that [1/s]. */
-function heldBackRps(queue: string, { services = {} }: Scenario, flow: LoadEstimate): number {
-  const loads = [flow.access, ...flow.services.values()].flatMap((part) => part.loads);
-  return sum(loads, ({ service, work, rateRps }) => {
-    const before = work.slice(
-      0,
-      Math.max(
-        0,
-        work.findIndex((step) => messagesTo(queue, [step]) > 0),
-      ),
-    );
-    const partners = callsOf(before)
-      .filter(
-        ({ to, times }) => times >= 1 && (services[service]?.calls[to]?.whenFailed ?? "fail") === "fail",
-      )
-      .flatMap(({ to }) => flow.partners.get(to) ?? []);
-    return rateRps * messagesTo(queue, work) * (1 - 1 / Math.max(1, ...partners.map(utilisationOf)));
-  });
 }
 
 function accessAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {

@@ -10,8 +10,9 @@ import { retriesOf, triesOfUser } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
 import { callsOfKinds, kindsOfWork, serverCount, serviceOf } from "../services/work.ts";
 import { accessTimeOf } from "../steps.ts";
+import { ADMIT_ALL, type Admission, admittedWorkIn } from "./admission.ts";
 import { traverseCalls } from "./call-graph.ts";
-import { callsOf, commitsOf, hasCalls, logicMs, messagesTo, readsOf, type WorkStep } from "./operations.ts";
+import { callsOf, commitsOf, logicMs, messagesTo, readsOf, type WorkStep } from "./operations.ts";
 import { begunIn } from "./rates.ts";
 import { regionShares } from "./region-shares.ts";
 import { meanMs, timesHeld } from "./times.ts";
@@ -104,7 +105,11 @@ const NO_LIMIT = Number.POSITIVE_INFINITY;
 /** Loads at the peak. Each run needs its scenario's load several times. */
 const peakLoads = new WeakMap<Scenario, LoadEstimate>();
 
-/** @param during estimates the lowest load in this period, instead of the load at the peak of all traffic */
+/**
+ * The load if rate limits admit every request. `admittedLoad` applies them.
+ *
+ * @param during estimates the lowest load in this period, instead of the load at the peak of all traffic
+ */
 export function estimateLoad(scenario: Scenario, during?: Span): LoadEstimate {
   if (during !== undefined) return computeLoad(scenario, during);
   const load = peakLoads.get(scenario) ?? computeLoad(scenario);
@@ -112,8 +117,8 @@ export function estimateLoad(scenario: Scenario, during?: Span): LoadEstimate {
   return load;
 }
 
-function computeLoad(scenario: Scenario, during?: Span): LoadEstimate {
-  const whole = wholeLoad(scenario, during);
+export function computeLoad(scenario: Scenario, during?: Span, admission = ADMIT_ALL): LoadEstimate {
+  const whole = wholeLoad(scenario, during, admission);
   const shares = scenario.databases && regionShares(scenario, whole);
   const services = new Map(whole.services);
   const databases = mapped(scenario.databases ?? {}, (name, { replicas }) => {
@@ -133,10 +138,14 @@ function computeLoad(scenario: Scenario, during?: Span): LoadEstimate {
   return { ...whole, services, databases };
 }
 
-function wholeLoad(scenario: Scenario, during?: Span): Omit<LoadEstimate, "databases"> {
+function wholeLoad(
+  scenario: Scenario,
+  during: Span | undefined,
+  admission: Admission,
+): Omit<LoadEstimate, "databases"> {
   const { access, sets, services = {}, partners = {} } = scenario;
   const queues = [...queuesByName(scenario.queues)].filter(([name, spec]) => !isBuiltIn(name, spec));
-  const { atAccess, atServices, calledRps } = withConsumers(scenario, during, queues);
+  const { atAccess, atServices, calledRps } = withConsumers(scenario, during, admission, queues);
   const all = [...atAccess, ...atServices];
   const messagesRps = (queue: string) => sum(all, ({ rateRps, work }) => rateRps * messagesTo(queue, work));
   const byService = group(atServices, ({ service }) => service);
@@ -229,9 +238,10 @@ const HOPS_MAX = 50;
 function withConsumers(
   scenario: Scenario,
   during: Span | undefined,
+  admission: Admission,
   queues: readonly (readonly [string, QueueSpec])[],
 ) {
-  let loads = loadsOfCallers(scenario, during);
+  let loads = loadsOfCallers(scenario, during, admission);
   let before = 0;
   for (let hop = 0; hop < HOPS_MAX; hop++) {
     const { atAccess, atServices } = loads;
@@ -248,7 +258,7 @@ function withConsumers(
     const callsRps = sum(calls, ({ rps }) => rps);
     if (callsRps <= before * 1.001) break;
     before = callsRps;
-    loads = loadsOfCallers(scenario, during, calls);
+    loads = loadsOfCallers(scenario, during, admission, calls);
   }
   return loads;
 }
@@ -261,6 +271,7 @@ function withConsumers(
 function loadsOfCallers(
   scenario: Scenario,
   during: Span | undefined,
+  admission: Admission,
   byConsumers: readonly { to: string; rps: number }[] = [],
 ) {
   const { services = {}, requests = {}, chain } = scenario;
@@ -271,7 +282,8 @@ function loadsOfCallers(
     const hitShare = cachedShare(scenario, from, called, hit);
     return (1 - hitShare) * madeOf(`services.${from}.calls.${to}`, terms?.made);
   };
-  const times = timesHeld(scenario, madeShare);
+  const times = timesHeld(scenario, madeShare, during !== undefined);
+  const admitted = admittedWorkIn(scenario, admission, madeShare);
   const called = new Map<string, { rps: number; moreRps: number }>();
   const callsTo = (kind: string) => called.get(kind) ?? { rps: 0, moreRps: 0 };
   const call = (
@@ -282,12 +294,19 @@ function loadsOfCallers(
     for (const { to, times, hit } of callsOf(work)) {
       const name = serviceOf(to);
       const share = times * madeShare(from, to, hit) * madeOf(`services.${name}`, services[name]?.made);
+      // An external service keeps the load that it is offered.
+      const passed = services[name] === undefined ? share : share * (admission.called.get(name) ?? 1);
       const before = callsTo(to);
-      called.set(to, { rps: before.rps + rps * share, moreRps: before.moreRps + moreRps * share });
+      called.set(to, { rps: before.rps + rps * passed, moreRps: before.moreRps + moreRps * passed });
     }
   };
 
-  const begun = begunIn(scenario, during);
+  const begun = begunIn(
+    scenario,
+    during,
+    (request) =>
+      admission.access * admitted((requests[request]?.does ?? []) as readonly WorkStep[], "").completed,
+  );
   const atAccess = [
     ...Object.entries(requests).map(([kind, { does }]) => {
       const moreTries = moreTriesOf(scenario, kind);
@@ -300,9 +319,9 @@ function loadsOfCallers(
     }),
   ].map((load): WorkLoad => {
     const workMs = meanMs(accessTimeOf(load.kind, scenario));
-    // Work of sets is left out, because it is short compared with calls.
-    const calls = load.work.filter(hasCalls);
-    return { ...load, service: "", heldMs: workMs + times.ofWork(calls), workMs };
+    const { work } = admitted(load.work, "");
+    const rateRps = admission.access * load.rateRps;
+    return { ...load, service: "", rateRps, work, heldMs: workMs + times.ofWork(load.work), workMs };
   });
   for (const { work, rateRps: rps, moreTries } of atAccess) call("", work, { rps, moreRps: rps * moreTries });
   for (const { to, rps } of byConsumers) call("", [{ call: to }], { rps, moreRps: 0 });
@@ -310,9 +329,10 @@ function loadsOfCallers(
   // Work has no cycles, so all callers of a kind can be counted before it.
   for (const kind of traverseCalls(kinds.keys(), callsOfKinds(services)).calledFirst.toReversed()) {
     const { service = "", work = [] } = kinds.get(kind) ?? {};
-    call(service, work, callsTo(kind));
+    call(service, admitted(work, service).work, callsTo(kind));
   }
-  const atServices = [...kinds].map(([kind, { service, work }]): WorkLoad => {
+  const atServices = [...kinds].map(([kind, { service, work: steps }]): WorkLoad => {
+    const { work } = admitted(steps, service);
     const { rps, moreRps } = callsTo(kind);
     const heldMs = times.ofCall(kind);
     return {

@@ -16,7 +16,12 @@ interface StartRates {
   readonly requests: ReadonlyMap<string, number>;
 }
 
-export function begunIn(scenario: Scenario, during: Span | undefined): StartRates {
+/** @param succeededShare the share of a request's users who go on to the requests that follow it */
+export function begunIn(
+  scenario: Scenario,
+  during: Span | undefined,
+  succeededShare: (request: string) => number = () => 1,
+): StartRates {
   const { traffic, requests = {}, packets, access } = scenario;
   const rateOf = (curve: TrafficCurve, admit = 1, answerMs?: number): number =>
     (traffic.load ?? 1) *
@@ -28,7 +33,8 @@ export function begunIn(scenario: Scenario, during: Span | undefined): StartRate
   const begun = new Map<string, number>();
   const add = (name: string, rateRps: number): void => {
     begun.set(name, (begun.get(name) ?? 0) + rateRps);
-    for (const next of requests[name]?.then ?? []) add(next.request, rateRps * next.share);
+    for (const next of requests[name]?.then ?? [])
+      add(next.request, rateRps * succeededShare(name) * next.share);
   };
   for (const [name, { admit, does }] of Object.entries(requests)) {
     const curve = customTraffic(traffic, name);

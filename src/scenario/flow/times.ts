@@ -6,6 +6,7 @@ import { timeWithLimit } from "../services/cpu-limit.ts";
 import { callsOfKinds, kindsOfWork, serviceOf } from "../services/work.ts";
 import { traverseCalls } from "./call-graph.ts";
 import { callsOfOperation, operationsOf, type WorkStep } from "./operations.ts";
+import { setTimeMs } from "./set-times.ts";
 
 type Law = (law: DistributionSpec) => number;
 
@@ -26,16 +27,19 @@ export function timesNeeded(scenario: Scenario, msOf: Law): WorkTimes {
  * Mean time that work holds its thread. Timeouts, caches and `made` shorten it.
  *
  * @param madeShare the share of its calls to a partner or a kind of work that a service makes
+ * @param isLeast asks for a lower bound
  */
 export function timesHeld(
   scenario: Scenario,
   madeShare: (from: string, to: string, hit?: number) => number,
+  isLeast: boolean,
 ): WorkTimes {
-  return timesOf(scenario, meanMs, (from, to, ms, hit) => {
+  const callMs = (from: string, to: string, ms: number, hit?: number) => {
     const terms = scenario.services?.[from]?.calls[serviceOf(to)];
     const { timeout = Number.POSITIVE_INFINITY, retries = 0, network = 0 } = terms ?? {};
     return madeShare(from, to, hit) * Math.min(timeout * (1 + retries), ms + network);
-  });
+  };
+  return timesOf(scenario, meanMs, callMs, (work, service) => setTimeMs(scenario, work, service, isLeast));
 }
 
 export const meanMs: Law = (law) => compileDistribution(law).mean;
@@ -48,6 +52,7 @@ function timesOf(
   scenario: Scenario,
   msOf: Law,
   callMs: (from: string, to: string, ms: number, hit?: number) => number,
+  setMs: (work: readonly WorkStep[], service: string) => number = () => 0,
 ): WorkTimes {
   const { services = {}, partners = {}, items = {} } = scenario;
   const kinds = kindsOfWork(services);
@@ -66,7 +71,7 @@ function timesOf(
   };
   const ofWork = (work: readonly WorkStep[], service = ""): number => {
     const cores = services[service]?.cores;
-    return sum(operationsOf(work), ({ share, operation }) => {
+    const operationsMs = sum(operationsOf(work), ({ share, operation }) => {
       const { logic, wait, take, write } = operation;
       const turn = items[take ?? String(write)]?.turn;
       const calls = callsOfOperation(operation).map(
@@ -80,6 +85,7 @@ function timesOf(
           Math.max(0, ...calls))
       );
     });
+    return operationsMs + setMs(work, service);
   };
   return { ofCall, ofWork };
 }

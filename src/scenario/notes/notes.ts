@@ -3,7 +3,8 @@ import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
 import { notesOnFaults, notesOnFlushed } from "../fault-notes.ts";
-import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
+import { admittedLoad } from "../flow/admitted-load.ts";
+import type { LoadEstimate } from "../flow/flow.ts";
 import { notesOnIdle } from "../idle-keys.ts";
 import { notesOnDefaults } from "../inherited.ts";
 import type { ScenarioSource } from "../load.ts";
@@ -30,6 +31,7 @@ import { type KindOfNote, lineFor } from "./kind-of-note.ts";
 import { notesOnClosedClients } from "./notes-on-clients.ts";
 import { notesOnDatabases } from "./notes-on-databases.ts";
 import { notesOnFailover } from "./notes-on-failover.ts";
+import { notesOnNetworks } from "./notes-on-networks.ts";
 import { notesOnQuotas } from "./notes-on-partners.ts";
 import { notesOnPlaces } from "./notes-on-places.ts";
 import { notesOnRungs } from "./notes-on-rungs.ts";
@@ -113,6 +115,7 @@ const RULES: readonly Rule[] = [
   { notes: (scenario, _flow, source) => notesOnPlaces(scenario, source), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnOpenLimits) },
+  { notes: oneKind(notesOnNetworks), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnWalletBudgets), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnUncoveredRequests), alsoIn: ["check"] },
   {
@@ -136,7 +139,7 @@ const RULES: readonly Rule[] = [
 export function notesOn(scenario: AnyScenario, source?: ScenarioSource, place?: NotePlace): string[] {
   const architecture = architectureOf(scenario);
   if (architecture === undefined) return [];
-  const flow = estimateLoad(architecture);
+  const flow = admittedLoad(architecture);
   return RULES.flatMap(({ notes, alsoIn = [] }) =>
     place === undefined || alsoIn.includes(place) ? notes(architecture, flow, source).flatMap(lineFor) : [],
   );

@@ -10,7 +10,14 @@ import { ofServers } from "../parts/faults.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 import { groupCount, shardsCalledBy } from "./shards.ts";
-import { callersWithTerms, callsOfService, mostServers, type ServiceSpec, serverCount, serviceOf } from "./work.ts";
+import {
+  callersWithTerms,
+  callsOfService,
+  mostServers,
+  type ServiceSpec,
+  serverCount,
+  serviceOf,
+} from "./work.ts";
 
 /** The connections that one service opens to another. */
 interface PoolDemand {

@@ -2,11 +2,14 @@ import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
-import { accessServers } from "../campus-weights.ts";
+import { accessServers, serversByCarrier } from "../campus-weights.ts";
 import { peakRps } from "../checks/traffic.ts";
-import { type CallGraph, callCycles, callersIn, traverseCalls } from "../flow/call-graph.ts";
-import { busyCores, busyPlaces, estimateLoad, type LoadEstimate, type WorkLoad } from "../flow/flow.ts";
+import { admittedLoad } from "../flow/admitted-load.ts";
+import { busiestOf, loadsByRegion, type PlacedLoad } from "../flow/busiest-region.ts";
+import { type CallGraph, callCycles, traverseCalls } from "../flow/call-graph.ts";
+import { busyCores, busyPlaces, type LoadEstimate, type WorkLoad } from "../flow/flow.ts";
 import { callsOf, callsOfOperation, type WorkStep, workParts } from "../flow/operations.ts";
+import { regionShares } from "../flow/region-shares.ts";
 import { silencesIn } from "../flow/silence.ts";
 import { activeActions } from "../names.ts";
 import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-note.ts";
@@ -19,7 +22,15 @@ import { PERIOD_MS, timeWithLimit } from "./cpu-limit.ts";
 import { notesOnGivenUp } from "./given-up.ts";
 import { lentThreads } from "./lent-threads.ts";
 import { groupCount, shardsCalledBy } from "./shards.ts";
-import { listsOf, mostServers, type ServiceSpec, type ServiceSpecs, serverCount, serviceOf } from "./work.ts";
+import {
+  callersWithTerms,
+  listsOf,
+  mostServers,
+  type ServiceSpec,
+  type ServiceSpecs,
+  serverCount,
+  serviceOf,
+} from "./work.ts";
 
 type Terms = NonNullable<ServiceSpec["calls"][string]>;
 
@@ -29,7 +40,7 @@ const TARGET_LOAD = 0.8;
 const ABOVE_MEAN = 2;
 
 /** Warnings about services that wait for each other, by kind, computed without a simulation. */
-export function notesOnWaiting(scenario: Scenario, flow = estimateLoad(scenario)): KindOfNote[] {
+export function notesOnWaiting(scenario: Scenario, flow = admittedLoad(scenario)): KindOfNote[] {
   const { services = {}, switches = [] } = scenario;
   const context: Context = {
     scenario,
@@ -37,6 +48,7 @@ export function notesOnWaiting(scenario: Scenario, flow = estimateLoad(scenario)
     silenceOf: silencesIn(scenario),
     generousTimeoutMs: generousTimeoutsIn(scenario),
     calls: callGraphOf(scenario),
+    regionShares: regionShares(scenario, flow),
     needs: ofEach(services, neededByAll),
   };
   return [
@@ -61,21 +73,33 @@ interface Context {
   readonly silenceOf: ReturnType<typeof silencesIn>;
   readonly generousTimeoutMs: (called: string) => number;
   readonly calls: CallGraph;
+  readonly regionShares: ReturnType<typeof regionShares>;
   /** The part of `calls` that a service needs for all its kinds of work. */
   readonly needs: CallGraph;
 }
 
 /** A warning if access servers have too few workers for the peak, even when all services respond normally. */
-export function notesOnWorkers(scenario: Scenario, { access } = estimateLoad(scenario)): string[] {
-  const needed = busyPlaces(access);
-  const { places: workers } = access;
+export function notesOnWorkers(scenario: Scenario, { access } = admittedLoad(scenario)): string[] {
+  if (!scenario.access.blocking) return [];
+  const byCarrier = serversByCarrier(scenario);
+  const regions = scenario.regions.map(({ id, users }, region) => ({
+    region: id,
+    loads: access.loads.map((load) => ({ ...load, rateRps: load.rateRps * users })),
+    servers: sum(byCarrier[region] ?? []),
+  }));
+  const busiest = busiestOf({ loads: access.loads, servers: accessServers(scenario) }, regions, busyPlaces);
+  const needed = busyPlaces(busiest);
+  const workers = busiest.servers * scenario.access.workers;
   if (needed <= workers) return [];
-  const servers = accessServers(scenario);
   return [
-    `access.workers: at the peak, requests need ${countText(Math.ceil(needed))} workers, but there are ${countText(workers)}: ` +
-      `set access.workers=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(servers)}, or access.blocking=false if waiting requests take no worker`,
+    `access.workers: ${shortageText(needed, workers, "workers", busiest)}: ` +
+      `set access.workers=${Math.ceil(withReserve(needed, scenario) / busiest.servers)}${perServer(busiest)}, or access.blocking=false if waiting requests take no worker`,
   ];
 }
+
+/** "at the peak, requests in us need 29 cores, but there are 24" */
+const shortageText = (needed: number, available: number, what: string, { region }: PlacedLoad): string =>
+  `at the peak, requests${region === undefined ? "" : ` in ${region}`} need ${countText(Math.ceil(needed))} ${what}, but there are ${countText(available)}`;
 
 /** Warnings about services and partners that can block all workers of the access servers. */
 function ofAccess(context: Context): string[] {
@@ -244,7 +268,7 @@ const loadsOf = (flow: LoadEstimate, service: string): WorkLoad[] =>
 function ofServices(services: ServiceSpecs, context: Context): KindOfNote[] {
   const { flow, scenario, calls } = context;
   const cycles = callCycles(calls);
-  const callers = callersIn(new Map(Object.entries(services).map(([name, { calls }]) => [name, Object.keys(calls)])));
+  const callers = callersWithTerms(services);
   const all = Object.entries(services).map(([name, service]) => {
     return { name, service, loads: loadsOf(flow, name) };
   });
@@ -257,9 +281,9 @@ function ofServices(services: ServiceSpecs, context: Context): KindOfNote[] {
     ),
   );
   const kinds = [
-    all.flatMap(({ name, service, loads }) => fewThreads(name, service, loads, scenario)),
+    all.flatMap(({ name, service }) => fewThreads(name, service, context)),
     all.flatMap(({ name, service, loads }) => threadsOfAllServers(name, service, loads, scenario)),
-    all.flatMap(({ name, service, loads }) => fewCores(name, service, loads, scenario)),
+    all.flatMap(({ name, service }) => fewCores(name, service, context)),
     all.flatMap(({ name, service, loads }) => lowCpuLimit(name, service, loads)),
     blocked,
     allCalls.flatMap(({ name, to, terms }) => lateCalls(name, to, terms, services, callers)),
@@ -393,18 +417,17 @@ function mostThreads(service: ServiceSpec, scenario: Scenario): { servers: numbe
 }
 
 /** Threads that are too few for the peak even when all services respond normally. */
-function fewThreads(
-  name: string,
-  service: ServiceSpec,
-  loads: readonly WorkLoad[],
-  scenario: Scenario,
-): WeighedNote[] {
-  const { servers, free } = mostThreads(service, scenario);
-  const needed = busyPlaces({ loads });
+function fewThreads(name: string, service: ServiceSpec, context: Context): WeighedNote[] {
+  const { scenario } = context;
+  const { servers, free: allFree } = mostThreads(service, scenario);
+  const busiest = busiestLoad(name, service, servers, busyPlaces, context);
+  const needed = busyPlaces(busiest);
+  const free = (allFree * busiest.servers) / servers;
   if (needed <= free) return [];
-  const text =
-    `${serviceKey(name, service)}.threads: at the peak, requests need ${countText(Math.ceil(needed))} threads, but there are ${countText(free)}: ` +
-    `set ${serviceKey(name, service)}.threads=${Math.ceil(withReserve(needed, scenario) / servers + reservedForPeers(service, servers, scenario))}${perServer(servers)}`;
+  const threads =
+    withReserve(needed, scenario) / busiest.servers + reservedForPeers(service, servers, scenario);
+  const key = `${serviceKey(name, service)}.threads`;
+  const text = `${key}: ${shortageText(needed, free, "threads", busiest)}: set ${key}=${Math.ceil(threads)}${perServer(busiest)}`;
   return [{ text, weight: needed / free }];
 }
 
@@ -433,28 +456,44 @@ function withReserve(needed: number, { traffic, requests = {} }: Scenario): numb
   return Math.max(needed, Math.min(needed / TARGET_LOAD, (traffic.load ?? 1) * clients));
 }
 
-const perServer = (servers: number): string =>
-  servers > 1 ? `, the number for each of its ${countText(servers)} servers` : "";
+const perServer = ({ servers, region }: PlacedLoad): string =>
+  servers > 1
+    ? `, the number for each of its ${countText(servers)} servers${region === undefined ? "" : " there"}`
+    : "";
 
-/** Too few cores for the work at the peak. Without `cores`, each thread has its own core. */
-function fewCores(
+/** The load of a service's busiest region, with this number of servers in all regions. */
+function busiestLoad(
   name: string,
   service: ServiceSpec,
-  loads: readonly WorkLoad[],
-  scenario: Scenario,
-): WeighedNote[] {
+  servers: number,
+  busy: (load: PlacedLoad) => number,
+  { scenario, flow, regionShares }: Context,
+): PlacedLoad {
+  const loads = loadsOf(flow, name);
+  // The load of a database is that of its busiest instance already.
+  if (flow.databases.has(name)) return { loads, servers };
+  const counts = servers === serverCount(service, scenario) ? undefined : service.scaling?.max;
+  return busiestOf({ loads, servers }, loadsByRegion(scenario, service, loads, regionShares, counts), busy);
+}
+
+/** Too few cores for the work at the peak. Without `cores`, each thread has its own core. */
+function fewCores(name: string, service: ServiceSpec, context: Context): WeighedNote[] {
+  const { scenario } = context;
   const { cores } = service;
-  const needed = busyCores({ loads: loads });
-  const servers = mostServers(service, scenario);
-  if (cores === undefined || needed <= servers * cores) return [];
+  if (cores === undefined) return [];
+  const busiest = busiestLoad(name, service, mostServers(service, scenario), busyCores, context);
+  const { servers } = busiest;
+  const needed = busyCores(busiest);
+  if (needed <= servers * cores) return [];
   const job = curvesOf(scenario.traffic).find(
     ([kind, { closed }]) => closed !== undefined && scenario.requests?.[kind]?.core === false,
   );
   // A job takes what there is, so more cores are not the first thing to try.
   const orFewer = job === undefined ? "" : `, or lower traffic.${job[0]}.closed.clients`;
+  const key = `${serviceKey(name, service)}.cores`;
   const text =
-    `${serviceKey(name, service)}.cores: at the peak, requests need ${countText(Math.ceil(needed))} cores, but there are ${countText(servers * cores)}: ` +
-    `set ${serviceKey(name, service)}.cores=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(servers)}${orFewer}`;
+    `${key}: ${shortageText(needed, servers * cores, "cores", busiest)}: ` +
+    `set ${key}=${Math.ceil(withReserve(needed, scenario) / servers)}${perServer(busiest)}${orFewer}`;
   return [{ text, weight: needed / (servers * cores) }];
 }
 

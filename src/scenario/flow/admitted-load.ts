@@ -1,0 +1,68 @@
+import { sum } from "d3-array";
+import type { Span } from "../../result/span.ts";
+import { accessServers } from "../campus-weights.ts";
+import type { Overload } from "../parts/overload.ts";
+import type { Scenario } from "../scenario.ts";
+import { mostServers, serverCount } from "../services/work.ts";
+import { ADMIT_ALL, type Admission } from "./admission.ts";
+import { computeLoad, estimateLoad, inPlaces, type LoadEstimate, type PartLoad } from "./flow.ts";
+
+/** A burst allowance is spread over this time, so that a quota for an hour does not limit a short peak [s]. */
+const PEAK_SECONDS = 10;
+
+/** A limit changes the load of the limits behind it, so each round settles at least one more of those in a row. */
+const ROUNDS_MAX = 10;
+const PRECISION = 1e-3;
+
+/**
+ * The load that passes token buckets and the limits of external services. `estimateLoad` is the load without them, which grows in
+ * proportion to the traffic. An external service keeps the load that it is offered, so that its overload shows.
+ *
+ * @param during estimates the lowest load in this period, instead of the load at the peak of all traffic
+ */
+export function admittedLoad(scenario: Scenario, during?: Span): LoadEstimate {
+  let load = estimateLoad(scenario, during);
+  let admission = ADMIT_ALL;
+  for (let round = 0; round < ROUNDS_MAX; round++) {
+    const next = nextAdmission(scenario, load, admission, during === undefined);
+    if (isSettled(admission, next)) break;
+    admission = next;
+    load = computeLoad(scenario, during, admission);
+  }
+  return load;
+}
+
+/** @param before the admission with which the load was estimated */
+function nextAdmission(
+  scenario: Scenario,
+  load: LoadEstimate,
+  before: Admission,
+  isPeak: boolean,
+): Admission {
+  const withBurst = (rateRps: number, burst = 0) => rateRps + (isPeak ? burst / PEAK_SECONDS : 0);
+  const ofBucket = (control: Overload | undefined, servers: number, offeredRps: number) =>
+    control?.kind === "tokenBucket"
+      ? Math.min(1, (servers * withBurst(control.rate, control.burst)) / offeredRps)
+      : 1;
+  const ofServices = Object.entries(scenario.services ?? {}).map(([name, service]) => {
+    const offeredRps = rateOf(load.services.get(name)) / (before.called.get(name) ?? 1);
+    const servers = (isPeak ? mostServers : serverCount)(service, scenario);
+    return [name, ofBucket(service.overload, servers, offeredRps)] as const;
+  });
+  const ofPartners = [...load.partners].map(([name, part]) => {
+    const limitRps = withBurst(part.limitRps, scenario.partners?.[name]?.burst);
+    return [name, 1 / Math.max(1, inPlaces(part), rateOf(part) / limitRps)] as const;
+  });
+  return {
+    access: ofBucket(scenario.access.overload, accessServers(scenario), rateOf(load.access) / before.access),
+    called: new Map([...ofServices, ...ofPartners].filter(([, share]) => share < 1)),
+  };
+}
+
+const rateOf = (part: PartLoad | undefined): number => sum(part?.loads ?? [], ({ rateRps }) => rateRps);
+
+function isSettled(a: Admission, b: Admission): boolean {
+  const isNear = (x = 1, y = 1) => Math.abs(x / y - 1) < PRECISION;
+  const names = [...a.called.keys(), ...b.called.keys()];
+  return isNear(a.access, b.access) && names.every((name) => isNear(a.called.get(name), b.called.get(name)));
+}

@@ -1,0 +1,41 @@
+import { sum } from "d3-array";
+import { compileDistribution } from "../kernel/compile-distribution.ts";
+import type { Scenario } from "./scenario.ts";
+
+export const NETWORK_TYPES = ["wifi", "4g", "3g", "2g"] as const;
+
+/** The users of each type of network, in any unit, and the properties of these networks. */
+export type Networks = Pick<Scenario["carriers"], "mix" | "access">;
+
+/** A message is counted as lost at most once, so times in this file are lower bounds. */
+const typesOf = ({ mix, access }: Networks) =>
+  NETWORK_TYPES.map((type) => {
+    const { rtt, loss, retransmit } = access[type];
+    return { users: mix[type], law: compileDistribution(rtt), lost: 1 - (1 - loss) ** 2, retransmit };
+  }).filter(({ users }) => users > 0);
+
+/** A quantile of the round trip in the users' networks, to the next millisecond [ms]. */
+export function networkQuantileMs(networks: Networks, quantile: number): number {
+  const types = typesOf(networks);
+  const allUsers = sum(types, ({ users }) => users);
+  const usersWithin = (ms: number) =>
+    sum(
+      types,
+      ({ users, law, lost, retransmit }) =>
+        users * ((1 - lost) * law.cdf(ms) + lost * law.cdf(ms - retransmit)),
+    );
+  let [low, high] = [0, 60_000];
+  while (high - low > 1) {
+    const middle = (low + high) / 2;
+    if (usersWithin(middle) < quantile * allUsers) low = middle;
+    else high = middle;
+  }
+  return high;
+}
+
+/** The mean round trip in the users' networks [ms]. */
+export function networkMeanMs(networks: Networks): number {
+  const types = typesOf(networks);
+  const totalMs = sum(types, ({ users, law, lost, retransmit }) => users * (law.mean + lost * retransmit));
+  return totalMs / sum(types, ({ users }) => users);
+}
