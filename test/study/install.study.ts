@@ -40,10 +40,11 @@ for (const [way, make] of Object.entries(ways))
     const words = ["--no-install", "hongbao", "run", file, "--scale", "1/3190", "--quiet"];
     const { status, stderr } = spawnSync("npx", words, { cwd: empty, encoding: "utf8", env: ENVIRONMENT });
     expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-    results.set(way, readFileSync(join(empty, "reports/line-cut/result.json"), "utf8"));
+    const files = ["reports/line-cut/result.json", "node_modules/hongbao/dist/types/result/result.d.ts"];
+    results.set(way, files.map((name) => readFileSync(join(empty, name), "utf8")).join("\n"));
   });
 
-test("hongbao installed from a tarball and from a git address writes the same bytes.", () => {
+test("hongbao installed from a tarball and from a git address has the same types, and writes the same bytes.", () => {
   expect(new Set(results.values()).size).toBe(1);
   expect(results.size).toBe(2);
 });
