@@ -12,7 +12,7 @@ import { withVerdictOfSeeds } from "./verdict-of-seeds.ts";
 import { wentWrong } from "./went-wrong.ts";
 
 /** The steps of an explanation, in their order. Until the last one, causes and fixes rest on one seed. */
-type Step = "verdict" | "causes" | "fixes" | "seeds";
+export type Step = "verdict" | "causes" | "fixes" | "seeds";
 
 /** What to find out about a run. */
 export interface Wanted {

@@ -1,9 +1,10 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, beforeAll, expect, test } from "vitest";
+import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
+import { ProgressLine } from "../../src/cli/progress-line.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
@@ -75,4 +76,16 @@ test("--beside refuses a lab, other hours, and a missing file", async () => {
     stderr: expect.stringMatching(/simulates .*10:00:00 to 10:02:00, expected the same hours: .*10:01:00/),
   });
   expect((await runs("--beside", join(folder, "none.yaml"))).code).toBe(2);
+});
+
+test("with --beside, the progress line counts the events of both runs", async () => {
+  const lastEvents = async (...words: string[]) => {
+    const update = vi.spyOn(ProgressLine.prototype, "update");
+    await main(["run", shop ?? "", "--no-report", "--out", join(folder, "out"), ...words], fakeTerminal());
+    const steps = update.mock.calls.map(([step]) => step);
+    update.mockRestore();
+    expect(steps.at(-1)?.share).toBe(1);
+    return steps.at(-1)?.events ?? 0;
+  };
+  expect(await lastEvents("--beside", shop ?? "")).toBeGreaterThan(1.8 * (await lastEvents()));
 });

@@ -22,21 +22,23 @@ const ENDS: Readonly<Record<SearchEnd | "none", readonly [Line["kind"], string]>
 /** Maximum number of changes without success that a terminal lists. */
 const TRIED_MAX = 4;
 
-export const incompleteLines = ({ search }: Result): Line[] =>
-  search?.isInterrupted
-    ? [
-        {
-          question: "sure",
-          kind: "incomplete",
-          label: "INCOMPLETE",
-          text: "interrupted: causes, fixes and runs with other seeds may be missing",
-        },
-      ]
+export function incompleteLines({ search }: Result): Line[] {
+  const line = (label: string, text: string): Line[] => [
+    { question: "sure", kind: "incomplete", label, text },
+  ];
+  if (search?.isRunning)
+    return line(
+      "SEARCHING",
+      "the search for causes and fixes is still running. Reload this page when the command has ended",
+    );
+  return search?.isInterrupted
+    ? line("INCOMPLETE", "interrupted: causes, fixes and runs with other seeds may be missing")
     : [];
+}
 
 /** Says that a search found nothing, or that there was none although the run went wrong. */
 function withoutFind(result: Result, question: "why" | "help", end: SearchEnd | undefined): Line[] {
-  if (end === undefined && verdictOf(result) !== "missed") return [];
+  if (result.search?.isRunning || (end === undefined && verdictOf(result) !== "missed")) return [];
   const [kind, text] = ENDS[end ?? "none"];
   return [{ question, kind, label: question === "why" ? "Cause" : "Fix", text }];
 }

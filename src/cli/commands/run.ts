@@ -1,5 +1,7 @@
 import { join } from "node:path";
-import type { Wanted } from "../../ask/explain.ts";
+import type { Step, Wanted } from "../../ask/explain.ts";
+import { type Executor, Tally } from "../../execute/executor.ts";
+import type { TaskProgress } from "../../execute/task.ts";
 import { ATTEMPT_LIMITS_MS } from "../../result/attempt-limits.ts";
 import { hongbao } from "../../result/command-text.ts";
 import type { Result } from "../../result/result.ts";
@@ -150,7 +152,7 @@ async function runArchitecture(
   const output = flag(args, "json") ? terminal.stderr : terminal.stdout;
   return withProgress(args, terminal, async ({ progress, shouldStop, signal }) => {
     const stoppable = { ...options, shouldStop };
-    const simulated = await simulateBoth(
+    const simulated = await simulate(
       scenario,
       { ...stoppable, ...(flag(args, "attempts") ? { attemptLimitsMs: ATTEMPT_LIMITS_MS } : {}) },
       textOption(args, "beside"),
@@ -162,19 +164,24 @@ async function runArchitecture(
       if (isOpeningDue) await printOpening(judged, terminal, progress);
       isOpeningDue = false;
     };
+    const command = commandOf(file, scenario, options, args);
+    const target = { folder, args, options, engine, measurement, signal };
+    let hasFirstReport = false;
+    const onSearch = async (judged: Result): Promise<void> => {
+      hasFirstReport = await writeFirstReport({ ...judged, command }, target, terminal, progress);
+    };
     const [explained, unexplained] = await withWhy(scenario, stoppable, simulated, {
       args,
       context,
       progress,
       onVerdict,
+      onSearch,
     });
     await onVerdict(explained);
     progress?.note("writing the result and its report");
-    const command = commandOf(file, scenario, options, args);
-    const written = await write(
-      { ...explained, command },
-      { folder, args, options, engine, measurement, signal },
-    );
+    // The first report says that the search is running, so it is replaced even after Ctrl-C.
+    const finalSignal = hasFirstReport ? new AbortController().signal : signal;
+    const written = await write({ ...explained, command }, { ...target, signal: finalSignal });
     progress?.end();
     await print(written, folder, flag(args, "json"), terminal);
     const { result, files, failure } = written;
@@ -239,33 +246,28 @@ async function compare(
   await deliverMeasured(measuredBeside(result, measurement), folder, output, hint);
 }
 
+/** Simulates the scenario and, with `--beside`, another one at the same time. The progress line covers both. */
 async function simulate(
   scenario: LoadedScenario,
   options: RunOptions,
-  progress: ProgressLine | undefined,
-): Promise<Result> {
-  const { timeOfDay } = await import("../../result/clock-text.ts");
-  return scenario.run({
-    ...options,
-    progressEveryMs: 1000,
-    onProgress: ({ simulatedMs, share, events }) =>
-      progress?.update({ clock: timeOfDay(scenario.start, simulatedMs), share, events }),
-  });
-}
-
-/** Simulates the scenario and, with `--beside`, another one in parallel. */
-async function simulateBoth(
-  scenario: LoadedScenario,
-  options: RunOptions,
-  reporter: string | undefined,
+  besideFile: string | undefined,
   context: Context,
   progress: ProgressLine | undefined,
 ): Promise<Result> {
-  if (reporter === undefined) return simulate(scenario, options, progress);
+  const { timeOfDay } = await import("../../result/clock-text.ts");
+  const { fromMs = scenario.fromMs, toMs = scenario.toMs } = options;
+  const show = (atMs: number, { share, events }: TaskProgress) =>
+    progress?.update({ clock: timeOfDay(scenario.start, atMs), share, events });
+  const runMain = (onProgress: NonNullable<RunOptions["onProgress"]>) =>
+    scenario.run({ ...options, progressEveryMs: 1000, onProgress });
+  if (besideFile === undefined) return runMain((step) => show(step.simulatedMs, step));
+  const tally = new Tally(2, (both) => show(fromMs + both.share * (toMs - fromMs), both));
   const { startParallelRun } = await import("../parallel-run.ts");
-  const parallelRun = await startParallelRun(reporter, scenario, options, context);
+  const parallelRun = await startParallelRun(besideFile, scenario, options, context, (step) =>
+    tally.moved(1, step),
+  );
   try {
-    return await parallelRun.addTo(await simulate(scenario, options, progress));
+    return await parallelRun.addTo(await runMain((step) => tally.moved(0, step)));
   } finally {
     await parallelRun.end();
   }
@@ -283,6 +285,8 @@ interface SearchContext {
   readonly progress: ProgressLine | undefined;
   /** Called once other seeds have tried the goals, before the search for causes. */
   readonly onVerdict: (judged: Result) => Promise<void>;
+  /** Called before the first run of the search. Many results need no search, or are too long for one. */
+  readonly onSearch: (judged: Result) => Promise<void>;
 }
 
 /**
@@ -294,7 +298,7 @@ async function withWhy(
   scenario: LoadedScenario,
   options: RunOptions,
   simulated: Result,
-  { args, context, progress, onVerdict }: SearchContext,
+  { args, context, progress, onVerdict, onSearch }: SearchContext,
 ): Promise<[Result, error?: unknown]> {
   const isAdvised = flag(args, "advise");
   const isExplained = !flag(args, "no-why");
@@ -303,13 +307,29 @@ async function withWhy(
   const checkStop = () => options.shouldStop?.() === true && stop.abort();
   checkStop();
   const watch = setInterval(checkStop, 200);
-  const executor = await context.engine.executor(options.threads ?? 1);
+  const threads = await context.engine.executor(options.threads ?? 1);
   const { signal } = stop;
   let explained = simulated;
+  let step: Step = "verdict";
+  let searchBegun: Promise<void> | undefined;
+  const executor: Executor = {
+    close: () => threads.close(),
+    execute: async (tasks, executeOptions) => {
+      if (step !== "verdict") {
+        searchBegun ??= onSearch(explained).then(showStep);
+        await searchBegun;
+      }
+      return threads.execute(tasks, executeOptions);
+    },
+  };
+  const showStep = (): void => {
+    if (step !== "verdict") progress?.note(STEP_NOTES[step]);
+  };
   const onStep: Wanted["onStep"] = async (next, known) => {
     explained = known;
+    step = next;
     if (next === "causes") await onVerdict(known);
-    if (next !== "verdict") progress?.note(STEP_NOTES[next]);
+    showStep();
   };
   const fixes = isAdvised ? "all" : args.beside === undefined ? "some" : "none";
   try {
@@ -361,6 +381,23 @@ async function write(
   } finally {
     await reporter.end();
   }
+}
+
+/** Writes a report that a person at a terminal can read while the search runs. Returns whether it did. */
+async function writeFirstReport(
+  judged: Result,
+  target: WriteContext,
+  { stdout, stderr }: Context["terminal"],
+  progress: ProgressLine | undefined,
+): Promise<boolean> {
+  if (!(stdout.isTerminal || stderr.isTerminal) || flag(target.args, "no-report")) return false;
+  progress?.note("writing a first report");
+  const { files } = await write({ ...judged, search: { ...judged.search, isRunning: true } }, target);
+  if (!files.includes("report.html")) return false;
+  progress?.end();
+  const path = visible(join(target.folder, "report.html"));
+  await stderr.write(`Wrote ${path}. Causes and fixes will be added when the search ends.\n`);
+  return true;
 }
 
 async function writeMarkdown(

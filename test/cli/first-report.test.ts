@@ -1,0 +1,74 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, expect, test } from "vitest";
+import { formOf } from "../../src/answer/form/form.ts";
+import type { Engine } from "../../src/cli/engine.ts";
+import { lazyEngine } from "../../src/cli/lazy-engine.ts";
+import { main } from "../../src/cli/main.ts";
+import type { Result } from "../../src/result/result.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "hongbao-first-report-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+const SHOP = join(folder, "shop.yaml");
+const REPORT = join(folder, "out", "report.html");
+writeFileSync(
+  SHOP,
+  `version: 1
+name: Shop
+defaults: neutral
+run: {from: 2026-09-12 10:00, to: 10s}
+traffic: {buy: {background: [{rate: 20/s}]}}
+requests: {buy: {does: [call: shop], retries: 0}}
+services: {shop: {servers: 1, threads: 10, queue: 100, does: [logic: 1ms]}}
+faults: [{kind: loseServers, service: shop, at: 2s, for: 5s}]
+budgets: [{id: up, figure: availability, min: 90%}]
+`,
+);
+
+/** Runs the shop, and returns the results for which it drew a report. Each report holds its own number. */
+async function run(isTerminal: boolean, words: string[] = [], interruptsSearch = false) {
+  const terminal = fakeTerminal({ isTerminal });
+  const drawn: Result[] = [];
+  const engine: Engine = {
+    ...lazyEngine,
+    renderReport: async (result) => {
+      if (interruptsSearch) terminal.interrupt();
+      return String(drawn.push(result));
+    },
+  };
+  const code = await main(["run", SHOP, "--out", join(folder, "out"), ...words], terminal, engine);
+  return { code, drawn, stderr: terminal.printed.stderr, report: readFileSync(REPORT, "utf8") };
+}
+
+test("At a terminal, run writes a report before its search, and replaces it with the one that a script gets.", async () => {
+  const { drawn, stderr, report } = await run(true);
+  expect(drawn.map(({ search, reruns = [] }) => [search?.isRunning, reruns.length > 0])).toEqual([
+    [true, false],
+    [undefined, true],
+  ]);
+  expect(stderr).toContain(REPORT);
+  expect(report).toBe("2");
+  expect((await run(false)).drawn).toEqual(drawn.slice(1));
+
+  const kinds = formOf(drawn[0] as Result).lines.map(({ kind }) => kind);
+  expect(drawn[0]?.search?.isInterrupted).toBeUndefined();
+  expect(kinds).toContain("incomplete");
+  expect(kinds).not.toContain("notSearched");
+});
+
+test.each([
+  ["is not wanted", ["--no-why"]],
+  ["has nothing to explain", ["--set", "faults=[]"]],
+])("If the search %s, run writes only one report.", async (_, words) => {
+  expect((await run(true, words)).drawn).toHaveLength(1);
+});
+
+test("After Ctrl-C, no report says that the search is still running.", async () => {
+  const { code, drawn, report } = await run(true, [], true);
+  expect([code, report]).toEqual([130, "2"]);
+  expect(drawn[1]?.search).toMatchObject({ isInterrupted: true });
+  expect(drawn[1]?.search?.isRunning).toBeUndefined();
+});
