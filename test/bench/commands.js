@@ -1,4 +1,5 @@
-// The processor time of whole commands for the manual's small shop: their start, their simulations and their reports.
+// The processor time of whole commands for the manual's small shop: their start, their simulations and their reports. Also that
+// of loading large files.
 // Usage: node test/bench/commands.js [--size 0.1]; needs `npm run build` first.
 import { spawnSync } from "node:child_process";
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
@@ -11,6 +12,8 @@ const COMMANDS = {
   "run until its first line": ["run", "shop.yaml"],
   check: ["check", "shop.yaml"],
   "ask cure": ["ask", "shop.yaml", "cure"],
+  "validate with 500 services": ["validate", "500.yaml"],
+  "validate with 5,000 services": ["validate", "5000.yaml"],
 };
 
 const page = readFileSync(new URL("../../docs/tutorials/shop.md", import.meta.url), "utf8");
@@ -34,8 +37,19 @@ function secondsOf(name) {
   return (user + system) / 1e6;
 }
 
+/** A file with this number of one-line services. */
+const manyServices = (count) => `version: 1
+name: Many services
+defaults: neutral
+traffic: {buy: {background: [{rate: 1/s}]}}
+requests: {buy: {does: [call: s0]}}
+services:
+${Array.from({ length: count }, (_, i) => `  s${i}: {servers: 2, threads: 10, does: [logic: 1ms]}`).join("\n")}
+`;
+
 try {
   writeFileSync(join(folder, "shop.yaml"), shop);
+  for (const count of [500, 5000]) writeFileSync(join(folder, `${count}.yaml`), manyServices(count));
   for (const of of isTiny ? ["validate"] : Object.keys(COMMANDS)) {
     const seconds = secondsOf(of);
     report({ of, perS: short(1 / seconds), cpuSeconds: short(seconds) });
