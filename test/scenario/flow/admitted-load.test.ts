@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
+import { customStep } from "../../../src/result/steps.ts";
 import { run } from "../../../src/run/run.ts";
 import { overloadMessage, queueOverload } from "../../../src/run/settling/overload.ts";
 import { admittedLoad } from "../../../src/scenario/flow/admitted-load.ts";
@@ -66,7 +67,10 @@ services:
 
 test("The limit of an external service holds back the requests that follow its calls.", () => {
   const { services, partners } = admittedLoad(load(WAITING_ROOM));
-  expect([partners.get("room"), services.get("checkout")].map(rateOf)).toEqual([1000, 200]);
+  expect([partners.get("room"), services.get("checkout")].map(rateOf)).toEqual([
+    1000,
+    expect.closeTo(200, 6),
+  ]);
   expect(proposed(WAITING_ROOM)).toEqual([]);
   expect(proposed(WAITING_ROOM, ["partners.room.limit=1000/s"])).toEqual(["services.checkout.threads=100"]);
 });
@@ -123,7 +127,7 @@ queues: {mails: {consumers: 4, serviceTime: 1ms}}
 test("The estimate includes the time of work in sets, as a run measures it.", async () => {
   const scenario = load(IN_SETS);
   const { latencyMs } = await run(scenario);
-  const simulatedMs = Object.values(latencyMs)[0]?.service.mean ?? 0;
+  const simulatedMs = latencyMs[customStep("buy")].service.mean ?? 0;
   const [leastMs, peakMs] = [estimateLoad(scenario, WHOLE_RUN), estimateLoad(scenario)].map(
     ({ access }) => (1000 * busyPlaces(access)) / rateOf(access),
   ) as [number, number];

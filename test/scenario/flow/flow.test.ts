@@ -23,7 +23,8 @@ requests:
     then: [{request: pay, share: 25%}]
   pay: {does: [take: seat, call: bank]}
 access: {servers: 10, serviceTime: 1ms}
-sets: {count: 2, logic: {servers: 5}, storage: {commits: 1k/s}}
+sets: {count: 2, logic: {servers: 5}, storage: {commits: 1k/s, work: 0ms, legs: {write: 2ms, ack: 1ms}}}
+network: {campusDelay: 1ms}
 services:
   front:
     servers: 4
@@ -56,13 +57,19 @@ test("The load of a part includes its callers' parts, parallel calls, caches and
   const flow = estimateLoad(load(SHOP));
   // 400 buy/s at the peak. 400 x (3 + 2 x 20 %) calls of the store, of which its cache answers three quarters.
   const store = 400 * 3.4 * 0.25;
-  expect(rows(flow.services.get("store"))).toEqual(near(["store", store, store * 0.003, store * 0.003]));
+  // A visit to a set takes 2 ms, and a commit 3 ms.
+  const storeMs = 3 + 2 + 3;
+  expect(rows(flow.services.get("store"))).toEqual(
+    near(["store", store, (store * storeMs) / 1000, store * 0.003]),
+  );
   // Half of the calls of ads are made, three at the same time. Two tries of 20 ms are over before the bank answers.
-  const [ofStoreMs, ofAdsMs] = [0.25 * (3 + 1), 0.5 * 40];
+  const [ofStoreMs, ofAdsMs] = [0.25 * (storeMs + 1), 0.5 * 40];
   const frontMs = 5 + Math.max(ofStoreMs, ofAdsMs) + 0.2 * (2 * ofStoreMs + 50);
   expect(rows(flow.services.get("front"))).toEqual(near(["front/list", 400, 0.4 * frontMs, 2]));
   expect(rows(flow.services.get("ads"))).toEqual(near(["ads", 600, 60, 0]));
-  expect(rows(flow.access)).toEqual(near(["buy", 400, 0.4 * (1 + frontMs), 0.4], ["pay", 100, 10.1, 0.1]));
+  // buy visits its set before and after the call. pay visits it once, and locks a seat for 5 ms.
+  const [buyMs, payMs] = [1 + 2 * 2 + 2 + 0.5 * (4 + 3 * 3) + frontMs, 1 + 2 + 5 + 3 + 100];
+  expect(rows(flow.access)).toEqual(near(["buy", 400, 0.4 * buyMs, 0.4], ["pay", 100, 0.1 * payMs, 0.1]));
   expect(rows(flow.logic)).toEqual(near(["buy", 400, 1.6, 1.6], ["pay", 100, 0, 0]));
   expect(rows(flow.storage)).toEqual(near(["buy", 600, 0, 0], ["pay", 100, 0, 0], ["store", store, 0, 0]));
   expect(rows(flow.partners.get("bank"))).toEqual(near(["", 700, 70, 0], ["mail", 800, 80, 0]));
