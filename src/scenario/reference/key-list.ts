@@ -4,6 +4,7 @@ import { labSchema } from "../../lab/scenario/lab-scenario.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { EXTENDS, REPLACE } from "../json-schema.ts";
 import { type LeafRecord, NAME } from "../leaf.ts";
+import { remember } from "../remember.ts";
 import { architectureSchema, SCENARIO_VERSION } from "../scenario.ts";
 import { defaultOf, discriminatorOf, exampleOf, fallbackOf, leafOf, unwrapped } from "../schema-walk.ts";
 import { FAULT_EFFECTS } from "./fault-effects.ts";
@@ -24,8 +25,13 @@ export interface Key extends Defaults {
 /** The keys of labs stand below this word. */
 export const LAB = "lab";
 
+/** Listing the keys builds the whole schema. */
+const lists = remember<readonly Key[]>();
+
 /** All keys, in the order of the file language. */
-export function allKeys(): Key[] {
+export const allKeys = (): readonly Key[] => lists("all", listKeys);
+
+function listKeys(): Key[] {
   const ofFile = (name: string, unit: string, description: string, example: unknown, preset?: unknown) =>
     keyOf([name], plainLeaf(unit, description, example), preset, name === "version");
   return [
