@@ -87,10 +87,11 @@ describe.each(CASES)("In %s,", (file, budgets, key, real, twins) => {
     expect(formatsWithout(key, report)).toEqual([]);
   });
 
-  test.runIf(real)("the key turns the pass into a miss", async () => {
-    const { code, assumed } = await checked(file, ...(real ?? []));
-    expect([code, assumed]).toEqual([1, []]);
-  });
+  if (real)
+    test("the key turns the pass into a miss", async () => {
+      const { code, assumed } = await checked(file, ...real);
+      expect([code, assumed]).toEqual([1, []]);
+    });
 
   test.each(twins.map((set) => [set]))("the twin with %j passes without an assumption", async (set) => {
     const { code, assumed } = await checked(file, ...set);
@@ -149,10 +150,19 @@ test("A cluster of six brokers that loses three assumes six copies.", async () =
   expect(await checked("in-sync", ...six, one)).toMatchObject({ code: 0, assumed: [] });
 });
 
-test("With in-sync replicas, all writes wait for a lost broker until its failover.", async () => {
-  // Requests fail for 9 s less their timeout of 3 s, in a run of 120 s.
-  expect((await checked("follower", `${IN_SYNC}=2`)).estimate).toBeCloseTo(1 - 6 / 120, 1.7);
-});
+test.each([6, 1])(
+  "With in-sync replicas, all %i partitions wait for a lost broker until its failover.",
+  async (partitions) => {
+    const { code, estimate } = await checked(
+      "follower",
+      `${IN_SYNC}=2`,
+      `queues.orders.partitions=${partitions}`,
+    );
+    // Requests fail for 9 s less their timeout of 3 s, in a run of 120 s.
+    expect(estimate).toBeCloseTo(1 - 6 / 120, 1.7);
+    expect(code).toBe(1);
+  },
+);
 
 test.each([[`${IN_SYNC}=4`], [`${IN_SYNC}=2`, "queues.orders.partitions=none", "queues.orders.readBy=any"]])(
   "In-sync replicas that a queue cannot have are an error: %s %s",

@@ -267,7 +267,8 @@ function onQueue(
 
 function onBroker({ queue, broker }: FaultOf<"loseBroker">, { scenario }: PartsInUse) {
   const spec = queuesByName(scenario.queues).get(queue);
-  if (spec === undefined) return undefined;
+  // Writes wait for an in-sync replica, even if it leads no partition.
+  if (spec === undefined || spec.brokers.minInsyncReplicas !== undefined) return undefined;
   // Each broker of a queue without partitions can lead it. So can a spare one, once another is lost.
   const mayLead =
     spec.consumersMax === undefined ||
