@@ -71,7 +71,7 @@ function busyConsumers(result: Result, last: number): Sentence | undefined {
     const recent = (metric: string) => lastWindowsOf(series[metric], last);
     // A consumer that is always busy with batches that are not full can take more.
     const batch = Number(scenarioValue(result, "queues", name, "batch", "size"));
-    if (batch > 1 && (series.depth?.[last] ?? 0) < batch) continue;
+    if (batch > 1 && ((series.ready ?? series.depth)?.[last] ?? 0) < batch) continue;
     const busy = mean(recent("utilisation")) ?? 0;
     const ofOwner = (consumerSkew(result, name) ?? 0) * busy;
     if (scenarioValue(result, "queues", name, "largest") !== undefined && ofOwner > NEARLY_FULL)
