@@ -33,6 +33,9 @@ export function html(strings: TemplateStringsArray, ...parts: readonly Part[]): 
   return new Markup(text);
 }
 
+/** The end tag of a script. In a tagged template, the compiler would replace it by an import of a package that is not installed. */
+export const SCRIPT_END = raw("</script>");
+
 /** A small drawing beside the words of a legend. */
 export function swatch(width: number, height: number, inside: string): Markup {
   return raw(

@@ -7,6 +7,7 @@ import { checkText } from "../../src/check/output/check-text.ts";
 import { checkAnnotations } from "../../src/check/output/github.ts";
 import { checkJunit } from "../../src/check/output/junit.ts";
 import { checkHtml } from "../../src/cli/check-html.ts";
+import { renderReport } from "../../src/report/report.ts";
 import { run } from "../../src/run/run.ts";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
@@ -103,7 +104,6 @@ test("A run names an assumption in its result, its summary and its report.", asy
   const result = await run(read("follower"));
   expect(result.goals).toMatchObject([{ isKept: true, assumes: [{ key: IN_SYNC }] }]);
   expect(runNotes(result)).toContainEqual(expect.objectContaining({ code: "assumption", goals: ["up"] }));
-  const { renderReport } = await import("../../src/report/report.ts");
   expect(renderReport(result)).toContain(IN_SYNC);
 });
 

@@ -3,7 +3,7 @@ import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { WhatIfAssets } from "../assets.ts";
 import type { Clock } from "../clock.ts";
-import { hashSource, html, jsonForScript, type Markup, raw } from "../markup.ts";
+import { hashSource, html, jsonForScript, type Markup, raw, SCRIPT_END } from "../markup.ts";
 import type { View } from "../view.ts";
 import { columnOf } from "./column.ts";
 import { type Knob, knobsOf, switchKnobs } from "./knobs.ts";
@@ -40,9 +40,9 @@ export function whatIf(view: View, { script, packed, version, hashes }: WhatIfAs
   };
   return {
     section: section([...knobsOf(view), ...switchKnobs(view, window.fromMs, window.toMs)], window.why),
-    end: html`<script type="application/json" id="what-if-data">${jsonForScript(data)}</script>
-<script type="text/plain" id="what-if-engine">${raw(packed)}</script>
-<script>${raw(script)}</script>
+    end: html`<script type="application/json" id="what-if-data">${jsonForScript(data)}${SCRIPT_END}
+<script type="text/plain" id="what-if-engine">${raw(packed)}${SCRIPT_END}
+<script>${raw(script)}${SCRIPT_END}
 `,
     policy: {
       scripts: ` ${hashSource(script)} ${hashes.script}`,
