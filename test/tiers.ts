@@ -88,6 +88,7 @@ const SLOW = [
   "databases/figures",
   "databases/own-writes",
   "execute/executors",
+  "experiment/judged-budgets",
   "experiment/laws",
   "experiment/verdicts",
   "failover/*",

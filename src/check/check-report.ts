@@ -113,6 +113,8 @@ const scenario = z.strictObject({
       seeds: z.array(z.string()),
       verdicts: z.array(judgedFailure),
       notes: z.array(z.string()),
+      /** The budgets that the gate cannot judge. They do not change its verdicts. */
+      notJudged: z.array(z.string()).optional(),
     })
     .optional(),
 });

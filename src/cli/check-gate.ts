@@ -1,6 +1,6 @@
 import { windowOf } from "../ask/base-run.ts";
 import { Gate } from "../ask/failures/gate.ts";
-import { gateNotes } from "../ask/failures/gate-row.ts";
+import { gateNotes, unjudgedIn } from "../ask/failures/gate-row.ts";
 import { withProvoked } from "../ask/failures/provoked.ts";
 import { memoryStore } from "../ask/memory-store.ts";
 import { type Store, Trials } from "../ask/trials.ts";
@@ -41,6 +41,7 @@ export async function withGate(
     return { ...judged, place: placeAt(...row.entry.path), level };
   });
   const notes = gateNotes(gate.rows, gate.surveys, scenario);
+  const notJudged = unjudgedIn(gate.rows, gate.surveys);
   if (workRangeOf(scenario) !== undefined)
     notes.push("The gate uses the fitted times, not the ends of workRange.");
   return {
@@ -53,7 +54,12 @@ export async function withGate(
     }),
     events: checked.events + events,
     interrupted: options.signal.aborted,
-    failures: { seeds: gate.surveys.map(({ seed }) => seed), verdicts, notes },
+    failures: {
+      seeds: gate.surveys.map(({ seed }) => seed),
+      verdicts,
+      notes,
+      ...(notJudged.length > 0 && { notJudged }),
+    },
   };
 }
 

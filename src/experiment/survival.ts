@@ -10,6 +10,7 @@ import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { isBeyondLimit, isMissed, verdictOn } from "../run/goals.ts";
 import { queueBehind } from "../run/settling/waits.ts";
+import { isOnLostWrites } from "../scenario/budgets/lost-writes.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
 import { reportedSteps } from "../scenario/steps.ts";
 import { setWithGoals } from "./failure.ts";
@@ -19,7 +20,7 @@ import { beyondChance, inBooks, lostRecords, lostShareOfAll, moreLost, outcomesI
 import { overloadAfter } from "./lost-servers.ts";
 import { completeRun, type FinishedRun, flagsOf, type PlannedRun, type Runs } from "./runs.ts";
 import { FAILURE_MS } from "./timing.ts";
-import { counterId, earlyCounterId } from "./window-goals.ts";
+import { counterId, dependsOnTraffic, earlyCounterId, TOO_QUIET } from "./window-goals.ts";
 
 /**
  * What earns a longer run. `screen`: a doubt, until the file's traffic ends; it serves searches. `survey`: any doubt, and any wait that may grow.
@@ -97,8 +98,8 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
   if (typeof run === "string") return notRun(runs, experiment, run);
   const all = readingsOf(experiment, run);
   const isBeyondFile = experiment.judged.toMs > (runs.scenarioAt([]) as Scenario).run.to;
-  const mayBeUsual = ({ addedFor, isOfPeak }: Reading) =>
-    addedFor !== undefined || (isBeyondFile && !isOfPeak);
+  const mayBeUsual = ({ goal, addedFor, isOfPeak }: Reading) =>
+    addedFor !== undefined || dependsOnTraffic(goal) || (isBeyondFile && !isOfPeak);
   const bad = all.filter(isBad);
   const isSure = bad.some((reading) => reading.isMissed && !mayBeUsual(reading));
   const needsUsual =
@@ -111,11 +112,18 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
     // A survey lists only the harm of a failure.
     if (depth === "survey" && before !== undefined && isBad(before)) return false;
     if (before === undefined || !mayBeUsual(reading)) return true;
+    if (dependsOnTraffic(reading.goal)) return !(reading.isMissed && before.isMissed);
     // Beyond the file's end, its last traffic may be too much even without a failure.
     if (reading.addedFor === undefined) return !(before.isGrowing && isBad(before));
     return (before.value ?? 1) - (reading.value ?? 0) >= NOTABLE_LOSS;
   });
-  const found = survivalOf(runs, experiment, own, run, usual);
+  const found = survivalOf(
+    runs,
+    experiment,
+    [...own, ...(depth === "survey" ? [] : tooQuiet(all, own))],
+    run,
+    usual,
+  );
   const wantsMore = own.some(({ goal, goesOn, doubt, isGrowing, isThin }) => {
     if (depth === "screen") return goesOn && doubt !== undefined && !isBeyondFile;
     const mayGrow = isGrowing || isNearlyFull(run.result, queueBehind(goal), experiment.judged);
@@ -124,6 +132,15 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
   const longer = found.state !== "missed" && wantsMore ? experiment.longer() : undefined;
   return longer === undefined ? found : follow(runs, longer, depth);
 }
+
+/** The budgets that depend on the traffic and have no window left in which the baseline meets them, as doubts. */
+const tooQuiet = (all: readonly Reading[], own: readonly Reading[]): Reading[] =>
+  all
+    .filter(({ goal, id }) => dependsOnTraffic(goal) && !own.some((reading) => reading.id === id))
+    .map((reading) => ({
+      ...reading,
+      ...{ value: null, isMissed: false, isUnsettled: false, doubt: `${TOO_QUIET}: ${reading.id}` },
+    }));
 
 const notRun = (runs: Runs, experiment: LastingExperiment, why: string): Survival => ({
   ...{ state: "untested", why, isMissing: true, goals: [], judged: [], lagging: [] },
@@ -247,11 +264,13 @@ function readingOf(lasting: LastingGoal, figure: Figure, endMs: number) {
     (isClose ? `${id} is close to its limit, or has too few samples` : undefined);
   return {
     ...{ ...lasting, id, figure, value },
-    isMissed: isMissed(figure, goal) && (!isByTrend(goal) || unsettled !== undefined),
+    isMissed:
+      isMissed(figure, goal) &&
+      (!isByTrend(goal) || unsettled !== undefined || figure.hasStoppedQueue === true),
     doubt: isOfPeak ? undefined : doubt,
     isUnsettled: unsettled !== undefined,
     /** Whether a longer run can change it. Writes are lost at the start of a failure. */
-    goesOn: reachesEnd && goal.figure !== "rpo" && goal.figure !== "lostWrites",
+    goesOn: reachesEnd && !isOnLostWrites(goal),
     isGrowing: reachesEnd && (figure.waits ?? []).some(({ grownMs, apartMs }) => grownMs > GROWING * apartMs),
     isThin: value === null && slices.length === 1 && (slices[0]?.samples ?? 0) > 0,
   };

@@ -4,6 +4,7 @@ import { budgetFigure } from "../result/figures/budget-figures.ts";
 import type { Goal, Step } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 import { mergedAssumptions } from "../result/verdict-assumption.ts";
+import { countsAllLostWrites } from "../scenario/budgets/lost-writes.ts";
 import { provokedBudgets } from "../scenario/budgets/provoked.ts";
 import { coveredSteps } from "../scenario/budgets/uncovered-requests.ts";
 import type { Budget, Scenario } from "../scenario/scenario.ts";
@@ -21,9 +22,17 @@ const OF_WHOLE_RUN: Readonly<Partial<Record<Budget["figure"], keyof GoalsByWindo
   rto: "settled",
 };
 
-/** Whether a budget's figure means the same in any window. A goodput depends on the traffic there. */
-export const isTimed = ({ figure }: Budget): boolean =>
-  budgetFigure(figure)?.byMinute === true && figure !== "goodput";
+const windowOfWholeRun = (budget: Budget) =>
+  countsAllLostWrites(budget) ? "data" : OF_WHOLE_RUN[budget.figure];
+
+/** Whether a budget can be judged in a window of the run. */
+export const isTimed = ({ figure }: Budget): boolean => budgetFigure(figure)?.byMinute === true;
+
+/** Whether a healthy system misses a budget in a window with too few requests. Only windows in which the baseline meets it can judge it. */
+export const dependsOnTraffic = ({ figure }: Pick<Goal, "figure">): boolean => figure === "goodput";
+
+/** The reason why such budgets have no verdict, before their names. */
+export const TOO_QUIET = "budgets on goodput that are missed at that time even without a failure";
 
 const hasPeriod = (budget: Budget): boolean => "when" in budget && budget.when !== undefined;
 
@@ -31,15 +40,21 @@ export const fitsWindows = (budget: Budget): boolean => isTimed(budget) && !hasP
 
 export const provokedId = (id: string): string => `provoked:${id}`;
 
-/** The goals that an experiment judges. */
+/** The goals that an experiment judges. A goodput allows many errors, so it does not replace the default goal. */
 export function goalsOf(scenario: Scenario): Budget[] {
-  const budgets = scenario.budgets.filter((budget) => fitsWindows(budget) || budget.figure in OF_WHOLE_RUN);
-  return withGoals({ ...scenario, budgets }).budgets.filter(({ severity }) => severity === "error");
+  const budgets = scenario.budgets.filter(
+    (budget) => fitsWindows(budget) || windowOfWholeRun(budget) !== undefined,
+  );
+  const goalsAmong = (some: Budget[]) =>
+    withGoals({ ...scenario, budgets: some }).budgets.filter(({ severity }) => severity === "error");
+  const rates = goalsAmong(budgets).filter(dependsOnTraffic);
+  const others = goalsAmong(budgets.filter((budget) => !dependsOnTraffic(budget)));
+  return [...others.filter(({ id }) => rates.every((rate) => rate.id !== id)), ...rates];
 }
 
 /** The core requests that could all fail without breaking a goal. */
 export function coreWithoutGoal(scenario: Scenario): string[] {
-  const covered = coveredSteps(goalsOf(scenario));
+  const covered = coveredSteps(goalsOf(scenario).filter((goal) => !dependsOnTraffic(goal)));
   return reportedSteps(scenario).flatMap(({ name, core }) =>
     core && !covered.some((step) => [name, "core", "whole"].includes(step)) ? name : [],
   );
@@ -73,7 +88,7 @@ export function budgetsInWindows(scenario: Scenario, timing: Timing): Budget[] {
           ([name, { fromMs: from, toMs: to }]) =>
             ({ ...goal, id: `${name}:${goal.id}`, when: { from, to } }) as Budget,
         )
-      : { ...goal, id: `${OF_WHOLE_RUN[goal.figure]}:${goal.id}` },
+      : { ...goal, id: `${windowOfWholeRun(goal)}:${goal.id}` },
   );
   const counters = reportedSteps(scenario).flatMap(({ name }) =>
     (["any", "full"] as const).map((answers) => counterOf(answers, name, whole)),
@@ -114,10 +129,20 @@ export function assumptionsOfFailure(goals: readonly Goal[], baseline: readonly 
   );
 }
 
-/** The budgets that are no goals of experiments, or that have too few samples in every baseline. */
+/** The budgets that depend on the traffic, and that both a run and its baseline miss. */
+export function tooQuietFor(goals: readonly Goal[], baseline: readonly Goal[]): GoalsByWindow {
+  const anyway = new Set(baseline.filter(isMissed).map(({ id }) => id));
+  return goalsThat((goal) => dependsOnTraffic(goal) && isMissed(goal) && anyway.has(goal.id), goals);
+}
+
+/** The budgets that are no goals of experiments, or that have too few samples or too little traffic in every baseline. */
 export function notJudgedIn(scenario: Scenario, baselines: readonly Goal[]): string[] {
   const judged = goalsOf(scenario).map(({ id }) => id);
-  const seen = new Set(baselines.flatMap(({ id, value }) => (value === null ? [] : id)));
+  const seen = new Set(
+    baselines.flatMap((goal) =>
+      goal.value === null || (dependsOnTraffic(goal) && isMissed(goal)) ? [] : goal.id,
+    ),
+  );
   const empty = goalsThat(({ id }) => !seen.has(id), baselines).settled.map((id) => budgetIdOf({ id }));
   return scenario.budgets.flatMap(({ id, severity }) =>
     severity !== "off" && (!judged.includes(id) || empty.includes(id)) ? id : [],

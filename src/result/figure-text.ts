@@ -143,6 +143,9 @@ export const TOO_CLOSE = "too close to its limit for one run to tell";
 /** In the text of a queue's age, before the age with which lost messages count. */
 export const LOST_COUNTS = "a lost message counting as";
 
+/** In the text of a queue's age, before the age with which messages count that a stopped queue will never deliver. */
+export const STOPPED_COUNTS = "a message in the permanently stopped queue counting as";
+
 /** In the text of a recovery that leaves out an outage. */
 export const LATER_FAULT_APART = "apart from a later fault";
 

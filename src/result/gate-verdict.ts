@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { FAILURE_VERDICTS } from "./ask/failure-verdicts.ts";
 import { figureText } from "./figure-text.ts";
+import { listText } from "./listed.ts";
 import { wholeText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
 import { assumesSchema, assumptionLines } from "./verdict-assumption.ts";
@@ -47,6 +48,16 @@ export type GateVerdict = z.infer<typeof gateVerdictSchema>;
 export interface JudgedGate {
   readonly verdicts: readonly GateVerdict[];
   readonly notes: readonly string[];
+  /** The budgets that the gate cannot judge. */
+  readonly notJudged?: readonly string[] | undefined;
+}
+
+/** Follows the words that a gate passes: ", but does not judge the budget money". */
+export function notJudgedText(gates: readonly JudgedGate[]): string {
+  const ids = [...new Set(gates.flatMap(({ notJudged = [] }) => notJudged))];
+  return ids.length === 0
+    ? ""
+    : `, but does not judge the budget${ids.length === 1 ? "" : "s"} ${listText(ids, 4)}`;
 }
 
 /** Whether a failure passes only because the file accepts its risk. */

@@ -7,6 +7,7 @@ import {
   LOST_COUNTS,
   limitText,
   NOT_RECOVERED,
+  STOPPED_COUNTS,
 } from "./figure-text.ts";
 import type { FigureUnit } from "./figures/figure.ts";
 import { listText } from "./listed.ts";
@@ -136,12 +137,17 @@ export function verdictTable<Of extends BudgetVerdict>(
 export const isOfLostMessages = ({ text, estimate }: BudgetVerdict): boolean =>
   text.endsWith(`${LOST_COUNTS} ${durationText(estimate ?? 0)}`);
 
+/** Whether the estimate is the age with which the messages of a stopped queue count. */
+export const isOfStoppedQueue = ({ text, verdict }: BudgetVerdict): boolean =>
+  verdict === "fail" && text.includes(STOPPED_COUNTS);
+
 /** Estimate, interval, limit and margin. A figure that only depends on the end of the run has neither interval nor margin. */
 function figureCells(judged: BudgetVerdict): string[] {
   const { estimate, low, high, max, min, unit, text, verdict } = judged;
   const figure = estimate === null ? "-" : figureText(estimate, unit, max, min);
   const limit = limitText(max, min, unit);
   if (verdict === "fail" && isOfLostMessages(judged)) return ["messages lost", "-", limit, "-"];
+  if (isOfStoppedQueue(judged)) return ["queue stopped", "-", limit, "-"];
   if (verdict === "fail" && text.endsWith(NOT_RECOVERED)) return [`over ${figure}`, "-", limit, "-"];
   const margin = estimate === null || judged.margin === null ? "-" : distanceText(estimate, max, min, unit);
   return [figure, intervalText(low, high, unit), limit, margin];

@@ -335,7 +335,15 @@ const losses = [
   row("loss:exposed", database({ ...NEAR, failover: "10s" }, PAUSED), OF_PRIMARY, [
     budget("rpo", { of: "x", max: "0s" }),
     budget("lostWrites", { of: "x", max: 0 }),
+    { ...LOST_COUNT, max: 0 },
   ]),
+  row("loss:set/exposed", pair({}, PAUSED), OF_LEADER, [{ ...LOST_COUNT, max: 0 }]),
+  row(
+    "loss:item/exposed",
+    pair({}, { ...PAUSED, ...does({ write: "i" }), ...ITEMS }),
+    { dead: OF_LEADER.dead },
+    [budget("wrongRecords", { of: "i", max: 0 })],
+  ),
   row("loss:set", pair(FAR_SET, BEHIND), OF_LEADER, [LOST_COUNT]),
   row("loss:set/alone", pair({ replicas: 1, failover: null }), OF_LEADER, [LOST_COUNT]),
 ];

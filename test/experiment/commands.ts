@@ -31,8 +31,15 @@ export function commands() {
     async check(name: string, ...sets: string[]) {
       const { stdout, stderr } = await call("check", name, ["--json", "--seeds", "5", ...setFlags(sets)]);
       const [scenario] = checkReportSchema.parse(JSON.parse(stdout)).scenarios;
-      const { verdicts: rows = [], notes = [] } = scenario?.failures ?? {};
-      return { rows, notes, stderr, budgets: scenario?.verdicts ?? [], hasPlan: scenario?.hasPlan };
+      const { verdicts: rows = [], notes = [], notJudged = [] } = scenario?.failures ?? {};
+      return {
+        rows,
+        notes,
+        notJudged,
+        stderr,
+        budgets: scenario?.verdicts ?? [],
+        hasPlan: scenario?.hasPlan,
+      };
     },
     async capacity(name: string, ...words: string[]) {
       const { stdout } = await call("capacity", name, ["--json", ...out(name), ...words]);

@@ -107,27 +107,35 @@ test("A written rpo allows lost writes under survive, but not under contain.", a
   expect(rows).toMatchObject([{ verdict: "fail", outcome: "loses data" }]);
 });
 
-test("An asynchronous replica that keeps all writes by luck gets a note if no goal limits their loss.", async () => {
+test("An asynchronous replica that keeps all writes by luck is undecided if no budget allows their loss.", async () => {
   const sets = ["failures.survive=[database/*/down]", "traffic.load=0.25", "budgets.rpo=null"];
-  const hasNote = async (...more: string[]) =>
-    (await check("saas-multi-az", ...sets, ...more)).notes.some((note) => note.endsWith(": db"));
+  const verdictWith = async (...more: string[]) =>
+    (await check("saas-multi-az", ...sets, ...more)).rows[0]?.verdict;
   expect([
-    await hasNote("databases.db.replicas=[{in: eu-b}]", "databases.db.ackTimeout=null"),
-    await hasNote(),
-  ]).toEqual([true, false]);
+    await verdictWith("databases.db.replicas=[{in: eu-b}]", "databases.db.ackTimeout=null"),
+    await verdictWith(),
+  ]).toEqual(["undecided", "pass"]);
 });
 
-test.each([
+test.each<[string, string, number, ...string[]]>([
   ["blast-radius-and-the-gate", "fail", 1 / 3],
-  ["blast-radius-and-a-zone", "pass", 1 / 4],
-])("The rows of single cells judge the blast radius: %s.", async (name, verdict, share) => {
-  const { rows, budgets } = await check(name);
-  expect(budgets[1]).toMatchObject({ verdict, estimate: expect.closeTo(share, 3) });
-  // Further cells are like the first.
-  expect(rows.filter(({ id }) => id.startsWith("cell")).map((row) => `${row.verdict} ${row.runs}`)).toEqual(
-    ["pass 3", "pass 1", "pass 1", "pass 1"].slice(0, verdict === "pass" ? 4 : 1),
-  );
-});
+  [
+    "blast-radius-and-a-zone",
+    "pass",
+    1 / 4,
+    "failures.accept=[{failure: service/app/down, as: no spare, upTo: 1%, why: all cells}]",
+  ],
+])(
+  "The rows judge the blast radius, apart from accepted risks: %s.",
+  async (name, verdict, share, ...sets) => {
+    const { rows, budgets } = await check(name, ...sets);
+    expect(budgets[1]).toMatchObject({ verdict, estimate: expect.closeTo(share, 3) });
+    // Further cells are like the first.
+    expect(rows.filter(({ id }) => id.startsWith("cell")).map((row) => `${row.verdict} ${row.runs}`)).toEqual(
+      ["pass 3", "pass 1", "pass 1", "pass 1"].slice(0, verdict === "pass" ? 4 : 1),
+    );
+  },
+);
 
 test("A survey leaves a part broken, too, if the repaired run shows no harm.", async () => {
   const name = "database-without-a-spare";

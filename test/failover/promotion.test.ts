@@ -159,7 +159,7 @@ test.each([
     const sets = [
       "faults=[]",
       "traffic.save.background.0.rate=4/s",
-      "budgets=[{id: up, figure: availability, min: 95%}]",
+      "budgets=[{id: up, figure: availability, min: 95%}, {id: rpo, figure: rpo, of: db, max: 5s}]",
       "failures={survive: [region/us]}",
       ...set,
     ];

@@ -81,12 +81,6 @@ export function gateNotes(
       ),
     ),
     labelled(
-      "Only luck kept the last writes, and no rpo or lostWrites limits their loss, in",
-      rows.flatMap(({ seen }) =>
-        seen.flatMap(({ exposed = [], lostWrites }) => (lostWrites === 0 ? exposed : [])),
-      ),
-    ),
-    labelled(
       "Assumes the promotion of a replica that is not synchronous or far behind, because the file does not set",
       rows.flatMap(({ seen }) => seen).flatMap(({ assumed = [] }) => assumed),
     ),

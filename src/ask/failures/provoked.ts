@@ -5,36 +5,39 @@ import type { FailureExperiment } from "../../experiment/failure.ts";
 import { takesPrimary } from "../../experiment/left-to-gate.ts";
 import { provokedId } from "../../experiment/window-goals.ts";
 import type { FailureRow } from "../../result/ask/failures.ts";
+import { exposedDatabases } from "../../result/exposure.ts";
 import type { Result } from "../../result/result.ts";
+import { countsAllLostWrites, isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 
 type Provoked = NonNullable<FailureRow["provoked"]>[number];
-
-/** By family: the groups that break one of its members. A lost campus is expected to hurt many sets. */
-const MEMBERS = { sets: ["set", "cell", "leader"], carriers: ["carrier"], clusters: ["campus"] };
 
 /** What a failure means for the budgets on lost writes, on outages of databases, and on the blast radius. */
 export function effectsOnGoals(
   experiment: FailureExperiment,
   result: Result,
-): Pick<FailureRow, "limitedWrites" | "exposed" | "provoked"> {
+): Pick<FailureRow, "limitedWrites" | "exposed" | "exposedWithinLimits" | "provoked"> {
   const { budgets } = experiment.broken.scenario;
-  const isLimited = (name: string) =>
-    budgets.some(
-      (goal) =>
-        (goal.figure === "rpo" || goal.figure === "lostWrites") &&
-        goal.of === name &&
-        goal.severity === "error" &&
-        goal.max !== undefined &&
-        goal.min === undefined,
-    );
-  const databases = Object.entries(result.databases ?? {});
-  const limitedWrites = sum(databases, ([name, { lostWrites }]) => (isLimited(name) ? lostWrites : 0));
-  const exposed = databases.flatMap(([name, { exposedMs }]) => (exposedMs && !isLimited(name) ? name : []));
+  const limits = budgets.filter(
+    ({ severity, max, min }) => severity === "error" && max !== undefined && min === undefined,
+  );
+  const limitsOf = (database: string) => limits.filter((budget) => isOnLostWrites(budget, database));
+  const limitedWrites = limits.some(countsAllLostWrites)
+    ? (result.staleness.lostWrites ?? 0)
+    : sum(Object.entries(result.databases ?? {}), ([name, { lostWrites }]) =>
+        limitsOf(name).length > 0 ? lostWrites : 0,
+      );
+  const isMet = ({ id }: Budget) => result.goals?.some((goal) => goal.id === id && goal.isKept);
+  const isLossAllowed = (database: string) =>
+    limitsOf(database).length > 0 && limitsOf(database).every(isMet);
+  const allExposed = exposedDatabases(result).map(({ name }) => name);
+  const exposed = allExposed.filter((name) => !isLossAllowed(name));
+  const exposedWithinLimits = allExposed.filter(isLossAllowed);
   const provoked = budgets.flatMap((budget) => provokedBy(experiment, budget, result) ?? []);
   return {
     ...(limitedWrites > 0 && { limitedWrites }),
     ...(exposed.length > 0 && { exposed }),
+    ...(exposedWithinLimits.length > 0 && { exposedWithinLimits }),
     ...(provoked.length > 0 && { provoked }),
   };
 }
@@ -47,7 +50,7 @@ function provokedBy(
   const { value = null, isKept = null } = goals.find(({ id }) => id === budget.id) ?? {};
   if (value === null || !budget.id.startsWith(provokedId(""))) return undefined;
   const seen = { id: budget.id.slice(provokedId("").length), value, isKept };
-  if (budget.figure === "blastRadius") return MEMBERS[budget.of].includes(failure.group) ? seen : undefined;
+  if (budget.figure === "blastRadius") return seen;
   if (budget.figure !== "rto" && budget.figure !== "rpo" && budget.figure !== "lostWrites") return undefined;
   if (databases?.[budget.of]?.failovers) return seen;
   if (!takesPrimary(failure, budget.of, scenario)) return undefined;

@@ -5,7 +5,7 @@ import { Peaks, tooEarlyText } from "../../experiment/peaks.ts";
 import { completeRun, type FinishedRun, flagsOf, secondsText } from "../../experiment/runs.ts";
 import { prepare, survival } from "../../experiment/survival.ts";
 import { timingOf } from "../../experiment/timing.ts";
-import { goalsThat, isMissed, notJudgedIn } from "../../experiment/window-goals.ts";
+import { dependsOnTraffic, goalsThat, isMissed, notJudgedIn } from "../../experiment/window-goals.ts";
 import { type FailureRow, type FailureSurvey, judgedGoals } from "../../result/ask/failures.ts";
 import { hongbao } from "../../result/command-text.ts";
 import type { Overrides } from "../../result/override-path.ts";
@@ -108,7 +108,7 @@ export async function repairedSurvey(trials: Trials, options: SurveyOptions): Pr
     start: scenario.run.from,
     atMs: peaks.busiestMs + shiftMs,
     steps: [...new Set(baselines.flatMap(({ result }) => stepsWithTraffic(result)))],
-    missedAnyway: judgedGoals(goalsThat(isMissed, goals)),
+    missedAnyway: judgedGoals(goalsThat((goal) => isMissed(goal) && !dependsOnTraffic(goal), goals)),
     notJudged: notJudgedIn(scenario, goals),
     rows: ranked(rows.filter((row) => "verdict" in row)),
     notRun: rows.filter((row) => "why" in row),

@@ -1,5 +1,11 @@
 import { type ComparedFigure, type Comparison, NO_SAMPLES } from "../../result/compare/comparison.ts";
-import { LATER_FAULT_APART, LOST_COUNTS, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../../result/figure-text.ts";
+import {
+  LATER_FAULT_APART,
+  LOST_COUNTS,
+  NO_ANSWER_COUNTS,
+  NOT_RECOVERED,
+  STOPPED_COUNTS,
+} from "../../result/figure-text.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { tBeyond, tQuantile } from "../../stats/student.ts";
 import { jackknifeError } from "../bounds.ts";
@@ -61,7 +67,7 @@ function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[
 }
 
 /** Remarks at the end of a figure's text. They tell how a run went, not what the figure measures. */
-const OF_LOSSES = new RegExp(`, (?:${[NO_ANSWER_COUNTS, LOST_COUNTS].join("|")}).*`);
+const OF_LOSSES = new RegExp(`, (?:${[NO_ANSWER_COUNTS, LOST_COUNTS, STOPPED_COUNTS].join("|")}).*`);
 const OF_RECOVERY = new RegExp(`, (?:${[LATER_FAULT_APART, NOT_RECOVERED].join("|")}).*`);
 
 /** Only a side with losses says how its figure counts them. If both sides say so, they have to count alike. */

@@ -1,5 +1,5 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
-import { gateTable } from "../../result/gate-verdict.ts";
+import { gateTable, notJudgedText } from "../../result/gate-verdict.ts";
 import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
@@ -50,7 +50,7 @@ function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
 
 /** The sign is that of the worst verdict, also of the gate, so that no tick stands above a failure. */
 function headingOf(scenario: CheckedScenario): string {
-  const { verdicts, error, interrupted } = scenario;
+  const { verdicts, error, interrupted, failures } = scenario;
   const all = allVerdicts(scenario);
   const count = (...words: string[]) => verdicts.filter(({ verdict }) => words.includes(verdict)).length;
   const [missed, open] = [count("fail"), count("undecided", "no data")];
@@ -59,7 +59,9 @@ function headingOf(scenario: CheckedScenario): string {
   if (open > 0) return `${LOOKS.undecided.sign} ${open} of ${budgets(verdicts.length)} undecided`;
   if (error !== null || interrupted || all.length === 0 || all.some(({ verdict }) => verdict !== "pass"))
     return `${LOOKS.undecided.sign} No verdict`;
-  return `${LOOKS.pass.sign} ${verdicts.length === 0 ? "The failure gate passes" : "Every budget is met"}`;
+  const gate = `The failure gate passes${notJudgedText(failures ? [failures] : [])}`;
+  if (verdicts.length === 0) return `${LOOKS.pass.sign} ${gate}`;
+  return `${LOOKS.pass.sign} Every budget is met${failures?.notJudged ? `. ${gate}` : ""}`;
 }
 
 function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {

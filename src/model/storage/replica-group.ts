@@ -284,6 +284,11 @@ export class ReplicaGroup {
     return this.state.lostAcknowledged;
   }
 
+  /** The longest time for which one of the last writes before a failure was acknowledged, but on no survivor [ms]. */
+  get exposedMs(): number {
+    return this.state.exposedMs;
+  }
+
   /** Acknowledged writes to an item that are lost. */
   lostOf(item: number): number {
     return this.state.lostOfItem.get(item) ?? 0;

@@ -1,6 +1,7 @@
 import { range } from "d3-array";
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import { exposureMs } from "./exposure.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
 import { APART, MISSED } from "./write-log.ts";
 
@@ -25,6 +26,8 @@ export class Replicas extends ReplicaLogs {
   /** The primary, which orders the writes, and its changes. */
   readonly leader: Leader;
   readonly sides: Sides;
+  /** The longest exposure of a write in any failure so far [ms]. */
+  exposedMs = -0;
 
   private readonly write: number;
   private readonly needsMajority: boolean;
@@ -113,6 +116,8 @@ export class Replicas extends ReplicaLogs {
       for (let i = 0; i < count; i++) held ||= i !== replica && this.holds(version, i, nowMs);
       if (!held) this.lose(version);
     }
+    // Without a primary, the caller has sent each write to all replicas.
+    if (this.ordered) this.noteExposure(range(count).filter((i) => i !== replica));
   }
 
   /** The primary if it serves callers on a side at `nowMs`, otherwise -1. Without a leader it first tries to elect one. */
@@ -141,6 +146,8 @@ export class Replicas extends ReplicaLogs {
     if (reachable <= (this.needsMajority ? this.count / 2 : 0)) return;
     this.truncate(best, nowMs);
     this.leader.elect(best, nowMs, this.appliers?.applyUntil(best, NEVER) ?? nowMs);
+    // At another moment, another candidate would have had the longest log.
+    this.noteExposure(range(this.count).filter((i) => this.servesTo(i, this.sides.main, nowMs)));
   }
 
   private isBetter(replica: number, than: number, nowMs: number): boolean {
@@ -149,8 +156,26 @@ export class Replicas extends ReplicaLogs {
     return this.lastArrivalMs[replica] < this.lastArrivalMs[than];
   }
 
+  /** All other replicas are gone permanently. */
+  keepOnly(survivors: readonly number[], nowMs: number): void {
+    this.loseUnlessOn(survivors, nowMs);
+    this.noteExposure(survivors);
+  }
+
+  /** The log's ring keeps its newest entries after they are trimmed, so the last writes count even if they are rare. */
+  private noteExposure(survivors: readonly number[]): void {
+    const { log } = this;
+    const exposedMs = exposureMs(
+      log.head,
+      survivors,
+      (version) => log.acknowledgedMs[log.at(version)],
+      (version, replica) => this.arrivalMs(version, replica),
+    );
+    this.exposedMs = Math.max(this.exposedMs, exposedMs);
+  }
+
   /** Loses the acknowledged writes that none of these replicas has. */
-  keepOnly(replicas: readonly number[], nowMs: number): void {
+  private loseUnlessOn(replicas: readonly number[], nowMs: number): void {
     const { log } = this;
     for (let version = log.tail; version < log.head; version++)
       if (
@@ -162,7 +187,7 @@ export class Replicas extends ReplicaLogs {
 
   /** Makes the new primary's log the reference: acknowledged writes that it lacks are lost. */
   private truncate(primary: number, nowMs: number): void {
-    this.keepOnly([primary], nowMs);
+    this.loseUnlessOn([primary], nowMs);
     if (this.inStep(primary, nowMs)) return;
     this.inStepMs[primary] = nowMs;
     this.lastArrivalMs[primary] = nowMs;

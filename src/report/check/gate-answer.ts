@@ -1,10 +1,11 @@
 import type { Answer } from "../../result/answer.ts";
-import { type GateVerdict, isAccepted } from "../../result/gate-verdict.ts";
+import { type GateVerdict, isAccepted, type JudgedGate, notJudgedText } from "../../result/gate-verdict.ts";
 import { shorten } from "../safe-text.ts";
 import { counted, listText } from "../words.ts";
 
 /** Whether the failure gate is passed, and which failures keep it from that. */
-export function gateAnswer(all: readonly GateVerdict[]): Answer {
+export function gateAnswer(gates: readonly JudgedGate[]): Answer {
+  const all = gates.flatMap(({ verdicts }) => verdicts);
   const failed = all.filter(({ verdict }) => verdict === "fail");
   const open = all.filter(({ verdict }) => verdict === "undecided" || verdict === "no data");
   const accepted = all.filter(isAccepted);
@@ -23,5 +24,5 @@ export function gateAnswer(all: readonly GateVerdict[]): Answer {
   if (open.length > 0)
     return { tone: "warn", headline: `The gate has no verdict on ${ofAll(open)}.`, details };
   const risks = accepted.length === 0 ? "" : `, with ${counted(accepted.length, "accepted risk")}`;
-  return { tone: "good", headline: `The failure gate passes${risks}.`, details };
+  return { tone: "good", headline: `The failure gate passes${risks}${notJudgedText(gates)}.`, details };
 }

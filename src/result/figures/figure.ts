@@ -86,6 +86,8 @@ export const figureSchema = z.strictObject({
   parts: z.array(z.strictObject({ part: z.string(), slices: z.array(observation) })),
   /** Set if a queue grows without limit, so that a longer run would give another value. */
   unsettled: unsettled.optional(),
+  /** Set if the value includes messages that a permanently stopped queue will never deliver. */
+  hasStoppedQueue: z.literal(true).optional(),
   /** Why a good value proves nothing: a fault in this period acts on no part, or the figure cannot move in this scenario. */
   untested: z.string().optional(),
   /** The kind of request that misses the limit by far, although all kinds together meet it, and its value. */

@@ -47,7 +47,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   lateCredits: [stoppedQueue, blockedQueue, waitingMessages],
   lateRecords: [stoppedQueue, blockedQueue, waitingMessages],
   bookLag: [stoppedQueue, blockedQueue, unwrittenRecords],
-  wrongRecords: [stoppedQueue, blockedQueue, goneMessages],
+  wrongRecords: [stoppedQueue, blockedQueue, goneMessages, exposedWrites],
   moneyRight: [neverRight, goneMessages],
   allRight: [neverRight, blockedQueue, goneMessages, caughtUpWithoutTraffic],
   ledgerError: [stoppedQueue, uncreditedMoney],
@@ -60,7 +60,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   staleReads: "it describes the reads that were answered",
   staleAge: "it describes the reads that were answered",
   lapsed: "it describes the answers",
-  count: "it describes what happened in this run",
+  count: [exposedWrites],
   timeToMask: "a mask that never came leaves no value",
   soldOut: "a stock that never sold out leaves no value",
 };

@@ -1,5 +1,5 @@
 /** Doubts about messages. Those that a healthy queue is handling when the run ends are neither missing nor wrong. */
-import { max, mean } from "d3-array";
+import { max, mean, sum } from "d3-array";
 import { lastPartWindow } from "../../result/last-window.ts";
 import { countText } from "../../result/number-text.ts";
 import { significantCount } from "../../result/significance.ts";
@@ -8,6 +8,7 @@ import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { withMore } from "../../stats/log-bins.ts";
 import type { ObservedRun } from "../observe/observed.ts";
+import { stoppedBooks, unwrittenIn } from "../observe/stopped-queues.ts";
 import { queueBehind } from "../settling/waits.ts";
 import { reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
 
@@ -38,11 +39,23 @@ function queueOf(budget: Budget, { world, result }: ObservedRun) {
   };
 }
 
+/** A queue without the messages of its permanently stopped sets, which count in the value of a share or a quantile already. */
+function runningQueueOf(budget: Budget, run: ObservedRun) {
+  const { name, waiting, missing } = queueOf(budget, run);
+  const { k } = run.result.scale;
+  const stopped = stoppedBooks(name, run.world).map(({ centre }) => centre);
+  return {
+    name,
+    waiting: waiting - k * sum(stopped, (centre) => unwrittenIn(centre) - centre.missing),
+    missing: missing - k * sum(stopped, (centre) => centre.missing),
+  };
+}
+
 const waitingText = (count: number, queue: string, { result }: ObservedRun): string =>
   `${countText(significantCount(count, result.scale.k))} ${queue} messages still wait when the run ends, and may come too late: a longer \`run.drain\` shows it`;
 
 export const waitingMessages: Source = (budget, figure, run) => {
-  const { name, waiting } = queueOf(budget, run);
+  const { name, waiting } = runningQueueOf(budget, run);
   return {
     why: waitingText(waiting, name, run),
     worst: withBadSamples(budget, figure, () => waiting / run.result.scale.k),
@@ -51,7 +64,7 @@ export const waitingMessages: Source = (budget, figure, run) => {
 
 /** A missing record is in the value with the length of the run, which may be within the limit. */
 export const unwrittenRecords: Source = (budget, figure, run) => {
-  const { name, waiting, missing } = queueOf(budget, run);
+  const { name, waiting, missing } = runningQueueOf(budget, run);
   const { k } = run.result.scale;
   const counted = Math.round(missing / k);
   const written = withSlices(figure, (seen) =>

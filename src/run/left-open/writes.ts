@@ -1,10 +1,15 @@
 /** Doubts about databases and their replicas. */
 
+import { greatest } from "d3-array";
+import { exposedDatabases, SET_STORAGE } from "../../result/exposure.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
+import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { doubtfulPromotions } from "../databases/promotion-rules.ts";
+import type { ObservedRun } from "../observe/observed.ts";
 import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -67,20 +72,35 @@ export const unendedOutage: Source<BudgetOn<"rto">> = ({ of }, figure, { result 
 };
 
 /** What the same failure would have lost at a less lucky moment: at least one simulated write, and the time for which it was exposed. */
-export const exposedWrites: Source<BudgetOn<"rpo" | "lostWrites">> = (budget, figure, { result }) => {
-  const { exposedMs = 0 } = result.databases?.[budget.of] ?? {};
-  if (exposedMs === 0) return undefined;
-  const { k } = result.scale;
-  const isCount = budget.figure === "lostWrites";
+export const exposedWrites: Source = (budget, figure, run) => {
+  const exposed = greatest(
+    exposedDatabases(run.result).filter(({ name }) => dependsOnWrites(budget, name, run)),
+    ({ exposedMs }) => exposedMs,
+  );
+  if (exposed === undefined) return undefined;
+  const { name, exposedMs } = exposed;
+  const { k } = run.result.scale;
+  const isCount = figure.unit === "count";
   const remedy =
     isCount && (budget.max ?? 0) >= 1
       ? `a simulated write stands for ${countText(k)}, so use a finer scale`
-      : "use `sync: true`, or allow that loss";
+      : `${name === SET_STORAGE ? "raise `sets.storage.write`" : "use `sync: true`"}, or allow that loss`;
   return {
-    why: `${budget.of} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept them: ${remedy}`,
+    why: `${name} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept them: ${remedy}`,
     worst: withLevel(figure, (lost) => Math.max(lost, isCount ? k : exposedMs)),
   };
 };
+
+/** The wrong records of an item include its lost writes, in the sets that write to it. */
+function dependsOnWrites(budget: Budget, database: string, { world }: ObservedRun): boolean {
+  if (budget.figure !== "wrongRecords") return isOnLostWrites(budget, database);
+  const item = world.params.own?.items.findIndex(({ name }) => name === budget.of) ?? -1;
+  const sets = world.idcs.flatMap(({ cells }) => cells.map(({ parts }) => parts));
+  return (
+    database === SET_STORAGE &&
+    sets.some(({ replicas, own }) => replicas.exposedMs > 0 && (own?.rows[item]?.turns ?? 0) > 0)
+  );
+}
 
 /** Promotions are decided before the run, from its faults and traffic. A replica may be further behind than these show, as on a full line. */
 export const forbiddenPromotion: Source = (_, __, { world, result }) => {

@@ -1,7 +1,8 @@
+import { sum } from "d3-array";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { countsOf } from "../../result/counts.ts";
-import { LOST_COUNTS } from "../../result/figure-text.ts";
+import { LOST_COUNTS, STOPPED_COUNTS } from "../../result/figure-text.ts";
 import type { Figure, Observation } from "../../result/figures/figure.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
 import {
@@ -30,10 +31,11 @@ import { staleAges } from "../collect-money.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { observeDatabase } from "../databases/database-budgets.ts";
 import { withFullLastSlice } from "./last-slice.ts";
-import { ageOfLost, withLastAge } from "./lost-messages.ts";
+import { ageOfLost, neverAgeMs, withLastAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, slicesOf } from "./observed.ts";
 import { stepNumbers } from "./request-outcomes.ts";
+import { stoppedBooks, unwrittenIn, withStoppedAge } from "./stopped-queues.ts";
 import { observeTimeToMask } from "./time-to-mask.ts";
 
 /** The figure that a budget limits, as measured in a run: a single figure, or one for each part. */
@@ -100,9 +102,10 @@ export function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetM
     case "amplification":
       return observeRequests(budget, seen, span);
     case "utilisation":
-    case "queueAge":
     case "lag":
       return observeLevels(budget, seen, span);
+    case "queueAge":
+      return withStoppedAge(observeLevels(budget, seen, span), budget, seen.world);
     case "timeToMask":
       return observeTimeToMask(budget, seen, span);
     case "blastRadius":
@@ -312,32 +315,50 @@ const RECORDS: Readonly<Partial<Record<string, string>>> = {
 };
 const recordsOf = (book: string): string => RECORDS[book] ?? `${book} messages`;
 
-function observeLateCredits({ book }: LateBudget, { result }: ObservedRun, span: Span): BudgetMeasurements {
+/** Messages in a stopped queue are late before they are overdue. */
+function observeLateCredits(
+  { book }: LateBudget,
+  { world, result }: ObservedRun,
+  span: Span,
+): BudgetMeasurements {
+  const stopped = stoppedBooks(book, world);
+  const late = sum(stopped, ({ centre }) => unwrittenIn(centre) - centre.missing);
+  const seen = book === "wallet" ? lateCredits(result) : lateRecords(result, book);
+  const withLate =
+    seen.kind === "ratio"
+      ? { ...seen, part: seen.part + late, whole: seen.whole + late, samples: seen.samples + late }
+      : seen;
   return {
     text: `${recordsOf(book)} later than allowed, or missing`,
     span,
-    parts: [{ part: "", slices: [book === "wallet" ? lateCredits(result) : lateRecords(result, book)] }],
+    parts: [{ part: "", slices: [withLate] }],
+    hasStoppedQueue: stopped.length > 0,
   };
 }
 
-/** Time from commit to record. A record missing at the end counts with the length of the whole run. */
+/** Time from commit to record. A record missing at the end counts with the length of the whole run, and one in a stopped queue as too late. */
 function observeBookLag(
-  { book, quantile }: LagBudget,
+  { book, quantile, max = 0 }: LagBudget,
   { world }: ObservedRun,
   span: Span,
 ): BudgetMeasurements {
   const lags = new Histogram();
+  const stopped = stoppedBooks(book, world).map(({ centre }) => centre);
+  const runMs = span.toMs - span.fromMs;
+  const neverMs = neverAgeMs(max, runMs);
   for (const idc of world.idcs) {
     for (const cell of idc.cells) {
       const centre = cell.books.find(({ name }) => name === book)?.centre;
       if (centre === undefined) continue;
       lags.merge(Histogram.fromJSON(centre.lags));
-      lags.addMany(span.toMs - span.fromMs, centre.missing);
+      if (stopped.includes(centre)) lags.addMany(neverMs, unwrittenIn(centre));
+      else lags.addMany(runMs, centre.missing);
     }
   }
   return {
     take: quantile,
-    text: `${quantileText(quantile)} of the lag of ${recordsOf(book)}`,
+    text: `${quantileText(quantile)} of the lag of ${recordsOf(book)}${stopped.length > 0 && neverMs > runMs ? `, ${STOPPED_COUNTS} ${durationText(neverMs)}` : ""}`,
+    hasStoppedQueue: stopped.length > 0,
     span,
     parts: [{ part: "", slices: [histogramTimes(lags.toJSON())] }],
   };

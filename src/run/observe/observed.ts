@@ -18,6 +18,7 @@ export interface BudgetMeasurements {
   span: Span;
   overlap?: Figure["overlap"];
   parts: { part: string; slices: Observation[] }[];
+  hasStoppedQueue?: boolean;
 }
 
 /** The figures that a budget is judged by: one, or one for each part. */
@@ -36,6 +37,7 @@ export function figuresOf(budget: Budget, seen: BudgetMeasurements): Figure[] {
     toMs,
     sliceMs: slices?.each ?? toMs - fromMs,
     ...(overlap && { overlap }),
+    ...(seen.hasStoppedQueue && { hasStoppedQueue: true as const }),
   };
   // If there is no part to judge, the figure appears without data.
   const isEach = "judge" in budget && (budget.judge === "each" || budget.judge === "eachStep");

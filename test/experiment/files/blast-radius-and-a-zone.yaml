@@ -1,4 +1,4 @@
-# Expected: pass. One cell is 25 %. The goal is not about a failure of the service in all cells.
+# Expected: fail. One cell is 25 %, but the gate also takes the service down in all cells. If that risk is accepted, it passes.
 version: 1
 name: blast radius and a zone
 defaults: neutral

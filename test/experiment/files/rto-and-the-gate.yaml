@@ -10,7 +10,7 @@ requests: {save: {does: [call: api]}}
 services:
   api: {servers: 2, threads: 10, queue: 20, cores: 1, does: [logic: 100ms, call: db/put], calls: {db: {pool: 5, whenFull: wait, timeout: 1s}}}
 databases:
-  db: {primary: eu-a, replicas: [{in: eu-b}], failover: 10s, cores: 4, writes: {put: [wait: 5ms]}}
+  db: {primary: eu-a, replicas: [{in: eu-b, sync: true}], ackTimeout: 500ms, failover: 10s, cores: 4, writes: {put: [wait: 5ms]}}
 budgets:
   - {id: up, figure: availability, min: 95%}
   - {id: rto, figure: rto, of: db, max: 30s}

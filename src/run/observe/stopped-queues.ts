@@ -1,0 +1,108 @@
+/** Queues that hold messages when the run ends, and have no working broker or consumer, and no repair to come. */
+import { greatest, sum } from "d3-array";
+import { queueBrokers } from "../../model/assembly/queue-brokers.ts";
+import { UP } from "../../model/messaging/broker-cluster.ts";
+import { NOWHERE } from "../../model/network/paths.ts";
+import type { Steps } from "../../model/network/steps.ts";
+import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { STOPPED_COUNTS } from "../../result/figure-text.ts";
+import { durationText } from "../../result/number-text.ts";
+import { activeActions, activeFaults } from "../../scenario/names.ts";
+import { settingOfQueue } from "../../scenario/parts/actions.ts";
+import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { neverAgeMs } from "./lost-messages.ts";
+import { type BudgetMeasurements, slicesOf } from "./observed.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/** The books of the sets in which a queue has stopped permanently. Messages that a working consumer has taken may still be finished. */
+export function stoppedBooks(queue: string, world: WorldSnapshot) {
+  return world.idcs
+    .flatMap(({ cells }) => cells)
+    .flatMap(({ parts: { name: set }, books }) =>
+      books.flatMap((book) => {
+        const isHolding = book.name === queue && (book.queue.untaken > 0 || book.queue.stuckForMs === NEVER);
+        const isStopped =
+          isHolding && (hasLostBrokersOrSites(queue, set, world) || hasLostConsumers(queue, set, world));
+        return isStopped ? { ...book, set } : [];
+      }),
+    );
+}
+
+/** Simulated messages of a book whose records are not written, overdue or not. */
+export const unwrittenIn = ({ claims, credits }: { claims: number; credits: number }): number =>
+  claims - credits;
+
+/** Whether no broker serves the queue ever again, or none of the data centres of its consumers returns. */
+function hasLostBrokersOrSites(queue: string, set: string, { params, nowMs }: WorldSnapshot): boolean {
+  const index = params.plan.sets.findIndex(({ name }) => name === set);
+  const home = params.scenario.regions.length + (params.plan.sets[index]?.idc ?? 0);
+  const isNever = (steps: Steps, isWorking: (value: number) => boolean) =>
+    steps.values.every((value, i) => !isWorking(value) || (steps.fromMs[i + 1] ?? NEVER) <= nowMs);
+  const outages = queueBrokers(params, queue, index)?.outages;
+  return (
+    outages?.every((outage) => isNever(outage, (state) => state === UP)) === true ||
+    params.queuePlaces(queue, home).sites.every((site) => isNever(site, (place) => place !== NOWHERE))
+  );
+}
+
+/** Whether faults without an end have stopped as many consumers as the queue ever has. */
+function hasLostConsumers(
+  queue: string,
+  set: string,
+  { params: { scenario }, nowMs }: WorldSnapshot,
+): boolean {
+  const { consumers, spareConsumers = 0 } = queuesByName(scenario.queues).get(queue) as QueueSpec;
+  const resized = activeActions(scenario).flatMap((action) =>
+    action.set === settingOfQueue(queue) ? Number(action.to) : [],
+  );
+  const stopped = sum(activeFaults(scenario), (fault) => {
+    if (fault.kind !== "stopConsumers" || fault.queue !== queue || fault.slower !== undefined) return 0;
+    const isPermanent = fault.at <= nowMs && fault.for === undefined;
+    return isPermanent && (fault.sets === "all" || fault.sets.includes(set)) ? (fault.consumers ?? NEVER) : 0;
+  });
+  return stopped >= Math.max(consumers + spareConsumers, ...resized);
+}
+
+/**
+ * The ages of a queue, with the messages that it will never deliver as too old, in each slice since the oldest was published. A set whose
+ * measured age is beyond the limit keeps that age. A period that ends before the traffic does is not affected, nor are messages that expire in time.
+ */
+export function withStoppedAge(
+  ages: BudgetMeasurements,
+  { queue, max, min, when, slices, sets }: Extract<Budget, { figure: "queueAge" }>,
+  world: WorldSnapshot,
+): BudgetMeasurements {
+  const { params, nowMs } = world;
+  const { ttl = NEVER } = queuesByName(params.scenario.queues).get(queue) ?? {};
+  const reachesEnd = when === undefined || ages.span.toMs >= params.toMs;
+  if (max === undefined || min !== undefined || ttl <= max || !reachesEnd) return ages;
+  const stopped = stoppedBooks(queue, world).filter(({ set }) => sets?.includes(set) ?? true);
+  const value = neverAgeMs(max, params.endMs - params.fromMs);
+  const spans = slicesOf(ages.span, slices?.each);
+  const parts = ages.parts.map((measured) => {
+    const { part } = measured;
+    const own = stopped.filter(({ set }) => part === "" || part === set);
+    const oldest = greatest(own, (book) => book.queue.oldestAgeMs);
+    const isBeyond = measured.slices.some((seen) => seen.kind === "level" && (seen.value ?? 0) > max);
+    if (oldest === undefined || isBeyond) return measured;
+    const atMs = nowMs - oldest.queue.oldestAgeMs;
+    const age = {
+      kind: "level" as const,
+      value,
+      samples: 1,
+      part: params.scenario.sets.count === 1 ? "" : oldest.set,
+    };
+    return {
+      part,
+      slices: measured.slices.map((seen, i) => {
+        const { fromMs, toMs } = spans[i] ?? ages.span;
+        return toMs > atMs ? { ...age, atMs: Math.max(fromMs, atMs) } : seen;
+      }),
+    };
+  });
+  return parts.every((part, i) => part === ages.parts[i])
+    ? ages
+    : { ...ages, parts, text: `${ages.text}, ${STOPPED_COUNTS} ${durationText(value)}` };
+}
