@@ -136,7 +136,9 @@ test("Goals with the same rows share them, and one slow consumer is no stopped q
     "]",
     ", {kind: stopConsumers, queue: mails, consumers: 1, slower: 2, at: 10s}]",
   );
-  const lines = missLines(await run(shop(`${UP}, {id: lax, figure: availability, min: 98%}`, faults)));
+  const lines = missLines(
+    await run(shop(`${UP}, {id: lax, figure: availability, min: 98%}`, faults, "queues.mails.depthMax=10k")),
+  );
   expect(lines.filter(({ kind }) => kind === "miss")).toHaveLength(2);
   expect(lines.filter(({ kind }) => kind === "when")).toMatchObject([{ goals: ["up", "lax"] }]);
   expect(lines.find(({ kind }) => kind === "broken")?.text).toMatch(/consumer of mails is slow/);
@@ -162,4 +164,9 @@ test("A task that wants its result only after a miss gets none from a healthy ru
   const hasResult = async (...set: string[]) =>
     "result" in (await perform({ scenario: shop(UP, ...set), seed: "1", withResult: "ifMissed" }));
   expect([await hasResult(), await hasResult(FAILS)]).toEqual([false, true]);
+});
+
+test("A fault of the same time is listed only if it can reach the goal.", async () => {
+  const faults = FAILS.replace("]", ", {kind: stopConsumers, queue: mails, at: 10s, for: 40s}]");
+  expect((await missOf(UP, faults))?.periods).toMatchObject([{ faults: [0] }]);
 });

@@ -62,7 +62,8 @@ export function reachOfSteps(scenario: Scenario): Map<string, Reach> {
   );
 }
 
-function dependenciesOf(work: readonly WorkStep[], caller: ServiceSpec | undefined): Dependency[] {
+/** The parts that some work uses directly. */
+export function dependenciesOf(work: readonly WorkStep[], caller: ServiceSpec | undefined): Dependency[] {
   return operationsOf(work).flatMap(({ operation }) => {
     const { read, write, take, keep, publish } = operation;
     if ((read ?? write ?? take ?? keep) !== undefined) return [{ to: SETS, isNeeded: true }];
