@@ -80,6 +80,27 @@ export function worstPartOf(
   );
 }
 
+/** The start or end of a spell has only stray losses if it loses less than this part of the spell's share. */
+const STRAY_EDGE = 0.25;
+
+/** Stray losses are left out only if the spell's share is this many times as high without them. Otherwise its first and last loss date it. */
+const DILUTED = 1.1;
+
+/** A spell without the stray losses at its start and end, which would stretch its time and dilute its share. It keeps nearly all losses. */
+export function withoutStrays(spell: Spell, lost: readonly number[], answered: readonly number[]): Spell {
+  const shareIn = (part: Spell) => sumIn(lost, part) / (sumIn(lost, part) + sumIn(answered, part));
+  const narrowed = (whole: Spell): Spell => {
+    const [from] = whole;
+    const edge = STRAY_EDGE * shareIn(whole);
+    const scores = range(...whole).map((w) => (1 - edge) * (lost[w] ?? 0) - edge * (answered[w] ?? 0));
+    const parts = highest(scores).map(([first, end]): Spell => [from + first, from + end]);
+    const main = greatest(parts, (part) => sumIn(lost, part)) ?? whole;
+    const hasNearlyAll = sumIn(lost, main) >= NEARLY_ALL * sumIn(lost, spell);
+    return hasNearlyAll && shareIn(main) > DILUTED * shareIn(whole) ? narrowed(main) : whole;
+  };
+  return narrowed(spell);
+}
+
 /** Two phases differ if one loses this many times the share of the other. */
 const PHASES_APART = 4;
 /** Minimum number of windows of the milder phase, and its minimum part of the spell. */

@@ -2,7 +2,7 @@ import { pairs, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { dividedBy, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { type Spell, spellsOf } from "../../result/spells.ts";
+import { type Spell, spellsOf, withoutStrays } from "../../result/spells.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { lostIn, unansweredByWindow } from "../../result/unanswered.ts";
 import { TENTH } from "./count-text.ts";
@@ -224,14 +224,14 @@ function inTwoOutages(spells: readonly Spell[]): readonly Spell[] {
   ];
 }
 
-/** A spell from the first to the last loss of some kinds of requests. It goes on while they fare about as badly, at most to the window `latest`. */
+/** The part of a spell in which some kinds of requests had their losses. It goes on while they fare about as badly, at most to the window `latest`. */
 function withLosses(result: Result, [from, end]: Spell, steps: readonly Step[], latest: number): Spell {
   const share = lostShare(result, [[from, end]], steps).value;
   let to = end;
   while (to < latest && lostShare(result, [[to, to + 1]], steps).value >= ALIKE * share) to++;
-  const lost = byWindow(steps.map((step) => unansweredByWindow(result, step))).slice(from, to);
-  const isLost = (count: number) => count > 0;
-  return [from + lost.findIndex(isLost), from + lost.findLastIndex(isLost) + 1];
+  const [lost, answered] = endsByWindow(result, steps);
+  const losses = range(from, to).filter((w) => (lost[w] ?? 0) > 0);
+  return withoutStrays([losses[0] ?? from, (losses.at(-1) ?? to - 1) + 1], lost, answered);
 }
 
 const byWindow = (series: readonly (readonly number[])[]): number[] =>

@@ -4,12 +4,13 @@ import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
 import { constant, dividedBy, minus, msg, plus, sumAt, withTimeText } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
+import { withoutStrays } from "../../result/spells.ts";
 import { customStep } from "../../result/steps.ts";
 import { kinds, SHARE_MIN } from "../findings/count-text.ts";
 import type { FindingOf } from "../findings/finding.ts";
 import { startOf, windowAt } from "../findings/moments/moment.ts";
 import { lossesOf } from "../findings/outage.ts";
-import { endsByWindow } from "../findings/outage-times.ts";
+import { endsByWindow, offeredIn } from "../findings/outage-times.ts";
 import { isWorse, judgementOf } from "../judgement.ts";
 import { percent } from "./cells.ts";
 import { goalsWithMiss } from "./miss-rows.ts";
@@ -90,14 +91,19 @@ function byStart(result: Result, line: Line, earliestMs = result.series.fromMs):
   if (unanswered === undefined) return line;
   const steps = about.map(customStep);
   const [ended] = endsByWindow(result, steps);
-  const begun = cumsum(range(ended.length), (w) => sum(steps, (step) => unanswered[step]?.[w]));
+  const lost = range(ended.length).map((w) => sum(steps, (step) => unanswered[step]?.[w]));
+  const answered = lost.map((count, w) => offeredIn(result, steps, [w, w + 1]) - count);
+  const begun = cumsum(lost);
   const lostUntil = (ms: number) => sum(ended.slice(0, windowAt(result, ms)));
   // A period that is cut at the end of the traffic has all later losses, too.
   const last = toMs >= result.clock.toMs ? sum(ended) : lostUntil(toMs);
   const half = result.scale.k / 2;
-  const from = Math.max(bisectRight(begun, lostUntil(fromMs) + half), windowAt(result, earliestMs));
-  const to = isOpenEnded ? windowAt(result, result.clock.toMs) : bisectLeft(begun, last - half) + 1;
-  if (from >= to) return line;
+  const first = Math.max(bisectRight(begun, lostUntil(fromMs) + half), windowAt(result, earliestMs));
+  const after = isOpenEnded ? windowAt(result, result.clock.toMs) : bisectLeft(begun, last - half) + 1;
+  if (first >= after) return line;
+  // A stray request may have begun long before the outage in which it failed.
+  const [from, mainEnd] = withoutStrays([first, after], lost, answered);
+  const to = isOpenEnded ? after : mainEnd;
   const total = (...path: [string] | [string, string]) =>
     steps.map((step) => sumAt(result, "series", path[0], step, ...path.slice(1), [from, to])).reduce(plus);
   const share = dividedBy(total("unanswered"), total("steps", "offered"));
