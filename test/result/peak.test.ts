@@ -1,6 +1,10 @@
 import { expect, test } from "vitest";
 import { peakOf } from "../../src/answer/first/peak.ts";
+import { totalsOf } from "../../src/answer/form/totals.ts";
+import { peakText } from "../../src/answer/form/verdict.ts";
+import { plainText } from "../../src/result/message.ts";
 import { customStep } from "../../src/result/steps.ts";
+import { stored } from "../answer/stored.ts";
 import { resultOf } from "../cases/small-result.ts";
 
 test("A rush that lasts for most of a run is a peak, and a steady load is told by its usual rate.", async () => {
@@ -23,4 +27,30 @@ test("The peak of a run of seconds leaves out the time after its traffic.", asyn
   );
   const step = customStep("page");
   expect(peakOf(result, step).rate.value).toBeCloseTo(result.totals[step].offered / 4);
+});
+
+test("A burst of one second is the peak, but a second that is busy by chance is not.", async () => {
+  const peakWith = async (more: string) =>
+    peakOf(
+      await resultOf(`traffic: {page: {background: [{rate: 10/s}${more}]}}
+requests: {page: {does: [logic: 1ms]}}`),
+      customStep("page"),
+    );
+  const burst = await peakWith(", {from: 13s, to: 14s, rate: 1k/s}");
+  expect(burst).toMatchObject({ fromMs: 13_000, toMs: 14_000 });
+  expect(burst.rate.value / 1000).toBeCloseTo(1, 0.7);
+  const steady = await peakWith("");
+  expect(steady.toMs - steady.fromMs).toBe(10_000);
+});
+
+test("Heavy traffic has one peak, its busiest second, in the verdict and in the totals.", () => {
+  const night = stored("night");
+  const shake = night.series.steps.shake;
+  // So little above the others that a mean over ten seconds would hide it.
+  const offered = shake.offered.with(63, 15e6);
+  const steps = { ...night.series.steps, shake: { ...shake, offered } };
+  const result = { ...night, series: { ...night.series, steps } };
+  expect(peakOf(result, "shake").rate.value).toBe(15e6);
+  for (const text of [plainText(peakText(result)), totalsOf(result).join()])
+    expect(text).toContain("15 million");
 });

@@ -1,9 +1,10 @@
-import { least, median, quantile } from "d3-array";
-import { windowsOf } from "../../result/loss-windows.ts";
+import { greatest, least, median, quantile, range, sum } from "d3-array";
+import { WINDOW_MS, windowsOf } from "../../result/loss-windows.ts";
 import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
+import type { Spell } from "../../result/spells.ts";
 
-/** The ten seconds in which most requests of some steps were offered. */
+/** The period of 1 to 10 s in which requests of some steps were offered at the highest rate. Every output takes its peak from here. */
 export interface Peak {
   readonly fromMs: number;
   readonly toMs: number;
@@ -17,35 +18,49 @@ export interface Peak {
 
 /** A peak is at least this many times as high as the rate of the quieter times. */
 const PEAK_MIN = 1.3;
+/** Lengths of the periods that are compared [ms]. */
+const PERIODS_MS = [WINDOW_MS, 5000, 2000, 1000];
+/** Random arrivals can make the busiest of many periods this many standard deviations too high. */
+const DEVIATIONS = 4;
+/** Counts that are certain to this share are equally exact, so that the peak of heavy traffic is its busiest second. */
+const EXACT = 0.05;
 
-export function peakOf(result: Result, step: Step, ...more: Step[]): Peak {
-  const { stepWindowMs, steps } = result.series;
-  const windows = windowsOf(result, [step, ...more]);
-  const [first, ...others] = windows;
-  if (first === undefined)
+export function peakOf(result: Result, ...steps: [Step, ...Step[]]): Peak {
+  const windows = windowsOf(result, steps);
+  const busiest = greatest(windows, ({ offered }) => offered);
+  if (busiest === undefined)
     return { fromMs: 0, toMs: 0, rate: constant(0), usualRate: constant(0), isFlat: true };
-  const most = others.reduce((best, window) => (window.offered > best.offered ? window : best), first);
+  const { fromMs, stepWindowMs } = result.series;
+  const rateIn = (span: Spell) =>
+    dividedBy(
+      steps.map((step) => sumAt(result, "series", "steps", step, "offered", span)).reduce(plus),
+      constant(Math.max(1, (span[1] - span[0]) * stepWindowMs) / 1000),
+    );
+  const counts = steps.map((step) => result.series.steps[step].offered);
+  const length = Math.max(...counts.map((offered) => offered.length));
+  const trafficEnd = Math.ceil((result.clock.toMs - fromMs) / stepWindowMs);
+  // The traffic may end within a period.
+  const cut = ([from, to]: Spell): Spell => [from, Math.min(to, length, from < trafficEnd ? trafficEnd : to)];
+  const periods = PERIODS_MS.flatMap((ms) => {
+    const each = Math.max(1, Math.round(ms / stepWindowMs));
+    return range(0, length, each).map((from) => cut([from, from + each]));
+  });
+  // Chance inflates short periods most. Compared by the rate that is certain, a short period is the peak only if it has a real burst.
+  const certainRate = ([from, to]: Spell) => {
+    const count = sum(counts, (offered) => sum(offered.slice(from, to))) / result.scale.k;
+    return (count - Math.max(DEVIATIONS * Math.sqrt(count), EXACT * count)) / (to - from);
+  };
+  const certain = periods.filter((period) => certainRate(period) > 0);
+  const peak = greatest(certain, certainRate) ?? cut(busiest.span);
   // Without the time after the last request.
   const usual = median(windows, ({ offered }) => offered || undefined) ?? 0;
-  const trafficEnd = Math.ceil((result.clock.toMs - result.series.fromMs) / stepWindowMs);
-  const rateIn = ({ span: [from, to] }: typeof first) => {
-    // The traffic may end within these ten seconds.
-    const span = [
-      from,
-      Math.min(to, steps[step].offered.length, from < trafficEnd ? trafficEnd : to),
-    ] as const;
-    const lastsMs = (span[1] - from) * stepWindowMs;
-    const offered = [step, ...more]
-      .map((one) => sumAt(result, "series", "steps", one, "offered", span))
-      .reduce(plus);
-    return dividedBy(offered, constant(Math.max(1, lastsMs) / 1000));
-  };
   return {
-    fromMs: most.atMs,
-    toMs: most.toMs,
-    rate: rateIn(most),
-    usualRate: rateIn(least(windows, ({ offered }) => Math.abs(offered - usual)) ?? most),
+    fromMs: fromMs + peak[0] * stepWindowMs,
+    toMs: fromMs + peak[1] * stepWindowMs,
+    rate: rateIn(peak),
+    usualRate: rateIn(cut((least(windows, ({ offered }) => Math.abs(offered - usual)) ?? busiest).span)),
     // A rush may last for most of the run.
-    isFlat: most.offered < PEAK_MIN * (quantile(windows, 0.25, ({ offered }) => offered || undefined) ?? 0),
+    isFlat:
+      busiest.offered < PEAK_MIN * (quantile(windows, 0.25, ({ offered }) => offered || undefined) ?? 0),
   };
 }

@@ -2,13 +2,16 @@ import { mean } from "d3-array";
 import { billLines } from "../../result/bill.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";
+import { plainText } from "../../result/message.ts";
 import { countText, durationText, moneyText, percentText, rateText } from "../../result/number-text.ts";
 import { hasScaling } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { scaledCountText } from "../../result/significance.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { clip, clipMiddle } from "../../result/terminal-text.ts";
+import { perSecond } from "../findings/count-text.ts";
 import { timesOf, timeText } from "../first/at-servers.ts";
+import { peakOf } from "../first/peak.ts";
 
 /** Figures of the whole run that are no harm, a line each: latency at the servers, caches, money, stock and cost. */
 export const totalsOf = (result: Result): string[] => [
@@ -108,15 +111,17 @@ function remainingErrors({ money, books = {}, scale }: Result): string[] {
   return errors.length > 0 ? [clip(`Still wrong: ${errors.join("; ")}`)] : [];
 }
 
-function load({ headline: of, clock, scale }: Result): string[] {
+function load(result: Result): string[] {
+  const { headline: of, clock, scale } = result;
   if (of.shakes === 0) return [];
   const counted = counterAt(scale);
-  const peak = `${rateText(of.peakSecondRps)} at ${timeOfDay(clock.start, of.peakSecondAtMs)}`;
+  const { rate, fromMs } = peakOf(result, "shake");
+  const peak = `${plainText([perSecond(rate)])} a second at ${timeOfDay(clock.start, fromMs)}`;
   const lines = [`${counted(of.shakes)} shakes, peak ${peak}, best minute ${counted(of.bestMinute)}`];
   const { mean, min, max } = of.accessLoadRps;
   if (mean !== null && min !== null && max !== null)
     lines.push(
-      `Access servers in that second: ${rateText(mean)} each (${rateText(min)} to ${rateText(max)})`,
+      `Access servers in the busiest second: ${rateText(mean)} each (${rateText(min)} to ${rateText(max)})`,
     );
   return lines;
 }
