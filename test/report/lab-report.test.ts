@@ -64,3 +64,14 @@ test("the same result gives the same bytes, and a run without a window still has
     "The run was shorter than the first window of the charts.",
   );
 });
+
+test("the answer of a lab calls refused requests refused, and the response time no wait", async () => {
+  const full = lab(`
+run: {requests: 500, warmup: 0, replications: 2}
+sources: [{id: users, arrivals: {poisson: 3/h}, path: [chair]}]
+stations: [{id: chair, servers: 1, queueMax: 3, service: {uniform: {min: 15min, max: 25min}}}]
+`);
+  const { headline } = labAnswer(await runLab(full));
+  expect(headline).toContain("refused");
+  expect(headline).not.toMatch(/time|wait/);
+});

@@ -1,4 +1,6 @@
+import { sum } from "d3-array";
 import type { Answer } from "../../result/answer.ts";
+import { listText } from "../../result/listed.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { terminalTable } from "../../result/terminal-table.ts";
 import { clip } from "../../result/terminal-text.ts";
@@ -40,8 +42,14 @@ const NAME_MAX = 60;
 const SOURCES_MAX = 3;
 /** Maximum number of missed values that the answer names. */
 const MISSED_MAX = 4;
-/** Why a request may have had no answer, or none in time. */
-const UNANSWERED = ["refused", "shed", "lost", "abandoned", "timedOut"];
+/** The metrics of requests without a response, each with its words. */
+const ERRORS = {
+  refused: "were refused",
+  shed: "were shed",
+  lost: "were lost",
+  abandoned: "gave up waiting",
+  timedOut: "timed out",
+};
 
 /** Whether the run agrees with the known values; for a lab without known values, the response times of its sources. */
 export function labAnswer({ exact, sources, complete, unsettled = [] }: LabResult): Answer {
@@ -87,11 +95,19 @@ function tookText({ id, figures: of }: LabResult["sources"][number]): string[] {
   const [mean, slow] = [of["response.mean"], of["response.p99"]];
   if (mean == null || slow == null) return [];
   const name = clip(id, NAME_MAX);
-  const unanswered = UNANSWERED.reduce((sum, why) => sum + (of[why]?.estimate ?? 0), 0);
+  const errors = Object.entries(ERRORS)
+    .map(([metric, words]) => ({ words, share: of[metric]?.estimate ?? 0 }))
+    .filter(({ share }) => share > 0);
+  const unanswered = sum(errors, ({ share }) => share);
+  const how = listText(
+    errors.map(({ words }) => words),
+    errors.length,
+    "or",
+  );
   const average = `${durationText(mean.estimate)} on average`;
   return [
     unanswered >= 0.01
-      ? `${name}: ${percentText(Math.min(1, unanswered))} got no answer in time; the others waited ${average}.`
+      ? `${name}: ${percentText(Math.min(1, unanswered))} ${how}; the others took ${average}.`
       : `${name}: ${average}, 1 in 100 longer than ${durationText(slow.estimate)}.`,
   ];
 }

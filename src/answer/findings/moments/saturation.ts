@@ -149,9 +149,12 @@ function overloadsOf(
   const window = first(late, 1, isWorse);
   // Any backlog shrinks once the traffic is over.
   const isCatchingUp = window <= lastPartWindow(result) && isShrinking(result, load, window);
-  const text = isCatchingUp
-    ? "catching up, but its messages are late now"
-    : "so far behind that messages are late";
+  // Without a reason for a backlog, messages may be late only because their work takes long.
+  const lagging =
+    whyLate(result, load, window).length > 0
+      ? "so far behind that messages are late"
+      : "late with its messages";
+  const text = isCatchingUp ? "catching up, but its messages are late now" : lagging;
   return since(window, "oldestAgeMs", allowedLagMs(result, part).value, text);
 }
 
@@ -359,9 +362,17 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
   if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)
     return msg`its ${kind.what ?? "work"} cannot keep up`;
   if (has("largest") && !isDuringFault(result, window)) return [];
-  const { byRetry = 0, dead = 0, late = 0 } = result.books?.[part] ?? {};
+  const {
+    byRetry = 0,
+    dead = 0,
+    late = 0,
+    duplicatesStopped = 0,
+    writtenTwice = 0,
+  } = result.books?.[part] ?? {};
+  // A message that outlasts its visibility timeout is tried again, although it does not fail.
+  const failed = dead + Math.max(0, byRetry - duplicatesStopped - writtenTwice);
   // A few messages fail in any queue. They are the reason only if they can be most of the late ones.
-  return 2 * (byRetry + dead) > late ? ["messages fail, and wait for their next try"] : [];
+  return 2 * failed > late ? ["messages fail, and wait for their next try"] : [];
 }
 
 /** The first second of a part's window in which requests went unanswered; without any, or if callers retry the part's failures, the start of the window. */
