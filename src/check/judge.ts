@@ -226,11 +226,12 @@ function noteOnOldReleases(
   figures: readonly Figure[],
   alpha: number,
 ): string | null {
-  let [unheard, all] = [0, 0];
+  let [unheard, unseen, all] = [0, 0, 0];
   const without = (observation: Observation): Observation => {
     if (observation.kind !== "ratio") return observation;
     const left = observation.unheard ?? 0;
     unheard += left;
+    unseen += observation.unseen ?? 0;
     all += observation.whole;
     const whole = observation.whole - left;
     return { ...observation, part: observation.part - (max === undefined ? 0 : left), whole, samples: whole };
@@ -245,7 +246,13 @@ function noteOnOldReleases(
   const wasMissed =
     value !== undefined && ((max !== undefined && value > max) || (min !== undefined && value < min));
   if (wasMissed) return null;
-  return `the losses include the ${percentText(unheard / all)} of all requests that got no answer before their users gave up or the run ended`;
+  const included = [
+    unheard > unseen &&
+      `the ${percentText((unheard - unseen) / all)} of all requests that got no answer before their users gave up or the run ended`,
+    unseen > 0 &&
+      `${percentText(unseen / all)} for group members who were never shown their packet, and sent no request`,
+  ];
+  return `the losses include ${included.filter(Boolean).join(", and ")}`;
 }
 
 interface Decided {

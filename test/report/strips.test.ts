@@ -11,6 +11,7 @@ import { shapesOf } from "../../src/report/strips/shapes.ts";
 import { faultsIn, type Lane, type Strip } from "../../src/report/strips/strip.ts";
 import { viewOf } from "../../src/report/view.ts";
 import type { Result, TimelineEvent } from "../../src/result/result.ts";
+import { CORE_STEPS } from "../../src/result/step-names.ts";
 import { unansweredRequests } from "../../src/result/unanswered.ts";
 import { STORED, stored } from "../answer/stored.ts";
 import { steady } from "../ask/small-system.ts";
@@ -82,7 +83,8 @@ test("a missed goal gives its strip one of the four places, and the displaced fa
 
 test("the title of a missed goal does not name a harm that the goals allow", () => {
   const goals = (night.goals ?? []).map((goal) => ({ ...goal, isKept: goal.id !== "core" }));
-  expect(titleOf({ ...night, goals })).toContainEqual(expect.objectContaining(unansweredRequests(night)));
+  const value = CORE_STEPS.reduce((sum, step) => sum + unansweredRequests(night, step).value, 0);
+  expect(titleOf({ ...night, goals })).toContainEqual(expect.objectContaining({ value }));
 });
 
 test("a rung that flaps has a bar for each time, and the terminal counts them", () => {

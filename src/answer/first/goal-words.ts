@@ -44,9 +44,10 @@ export function goalWords(result: Result, place: number): GoalWords {
   // Goals without a wording show their own text and limit.
   const { text, value } = wording?.(context) ?? { text: msg`${{ name: goal.text }}, ${limitOf(context)}` };
   const used = usedInTime(goal, budget) ?? usedOf(goal);
+  const unseen = unseenText(result, goal);
   return {
     // A goal's own text names its slices and its period already.
-    text: msg`${text}${budget === undefined || wording === undefined ? [] : whenText(result, budget)}${partText(result, goal, context.budget)}`,
+    text: msg`${text}${budget === undefined || wording === undefined ? [] : whenText(result, budget)}${partText(result, goal, context.budget)}${unseen === "" ? [] : { name: unseen }}`,
     value: value ?? figureOf(context),
     ...(used === undefined ? {} : { used }),
   };
@@ -67,6 +68,23 @@ export const budgetIdOf = ({ id }: Pick<Goal, "id">): string => id.replace(/\[.*
 
 export const budgetOf = (result: Result, goal: Goal): JsonRecord | undefined =>
   scenarioList(result, "budgets").find((budget) => textMember(budget, "id") === budgetIdOf(goal));
+
+/** The request types that a goal covers. Empty for a goal on other things. */
+export function stepsOfGoal(result: Result, goal: Goal): readonly Step[] {
+  const { step, steps, judge } = budgetOf(result, goal) ?? {};
+  const all = stepsOfBudget(result, { steps: step === undefined ? steps : [step] });
+  return judge === "eachStep" ? all.filter((one) => goal.id.endsWith(`[${one}]`)) : all;
+}
+
+/** Whether a goal counts group members who were never shown their packet. They sent no request, so tables of requests leave them out. */
+export const countsUnseen = (result: Result, goal: Goal): boolean =>
+  figureOfGoal(result, goal) === "availability" &&
+  stepsOfGoal(result, goal).includes("grab") &&
+  sumAt(result, "totals", "grab", "unseen").value > 0;
+
+/** Follows the words of a goal, to tell its metric from the share in the table of requests. */
+export const unseenText = (result: Result, goal: Goal): string =>
+  countsUnseen(result, goal) ? ", counting each packet that a member never saw as an error" : "";
 
 /** For a minimum, the allowance is what may be missing: 99.9 % answered allows 1 in 1,000. */
 export function usedOf({

@@ -7,7 +7,7 @@ import type { Goal, Result } from "../../result/result.ts";
 import { scaledCountText } from "../../result/significance.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { clip } from "../../result/terminal-text.ts";
-import { usedOf } from "../first/goal-words.ts";
+import { unseenText, usedOf } from "../first/goal-words.ts";
 import { present } from "./cells.ts";
 import { type Form, formOf } from "./form.ts";
 import { isMissRow } from "./miss-rows.ts";
@@ -90,7 +90,7 @@ export function goalsTable(result: Result, metMax = Number.POSITIVE_INFINITY): R
     STATE_WORDS[stateOf(result, goal)],
     goalFigure(goal, goal.value),
     needsText(goal),
-    `${goal.text}${goal.severity === "warn" ? " (only warns)" : ""}`,
+    `${goal.text}${unseenText(result, goal)}${goal.severity === "warn" ? " (only warns)" : ""}`,
   ]);
   const left = goals.length - shown.length;
   return {

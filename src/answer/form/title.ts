@@ -1,15 +1,18 @@
-import { greatest } from "d3-array";
-import { isLatenessWithinGoals } from "../../result/late-messages.ts";
-import { capitaliseSentence, msg, type Sentence } from "../../result/message.ts";
+import { greatest, sort, sum } from "d3-array";
+import type { BudgetFigureName } from "../../result/figures/budget-figures.ts";
+import { capitaliseSentence, msg, type Sentence, sumAt } from "../../result/message.ts";
 import { numberWord } from "../../result/people-text.ts";
-import type { Result } from "../../result/result.ts";
+import type { Goal, Result, Step } from "../../result/result.ts";
+import { unansweredRequests } from "../../result/unanswered.ts";
+import { sumOf } from "../findings/accounts.ts";
+import { kinds, NAMED_MAX } from "../findings/count-text.ts";
 import { SLOW_WEIGHT } from "../findings/slow-answers.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
-import { budgetOf } from "../first/goal-words.ts";
+import { budgetOf, countsUnseen, figureOfGoal, isClaim, stepsOfGoal } from "../first/goal-words.ts";
 import { judgementOf } from "../judgement.ts";
-import { countIn } from "./cells.ts";
+import { countIn, quotedList } from "./cells.ts";
 import { type Harm, harmCount, harmsOf } from "./harm.ts";
-import { goalCount, peakText, verdictOf } from "./verdict.ts";
+import { goalCount, peakText, stateOf, verdictOf } from "./verdict.ts";
 
 /** The title of a page: one template for each verdict. */
 export function titleOf(result: Result): Sentence {
@@ -25,8 +28,10 @@ export function titleOf(result: Result): Sentence {
         ? msg`${goalCount(result, verdict)}, but ${mainHarm(result)}`
         : msg`${goalCount(result, verdict)} ${trialText(result)}`;
     case "missed":
-    case "undecided":
-      return msg`${goalCount(result, verdict)}, with ${mainHarm(result)}`;
+    case "undecided": {
+      const goals = (result.goals ?? []).filter((goal) => stateOf(result, goal) === verdict);
+      return msg`${goalCount(result, verdict)}${reasonText(result, goals)}`;
+    }
   }
 }
 
@@ -46,15 +51,67 @@ const WEIGHTS: Partial<Record<Harm["kind"], number>> = {
   retries: -1,
 };
 
-/** Beside a missed goal, a harm that the goals allow would be taken for the reason. */
-function isAllowed(result: Result, { kind }: Harm): boolean {
-  if (kind === "late") return isLatenessWithinGoals(result);
-  const missed = (result.goals ?? []).filter(({ isKept }) => isKept === false);
-  return kind === "reduced" && missed.every((goal) => budgetOf(result, goal)?.answers !== "full");
+/** The harms that each metric counts. */
+const COUNTED: Partial<Record<string, readonly Harm["kind"][]>> = {
+  availability: ["unanswered", "lost", "unseen", "reduced"],
+  recovery: ["unanswered", "lost", "reduced"],
+  refused: ["unanswered", "lost"],
+  failed: ["unanswered", "lost"],
+  goodput: ["unanswered", "lost"],
+  latency: ["slow", "unanswered", "lost"],
+  meanLatency: ["slow", "unanswered", "lost"],
+  amplification: ["retries"],
+  rpo: ["lostWrites"],
+  lostWrites: ["lostWrites"],
+  queueAge: ["late", "missing"],
+  lateCredits: ["late", "missing"],
+  lateRecords: ["late", "missing"],
+  bookLag: ["late", "missing"],
+  moneyRight: ["late", "missing"],
+  allRight: ["late", "missing"],
+  wrongRecords: ["missing", "twice", "lostWrites"],
+} satisfies Partial<Record<BudgetFigureName, readonly Harm["kind"][]>>;
+
+/** Whether a goal counts a harm: by its metric, and by its requests, queue or item. */
+function isCounted(result: Result, goal: Goal, { kind, about = [] }: Harm): boolean {
+  const { answers, of, queue, book } = budgetOf(result, goal) ?? {};
+  if (isClaim(result, goal) || !COUNTED[figureOfGoal(result, goal)]?.includes(kind)) return false;
+  if (kind === "unseen") return countsUnseen(result, goal);
+  if (kind === "reduced") return answers === "full";
+  const covered: readonly unknown[] = [...stepsOfGoal(result, goal), of, queue, book];
+  return about.every((name) => covered.includes(name));
 }
 
-function mainHarm(result: Result): Sentence {
-  const harms = harmsOf(result).filter((harm) => verdictOf(result) !== "missed" || !isAllowed(result, harm));
+/** The largest harm that some goals count, or else their names. A reader would take any other harm for the reason of their verdict. */
+function reasonText(result: Result, goals: readonly Goal[]): Sentence {
+  const harms = harmsOf(result).flatMap((harm) => {
+    const counting = goals.filter((goal) => isCounted(result, goal, harm));
+    if (counting.length === 0) return [];
+    return harm.kind === "unanswered" ? unansweredOf(result, counting, harm) : harm;
+  });
+  return harms.length === 0
+    ? msg`: ${{ name: quotedList(goals.map(({ id }) => id)) }}`
+    : msg`, with ${mainHarm(result, harms)}`;
+}
+
+/** The unanswered requests of the types that some goals cover. @param all the unanswered requests of all types */
+function unansweredOf(result: Result, goals: readonly Goal[], all: Harm): Harm | [] {
+  const countOf = (step: Step) => unansweredRequests(result, step);
+  const covered = new Set(goals.flatMap((goal) => stepsOfGoal(result, goal)));
+  if (sum(covered, (step) => countOf(step).value) === all.count.value) return all;
+  const steps = sort(covered, (step) => -countOf(step).value)
+    .filter((step) => countOf(step).value > 0)
+    .slice(0, NAMED_MAX);
+  if (steps.length === 0) return [];
+  return {
+    kind: all.kind,
+    count: sumOf(countOf, steps),
+    of: sumOf((step) => sumAt(result, "totals", step, "offered"), steps),
+    what: msg`${kinds(result, steps)} unanswered`,
+  };
+}
+
+function mainHarm(result: Result, harms = harmsOf(result)): Sentence {
   const main = greatest(harms, ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
   if (main === undefined || main.kind === "answered") return ["all requests answered"];
   return msg`${harmCount(result, main.count)}${main.count.value === 1 && main.of ? msg` of ${countIn(result, main.of)}` : []} ${main.what}`;

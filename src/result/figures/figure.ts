@@ -30,6 +30,8 @@ const observation = z.discriminatedUnion("kind", [
     samples: z.number(),
     /** Requests among them without an answer in time, which releases before 0.7 left out. */
     unheard: z.number().optional(),
+    /** The part of `unheard` that is no requests, but group members who were never shown their packet. */
+    unseen: z.number().optional(),
     /** Requests answered only after a retry that the scenario does not set. */
     triedAgain: z.number().optional(),
     /** Number of requests that one trouble would hit, if the run shows that it would be few. */
