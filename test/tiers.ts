@@ -55,6 +55,7 @@ const SLOW = [
   "bench/benches",
   "brokers/*",
   "capacity/order/order",
+  "capacity/order/printed-rows",
   "capacity/search",
   "catastrophes/*",
   "cells/ladders",

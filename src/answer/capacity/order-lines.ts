@@ -19,6 +19,7 @@ import {
   nextText,
   orderAnswer,
   risksOf,
+  risksTitle,
   unmetText,
 } from "./order-words.ts";
 
@@ -40,7 +41,7 @@ export function orderLines(result: CapacityResult, order: Order): string[] {
             "figures",
           ),
           inLines(
-            `Accepted risk: ${risksOf(order, choice).join(" ")}`,
+            `${risksTitle(order, choice)}: ${risksOf(order, choice).join(" ")}`,
             assumedText(choice) === "" ? [] : `This assumes that ${assumedText(choice)}.`,
             assumptionText(order).join(". "),
             nextText(order)?.join(" ") ?? [],

@@ -130,27 +130,39 @@ export function choiceColumns(order: Order): ChoiceColumn[] {
 
 const SIZE_COLUMNS_MAX = 2;
 
+/** The rows by which an option is larger than today's system. */
+export const grownItems = ({ items }: Choice): OrderItem[] =>
+  items.filter(({ from, to, isImplied }) => to > from && !isImplied);
+
+export const addedBy = (items: readonly OrderItem[]): number => sum(items, ({ from, to }) => to - from);
+
+/** The growth of an amount, for the headline and both tables: "7.1 %". */
+export const growthText = (items: readonly OrderItem[]): string =>
+  percentText(addedBy(items) / (sum(items, ({ from }) => from) || 1), 2);
+
 /** A column for each size that is bought. Of many sizes, the servers are added up, and the others only counted. */
 function sizeColumns({ choices }: Order): ChoiceColumn[] {
-  const grownIn = ({ items }: Choice) => items.filter(({ from, to }) => to > from);
-  const all = [...new Map(choices.flatMap(grownIn).map((item) => [item.key, item])).values()];
-  const addedBy = (choice: Choice, size: OrderItem) =>
-    sum(grownIn(choice), ({ key, from, to }) => (key === size.key ? to - from : 0));
+  const all = [...new Map(choices.flatMap(grownItems).map((item) => [item.what, item])).values()];
+  const rowsIn = (choice: Choice, size: OrderItem) =>
+    grownItems(choice).filter(({ what }) => what === size.what);
   const total = (text: string, sizes: readonly OrderItem[]): ChoiceColumn => ({
-    head: { text: capitalised(text), below: ["in all"] },
+    head: { text: capitalised(text), below: [sizes.some(({ copies }) => copies) ? "then" : "in all"] },
     isAmount: true,
     entryOf: (choice) => {
-      const added = sum(sizes, (size) => addedBy(choice, size));
+      const added = sum(sizes, (size) => addedBy(rowsIn(choice, size)));
       return { text: signedText(added), below: [amountText(added + sum(sizes, (size) => size.total))] };
     },
   });
   const grown = (size: OrderItem): ChoiceColumn => ({
     head: { text: capitalised(size.what), below: ["then"] },
     isAmount: true,
-    entryOf: (choice) => ({
-      text: `+${percentText(addedBy(choice, size) / size.from, 2)}`,
-      below: [choice.items.find(({ key }) => key === size.key)?.texts?.[1] ?? size.texts?.[0] ?? ""],
-    }),
+    entryOf: (choice) => {
+      const own = rowsIn(choice, size);
+      const ofOthers = choices.map((other) => rowsIn(other, size)).find(({ length }) => length > 0) ?? [];
+      const values =
+        own.length > 0 ? own.map(({ texts }) => texts?.[1]) : ofOthers.map(({ texts }) => texts?.[0]);
+      return { text: `+${growthText(own)}`, below: [values.join(" / ")] };
+    },
   });
   if (all.length <= SIZE_COLUMNS_MAX)
     return all.map((size) => (size.texts ? grown(size) : total(size.what, [size])));
@@ -160,7 +172,7 @@ function sizeColumns({ choices }: Order): ChoiceColumn[] {
     head: { text: servers.length > 0 ? "Other sizes" : "Sizes", below: [] },
     isAmount: true,
     entryOf: (choice) => ({
-      text: `${others.filter((size) => addedBy(choice, size) > 0).length} raised`,
+      text: `${others.filter((size) => rowsIn(choice, size).length > 0).length} raised`,
       below: [],
     }),
   };
@@ -205,19 +217,38 @@ const cellEntry = (cell: OrderCell, shares: readonly Share[]): Entry => ({
   below: shares.map((name) => shareText(SHARES[name](cell))),
 });
 
-/** What a choice buys, by part and region. With prices, the last row is the total. */
-export function itemsTable({ bill }: Order, choice: Choice): ReportTable {
-  const rows = choice.items.map(({ what, region, from, to, texts, cost }) => [
-    `${capitalised(what)}${region === undefined ? "" : ` in ${region}`}`,
+/** "Servers of shop in Europe" */
+function itemName({ what, label = what, region, campus }: OrderItem): string {
+  const place = campus ?? region;
+  return `${capitalised(label)}${place === undefined ? "" : ` in ${place}`}`;
+}
+
+/** The row of a value. If several components get the value, a second row has their number, their total and the cost. */
+function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
+  const { from, to, copies, texts, addedText, cost } = item;
+  const added = (copies ?? 1) * (to - from);
+  const row = [
+    itemName(item),
     texts?.join("\u00a0→ ") ?? [from, to].map(amountText).join("\u00a0→\u00a0"),
-    texts ? `+${percentText(to / from - 1, 2)}` : signedText(to - from),
-    ...(bill
-      ? [
-          cost === null || texts ? "" : amountText(cost / (to - from)),
-          cost === null ? NO_PRICE : signedText(cost),
-        ]
-      : []),
-  ]);
+    texts ? `+${growthText([item])}` : signedText(to - from),
+  ];
+  const each = cost === null || texts ? "" : amountText(cost / added);
+  const prices = hasPrices ? [each, cost === null ? NO_PRICE : signedText(cost)] : [];
+  if (copies === undefined) return [[...row, ...prices]];
+  return [
+    [...row, ...prices.map(() => "")],
+    [
+      `\u00a0\u00a0for all ${amountText(copies)}`,
+      "",
+      addedText ? `+${addedText}` : signedText(added),
+      ...prices,
+    ],
+  ];
+}
+
+/** Each value that an option changes, by component and place. With prices, the last row is the total. */
+export function itemsTable({ bill }: Order, choice: Choice): ReportTable {
+  const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
   return {
     caption: "",
     columns: ["Part", "Today → then", "Order", ...(bill ? ["Each", bill.unit] : [])],

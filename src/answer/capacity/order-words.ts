@@ -23,9 +23,19 @@ import { capitalised, plainText } from "../../result/message.ts";
 import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
 import { needsSentence } from "../../result/parts/needs.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
-import { caseName, goalIds, isPartlyPriced, letterOf, recommendedOf, shareText } from "./order-table.ts";
+import {
+  addedBy,
+  caseName,
+  goalIds,
+  grownItems,
+  growthText,
+  isPartlyPriced,
+  letterOf,
+  recommendedOf,
+  shareText,
+} from "./order-table.ts";
 import { perSecondText, requestsText, type SearchAnswer, valueTexts } from "./search-words.ts";
-import { moreText } from "./size-words.ts";
+import { moreUnitsText } from "./size-words.ts";
 
 /** Today's limit, unless the table contradicts it: only a cell counts the overload of a queue without a goal. */
 export function limitToday(result: CapacityResult, { load, choices: [today] }: Order): Place | undefined {
@@ -93,20 +103,12 @@ function headlineOf(order: Order): Pick<SearchAnswer, "headline" | "figure"> {
     return missesGate(order)
       ? { headline: `${enough}, but does not pass the failure gate`, figure: "does not pass" }
       : { headline: enough, figure: "enough" };
-  const grown = choice.items.filter(({ from, to }) => to > from);
+  const grown = grownItems(choice);
   const paid = grown.filter((item) => !isScalingMinimum(item));
-  const sizes = groups(paid.length > 0 ? paid : grown, ({ key }) => key).flatMap(
-    ([key, [first, ...others]]) => {
-      if (first === undefined) return [];
-      const size = {
-        key,
-        what: first.what,
-        count: first.total,
-        isCounted: first.texts === undefined,
-        each: null,
-      };
-      return moreText(size, first.total + sum([first, ...others], ({ from, to }) => to - from));
-    },
+  const sizes = groups(paid.length > 0 ? paid : grown, ({ what }) => what).map(([what, items]) =>
+    items.some(({ texts }) => texts)
+      ? `${growthText(items)} more ${what}`
+      : moreUnitsText(what, addedBy(items)),
   );
   const bought = sizes.length > 2 ? `more of ${sizes.length} parts` : listText(sizes);
   const cost = costOf(choice);
@@ -211,7 +213,13 @@ export function unmetText(order: Order, { purpose, cell, full }: Order["unmet"][
   ].join(" ");
 }
 
-/** What the signature under a choice accepts. */
+/** A signature cannot accept a failure that the file's gate forbids. */
+export function risksTitle(order: Order, choice: Choice): string {
+  const failsGate = order.failures.isRequired && cellOf(choice, "failure")?.verdict !== "met";
+  return missesGate(order) || failsGate ? "Open risk" : "Accepted risk";
+}
+
+/** The risks that remain with a choice. */
 export function risksOf(order: Order, choice: Choice): string[] {
   const risks = shownCells(choice).flatMap((cell) => {
     if (cell.verdict !== "met") return `${capitalised(harmText(order, cell))}.`;

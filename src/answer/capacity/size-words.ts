@@ -32,7 +32,11 @@ export function partText(path: string, value: string): string {
 
 /** "2 more access servers", "1 more set", "1.2 times the bandwidth of atlantic" */
 export function moreText({ what, isCounted, count }: NonNullable<SystemPart["size"]>, to: number): string {
-  if (!isCounted) return `${countText(to / count, 2)} times the ${what}`;
+  return isCounted ? moreUnitsText(what, to - count) : `${countText(to / count, 2)} times the ${what}`;
+}
+
+/** "2 more access servers", "1 more set" */
+export function moreUnitsText(what: string, added: number): string {
   const [, one = what, rest = ""] = COUNTED.exec(what) ?? [];
-  return `${amountText(to - count)} more ${to - count === 1 ? `${one}${rest}` : what}`;
+  return `${amountText(added)} more ${added === 1 ? `${one}${rest}` : what}`;
 }

@@ -1,15 +1,16 @@
-import { group, groups, sum } from "d3-array";
+import { sum } from "d3-array";
 import { resizeOverrides } from "../../ask/lacking.ts";
 import { isScalingMinimum, type OrderItem } from "../../result/capacity/order.ts";
-import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import { mergeOverrides, type Overrides, pathOf } from "../../result/override-path.ts";
 import { roundFigure } from "../../result/round-figure.ts";
-import { parametersOf } from "../../scenario/assumptions.ts";
 import { billOf } from "../../scenario/bill.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
+import { setCount } from "../../scenario/names.ts";
 import { distributeByShares } from "../../scenario/places/distribute.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit, fittingPools } from "../../scenario/services/connections.ts";
 import { serverCount } from "../../scenario/services/work.ts";
+import { type ItemRow, rowsAt, serversRow } from "./item-rows.ts";
 import type { Place, Size } from "./sizes.ts";
 
 /** The sizes of a system. A size that is left out stays as it is today. */
@@ -55,34 +56,35 @@ export class Layouts {
       const some = withCounts(TODAY, paid, (size) => countIn(layout, size));
       return billOf(this.read(this.written(some)))?.total ?? 0;
     };
+    const bought = this.read(this.written(layout));
+    const hasPrices = billOf(this.today) !== undefined;
     return changed.flatMap((size, i) => {
-      const { key, what, today, unit } = size;
-      const count = countIn(layout, size);
-      const each = (billUpTo(i + 1) - billUpTo(i)) / (count - today);
-      const isPriced = each !== 0 || (isScalingMinimum(size) && billOf(this.today) !== undefined);
-      const textIn = (scenario: Scenario) =>
-        parametersOf(scenario).find(({ path }) => path === key)?.value ?? "";
-      return this.byRegion(size, count).map(
-        (line): OrderItem => ({
-          key,
-          what,
-          ...line,
-          total: sum(this.sizes, (other) => (other.key === key ? other.today : 0)),
-          ...(unit === 0 && { texts: [textIn(this.today), textIn(this.read(this.written(layout)))] }),
-          cost: isPriced ? roundFigure(each * (line.to - line.from), "cost") : null,
-        }),
-      );
+      const rows = this.rowsOf(size, layout, bought).filter(({ from, to }) => from !== to);
+      const each = (billUpTo(i + 1) - billUpTo(i)) / sum(rows, ({ from, to }) => to - from);
+      const isPriced = each !== 0 || (isScalingMinimum(size) && hasPrices);
+      return rows.map((row) => ({
+        ...row,
+        total: this.totalToday(size, row),
+        cost: isPriced ? roundFigure(each * (row.to - row.from), "cost") : null,
+      }));
     });
   }
 
-  private byRegion(size: Size, count: number): Pick<OrderItem, "region" | "from" | "to">[] {
-    const { regions } = this.today;
-    if (size.places === undefined || regions.length === 1) return [{ from: size.today, to: count }];
-    return groups(placed(size, count), ({ region }) => region).map(([id, places]) => ({
-      region: regions.find((region) => region.id === id)?.name ?? id,
-      from: sum(places, ({ today }) => today),
-      to: sum(places, ({ servers }) => servers),
-    }));
+  /** A row for each value that the overrides of a size write, so that no purchase is left out. */
+  private rowsOf(size: Size, layout: Layout, bought: Scenario): ItemRow[] {
+    const { key, what, places } = size;
+    if (places === undefined)
+      return this.overridesOfSize(size, layout)
+        .flatMap((set) => rowsAt(pathOf(set), size, this.today, bought))
+        .sort((a, b) => Number(b.key === key) - Number(a.key === key));
+    return placed(size, countIn(layout, size)).map(({ id, today, servers }) =>
+      serversRow(this.today, id, { key, what, from: today, to: servers }),
+    );
+  }
+
+  private totalToday({ key, lever }: Size, { from }: ItemRow): number {
+    if (key === "sets.count") return setCount(this.today);
+    return lever ? from : sum(this.sizes, (size) => (size.key === key ? size.today : 0));
   }
 
   private changedIn(layout: Layout): Size[] {
@@ -118,18 +120,21 @@ export class Layouts {
   }
 
   private written(layout: Layout): Overrides {
-    const byKey = group(this.sizes, ({ key }) => key);
     return this.changedIn(layout)
-      .map((size) => {
-        const { key, lever, places } = size;
-        const count = countIn(layout, size);
-        if (lever) return resizeOverrides(this.today, lever, count);
-        if (places === undefined) return [`${key}=${count}`, ...this.firstServers(size, count)];
-        const all = (byKey.get(key) ?? []).flatMap((one) => placed(one, countIn(layout, one)));
-        const isOnePlace = this.today.regions.length === 1 && all.every(({ id, region }) => id === region);
-        return [`${key}=${isOnePlace ? count : placesText(all.map(({ id, servers }) => [id, servers]))}`];
-      })
+      .map((size) => this.overridesOfSize(size, layout))
       .reduce(mergeOverrides, []);
+  }
+
+  private overridesOfSize(size: Size, layout: Layout): Overrides {
+    const { key, lever, places } = size;
+    const count = countIn(layout, size);
+    if (lever) return resizeOverrides(this.today, lever, count);
+    if (places === undefined) return [`${key}=${count}`, ...this.firstServers(size, count)];
+    const all = this.sizes
+      .filter((one) => one.key === key)
+      .flatMap((one) => placed(one, countIn(layout, one)));
+    const isOnePlace = this.today.regions.length === 1 && all.every(({ id, region }) => id === region);
+    return [`${key}=${isOnePlace ? count : placesText(all.map(({ id, servers }) => [id, servers]))}`];
   }
 
   /** A service begins with at least the minimum of its scaling rule. */

@@ -32,6 +32,8 @@ export interface Size {
   readonly places?: readonly Place[];
   /** The service whose scaling rule it limits. */
   readonly scales?: string;
+  /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
+  readonly whatAtStart?: string;
   /** For all but servers. */
   readonly lever?: SizeParameter;
   relieves(load: PartLoad): boolean;
@@ -116,6 +118,7 @@ function scalingLimits(scenario: Scenario, name: string, what: string, service: 
       key: `services.${name}.scaling.${end}`,
       what: `${what} (scaling ${end === "min" ? "minimum" : "maximum"})`,
       scales: name,
+      whatAtStart: `${what} (at the start)`,
     };
     if (typeof min === "number" && typeof max === "number")
       return [{ ...own, today: totalOf(limit), unit: 1, relieves: (load) => isOfService(name, load) }];

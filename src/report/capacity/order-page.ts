@@ -23,6 +23,7 @@ import {
   nextText,
   orderAnswer,
   risksOf,
+  risksTitle,
   unmetText,
   workCases,
   workText,
@@ -145,14 +146,16 @@ const paragraph = (opening: string, rest: string): Markup | null =>
 function orderForm(order: Order, choice: Choice): Markup {
   const letter = letterOf(order, choice);
   const table = itemsTable(order, choice);
-  const marks = table.rows.map((_, i) => (i < choice.items.length ? {} : { tone: "whole" as const }));
+  const marks = table.rows.map((_, i) =>
+    order.bill && i === table.rows.length - 1 ? { tone: "whole" as const } : {},
+  );
   const [met, assumed] = [metText(order, choice), assumedText(choice)];
   const runs = sum(choice.cells, (cell) =>
     cell.verdict === "met" && cell.case !== "lessWork" ? cell.seeds : 0,
   );
   return html`<section class="order" id="order-${letter}"><div><h2>Order ${letter}: ${PURPOSE_NAMES[purposeOf(choice)].toLowerCase()}</h2>
 ${choice.items.length === 0 ? html`<p>Nothing is bought.</p>` : tableMarkup({ ...table, marks, look: "list" })}</div>
-<div>${paragraph("Meets the goals", met && `${met} (${counted(runs, "simulation")}).`)}${paragraph("Accepted risk.", risksOf(order, choice).join(" "))}${paragraph("Assumes", assumed && `that ${assumed}.`)}
+<div>${paragraph("Meets the goals", met && `${met} (${counted(runs, "simulation")}).`)}${paragraph(`${risksTitle(order, choice)}.`, risksOf(order, choice).join(" "))}${paragraph("Assumes", assumed && `that ${assumed}.`)}
 <div class="signature note"><span>Approved by</span><span>Date</span></div></div></section>`;
 }
 

@@ -45,18 +45,27 @@ const cell = z.strictObject({
   command: z.string(),
 });
 
-/** A line of an order: one size, in one region if the system has several. */
+/** A row of a capacity plan: a value that an option changes, in one place if the system has several. */
 const item = z.strictObject({
   key: z.string(),
-  /** "access servers" */
+  /** The words of its size, which values that grow together share: "carrier bandwidth". */
   what: z.string(),
+  /** Words for this value alone, if they differ: "uplink of each carrier entry". */
+  label: z.string().optional(),
   region: z.string().optional(),
+  campus: z.string().optional(),
+  /** Number of components that each get this value, in the option's system; 1 by default. */
+  copies: amount.optional(),
+  /** Whether it only follows another row, and adds nothing to the purchase: the servers with which a scaling service starts. */
+  isImplied: z.literal(true).optional(),
   from: amount,
   to: amount,
   /** Today's number in all regions. */
   total: amount,
   /** Both values with their unit, if they are no counts. */
   texts: z.tuple([z.string(), z.string()]).optional(),
+  /** With `texts`: the added amount of all `copies` together. */
+  addedText: z.string().optional(),
   /** The additional cost; null without a price. */
   cost: z.number().nullable(),
 });

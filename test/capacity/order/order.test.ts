@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { choiceColumns, markOf, shareText } from "../../../src/answer/capacity/order-table.ts";
-import { commonChoice, risksOf, workCases } from "../../../src/answer/capacity/order-words.ts";
+import { commonChoice, risksOf, risksTitle, workCases } from "../../../src/answer/capacity/order-words.ts";
 import { TooCoarse } from "../../../src/capacity/order/cells.ts";
 import { CASES, cellOf, costOf, missesGate } from "../../../src/result/capacity/order.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
@@ -52,13 +52,21 @@ test("The spare of a single server is recommended only if the file demands it.",
     expect(order.choices[1]).toMatchObject({ purposes: ["survives"], sets: ["services.web.servers=2"] });
   expect([free.recommended, required.recommended]).toEqual([0, 1]);
   expect(markOf(required).tone).toBe("good");
+  expect(free.choices.map((choice) => risksTitle(free, choice))).toEqual(["Accepted risk", "Accepted risk"]);
+  expect(required.choices.map((choice) => risksTitle(required, choice))).toEqual([
+    "Open risk",
+    "Accepted risk",
+  ]);
 });
 
-test("If no purchase survives a required failure, no choice looks recommended, and each signature accepts that.", async () => {
+test("If no purchase survives a required failure, no choice looks recommended, and each names an open risk.", async () => {
   const order = await orderOf("services.web.servers=7", "failures={survive: [service/web/down]}");
   expect(missesGate(order)).toBe(true);
   expect(markOf(order).tone).toBe("bad");
-  for (const choice of order.choices) expect(risksOf(order, choice).join()).toContain("service/web/down");
+  for (const choice of order.choices) {
+    expect(risksOf(order, choice).join()).toContain("service/web/down");
+    expect(risksTitle(order, choice)).toBe("Open risk");
+  }
 });
 
 test("A cell shows the losses of the time that was judged, and apart from them those until then.", async () => {
@@ -140,6 +148,7 @@ test("A scaling rule is paid for by its maximum, also if its minimum rises.", as
   );
   expect(choiceFor(order, "minimum")?.items).toMatchObject([
     { key: "services.web.scaling.min", from: 2, to: 4, cost: 0 },
+    { key: "services.web.servers", from: 2, to: 4, cost: 0, isImplied: true },
     { key: "services.web.scaling.max", from: 3, to: 4, cost: 50 },
   ]);
 });
