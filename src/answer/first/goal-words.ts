@@ -84,7 +84,7 @@ export const countsUnseen = (result: Result, goal: Goal): boolean =>
 
 /** Follows the words of a goal, to tell its metric from the share in the table of requests. */
 export const unseenText = (result: Result, goal: Goal): string =>
-  countsUnseen(result, goal) ? ", counting each packet that a member never saw as an error" : "";
+  countsUnseen(result, goal) ? " (a packet that a member never saw counts as an error)" : "";
 
 /** For a minimum, the allowance is what may be missing: 99.9 % answered allows 1 in 1,000. */
 export function usedOf({
