@@ -4,8 +4,9 @@ import { lateQueues } from "../result/late-messages.ts";
 import { listText } from "../result/listed.ts";
 import { durationText, percentText, wholeText } from "../result/number-text.ts";
 import type { Overrides } from "../result/override-path.ts";
-import { bottlenecks, connectionRefusers } from "../result/parts/bottlenecks.ts";
+import { bottlenecks } from "../result/parts/bottlenecks.ts";
 import { isGrowing } from "../result/parts/headroom.ts";
+import { outOfConnections } from "../result/parts/refused-connections.ts";
 import type { Result } from "../result/result.ts";
 import { serviceKey } from "../result/service-key.ts";
 import { harmfulScaleDowns } from "../run/settling/scale-down.ts";
@@ -206,10 +207,10 @@ export const timeoutsUnderSuspicion = (scenario: Scenario, result: Result): Susp
   }),
 ];
 
-/** Limits on open connections, because of which some servers had none, and the scaling rules that added these servers. */
+/** Limits on open connections, because of which some calls or servers had none, and the scaling rules that added these servers. */
 export function connectionsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
   const { services = {} } = scenario;
-  const refusers = connectionRefusers(result);
+  const refusers = outOfConnections(result);
   const limits = refusers.map((to) => {
     const name = `the limit of ${wholeText(services[to]?.maxConnections ?? 0)} connections to ${to}`;
     return suspectOf(name, [roomyLimit(scenario, to)]);

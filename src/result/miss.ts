@@ -54,6 +54,8 @@ const periodSchema = z.strictObject({
     )
     .optional(),
   full: z.array(fullSchema).optional(),
+  /** The service or instance of a database whose `maxConnections` refused the largest share of attempts, with that share. */
+  noConnection: z.strictObject({ part: z.string(), share: z.number() }).optional(),
   /** The replica or queue that was furthest behind. */
   behind: z.strictObject({ family: z.string(), part: z.string(), maxMs: z.number() }).optional(),
   /** The deepest call that failed, with its share of failures; or the main reason in `totals`, with its share of the losses. */

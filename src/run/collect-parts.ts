@@ -23,7 +23,12 @@ export function collectParts(world: WorldSnapshot, databases: readonly Collected
       for (const [part, metrics] of members) into[part] = fullest(into[part], Object.fromEntries(metrics));
     }
   }
-  for (const partners of [parts.partners ?? {}, parts.bank ?? {}])
+  const refusing = Object.entries(parts.connections ?? {}).filter(([, { crowdedOutCount }]) =>
+    crowdedOutCount?.some(Boolean),
+  );
+  if (refusing.length > 0) parts.connections = Object.fromEntries(refusing);
+  else delete parts.connections;
+  for (const partners of [parts.partners ?? {}, parts.bank ?? {}, parts.connections ?? {}])
     for (const [name, metrics] of Object.entries(partners)) partners[name] = withCrowdedOutShare(metrics);
   const queues = parts.queues ?? {};
   const windows = Math.max(

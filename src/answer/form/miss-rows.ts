@@ -11,9 +11,9 @@ import {
   rowsKey,
   rowText,
 } from "../../result/miss.ts";
-import { durationText, percentText, rateText } from "../../result/number-text.ts";
+import { durationText, percentText, rateText, wholeText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
-import { scenarioList } from "../../result/resolved.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { customStep } from "../../result/steps.ts";
@@ -43,11 +43,12 @@ export const goalsWithMiss = ({ goals = [] }: Result): Goal[] =>
 
 /** When, for whom and where a run missed a goal, in words. Every medium shows these rows. */
 export function missRows(result: Result, { miss }: Goal): RowWithFault[] {
-  return (miss?.periods ?? []).flatMap(({ when, who = [], full = [], behind, lost, faults }) =>
+  return (miss?.periods ?? []).flatMap(({ when, who = [], full = [], noConnection, behind, lost, faults }) =>
     present<RowWithFault>([
       when && whenRow(result, when, miss?.curve?.better),
       ...who.map((one) => whoRow(result, one)),
       ...full.map((parts) => fullRow(result, parts, when?.requests === undefined)),
+      noConnection && noConnectionRow(result, noConnection),
       behind && behindRow(result, behind),
       lost && lostRow(result, lost),
       ...brokenRows(result, faults, when),
@@ -134,6 +135,12 @@ function fullName(result: Result, { family, parts: [part = "", ...others], of, r
   if (family === "calls") return `pool from ${partLabel(result, part)}`;
   if (others.length === 0) return partLabel(result, part);
   return `${familyWord(result, family) ?? partLabel(result, part.split(":")[0] ?? "")}${place}`;
+}
+
+function noConnectionRow(result: Result, { part, share }: NonNullable<MissPeriod["noConnection"]>): MissRow {
+  const limit = scenarioValue(result, "services", part.split(":")[0] ?? "", "maxConnections");
+  const detail = `limit of ${wholeText(Number(limit))} connections, ${percent(share)} of calls got none`;
+  return { kind: "full", what: partLabel(result, part), detail };
 }
 
 function behindRow(result: Result, { family, part, maxMs }: NonNullable<MissPeriod["behind"]>): MissRow {

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { listText } from "../../result/listed.ts";
 import { wholeText } from "../../result/number-text.ts";
-import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
+import { outOfConnections } from "../../result/parts/refused-connections.ts";
 import type { Result } from "../../result/result.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { estimateLoad } from "../../scenario/flow/flow.ts";
@@ -12,12 +12,13 @@ import {
   fittingPools,
   SURGE,
 } from "../../scenario/services/connections.ts";
+import { callsOfAccess, callsOfService } from "../../scenario/services/work.ts";
 import { onlyIf } from "../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Smaller pools, or else a higher limit, with which every server gets its connections. */
 export function connectionChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const refusers = connectionRefusers(result);
+  const refusers = outOfConnections(result);
   if (refusers.length === 0) return [];
   return connectionDemands(scenario, estimateLoad(scenario))
     .filter(({ to }) => refusers.includes(to))
@@ -41,11 +42,21 @@ function smallerPools(scenario: Scenario, demand: ConnectionDemand): SettingChan
   return sizes.length === 0 ? [] : [{ what: listText(sizes), sets }];
 }
 
-function higherLimit({ services = {} }: Scenario, { to, limit, pools }: ConnectionDemand): SettingChange[] {
+/** Callers without a pool open any number of connections, so the limit is raised by this factor, and then lowered again as far as it helps. */
+const WITHOUT_POOL = 10;
+
+function higherLimit(scenario: Scenario, { to, limit, pools }: ConnectionDemand): SettingChange[] {
+  const { services = {} } = scenario;
   const { maxConnections = 0 } = services[to] ?? {};
-  const enough = Math.ceil(
+  const hasCallerWithoutPool =
+    callsOfAccess(scenario).includes(to) ||
+    Object.values(services).some(
+      (caller) => callsOfService(caller).includes(to) && caller.calls[to]?.pool === undefined,
+    );
+  const ofPools = Math.ceil(
     (maxConnections * sum(pools, ({ servers, poolEach }) => servers * poolEach)) / limit,
   );
+  const enough = Math.max(ofPools, hasCallerWithoutPool ? WITHOUT_POOL * maxConnections : 0);
   const at = (count: number): SettingChange => ({
     what: `a limit of ${wholeText(count)} connections at ${to} instead of ${wholeText(maxConnections)}`,
     sets: [`${serviceKey(to, services[to])}.maxConnections=${count}`],

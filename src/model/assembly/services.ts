@@ -179,9 +179,7 @@ export function watchServices(
     [name, [...inRegion, ...part].join("/")].filter((text) => text !== "").join(":");
   const { graph, servers, firstGroup, links } = services;
   graph.services.forEach((plan, service) => {
-    const parts = topologyOf(params, plan.name)?.instances.map(({ name }, _, all) =>
-      all.length === 1 ? plan.name : `${plan.name}:${name}`,
-    );
+    const parts = instanceNames(params, plan.name);
     plan.servers.forEach((count, shard) => {
       // A partner, or servers of other regions.
       if (count === 0) return;
@@ -191,6 +189,7 @@ export function watchServices(
       series.watch(BACKLOGS, part, "calls", () => services.waitingIn(firstGroup[service] + shard));
     });
   });
+  watchConnections(series, services, params);
   for (const link of links) {
     const from = graph.services[link.plan.from];
     if (from === undefined || from.servers.every((count) => count === 0)) continue;
@@ -242,6 +241,26 @@ export function watchServices(
           () => groups.reduce((sum, group) => sum + threadsMs(servers, group, from, sim.now), 0),
         ),
       );
+  }
+}
+
+/** The names of a database's instances in the series; undefined for other services. */
+const instanceNames = (params: WorldParams, database: string): string[] | undefined =>
+  topologyOf(params, database)?.instances.map(({ name }, _, all) =>
+    all.length === 1 ? database : `${database}:${name}`,
+  );
+
+/** Records the attempts for which `maxConnections` allowed no connection: for each instance of a database, and for a service as a whole. */
+function watchConnections(series: PartSeries, { graph, calls }: Services, params: WorldParams): void {
+  for (const { service, attempts, refusals } of calls.limits) {
+    const { name } = graph.services[service];
+    const instances = instanceNames(params, name);
+    for (const [shard, part] of (instances ?? [name]).entries()) {
+      const record = new PartRecorder(series, "connections", part, params.k);
+      const countIn = (counts: Float64Array) => (instances === undefined ? sum(counts) : counts[shard]);
+      record.count("calledCount", () => countIn(attempts));
+      record.count("crowdedOutCount", () => countIn(refusals));
+    }
   }
 }
 

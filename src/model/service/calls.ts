@@ -287,16 +287,21 @@ export class Calls {
       link.setHedge(task);
     } else this.setEnd(task, tasks.dueMs[first]);
     const { pool } = link;
-    if (pool === undefined) this.send(task, link);
-    else if (this.connects(task, pool, caller)) this.send(task, link);
+    if (pool === undefined) {
+      this.send(task, link);
+      return;
+    }
+    const from = this.callerIndex(caller);
+    const shard = this.shard(task);
+    const isConnected = this.connects(task, pool, caller);
+    pool.countAttempt(from, shard, isConnected);
+    if (isConnected) this.send(task, link);
     else {
       pool.crowded++;
       if (!pool.waits) {
         this.over(task, NO_CONNECTION);
         return;
       }
-      const from = this.callerIndex(caller);
-      const shard = this.shard(task);
       pool.join(from, shard, task, nowMs);
       // No call will return a connection, so that callers which have given up would stay in the queue.
       if (pool.isRefused(from, shard)) this.serveWaiting(link, pool, from, shard);

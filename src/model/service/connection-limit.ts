@@ -51,6 +51,9 @@ interface Caller {
  */
 export class ConnectionLimit {
   readonly service: number;
+  /** By shard: attempts of this region's calls, and attempts for which the limit allowed no connection. */
+  readonly attempts: Float64Array;
+  readonly refusals: Float64Array;
   private readonly options: ConnectionLimitOptions;
   private readonly pools: LimitedPool[] = [];
   private callers: Caller[] = [];
@@ -76,6 +79,8 @@ export class ConnectionLimit {
     this.allowed = new Float64Array(groups.length).fill(Number.POSITIVE_INFINITY);
     if (database !== undefined) database.endpoints.changed = () => this.scheduleDeal();
     this.open = new Float64Array(groups.length);
+    this.attempts = new Float64Array(groups.length);
+    this.refusals = new Float64Array(groups.length);
     this.dealHandler = sim.register(() => this.deal(), "connections opened");
     this.shrinkHandler = sim.register(() => this.shrink(), "idle connections closed");
   }
@@ -94,6 +99,11 @@ export class ConnectionLimit {
   serversOf(shard: number): number {
     const { servers, groups } = this.options;
     return servers.serving.value[groups[shard]];
+  }
+
+  /** Whether a shard refuses connections because it is gone. That is told as the loss of the shard, not as a lack of connections. */
+  isGone(shard: number): boolean {
+    return !this.options.isAfar[shard] && this.serversOf(shard) === 0;
   }
 
   /** Connections that a shard takes. */
@@ -237,9 +247,8 @@ export class ConnectionLimit {
 
   /** Reports how many servers of each caller have no connection, whenever there are more of them or none any more. */
   private report(): void {
-    const { sim, sink, k, name, names, database, isAfar } = this.options;
-    // The loss of an instance is told as such, not as a lack of connections.
-    const isTold = (shard: number) => database === undefined || isAfar[shard] || this.serversOf(shard) > 0;
+    const { sim, sink, k, name, names, database } = this.options;
+    const isTold = (shard: number) => database === undefined || !this.isGone(shard);
     for (const pool of this.pools) {
       const servers = this.callers.filter((caller) => caller.pool === pool).map(({ server }) => server);
       const isLacking = (server: number) =>
@@ -421,6 +430,15 @@ export class LimitedPool extends ConnectionPool {
       this.giveBack(server, shard, 0, nowMs);
       this.limit.scheduleDeal();
     }
+  }
+
+  override countAttempt(server: number, shard: number, isConnected: boolean): void {
+    const { limit } = this;
+    // The caller's own region has counted an attempt from afar.
+    if (!this.isFromAfar) limit.attempts[shard]++;
+    if (isConnected || limit.isGone(shard)) return;
+    const at = this.placeOf(server, shard);
+    if (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard)) limit.refusals[shard]++;
   }
 
   override isRefused(server: number, shard: number): boolean {

@@ -250,6 +250,9 @@ export class ConnectionPool {
     return at;
   }
 
+  /** Counts an attempt that has, or has not, got a connection. Only a called service with a limit keeps this count. */
+  countAttempt(_server: number, _shard: number, _isConnected: boolean): void {}
+
   /** Whether a calling server has no connection to a shard, because the called service refused it. */
   isRefused(_server: number, _shard: number): boolean {
     return false;

@@ -14,10 +14,10 @@ import {
   withText,
 } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
-import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
+import { outOfConnections } from "../../result/parts/refused-connections.ts";
 import { scenarioValue, shardsIn } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
@@ -55,7 +55,7 @@ export function parts(view: View): Markup | null {
   const open = usedWithoutLimit(result).slice(0, ROWS_MAX);
   if (first === undefined && open.length === 0) return null;
   const full = found.filter(hasNoHeadroom);
-  const refusers = connectionRefusers(result);
+  const refusers = outOfConnections(result);
   const fullNames = [
     ...new Set([
       ...refusers,

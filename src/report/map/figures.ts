@@ -230,7 +230,10 @@ export class MapFigures {
     return {
       busy: this.#highest(window, "services", names, "threadsUtilisation", "coresUtilisation"),
       rate: this.#total(window, "services", names, "callsRps"),
-      refused: this.#ofCalls(window, "services", names, "refusedShare"),
+      refused: max([
+        this.#ofCalls(window, "services", names, "refusedShare"),
+        this.#highest(window, "connections", [part.name, ...names], "crowdedOutShare"),
+      ]),
       leftOut: this.#total(window, "services", names, "serversLeftOut"),
       lagMs: this.#highest(window, "replicas", namesIn("replicas"), "lagMaxMs"),
     };

@@ -11,7 +11,7 @@ import type { ObservedRun } from "../observe/observed.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
 import type { MissedLimit } from "./curve.ts";
 import { finestWindowMs, isOfLatency, requestBudgetOf, type ShareBudget } from "./request-budget.ts";
-import { fullPartsIn, lostIn, MOST } from "./request-parts.ts";
+import { fullPartsIn, lostIn, MOST, noConnectionIn } from "./request-parts.ts";
 
 type RequestBudget = ShareBudget | LatencyBudget;
 
@@ -55,11 +55,13 @@ export function badRequestsOf(
     const who = badIn(spell) < REPORTED_MIN ? [] : whoIn(budget, period, run);
     const region = who.find(({ by }) => by === "users")?.name.split("/")[0];
     const full = fullPartsIn(budget, period, region === undefined ? budget.regions : [region], run);
+    const noConnection = noConnectionIn(budget, period, run);
     const lost = isOfLatency(budget) ? undefined : lostIn(budget, period, k * badIn(spell), full, run);
     return {
       when: { ...period, ...(isOnAndOff && { isOnAndOff }), requests },
       ...(who.length > 0 && { who }),
       ...(full.length > 0 && { full }),
+      ...(noConnection && { noConnection }),
       ...(lost && { lost }),
     };
   });

@@ -3,6 +3,7 @@ import type { FullParts, MissPeriod } from "../../result/miss.ts";
 import { blockingCallees, callerOf } from "../../result/parts/bottlenecks.ts";
 import { CROWDED } from "../../result/parts/headroom.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
+import { refusingParts } from "../../result/parts/refused-connections.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
@@ -120,6 +121,21 @@ export function fullPartsIn(
   );
   const isWaiting = ({ family, waitsFor }: FullParts) => family === "calls" || waitsFor !== undefined;
   return sort(fullest, (one) => Number(isWaiting(one))).slice(0, FULL_MAX);
+}
+
+/** The part on the way of a budget's requests that refused the largest share of connections in a period. */
+export function noConnectionIn(
+  budget: ShareBudget | LatencyBudget,
+  period: Span,
+  { world, result }: ObservedRun,
+): MissPeriod["noConnection"] {
+  const windows = windowsIn(result, period);
+  const dependsOn = dependenceOf(budget, world.params.scenario);
+  const refusing = refusingParts(result).flatMap(({ part, name, shares }) => {
+    const share = meanIn(windows, shares);
+    return share > NOTABLE && dependsOn(name).isCalled ? { part, share } : [];
+  });
+  return greatest(refusing, ({ share }) => share);
 }
 
 /**
