@@ -1,18 +1,19 @@
 import { z } from "zod";
 import type { DistributionSpec } from "../kernel/distribution.ts";
 import { countText, rateText } from "../result/number-text.ts";
-import type { Assumption } from "../result/result.ts";
+import type { Assumption, Result } from "../result/result.ts";
 import { schemaOfRead } from "./check-tree.ts";
+import type { KeyPath } from "./checks/finding.ts";
 import { type MeasuredTraffic, measuredSize } from "./checks/traffic.ts";
 import { NEUTRAL_PARTS, withDefaults } from "./defaults.ts";
 import { effectsIn } from "./idle-keys.ts";
 import { type LeafRecord, NAME } from "./leaf.ts";
-import { locatedAt, plainValue } from "./located.ts";
+import { isWritten, locatedAt, nodeAt, plainValue, type SourceNode } from "./located.ts";
 import { printServers, type ServerCounts } from "./parts/access.ts";
 import type { ShareCounts } from "./parts/share-counts.ts";
 import { remember } from "./remember.ts";
 import { architectureSchema, SCENARIO_VERSION, type Scenario, type TrafficCurve } from "./scenario.ts";
-import { elementOf, leafOf, membersOf } from "./schema-walk.ts";
+import { defaultOf, elementOf, leafOf, membersOf } from "./schema-walk.ts";
 import { type Clock, parseDateTime, printMoment } from "./units/clock.ts";
 import { plainDecimal } from "./units/decimal.ts";
 import { type Price, priceNamed } from "./units/price.ts";
@@ -25,36 +26,69 @@ import {
   unitNamed,
   unitOfDistribution,
 } from "./units/unit.ts";
+import { usesOf } from "./used-values.ts";
 
 /**
- * Every parameter of a scenario with its meaning, its reliability and its source, in the order of the file language. A value that differs
- * from the reference (the defaults and the published traffic) is "yours".
+ * Every parameter of a scenario with its meaning, its reliability and its source, in the order of the file language. A value is "yours" if the
+ * file or `--set` wrote it, unless a scenario of the gala repeats the reference (the defaults and the published traffic), whose source it keeps.
+ *
+ * @param tree the scenario's source; without it, a value counts as written if it differs from a default that has a source
  */
-export function assumptionsOf(scenario: Scenario): Assumption[] {
+export function assumptionsOf(scenario: Scenario, tree?: SourceNode): Assumption[] {
   const isNeutral = scenario.defaults === "neutral";
-  const defaults = isNeutral ? neutral() : gala();
-  const parameters = parametersOf(scenario).filter(({ source }) => source !== NAME);
-  const unchanged = defaultPaths(scenario);
-  const homes = scenario.regions.filter(({ id, orders = id }) => orders === id).length;
-  return parameters.map((leaf) => {
-    const [published, usual] = [gala().get(leaf.path), defaults.get(leaf.path)];
-    if (isNeutral && leaf.value === (described().get(leaf.path) ?? ofNamedPart(leaf.path)))
-      return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
-    if (isNeutral && leaf.path === "sets.count" && homes > 1 && scenario.sets.count === homes)
-      return { ...leaf, mark: "assumed", source: "one database in each region" };
-    // The reference has no parts with the scenario's own names.
-    if (usual === undefined && leaf.mark !== "yours" && unchanged.has(leaf.path)) return leaf;
-    if (usual !== leaf.value)
-      return { ...leaf, mark: "yours", source: `this scenario; reference: ${usual ?? "none"}` };
-    return published === leaf.value ? leaf : { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
+  const reference = isNeutral ? neutral() : gala();
+  const presets = presetPaths(scenario);
+  const written = tree && writtenPaths(scenario, tree);
+  const isUsed = isNeutral ? usesOf(scenario) : () => true;
+  return parametersOf(scenario).flatMap((leaf): Assumption | [] => {
+    const { path, value, source } = leaf;
+    if (path === "defaults" || path === "run.study") return [];
+    const usual = reference.get(path);
+    const isOwn = written?.has(path) ?? (source !== NAME && !isUsual(leaf, scenario, presets));
+    if (isOwn && (isNeutral || value !== usual))
+      return { ...leaf, mark: "yours", source: `this scenario${usual ? `; reference: ${usual}` : ""}` };
+    if (source === NAME || !isUsed(path)) return [];
+    if (!isNeutral || presets.has(path) || value === gala().get(path)) return leaf;
+    return { ...leaf, mark: "assumed", source: NEUTRAL_SOURCE };
   });
 }
 
-/** The keys of a scenario's own parts whose values are the defaults of the file language. */
-function defaultPaths(scenario: Scenario): ReadonlySet<string> {
+/** A result whose assumptions say exactly what the scenario's files and `--set` wrote. A run alone cannot tell a repeated default. */
+export const withOrigins = (result: Result, scenario: Scenario, tree: SourceNode): Result => ({
+  ...result,
+  scenario: { ...result.scenario, assumptions: assumptionsOf(scenario, tree) },
+});
+
+/** The paths of the values that a scenario's files or `--set` wrote. */
+export function writtenPaths(scenario: Scenario, tree: SourceNode): ReadonlySet<string> {
+  const paths = new Set<string>();
+  eachValue(scenario, (path, _value, _leaf, _schema, keys) => {
+    // A switch with a time has become an action.
+    const isOfSwitch = keys[0] === "actions" && nodeAt(tree, keys.slice(0, 2)) === undefined;
+    if (isOfSwitch || isWritten(nodeAt(tree, keys))) paths.add(path);
+  });
+  return paths;
+}
+
+/** Whether a value is the one that the scenario would have without its key. */
+function isUsual({ path, value }: Assumption, scenario: Scenario, presets: ReadonlySet<string>): boolean {
+  const isPreset = presets.has(path) || scenario.silent?.includes(path) === true;
+  if (scenario.defaults !== "neutral") return gala().has(path) ? value === gala().get(path) : isPreset;
+  if (path === "sets.count")
+    return scenario.sets.count === scenario.regions.filter(({ id, orders = id }) => orders === id).length;
+  const usual = neutral().get(path) ?? ofNamedPart(path);
+  return (
+    value === described().get(path) ||
+    value === usual ||
+    (isPreset && (usual === undefined || usual === gala().get(path)))
+  );
+}
+
+/** The keys whose values are the defaults of the schema. */
+function presetPaths(scenario: Scenario): ReadonlySet<string> {
   const paths = new Set<string>();
   eachValue(scenario, (path, value, _, schema) => {
-    if (!OWN_PARTS.test(path)) return;
+    if (defaultOf(schema) === undefined) return;
     const { data } = z.safeParse(schema, undefined, ONCE);
     if (JSON.stringify(data) === JSON.stringify(value)) paths.add(path);
   });
@@ -115,11 +149,15 @@ function leaves(scenario: Scenario): Assumption[] {
 /** Every value of a scenario as text, with its unit: also budgets, and values that are no assumptions. */
 export function settingsOf(scenario: Scenario) {
   const found: { path: string; value: string; isDefault: boolean }[] = [];
-  const defaults = defaultPaths(scenario);
+  const presets = presetPaths(scenario);
   const clock = clockOf(scenario);
-  collect(scenario, schemaOfRead(scenario), "", (path, value, { unit }) => {
+  collect(scenario, schemaOfRead(scenario), "", [], (path, value, { unit }) => {
     if (unit !== "text")
-      found.push({ path, value: printValue(value, unit, clock), isDefault: defaults.has(path) });
+      found.push({
+        path,
+        value: printValue(value, unit, clock),
+        isDefault: OWN_PARTS.test(path) && presets.has(path),
+      });
   });
   return found;
 }
@@ -129,7 +167,8 @@ function clockOf({ run }: Scenario): Clock {
   return { originMs: isQuantity(originMs) ? originMs : 0, lengthMs: run.to };
 }
 
-type Visit = (path: string, value: unknown, leaf: LeafRecord, schema: z.core.$ZodType) => void;
+/** @param keys the path with indexes in place of names, as the scenario's source has it */
+type Visit = (path: string, value: unknown, leaf: LeafRecord, schema: z.core.$ZodType, keys: KeyPath) => void;
 
 /** Visits every value of a scenario that may affect figures, in the order of the file language. */
 export function eachValue(scenario: Scenario, visit: Visit): void {
@@ -138,21 +177,22 @@ export function eachValue(scenario: Scenario, visit: Visit): void {
     { ...scenario, budgets: [], failures: undefined, switches: undefined, published: undefined },
     schemaOfRead(scenario),
     "",
+    [],
     visit,
   );
 }
 
-function collect(value: unknown, schema: z.core.$ZodType, path: string, visit: Visit): void {
+function collect(value: unknown, schema: z.core.$ZodType, path: string, keys: KeyPath, visit: Visit): void {
   if (value === undefined) return;
   const leaf = leafOf(schema);
   if (leaf !== undefined) {
-    visit(path, value, leaf, schema);
+    visit(path, value, leaf, schema, keys);
     return;
   }
   if (Array.isArray(value)) {
     const element = elementOf(schema);
     value.forEach((item: unknown, i) => {
-      if (element !== undefined) collect(item, element, `${path}.${segment(value, i)}`, visit);
+      if (element !== undefined) collect(item, element, `${path}.${segment(value, i)}`, [...keys, i], visit);
     });
     return;
   }
@@ -160,7 +200,7 @@ function collect(value: unknown, schema: z.core.$ZodType, path: string, visit: V
   const record = value as Record<string, unknown>;
   const members = membersOf(schema, (key) => record[key]) ?? {};
   for (const [key, member] of Object.entries(members))
-    collect(record[key], member, path === "" ? key : `${path}.${key}`, visit);
+    collect(record[key], member, path === "" ? key : `${path}.${key}`, [...keys, key], visit);
 }
 
 /** The name of a list's element in `--set` paths: its id or name, or its index if an earlier element has the same name. */

@@ -3,6 +3,7 @@ import type { z } from "zod";
 import { impliedLag } from "./allowed-lag.ts";
 import {
   childOf,
+  defaultList,
   isWritten,
   keysOf,
   type LocatedMap,
@@ -232,9 +233,9 @@ function placeCount(tree: LocatedMap): number {
 }
 
 /** Adds a member with the position of the regions or lines, so that errors in it are reported there. */
-function withMember(tree: LocatedMap, key: string, value: object): LocatedMap {
+function withMember(tree: LocatedMap, key: string, items: readonly object[]): LocatedMap {
   const at = placeOf(tree, tree.members.has("regions") ? ["regions"] : ["lines"]);
-  const member: LocatedMember = { keyAt: { ...at, byDefault: true }, value: locatedAt(value, at) };
+  const member: LocatedMember = { keyAt: { ...at, byDefault: true }, value: defaultList(items, at) };
   return { ...tree, members: new Map(tree.members).set(key, member) };
 }
 
@@ -249,8 +250,8 @@ function withoutAddedMembers(tree: LocatedMap): LocatedMap {
 export const DEFAULTS = ["gala", "neutral"] as const;
 
 /**
- * The values of omitted keys under `defaults: neutral`, in the file language: a present-day system in one region, without the gala. Parts
- * that a file does not describe neither limit nor protect it. All other keys have the gala's default.
+ * The values of omitted keys under `defaults: neutral`, in the file language: a present-day system in one region, without the gala. All other keys
+ * have the schema's default, which may limit the system: see `lifted-defaults.ts`.
  */
 export const NEUTRAL = {
   run: { from: "2026-01-01 09:00", to: "1h", scale: "1/1", seed: "1" },

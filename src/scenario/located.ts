@@ -65,6 +65,13 @@ export function locatedAt(value: unknown, at: Place): SourceNode {
   return { kind: "scalar", value: scalar, text: String(scalar), at };
 }
 
+/** A list of defaults. The list itself is no default, so that it stays if `--set` only removes an element. */
+export const defaultList = (items: readonly unknown[], at: Place): LocatedList => ({
+  kind: "list",
+  items: items.map((item) => locatedAt(item, { ...at, byDefault: true })),
+  at,
+});
+
 /** The node one step below, or undefined. */
 export function childOf(node: SourceNode | undefined, key: PropertyKey): SourceNode | undefined {
   if (node?.kind === "map") return node.members.get(String(key))?.value;

@@ -1,6 +1,13 @@
 import type { z } from "zod";
 import { nearest } from "../result/nearest.ts";
-import { type LocatedMember, locatedAt, type Place, type SourceNode, shortened } from "./located.ts";
+import {
+  defaultList,
+  type LocatedMember,
+  locatedAt,
+  type Place,
+  type SourceNode,
+  shortened,
+} from "./located.ts";
 import { wordAt } from "./merge.ts";
 import { parseYaml } from "./parse-yaml.ts";
 import type { Problem } from "./problem.ts";
@@ -83,7 +90,7 @@ class Setter {
   /** The default value of a key that the file omits, so that elements of a default list can be changed. */
   private missing(schema: Schema | undefined): SourceNode {
     const value = schema === undefined ? undefined : defaultOf(schema);
-    return locatedAt(Array.isArray(value) ? value : {}, this.at);
+    return Array.isArray(value) ? defaultList(value, this.at) : locatedAt({}, this.at);
   }
 
   private inMap(

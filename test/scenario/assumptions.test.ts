@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { assumptionsOf } from "../../src/scenario/assumptions.ts";
+import { loadScenario } from "../../src/scenario/load.ts";
 import { load, SMALL } from "./small.ts";
 
 const GALA = readFileSync("scenarios/spring-festival-2015.yaml", "utf8");
@@ -60,4 +61,53 @@ test("a calculated amount of money is printed in whole fen", () => {
   expect(assumptionsOf(night).find(({ path }) => path === "packets.won.amount")?.value).toBe(
     "lognormal, median 429 fen, 99 % below 1558 fen",
   );
+});
+
+const REGIONS = `version: 1
+name: two regions
+defaults: neutral
+regions: [{id: east, users: 60%, campuses: [e1]}, {id: west, users: 40%, campuses: [w1]}]
+lines: [{id: private, between: [east, west], bandwidth: 1Gbps, delay: 35ms}]
+traffic: {read: {background: [{rate: 900/s}]}}
+requests: {read: {does: [call: app]}}
+services: {app: {servers: 6, threads: 100, queue: 100, does: [logic: 10ms]}}
+`;
+
+function withSource(text: string, set: readonly string[] = []) {
+  const loaded = loadScenario({ text, name: "f.yaml" }, { set });
+  if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
+  return assumptionsOf(loaded.scenario, loaded.source.tree);
+}
+
+test("exactly the values that a neutral file or --set writes are yours, also if they repeat a default", () => {
+  const yours = withSource(REGIONS, ["routes.east-west.switchTime=1s"]).filter(
+    ({ mark }) => mark === "yours",
+  );
+  expect(yours.map(({ path }) => path)).toEqual([
+    ...["east", "west"].flatMap((id) => [`regions.${id}.users`, `regions.${id}.campuses`]),
+    "traffic.read.background.0.rate",
+    ...["servers", "threads", "queue", "does.0.logic"].map((key) => `services.app.${key}`),
+    ...["lines.private.bandwidth", "lines.private.delay", "routes.east-west.switchTime"],
+  ]);
+});
+
+test("without the source, the defaults of a file's lines and routes are not yours either", () => {
+  const yours = assumptionsOf(load(REGIONS)).filter(
+    ({ mark, path }) => mark === "yours" && /^(lines|routes)/.test(path),
+  );
+  expect(yours.map(({ path }) => path)).toEqual(["lines.private.bandwidth", "lines.private.delay"]);
+});
+
+test("the gala's file repeats the reference, so its values keep their sources", () => {
+  expect(withSource(GALA)).toEqual(assumptionsOf(load(GALA)));
+});
+
+test.each([
+  ["access.servers", "access.workers=5"],
+  ["carriers.access.3g.rtt", "carriers.mix={wifi: 50%, 4g: 40%, 3g: 10%}"],
+  ["carriers.interconnect.loss", "faults=[{kind: loseEntry, region: east, carrier: fixed, at: 1s}]"],
+  ["network.callTimeout", "services.app.does=[write: 1]"],
+])("a neutral file lists the default of %s only if it uses it", (path, set) => {
+  const isListed = (sets: string[]) => withSource(REGIONS, sets).some((one) => one.path === path);
+  expect([isListed([]), isListed([set])]).toEqual([false, true]);
 });

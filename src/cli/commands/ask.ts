@@ -157,7 +157,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
           ...{ file, seed, k: setup.window.k, sets },
           ...{ from: textOption(args, "from"), to: textOption(args, "to") },
         });
-        const reportResult = { ...(await trials.on([], [seed]).result()), ...notes, command };
+        const { withOrigins } = await import("../../scenario/assumptions.ts");
+        const own = withOrigins(await trials.on([], [seed]).result(), scenario, written.source.tree);
+        const reportResult = { ...own, ...notes, command };
         await writeAnswersReport(reportResult, found, {
           folder,
           questions: WORDS,
