@@ -44,6 +44,7 @@ const SEARCHES = [
 /** Other files that take long. The quick tier has ten minutes of processor time in all, so a file has a few seconds. */
 const SLOW = [
   "answer/true-facts",
+  "ask/deciding-defaults",
   "ask/duration",
   "ask/edge/partner-storm",
   "ask/failures/coverage",
@@ -73,6 +74,7 @@ const SLOW = [
   "cli/capacity-load",
   "cli/capacity-own",
   "cli/capacity-plan",
+  "cli/check-defaults",
   "cli/check-gate",
   "cli/compare",
   "cli/free-text",

@@ -3,6 +3,7 @@ import type { Search } from "../result/trials.ts";
 import { causesOfRun } from "./causes-of-run.ts";
 import { refutedCures } from "./cures/tried-changes.ts";
 import { curesOfRun } from "./cures-of-run.ts";
+import { withDecidingDefaults } from "./deciding-defaults.ts";
 import { memoryStore } from "./memory-store.ts";
 import { withOtherSeeds } from "./other-seeds.ts";
 import { RunLog } from "./run-log.ts";
@@ -37,6 +38,7 @@ export async function explain(simulated: Result, setup: SearchSetup, wanted: Wan
   await step("verdict", hasCauses, () => withVerdictOfSeeds(simulated, shared));
   const judged = known;
   await step("causes", hasCauses, async () => {
+    known = await withDecidingDefaults(known, setup);
     const { reruns, end } = await causesOfRun(judged, shared);
     const found = reruns.length === 0 ? known : { ...known, reruns: [...reruns, ...beside] };
     return withSearch(found, end && { causes: end });

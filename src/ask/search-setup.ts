@@ -1,5 +1,6 @@
 import type { Executor } from "../execute/executor.ts";
 import type { Window } from "../execute/task.ts";
+import type { LiftedDefault } from "../result/deciding-defaults.ts";
 import type { Overrides } from "../result/override-path.ts";
 import type { Result } from "../result/result.ts";
 import { seedsOf } from "../result/seeds.ts";
@@ -16,6 +17,8 @@ export interface SearchSetup {
   readonly window: Window;
   readonly executor: Executor;
   readonly signal?: AbortSignal;
+  /** The defaults that are lifted if a budget is missed. */
+  readonly defaults?: readonly LiftedDefault[];
   /** Holds finished runs, so that several searches do not repeat them. */
   readonly store?: Store;
   readonly log?: RunLog;

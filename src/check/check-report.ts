@@ -1,4 +1,5 @@
 import { z } from "zod";
+import { decidingDefaultsSchema } from "../result/deciding-defaults.ts";
 import { FIGURE_UNITS } from "../result/figures/figure.ts";
 import { gateVerdictSchema } from "../result/gate-verdict.ts";
 import { seenSchema } from "../result/miss.ts";
@@ -75,6 +76,8 @@ export const judgedSchema = verdictSchema.extend({
   seen: seenSchema.optional(),
   /** For a met budget: the assumptions on which the verdict depends. */
   assumes: assumesSchema,
+  /** Defaults without which the budget is met with the seed of `seen`, or else of `worst`. */
+  defaults: decidingDefaultsSchema.optional(),
 });
 
 /** The place is that of the failure's entry in the key `failures`. */

@@ -36,6 +36,8 @@ interface CheckOptions extends GateOptions {
   looks: readonly number[] | undefined;
   /** Receives the runs that a page draws. */
   seenRuns?: SeenRuns;
+  /** Whether to search for the defaults that decide a missed budget. */
+  testsDefaults?: boolean;
 }
 
 /** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
@@ -69,7 +71,11 @@ export function reportOf(
 }
 
 async function checkScenario(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
-  const checked = await checkBudgets(runnable, options);
+  const judged = await checkBudgets(runnable, options);
+  const checked =
+    options.testsDefaults && judged.verdicts.some(({ verdict }) => verdict !== "pass")
+      ? await (await import("./check-defaults.ts")).withDecidingDefaults(judged, runnable, options)
+      : judged;
   if (runnable.gate === undefined) return checked;
   return (await import("./check-gate.ts")).withGate(checked, runnable, runnable.gate, options);
 }

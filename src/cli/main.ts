@@ -61,6 +61,7 @@ export async function main(
 ): Promise<ExitCode> {
   const version = engineVersion();
   const terminal = safeTerminal(unguardedTerminal);
+  let hasBegun = false;
   try {
     const request = await parse(words, COMMANDS, { version, columns: terminal.stdout.columns });
     if (request.kind === "text") {
@@ -68,11 +69,16 @@ export async function main(
       return EXIT.ok;
     }
     const text = request.readsInput ? await readScenarioInput(terminal) : undefined;
+    hasBegun = true;
     return await request.command.execute(request.args, { terminal, engine, inputOf: inputs(text) });
   } catch (error) {
     const { failureOf } = await import("./failure.ts");
     const failure = failureOf(error);
     if (failure !== undefined) {
+      if (!hasBegun && words.includes("check")) {
+        const { junitFileIn, writeJunitError } = await import("./junit-error.ts");
+        await writeJunitError(junitFileIn(words), error);
+      }
       await terminal.stderr.write(`${failure.message}\n`);
       return failure.code;
     }

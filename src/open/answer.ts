@@ -18,9 +18,11 @@ import { encodeResult } from "../result/encode.ts";
 import { plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import { overloadMessage } from "../run/settling/overload.ts";
+import { withOrigins } from "../scenario/assumptions.ts";
 import { architectureOf, byKind } from "../scenario/by-kind.ts";
 import type { FilesRead } from "../scenario/files-read.ts";
 import { InputError } from "../scenario/input-error.ts";
+import { liftedDefaultsOf } from "../scenario/lifted-defaults.ts";
 import { loadAny, type ScenarioSource } from "../scenario/load.ts";
 import { notesOfResult, notesOn } from "../scenario/notes/notes.ts";
 import { formatProblem, type Problem } from "../scenario/problem.ts";
@@ -83,7 +85,10 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
     ...{ progressEveryMs: (toMs - fromMs) / STEPS, shouldStop: () => signal.aborted },
     onProgress: ({ share }: { share: number }) => tell({ kind: "progress", step: "run", share }),
   };
-  const simulated = { ...(await runWithWorkRange(scenario, options)), ...ofResult };
+  const simulated = {
+    ...withOrigins(await runWithWorkRange(scenario, options), scenario, source.tree),
+    ...ofResult,
+  };
   if (signal.aborted) return;
   const plain = asWritten(simulated);
   tell({ kind: "result", result: plain, findings: findingsIn(plain) });
@@ -93,6 +98,7 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
   const search = {
     read: (set: readonly string[]) => withGoals(set.length === 0 ? scenario : scenarioWith(set, question)),
     window: k === scenario.run.scale ? {} : { k },
+    defaults: liftedDefaultsOf(scenario, source.tree),
     executor: withProgress(inProcess(), searchedEvents(simulated), tell),
     signal,
   };

@@ -1,5 +1,6 @@
 import { inPlainWords } from "../lab/result/lab-figures.ts";
 import { timeOfDay } from "./clock-text.ts";
+import type { DecidingDefaults } from "./deciding-defaults.ts";
 import {
   distanceText,
   figureText,
@@ -29,6 +30,8 @@ export interface BudgetVerdict extends WithAssumptions {
   readonly why: string | null;
   /** The command that runs the worst seed again. */
   readonly replay: string | null;
+  /** Defaults without which the budget is met. */
+  readonly defaults?: DecidingDefaults | undefined;
   readonly estimate: number | null;
   /** Bounds of the figure; null where they are infinite or unknown. */
   readonly low: number | null;

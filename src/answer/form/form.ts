@@ -8,7 +8,13 @@ import { missLines } from "./miss-rows.ts";
 import { mergedNotes } from "./note-codes.ts";
 import { untoldOutages } from "./outages.ts";
 import { runNotes } from "./run-notes.ts";
-import { causeSearchLines, fixSearchLines, incompleteLines, triedLines } from "./search-lines.ts";
+import {
+  causeSearchLines,
+  decidingDefaultLines,
+  fixSearchLines,
+  incompleteLines,
+  triedLines,
+} from "./search-lines.ts";
 import { type TimelineEntry, timelineOf } from "./timeline.ts";
 import { trialLines } from "./trial-lines.ts";
 import { findingNotes, trialNotes } from "./trial-notes.ts";
@@ -62,7 +68,9 @@ export function explanationOf(
       ...besideLines(result),
       ...missLines(result),
       ...incompleteLines(result),
-      ...(questions.includes("why") ? [...causeSearchLines(result, findings), ...linesOf("rerun")] : []),
+      ...(questions.includes("why")
+        ? [...decidingDefaultLines(result), ...causeSearchLines(result, findings), ...linesOf("rerun")]
+        : []),
       ...(questions.includes("help")
         ? [
             ...fixSearchLines(result, findings),

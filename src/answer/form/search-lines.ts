@@ -1,3 +1,4 @@
+import { DEFAULT_LABEL, defaultTexts } from "../../result/deciding-defaults.ts";
 import type { Line } from "../../result/form.ts";
 import type { Result } from "../../result/result.ts";
 import type { SearchEnd } from "../../result/trials.ts";
@@ -43,16 +44,25 @@ function withoutFind(result: Result, question: "why" | "help", end: SearchEnd | 
   return [{ question, kind, label: question === "why" ? "Cause" : "Fix", text }];
 }
 
+export const decidingDefaultLines = ({ goals = [] }: Result): Line[] =>
+  goals.flatMap((goal) =>
+    defaultTexts(goal).map(
+      (text): Line => ({ question: "why", kind: "default", label: DEFAULT_LABEL, goals: [goal.id], text }),
+    ),
+  );
+
 export function causeSearchLines(result: Result, findings: readonly Finding[]): Line[] {
   if (findings.some(({ kind }) => kind === "cause" || kind === "tooSmall")) return [];
   // Older results do not say how a search ended.
   const older = result.reruns?.some(({ set }) => set.length > 0) ? "complete" : undefined;
-  // Below a row that names the full part, "none found" would read as if nothing were known.
+  // Below a row that names the full part or a default, "none found" would read as if nothing were known.
   const hasPart = goalsWithMiss(result).some(({ miss }) =>
-    miss?.periods.some((one) => one.full ?? one.behind),
+    miss?.periods.some((one) => one.full ?? one.noConnection ?? one.behind),
   );
   return withoutFind(result, "why", result.search?.causes ?? older).map((line) =>
-    hasPart && line.kind === "notFound" ? { ...line, isDetail: true } : line,
+    (hasPart || result.goals?.some(({ defaults }) => defaults)) && line.kind === "notFound"
+      ? { ...line, isDetail: true }
+      : line,
   );
 }
 

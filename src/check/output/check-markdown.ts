@@ -1,4 +1,5 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
+import { defaultLines } from "../../result/deciding-defaults.ts";
 import { gateTable, notJudgedText } from "../../result/gate-verdict.ts";
 import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
@@ -70,7 +71,11 @@ function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
   const [story = "", ...details] = detailsOf(judged, scenario);
   const same = sameRowsText(judged, scenario);
   const rows = same === undefined ? seen?.rows.map(rowItem) : [markdownSafe(same)];
-  const items = [...details.map(markdownSafe), ...(rows ?? (replay === null ? [] : [markdownCode(replay)]))];
+  const items = [
+    ...details.map(markdownSafe),
+    ...(rows ?? (replay === null ? [] : [markdownCode(replay)])),
+    ...defaultLines(judged).map(markdownSafe),
+  ];
   const figure =
     verdict === "fail" ? estimate : judged.estimate === null ? verdict : `${verdict}, ${estimate}`;
   return [

@@ -1,3 +1,4 @@
+import { defaultLines } from "../../result/deciding-defaults.ts";
 import { gateTable } from "../../result/gate-verdict.ts";
 import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { terminalTable } from "../../result/terminal-table.ts";
@@ -56,7 +57,9 @@ function budgetBlocks(scenario: CheckedScenario, paint: Paint): string[][] {
     const same = sameRowsText(judged, scenario);
     const rows = same === undefined ? seen && rowLines(seen.rows) : [same];
     const below = rows ?? (verdict !== "pass" && replay !== null ? [replay] : []);
-    const lines = [...detailsOf(judged, scenario), ...below].map((line) => `${indent}${plainLine(line)}`);
+    const lines = [...detailsOf(judged, scenario), ...below, ...defaultLines(judged)].map(
+      (line) => `${indent}${plainLine(line)}`,
+    );
     return { isMet: verdict === "pass", lines: [heads[i] ?? "", ...lines] };
   });
   return [

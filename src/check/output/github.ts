@@ -1,3 +1,4 @@
+import { defaultLines } from "../../result/deciding-defaults.ts";
 import { figureText, intervalText, limitText } from "../../result/figure-text.ts";
 import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
 import { plainLine } from "../../result/terminal-text.ts";
@@ -87,6 +88,7 @@ function messageLines(judged: Judged, scenario: CheckedScenario, path: string | 
     `${text}: ${found} (${intervalText(low, high, unit)}), expected ${limitText(max, min, unit)}`,
     ...(why === null ? [] : [why]),
     ...seenLines(judged),
+    ...defaultLines(judged),
     ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
     ...(path === undefined && place.line !== null ? [`${place.file}:${place.line}:${place.column}`] : []),
     ...(replay === null ? [] : [replay]),

@@ -1,3 +1,4 @@
+import { defaultLines } from "../../result/deciding-defaults.ts";
 import { escaped } from "../../result/escaped.ts";
 import { marginText } from "../../result/figure-text.ts";
 import type { FigureUnit } from "../../result/figures/figure.ts";
@@ -17,11 +18,22 @@ const TIME = 'time="0"';
 
 /** JUnit XML: a suite for each scenario, a case for each budget and each row of the gate, and at most one failure for each case. */
 export function checkJunit({ scenarios }: CheckReport): string {
-  const suites = scenarios.map(suite);
   const tests = sum(scenarios, casesOf);
   const counts = `tests="${tests}" failures="${sum(scenarios, failures)}" errors="${sum(scenarios, errors)}" ${TIME}`;
-  return `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="hongbao check" ${counts}>\n${suites.join("")}</testsuites>\n`;
+  return documentOf(counts, scenarios.map(suite).join(""));
 }
+
+/** JUnit XML for a check that wrong input has ended before any verdict: one case with the error. */
+export function errorJunit(message: string): string {
+  const counts = `tests="1" failures="0" errors="1" ${TIME}`;
+  const [summary = ""] = message.split("\n");
+  const error = `<error message="${attribute(summary)}">${escapeXml(message)}</error>`;
+  const testcase = `    <testcase classname="hongbao check" name="input" ${TIME}>\n      ${error}\n    </testcase>\n`;
+  return documentOf(counts, `  <testsuite name="hongbao check" ${counts}>\n${testcase}  </testsuite>\n`);
+}
+
+const documentOf = (counts: string, suites: string): string =>
+  `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="hongbao check" ${counts}>\n${suites}</testsuites>\n`;
 
 function suite(scenario: CheckedScenario): string {
   const { file, name } = scenario;
@@ -87,6 +99,7 @@ function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): strin
     ...assumptionLines(judged),
     ...(judged.verdict === "pass" && scenario.onlyIf !== undefined ? [scenario.onlyIf.text] : []),
     ...seenLines(judged),
+    ...defaultLines(judged),
     ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
     ...(judged.replay === null ? [] : [judged.replay]),
     place,

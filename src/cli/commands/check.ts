@@ -5,6 +5,7 @@ import {
   type Arguments,
   type Command,
   type Context,
+  flag,
   listOption,
   oneValue,
   QUIET,
@@ -45,6 +46,10 @@ export const checkCommand: Command = {
           oneValue("Keep the runs of the failure gate in this folder, so that a repeated check continues"),
         ),
     )
+      .option("no-why", {
+        type: "boolean",
+        describe: "Do not rerun a missed budget with lifted defaults, to find the defaults that decide it",
+      })
       .option("quiet", QUIET)
       .example("$0 check line-cut.yaml", "one scenario")
       .example("$0 check scenarios/*.yaml --junit check.xml", "the gallery, for a CI server")
@@ -54,6 +59,20 @@ export const checkCommand: Command = {
 };
 
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+  let hasReport = false;
+  try {
+    return await check(args, context, () => {
+      hasReport = true;
+    });
+  } catch (error) {
+    // A report has its own error cases, beside the verdicts of this check.
+    if (!hasReport && typeof args.junit === "string")
+      await (await import("../junit-error.ts")).writeJunitError(args.junit, error);
+    throw error;
+  }
+}
+
+async function check(args: Arguments, context: Context, onReport: () => void): Promise<ExitCode> {
   const { terminal } = context;
   const looks = looksOption(textOption(args, "seeds"));
   const where = whereOption(args, terminal.env);
@@ -74,8 +93,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   return withRuns(args, context, where, async ({ endProgress, ...runs }) => {
     const { checkScenarios } = await import("../check-scenarios.ts");
     const seenRuns: SeenRuns = new Map();
-    const report = await checkScenarios(scenarios, leftOut, { looks, policy, store, seenRuns, ...runs });
+    const options = { looks, policy, store, seenRuns, testsDefaults: !flag(args, "no-why"), ...runs };
+    const report = await checkScenarios(scenarios, leftOut, options);
     endProgress();
+    onReport();
     await deliverCheck(report, targets, args, terminal, seenRuns);
     return exitOfCheck(report, policy, runs.signal.aborted);
   });

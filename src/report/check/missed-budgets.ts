@@ -1,3 +1,4 @@
+import { DEFAULT_LABEL, defaultTexts } from "../../result/deciding-defaults.ts";
 import { NO_PROOF, type Seen } from "../../result/miss.ts";
 import type { Result } from "../../result/result.ts";
 import { type BudgetVerdict, budgetWords, intervalLabel } from "../../result/verdict-table.ts";
@@ -36,10 +37,13 @@ export function drawnRun(
     ].join("; ");
     return goal === undefined ? [] : goalStrip(recorded, goal, run, { estimate, about, remark });
   });
+  const defaults = budgets
+    .flatMap(({ judged }) => defaultTexts(judged))
+    .map((text) => namedRow(DEFAULT_LABEL, html`<bdi>${text}</bdi>`));
   const command = (text: string) => html`<code>${text}</code>`;
   return {
     missed: html`<p class="stand">Charts and rows show one run, seed <bdi>${shorten(seen.seed, 60)}</bdi>, the worst for “<bdi>${shorten(worst.id, 60)}</bdi>”. ${NO_PROOF}</p>
-<div class="missed">${stripsMarkup({ ...run, strips }, clock)}</div>`,
+<div class="missed">${stripsMarkup({ ...run, strips }, clock)}</div>${defaults}`,
     run: html`${namedRow("The same run", html`<span class="muted">seed <bdi>${seen.seed}</bdi>, scale 1/${result.scale.k}</span>`)}${stripsMarkup(run, clock)}
 ${namedRow("Full report", command(seen.replay))}${namedRow("Prove causes", command(seen.ask))}`,
   };

@@ -25,10 +25,10 @@ const HEADLINE_MAX = 48;
 export const scenarioName = ({ result }: View): Markup =>
   html`<bdi>${shorten(result.scenario.name, NAME_MAX)}</bdi>`;
 
-/** Whether a line belongs on the first screen: a goal that is not met, its main causes (or else the full part) and fixes, and an outage without an end. */
+/** Whether a line belongs on the first screen: a goal that is not met, its deciding defaults, its main causes (or else the full part) and fixes, and an outage without an end. */
 export function isOnTop({ verdict, tone, columns, lines }: Explanation, line: Line): boolean {
   const column = columns.find(({ id }) => id === line.column);
-  if (line.kind === "incomplete" || line.isOpenEnded) return true;
+  if (line.kind === "incomplete" || line.kind === "default" || line.isOpenEnded) return true;
   if (line.kind === "goals") return verdict === "missed" || verdict === "undecided";
   if (verdict === "met" && tone !== "bad") return false;
   if (namesPart(line))

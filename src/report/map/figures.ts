@@ -230,10 +230,13 @@ export class MapFigures {
     return {
       busy: this.#highest(window, "services", names, "threadsUtilisation", "coresUtilisation"),
       rate: this.#total(window, "services", names, "callsRps"),
-      refused: max([
-        this.#ofCalls(window, "services", names, "refusedShare"),
-        this.#highest(window, "connections", [part.name, ...names], "crowdedOutShare"),
-      ]),
+      refused: max(
+        [
+          this.#ofCalls(window, "services", names, "refusedShare"),
+          this.#highest(window, "connections", [part.name, ...names], "crowdedOutShare"),
+        ],
+        (share) => share,
+      ),
       leftOut: this.#total(window, "services", names, "serversLeftOut"),
       lagMs: this.#highest(window, "replicas", namesIn("replicas"), "lagMaxMs"),
     };

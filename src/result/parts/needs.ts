@@ -237,10 +237,13 @@ function defaultTimeout(result: Result): Sentence {
   return msg`The timeout of ${withText(timeout, (ms) => durationText(ms))} for calls to databases is a default (${{ name: key }}).`;
 }
 
-/** "The limit of 100 waiting calls at each server is a default (services.web.queue)", if more calls came and were rejected. */
+/** "The limit of 100 waiting calls at each server is a default (services.web.queue)", if more calls came and were rejected. A deciding default has its own line. */
 function defaultQueues(result: Result): Sentence {
-  const { needs = [] } = result;
-  const queues = needs.filter(({ key }) => /^services\..+\.queue$/.test(key)).slice(0, NEEDS_MAX);
+  const { needs = [], goals = [] } = result;
+  const deciding = goals.flatMap(({ defaults }) => (defaults?.isLimited ? [] : (defaults?.keys ?? [])));
+  const queues = needs
+    .filter(({ key }) => /^services\..+\.queue$/.test(key) && !deciding.some((one) => one.key === key))
+    .slice(0, NEEDS_MAX);
   const [first] = queues;
   if (first === undefined) return [];
   const most = withText(sumAt(result, "needs", needs.indexOf(first), "most"), (count) => countText(count));
