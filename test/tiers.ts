@@ -89,6 +89,7 @@ const SLOW = [
   "cli/sweep",
   "cli/window-options",
   "databases/figures",
+  "databases/mysql",
   "databases/own-writes",
   "execute/executors",
   "experiment/judged-budgets",

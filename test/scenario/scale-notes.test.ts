@@ -7,6 +7,7 @@ import {
   maskNotes,
   scaleNotes,
 } from "../../src/scenario/scale-notes.ts";
+import { scenarioOf } from "../laws/small-night.ts";
 import { load, SMALL } from "./small.ts";
 
 test("a scale is too coarse for a verdict if too little of a carrier's servers or of a set is simulated", () => {
@@ -104,6 +105,12 @@ test("groups whose members react within 4 s need a finer scale, in proportion to
       ]),
     );
   expect(["10ms", "1s", "2s", "4s", "8s"].map(coarsest)).toEqual([1, 7, 14, 28, 28]);
+});
+
+test("midnight-groups.yaml is valid at its own scale, and too coarse for a verdict at 1/25", () => {
+  const groups = scenarioOf("version: 1\nextends: midnight-groups.yaml");
+  expect(scaleNotes(groups)).toEqual([]);
+  expect(scaleNotes(groups, 25)).toEqual([expect.stringContaining("use 1/7")]);
 });
 
 test("A pool with waits below saturation needs full scale, because a coarser simulation has no waits", async () => {
