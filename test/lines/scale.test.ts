@@ -5,7 +5,7 @@ import { run } from "../../src/run/run.ts";
 import { coarsestScaleOfLinks } from "../../src/scenario/places/links.ts";
 import { coarsestScale } from "../../src/scenario/scale-notes.ts";
 import { scenarioOf } from "../laws/small-night.ts";
-import { verdictsOf } from "../laws/verdicts-of.ts";
+import { verdictsAfter, verdictsOf } from "../laws/verdicts-of.ts";
 import { faults, LOG, QUEUE, THREE_REGIONS } from "./three-regions.ts";
 
 const LOADS = readFileSync(new URL("loads.yaml", import.meta.url), "utf8");
@@ -17,7 +17,13 @@ const MISSED = { none: OVERLOADS, tcp: OVERLOADS.filter((id) => id !== "b500ms-l
 test.each(cross(["tcp", "none"] as const, [100, 200]))(
   "with resend: %s, a line at 1/%d passes no budget that it misses at 1/1, and is quick below saturation",
   async (resend, k) => {
-    const verdicts = await verdictsOf(LOADS, `network.resend=${resend}`, `run.scale=1/${k}`);
+    // The budgets on errors below saturation, which this test ignores, would take 640 seeds.
+    const verdicts = await verdictsAfter(
+      [5, 10, 20, 40],
+      LOADS,
+      `network.resend=${resend}`,
+      `run.scale=1/${k}`,
+    );
     expect(MISSED[resend].filter((id) => (verdicts[id] ?? "pass") === "pass")).toEqual([]);
     expect([verdicts["l50-p99"], verdicts["l80-p99"]]).toEqual(["pass", "pass"]);
   },
