@@ -16,7 +16,7 @@ const HANDLERS = ["httpGet", "tcpSocket", "exec", "grpc"];
 const OF_FAILED_STARTS = ["failureThreshold", "timeoutSeconds", "terminationGracePeriodSeconds"];
 
 /**
- * Reads the probes of a pod: the readiness probe of the main container, and the earliest time at which all containers are ready [s].
+ * Reads the probes of a pod: the readiness probe of the main container if it has one, and the earliest time at which all containers are ready [s].
  *
  * @param name the name of the Deployment, or the like
  */
@@ -24,7 +24,7 @@ export function probesOf(
   pod: Part,
   main: string | undefined,
   name: string,
-): { probe: Probe; startS: number; leftOut: LeftOut[] } {
+): { probe: Probe | undefined; startS: number; leftOut: LeftOut[] } {
   const read = (list: unknown) =>
     partsIn(list).map((container) => {
       const fields = fieldsNamed(container, /Probe$/);
@@ -35,18 +35,19 @@ export function probesOf(
   // A container begins when the initial containers before it have started.
   const startS =
     max(all, ({ readyS }, i) => sum(initial.slice(0, i), ({ startedS }) => startedS) + readyS) ?? 0;
-  const probe = probeOf(regular.find(({ container }) => container === main)?.fields.part("readinessProbe"));
+  const ofMain = regular.find(({ container }) => container === main)?.fields;
+  const probe = ofMain?.has("readinessProbe") ? probeOf(ofMain.part("readinessProbe")) : undefined;
   const leftOut = all.flatMap(({ container, fields }) =>
     fields.leftOut(container === main ? name : `${name}/${container}`),
   );
   return { probe, startS, leftOut };
 }
 
-const probeOf = (probe: Fields | undefined): Probe => ({
-  everyS: probe?.number("periodSeconds") || 10,
-  timeoutS: probe?.number("timeoutSeconds") || 1,
-  failures: probe?.number("failureThreshold") || 3,
-  successes: probe?.number("successThreshold") || 1,
+const probeOf = (probe: Fields): Probe => ({
+  everyS: probe.number("periodSeconds") || 10,
+  timeoutS: probe.number("timeoutSeconds") || 1,
+  failures: probe.number("failureThreshold") || 3,
+  successes: probe.number("successThreshold") || 1,
 });
 
 /** The kubelet counts both delays from the start of the container, so they do not add up. */

@@ -2,6 +2,7 @@ import { rate as rateUnit } from "../scenario/units/unit.ts";
 import { inComment } from "../scenario/yaml-comment.ts";
 import type { Behavior, Scaling } from "./autoscalers.ts";
 import type { ModelCall, ModelService } from "./model.ts";
+import type { Probe } from "./probes.ts";
 import type { Workload } from "./workloads.ts";
 
 /** A line of the scenario, and where its value comes from. */
@@ -48,7 +49,6 @@ function linesOf(service: ModelService): Line[] {
     sidecars = [],
     countedBy,
     whyUnlimited,
-    probe,
     startS = 0,
   } = from.workload ?? {};
   const [container] = from.workload?.containers.values() ?? [];
@@ -71,7 +71,7 @@ function linesOf(service: ModelService): Line[] {
     [`    servers: ${servers}`, countedBy === undefined ? file : `${countedBy}: pods`],
     ...(scaling === undefined ? [] : [[`    scaling: ${scalingText(scaling, service)}`, file] as const]),
     ...coresOf(service, whyUnlimited === undefined ? limitOf : `${file}: a node; there is no CPU limit`),
-    ...(probe === undefined ? [] : [[`    health: ${probeText(probe)}`, file] as const]),
+    ...(from.workload === undefined ? [] : [healthOf(from.workload)]),
     ...(startS === 0
       ? []
       : [[`    start: {takes: ${startS}s}`, `${file}: at least, by its probes`] as const]),
@@ -149,17 +149,25 @@ function behaviorText(direction: "up" | "down", { policies, select = "Max", wind
   return members.length === 0 ? [] : [`${direction}: {${members.join(", ")}}`];
 }
 
+/** The default of `node-monitor-grace-period` since Kubernetes 1.32. No manifest has this setting. */
+const NODE_GRACE = "50s";
+
 /** Pods that are not ready leave their Service, even if all do. */
-function probeText({ everyS, timeoutS, failures, successes }: Workload["probe"]): string {
-  const members = [
-    ...(everyS === 10 ? [] : [`every: ${everyS}s`]),
-    ...(timeoutS === 1 ? [] : [`timeout: ${timeoutS}s`]),
-    ...(failures === 3 ? [] : [`failures: ${failures}`]),
-    ...(successes === 1 ? [] : [`successes: ${successes}`]),
-    "whenMore: askNone",
+function healthOf({ probe, file }: Workload): Line {
+  const checks = probe === undefined ? ["answeredBy: nobody"] : probeMembers(probe);
+  const members = [...checks, "whenMore: askNone", `nodeMonitorGracePeriod: ${NODE_GRACE}`];
+  return [
+    `    health: {${members.join(", ")}}`,
+    `${file}${probe === undefined ? ": no readinessProbe" : ""}; the grace period is assumed`,
   ];
-  return `{${members.join(", ")}}`;
 }
+
+const probeMembers = ({ everyS, timeoutS, failures, successes }: Probe): string[] => [
+  ...(everyS === 10 ? [] : [`every: ${everyS}s`]),
+  ...(timeoutS === 1 ? [] : [`timeout: ${timeoutS}s`]),
+  ...(failures === 3 ? [] : [`failures: ${failures}`]),
+  ...(successes === 1 ? [] : [`successes: ${successes}`]),
+];
 
 /** The line with the settings of a call; none if there are none. */
 function termsOf({ to, networkMs, limits }: ModelCall): Line[] {

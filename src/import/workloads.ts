@@ -39,8 +39,8 @@ export interface Workload {
   readonly scaling: Scaling | undefined;
   /** Settings that the model does not follow, in sentences without a full stop. */
   readonly unused: readonly string[];
-  /** The readiness probe, with the defaults of Kubernetes. */
-  readonly probe: Probe;
+  /** The readiness probe, with the defaults of Kubernetes; undefined if the pods have none. */
+  readonly probe: Probe | undefined;
   /** The shortest time from the start of a pod until it is ready [s]. */
   readonly startS: number;
   readonly leftOut: readonly LeftOut[];
@@ -211,7 +211,7 @@ function joinVersions(a: Workload, b: Workload): Workload {
 function differences(first: Workload, other: Workload): LeftOut[] {
   const rulesOf = ({ scaling }: Workload) => scaling && { ...scaling, min: 0, max: 0 };
   const pairs = {
-    readinessProbe: [first.probe, other.probe],
+    readinessProbe: [first.probe ?? {}, other.probe ?? {}],
     "autoscaling target and behavior": [rulesOf(first), rulesOf(other)],
   };
   return Object.entries(pairs).flatMap(([path, [a, b]]) =>

@@ -87,6 +87,7 @@ export function notesOnIdle(scenario: Scenario, tree: SourceNode): KindOfNote[] 
           `${listText(uncalled, 8)}: no effect, because no request calls ${uncalled.length === 1 ? "it" : "them"}`,
         ],
     notesOnNoThreads(scenario, tree),
+    notesOnNoChecks(scenario, tree),
     notesOnCrowding(scenario),
     notesOnPolls(scenario, tree),
     notesOnServiceTimes(scenario, tree),
@@ -116,6 +117,21 @@ function notesOnNoThreads({ services = {} }: Scenario, tree: SourceNode): string
     ).map((key) => `${serviceKey(name, services[name])}.${key}`);
     if (idle.length === 0) return [];
     return [`${idle.join(", ")}: no effect, because no request waits for a thread with threads: none`];
+  });
+}
+
+/** Keys of `health` that matter only if something answers checks. */
+const CHECK_KEYS = ["every", "timeout", "failures", "successes", "needs", "restart"];
+
+/** A file may add a probe to an imported service that has none. */
+function notesOnNoChecks({ services = {} }: Scenario, tree: SourceNode): string[] {
+  return Object.entries(services).flatMap(([name, { health }]) => {
+    if (health.answeredBy !== "nobody") return [];
+    const idle = CHECK_KEYS.map((key) => ["services", name, "health", key])
+      .filter((path) => isWritten(nodeAt(tree, path)))
+      .map((path) => path.join("."));
+    if (idle.length === 0) return [];
+    return [`${idle.join(", ")}: no effect with answeredBy: nobody. For checks, set answeredBy: others`];
   });
 }
 

@@ -9,6 +9,10 @@ const BY_CHECKS = ["sets.health.byCalls=false", "services.web.health={every: 1s}
 test.each<[system: string, set: string[], verdict: string]>([
   ["frozen-server", [], "fail"],
   ["frozen-server", ["services.web.health={every: 1s, timeout: 200ms}"], "pass"],
+  ["lost-node", [], "fail"],
+  ["lost-node", ["budgets.back.max=65s", "run.to=2min"], "pass"],
+  ["all-out", [], "fail"],
+  ["all-out", ["services.web.health.needs=null", "traffic.page.background.0.rate=100/s"], "pass"],
   ["frozen-cell", [], "pass"],
   ["frozen-cell", BY_CHECKS, "pass"],
   ["frozen-cell", ["sets.health.byCalls=false"], "fail"],

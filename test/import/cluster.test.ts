@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { verdictsOf } from "../laws/verdicts-of.ts";
 import { importFiles, serviceIn } from "./import-files.ts";
 import { answer, graphSeries, type MadeUpCalls, processorSeries, series } from "./made-up-metrics.ts";
 
@@ -246,7 +247,29 @@ spec:
 test("pods that are not ready leave their Service, even if all do", async () => {
   const probe = `{name: api, ${LIMITED}, readinessProbe: {periodSeconds: 5}}`;
   const { api } = await withApi(started("Deployment", "api", { containers: probe }));
-  expect(api).toContain("health: {every: 5s, whenMore: askNone}");
+  expect(api).toContain("health: {every: 5s, whenMore: askNone, nodeMonitorGracePeriod: 50s}");
+});
+
+test("pods without a readiness probe get no checks", async () => {
+  const { api } = await withApi(started("Deployment", "api"));
+  expect(api).toContain("health: {answeredBy: nobody, whenMore: askNone, nodeMonitorGracePeriod: 50s}");
+});
+
+test.each([
+  ["", "fail"],
+  [", readinessProbe: {periodSeconds: 2}", "pass"],
+])("an imported service with the probe %j and a pod that hangs: %s", async (probe, verdict) => {
+  const { text } = await withApi(
+    started("Deployment", "api", { containers: `{name: api, ${LIMITED}${probe}}` }),
+  );
+  const verdicts = await verdictsOf(
+    text,
+    "run.to=75s",
+    "services.web.calls.api.timeout=1s",
+    "faults=[{kind: grayService, service: api, servers: 1, frozen: true, at: 1s}]",
+    "budgets=[{id: up, figure: availability, min: 80%, when: {from: 60s}}]",
+  );
+  expect(verdicts).toEqual({ up: verdict });
 });
 
 describe("the way of measuring", () => {

@@ -260,6 +260,8 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "services.store.overload.window": { when: "a flood" },
   "services.store.overload.step": { when: "a flood" },
   "services.store.overload.max": { when: "a flood" },
+  "services.front.health.nodeMonitorGracePeriod": { when: "a server is lost" },
+  "services.store.health.nodeMonitorGracePeriod": { when: "a server is lost", text: REPLACED },
   "services.front.health.whenMore": { when: "all servers of a region fail their checks" },
   "services.store.health.whenMore": { when: "all servers of a region fail their checks" },
   "services.front.calls.store.backOff": { when: "a call is retried more than once" },

@@ -91,7 +91,9 @@ function earlierChecks(scenario: Scenario): SettingChange[] {
     fault.kind === "loseServers" ? [fault.service] : [],
   );
   const everyOf = (name: string) => services[name]?.health.every ?? 0;
-  const isSlow = (name: string) => everyOf(name) > CHECKED_MS;
+  // Probes do not decide when a lost pod is taken out.
+  const isSlow = (name: string) =>
+    everyOf(name) > CHECKED_MS && services[name]?.health.nodeMonitorGracePeriod === undefined;
   // A lost data centre takes servers of all services.
   const hasLostCampus = activeFaults(scenario).some(({ kind }) => takesCampuses(kind));
   const groups = [...[...new Set(lost)].map((name) => [name]), hasLostCampus ? Object.keys(services) : []];

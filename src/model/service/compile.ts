@@ -149,7 +149,7 @@ export function compileServices({
       scaling: spec.scaling && scalingOf(spec.scaling, serversFor),
       overload: overloadOf?.(spec, plan.size),
       health:
-        health.answeredBy === "nobody" && health.passive === undefined
+        health.answeredBy === "nobody" && (health.passive ?? health.nodeMonitorGracePeriod) === undefined
           ? undefined
           : {
               everyMs: health.answeredBy === "nobody" ? Number.POSITIVE_INFINITY : health.every,
@@ -162,6 +162,7 @@ export function compileServices({
               failedCalls: health.passive?.failures ?? Number.POSITIVE_INFINITY,
               restMs: health.passive?.rest ?? 0,
               hearsTimeouts: health.passive?.timeouts ?? true,
+              nodeGraceMs: health.nodeMonitorGracePeriod,
               kind: isWork ? start.length - 1 : undefined,
               link: isWork ? links.length - 1 : undefined,
             },

@@ -3,6 +3,7 @@ import { NOBODY } from "../../kernel/waiting-lines.ts";
 import type { TimelineSink } from "../control/timeline.ts";
 import type { HealthTerms } from "./graph.ts";
 import { OK, TIMED_OUT } from "./link.ts";
+import { PodStatus } from "./pod-status.ts";
 import type { Servers } from "./servers.ts";
 
 interface HealthChecksOptions {
@@ -17,6 +18,8 @@ interface HealthChecksOptions {
   phase: number;
   /** Sends a health check to a server. It calls `answered` or `unanswered`, now or later. */
   ask: (server: number) => void;
+  /** Whether a server's machine is without power, or cannot be reached. */
+  isNodeLost: (server: number) => boolean;
   /** Kills a server, and starts it again. */
   restart: (server: number) => void;
   /** Called when the last server of a group is taken out, and when the first is back. */
@@ -45,6 +48,10 @@ export class HealthChecks {
   /** Consecutive failed calls of each server, and servers that get no calls because of them. */
   private readonly failedCalls = new Map<number, number>();
   private readonly resting = new Set<number>();
+  /** Only for pods. */
+  private readonly pods: PodStatus | undefined;
+  /** Whether the timeline says that a server is out. */
+  private isAnyOut = false;
   readonly looksAtCalls: boolean;
   private readonly options: HealthChecksOptions;
   private readonly handler: number;
@@ -60,6 +67,19 @@ export class HealthChecks {
     this.timeoutHandler = sim.register((server) => {
       if (this.timeoutsMs.get(server) === sim.now) this.answered(server, TIMED_OUT);
     }, "health check times out");
+    if (terms.nodeGraceMs !== undefined)
+      this.pods = new PodStatus({
+        sim,
+        servers,
+        groups,
+        phase,
+        graceMs: terms.nodeGraceMs,
+        isNodeLost: options.isNodeLost,
+        changed: (server) => {
+          this.deal(servers.group[server]);
+          this.report();
+        },
+      });
     const all = groups.flatMap((group) => servers.members[group]);
     // Evenly spread over the interval, so that servers are not checked simultaneously.
     for (const [i, server] of all.entries()) {
@@ -77,7 +97,7 @@ export class HealthChecks {
 
   /** Number of servers that get no requests now. */
   get outNow(): number {
-    return new Set([...this.out, ...this.resting]).size;
+    return new Set([...this.out, ...this.resting, ...(this.pods?.notReady ?? [])]).size;
   }
 
   /** Records the outcome of a call to a server, or to `NOBODY`. */
@@ -91,11 +111,11 @@ export class HealthChecks {
     this.failedCalls.delete(server);
     this.resting.add(server);
     this.deal(servers.group[server]);
-    this.report(false);
+    this.report();
     sim.callAt(sim.now + terms.restMs, () => {
       this.resting.delete(server);
       this.deal(servers.group[server]);
-      this.report(true);
+      this.report();
     });
   }
 
@@ -118,6 +138,8 @@ export class HealthChecks {
     this.timeoutsMs.delete(server);
     if (!this.asked.delete(server)) return;
     if (this.due.delete(server)) sim.post(sim.now, this.askHandler, server);
+    // The probes of a pod run on its node, and are lost with it.
+    if (this.pods !== undefined && this.options.isNodeLost(server)) return;
     const isOut = this.out.has(server);
     // Only outcomes that contradict the server's current state count.
     const streak = (ending === OK) === isOut ? (this.streak.get(server) ?? 0) + 1 : 0;
@@ -131,7 +153,7 @@ export class HealthChecks {
       if (terms.restarts) sim.callAt(sim.now, () => restart(server));
     }
     this.deal(servers.group[server]);
-    this.report(isOut);
+    this.report();
   }
 
   private check(server: number): void {
@@ -156,7 +178,7 @@ export class HealthChecks {
   private forget(server: number): void {
     for (const records of [this.checked, this.streak, this.asked, this.due, this.timeoutsMs])
       records.delete(server);
-    if (this.out.delete(server)) this.report(true);
+    if (this.out.delete(server)) this.report();
   }
 
   /** Updates the servers of a group that get requests. */
@@ -164,7 +186,9 @@ export class HealthChecks {
     const { sim, servers, terms, allOut } = this.options;
     const members = servers.members[group];
     for (const server of members) if (!this.checked.has(server)) this.begin(server, terms.everyMs);
-    const open = members.filter((server) => !this.out.has(server) && !this.resting.has(server));
+    const open = members.filter(
+      (server) => !this.out.has(server) && !this.resting.has(server) && !this.pods?.notReady.has(server),
+    );
     const isTooMany = open.length === 0 || members.length - open.length > terms.outMax * members.length;
     const fallback = terms.asksAll ? [...members] : [];
     servers.openTo(group, isTooMany ? fallback : open, sim.now);
@@ -176,9 +200,11 @@ export class HealthChecks {
   }
 
   /** Reports the first server that is out, and the end of the last outage. */
-  private report(isBack: boolean): void {
+  private report(): void {
     const { sim, sink, name } = this.options;
-    if (this.outNow !== (isBack ? 0 : 1)) return;
+    const isBack = this.outNow === 0;
+    if (isBack !== this.isAnyOut) return;
+    this.isAnyOut = !isBack;
     const text = isBack ? "all servers get requests again" : "a server fails, and gets no requests";
     sink?.({ atMs: sim.now, kind: isBack ? "unmask" : "mask", part: name, text });
   }

@@ -315,6 +315,11 @@ export class Servers extends ServerTable {
     this.applyFaults(server, left);
   }
 
+  /** Whether a server answers nothing, although its process is not frozen. */
+  isSilent(server: number): boolean {
+    return this.silentShare[server] >= 1 && !this.frozen.has(server);
+  }
+
   private applyFaults(server: number, faults: readonly FaultEffect[]): void {
     this.troubles.set(server, faults);
     const [slowerBefore, partsBefore] = [this.slower[server], this.slowParts.get(server)];

@@ -230,6 +230,7 @@ export class Services {
       phase: checkPhases?.[service] ?? 0,
       allOut: (group, isOut) => this.allOut(service, group - this.firstGroup[service], isOut),
       ask: (server) => this.check(service, server, health),
+      isNodeLost: (server) => this.isNodeLost(server),
       restart: (server) => {
         this.loseServer(server);
         this.restoreServer(server);
@@ -298,6 +299,15 @@ export class Services {
   /** The campus of each server of a service without shards. */
   private campusesOfFleet(service: number): number[] {
     return this.fleets[this.firstGroup[service]].all.map((server) => this.servers.location[server]);
+  }
+
+  /** Whether a server's machine is without power, or cannot be reached. */
+  private isNodeLost(server: number): boolean {
+    return (
+      this.servers.isSilent(server) ||
+      this.lostWithCampus.has(this.servers.location[server]) ||
+      this.crossings?.reaches(server) === false
+    );
   }
 
   /** Since when a server is down, or isolated with its campus; Infinity if it is neither [ms]. */

@@ -31,6 +31,7 @@ export function longestPeriodMs({ client, requests = {}, services = {}, network 
     start.takes + (start.spread ?? 0) + start.for,
     Math.max(health.every, health.timeout) * Math.max(health.successes, health.failures),
     health.passive?.rest ?? 0,
+    health.nodeMonitorGracePeriod ?? 0,
     ...Object.values(calls).flatMap((terms) => [terms?.breaker?.open ?? 0, terms?.retryPause ?? 0]),
   ]);
   const userPauses = Object.values(requests).map(({ retryPause = 0 }) => retryPause);

@@ -45,6 +45,7 @@ export const electionMs = ({ storage: { failover } }: Scenario["sets"]): number 
 const slowestMs = ({ services = {}, databases = {}, access, sets }: Scenario): number =>
   Math.max(
     ...Object.values(services).map(detectionMs),
+    ...Object.values(services).map(({ health }) => failoverMs(health.nodeMonitorGracePeriod)),
     ...Object.values(databases).map(promotionMs),
     electionMs(sets),
     ...[access.failover, sets.elsewhere].map(failoverMs),

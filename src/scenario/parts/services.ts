@@ -335,6 +335,10 @@ const healthSchema = (custom: CustomNames | undefined) =>
         "What answers checks: a separate thread (others), the threads that serve requests, so that a server without a free thread fails checks (threads), or nothing: there are no checks (nobody)",
       assumed: "checks are meant to find broken servers",
     }).prefault("others"),
+    nodeMonitorGracePeriod: positive(
+      duration,
+      "For pods in Kubernetes: how long a silent or unreachable server, whose node is lost, still gets requests, whatever its checks say. With it, a server whose process has ended is out within a second. By default, only checks take servers out",
+    ).optional(),
     outMax: positive(
       share,
       balancer("Largest share of a shard's servers that may be taken out of service"),
