@@ -58,8 +58,8 @@ ${where}    steps:
 export const GITHUB_RENEWAL = ".github/workflows/hongbao-renewal.yml";
 
 /**
- * A workflow that imports the metrics of a system every week, and commits the changed model. It fails only if the verdict on the budgets
- * changes.
+ * A workflow that imports the metrics of a system every week, and commits the changed model. It fails only if the verdict on a budget, or on
+ * a failure of the gate, changes.
  *
  * @param file the scenario, relative to this folder
  * @param imported the text that `hongbao import` wrote beside it, which names its manifests
@@ -97,20 +97,27 @@ ${jobBegin(folder, source)}      - name: Save the metrics of the last day
         run: |
           : "\${PROMETHEUS:?Set this variable of the repository to the address of your Prometheus, which the runner has to reach}"
           curl -fsSG "$PROMETHEUS/api/v1/query_range" -o metrics.json -d step=300 \\
-            -d start=$(($(date +%s)-86400)) -d end=$(date +%s) --data-urlencode 'query=${ALL_METRICS}'
+            -d start=$(($(date +%s)-86400)) -d end="$(date +%s)" --data-urlencode 'query=${ALL_METRICS}'
       - name: Renew the model, and compare the verdicts
         run: |
-          check() { npx --no-install hongbao check ${scenario} --quiet "$@" && verdict=0 || verdict=$?; }
-          check; before=$verdict
+          verdicts() {
+            # Exit codes 1 and 3 mean a missed or undecided budget. Other errors end the job.
+            npx --no-install hongbao check ${scenario} --quiet --json "$@" > "$RUNNER_TEMP/check.json" || [[ $? == [13] ]]
+            node -p 'JSON.parse(fs.readFileSync(0)).scenarios.flatMap((s) => [...s.verdicts, ...(s.failures?.verdicts ?? [])])
+              .map((v) => v.id + ": " + v.verdict).sort().join("\\n")' < "$RUNNER_TEMP/check.json"
+          }
+          verdicts > "$RUNNER_TEMP/before"
           npx --no-install hongbao import ${[name, "metrics.json", ...manifests].join(" ")}
-          check --markdown "$GITHUB_STEP_SUMMARY"
-          [ "$verdict" = "$before" ] || echo "::error::The verdict on ${file} has changed"
+          verdicts --markdown "$GITHUB_STEP_SUMMARY" > "$RUNNER_TEMP/after"
           git add ${name}.measured.yaml
           git diff --cached --quiet || {
             git -c user.name=renewal -c user.email=renewal@localhost commit -m "Renew the model of ${file}"
             git push
           }
-          [ "$verdict" = "$before" ]
+          diff "$RUNNER_TEMP/before" "$RUNNER_TEMP/after" || {
+            echo "::error::A verdict on ${file} has changed"
+            exit 1
+          }
 `;
 }
 

@@ -37,7 +37,7 @@ export const initCommand: Command = {
       .option("weekly", {
         type: "boolean",
         describe:
-          "With --ci: also write a workflow that imports your metrics every week, and fails if the verdict changes",
+          "With --ci: also write a workflow that imports your metrics every week, and fails if a verdict changes",
       })
       .option(
         "package",
