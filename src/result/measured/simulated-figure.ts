@@ -134,6 +134,11 @@ export function whyNoFigure(result: Result, name: string): string {
     return `the scenario does not say how many "cores" a server of ${service} has, so its CPU is not simulated`;
   if (result.attempts === undefined && /\b[1-5]\d\d\b/.test(name))
     return "this run did not count attempts by their status: run it again with --attempts";
+  const ofRequest = stepsOf(result)
+    .map((step) => `${step} ${name}`)
+    .find((named) => simulatedFigure(result, named) !== undefined);
+  if (ofRequest !== undefined)
+    return `the run has this metric for each request type, but not for all together: name one, as in "${ofRequest}"`;
   const meant = figureLike(result, name);
   return `this run has no figure of that name${meant === undefined ? "" : ` (did you mean "${meant}"?)`}`;
 }
@@ -163,7 +168,11 @@ function figureOf(result: Result, whose: string, what: string, name: string): Si
   if (step !== undefined)
     return countFigure(result, [step], what || "rate", name) ?? latencyFigure(result, step, what, name);
   if (whose !== "") return partFigure(result, whose, what, name);
-  return countFigure(result, all, what, name);
+  const [only, another] = all;
+  return (
+    countFigure(result, all, what, name) ??
+    (only !== undefined && another === undefined ? latencyFigure(result, only, what, name) : undefined)
+  );
 }
 
 /** Requests per second, by the window in which they began or ended. */

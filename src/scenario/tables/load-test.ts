@@ -238,3 +238,36 @@ export function isTransaction(names: readonly string[]): (cells: readonly string
   const message = names.findIndex((name) => name.toLowerCase() === "responsemessage");
   return (cells) => (cells[message] ?? "").startsWith("Number of samples in transaction");
 }
+
+/** JMeter names the sub-results of a sample, such as its redirects and embedded resources, by its label and a number: "login-0". */
+const SUB_RESULT = /^(.+)-\d+$/;
+
+/** Finds JMeter's sub-results, and the rows of their parents, which sum them up. A long file is read in several tables. */
+export class SubResults {
+  /** The labels of all parents so far. */
+  private readonly parentLabels = new Set<string>();
+
+  /** Returns the tests for the rows of the next table. A parent has the thread and the start of its first sub-result. */
+  in({ header, rows }: DataTable): Record<"isParent" | "isSubResult", (cells: readonly string[]) => boolean> {
+    const names = (header?.cells ?? []).map((name) => name.toLowerCase());
+    if (loadTest(names) !== JMETER) return { isParent: () => false, isSubResult: () => false };
+    const [label, time, thread] = [
+      names.indexOf("label"),
+      names.indexOf(JMETER.time),
+      names.indexOf("threadname"),
+    ];
+    const sampleOf = (cells: readonly string[], name = cells[label]) =>
+      `${name}\n${cells[time]}\n${cells[thread]}`;
+    const firsts = new Set(
+      rows.flatMap(({ cells }) => (cells[label]?.endsWith("-0") ? sampleOf(cells) : [])),
+    );
+    const isParent = (cells: readonly string[]) =>
+      firsts.size > 0 && firsts.has(sampleOf(cells, `${cells[label]}-0`));
+    for (const { cells } of rows) if (isParent(cells)) this.parentLabels.add(cells[label] ?? "");
+    return {
+      isParent,
+      isSubResult: (cells) =>
+        this.parentLabels.size > 0 && this.parentLabels.has(SUB_RESULT.exec(cells[label] ?? "")?.[1] ?? ""),
+    };
+  }
+}

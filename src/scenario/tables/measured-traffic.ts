@@ -307,11 +307,17 @@ export function trafficInLog(
   if (named !== undefined) return { rates: secondsOf(named), notes: notesOnRequests(log, named, name) };
   const other = isChosen ? undefined : others.find((word) => requests.called(word) !== undefined);
   if (isChosen || (other === undefined && !isShared)) {
-    const { leftOut } = requests;
-    const note = `${file}: ${leftOut === 1 ? "skipped 1 transaction row, which sums" : `skipped ${leftOut} transaction rows, which sum`} up other rows`;
+    const { transactions, parents } = requests.leftOut;
+    const skipped = (count: number, kind: string, summed: string) =>
+      count === 0
+        ? []
+        : [
+            `${file}: skipped ${count} ${kind} ${count === 1 ? "row, which sums" : "rows, which sum"} up ${summed}`,
+          ];
     const all = requests.called();
     const notes = [
-      ...(leftOut === 0 ? [] : [note]),
+      ...skipped(transactions, "transaction", "other rows"),
+      ...skipped(parents, "parent", "sub-results such as redirects"),
       ...(all === undefined ? [] : notesOnRequests(log, all, name)),
     ];
     return { rates: all === undefined ? [] : secondsOf(all), notes, allOf: "rows" };

@@ -1,6 +1,6 @@
 import { min } from "d3-array";
 import { FIGURE_LABELS, INSTANCE_LABELS, labelsOf } from "./figure.ts";
-import { isTransaction, loadTest } from "./load-test.ts";
+import { isTransaction, loadTest, SubResults } from "./load-test.ts";
 import type { TimedTable } from "./timed-table.ts";
 import { pathIn } from "./web-log.ts";
 
@@ -117,14 +117,17 @@ export interface Counting<Counts> {
 
 /**
  * Counts single requests while their log is read: all requests, and for each word those that match it best. JMeter's transactions sum up
- * other requests. They count only if nothing else matches.
+ * other requests. They count only if nothing else matches. A sample with sub-results is one request for a word that matches it; among all
+ * requests, its sub-results count instead, because a server gets each of them.
  */
 export class CountedRequests<Counts> {
   private readonly words: readonly string[];
   private readonly counting: Counting<Counts>;
   /** The counts for each word, and last those of all requests. */
   private readonly found: { rank: number; counts: Counts }[];
+  private readonly subResults = new SubResults();
   private transactions = 0;
+  private parents = 0;
 
   /** @param words that may be looked up */
   constructor(words: readonly string[], counting: Counting<Counts>) {
@@ -136,14 +139,19 @@ export class CountedRequests<Counts> {
   add(table: TimedTable): void {
     const add = this.counting.adding(table);
     const isSum = isTransaction(table.header?.cells ?? []);
+    const { isParent, isSubResult } = this.subResults.in(table);
     const rankMatches = rankMatchesIn(table, this.words);
     for (const [row, { cells }] of table.rows.entries()) {
-      const transactionRank = isSum(cells) ? 1 : 0;
-      this.transactions += transactionRank;
+      const isOfTransaction = isSum(cells);
+      const isOfParent = !isOfTransaction && isParent(cells);
+      if (isOfTransaction) this.transactions++;
+      if (isOfParent) this.parents++;
+      const isSecondForWord = isOfTransaction || isSubResult(cells);
       const ranks = rankMatches(cells);
       for (const [i, match] of this.found.entries()) {
         const wordRank = ranks[i] ?? 0;
-        const rank = 2 * wordRank + transactionRank;
+        const isSecond = i < this.words.length ? isSecondForWord : isOfTransaction || isOfParent;
+        const rank = 2 * wordRank + Number(isSecond);
         if (wordRank === MATCHES.length || rank > match.rank) continue;
         if (rank < match.rank) [match.rank, match.counts] = [rank, this.counting.none()];
         add(match.counts, table.atMs[row] ?? 0, cells);
@@ -151,9 +159,10 @@ export class CountedRequests<Counts> {
     }
   }
 
-  /** Number of transactions that the count of all requests excludes, because they sum up others. */
-  get leftOut(): number {
-    return this.found.at(-1)?.rank === 0 ? this.transactions : 0;
+  /** Numbers of the rows that the count of all requests excludes, because they sum up others. */
+  get leftOut(): { transactions: number; parents: number } {
+    const { transactions, parents } = this;
+    return { transactions: this.found.at(-1)?.rank === 0 ? transactions : 0, parents };
   }
 
   /** Counts of the requests that match a word, or of all requests without one; undefined if there are none. */

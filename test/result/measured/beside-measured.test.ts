@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { compareWithMeasured, type MeasuredColumn } from "../../../src/result/measured/beside-measured.ts";
 import { mergedQuantile } from "../../../src/result/measured/merged-quantile.ts";
+import { runWith } from "../../lines/three-regions.ts";
 import { fixtureResult } from "../../report/fixture.ts";
 
 const night = fixtureResult({ seconds: 6600, setCount: 4 });
@@ -117,6 +118,20 @@ test("A column that cannot be compared has the reason", () => {
     toMs: reading.toMs + 1e9,
   }));
   expect(compared({ name: "shake rate", unit: "1/s", readings: later })).toMatch(/none of its rows/);
+});
+
+test("A latency without a request type is that of the only one, and otherwise asks for one", async () => {
+  const readings = [{ fromMs: 0, toMs: 10_000, value: 100 }];
+  expect(compared({ name: "p50", unit: "ms", readings })).toContain('"shake p50"');
+  const result = await runWith("run.to=10s");
+  const { figures } = compareWithMeasured(
+    result,
+    [{ column: "p50", name: "p50", unit: "ms", readings }],
+    "a.jtl",
+  );
+  expect(figures[0]).toMatchObject({
+    rows: [{ measured: 100, simulated: result.series.latency.page?.clientP50Ms?.[0] }],
+  });
 });
 
 test("Percentiles of single seconds are joined to the median of each 10 s", () => {

@@ -2,7 +2,7 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { measuredSize } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { customTraffic } from "../../../src/scenario/parts/traffic.ts";
@@ -171,6 +171,39 @@ test("JMeter's transactions are skipped only if their requests count, too", () =
   // With "Generate parent sample" there is nothing else.
   expect(read(JMETER + sample("Buying", SUM))).toMatchObject({ requests: 1, messages: [] });
   expect(read(JMETER + rows + sample("browse", SUM))).toMatchObject({ requests: 1, messages: [] });
+});
+
+describe("JMeter's sub-results", () => {
+  const HEADER = "timeStamp,elapsed,label,responseCode,threadName,success\n";
+  const row = (label: string, afterMs: number, thread = 1) =>
+    `${1789207200000 + afterMs},100,${label},200,Users 1-${thread},true\n`;
+  const redirected = (label: string, thread: number) =>
+    row(label, 0, thread) + row(`${label}-0`, 0, thread) + row(`${label}-1`, 100, thread);
+  const logins = [1, 2, 3, 4].map((thread) => redirected("login", thread)).join("");
+  const carts = [1, 2, 3, 4].map((thread) => row("cart", 2000, thread)).join("");
+
+  test("count among all requests instead of their parents", () => {
+    expect(read(HEADER + logins + carts)).toEqual({
+      requests: 12,
+      peakRps: 8,
+      messages: [expect.stringMatching(/skipped 4 parent rows/)],
+    });
+    const nested = redirected("login", 1) + row("login-1-0", 100) + row("login-1-1", 150);
+    expect(read(HEADER + nested)).toMatchObject({ requests: 3 });
+  });
+
+  test("do not count for the request that their parent names", () => {
+    expect(read(HEADER + redirected("browse", 1) + row("browse", 0, 2) + carts)).toMatchObject({
+      requests: 2,
+      messages: [],
+    });
+    expect(read(HEADER + logins + carts, ", rows: login")).toMatchObject({ requests: 4 });
+  });
+
+  test("are not confused with samples that have numbers in their labels", () => {
+    const steps = row("step", 0) + row("step-0", 100) + row("step-1", 200) + row("step-0", 0, 2);
+    expect(read(HEADER + steps)).toMatchObject({ requests: 4, messages: [] });
+  });
 });
 
 test.each([
