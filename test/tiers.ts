@@ -78,6 +78,7 @@ const SLOW = [
   "cli/check-gate",
   "cli/compare",
   "cli/free-text",
+  "cli/github-workflow",
   "cli/interrupt",
   "cli/lab",
   "cli/measured",

@@ -1,4 +1,6 @@
-import { expect, test } from "vitest";
+import { range } from "d3-array";
+import { describe, expect, test } from "vitest";
+import { missRows } from "../../src/answer/form/miss-rows.ts";
 import { windowOf } from "../../src/ask/base-run.ts";
 import { Gate } from "../../src/ask/failures/gate.ts";
 import { gateNotes } from "../../src/ask/failures/gate-row.ts";
@@ -117,7 +119,7 @@ test("a replica is promoted only if it lacks at most lagMax of the log", async (
   expect(await behind("db.logBytes=300B")).toMatchObject({ failovers: 1, assumed: [] });
 });
 
-test("a run that promotes a replica behind a full line, against the rule, meets no goal", async () => {
+test("a replica behind a full line is promoted only if it lacks at most lagMax", async () => {
   const thin = (lagMax: string) =>
     outcomeOf(
       [LOSE_PRIMARY, { kind: "degradeLine", line: "sea", bandwidth: "0.05%", at: "3s", for: "8s" }],
@@ -126,12 +128,68 @@ test("a run that promotes a replica behind a full line, against the rule, meets 
       "budgets=[{id: rto, figure: rto, of: db, max: 10s}]",
       `db.promotion.lagMax=${lagMax}`,
     );
-  expect((await thin("1MB")).goal?.isKept).toBe(null);
+  expect(await thin("1MB")).toMatchObject({ isRefused: true, failovers: 0, goal: { isKept: false } });
   expect((await thin("10MB")).goal?.isKept).toBe(true);
+});
+
+test("with lagMax: 0B, a replica is promoted exactly in the runs in which it has every write", async () => {
+  // A write is on its way to Europe at about every other moment.
+  const outcomes = [];
+  for (const seed of range(8)) {
+    const set = ["db.replicas=[{in: eu-a}]", "run.to=16s", `run.seed=${seed}`];
+    const { lackedBytes } = await outcomeOf([LOSE_PRIMARY], ...set, "db.promotion.lagMax=none");
+    const { isRefused } = await outcomeOf([LOSE_PRIMARY], ...set, "db.promotion.lagMax=0B");
+    outcomes.push(`${lackedBytes === 0 ? "complete" : "behind"}, ${isRefused ? "refused" : "promoted"}`);
+  }
+  expect(new Set(outcomes)).toEqual(new Set(["complete, promoted", "behind, refused"]));
+});
+
+test("a coarse scale does not hide the writes that a replica lacks", async () => {
+  const set = ["db.replicas=[{in: eu-a}]", "traffic.save.background.0.rate=200/s", "run.scale=1/50"];
+  const isRefused = async (lagMax: string) =>
+    (await outcomeOf([LOSE_PRIMARY], ...set, `db.promotion.lagMax=${lagMax}`)).isRefused;
+  expect([await isRefused("0B"), await isRefused("1MB")]).toEqual([true, false]);
+});
+
+test("the rows of a missed budget name a refused promotion", async () => {
+  const rulesNamed = async (...set: string[]) => {
+    const result = await runOf("replica-behind", ...set);
+    const rows = (result.goals ?? []).flatMap((goal) => missRows(result, goal));
+    expect(rows).not.toEqual([]);
+    return rows.filter(({ what }) => what.includes("promotion.lagMax"));
+  };
+  expect(await rulesNamed("databases.db.promotion.lagMax=1MB")).toHaveLength(1);
+  expect(await rulesNamed("databases.db.promotion.lagMax=20MB", "budgets.0.max=1s")).toEqual([]);
+});
+
+describe("with primaryStartTimeout", () => {
+  const PATRONI = ["db.primaryStartTimeout=8s", "run.to=30s"];
+  /** Seconds from the failure to the promotion. */
+  const promotedAfter = async (faults: readonly object[], ...set: string[]) => {
+    const { timeline } = await run(shop(faults, "db.failover=2s", ...PATRONI, ...set));
+    return timeline.flatMap(({ kind, atMs, untilMs }) =>
+      kind === "failover" ? (Number(untilMs) - atMs) / 1000 : [],
+    );
+  };
+  const CRASH = { ...LOSE_PRIMARY, for: "1s" };
+
+  test("a crashed primary is replaced only if its restart takes longer", async () => {
+    expect(await promotedAfter([CRASH], "db.start.takes=6s")).toEqual([]);
+    expect(await promotedAfter([CRASH], "db.start.takes=15s")).toEqual([10]);
+    expect(await promotedAfter([CRASH], "db.start.takes=6s", "db.primaryStartTimeout=0s")).toEqual([2]);
+  });
+
+  test("the failover of a lost machine does not wait for a restart", async () => {
+    const lost = (at: string) => ({ kind: "loseIdc", idc: "us-a", at });
+    expect(await promotedAfter([lost("10s")])).toEqual([2]);
+    expect(await promotedAfter([{ ...LOSE_PRIMARY, kind: "grayService", silent: "100%" }])).toEqual([2]);
+    expect(await promotedAfter([LOSE_PRIMARY, lost("13s")])).toEqual([5]);
+  });
 });
 
 test.each([
   [["db.promotion.lagMax=1MB"], "databases.db.promotion:"],
+  [["db.primaryStartTimeout=5min"], "databases.db.primaryStartTimeout:"],
   [["db.failover=5s", ONLY_SYNC], "databases.db.promotion.candidates:"],
 ])("%j is refused", (set, place) => {
   expect(() => shop([], ...set)).toThrow(place);

@@ -134,3 +134,18 @@ test.each([
     "cache.in",
   );
 });
+
+test("users return to a region after the start of the services that their requests need", async () => {
+  /** The first second after the outage in which a server of the east works. */
+  const returnS = async (...set: string[]) => {
+    const { series } = await runOf("region-returns", ...set);
+    const { threadsUtilisation = [] } = series.parts.services?.["web:east"] ?? {};
+    return (
+      (series.partWindowMs * threadsUtilisation.findIndex((busy, i) => i > 0 && Number(busy) > 0)) / 1000
+    );
+  };
+  // The region is back after 35 s, its servers start for 60 s, and users move after 20 s.
+  expect(await returnS()).toBe(110);
+  expect(await returnS("services.web.start.takes=0s")).toBe(50);
+  expect(await returnS("services.batch={threads: 1, start: {takes: 1h}, does: [wait: 1ms]}")).toBe(110);
+});

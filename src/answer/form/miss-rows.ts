@@ -52,6 +52,7 @@ export function missRows(result: Result, { miss }: Goal): RowWithFault[] {
       behind && behindRow(result, behind),
       lost && lostRow(result, lost),
       ...brokenRows(result, faults, when),
+      ...refusedPromotionRows(result, faults, when),
     ]),
   );
 }
@@ -187,6 +188,30 @@ function brokenRows(result: Result, places: readonly number[], period: Span | un
     ...rows.slice(0, named),
     { kind: "broken", what: `${rows.length - named} more faults`, detail: "" },
   ];
+}
+
+/** The promotions that a rule refused during the faults of a period, unless a replica had taken over before the period. */
+function refusedPromotionRows(
+  result: Result,
+  places: readonly number[],
+  period: Span | undefined,
+): MissRow[] {
+  const { timeline, incidents = [], clock } = result;
+  const { fromMs = 0, toMs = clock.endedMs } = period ?? {};
+  const faults = incidents.filter((_, place) => places.includes(place));
+  return timeline.flatMap(({ kind, part, atMs, text }): MissRow[] => {
+    if (kind !== "noFailover" || atMs >= toMs || faults.every((fault) => fault.atMs > atMs)) return [];
+    const isOver = timeline.some(
+      (other) =>
+        other.kind === "failover" &&
+        other.part === part &&
+        (other.untilMs ?? toMs) > atMs &&
+        (other.untilMs ?? toMs) < fromMs,
+    );
+    return isOver
+      ? []
+      : [{ kind: "broken", what: `${part}: ${text}`, detail: `at ${timeOfDay(clock.start, atMs)}` }];
+  });
 }
 
 /** The time of a fault, as far as it differs from a period. */

@@ -40,6 +40,25 @@ export interface Refusal {
   readonly rule: "candidates" | "lagMax";
 }
 
+/** A moment at which `promotion.lagMax` decides on a failover. */
+export interface LagCheck {
+  /** Identifies the check among those of all databases. */
+  readonly id: string;
+  readonly atMs: number;
+  readonly failedMs: number;
+  /** The replicas that the other rules allow. */
+  readonly candidates: readonly number[];
+}
+
+/** The findings of rehearsals of a run, and the time and scale that it simulates. */
+export interface Rehearsed {
+  /** By the id of a lag check: the simulated writes that the replicas lack. Without it, they are estimated from the traffic. */
+  readonly lackedWrites?: Readonly<Record<string, number>> | undefined;
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly k: number;
+}
+
 /** Which instances of a database run, reach each other and lead, during the whole run. It follows from the faults, so all regions agree. */
 export class Topology {
   readonly name: string;
@@ -55,10 +74,14 @@ export class Topology {
   readonly fit: readonly Steps[];
   readonly terms: readonly Term[];
   readonly refusals: Refusal[] = [];
+  /** The lag checks that no rehearsal has measured yet. They promote nothing. */
+  readonly openChecks: LagCheck[] = [];
+  private readonly rehearsed: Rehearsed;
   private readonly paths: Paths;
   private readonly scenario: Scenario;
 
-  constructor(name: string, spec: DatabaseSpec, scenario: Scenario, paths: Paths) {
+  constructor(name: string, spec: DatabaseSpec, scenario: Scenario, paths: Paths, rehearsed: Rehearsed) {
+    this.rehearsed = rehearsed;
     this.name = name;
     this.spec = spec;
     this.paths = paths;
@@ -67,22 +90,31 @@ export class Topology {
     this.locations = this.instances.map(({ campus }) => locationOfCampus(scenario, campus));
     const periods = (instance: number, test: (fault: Fault) => boolean) =>
       this.faultsOf(instance).filter(test).map(periodOfFault);
-    this.down = this.locations.map((location, i) =>
-      during(
-        [...paths.lost[location].periodsOf(1), ...periods(i, ({ kind }) => kind === "loseServers")].map(
-          ({ fromMs, toMs }) => ({ fromMs, toMs: toMs + spec.start.takes }),
-        ),
-      ),
-    );
-    this.silent = this.down.map((down, i) => during([...down.periodsOf(1), ...periods(i, stopsAnswers)]));
+    const untilStarted = (outages: readonly Span[]) =>
+      outages.map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs + spec.start.takes }));
+    const causes = this.locations.map((location, i) => ({
+      lost: untilStarted(paths.lost[location].periodsOf(1)),
+      crashed: during(untilStarted(periods(i, ({ kind }) => kind === "loseServers"))).periodsOf(1),
+      stopped: periods(i, stopsAnswers),
+    }));
+    this.down = causes.map(({ lost, crashed }) => during([...lost, ...crashed]));
+    this.silent = causes.map(({ lost, crashed, stopped }) => during([...lost, ...crashed, ...stopped]));
     this.usable = this.instances.map(({ region }, i) => this.answers(i, region));
-    this.fit = spec.failover === undefined ? [] : this.fitness();
-    this.terms = this.elect();
+    this.fit = spec.failover === undefined ? [] : this.fitness(this.usable);
+    const { primaryStartTimeout = 0 } = spec;
+    // While a crashed primary restarts, its machine keeps the lead.
+    const alive = causes.map(({ lost, crashed, stopped }, i) => {
+      const overdue = crashed
+        .map(({ fromMs, toMs }) => ({ fromMs: fromMs + primaryStartTimeout, toMs }))
+        .filter(({ fromMs, toMs }) => fromMs < toMs);
+      return this.answers(i, this.instances[i].region, during([...lost, ...overdue, ...stopped]));
+    });
+    this.terms = this.elect(primaryStartTimeout === 0 ? this.fit : this.fitness(alive));
   }
 
   /** 1 while calls from a region get answers from an instance. */
-  answers(instance: number, region: number): Steps {
-    const [location, silent] = [this.locations[instance], this.silent[instance]];
+  answers(instance: number, region: number, silent = this.silent[instance]): Steps {
+    const location = this.locations[instance];
     const ways = [region, this.instances[instance].region].flatMap((edge) => [
       this.paths.between(edge, location),
       this.paths.between(location, edge),
@@ -126,8 +158,13 @@ export class Topology {
       : path;
   }
 
-  /** A primary that has been unfit for the time of a failover is replaced by the fit replica that has received most, among those that the rules allow. */
-  private elect(): Term[] {
+  /**
+   * A primary that has lost the lead for the time of a failover is replaced by the fit replica that has received most, among those that the
+   * rules allow.
+   *
+   * @param keepsLead by instance: 1 while it is fit, or may still restart
+   */
+  private elect(keepsLead: readonly Steps[]): Term[] {
     const { failover, promotion } = this.spec;
     let term: Term = {
       fromMs: -NEVER,
@@ -141,21 +178,23 @@ export class Topology {
     if (failover === undefined) return [term];
     const [all, fit] = [range(this.instances.length), this.fit];
     // A replica that has returned may be allowed once it has caught up.
-    const dueMs = fit.flatMap(({ fromMs }) => Array.from(fromMs, (ms) => ms + failover));
+    const dueMs = keepsLead.flatMap(({ fromMs }) => Array.from(fromMs, (ms) => ms + failover));
     const ended: Term[] = [];
     let receivedMs = all.map(() => -NEVER);
     for (const atMs of Float64Array.from([...dueMs, ...turnsOf(fit)]).sort()) {
       const old = { ...term, toMs: atMs };
       const failedMs = fit[old.primary].sinceMs(atMs);
       const candidates = all.filter((i) => fit[i].at(atMs) === 1);
-      if (candidates.length === 0 || candidates.includes(old.primary) || atMs < failedMs + failover) continue;
+      const lead = keepsLead[old.primary];
+      const isDue = lead.at(atMs) === 0 && atMs >= lead.sinceMs(atMs) + failover;
+      if (!isDue || candidates.length === 0 || candidates.includes(old.primary)) continue;
       receivedMs = all.map((i) => Math.max(receivedMs[i], lastSentMs(this.logPath(old, old.primary, i))));
       const inSync = this.replicasInSync(old, receivedMs, failedMs).filter((i) => candidates.includes(i));
       const allowed = promotion?.candidates === "sync" ? inSync : candidates;
       const primary = greatest(allowed, (i) => receivedMs[i]);
       if (
         primary === undefined ||
-        (inSync.length === 0 && this.lacksTooMuch(old, receivedMs[primary], failedMs))
+        (inSync.length === 0 && this.lacksTooMuch(old, receivedMs[primary], failedMs, allowed))
       ) {
         if (this.refusals.at(-1)?.failedMs !== failedMs)
           this.refusals.push({ atMs, failedMs, rule: primary === undefined ? "candidates" : "lagMax" });
@@ -192,25 +231,37 @@ export class Topology {
     return aloneMs < failedMs ? [] : sync.filter((i) => receivedMs[i] >= heardMs);
   }
 
-  /**
-   * Whether a replica that has the writes until `receivedMs` lacks more than `promotion.lagMax`. Terms are known before the run, so this
-   * counts the writes that the traffic asks for. `History` has the simulated amount.
-   */
-  private lacksTooMuch({ primary }: Term, receivedMs: number, failedMs: number): boolean {
+  /** Whether the candidates lack more than `promotion.lagMax` when a term would end. The best has the writes until `receivedMs` at most. */
+  private lacksTooMuch(term: Term, receivedMs: number, failedMs: number, candidates: number[]): boolean {
     const { promotion: { lagMax = NO_LIMIT } = {}, logBytes } = this.spec;
     if (lagMax === NO_LIMIT) return false;
-    const writes = sum(this.usable[primary].periodsOf(1), ({ fromMs, toMs }) =>
+    const { lackedWrites, startMs, endMs, k } = this.rehearsed;
+    const expected = Math.round(this.expectedWrites(term.primary, Math.max(0, receivedMs), failedMs));
+    const isSimulated = Math.max(0, receivedMs) >= startMs && term.toMs <= endMs;
+    if (lackedWrites === undefined || !isSimulated) return expected * logBytes > lagMax;
+    const id = `${this.name} ${term.fromMs} ${term.toMs}`;
+    if (!(id in lackedWrites)) {
+      this.openChecks.push({ id, atMs: term.toMs, failedMs, candidates });
+      return true;
+    }
+    // At a coarse scale, the count is only known to within one simulated write.
+    const counted = k * lackedWrites[id];
+    return Math.min(Math.max(expected, counted - (k - 1)), counted + (k - 1)) * logBytes > lagMax;
+  }
+
+  /** The writes that the traffic asks of a primary in a period, while it is usable. */
+  private expectedWrites(primary: number, fromMs: number, toMs: number): number {
+    return sum(this.usable[primary].periodsOf(1), (usable) =>
       expectedWrites(this.scenario, this.name, {
-        fromMs: Math.max(0, fromMs, receivedMs),
-        toMs: Math.min(toMs, failedMs),
+        fromMs: Math.max(usable.fromMs, fromMs),
+        toMs: Math.min(usable.toMs, toMs),
       }),
     );
-    return writes * logBytes > lagMax;
   }
 
   /** By instance: 1 while it may lead. It must be usable, and not cut off from a usable instance that reaches more campuses. */
-  private fitness(): Steps[] {
-    const { paths, locations, usable } = this;
+  private fitness(usable: readonly Steps[]): Steps[] {
+    const { paths, locations } = this;
     const campuses = range(paths.regionOf.length).filter((location) => paths.regionOf[location] !== location);
     const ways = locations.flatMap((from) => campuses.map((to) => paths.between(from, to)));
     const turnsMs = turnsOf([...usable, ...paths.gone, ...ways]);

@@ -2,7 +2,7 @@ import { min } from "d3-array";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { campusesOfSets, regionOfCampus } from "../../scenario/places/locations.ts";
 import type { WorldParams } from "../assembly/world-params.ts";
-import { Topology } from "../database/topology.ts";
+import { type Rehearsed, Topology } from "../database/topology.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { makePaths } from "./make-paths.ts";
 import { placesOfQueues } from "./queue-places.ts";
@@ -14,7 +14,7 @@ type Places = Pick<
 >;
 
 /** The paths of a world, and the places of the parts that can move. */
-export function makePlaces(params: Pick<WorldParams, "scenario" | "seed" | "k" | "endMs">): Places {
+export function makePlaces(params: Pick<WorldParams, "scenario" | "seed"> & Rehearsed): Places {
   const { scenario } = params;
   const { paths, lineTroubles } = makePaths(params);
   const { regionOf, campusDelayMs } = paths;
@@ -34,7 +34,7 @@ export function makePlaces(params: Pick<WorldParams, "scenario" | "seed" | "k" |
     lineTroubles,
     setPlaces,
     databases: Object.entries(scenario.databases ?? {}).map(
-      ([name, spec]) => new Topology(name, spec, scenario, paths),
+      ([name, spec]) => new Topology(name, spec, scenario, paths, params),
     ),
     queuePlaces: placesOfQueues({ scenario, paths, setPlaces }),
     regionsApartMs: isAnyAbroad ? Math.min(lineMs, campusDelayMs) : lineMs,

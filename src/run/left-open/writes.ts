@@ -102,7 +102,7 @@ function dependsOnWrites(budget: Budget, database: string, { world }: ObservedRu
   );
 }
 
-/** Promotions are decided before the run, from its faults and traffic. A replica may be further behind than these show, as on a full line. */
+/** At a coarse scale, and for writes from before the simulated time, a promotion depends on an estimate of the lag, which can be too low. */
 export const forbiddenPromotion: Source = (_, __, { world, result }) => {
   const broken = doubtfulPromotions(world.params.scenario, result).find(({ isStated }) => isStated);
   return (

@@ -4,6 +4,7 @@ import { recordTraces } from "../../model/trace/witness.ts";
 import { World } from "../../model/world.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { advance } from "../advance.ts";
+import { withRehearsedPromotions } from "../databases/rehearse-promotions.ts";
 import { interruptible } from "../interruptible.ts";
 import { type RunOptions, worldOptionsOf } from "../run-options.ts";
 import { inWordsOf } from "../scenario-fault.ts";
@@ -24,14 +25,17 @@ export async function trace(
   wanted: TraceFilter,
   options: RunOptions = {},
 ): Promise<TraceResult> {
-  const build = () => new World(scenario, worldOptionsOf(scenario, options));
+  const inWords = (error: unknown) => {
+    throw inWordsOf(scenario, error);
+  };
+  const planned = worldOptionsOf(scenario, options);
+  const worldOptions = await withRehearsedPromotions(scenario, planned, options).catch(inWords);
+  const build = () => new World(scenario, worldOptions);
   const world = await interruptible(build, options.shouldStop);
   const recorder = new TraceRecorder(wanted);
   recordTraces(world, recorder);
   const shouldStop = () => recorder.isFull || options.shouldStop?.() === true;
-  await advance(world, { ...options, shouldStop }).catch((error: unknown) => {
-    throw inWordsOf(scenario, error);
-  });
+  await advance(world, { ...options, shouldStop }).catch(inWords);
   recorder.closeAll();
   return { stories: recorder.stories, ended: recorder.ended, untilMs: world.nowMs };
 }

@@ -71,17 +71,20 @@ function checkReplicas({ replicas, failover, ackTimeout }: DatabaseSpec, at: Key
   );
 }
 
-function checkPromotion({ promotion, failover, replicas }: DatabaseSpec, at: KeyPath): Finding[] {
+function checkPromotion(database: DatabaseSpec, at: KeyPath): Finding[] {
+  const { promotion, primaryStartTimeout, failover, replicas } = database;
   const path = [...at, "promotion"];
-  if (promotion !== undefined && failover === undefined)
-    return [
-      contradiction(
-        path,
-        "failover, too, as in failover: 30s",
-        [[...at, "failover"]],
-        "promotion without a failover",
-      ),
-    ];
+  if (failover === undefined)
+    return Object.entries({ promotion, primaryStartTimeout }).flatMap(([key, value]) =>
+      value === undefined
+        ? []
+        : contradiction(
+            [...at, key],
+            "failover, too, as in failover: 30s",
+            [[...at, "failover"]],
+            `${key} without a failover`,
+          ),
+    );
   return promotion?.candidates === "sync" && !replicas.some(({ sync }) => sync)
     ? [contradiction([...path, "candidates"], "any, or a replica with sync: true", [[...at, "replicas"]])]
     : [];

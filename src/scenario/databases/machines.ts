@@ -29,6 +29,7 @@ export function withDatabaseMachines(scenario: Scenario): Scenario {
       primary,
       replicas,
       failover,
+      primaryStartTimeout,
       promotion,
       ackTimeout,
       logBytes,

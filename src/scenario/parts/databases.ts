@@ -45,6 +45,10 @@ function databaseSchema() {
       duration,
       "Time from when the primary is lost, hangs or is cut off until callers use a promoted replica; never by default",
     ).optional(),
+    primaryStartTimeout: quantity(
+      duration,
+      "How long a crashed primary (`loseServers`) may take to restart before its failover begins, as Patroni's primary_start_timeout; `0s` by default",
+    ).optional(),
     promotion: z
       .strictObject({
         candidates: enumLeaf(
