@@ -8,7 +8,6 @@ import { isBuiltIn, type QueueSpec, queuesByName } from "../scenario/parts/queue
 import type { Budget } from "../scenario/scenario.ts";
 import type { ObservedRun } from "./observe/observed.ts";
 import { stepName, stepNumbers } from "./observe/request-outcomes.ts";
-import { queueBehind } from "./settling/waits.ts";
 
 /** A queue that the scenario defines, and on which a budget depends. */
 export interface QueueBehind {
@@ -22,9 +21,25 @@ export interface QueueBehind {
 export const stepsBehind = (budget: Budget, { world }: ObservedRun): number[] =>
   stepNumbers("step" in budget ? [budget.step] : countsRequests(budget) ? budget.steps : [], world);
 
+/** The queue whose messages a budget limits. A database may have the same name. */
+function limitedQueue(budget: Budget): string | undefined {
+  switch (budget.figure) {
+    case "queueAge":
+      return budget.queue;
+    case "lateRecords":
+    case "allRight":
+    case "wrongRecords":
+      return budget.of;
+    case "count":
+      return queueOfCount(budget.of);
+    default:
+      return "book" in budget ? budget.book : undefined;
+  }
+}
+
 export function queuesBehind(budget: Budget, run: ObservedRun): QueueBehind[] {
   const { scenario } = run.world.params;
-  const limited = budget.figure === "count" ? queueOfCount(budget.of) : queueBehind(budget);
+  const limited = limitedQueue(budget);
   const isAwaited = (queue: string) => {
     const reach = reachOfSteps(scenario);
     return stepsBehind(budget, run).some((step) =>

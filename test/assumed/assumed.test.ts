@@ -140,6 +140,23 @@ describe("A queue with partitions that loses most of its brokers", () => {
   });
 });
 
+test("A budget on a database does not depend on a queue of the same name.", async () => {
+  const queue = "queues={db: {partitions: 3, brokers: {count: 3}}}";
+  const lost = [0, 1].map(
+    (broker) => `{kind: loseBroker, name: b${broker}, queue: db, broker: ${broker}, at: 5s}`,
+  );
+  const { goals } = await run(
+    read(
+      "slow-replay",
+      "run.to=30s",
+      queue,
+      `faults=[${lost}]`,
+      "requests.save.does=[call: app/save, publish: db]",
+    ),
+  );
+  expect(goals).toMatchObject([{ isKept: true }]);
+});
+
 test("A cluster of six brokers that loses three assumes six copies.", async () => {
   const six = [`${IN_SYNC}=2`, "queues.orders.brokers.count=6"];
   expect(await checked("in-sync", ...six)).toMatchObject({
