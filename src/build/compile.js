@@ -28,8 +28,12 @@ export function compile() {
 }
 
 function compileFile(source, target) {
-  const { code, map, errors } = transformSync(source, readFileSync(source, "utf8"), OPTIONS);
+  const { code, map, errors, helpersUsed } = transformSync(source, readFileSync(source, "utf8"), OPTIONS);
   if (errors.length > 0) throw errors[0];
+  // The compiler imports its helpers from a package that is not installed.
+  const [helper] = Object.keys(helpersUsed);
+  if (helper !== undefined)
+    throw new Error(`${source} uses syntax that needs the compiler's helper ${helper}`);
   const sources = [relative(dirname(target), source).replaceAll("\\", "/")];
   mkdirSync(dirname(target), { recursive: true });
   writeFileSync(`${target}.map`, JSON.stringify({ ...map, sources, sourcesContent: undefined }));
