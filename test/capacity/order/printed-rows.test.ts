@@ -159,3 +159,13 @@ test("A plan of an older version, whose rows have no counts, still has its table
   expect(itemsTable(opened, opened.choices[1] ?? option).rows).toHaveLength(2);
   expect(orderAnswer({} as CapacityResult, opened).headline).toContain("13 %");
 });
+
+test("An uplink that grows with the downlink is simulated and ordered as a round amount.", () => {
+  const layouts = layoutsOf(`${SHOP}carriers: {uplink: {bandwidth: 1Mbps}, downlink: {bandwidth: 1.2Mbps}}`);
+  const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
+  const [, { sets }] = planOf(
+    layouts,
+    withCounts(TODAY, sizes, () => 1.85e6),
+  );
+  expect(sets).toContain("carriers.uplink.bandwidth=1.542Mbps");
+});
