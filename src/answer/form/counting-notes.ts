@@ -1,5 +1,5 @@
 import { min, range, sum } from "d3-array";
-import { countsUnanswered } from "../../result/figure-text.ts";
+import { countsUnanswered, STOPPED_COUNTS } from "../../result/figure-text.ts";
 import type { Note } from "../../result/form.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
@@ -12,6 +12,8 @@ import { isBeyond, slowAnswers } from "../findings/slow-answers.ts";
 import { budgetIdOf, budgetOf, countsCopies, figureOfGoal } from "../first/goal-words.ts";
 import { present } from "./cells.ts";
 import { note } from "./note-codes.ts";
+
+const STOPPED_QUEUE = "the queue has stopped permanently, so its messages count as too old";
 
 /** How a goal counts, where its verdict would otherwise seem to contradict the harm. */
 export function countingNotes(result: Result, goal: Goal): Note[] {
@@ -53,7 +55,9 @@ const RULES: Readonly<Record<string, Rule>> = {
         "some seconds before the fault had too few answers, too",
     ];
   },
+  bookLag: (_, goal) => [goal.text.includes(STOPPED_COUNTS) && STOPPED_QUEUE],
   queueAge(result, goal, budget) {
+    if (goal.text.includes(STOPPED_COUNTS)) return [STOPPED_QUEUE];
     const queue = textMember(budget, "queue");
     const hasLate = Boolean(result.books?.[queue]?.late);
     const allowsMore = (goal.max ?? 0) > allowedLagMs(result, queue).value;
