@@ -134,7 +134,7 @@ function sideOf(
 /** Runs without an exception must prove that exceptions are rarer than this share. */
 const EXCEPTIONS_MAX = 0.001;
 
-const NO_EXCEPTION = "no run has an exception, but there are too few samples to rule out rare ones";
+const NO_EXCEPTION = "rare exceptions are not ruled out, although no run has one";
 
 /**
  * The limit that is enough at the last look. No interval proves a share of 0 % or 100 %, so runs without any exception only have to prove
