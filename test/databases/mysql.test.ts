@@ -57,6 +57,7 @@ test.each([
 test.each([
   ["01-hot-row-512.yaml", [MORE_CLIENTS], 0, 76],
   ["misses/05-crowd-50.yaml", [], 0, 331],
+  ["misses/17-stale-near-sets.yaml", [], 0, 0.22],
   ["misses/07-neighbour.yaml", [], 0, 6200],
   ["misses/07-neighbour.yaml", [], 1, 910],
   ["misses/07-neighbour.yaml", [CURRENT_SERVER], 1, 160],
