@@ -57,34 +57,35 @@ function checkQueries({ reads = {}, writes = {} }: DatabaseSpec, at: KeyPath): F
   );
 }
 
+/** The keys of a database that other keys need. */
+const NEEDED = {
+  replicas: { example: "[{in: CAMPUS, sync: true}]", noun: "a replica" },
+  failover: { example: "30s", noun: "a failover" },
+};
+
+/** A finding for each of these keys that is set, although the key that it needs is missing. */
+function lacking(needed: keyof typeof NEEDED, keys: Record<string, unknown>, at: KeyPath): Finding[] {
+  const { example, noun } = NEEDED[needed];
+  return Object.keys(keys)
+    .filter((key) => keys[key] !== undefined)
+    .map((key) =>
+      contradiction(
+        [...at, key],
+        `${needed}, too, as in ${needed}: ${example}`,
+        [[...at, needed]],
+        `${key} without ${noun}`,
+      ),
+    );
+}
+
 function checkReplicas({ replicas, failover, ackTimeout }: DatabaseSpec, at: KeyPath): Finding[] {
-  if (replicas.length > 0) return [];
-  return Object.entries({ failover, ackTimeout }).flatMap(([key, value]) =>
-    value === undefined
-      ? []
-      : contradiction(
-          [...at, key],
-          "replicas, too, as in replicas: [{in: CAMPUS, sync: true}]",
-          [[...at, "replicas"]],
-          `${key} without a replica`,
-        ),
-  );
+  return replicas.length > 0 ? [] : lacking("replicas", { failover, ackTimeout }, at);
 }
 
 function checkPromotion(database: DatabaseSpec, at: KeyPath): Finding[] {
   const { promotion, primaryStartTimeout, failover, replicas } = database;
+  if (failover === undefined) return lacking("failover", { promotion, primaryStartTimeout }, at);
   const path = [...at, "promotion"];
-  if (failover === undefined)
-    return Object.entries({ promotion, primaryStartTimeout }).flatMap(([key, value]) =>
-      value === undefined
-        ? []
-        : contradiction(
-            [...at, key],
-            "failover, too, as in failover: 30s",
-            [[...at, "failover"]],
-            `${key} without a failover`,
-          ),
-    );
   return promotion?.candidates === "sync" && !replicas.some(({ sync }) => sync)
     ? [contradiction([...path, "candidates"], "any, or a replica with sync: true", [[...at, "replicas"]])]
     : [];

@@ -257,7 +257,7 @@ export class SubResults {
       names.indexOf("threadname"),
     ];
     const sampleOf = (cells: readonly string[], name = cells[label]) =>
-      `${name}\n${cells[time]}\n${cells[thread]}`;
+      `${name}\n${cells[time]}\n${cells[thread]}`.normalize("NFKC");
     const firsts = new Set(
       rows.flatMap(({ cells }) => (cells[label]?.endsWith("-0") ? sampleOf(cells) : [])),
     );

@@ -188,6 +188,7 @@ describe("JMeter's sub-results", () => {
       peakRps: 8,
       messages: [expect.stringMatching(/skipped 4 parent rows/)],
     });
+    expect(read(HEADER + logins.replace(" ", "\u00a0"))).toMatchObject({ requests: 8 });
     const nested = redirected("login", 1) + row("login-1-0", 100) + row("login-1-1", 150);
     expect(read(HEADER + nested)).toMatchObject({ requests: 3 });
   });
