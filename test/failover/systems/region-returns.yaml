@@ -4,7 +4,7 @@ name: region returns before its servers
 defaults: neutral
 run: {from: 2027-03-01 10:00, to: 150s}
 
-regions: [{id: east, users: 50%, campuses: [e1]}, {id: west, users: 50%, campuses: [w1]}]
+regions: [{id: east, users: 50%, campuses: [east-a]}, {id: west, users: 50%, campuses: [west-a]}]
 access: {elsewhere: 20s}
 client: {retries: 0}
 traffic: {page: {background: [{rate: 10/s}]}}
