@@ -18,7 +18,8 @@ const NOT_LIFTED = {
   "limits and delays nothing": `
     requests.*.admit requests.*.unrecognised partners.*.made services.*.made services.*.start.* services.*.calls.*.made
     services.*.calls.*.network services.*.calls.*.retryPause services.*.calls.*.cache.lostByErrors databases.*.threads databases.*.start.*
-    databases.*.replicas[].lag databases.*.promotion.lagMax bank.unrecognised lines[].loss access.admit sets.storage.work sets.storage.commits
+    databases.*.replicas[].lag databases.*.promotion.lagMax databases.*.primaryStartTimeout
+    bank.unrecognised lines[].loss access.admit sets.storage.work sets.storage.commits
     sets.logic.servers queues.NAME.consumers queues.NAME.partitions queues.*.fetch queues.*.loss queues.*.poison queues.*.ackLoss
     queues.*.unrecognised`,
   "is a timeout or a retry: other values move errors elsewhere, and without a timeout any overload is answered in the end": `
