@@ -167,5 +167,5 @@ test("An uplink that grows with the downlink is simulated and ordered as a round
     layouts,
     withCounts(TODAY, sizes, () => 1.85e6),
   );
-  expect(sets).toContain("carriers.uplink.bandwidth=1.542Mbps");
+  expect(scenarioOf(SHOP, sets).carriers.uplink.bandwidth).toBe(1.542e6);
 });
