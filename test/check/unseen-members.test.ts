@@ -11,7 +11,7 @@ function noteWith(unseen: number): string | null {
     ...{ budgets, figures: [] },
   }));
   const budget = { id: "f", min: 0.99, severity: "error", confidence: 0.99 } as const;
-  return judge({ budget, index: 0 }, "f", runs, 0.01).why;
+  return judge({ budget, index: 0 }, "f", runs, { alpha: 0.01 }).why;
 }
 
 test("Group members who never saw their packet are told apart from requests without an answer.", () => {
