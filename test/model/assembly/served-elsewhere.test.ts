@@ -19,7 +19,7 @@ requests: {play: {does: [read: 1]}}
 sets: {elsewhere: 1min}
 faults: [${faults.join(", ")}]
 `);
-  const { setPlaces } = makePlaces({ scenario, seed: "1", k: 1, endMs: scenario.run.to });
+  const { setPlaces } = makePlaces({ scenario, seed: "1", k: 1, startMs: 0, endMs: scenario.run.to });
   const minutes = (ms: number) => (Number.isFinite(ms) ? ms / 60_000 : undefined);
   const away = setPlaces[locationOfCampus(scenario, "a")]?.periodsOf(NOWHERE) ?? [];
   return away.map(({ fromMs, toMs }) => [minutes(fromMs), minutes(toMs)]);
