@@ -56,7 +56,7 @@ const countOf = (digits = "", unit = ""): number => Number(digits.replace(/,|\.$
 export function impossibleCounts(text: string): string[] {
   const plain = text.replace(/\s+/g, " ");
   const parts = [
-    ...plain.matchAll(new RegExp(`\\b${COUNT} of ${COUNT}\\b(?! (?:%|${UNIT}))(?: \\w+)?`, "g")),
+    ...plain.matchAll(new RegExp(`\\b${COUNT} of ~?${COUNT}\\b(?! (?:%|${UNIT}))(?: \\w+)?`, "g")),
   ];
   const tooMany = parts.filter(
     ([, part, ofPart, whole, ofWhole]) => countOf(part, ofPart) > countOf(whole, ofWhole),

@@ -34,7 +34,7 @@ function expectTrue({ result, html }: { result: Result; html: string }): void {
             : Math.max(0.051 * Math.abs(value), /^\d+$/.test(text) ? 0.5 : value < 1e-3 ? 1e-6 : 0);
     // A scaled count is good to twice its error.
     const { k } = result.scale;
-    const isScaled = k > 1 && value >= k && /^(?:about )?[\d,.]+(?: (?:k|M|bn|[mb]illion))?$/.test(text);
+    const isScaled = k > 1 && value >= k && /^(?:about |~)?[\d,.]+(?: (?:k|M|bn|[mb]illion))?$/.test(text);
     const chance = isScaled ? 2 * Math.sqrt(k * value) : 0;
     expect(Math.abs(printed - value), `${text}: ${from}`).toBeLessThanOrEqual(Math.max(off, chance));
   }
