@@ -26,7 +26,9 @@ async function isGoalMet(protection: Protection, set?: readonly string[]) {
   return goals.find(({ id }) => id === protection.goal)?.isKept;
 }
 
-test.each(PROTECTIONS.filter(({ name, goal }) => goal !== undefined && !ONLY_IN_STUDY.includes(name)))(
+const ALWAYS_NEEDED = PROTECTIONS.filter(({ goal, isMissedByChance }) => goal && !isMissedByChance);
+
+test.each(ALWAYS_NEEDED.filter(({ name }) => !ONLY_IN_STUDY.includes(name)))(
   "$file meets $goal with $name, and misses it without",
   async (protection) => {
     expect(await isGoalMet(protection, protection.on)).toBe(true);
@@ -34,11 +36,10 @@ test.each(PROTECTIONS.filter(({ name, goal }) => goal !== undefined && !ONLY_IN_
   },
 );
 
-test.each(PROTECTIONS.filter(({ gainsNothing }) => gainsNothing))(
-  "$file meets its budget on grabs with $name and without, as the page says",
+test.each(PROTECTIONS.filter(({ isMissedByChance }) => isMissedByChance))(
+  "with its own seed, $file meets $goal with $name and without",
   async (protection) => {
-    for (const set of [protection.on, protection.off])
-      expect(await isGoalMet({ ...protection, goal: "grabbed" }, set)).toBe(true);
+    for (const set of [protection.on, protection.off]) expect(await isGoalMet(protection, set)).toBe(true);
   },
 );
 

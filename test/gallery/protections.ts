@@ -15,8 +15,8 @@ export interface Protection {
   readonly saves?: "payments";
   /** The file's budget that is met with the protection, and missed without it. */
   readonly goal?: string;
-  /** Set if the file does as well without the protection, which the page has to say. */
-  readonly gainsNothing?: true;
+  /** Set if only some seeds miss the budget without the protection, which the page has to say. The file's own seed meets it. */
+  readonly isMissedByChance?: true;
 }
 
 export const PAGE = "docs/explanation/protections.md";
@@ -56,7 +56,8 @@ export const PROTECTIONS: readonly Protection[] = [
     key: "sets.grab",
     file: "midnight-groups.yaml",
     off: ["sets.grab={engine: db}"],
-    gainsNothing: true,
+    goal: "grabbed",
+    isMissedByChance: true,
   },
   {
     name: "N = 3 with W = 2",

@@ -15,15 +15,32 @@ import { putTable } from "./put-table.ts";
 const lostRequests = (result: Result): number =>
   unansweredRequests(result).value + sumAt(result, "totals", "*", "unseen").value;
 
-/** The harm in each seed. The protection's goal must have the same verdict in all of them. */
-function harmsOf(protection: Protection, isOn: boolean): number[] {
-  const { name, on, off, goal, saves } = protection;
-  return SEEDS.map((seed) => {
-    const result = resultOf(runArguments(protection, isOn ? on : off), seed);
-    if (goal !== undefined)
-      expect.soft(result.goals?.find(({ id }) => id === goal)?.isKept, `${name}, ${seed}`).toBe(isOn);
-    return saves === "payments" ? result.money.missingCredits : lostRequests(result);
-  });
+/** The harm in each seed, and the number of seeds that meet and miss the protection's budget. */
+function outcomeOf(protection: Protection, set: readonly string[] | undefined) {
+  const { goal, saves } = protection;
+  const results = SEEDS.map((seed) => resultOf(runArguments(protection, set), seed));
+  const seedsWith = (isKept: boolean) =>
+    results.filter(({ goals }) => goals?.find(({ id }) => id === goal)?.isKept === isKept).length;
+  return {
+    harms: results.map((result) =>
+      saves === "payments" ? result.money.missingCredits : lostRequests(result),
+    ),
+    met: seedsWith(true),
+    missed: seedsWith(false),
+  };
+}
+
+function rowOf(protection: Protection) {
+  const { name, goal, isMissedByChance = false } = protection;
+  const [on, off] = [outcomeOf(protection, protection.on), outcomeOf(protection, protection.off)];
+  if (goal !== undefined) {
+    expect.soft(on.met, name).toBe(SEEDS.length);
+    expect.soft(off.missed, name).toBeGreaterThan(0);
+    expect.soft(off.missed < SEEDS.length, name).toBe(isMissedByChance);
+  }
+  const seeds = isMissedByChance ? `, in ${off.missed} of ${SEEDS.length} seeds` : "";
+  const missed = goal === undefined ? "" : `${code(goal)}${seeds}`;
+  return { ...protection, withIt: on.harms, withoutIt: off.harms, missed };
 }
 
 const meanOf = (harms: readonly number[]): number => mean(harms) ?? Number.NaN;
@@ -37,21 +54,17 @@ function harmText(harms: readonly number[]): string {
 const put = (heading: string, head: readonly string[], rows: readonly (readonly string[])[]): void =>
   putTable(PAGE, heading, table(head, rows).join(""));
 
-test("each protection lessens the harm, and meets a goal that is missed without it, in each of five seeds", async () => {
-  const rows = PROTECTIONS.map((protection) => ({
-    ...protection,
-    withIt: harmsOf(protection, true),
-    withoutIt: harmsOf(protection, false),
-  }));
+test("each protection lessens the harm, and meets a goal that is missed without it, in as many of five seeds as the page says", async () => {
+  const rows = PROTECTIONS.map(rowOf);
   put(
     "With and without",
     ["protection", "scenario", "lost with it", "lost without it", "goal missed without it"],
-    rows.map(({ name, file, saves, goal, withIt, withoutIt }) => [
+    rows.map(({ name, file, saves, withIt, withoutIt, missed }) => [
       saves === undefined ? name : `${name} (${saves})`,
       code(file.replace(".yaml", "")),
       harmText(withIt),
       harmText(withoutIt),
-      goal === undefined ? "" : code(goal),
+      missed,
     ]),
   );
   put(
@@ -64,7 +77,7 @@ test("each protection lessens the harm, and meets a goal that is missed without 
     ...{ withIt: meanOf(withIt), withoutIt: meanOf(withoutIt) },
   }));
   writeFileSync(PAGE.replace(/md$/, "svg"), `${await worthChart(means)}\n`);
-  for (const { name, withIt, withoutIt } of rows.filter(({ gainsNothing }) => !gainsNothing))
+  for (const { name, withIt, withoutIt } of rows.filter(({ isMissedByChance }) => !isMissedByChance))
     for (const [seed, harm] of withIt.entries()) expect.soft(withoutIt[seed], name).toBeGreaterThan(harm);
 });
 
