@@ -17,7 +17,7 @@ function withBudget(budget: Record<string, unknown>, isKept: boolean | null = fa
     ...night,
     scenario: {
       ...night.scenario,
-      resolved: { ...night.scenario.resolved, budgets: [{ id: "own", ...budget }] },
+      resolved: { ...(night.scenario.resolved as object), budgets: [{ id: "own", ...budget }] },
     },
     goals: goal && [{ ...goal, ...limits, id: "own", figure: String(budget.figure), isKept }],
   };

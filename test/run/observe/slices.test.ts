@@ -67,7 +67,10 @@ test("the result contains the number of answers behind the latencies of each win
 
 test("availability counts each request in the slice in which it began, however late it ends", () => {
   const { offered } = result.series.steps.shake;
-  const asked = Array.from({ length: 8 }, (_, i) => sum(offered.slice(8 * i, 8 * i + 8)) / result.scale.k);
+  // The last slice ends with the traffic, and has the full length.
+  const asked = [0, 8, 16, 24, 32, 40, 48, 52].map(
+    (from) => sum(offered.slice(from, from + 8)) / result.scale.k,
+  );
   expect(samples("answered")).toEqual(asked);
   const shares = budgets
     .find(({ id }) => id === "answered")
