@@ -55,6 +55,7 @@ export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenari
   }
   const [from, to] = [totalOf(before.value), totalOf(after.value)];
   const { copies, label } = scopeOf(key, size, bought);
+  if (copies === 0) return [];
   const print = (amount: number) => after.unit?.print(amount) ?? String(amount);
   const added = Number((copies * (to - from)).toPrecision(DIGITS));
   return [
@@ -77,9 +78,11 @@ function valueAt(scenario: Scenario, key: string) {
 
 /** The number of components that each get the value of a key, and the row's words if those of the size leave a doubt. */
 function scopeOf(key: string, size: Size, scenario: Scenario): { copies: number; label?: string } {
-  const [section, name = "", member = ""] = key.split(".");
+  const [section, name = "", member = "", direction = ""] = key.split(".");
   switch (section) {
     case "carriers": {
+      if (name === "entries")
+        return { copies: scenario.regions.length, label: `${direction} of each entry of ${member}` };
       const { entries } = scenario.carriers;
       const sharing = entries.filter((entry) => entry[name as "uplink" | "downlink"] === undefined);
       const which = sharing.length < entries.length ? " without its own" : "";

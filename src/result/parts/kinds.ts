@@ -81,8 +81,10 @@ const amount = (...size: Parameters<typeof counted>): Size => ({ ...counted(...s
 const SETS = counted(["sets.count", "sets.joins.*.count"], "sets", { price: { key: "set", of: "sets" } });
 
 const [UP, DOWN] = ["carriers.uplink.bandwidth", "carriers.downlink.bandwidth"] as const;
-const UPLINKS = amount([UP, DOWN], "carrier bandwidth", { alone: "carriers' uplinks" });
-const DOWNLINKS = amount([DOWN, UP], "carrier bandwidth", { alone: "carriers' downlinks" });
+/** A carrier may have links of its own, which replace those above. */
+const OWN_LINKS = ["carriers.entries.*.uplink.bandwidth", "carriers.entries.*.downlink.bandwidth"] as const;
+const UPLINKS = amount([UP, DOWN, ...OWN_LINKS], "carrier bandwidth", { alone: "carriers' uplinks" });
+const DOWNLINKS = amount([DOWN, UP, ...OWN_LINKS], "carrier bandwidth", { alone: "carriers' downlinks" });
 
 const ACCESS_SERVERS = counted("access.servers", "access servers", {
   price: { key: "accessServer", of: "access servers" },

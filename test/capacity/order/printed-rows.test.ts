@@ -39,6 +39,7 @@ const KEYS: readonly [name: RegExp, key: string][] = [
   [/^Access servers in Shanghai$/, "access.servers.sh"],
   [/^Uplink of each carrier entry$/, "carriers.uplink.bandwidth"],
   [/^Downlink of each carrier entry$/, "carriers.downlink.bandwidth"],
+  [/^Downlink of each entry of (\w+)$/, "carriers.entries.$1.downlink.bandwidth"],
   [/^Bandwidth of (\S+) in each direction$/, "lines.$1.bandwidth"],
   [/^(?:Sets|Databases)$/, "sets.count"],
   [/^Sets that join at 22:30:00$/, "sets.joins.0.count"],
@@ -168,4 +169,17 @@ test("An uplink that grows with the downlink is simulated and ordered as a round
     withCounts(TODAY, sizes, () => 1.85e6),
   );
   expect(scenarioOf(SHOP, sets).carriers.uplink.bandwidth).toBe(1.542e6);
+});
+
+test("A carrier's own link is bought, too, and a link that no carrier uses has no row.", () => {
+  const text = `${SHOP}carriers: {entries: [{id: tele, wifi: 100%, cellular: 100%, downlink: {bandwidth: 2Mbps}}]}`;
+  const layouts = layoutsOf(text);
+  const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
+  const [order, option] = planOf(layouts, withCounts(TODAY, sizes, larger));
+  const rows = overridesIn(fittedTable(itemsTable(order, option), "figures"));
+  expect(rows.toSorted()).toEqual([
+    "carriers.entries.tele.downlink.bandwidth=2.5Mbps",
+    "carriers.uplink.bandwidth=125Gbps",
+  ]);
+  expect(option.sets).toEqual(expect.arrayContaining(rows));
 });
