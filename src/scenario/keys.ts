@@ -111,7 +111,7 @@ function describedText(word: string, keys: readonly Key[]): string[] {
   });
   if (described.length === 0) return [];
   return [
-    `# Keys whose description has "${word}"`,
+    `# Keys whose description or source has "${word}"`,
     ...described.flatMap((key) => keyText(keyName(key.path), key)),
   ];
 }
