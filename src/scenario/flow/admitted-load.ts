@@ -5,7 +5,8 @@ import type { Overload } from "../parts/overload.ts";
 import type { Scenario } from "../scenario.ts";
 import { mostServers, serverCount } from "../services/work.ts";
 import { ADMIT_ALL, type Admission } from "./admission.ts";
-import { computeLoad, estimateLoad, inPlaces, type LoadEstimate, type PartLoad } from "./flow.ts";
+import type { PlacedLoad } from "./busiest-region.ts";
+import { computeLoad, estimateLoad, inPlaces, type LoadEstimate } from "./flow.ts";
 
 /** A burst allowance is spread over this time, so that a quota for an hour does not limit a short peak [s]. */
 const PEAK_SECONDS = 10;
@@ -39,18 +40,15 @@ function nextAdmission(
   before: Admission,
   isPeak: boolean,
 ): Admission {
-  const withBurst = (rateRps: number, burst = 0) => rateRps + (isPeak ? burst / PEAK_SECONDS : 0);
   const ofBucket = (control: Overload | undefined, servers: number, offeredRps: number) =>
-    control?.kind === "tokenBucket"
-      ? Math.min(1, (servers * withBurst(control.rate, control.burst)) / offeredRps)
-      : 1;
+    bucketShare(control, servers, offeredRps, isPeak);
   const ofServices = Object.entries(scenario.services ?? {}).map(([name, service]) => {
     const offeredRps = rateOf(load.services.get(name)) / (before.called.get(name) ?? 1);
     const servers = (isPeak ? mostServers : serverCount)(service, scenario);
     return [name, ofBucket(service.overload, servers, offeredRps)] as const;
   });
   const ofPartners = [...load.partners].map(([name, part]) => {
-    const limitRps = withBurst(part.limitRps, scenario.partners?.[name]?.burst);
+    const limitRps = withBurst(isPeak, part.limitRps, scenario.partners?.[name]?.burst);
     return [name, 1 / Math.max(1, inPlaces(part), rateOf(part) / limitRps)] as const;
   });
   return {
@@ -59,7 +57,28 @@ function nextAdmission(
   };
 }
 
-const rateOf = (part: PartLoad | undefined): number => sum(part?.loads ?? [], ({ rateRps }) => rateRps);
+const withBurst = (isPeak: boolean, rateRps: number, burst = 0): number =>
+  rateRps + (isPeak ? burst / PEAK_SECONDS : 0);
+
+/** The share of a load that the token buckets of some servers admit; 1 with any other overload control. */
+function bucketShare(
+  control: Overload | undefined,
+  servers: number,
+  offeredRps: number,
+  isPeak: boolean,
+): number {
+  if (control?.kind !== "tokenBucket" || offeredRps === 0) return 1;
+  return Math.min(1, (servers * withBurst(isPeak, control.rate, control.burst)) / offeredRps);
+}
+
+/** A region's load at the peak, limited by the token buckets of its own servers: it cannot use the tokens of a quieter region. */
+export function withinBuckets(placed: PlacedLoad, control: Overload | undefined): PlacedLoad {
+  const share = bucketShare(control, placed.servers, rateOf(placed), true);
+  return { ...placed, loads: placed.loads.map((load) => ({ ...load, rateRps: load.rateRps * share })) };
+}
+
+const rateOf = (part: Pick<PlacedLoad, "loads"> | undefined): number =>
+  sum(part?.loads ?? [], ({ rateRps }) => rateRps);
 
 function isSettled(a: Admission, b: Admission): boolean {
   const isNear = (x = 1, y = 1) => Math.abs(x / y - 1) < PRECISION;

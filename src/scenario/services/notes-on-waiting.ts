@@ -4,7 +4,7 @@ import { countText, durationText } from "../../result/number-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { accessServers, serversByCarrier } from "../campus-weights.ts";
 import { peakRps } from "../checks/traffic.ts";
-import { admittedLoad } from "../flow/admitted-load.ts";
+import { admittedLoad, withinBuckets } from "../flow/admitted-load.ts";
 import { busiestOf, loadsByRegion, type PlacedLoad } from "../flow/busiest-region.ts";
 import { type CallGraph, callCycles, traverseCalls } from "../flow/call-graph.ts";
 import { busyCores, busyPlaces, type LoadEstimate, type WorkLoad } from "../flow/flow.ts";
@@ -87,7 +87,8 @@ export function notesOnWorkers(scenario: Scenario, { access } = admittedLoad(sce
     loads: access.loads.map((load) => ({ ...load, rateRps: load.rateRps * users })),
     servers: sum(byCarrier[region] ?? []),
   }));
-  const busiest = busiestOf({ loads: access.loads, servers: accessServers(scenario) }, regions, busyPlaces);
+  const admitted = regions.map((region) => withinBuckets(region, scenario.access.overload));
+  const busiest = busiestOf({ loads: access.loads, servers: accessServers(scenario) }, admitted, busyPlaces);
   const needed = busyPlaces(busiest);
   const workers = busiest.servers * scenario.access.workers;
   if (needed <= workers) return [];
@@ -473,7 +474,9 @@ function busiestLoad(
   // The load of a database is that of its busiest instance already.
   if (flow.databases.has(name)) return { loads, servers };
   const counts = servers === serverCount(service, scenario) ? undefined : service.scaling?.max;
-  return busiestOf({ loads, servers }, loadsByRegion(scenario, service, loads, regionShares, counts), busy);
+  const regions = loadsByRegion(scenario, service, loads, regionShares, counts);
+  const admitted = regions.map((region) => withinBuckets(region, service.overload));
+  return busiestOf({ loads, servers }, admitted, busy);
 }
 
 /** Too few cores for the work at the peak. Without `cores`, each thread has its own core. */

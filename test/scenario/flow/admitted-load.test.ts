@@ -136,3 +136,20 @@ test("The estimate includes the time of work in sets, as a run measures it.", as
   expect(simulatedMs).toBeGreaterThan(leastMs);
   expect(Math.abs(peakMs / simulatedMs - 1)).toBeLessThan(0.15);
 });
+
+const UNEVEN_BUCKETS = `${HEAD}regions: [{id: eu, users: 90%, campuses: [eu-a]}, {id: us, users: 10%, campuses: [us-a]}]
+traffic: {buy: {background: [{rate: 100/s}]}}
+requests: {buy: {does: [call: api]}}
+services: {api: {servers: 2, threads: 8, does: [wait: 500ms]}}
+`;
+
+test.each([
+  ["services.api", "threads", []],
+  ["access", "workers", ["access.servers={eu: 2, us: 2}", "services.api.threads=none"]],
+])("The token buckets of %s in a quiet region admit nothing for a busy one.", (key, places, more) => {
+  // Each server in eu admits 11 requests a second, which keep 5.5 places busy.
+  const bucket = `${key}.overload={kind: tokenBucket, rate: 10/s, burst: 10}`;
+  const withPlaces = (count: number) =>
+    proposed(UNEVEN_BUCKETS, [...more, bucket, `${key}.${places}=${count}`]);
+  expect([withPlaces(8), withPlaces(4)]).toEqual([[], [`${key}.${places}=7`]]);
+});
