@@ -29,7 +29,8 @@ export function openText(open: Open, ofSeeds: (seeds: number) => string, runMs?:
   }
   const enough = seedsToSettle(open);
   if (enough <= SEEDS_MAX) return `${WITHIN}: ${ofSeeds(enough)} would likely decide it`;
-  return runMs === undefined || enough > LONGER_MAX * open.seeds
+  // There is no forecast for a limit of 0 % or 100 % that a few exceptions miss.
+  return runMs === undefined || Number.isNaN(enough) || enough > LONGER_MAX * open.seeds
     ? `${WITHIN}, and more seeds would hardly help`
     : `${WITHIN}: a run of ${durationText((runMs * enough) / open.seeds, 2)} would likely decide it, if any faults grow with it`;
 }
