@@ -42,6 +42,8 @@ const verdictSchema = z.strictObject({
   /** The period that the budget covers [ms since clock.start]. */
   fromMs: z.number(),
   toMs: z.number(),
+  /** Set if the estimate includes messages that a permanently stopped queue will never deliver. */
+  hasStoppedQueue: z.literal(true).optional(),
   /** The replication with the worst figure, and the place of that figure. */
   worst: z
     .strictObject({

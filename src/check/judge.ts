@@ -76,6 +76,7 @@ export function judge(
     },
     fromMs: figure.fromMs,
     toMs: figure.toMs,
+    ...(figures.some(({ hasStoppedQueue }) => hasStoppedQueue) && { hasStoppedQueue: true as const }),
     worst: worstOf(replications, id, better),
   };
 }

@@ -8,7 +8,6 @@ import {
   LOST_COUNTS,
   limitText,
   NOT_RECOVERED,
-  STOPPED_COUNTS,
 } from "./figure-text.ts";
 import type { FigureUnit } from "./figures/figure.ts";
 import { listText } from "./listed.ts";
@@ -33,6 +32,8 @@ export interface BudgetVerdict extends WithAssumptions {
   /** Defaults without which the budget is met. */
   readonly defaults?: DecidingDefaults | undefined;
   readonly estimate: number | null;
+  /** Set if the estimate includes messages that a permanently stopped queue will never deliver. */
+  readonly hasStoppedQueue?: true | undefined;
   /** Bounds of the figure; null where they are infinite or unknown. */
   readonly low: number | null;
   readonly high: number | null;
@@ -141,8 +142,8 @@ export const isOfLostMessages = ({ text, estimate }: BudgetVerdict): boolean =>
   text.endsWith(`${LOST_COUNTS} ${durationText(estimate ?? 0)}`);
 
 /** Whether the estimate is the age with which the messages of a stopped queue count. */
-export const isOfStoppedQueue = ({ text, verdict }: BudgetVerdict): boolean =>
-  verdict === "fail" && text.includes(STOPPED_COUNTS);
+export const isOfStoppedQueue = ({ hasStoppedQueue, unit, verdict }: BudgetVerdict): boolean =>
+  verdict === "fail" && unit === "ms" && hasStoppedQueue === true;
 
 /** Estimate, interval, limit and margin. A figure that only depends on the end of the run has neither interval nor margin. */
 function figureCells(judged: BudgetVerdict): string[] {

@@ -53,6 +53,7 @@ export function goalsOf(
       isKept,
       ...(figure.alone === undefined ? {} : { alone: figure.alone }),
       ...(figure.assumes && { assumes: figure.assumes }),
+      ...(figure.hasStoppedQueue && { hasStoppedQueue: true as const }),
       ...(unsettled === undefined ? {} : { unsettled }),
       worst: worstOf({ ...byMinute(budget, figure, world, result), better }),
     };

@@ -5,7 +5,6 @@ import {
   limitText,
   NO_ANSWER_COUNTS,
   roughFigureText,
-  STOPPED_COUNTS,
 } from "../../result/figure-text.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { hasRedeliveries } from "../../result/late-messages.ts";
@@ -295,7 +294,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   },
   queueAge: (of) => ({
     text: msg`${isMinimum(of) ? "some" : "no"} ${queueWord(of, "queue")} message older than ${bound(of)}`,
-    value: of.goal.text.includes(STOPPED_COUNTS) ? msg`the queue has stopped permanently` : withLost(of),
+    value: of.goal.hasStoppedQueue ? msg`the queue has stopped permanently` : withLost(of),
   }),
   lateCredits: (of) =>
     textMember(of.budget, "book") === "wallet"

@@ -1,5 +1,5 @@
 import { min, range, sum } from "d3-array";
-import { countsUnanswered, STOPPED_COUNTS } from "../../result/figure-text.ts";
+import { countsUnanswered } from "../../result/figure-text.ts";
 import type { Note } from "../../result/form.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
@@ -55,9 +55,9 @@ const RULES: Readonly<Record<string, Rule>> = {
         "some seconds before the fault had too few answers, too",
     ];
   },
-  bookLag: (_, goal) => [goal.text.includes(STOPPED_COUNTS) && STOPPED_QUEUE],
+  bookLag: (_, goal) => [goal.hasStoppedQueue === true && STOPPED_QUEUE],
   queueAge(result, goal, budget) {
-    if (goal.text.includes(STOPPED_COUNTS)) return [STOPPED_QUEUE];
+    if (goal.hasStoppedQueue) return [STOPPED_QUEUE];
     const queue = textMember(budget, "queue");
     const hasLate = Boolean(result.books?.[queue]?.late);
     const allowsMore = (goal.max ?? 0) > allowedLagMs(result, queue).value;

@@ -332,7 +332,7 @@ function observeLateCredits(
     text: `${recordsOf(book)} later than allowed, or missing`,
     span,
     parts: [{ part: "", slices: [withLate] }],
-    hasStoppedQueue: stopped.length > 0,
+    stoppedParts: stopped.length > 0 ? [""] : [],
   };
 }
 
@@ -358,7 +358,7 @@ function observeBookLag(
   return {
     take: quantile,
     text: `${quantileText(quantile)} of the lag of ${recordsOf(book)}${stopped.length > 0 && neverMs > runMs ? `, ${STOPPED_COUNTS} ${durationText(neverMs)}` : ""}`,
-    hasStoppedQueue: stopped.length > 0,
+    stoppedParts: stopped.length > 0 ? [""] : [],
     span,
     parts: [{ part: "", slices: [histogramTimes(lags.toJSON())] }],
   };

@@ -18,7 +18,8 @@ export interface BudgetMeasurements {
   span: Span;
   overlap?: Figure["overlap"];
   parts: { part: string; slices: Observation[] }[];
-  hasStoppedQueue?: boolean;
+  /** The parts whose values include messages that a permanently stopped queue will never deliver. */
+  stoppedParts?: readonly string[];
 }
 
 /** The figures that a budget is judged by: one, or one for each part. */
@@ -37,16 +38,23 @@ export function figuresOf(budget: Budget, seen: BudgetMeasurements): Figure[] {
     toMs,
     sliceMs: slices?.each ?? toMs - fromMs,
     ...(overlap && { overlap }),
-    ...(seen.hasStoppedQueue && { hasStoppedQueue: true as const }),
   };
+  // A stopped queue also misses the limit in every slice after the run, so no number of bad slices covers it.
+  const withParts = (some: Figure["parts"]) => ({
+    ...figure,
+    ...(some.some(({ part }) => seen.stoppedParts?.includes(part)) && {
+      hasStoppedQueue: true as const,
+      badSlices: 0,
+    }),
+    parts: some,
+  });
   // If there is no part to judge, the figure appears without data.
   const isEach = "judge" in budget && (budget.judge === "each" || budget.judge === "eachStep");
-  if (parts.length === 0 || !isEach) return [{ id: budget.id, text, ...figure, parts }];
+  if (parts.length === 0 || !isEach) return [{ id: budget.id, text, ...withParts(parts) }];
   return parts.map((observedPart) => ({
     id: `${budget.id}[${observedPart.part}]`,
     text: `${text}, ${observedPart.part}`,
-    ...figure,
-    parts: [observedPart],
+    ...withParts([observedPart]),
   }));
 }
 

@@ -11,7 +11,7 @@ import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { neverAgeMs } from "./lost-messages.ts";
+import { allowsLost, neverAgeMs } from "./lost-messages.ts";
 import { type BudgetMeasurements, slicesOf } from "./observed.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -67,17 +67,20 @@ function hasLostConsumers(
 
 /**
  * The ages of a queue, with the messages that it will never deliver as too old, in each slice since the oldest was published. A set whose
- * measured age is beyond the limit keeps that age. A period that ends before the traffic does is not affected, nor are messages that expire in time.
+ * measured age is beyond the limit keeps that age. A period that ends before the traffic does is not affected, nor are messages that expire in time
+ * if another budget limits their loss.
  */
 export function withStoppedAge(
   ages: BudgetMeasurements,
-  { queue, max, min, when, slices, sets }: Extract<Budget, { figure: "queueAge" }>,
+  budget: Extract<Budget, { figure: "queueAge" }>,
   world: WorldSnapshot,
 ): BudgetMeasurements {
+  const { queue, max, min, when, slices, sets } = budget;
   const { params, nowMs } = world;
   const { ttl = NEVER } = queuesByName(params.scenario.queues).get(queue) ?? {};
   const reachesEnd = when === undefined || ages.span.toMs >= params.toMs;
-  if (max === undefined || min !== undefined || ttl <= max || !reachesEnd) return ages;
+  if (max === undefined || min !== undefined || !reachesEnd) return ages;
+  if (ttl <= max && allowsLost(budget, params.scenario)) return ages;
   const stopped = stoppedBooks(queue, world).filter(({ set }) => sets?.includes(set) ?? true);
   const value = neverAgeMs(max, params.endMs - params.fromMs);
   const spans = slicesOf(ages.span, slices?.each);
@@ -85,8 +88,8 @@ export function withStoppedAge(
     const { part } = measured;
     const own = stopped.filter(({ set }) => part === "" || part === set);
     const oldest = greatest(own, (book) => book.queue.oldestAgeMs);
-    const isBeyond = measured.slices.some((seen) => seen.kind === "level" && (seen.value ?? 0) > max);
-    if (oldest === undefined || isBeyond) return measured;
+    const beyond = measured.slices.filter((seen) => seen.kind === "level" && (seen.value ?? 0) > max);
+    if (oldest === undefined || beyond.length > (slices?.bad ?? 0)) return measured;
     const atMs = nowMs - oldest.queue.oldestAgeMs;
     const age = {
       kind: "level" as const,
@@ -102,7 +105,8 @@ export function withStoppedAge(
       }),
     };
   });
-  return parts.every((part, i) => part === ages.parts[i])
+  const stoppedParts = parts.flatMap((seen, i) => (seen === ages.parts[i] ? [] : [seen.part]));
+  return stoppedParts.length === 0
     ? ages
-    : { ...ages, parts, text: `${ages.text}, ${STOPPED_COUNTS} ${durationText(value)}` };
+    : { ...ages, parts, stoppedParts, text: `${ages.text}, ${STOPPED_COUNTS} ${durationText(value)}` };
 }

@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { Decision } from "../../../src/check/decide.ts";
+import { inProcess } from "../../../src/execute/in-process.ts";
+import { isOfStoppedQueue } from "../../../src/result/verdict-table.ts";
 import { verdictsOf } from "../../gallery/judged.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 
@@ -11,8 +14,8 @@ const AGES = [
 
 type Keys = Record<string, unknown>;
 
-/** The verdicts on limits of an hour, in a run of a minute whose faults begin after 10 s. */
-function verdicts(faults: readonly Keys[], queue: Keys = {}, more: Keys = {}) {
+/** Limits of an hour, in a run of a minute whose faults begin after 10 s. */
+function jobs(faults: readonly Keys[], queue: Keys = {}, more: Keys = {}) {
   const file = {
     ...{ version: 1, name: "jobs", defaults: "neutral", run: { to: "1min", drain: "10s" } },
     regions: [{ id: "eu", users: "100%", campuses: ["a", "b"] }],
@@ -24,8 +27,10 @@ function verdicts(faults: readonly Keys[], queue: Keys = {}, more: Keys = {}) {
     budgets: AGES,
     ...more,
   };
-  return verdictsOf(scenarioOf(JSON.stringify(file)), [20]);
+  return scenarioOf(JSON.stringify(file));
 }
+
+const verdicts = (...terms: Parameters<typeof jobs>) => verdictsOf(jobs(...terms), [20]);
 
 const distinct = async (...terms: Parameters<typeof verdicts>) => [
   ...new Set(Object.values(await verdicts(...terms))),
@@ -72,4 +77,31 @@ test("A failover after the end of the run is a repair, and so is a new consumer.
   expect(
     await distinct([{ ...STOP, consumers: 2 }], {}, { actions, run: { to: "1min", drain: "0s" } }),
   ).not.toContain("fail");
+});
+
+test("Messages that will expire in a stopped queue miss a limit on age, unless another budget limits their loss.", async () => {
+  const [queue, more] = [{ ttl: "10min" }, { budgets: [AGES[0]] }];
+  const late = { ...STOP, at: "55s" };
+  expect(await distinct([late], queue, more)).toEqual(["fail"]);
+  expect(await distinct([], queue, more)).toEqual(["pass"]);
+  expect((await verdicts([late], queue)).age).not.toBe("fail");
+});
+
+test("No allowance of bad slices covers a queue that stops in the last slice.", async () => {
+  const more = { budgets: [{ ...AGES[0], slices: { each: "20s", bad: 2 } }] };
+  expect(await distinct([{ ...STOP, at: "55s" }], {}, more)).toEqual(["fail"]);
+});
+
+test("Only the verdict of the set whose queue has stopped says so.", async () => {
+  const more = { sets: { count: 2 }, budgets: [{ ...AGES[0], judge: "each" }] };
+  const scenario = jobs([{ ...STOP, sets: ["set-01"] }], {}, more);
+  const [outcome] = await inProcess().execute([{ scenario, seed: scenario.run.seed }]);
+  if (outcome?.kind !== "done") throw new Error(outcome?.kind);
+  const decision = new Decision(scenario.budgets, [5]);
+  decision.see(new Array(5).fill(outcome.replication));
+  expect(decision.all.map(({ hasStoppedQueue }) => hasStoppedQueue)).toEqual([undefined, true]);
+  expect(decision.all.map((all) => isOfStoppedQueue({ ...all, text: "", replay: null }))).toEqual([
+    false,
+    true,
+  ]);
 });
