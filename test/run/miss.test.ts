@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { missLines } from "../../src/answer/form/miss-rows.ts";
+import { missLines, missRows } from "../../src/answer/form/miss-rows.ts";
 import { perform } from "../../src/execute/perform.ts";
 import { run } from "../../src/run/run.ts";
 import { load } from "../scenario/small.ts";
@@ -169,4 +169,17 @@ test("A task that wants its result only after a miss gets none from a healthy ru
 test("A fault of the same time is listed only if it can reach the goal.", async () => {
   const faults = FAILS.replace("]", ", {kind: stopConsumers, queue: mails, at: 10s, for: 40s}]");
   expect((await missOf(UP, faults))?.periods).toMatchObject([{ faults: [0] }]);
+});
+
+test("A fault that begins together with the cause of a miss is not named with it.", async () => {
+  const result = await run(
+    shop(
+      "{id: age, figure: queueAge, queue: mails, max: 5s}",
+      "queues.texts={consumers: 4, serviceTime: 10ms}",
+      "services.shop.does.browse=[publish: texts]",
+      "faults=[{kind: stopConsumers, queue: mails, at: 20s, for: 20s}, {kind: stopConsumers, queue: texts, at: 20s, for: 20s}]",
+    ),
+  );
+  const rows = (result.goals ?? []).flatMap((goal) => missRows(result, goal));
+  expect(rows.flatMap(({ fault }) => fault?.places ?? [])).toEqual([0]);
 });

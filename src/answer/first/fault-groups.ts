@@ -33,7 +33,7 @@ export function faultGroupsOf(result: Result): FaultGroup[] {
   const isRelevant = ({ untilMs }: FaultGroup) =>
     untilMs === null || untilMs > result.clock.fromMs || judgementOf(result).harm !== undefined;
   const faults = [...groups.values()]
-    .map((places) => groupOf(result, places))
+    .map((places) => faultGroupOf(result, places))
     .filter(isRelevant)
     .sort((a, b) => a.atMs - b.atMs);
   const isUnique = ({ short }: FaultGroup) => faults.filter((other) => other.short === short).length === 1;
@@ -56,7 +56,8 @@ function withPart(result: Result, fault: FaultGroup): FaultGroup {
 const saysKind = (name: string, what: string): boolean =>
   name.toLowerCase().includes((what.split(" ")[0] ?? what).toLowerCase());
 
-function groupOf(result: Result, places: readonly number[]): FaultGroup {
+/** The faults at these indexes of `incidents`, as one group. */
+export function faultGroupOf(result: Result, places: readonly number[]): FaultGroup {
   const incidents = places.flatMap((place) => result.incidents?.[place] ?? []);
   const [first] = incidents as [Incident, ...Incident[]];
   const name = ownFaultName(result, first);

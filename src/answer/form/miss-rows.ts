@@ -18,7 +18,7 @@ import type { Goal, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { customStep } from "../../result/steps.ts";
 import { LOST_AT } from "../findings/moments/lost-at.ts";
-import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
+import { type FaultGroup, faultGroupOf, faultGroupsOf } from "../first/fault-groups.ts";
 import { usedOf } from "../first/goal-words.ts";
 import { databaseWords, familyWord, partLabel, regionName, requestNoun } from "../first/words.ts";
 import { present } from "./cells.ts";
@@ -171,9 +171,12 @@ function lostRow(result: Result, { by, name, share }: NonNullable<MissPeriod["lo
 }
 
 function brokenRows(result: Result, places: readonly number[], period: Span | undefined): RowWithFault[] {
-  const faults = faultGroupsOf(result).filter((fault) =>
-    fault.places.some((place) => places.includes(place)),
-  );
+  // Faults that begin together form a group, even if only some of them can reach the budget.
+  const faults = faultGroupsOf(result).flatMap((group) => {
+    const own = group.places.filter((place) => places.includes(place));
+    if (own.length === 0) return [];
+    return [own.length === group.places.length ? group : faultGroupOf(result, own)];
+  });
   const rows = faults.map(
     (fault): RowWithFault => ({
       kind: "broken",
