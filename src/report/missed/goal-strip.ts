@@ -33,7 +33,7 @@ export function goalStrip(result: Result, goal: Goal, run: RunStrips, shown: Sho
   const { id, text, value, unit, max, min, miss } = goal;
   const { estimate = figureText(value ?? 0, unit, max, min), about = text, remark, hasRows = true } = shown;
   const numbered = (fault: FaultGroup | undefined) =>
-    run.faults.filter(({ places }) => places[0] === fault?.places[0]);
+    run.faults.filter(({ places }) => places.includes(fault?.places[0] ?? -1));
   const facts = (hasRows ? missRows(result, goal) : []).map(
     ({ kind, what, detail, fault }): Fact => ({
       value: MISS_LABELS[kind],
