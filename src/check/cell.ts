@@ -116,7 +116,9 @@ function ratioOf(seen: readonly Extract<Observation, { kind: "ratio" }>[], { uni
         return { low: 1 + low, high: 1 + high };
       },
     };
-  return { value, without, bounds: (reach) => valueBounds(value, shareWithoutEach(0), reach) };
+  // Without the runs' own rates, a rate that most runs see as 0 would have an astronomical upper bound.
+  const rates = unit === "1/s" ? seen.flatMap((one) => (one.whole > 0 ? one.part / one.whole : [])) : [];
+  return { value, without, bounds: (reach) => valueBounds(value, shareWithoutEach(0), reach, rates) };
 }
 
 function levelOf(seen: readonly Extract<Observation, { kind: "level" }>[]): Merged {

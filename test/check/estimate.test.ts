@@ -98,3 +98,10 @@ test("one replication has no interval", () => {
     high: Number.POSITIVE_INFINITY,
   });
 });
+
+test("a rate that is 0 in most runs has a small upper bound", () => {
+  const figures = [0, 0, 0, 1, 3].map((part) =>
+    figureOf({ kind: "ratio", part, whole: 10, samples: 300 }, { unit: "1/s", better: "more" }),
+  );
+  expect(estimateOf(figures, 0.001)?.high).toBeLessThan(5);
+});

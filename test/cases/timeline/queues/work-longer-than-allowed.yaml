@@ -3,8 +3,7 @@ x-expect:
   - ask: run
     search: none
     timeline:
-      has: {event: queueLag}
-      none: [{text: "*behind*"}, {text: "*fail*"}]
+      first: {event: queueLag, text: "*is late with its messages"}
 
 version: 1
 name: small
