@@ -5,7 +5,7 @@ import type { GateOptions } from "./check-gate.ts";
 import type { Runnable } from "./engine.ts";
 
 /** Adds to each budget whose estimate is beyond its limit the defaults without which it is met, with the seed that the check shows. */
-export async function withDecidingDefaults(
+export async function withDefaultsOfCheck(
   checked: CheckedScenario,
   { scenario, window, liftable }: Runnable,
   { executor, signal }: Pick<GateOptions, "executor" | "signal">,

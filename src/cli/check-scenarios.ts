@@ -74,7 +74,7 @@ async function checkScenario(runnable: Runnable, options: CheckOptions): Promise
   const judged = await checkBudgets(runnable, options);
   const checked =
     options.testsDefaults && judged.verdicts.some(({ verdict }) => verdict !== "pass")
-      ? await (await import("./check-defaults.ts")).withDecidingDefaults(judged, runnable, options)
+      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(judged, runnable, options)
       : judged;
   if (runnable.gate === undefined) return checked;
   return (await import("./check-gate.ts")).withGate(checked, runnable, runnable.gate, options);

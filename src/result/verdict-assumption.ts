@@ -27,7 +27,7 @@ export function mergedAssumptions(all: readonly WithAssumptions[]): { assumes?: 
   return assumes.length === 0 ? {} : { assumes };
 }
 
-export const assumptionText = ({ text, advice }: VerdictAssumption): string =>
+export const passAssumptionText = ({ text, advice }: VerdictAssumption): string =>
   `This assumes that ${text}. ${advice}`;
 
 /** The lines that stand beside a verdict of a check. Only a pass depends on assumptions. */
@@ -35,4 +35,4 @@ export const assumptionLines = ({
   verdict,
   assumes = [],
 }: WithAssumptions & { verdict: string }): string[] =>
-  verdict === "pass" ? assumes.map(assumptionText) : [];
+  verdict === "pass" ? assumes.map(passAssumptionText) : [];

@@ -13,7 +13,7 @@ import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { ROUGH_BELOW, ROUGH_MARK } from "../../result/significance.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { assumptionText } from "../../result/verdict-assumption.ts";
+import { passAssumptionText } from "../../result/verdict-assumption.ts";
 import { caveatsOf } from "../findings/caveat.ts";
 import { growingQueueText } from "../findings/saturated-at-end.ts";
 import { isClaim } from "../first/goal-words.ts";
@@ -51,7 +51,7 @@ function goalNotes(result: Result, goal: Goal): Note[] {
     isKept === null && verdictOf(result) !== "noVerdict" && whyUndecided(goal),
     alone &&
       note("one-kind", `${alone.step} requests alone would miss it (${goalFigure(goal, alone.value)})`, [id]),
-    ...assumes.map((one) => isKept === true && note("assumption", assumptionText(one), [id])),
+    ...assumes.map((one) => isKept === true && note("assumption", passAssumptionText(one), [id])),
     missedIn && note("seeds", `missed with ${missedIn.runs} of ${missedIn.of} seeds`, [id]),
     isClaim(result, goal) &&
       note("expected", "expects a failure, so “met” means that the failure happened", [id]),

@@ -22,7 +22,7 @@ import {
 import { countText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
-import { assumptionText } from "../../result/verdict-assumption.ts";
+import { passAssumptionText } from "../../result/verdict-assumption.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { sentence } from "../sentence.ts";
@@ -134,7 +134,7 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
 }
 
 const assumptions = ({ isKept, assumes = [] }: Goal): Markup[] =>
-  isKept ? assumes.map((one) => html`<small><bdi>${assumptionText(one)}</bdi></small>`) : [];
+  isKept ? assumes.map((one) => html`<small><bdi>${passAssumptionText(one)}</bdi></small>`) : [];
 
 const isLateness = (result: Result, goal: Goal): boolean =>
   budgetFigure(figureOfGoal(result, goal))?.ofLateness === true;

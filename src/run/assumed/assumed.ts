@@ -25,7 +25,7 @@ const SOURCES: readonly AssumptionSource[] = [
  * The assumptions without which this run might miss a budget that it meets. A doubt (`left-open`) withholds the pass; an assumption
  * stands beside it.
  */
-export function assumptionsOf(budget: Budget, seen: Figure, run: ObservedRun): Pick<Figure, "assumes"> {
+export function assumptionsOfPass(budget: Budget, seen: Figure, run: ObservedRun): Pick<Figure, "assumes"> {
   const figure = withAnySamples(budget, seen);
   if (!isKeptWell(budget, figure)) return {};
   const assumes = SOURCES.flatMap((source) => source(budget, figure, run))

@@ -2,20 +2,18 @@
 import { max, min, sum } from "d3-array";
 import type { Figure } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
+import { countsAllLostWrites, isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { DECIDED_BY } from "../../scenario/omitted-keys.ts";
 import { campusesTakenBy } from "../../scenario/places/locations.ts";
-import type { Budget, Fault, Scenario } from "../../scenario/scenario.ts";
+import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { withLevel } from "../left-open/doubt.ts";
 import type { AssumptionSource } from "./source.ts";
 
 /** MySQL's default for rpl_semi_sync_source_timeout [ms]. */
 const USUAL_TIMEOUT_MS = 10_000;
-
-const countsAllLostWrites = (budget: Budget): boolean =>
-  budget.figure === "count" && budget.of === "staleness.lostWrites";
 
 const ackTimeoutAssumption = (owner: string, key: string, worst: Figure) => ({
   key,
@@ -27,14 +25,11 @@ const ackTimeoutAssumption = (owner: string, key: string, worst: Figure) => ({
 export const waitingPrimary: AssumptionSource = (budget, figure, { world, result }) => {
   const { scenario } = world.params;
   return Object.entries(scenario.databases ?? {}).flatMap(([name, { replicas, ackTimeout, promotion }]) => {
-    const isLimited =
-      budget.figure === "rpo" || budget.figure === "lostWrites"
-        ? budget.of === name
-        : countsAllLostWrites(budget);
     // If only synchronous replicas are promoted, a timeout loses no write in a failover.
     const isOpen =
       ackTimeout === undefined && promotion?.candidates !== "sync" && replicas.some(({ sync }) => sync);
-    if (!isLimited || !isOpen || result.databases?.[name]?.exposedMs === undefined) return [];
+    if (!isOnLostWrites(budget, name) || !isOpen || result.databases?.[name]?.exposedMs === undefined)
+      return [];
     const waits = (collectDatabases(world).find((one) => one.name === name)?.lostWaits ?? []).filter(
       ({ fromMs, toMs }) => toMs - fromMs > USUAL_TIMEOUT_MS,
     );

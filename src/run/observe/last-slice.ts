@@ -1,6 +1,6 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Span } from "../../result/span.ts";
-import { inStepWindows, windowOf } from "../../scenario/budgets/budget-span.ts";
+import { inStepWindows, measuringWindowMs } from "../../scenario/budgets/budget-span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import type { BudgetMeasurements } from "./observed.ts";
 
@@ -25,7 +25,7 @@ export function withFullLastSlice(
   const lengthMs = (endsWithTraffic ? Math.min(span.toMs, trafficEndMs) : span.toMs) - span.fromMs;
   const slice = Math.floor(lengthMs / each);
   if (slice === 0 || lengthMs % each === 0) return seen;
-  const fromMs = span.fromMs + lengthMs - (lengthMs % windowOf(budget)) - each;
+  const fromMs = span.fromMs + lengthMs - (lengthMs % measuringWindowMs(budget)) - each;
   const toMs = Math.min(span.toMs, span.fromMs + (slice + 1) * each);
   const last = observe({ ...budget, slices: { each: toMs - fromMs, bad: 0 } }, { fromMs, toMs });
   const parts = seen.parts.map(({ part, slices }, p) => ({

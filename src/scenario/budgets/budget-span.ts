@@ -40,7 +40,7 @@ export function inPartWindows({ fromMs, toMs }: Span, originMs: number): Span {
 }
 
 /** Width of the windows in which a budget's figure is measured [ms]. */
-export function windowOf(budget: Budget): number {
+export function measuringWindowMs(budget: Budget): number {
   return countsRequests(budget) || "step" in budget ? STEP_WINDOW_MS : PART_WINDOW_MS;
 }
 

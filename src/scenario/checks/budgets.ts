@@ -8,9 +8,9 @@ import {
   duringArrivals,
   inPartWindows,
   isMisfit,
+  measuringWindowMs,
   recoveryStart,
   wholeRun,
-  windowOf,
 } from "../budgets/budget-span.ts";
 import { countsRequests } from "../budgets/counts-requests.ts";
 import { faultSpan, namesOfParts } from "../names.ts";
@@ -151,7 +151,7 @@ function checkTime(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] {
   const when = "when" in budget ? budget.when : undefined;
   const span = budgetSpan(when, scenario);
   if (isMisfit(span)) return [within(at, span)];
-  const windowMs = windowOf(budget);
+  const windowMs = measuringWindowMs(budget);
   const covered = windowMs === STEP_WINDOW_MS ? span : inPartWindows(span, wholeRun(scenario).fromMs);
   const uses: KeyPath[] = [["run"], [...at, "when"], ["faults"], ["traffic"]];
   if (covered.toMs - covered.fromMs < windowMs) {
@@ -175,7 +175,7 @@ function checkSlices(
   if (slices === undefined) return [];
   const { each, bad } = slices;
   const path: KeyPath = [...at, "slices"];
-  const windowMs = windowOf(budget);
+  const windowMs = measuringWindowMs(budget);
   if (each % windowMs !== 0) {
     const expected = `whole windows of ${duration.print(windowMs)}`;
     return [contradiction([...path, "each"], expected, [[...at, "figure"]])];
