@@ -137,6 +137,12 @@ const PRECISION = 1e-3;
 type Times = Extract<Observation, { kind: "times" }>;
 
 /**
+ * From this number of runs, the largest of their own quantiles caps the jackknife's bound. That bound does not shrink with more runs if
+ * the quantile lies at a step, as between one retransmission and two.
+ */
+const RUNS_FOR_MAXIMUM = 20;
+
+/**
  * A quantile of the merged histograms and its bounds. The quantile lies above x if a share of more than 1 - p lies
  * above x; the error of that share is the jackknife's over replications (Woodruff 1952 did so for clustered samples).
  * The upper bound is the least x above which surely at most 1 - p lie, but at least the bound from the quantile's own jackknife. Each
@@ -167,11 +173,12 @@ function quantileOf(seen: readonly Times[], p: number): Merged {
         without: without(),
         each: withEach(new LogBinSum(binsAnOctave), 1),
       };
+      const ownMax = seen.length >= RUNS_FOR_MAXIMUM ? Math.max(...spread.each) : Number.POSITIVE_INFINITY;
       return {
         low: spread.tails.leastWhere(reach, ({ low }) => low < 1 - p),
         high: Math.max(
           spread.tails.leastWhere(reach, ({ high }) => high <= 1 - p),
-          valueBounds(value, spread.without, reach, spread.each).high,
+          Math.min(valueBounds(value, spread.without, reach, spread.each).high, ownMax),
         ),
       };
     },

@@ -116,6 +116,16 @@ describe("bounds of a quantile", () => {
     const reach = { t: tQuantile(0.999, 4), z: tQuantile(0.999, 1e9) };
     expect(cellOf(timesOf(runs), { take: 0.99 }).bounds(reach).high).toBeLessThan(30_000);
   });
+
+  test("end at the upper side of a step after 20 runs, on whichever side each run lies", () => {
+    const runs = Array.from({ length: 20 }, (_, run) => {
+      const histogram = new Histogram();
+      for (let i = 0; i < 10_000; i++) histogram.add(i < (run % 2 === 0 ? 90 : 110) ? 2600 : 1300);
+      return histogram;
+    });
+    const reach = { t: tQuantile(0.999, 19), z: tQuantile(0.999, 1e9) };
+    expect(cellOf(timesOf(runs), { take: 0.99 }).bounds(reach).high).toBeLessThan(3000);
+  });
 });
 
 describe("Bounds of rare events", () => {
