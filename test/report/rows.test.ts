@@ -106,7 +106,7 @@ describe("availability", () => {
     const [own, twin] = rowsOf("availability", { ...night, reruns }).filter(({ name }) => name === "grab");
     expect(twin?.max).toBe(0.75);
     expect(own?.max).toBeLessThan(0.75);
-    expect(twin?.figures.map(plainText)).toEqual(["80", "25 %", "0 %"]);
+    expect(twin?.figures.map(plainText)).toEqual(["~80", "25 %", "0 %"]);
   });
 });
 

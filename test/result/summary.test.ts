@@ -82,7 +82,7 @@ test("the summary of a custom system has the server-side latency; that of the ga
 test("at a scale that is too coarse there is no verdict, but figures, and the scale that decides", () => {
   const result = { ...shakesAnswered(1000), scale: { k: 3190, notes: [], decisive: 1060 } };
   expect(firstLine(result)).toContain("1/3190 is too coarse, use --scale 1/1060");
-  expect(summary(result, plain)).toMatch(/^shake +1 k /m);
+  expect(summary(result, plain)).toMatch(/^shake +~1 k /m);
   result.scale = { k: 1060, notes: [], decisive: 1060 };
   expect(firstLine(result)).not.toContain("NO VERDICT");
 });
@@ -105,7 +105,7 @@ test("money and records that stay wrong are listed for each book", () => {
     orders: wallet,
   };
   expect(summary(result, plain)).toContain(
-    "\nStill wrong: 4.59 k CNY owed; missing: wallet 3 k, lists 4 k\n",
+    "\nStill wrong: 4.59 k CNY owed; missing: wallet ~3 k, lists 4 k\n",
   );
   result.books = { wallet: { ...wallet, excessFen: 12_000 } };
   expect(summary(result, plain)).toContain("\nStill wrong: 120 CNY paid too much\n");

@@ -170,7 +170,7 @@ test("events include late messages of a custom queue, and the time from which no
   const { k } = result.scale;
   expect(eventsIn({ ...result, books: books(19 * k) })).toEqual([]);
   expect(eventsIn({ ...result, books: books(20 * k) })).toEqual([
-    "120 No message in the queue wages is late any more; about 200 came late",
+    "120 No message in the queue wages is late any more; ~200 came late",
   ]);
 });
 
@@ -182,5 +182,5 @@ test("events include late credits if at least 20 were simulated, and the time fr
     return eventsIn(result);
   };
   expect(late(19)).toEqual([]);
-  expect(late(20)).toEqual(["90 Payments fall behind; 200 payments late", "120 All payments have arrived"]);
+  expect(late(20)).toEqual(["90 Payments fall behind; ~200 payments late", "120 All payments have arrived"]);
 });

@@ -153,9 +153,9 @@ queues: {mail: {calls: provider}}
   expect(asked("connections: 10", "105/s", noMail)).toBe(message);
   expect(asked("connections: 10", "95/s", noMail)).toBeUndefined();
   expect(asked("connections: 10", "210/s", noMail, "partners.provider.made=50%")).toBe(message);
-  // A fifth more calls come from the queue.
+  // A fifth of the 84 requests a second that get through cause a further call, from the queue.
   for (const limit of ["connections: 10", "limit: 100/s"]) {
-    expect(asked(limit, "87.5/s")).toBe(message);
+    expect(asked(limit, "87.5/s")).toBe(message.replace("105/s", "104/s"));
     expect(asked(limit, "80/s")).toBeUndefined();
   }
   // A queue grows without end, unless it has enough consumers to wait for the timeout of every try.
