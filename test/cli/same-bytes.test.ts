@@ -17,7 +17,7 @@ faults:
   - {kind: cutLine, line: sz-sh-main, at: 1s, for: 2s}
 budgets:
   - {id: answered, figure: availability, min: 90%}
-  - {id: fast, figure: latency, step: shake, max: 10ms, slices: {each: 1s, bad: 2}}
+  - {id: fast, figure: latency, step: shake, clock: service, max: 100us, slices: {each: 1s, bad: 2}}
   - {id: sets, figure: utilisation, of: sets, judge: each, parts: [set-00, set-01], max: 100%}
 `;
 
