@@ -71,6 +71,7 @@ export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result
       throw new Error("no scenario to check");
     },
     executor: async () => inProcess(),
+    otherThread: async () => inProcess(),
     renderReport: async ({ seed }) => `<!doctype html><title>${seed}</title>\n`,
     reportBeside: async () => ({
       draw: async (text) => `<!doctype html><title>beside ${JSON.parse(text).seed}</title>\n`,
