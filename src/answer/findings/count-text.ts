@@ -11,56 +11,7 @@ import { countIn } from "../form/cells.ts";
 export const NAMED_MAX = 3;
 /** A smaller share than 1 in 100 says less than the count beside it. */
 export const SHARE_MIN = 0.01;
-const NEARLY_ALL = 0.975;
 export const TENTH = 0.1;
-/** Shares that people say. Others are rounded to one of these. */
-const SPOKEN = [
-  ...[
-    [1, 10],
-    [1, 8],
-    [1, 7],
-    [1, 6],
-    [1, 5],
-    [1, 4],
-    [3, 10],
-    [1, 3],
-    [2, 5],
-    [1, 2],
-    [3, 5],
-    [2, 3],
-    [7, 10],
-  ],
-  ...[
-    [3, 4],
-    [4, 5],
-    [6, 7],
-    [9, 10],
-    [19, 20],
-  ],
-] as [number, number][];
-
-/** "9 in 10", "nearly all" */
-export const shareText = (share: SourcedNumber) =>
-  withText(share, (part) =>
-    part >= NEARLY_ALL
-      ? `${part < 1 ? "nearly " : ""}all`
-      : part === 0
-        ? "no"
-        : part < TENTH
-          ? `1 in ${roundWhole(1 / part)}`
-          : tenthsText(part),
-  );
-
-/** A number from 10 to 100 as people say it: 12, 25, 40. */
-const roundWhole = (whole: number): number => (whole < 15 ? Math.round(whole) : 5 * Math.round(whole / 5));
-
-/** A share as people say it: "half of the", "2 in 3", "9 in 10". */
-function tenthsText(share: number): string {
-  const [part, whole] = SPOKEN.toSorted(
-    ([a, b], [c, d]) => Math.abs(a / b - share) - Math.abs(c / d - share),
-  )[0] ?? [1, 1];
-  return `${part} in ${whole}`;
-}
 
 /** "browse and buy requests"; "requests" if these are all kinds, or too many to name. */
 export function kinds(result: Result, steps: readonly Step[]): Sentence {
