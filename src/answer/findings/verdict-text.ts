@@ -7,6 +7,6 @@ const quoted = (ids: readonly string[], most?: number, word?: "or"): string =>
     word,
   );
 
-/** An id may be any word, so it never stands bare in a sentence: the goal “up”, the goals “up” and “fast”. */
+/** An id may be any word, so it never stands bare in a sentence: budget “up”, budgets “up” and “fast”. */
 export const goalsText = (ids: readonly string[], most?: number, word?: "or"): string =>
-  `the goal${ids.length === 1 ? "" : "s"} ${quoted(ids, most, word)}`;
+  `budget${ids.length === 1 ? "" : "s"} ${quoted(ids, most, word)}`;
