@@ -41,7 +41,7 @@ const NAMED = {
   "queues.*.consumers": part(
     positive(count, whatIf("New number of consumers of the queue, in each set"), { max: 10_000 }),
     ({ queues }) => ["wallet", ...queues].map(settingOfQueue),
-    (to, [queue = ""]) => [queue, `${count.print(to)} ${to === 1 ? "consumer" : "consumers"} per set`],
+    (to, [queue = ""]) => [queue, `${count.print(to)} ${to === 1 ? "consumer" : "consumers"}`],
   ),
   "requests.*.admit": part(
     quantity(share, whatIf("New share of the request's attempts that access servers admit")),
@@ -63,7 +63,7 @@ const NAMED = {
   "services.*.calls.*.pool": part(
     positive(count, whatIf("New number of connections of each calling server")),
     ({ pools }) => pools.map((call) => `services.${call}.pool`),
-    (to, names) => [names.join(" > "), `${count.print(to)} connection${to === 1 ? "" : "s"} of each server`],
+    (to, names) => [names.join(" > "), `${count.print(to)} connection${to === 1 ? "" : "s"} per server`],
   ),
   "services.*.calls.*.made": part(
     quantity(share, whatIf("New share of the calls that callers make")),
@@ -199,7 +199,8 @@ function changeOf<More extends z.ZodRawShape>(custom: CustomNames | undefined, m
 export function actionText(action: Change, requests: "shakes" | "requests"): { part: string; text: string } {
   const [part, text] = partAndText(action, requests);
   // Somebody's own system has no sets.
-  const change = requests === "requests" ? text.replace(/ per set$/, "") : text;
+  const isPerSet = requests === "shakes" && namedSetting(action.set)?.pattern === "queues.*.consumers";
+  const change = isPerSet ? `${text} per set` : text;
   return { part, text: action.name === undefined ? change : `${change} (${action.name})` };
 }
 
@@ -210,9 +211,9 @@ function partAndText({ set, to }: Change, requests: string): [part: string, text
     case "access.admit":
       return ["access servers", `${share.print(to)} of the ${requests} admitted`];
     case "population.shakeGap":
-      return ["handsets", `pause of ${duration.print(to)} between shakes`];
+      return ["clients", `pause of ${duration.print(to)} between shakes`];
     case "ladder.byHand":
-      return ["ladder", `${to} given up`];
+      return ["degradation", `${to} turned off`];
     case "routes.lines":
       return ["routes", `${to} preferred`];
     case "sets.masked":
