@@ -26,9 +26,9 @@ export function keysPage(): string[] {
     `These are the keys of scenario files; [faults](faults.md) and [budgets](budgets.md) have their own pages. [Scenario files](scenario-files.md)
 shows how the keys fit together, and [how to write each type](scenario-files.md#quantities). \`hongbao keys services.queue\` prints an entry in
 the terminal, with the source of its default.`,
-    `- \`${NAMED}\` stands for a name that you choose, and \`${ELEMENT}\` for an element of a list.
-- The default holds under both \`defaults: gala\` and \`defaults: neutral\`, unless the cell has one for each.
-- An optional map, such as a call's \`breaker\`, is off until you write it. Its defaults and required keys apply from then on.
+    `- \`${NAMED}\` is a name that you choose, and \`${ELEMENT}\` is an element of a list.
+- The default applies under both \`defaults: gala\` and \`defaults: neutral\`, unless the table gives one for each.
+- An optional map, such as a call's \`breaker\`, is off until you write it. Its defaults and required keys apply once you do.
 - An example only shows the notation. It is not a recommendation.`,
     `Sections: ${sections.map(([name]) => linkTo(name)).join(", ")}.`,
     "## Top level",
@@ -38,7 +38,7 @@ the terminal, with the source of its default.`,
     ),
     ...sections.flatMap(([name, own]) => [
       `## ${name}`,
-      ...(name === LAB ? ["These keys stand at the top level of [a file with `kind: lab`](labs.md)."] : []),
+      ...(name === LAB ? ["These keys are at the top level of [a file with `kind: lab`](labs.md)."] : []),
       ...table(HEAD, rowsBelow(own, 1, seen)),
     ]),
   ];
@@ -86,13 +86,13 @@ export function faultsPage(): string[] {
   const keys = allKeys().filter(({ path }) => path[0] === "faults");
   return [
     "# Faults",
-    "A fault breaks a part of the system at a given time. `hongbao keys faults` prints this list in the terminal.",
+    "A fault disturbs a component of the system at a given time. `hongbao keys faults` prints this list in the terminal.",
     '```yaml\nfaults:\n  - {kind: cutLine, line: sz-sh-main, at: "22:30:30", for: 30s}\n```',
     "[Scenario files](scenario-files.md#faults) explains how to name faults and refer to them.",
     ...kindBlocks(
       keys,
       sharedKeys(keys, KIND),
-      ["kind", "what it does, and which parts it reaches"],
+      ["kind", "what it does, and which components it affects"],
       "faults",
     ),
   ];
@@ -125,12 +125,12 @@ export function budgetsPage(): string[] {
   });
   return [
     "# Budgets",
-    "A budget is a limit on a figure of a run, like an SLO or a threshold of k6. `hongbao keys budgets` prints this list in the terminal.",
+    "A budget is a limit on a metric of a run, like an SLO or a threshold of k6. The key `figure` names the metric. `hongbao keys budgets` prints this list in the terminal.",
     "```yaml\nbudgets:\n  - {id: grab-fast, figure: latency, step: grab, max: 3s}\n```",
     "[Scenario files](scenario-files.md#budgets) explains which requests count, and [Check budgets in CI](../how-to/ci.md) how to get a verdict.",
-    ...kindBlocks(brief, sharedKeys(brief, KIND), ["figure", "meaning"], "budgets"),
+    ...kindBlocks(brief, sharedKeys(brief, KIND), ["metric (`figure`)", "meaning"], "budgets"),
     "## Limits",
-    "These keys have the type of their figure. The examples are for a latency.",
+    "These keys have the unit of the budget's metric. The examples are for a latency.",
     ...table(
       HEAD,
       latency.filter(isLimit).map((key) => rowOf(key, KIND + 1)),

@@ -83,7 +83,11 @@ function checkNames(lab: LabScenario): Finding[] {
     const before = first.get(id);
     if (before !== undefined)
       return [
-        { path, complaint: { kind: "duplicate", expected: "a name that no other part has" }, uses: [before] },
+        {
+          path,
+          complaint: { kind: "duplicate", expected: "a name that no other component has" },
+          uses: [before],
+        },
       ];
     first.set(id, path);
     return [];
@@ -232,7 +236,7 @@ function checkLimits({ budgets }: LabScenario): Finding[] {
         ? [
             {
               path: [...at, "id"],
-              complaint: { kind: "duplicate", expected: "a name that no other part has" },
+              complaint: { kind: "duplicate", expected: "a name that no other component has" },
               uses: [["budgets", first, "id"]],
             },
           ]
@@ -290,22 +294,22 @@ function checkFigure(
   if (part === undefined) return [];
   const { figures } = part;
   if (!figures.includes(figure))
-    return [badReference([...at, "figure"], figure, `name of a figure of ${of}`, figures, [[...at, "of"]])];
+    return [badReference([...at, "figure"], figure, `name of a metric of ${of}`, figures, [[...at, "of"]])];
   const isTime = unitOfFigure(figure) === "ms";
   const otherKind = values.filter(([, value]) => value !== undefined && value.isTime !== isTime);
   if (otherKind.length > 0) {
-    const expected = isTime ? "a duration, because the figure is a time" : "a number without a unit";
+    const expected = isTime ? "a duration, because the metric is a time" : "a number without a unit";
     return otherKind.map(([key]) => contradiction([...at, key], expected, [[...at, "figure"]]));
   }
   if (moment === undefined)
     return ONLY_AT_MOMENTS.includes(figure)
-      ? [contradiction([...at, "figure"], "at, the time of the figure")]
+      ? [contradiction([...at, "figure"], "at, the time at which the metric is measured")]
       : [];
   const overTime = FIGURES_OVER_TIME[part.kind].includes(figure);
   if (overTime && part.momentsOf(figure).includes(moment)) return [];
   const expected = overTime
     ? `one of the times at which ${of} measures ${figure}`
-    : "no at, because the figure covers the whole run";
+    : "no at, because the metric covers the whole run";
   return [
     contradiction([...at, "at"], expected, [
       [...at, "of"],

@@ -24,11 +24,11 @@ const EXPECTED = "a duration such as 4s for a time, or else a number such as 0.4
 
 /** The figure of a part to which a budget or an exact value applies. */
 export const labFigureMembers = {
-  of: reference("source, station, replica group, link or packets", "Part whose figure it is"),
-  figure: enumLeaf(LAB_FIGURE_NAMES, "Name of the figure, as the run prints it"),
+  of: reference("source, station, replica group, link or packets", "The component that is measured"),
+  figure: enumLeaf(LAB_FIGURE_NAMES, "Name of the metric, as the run prints it"),
   at: quantity(
     duration,
-    "For a figure over time: one of the times in the part's presentAt, sentAt, slowerThan or readAfter",
+    "For a metric over time: one of the times in the component's presentAt, sentAt, slowerThan or readAfter",
   ).optional(),
 };
 

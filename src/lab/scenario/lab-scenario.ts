@@ -42,13 +42,13 @@ const labRunSchema = z
   .strictObject({
     requests: positive(
       count,
-      assumed("Measured requests of each replication, of all sources together", "a run of a second or two"),
+      assumed("Measured requests of each run, of all sources together", "a run of a second or two"),
       { max: 1e10 },
     ).prefault("100k"),
     warmup: quantity(
       count,
       assumed(
-        "Requests at the start of each replication that are not measured",
+        "Warm-up: requests at the start of each run that are not measured",
         "enough up to a utilisation of 90%",
       ),
       { max: 1e10 },
@@ -74,11 +74,11 @@ const labLinksSchema = z
       ).prefault("0s"),
       buffer: quantity(
         duration,
-        "Longest possible wait in the link's queue. A message that would wait longer is rejected",
+        "Longest possible wait in the link's queue. A message that would wait longer is refused",
       ).optional(),
       queueMax: quantity(
         count,
-        "Maximum number of waiting messages, without the message in transmission. Further messages are rejected",
+        "Maximum number of waiting messages, without the message in transmission. Further messages are refused",
         { max: 1_000_000 },
       ).optional(),
       loss: quantity(
@@ -170,7 +170,7 @@ const labStationsSchema = z
       points: positive(count, "Points of each copy on the ring; default 100", {
         max: 10_000,
       }).optional(),
-      queueMax: quantity(count, "Maximum number of waiting customers. Further customers are rejected", {
+      queueMax: quantity(count, "Maximum number of waiting customers. Further customers are refused", {
         max: 1e9,
       }).optional(),
       discipline: enumLeaf(DISCIPLINES, {
@@ -210,8 +210,8 @@ const labStationsSchema = z
       masked: z
         .array(
           z.strictObject({
-            from: quantity(duration, "Time from which new requests avoid the station"),
-            to: quantity(duration, "Time from which requests choose the station again"),
+            from: quantity(duration, "Time at which new requests begin to avoid the station"),
+            to: quantity(duration, "Time at which requests begin to choose the station again"),
           }),
         )
         .max(1000)
@@ -290,19 +290,23 @@ const labSourcesSchema = z
           ).prefault("0%"),
           retryWhenRefused: flag(
             assumed(
-              "Whether rejected attempts are retried, like attempts without an answer",
-              "a rejection is an answer",
+              "Whether refused attempts are retried, like attempts that timed out",
+              "a refusal is a reply",
             ),
           ).prefault(false),
           retryBudget: z
             .strictObject({
               share: quantity(
                 share,
-                "Retries that each first attempt adds to the budget, which all clients of the source share",
+                "Retries that each first attempt adds to the retry budget, which all clients of the source share",
               ),
-              burst: quantity(count, "Maximum number of retries in the budget, which is full at the start", {
-                max: 1e9,
-              }),
+              burst: quantity(
+                count,
+                "Maximum number of retries in the retry budget, which is full at the start",
+                {
+                  max: 1e9,
+                },
+              ),
             })
             .optional(),
           withdraw: flag({
@@ -316,7 +320,7 @@ const labSourcesSchema = z
         .array(
           quantity(
             duration,
-            "Times, from the start, at which the answers and attempts of the last second are counted",
+            "Times, from the start, at which the responses and attempts of the last second are counted",
             { min: 1000 },
           ),
         )
@@ -326,7 +330,7 @@ const labSourcesSchema = z
         .array(
           quantity(
             duration,
-            "Latencies. For each, the run prints the share of answers that took at least this time",
+            "Latency thresholds. For each, the run prints the share of the responses that took at least this long",
           ),
         )
         .max(32)
@@ -345,7 +349,7 @@ const labSourcesSchema = z
 const labBudgetsSchema = z
   .array(
     z.strictObject({
-      id: identifier("Name of the budget in reports, and of --set"),
+      id: identifier("Name of the budget in reports and for --set"),
       ...labFigureMembers,
       max: knownValue("Largest allowed value").optional(),
       min: knownValue("Smallest allowed value").optional(),

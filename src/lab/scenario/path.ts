@@ -10,7 +10,7 @@ const STOP = "station, replica group, link or packets";
 const plainMembers = {
   call: reference(
     STOP,
-    "Part that the request visits. A step with only this key can be written as the name alone",
+    "Component that the request visits. A step with only this key can be written as the name alone",
   ).optional(),
   choose: enumLeaf(
     CHOICES,

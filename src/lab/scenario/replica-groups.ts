@@ -13,7 +13,7 @@ export const labReplicaGroupsSchema = z
       id: identifier("Name of the replica group"),
       replicas: copies("Number of replicas (N)"),
       write: copies("Replicas that must store a write before it is acknowledged (W)"),
-      read: copies("Answers that a read waits for (R). It is sent to all replicas"),
+      read: copies("Responses that a read waits for (R). The read is sent to all replicas"),
       legs: z.strictObject({
         write: leg("Network delay of a write to a replica"),
         ack: leg("Network delay of the acknowledgement"),

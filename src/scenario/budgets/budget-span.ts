@@ -93,7 +93,7 @@ function clockSpan({ from, to }: BudgetPeriod, whole: Span): Span | Finding {
 function phaseSpan(phase: string, { traffic }: Scenario): Span | Finding {
   const rounds = curvesOf(traffic).flatMap(([, curve]) => curve.rounds);
   const named = rounds.filter(({ name }) => name === phase);
-  if (named.length === 0) return misfit(["when", "phase"], "the name of a round");
+  if (named.length === 0) return misfit(["when", "phase"], "the name of a spike in `rounds`");
   const times = named.flatMap(({ at, frames }) => frames.map(({ after }) => at + after));
   return { fromMs: Math.min(...times), toMs: Math.max(...times) };
 }

@@ -21,7 +21,7 @@ import { overloadSchema } from "./overload.ts";
 
 const capacity: LeafMeta = {
   description:
-    "Worker time for a request that the access server answers itself, or that the scenario defines",
+    "Time that a worker thread spends on a request that the access server handles itself, or on a request type in `requests`",
   mark: "derived",
   source:
     "derived: 10 M/s were planned for 638 servers with a third of their capacity spare, so a server with four workers handles 23.5 k/s",
@@ -32,14 +32,14 @@ export const accessSchema = z
   .strictObject({
     servers: serverCounts(
       role("size", {
-        description: "Number of access servers: in total, or in each region",
+        description: "Number of access servers, which clients connect to: in total, or in each region",
         mark: "published",
         source: "design of the 2015 system: 638 access servers",
       }),
     ).prefault(638),
     workers: positive(
       count,
-      role("size", assumed("Worker threads of each server", "one for each core in use")),
+      role("size", assumed("Worker threads of each access server", "one for each core in use")),
       { max: 10_000 },
     ).prefault(4),
     cores: positive(
@@ -53,7 +53,7 @@ export const accessSchema = z
     blocking: flag(
       lifted("false", {
         description:
-          "Whether a request that waits for a set, service, partner or the bank keeps its worker thread",
+          "Whether a request occupies its worker thread while it waits for a set, a service, an external service or the bank",
         mark: "published",
         source:
           "libco, Tencent's library of coroutines: in WeChat's services since 2013; a waiting request takes no thread",
@@ -61,7 +61,7 @@ export const accessSchema = z
     ).prefault(false),
     balancing: enumLeaf(["carrier", "region"], {
       description:
-        "Which users a server serves: those of its carrier, who connect to it directly; or all users of the region, through one load balancer",
+        "Which users an access server serves: the users of one carrier, who connect to it directly (carrier), or all users of the region, through one load balancer (region)",
       assumed: "each carrier had clusters of its own",
     }).prefault("carrier"),
     serviceTime: distribution(duration, lifted("1us", role("size", capacity))).prefault({
@@ -70,7 +70,7 @@ export const accessSchema = z
     relayTime: distribution(
       duration,
       lifted("1us", {
-        description: "Worker time to forward a request to a set",
+        description: "Time that a worker thread takes to forward a request to a set",
         assumed: "a tenth of a shake's worker time, because the request is only passed on",
       }),
     ).prefault({ exponential: "20us" }),
@@ -90,20 +90,21 @@ export const accessSchema = z
       share,
       role("decision", {
         description:
-          "Share of the new users who are admitted; the other new users get a busy page. Requests of admitted users are not affected",
+          "Share of the new users who are admitted; the other new users are refused. Requests of admitted users are not affected",
         assumed: "no source",
       }),
     ).prefault("100%"),
     failover: quantity(
       duration,
       lifted("0s", {
-        description: "Time until the handsets of a lost cluster have connected to another cluster",
-        assumed: "about one racing connect timeout",
+        description:
+          "Time until clients have reconnected to another cluster of access servers after their own went down",
+        assumed: "about one connect timeout",
       }),
     ).prefault("10s"),
     elsewhere: quantity(durationOrNone, {
       description:
-        "Time until the users of a completely lost region are served by the other regions; none: never. If `sets.storage.regions` places replicas there, these users also wait for the failover of their sets. Otherwise the other regions are assumed to have replicas of their data",
+        "Time until other regions serve the users of a region that is completely down; none: never. If `sets.storage.regions` places replicas in those regions, the users also wait for the failover of their sets. Otherwise the other regions are assumed to have replicas of the users' data",
       assumed: "a failover has to be prepared",
     }).prefault("none"),
   })
@@ -126,7 +127,7 @@ export function serverCounts(meta: Meta) {
   };
   return leaf(read(parse), meta, {
     unit: "servers",
-    example: 638,
+    example: 12,
     expected: `${count.expected}, or a number for each region: {fra: 16, nyc: 8}`,
     anyOf: [quantityJsonSchema(count), { type: "object", additionalProperties: quantityJsonSchema(count) }],
   });

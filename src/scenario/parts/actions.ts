@@ -13,25 +13,29 @@ const SETTINGS = {
   "access.admit": quantity(
     share,
     whatIf(
-      "New share of the shakes and custom requests that access servers admit; the others get a busy page at once",
+      "New share of the shakes and of your own request types that access servers admit; the rest are refused at once",
     ),
   ),
   "population.shakeGap": positive(
     duration,
-    whatIf("New pause between two shakes; handsets learn it with their next answer"),
+    whatIf("New pause between two shakes; clients learn it from their next response"),
   ),
   "ladder.byHand": refersTo(
     "rung",
-    text(whatIf("Name of the rung that is applied at any load, in every ladder that has it")),
+    text(
+      whatIf(
+        "Name of a degradation rule. Its feature is turned off whatever the load, in all sets and access servers that have the rule",
+      ),
+    ),
   ),
   "routes.lines": reference(
     "line",
-    whatIf("The line that its route prefers to its other lines while it works well"),
+    whatIf("The line that traffic is switched to. Its route prefers this line while it works well"),
   ),
   "sets.masked": reference(
     "set",
     whatIf(
-      "A set or cell that gets no new orders (`home: new`), as if the access servers had found that its calls fail",
+      "The set that is masked by hand: it gets no new orders or other new data (`home: new`), as if the access servers had found that its calls fail",
     ),
   ),
 };
@@ -44,7 +48,7 @@ const NAMED = {
     (to, [queue = ""]) => [queue, `${count.print(to)} ${to === 1 ? "consumer" : "consumers"}`],
   ),
   "requests.*.admit": part(
-    quantity(share, whatIf("New share of the request's attempts that access servers admit")),
+    quantity(share, whatIf("New share of the request type's attempts that access servers admit")),
     ({ requests }) => requests.map((name) => `requests.${name}.admit`),
     (to, [request = ""]) => [request, `${share.print(to)} admitted`],
   ),
@@ -61,28 +65,31 @@ const NAMED = {
     (to, names) => [names.join(" > "), `timeout of ${duration.print(to)}`],
   ),
   "services.*.calls.*.pool": part(
-    positive(count, whatIf("New number of connections of each calling server")),
+    positive(count, whatIf("New size of the connection pool of each calling server")),
     ({ pools }) => pools.map((call) => `services.${call}.pool`),
     (to, names) => [names.join(" > "), `${count.print(to)} connection${to === 1 ? "" : "s"} per server`],
   ),
   "services.*.calls.*.made": part(
-    quantity(share, whatIf("New share of the calls that callers make")),
+    quantity(share, whatIf("New share of these calls that are made; the rest fail at once")),
     ({ calls }) => calls.map((call) => `services.${call}.made`),
     (to, names) => [names.join(" > "), madeText(to)],
   ),
   "services.*.does.*.share": part(
-    quantity(share, whatIf("New share of the requests for which the service does this part of its work")),
+    quantity(share, whatIf("New share of the requests for which the service runs this feature")),
     ({ ofServices }) => ofServices.map((part) => `services.${part}.share`),
     (to, [service = "", part = ""]) => [service, to === 0 ? `no ${part}` : `${part} for ${share.print(to)}`],
   ),
   // After `services.*.calls.*.made`, which would match this pattern, too.
   "services.*.made": part(
-    quantity(share, whatIf("New share of the calls to the service that all callers make")),
+    quantity(share, whatIf("New share of all calls to the service that are made; the rest fail at once")),
     ({ services }) => Object.keys(services).map((name) => `services.${name}.made`),
     (to, [service = ""]) => [service, madeText(to)],
   ),
   "partners.*.made": part(
-    quantity(share, whatIf("New share of the calls to the partner that all callers make")),
+    quantity(
+      share,
+      whatIf("New share of all calls to the external service that are made; the rest fail at once"),
+    ),
     ({ partners }) => partners.map((name) => `partners.${name}.made`),
     (to, [partner = ""]) => [partner, madeText(to)],
   ),
@@ -159,7 +166,7 @@ const HOW = {
   name: text("Name of the action in reports").optional(),
 };
 
-const SET = "The key of the scenario that is changed";
+const SET = "The scenario key whose value is changed";
 
 /** For editors, which do not know the names in a scenario: a template that any name fits. The wallet's queue has its own entry. */
 function openSetting(pattern: Pattern) {
@@ -176,7 +183,9 @@ function openSetting(pattern: Pattern) {
 export const actionsSchema = (custom: CustomNames | undefined) =>
   z.array(changeOf(custom, WHEN)).prefault([]);
 
-const THROWN = { at: momentLeaf(whatIf("Time at which the switch is thrown; without it, never")).optional() };
+const THROWN = {
+  at: momentLeaf(whatIf("Time at which operators use this prepared switch; without it, never")).optional(),
+};
 
 /** Changes that operators have prepared. They have no effect until they are thrown. */
 export const switchesSchema = (custom: CustomNames | undefined) =>

@@ -28,8 +28,8 @@ export const confidence = quantity(
   share,
   {
     description:
-      "Confidence of the verdicts: at 99%, at most 1 in 100 checks passes a budget that is missed, unless the miss comes from rare events that no run shows",
-    assumed: "one wrong pass in a hundred",
+      "Confidence level of the verdict. At 99%, a budget that is really missed is reported as met in at most 1% of the checks, unless the miss comes from rare events that no run shows",
+    assumed: "at most 1 % of the checks pass wrongly",
   },
   { min: 0.5, max: 0.9999 },
 ).prefault("99%");
@@ -45,7 +45,7 @@ function budget<const Figure extends BudgetFigureName, const Own extends z.ZodRa
   const { meaning, unit: name } = BUDGET_FIGURES[figure];
   const unit = UNITS[name] as Unit<number>;
   return z.strictObject({
-    id: identifier("Name of the budget in reports and for --set"),
+    id: identifier("Name of the budget (SLO) in reports and for --set"),
     figure: enumLeaf([figure], meaning),
     ...own,
     max: quantity(unit, "Largest allowed value").optional(),
@@ -53,22 +53,22 @@ function budget<const Figure extends BudgetFigureName, const Own extends z.ZodRa
     ...rises,
     maxIncreaseBy: quantity(
       unit,
-      "Largest increase that hongbao compare and baseline check allow, in the figure's unit",
+      "Largest increase that `hongbao compare` and `hongbao baseline check` allow, in the metric's unit",
       { min: 0 },
     ).optional(),
     maxDecreaseBy: quantity(
       unit,
-      "Largest decrease that hongbao compare and baseline check allow, in the figure's unit",
+      "Largest decrease that `hongbao compare` and `hongbao baseline check` allow, in the metric's unit",
       { min: 0 },
     ).optional(),
     severity: enumLeaf(
       ["error", "warn", "off"],
-      "Severity of a broken budget; off: the budget is not checked, for files that extend another file",
+      "Effect of a missed budget. error: the check fails; warn: it warns; off: the budget is not checked, which disables an inherited budget",
     ).prefault("error"),
     confidence,
     samples: positive(
       count,
-      "Fewest simulated samples for a verdict, in all replications together; by default ten beyond the quantile: 1,000 for a p99",
+      "Minimum number of simulated samples for a verdict, in all runs together; by default enough for ten samples beyond the quantile: 1,000 for a p99",
     ).optional(),
   });
 }
@@ -77,16 +77,16 @@ function budget<const Figure extends BudgetFigureName, const Own extends z.ZodRa
 export const rises = {
   maxIncrease: quantity(
     share,
-    "Largest increase of the figure that hongbao compare and baseline check allow",
+    "Largest relative increase of the metric that `hongbao compare` and `hongbao baseline check` allow",
   ).optional(),
   maxDecrease: quantity(
     share,
-    "Largest decrease of the figure that hongbao compare and baseline check allow",
+    "Largest relative decrease of the metric that `hongbao compare` and `hongbao baseline check` allow",
   ).optional(),
 };
 
 const JUDGED_REGIONS =
-  "Whether the budget applies to all regions together, to the worst region or to each region; with carriers: to the worst or to each carrier in each region";
+  "Whether the budget applies to all regions together, to the worst region, or to each region. With `carriers`, worst and each refer to the carriers in each region";
 
 const inRegions = {
   regions: someOf("region", "The regions that the budget covers").optional(),
@@ -96,9 +96,10 @@ const inRegions = {
 
 const inSets = {
   sets: someOf("set", "The sets that the budget covers").optional(),
-  judge: enumLeaf(["worst", "each"], "Whether the budget applies to the worst of them or to each").prefault(
-    "worst",
-  ),
+  judge: enumLeaf(
+    ["worst", "each"],
+    "Whether the budget applies to the worst of the components that it covers, or to each separately",
+  ).prefault("worst"),
 };
 
 const ofDatabase = { of: reference("database", "The database that the budget covers") };
@@ -113,7 +114,7 @@ const ofAnyDatabase = {
 const butReplicas = {
   except: leaf(
     z.array(z.string()).min(1),
-    "Replicas whose lag does not count: of a database by its campus (db/us-b), of a set by its number (set-00/2)",
+    "Replicas whose lag is ignored. A database's replica is named by its data centre (db/us-b), a set's replica by its number (set-00/2)",
     { unit: "names", example: ["set-00/2"], expected: "a list of replicas: [db/us-b, set-00/2]" },
   ).optional(),
 };
@@ -121,26 +122,27 @@ const butReplicas = {
 const ofReaders = {
   steps: leaf(
     z.array(stepLeaf()).min(1),
-    "The requests whose reads count, taken together; needs `of`. By default all reads count, also those of consumers",
-    { unit: "names", example: ["open"], expected: "a list of requests: [show, feed]" },
+    "The request types whose reads count, taken together; needs `of`. By default all reads count, including those of consumers",
+    { unit: "names", example: ["open"], expected: "a list of request types: [show, feed]" },
   ).optional(),
 };
 
 const ofParts = {
-  parts: leaf(z.array(z.string()).min(1), "The parts that the budget covers; all by default", {
+  parts: leaf(z.array(z.string()).min(1), "The components that the budget covers; all by default", {
     unit: "names",
     example: ["a"],
-    expected: "a list of parts: [a, b]",
+    expected: "a list of components: [a, b]",
   }).optional(),
-  judge: enumLeaf(["worst", "each"], "Whether the budget applies to the worst of them or to each").prefault(
-    "worst",
-  ),
+  judge: enumLeaf(
+    ["worst", "each"],
+    "Whether the budget applies to the worst of the components that it covers, or to each separately",
+  ).prefault("worst"),
 };
 
 const slicesSchema = z
   .strictObject({
     each: quantity(duration, "Length of a time slice; the budget applies to each slice", { min: 1000 }),
-    bad: quantity(count, "How many slices may break the limit").prefault(0),
+    bad: quantity(count, "Number of time slices in which the limit may be missed").prefault(0),
   })
   .optional();
 
@@ -148,11 +150,20 @@ const when = z
   .strictObject({
     from: momentLeaf("Start of the period that the budget covers").optional(),
     to: momentLeaf("End of the period that the budget covers").optional(),
-    phase: refersTo("round", text("Name of the traffic round that the budget covers")).optional(),
+    phase: refersTo(
+      "round",
+      text("Name of the spike (in `rounds` of the traffic) during which the budget applies"),
+    ).optional(),
     during: faultLeaf("The fault during which the budget applies").optional(),
-    margin: quantity(duration, "Time after the end of the fault that the budget covers, too").optional(),
+    margin: quantity(
+      duration,
+      "With `during`: how long after the end of the fault the budget still applies",
+    ).optional(),
     after: faultLeaf("The fault after whose end the budget applies").optional(),
-    for: positive(duration, "Length of the period after the fault").optional(),
+    for: positive(
+      duration,
+      "With `after`: how long after the end of the fault the budget applies",
+    ).optional(),
   })
   .optional();
 
@@ -162,7 +173,7 @@ const ofRequests = {
   ...inRegions,
   judge: enumLeaf(
     ["together", "worst", "each", "eachStep"],
-    `${JUDGED_REGIONS}; eachStep: to each kind of request, in all regions together`,
+    `${JUDGED_REGIONS}. With eachStep, it applies to each request type, in all regions together`,
   ).prefault("together"),
   ...inTime,
 };
@@ -199,14 +210,14 @@ export const budgetsSchema = z
       budget("bookLag", { book: bookLeaf(), quantile: quantileLeaf() }),
       budget("moneyRight", {
         book: bookLeaf(),
-        fault: faultLeaf("The fault from whose start on time is counted").optional(),
+        fault: faultLeaf("The fault at whose start the clock starts").optional(),
       }),
       budget("lateRecords", {
         of: queueOf(),
       }),
       budget("allRight", {
         of: queueOf(),
-        fault: faultLeaf("The fault from whose start on time is counted").optional(),
+        fault: faultLeaf("The fault at whose start the clock starts").optional(),
       }),
       budget("wrongRecords", {
         of: reference("record", "The item or queue whose records the budget covers"),
@@ -220,28 +231,30 @@ export const budgetsSchema = z
         of: countLeaf(),
       }),
       budget("utilisation", {
-        of: enumLeaf(BUSY, "Family of parts"),
+        of: enumLeaf(BUSY, "Type of component that the budget covers"),
         ...ofParts,
         ...inTime,
       }),
-      budget("timeToMask", { fault: faultLeaf("The fault from whose start on time is counted") }),
+      budget("timeToMask", { fault: faultLeaf("The fault at whose start the clock starts") }),
       budget("blastRadius", {
-        of: enumLeaf(HURTABLE, "Family of parts").prefault("sets"),
+        of: enumLeaf(HURTABLE, "Type of component that the budget covers").prefault("sets"),
         hurt: quantity(
           share,
-          "A part counts as affected when more than this share of its calls fails",
+          "A component counts as affected when more than this share of its calls fail",
         ).prefault("1%"),
         when,
       }),
       budget("recovery", {
-        fault: faultLeaf("The fault from whose start on time is counted").optional(),
-        phase: refersTo("round", text("The round of traffic from whose end on time is counted")).optional(),
+        fault: faultLeaf("The fault at whose start the clock starts").optional(),
+        phase: refersTo(
+          "round",
+          text("The spike (in `rounds` of the traffic) at whose end the clock starts"),
+        ).optional(),
         steps: stepsLeaf(),
         answers: answersLeaf(),
-        good: positive(
-          share,
-          "Share of answered requests from which on a second counts as recovered",
-        ).prefault("99.9%"),
+        good: positive(share, "Availability at or above which a second counts as recovered").prefault(
+          "99.9%",
+        ),
       }),
     ]),
   )
@@ -250,7 +263,7 @@ export const budgetsSchema = z
 
 /** A built-in step, or a request that the scenario defines. */
 function stepLeaf() {
-  return reference("step", "The step", STEPS) as unknown as z.ZodType<Step>;
+  return reference("step", "The request type that the budget covers", STEPS) as unknown as z.ZodType<Step>;
 }
 
 /** The path of a count. `checkBudgets` checks the name of its queue. */
@@ -266,28 +279,34 @@ function countLeaf() {
   };
   const ofQueues = COUNT_PATHS.filter((path) => queueOfCount(path) !== undefined);
   const patterns = ofQueues.map((path) => path.split(".").slice(2).join("\\."));
-  return leaf(read(parse), "What is counted over the whole run, by its path in result.json", {
-    unit: "word",
-    example: COUNT_PATHS[0],
-    expected,
-    anyOf: [
-      // Editors offer the counts of the gala's queues by name.
-      {
-        enum: [...new Set(QUEUES.flatMap((queue) => COUNT_PATHS.map((path) => path.replace("NAME", queue))))],
-      },
-      { type: "string", pattern: `^books\\.[^.]+\\.(?:${patterns.join("|")})$` },
-    ],
-  });
+  return leaf(
+    read(parse),
+    "The counter that the budget limits, by its path in result.json. It covers the whole run",
+    {
+      unit: "word",
+      example: COUNT_PATHS[0],
+      expected,
+      anyOf: [
+        // Editors offer the counts of the gala's queues by name.
+        {
+          enum: [
+            ...new Set(QUEUES.flatMap((queue) => COUNT_PATHS.map((path) => path.replace("NAME", queue)))),
+          ],
+        },
+        { type: "string", pattern: `^books\\.[^.]+\\.(?:${patterns.join("|")})$` },
+      ],
+    },
+  );
 }
 
 function stepsLeaf() {
   return leaf(
     z.union([z.enum(STEP_GROUPS), z.array(stepLeaf()).min(1)]).prefault("core"),
-    "The steps, taken together: core (the system's purpose), won (packets that shakes win), packets (packets won, sent, opened and shared), whole (all), or a list",
+    "The request types that the budget covers, taken together: core (all core request types), whole (all request types), or a list. For the gala, also won (packets won by shaking) and packets (packets won, sent, opened and shared)",
     {
       unit: "names",
       example: "core",
-      expected: "core, won, packets, whole, or a list of steps: [grab, open]",
+      expected: "core, won, packets, whole, or a list of request types: [grab, open]",
     },
   );
 }
@@ -295,14 +314,14 @@ function stepsLeaf() {
 function answersLeaf() {
   return enumLeaf(
     ["any", "full"],
-    "Which answers count as good: any, or only full answers, without degraded ones",
+    "Which responses count as available: all of them (any), or only those that are not degraded (full)",
   ).prefault("any");
 }
 
 function clockLeaf() {
   return enumLeaf(
     ["client", "service"],
-    "Where latency is measured: from the first attempt to the reply at the handset (client), or in the access layer and behind it (service)",
+    "Where latency is measured: at the client, from the first attempt until the response (client), or in the access servers and behind them (service)",
   ).prefault("client");
 }
 
@@ -325,7 +344,8 @@ function queueOf() {
 }
 
 function bookLeaf() {
-  const meta = "The records: amounts in wallets, entries of lists, records of orders, or pictures";
+  const meta =
+    "The records that the budget covers, by the queue that writes them: wallet credits, list entries, order records or profile pictures";
   return reference("book", meta, QUEUES).prefault("wallet");
 }
 

@@ -17,8 +17,14 @@ import { momentLeaf } from "./moment.ts";
 
 /** Losses in bursts (Gilbert-Elliott model): the channel is good or bad, and changes at random from message to message. */
 export const burstsSchema = z.strictObject({
-  toBad: positive(share, "Gilbert-Elliott model: probability per message that the channel turns bad"),
-  toGood: positive(share, "Probability per message that the channel turns good again"),
+  toBad: positive(
+    share,
+    "Probability per message that a burst of losses begins: the channel turns bad (Gilbert-Elliott model)",
+  ),
+  toGood: positive(
+    share,
+    "Probability per message that a burst of losses ends: the channel turns good again",
+  ),
   lossGood: quantity(
     share,
     assumed("Share of the messages lost while the channel is good", "Gilbert's model"),
@@ -29,16 +35,21 @@ export const burstsSchema = z.strictObject({
   ).prefault("100%"),
 });
 
+const DIRECTIONS = { up: "from the clients", down: "to the clients" };
+
 const WHY = "congestion of that evening is published, its size is not";
 
 /** Share of a carrier's capacity that other traffic leaves free during the run: interpolated linearly between keyframes. */
 const eveningSchema = z
   .array(
     z.strictObject({
-      at: momentLeaf(assumed("Time of a keyframe of the carrier's congestion", WHY)),
+      at: momentLeaf(assumed("Time of a point on the curve of the carrier's congestion", WHY)),
       capacity: positive(
         share,
-        assumed("Share of the carrier's bandwidth that is left at this keyframe, up and down", WHY),
+        assumed(
+          "Share of the carrier's bandwidth that other traffic leaves free at this time, in both directions. It changes linearly between points",
+          WHY,
+        ),
       ),
     }),
   )
@@ -50,14 +61,14 @@ interface RadioDefaults {
   wake: [from: string, to: string, meta: Meta];
 }
 
-const WAKE = "Time for which the next message waits until the radio is awake";
+const WAKE = "How long a message waits for a sleeping radio to wake up";
 
 /** A handset's radio: always awake, or asleep after an idle time. */
 function radioSchema({ after, wake: [min, max, meta] }: RadioDefaults) {
   const kind = {
     description:
-      "Whether a handset's radio goes to sleep when it is idle, so that its next message has to wait",
-    assumed: "awake: a request every few seconds keeps it so",
+      "Whether a client's radio goes to sleep when it is idle, so that its next message has to wait",
+    assumed: "a request every few seconds keeps the radio awake",
   };
   return choice("kind", "awake", [
     z.strictObject({ kind: enumLeaf(["awake"], kind) }),
@@ -73,13 +84,13 @@ function radioSchema({ after, wake: [min, max, meta] }: RadioDefaults) {
 }
 
 const WIFI_ENTRIES =
-  "WiFi enters through the fixed-line carrier; with the handsets a third of all traffic enters each carrier";
-const MIX = "handsets at home on a holiday evening, with early 2015's 4G and 3G subscribers";
+  "WiFi enters through the fixed-line carrier; with mobile traffic, each carrier gets a third of all traffic";
+const MIX = "phones at home on a holiday evening, with early 2015's 4G and 3G subscribers";
 
 const NO_SOURCE = "no source";
 const HPBN = "High Performance Browser Networking, table 8-1";
-const RTT = "Round trip between a handset and its carrier's network";
-const LOSS = "Share of the messages lost on the air";
+const RTT = "Round-trip time between a client and its carrier's network";
+const LOSS = "Share of the messages lost on the wireless link";
 /** At a higher loss, the model of TCP's retransmissions is no longer valid. */
 const LOSS_MAX = 0.5;
 
@@ -88,10 +99,10 @@ export const carriersSchema = z
   .strictObject({
     mix: z
       .strictObject({
-        wifi: quantity(share, assumed("Share of the handsets on WiFi", MIX)).prefault("55%"),
-        "4g": quantity(share, assumed("Share of the handsets on 4G", MIX)).prefault("15%"),
-        "3g": quantity(share, assumed("Share of the handsets on 3G", MIX)).prefault("20%"),
-        "2g": quantity(share, assumed("Share of the handsets on 2G", MIX)).prefault("10%"),
+        wifi: quantity(share, assumed("Share of the clients on WiFi", MIX)).prefault("55%"),
+        "4g": quantity(share, assumed("Share of the clients on 4G", MIX)).prefault("15%"),
+        "3g": quantity(share, assumed("Share of the clients on 3G", MIX)).prefault("20%"),
+        "2g": quantity(share, assumed("Share of the clients on 2G", MIX)).prefault("10%"),
       })
       .prefault({}),
     entries: entries(),
@@ -137,13 +148,13 @@ export const carriersSchema = z
         }),
       })
       .prefault({}),
-    uplink: link("up", "8.4Gbps", "1.5 times the bytes of a city-carrier's peak"),
-    downlink: link("down", "16.8Gbps", "1.5 times the bytes of a city-carrier's peak"),
+    uplink: link("up", "8.4Gbps", "1.5 times the peak traffic of one carrier in one city"),
+    downlink: link("down", "16.8Gbps", "1.5 times the peak traffic of one carrier in one city"),
     interconnect: interconnect(),
     cityRtt: quantity(
       duration,
       lifted("0ms", {
-        description: "Round trip between a carrier's network and the access cluster of the same city",
+        description: "Round-trip time between a carrier's network and the access servers of the same region",
         mark: "weak",
         source: "latency measurements of 2023, same carrier and city: mean 8 ms",
       }),
@@ -153,12 +164,12 @@ export const carriersSchema = z
 
 /** The path of a carrier's users through another carrier, when their own entry is lost. */
 function interconnect() {
-  const tenth = "a tenth of a city-carrier's own capacity; peering was scarce and full in 2015";
-  const path = (which: string, bandwidthText: string) =>
+  const tenth = "a tenth of a carrier's own capacity in a city; peering was scarce and saturated in 2015";
+  const path = (which: "up" | "down", bandwidthText: string) =>
     positive(
       bandwidth,
       lifted("1000Gbps", {
-        description: `Bandwidth ${which} between two carriers of a city, for users whose own entry is lost`,
+        description: `Bandwidth between two carriers of a region, ${DIRECTIONS[which]}. It is used when a carrier's own entry is down`,
         assumed: tenth,
       }),
     ).prefault(bandwidthText);
@@ -171,7 +182,7 @@ function interconnect() {
         lifted(
           "1min",
           assumed(
-            "Longest queue there; a message that would wait longer is lost",
+            "Longest queueing delay between two carriers; a message that would wait longer is lost",
             "a router's buffer of 200 ms",
           ),
         ),
@@ -202,14 +213,14 @@ function entries() {
     .array(
       z
         .strictObject({
-          id: identifier("Identifier of the carrier"),
+          id: identifier("Identifier of the carrier: an operator of the users' networks"),
           name: text("Name of the carrier in reports").optional(),
           wifi: quantity(
             share,
-            assumed("Share of the WiFi traffic that this carrier takes in", WIFI_ENTRIES),
+            assumed("Share of the WiFi traffic that comes through this carrier", WIFI_ENTRIES),
           ),
           cellular: quantity(share, {
-            description: "Share of the 2G, 3G and 4G traffic that this carrier takes in",
+            description: "Share of the 2G, 3G and 4G traffic that comes through this carrier",
             assumed: "carriers' subscribers in early 2015",
           }),
           evening: eveningSchema,
@@ -259,7 +270,7 @@ function ownLink(way: "up" | "down") {
       role(
         "size",
         assumed(
-          `Bandwidth ${way} of this carrier in each city, if it differs from the other carriers`,
+          `Bandwidth of this carrier in each region, ${DIRECTIONS[way]}, if it differs from the other carriers`,
           NO_SOURCE,
         ),
       ),
@@ -274,7 +285,7 @@ function buffer(way: "up" | "down") {
     lifted(
       "1min",
       assumed(
-        `Longest queue ${way}; a message that would wait longer is lost`,
+        `Longest queueing delay ${DIRECTIONS[way]}; a message that would wait longer is lost`,
         "a router's buffer of 200 ms",
       ),
     ),
@@ -286,7 +297,10 @@ function link(way: "up" | "down", bandwidthText: string, why: string) {
     .strictObject({
       bandwidth: positive(
         bandwidth,
-        lifted("100000Gbps", role("size", assumed(`Bandwidth ${way} of each carrier in each city`, why))),
+        lifted(
+          "100000Gbps",
+          role("size", assumed(`Bandwidth of each carrier in each region, ${DIRECTIONS[way]}`, why)),
+        ),
       ).prefault(bandwidthText),
       buffer: buffer(way),
     })

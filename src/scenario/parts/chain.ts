@@ -12,7 +12,7 @@ const shake: LeafMeta = {
 
 const logic: LeafMeta = {
   description:
-    "Where a step's logic runs: in the order's set (owner), in a campus of the user's city (near), or in the access server (access). With near and access, each operation on the order's data takes a round trip",
+    "Where the logic of a request type runs: in the order's set (owner), in a data centre of the user's region (near), or in the access server (access). With near and access, each operation on the order's data takes a round trip",
   mark: "published",
   source: "2016 architecture article: requests from the other side are carried across to the owning side",
 };
@@ -21,7 +21,7 @@ const operations = () =>
   positive(
     count,
     {
-      description: "Operations on an order's data in one step",
+      description: "Number of operations on an order's data in one request",
       assumed: "to open is to read the order, write the claim and update the order",
     },
     { max: 20 },
@@ -46,7 +46,7 @@ const needed = (custom: CustomNames | undefined, step: string) =>
   customName(
     custom && calledNames(custom),
     "a service",
-    `The service that access servers call and wait for before ${step}, such as names and pictures`,
+    `The service that access servers call and wait for before ${step}, for example to load names and pictures`,
   ).optional();
 
 /** The call chain: where each step's logic runs (`orders`, or `steps` for single steps), and the overhead of calls between layers. */
@@ -66,7 +66,7 @@ export const chainSchema = (custom: CustomNames | undefined) =>
         .prefault({}),
       calls: z
         .strictObject({
-          shake: needed(custom, "they answer a shake"),
+          shake: needed(custom, "they respond to a shake"),
           send: needed(custom, "a packet is paid for"),
           grab: needed(custom, "a share is grabbed"),
           open: needed(custom, "a share is opened"),
@@ -88,7 +88,7 @@ export const chainSchema = (custom: CustomNames | undefined) =>
           ).prefault("60s"),
           bytes: quantity(
             size,
-            assumed("Size of a keep-alive message, and of its answer", "headers of Ethernet, IP and TCP"),
+            assumed("Size of a keep-alive message, and of its response", "headers of Ethernet, IP and TCP"),
           ).prefault("66B"),
         }),
         z.strictObject({

@@ -14,15 +14,15 @@ const again = z
   .strictObject({
     afterFailure: quantity(
       share,
-      assumed("Share of the users who shake again when all attempts got no answer", NAIVE),
+      assumed("Share of the users who shake again after all attempts have failed", NAIVE),
     ).prefault("0%"),
     afterBusy: quantity(
       share,
-      assumed("Share of the users who shake again after a busy page", NAIVE),
+      assumed("Share of the users who shake again after a shake was refused", NAIVE),
     ).prefault("0%"),
     pause: distribution(
       duration,
-      assumed("Time until these users shake again", "about the gap between two shakes"),
+      assumed("Time until a user shakes again after an error", "about the gap between two shakes"),
     ).prefault({ uniform: { min: "1s", max: "4s" } }),
   })
   .prefault({});
@@ -31,14 +31,15 @@ const again = z
 const later = z
   .strictObject({
     share: quantity(share, {
-      description: "Share of the users who follow the advice to come back later, each time",
+      description:
+        "Share of the users who try again each time that they are asked to open their packet later, because its set is down",
       assumed: "the page says that the share is theirs",
     }).prefault("90%"),
     pause: distribution(
       duration,
       assumed(
-        "Time until these users come back",
-        "no source; longer than a retry, for the page asks for patience",
+        "Time until a user who was asked to come back later tries again",
+        "no source; longer than a retry, because the page asks for patience",
       ),
     ).prefault({ lognormal: { median: "30s", p99: "5min" } }),
   })
@@ -52,13 +53,18 @@ const finagle: LeafMeta = {
 };
 
 const retryBudget = choice("kind", "none", [
-  z.strictObject({ kind: enumLeaf(["none"], "No common limit on retries; each request has its own") }),
+  z.strictObject({
+    kind: enumLeaf(["none"], "No retry budget: only `retries` limits the retries of each request"),
+  }),
   z.strictObject({
     kind: enumLeaf(
       ["shared"],
-      "The retries of all handsets in a region are limited to a share of the first attempts",
+      "A retry budget: the retries of all clients in a region are limited to a share of the first attempts",
     ),
-    share: quantity(share, { ...finagle, description: "Retries allowed per first attempt" }).prefault("10%"),
+    share: quantity(share, {
+      ...finagle,
+      description: "Retries allowed, as a share of the first attempts",
+    }).prefault("10%"),
     burst: positive(
       count,
       assumed("Unused retries that a region can save for a burst", "a tenth of a second of the peak"),
@@ -71,13 +77,13 @@ const deadlines = choice("kind", "kept", [
   z.strictObject({
     kind: enumLeaf(
       ["travel"],
-      "Each request carries its deadline; access servers and sets skip requests whose handset no longer waits",
+      "Each request carries its deadline; access servers and sets skip requests whose client has given up",
     ),
     reserve: quantity(
       duration,
       assumed(
-        "Time before the deadline from which on work is skipped",
-        "the answer still has to travel back, even over 2G",
+        "Servers skip a request that has less than this time left until its deadline",
+        "the response still has to travel back, even over 2G",
       ),
     ).prefault("1s"),
   }),
@@ -89,7 +95,7 @@ export const backOff = (byDefault: string) =>
     factor,
     role(
       "retry",
-      `Factor by which each pause before a retry is longer than the previous pause; 1: all are equal; ${byDefault}`,
+      `Exponential backoff: factor by which each pause before a retry is longer than the previous pause. With 1, all pauses are equal; ${byDefault}`,
     ),
     { min: 1, max: 100 },
   ).optional();
@@ -101,20 +107,27 @@ export const clientSchema = z
       .strictObject({
         wifi: positive(
           duration,
-          role("wait", publishedByMars("How long a handset on WiFi waits for an answer")),
+          role("wait", publishedByMars("How long a client on WiFi waits for the response to each attempt")),
         ).prefault("12s"),
         cellular: positive(
           duration,
-          role("wait", publishedByMars("How long a handset on 2G, 3G or 4G waits for an answer")),
+          role(
+            "wait",
+            publishedByMars("How long a client on 2G, 3G or 4G waits for the response to each attempt"),
+          ),
         ).prefault("15s"),
       })
       .prefault({}),
-    retries: quantity(count, role("retry", publishedByMars("Retries after the first attempt")), {
-      max: 100,
-    }).prefault(1),
+    retries: quantity(
+      count,
+      role("retry", publishedByMars("Maximum number of retries after the first attempt")),
+      {
+        max: 100,
+      },
+    ).prefault(1),
     retryShare: quantity(
       share,
-      assumed("Share of the users without an answer who retry, each time; all by default", "no source"),
+      assumed("Share of the clients that retry after each failed attempt; all by default", "no source"),
     ).optional(),
     retryPause: quantity(
       duration,
@@ -122,8 +135,8 @@ export const clientSchema = z
     ).prefault("1s"),
     backOff: backOff("2 by default"),
     busyPause: quantity(duration, {
-      description: "Pause before a retry after a busy page; `retryPause` by default",
-      assumed: "a busy page may ask users for a longer pause",
+      description: "Pause before a refused request is retried; `retryPause` by default",
+      assumed: "a refusal may ask users for a longer pause",
     }).optional(),
     retryPauseMax: quantity(duration, {
       description: "Longest pause between retries; by default, pauses double without a limit",
@@ -131,12 +144,15 @@ export const clientSchema = z
     }).optional(),
     jitter: quantity(
       share,
-      assumed("Random variation of the pause, up and down", "clients must not retry all at once"),
+      assumed(
+        "Random variation of the pause before a retry, up and down",
+        "clients must not retry all at once",
+      ),
     ).prefault("50%"),
     retryWhenBusy: flag(
       assumed(
-        "Whether a request is retried after a busy page, as after a missing answer",
-        "the published busy pages ask for a rest",
+        "Whether clients also retry requests that were refused, and not only those that failed",
+        "the published error pages ask users to take a break",
       ),
     ).prefault(false),
     retryBudget,

@@ -4,23 +4,23 @@ import { distribution } from "../distribution.ts";
 import { assumed, enumLeaf, flag, lifted, positive, quantity, reference, role } from "../leaf.ts";
 import { remember } from "../remember.ts";
 import { count, duration, rate, size, sizeOrNone } from "../units/unit.ts";
-import { serviceMembers, workRange } from "./services.ts";
+import { serviceMembers, threadLimit, workRange } from "./services.ts";
 
 /** A run keeps the arrival of each write at each replica. */
 export const REPLICAS_MAX = 15;
 
 const replica = z.strictObject({
-  in: reference("campus", "The campus of the replica"),
+  in: reference("campus", "The data centre of the replica"),
   sync: flag(
-    "Whether commits wait until the replica has received them. Of several synchronous replicas, any one is enough",
+    "Whether the replica is synchronous: commits wait until it has received them. If several replicas are synchronous, any one of them is enough",
   ).prefault(false),
   lag: quantity(
     duration,
-    "Time from the arrival of a write until reads see it. It delays no commit, and loses no write",
+    "Time from the arrival of a write at the replica until reads see it. This lag neither delays commits nor loses writes",
   ).prefault("0s"),
   applyRate: positive(
     rate,
-    "Writes that the replica can apply; with more, its lag grows; no limit by default",
+    "Rate at which the replica can apply writes. Above this rate, its lag grows; no limit by default",
   ).optional(),
   reads: flag("Whether the replica serves reads; false for a pure standby").prefault(true),
 });
@@ -28,22 +28,25 @@ const replica = z.strictObject({
 const query = z
   .array(
     z.strictObject({
-      logic: distribution(duration, "Computing time, which needs a core").optional(),
-      wait: distribution(duration, "Waiting time, as for a disk, which needs no core").optional(),
+      logic: distribution(duration, "CPU time, which needs a core").optional(),
+      wait: distribution(duration, "Waiting time, such as disk I/O, which needs no core").optional(),
     }),
   )
   .min(1);
 
 function databaseSchema() {
-  const { threads, queue, cores, nodeCores, crowding, start } = serviceMembers(undefined);
+  const { queue, cores, nodeCores, crowding, start } = serviceMembers(undefined);
   const ofProxy = (description: string) =>
     assumed(description, "a proxy with health checks, such as HAProxy");
   return z.strictObject({
-    primary: reference("campus", "The campus of the primary; the first campus by default").optional(),
+    primary: reference(
+      "campus",
+      "The data centre of the primary; the first data centre by default",
+    ).optional(),
     replicas: z.array(replica).max(REPLICAS_MAX).prefault([]),
     failover: positive(
       duration,
-      "Time from when the primary is lost, hangs or is cut off until callers use a promoted replica; never by default",
+      "Time from when the primary goes down, hangs or is cut off until callers use a promoted replica; never by default",
     ).optional(),
     primaryStartTimeout: quantity(
       duration,
@@ -53,25 +56,25 @@ function databaseSchema() {
       .strictObject({
         candidates: enumLeaf(
           ["any", "sync"],
-          "The replicas that may be promoted. sync: only a synchronous replica with every acknowledged write, as with Patroni's synchronous_mode; then a primary that is cut off never goes on alone. `any` by default",
+          "The replicas that may be promoted. sync: only a synchronous replica that has every acknowledged write, as with Patroni's synchronous_mode; a primary that is cut off then never commits alone. `any` by default",
         ).optional(),
         lagMax: quantity(
           sizeOrNone,
-          "Size of the log that a replica may lack and still be promoted, as Patroni's maximum_lag_on_failover; `none` by default",
+          "How much of the log a replica may lack and still be promoted, as Patroni's maximum_lag_on_failover; `none` by default",
         ).optional(),
       })
       .optional(),
     ackTimeout: positive(
       duration,
-      "How long a commit waits for a synchronous replica. After that, no commit waits until such a replica has caught up; forever by default",
+      "How long a commit waits for a synchronous replica. After this timeout, replication is asynchronous until a synchronous replica has caught up; forever by default",
     ).optional(),
     logBytes: positive(
       size,
       lifted(
         "1B",
         assumed(
-          "Size of a write in the log, which takes bandwidth to each replica in another region",
-          "PostgreSQL 15 sent 296 bytes for a row of 100",
+          "Size of a write in the replication log. It uses bandwidth on the line to each replica in another region",
+          "PostgreSQL 15 sent 296 bytes for a row of 100 bytes",
         ),
       ),
     ).prefault("300B"),
@@ -81,13 +84,15 @@ function databaseSchema() {
         "1M",
         role("room", {
           description:
-            "Maximum number of open connections to each instance, from all regions together and with idle ones",
+            "Maximum number of open connections to each instance, from all regions together, including idle connections",
           assumed: "PostgreSQL's 100, less 3 for superusers",
         }),
       ),
       { max: 10_000_000 },
     ).prefault(97),
-    threads: threads.prefault("none"),
+    threads: threadLimit("Maximum number of concurrent queries per instance; none: no limit").prefault(
+      "none",
+    ),
     queue,
     cores,
     nodeCores,
@@ -95,7 +100,7 @@ function databaseSchema() {
     start: start.unwrap().omit({ spread: true }).prefault({}),
     health: z
       .strictObject({
-        every: quantity(duration, lifted("1s", ofProxy("Time between two checks of an instance")), {
+        every: quantity(duration, lifted("1s", ofProxy("Time between two health checks of an instance")), {
           min: 100,
         }).prefault("3s"),
         failures: positive(
@@ -103,7 +108,7 @@ function databaseSchema() {
           lifted(
             "1",
             ofProxy(
-              "Failed checks in a row after which reads from a replica or the nearest avoid an instance",
+              "Consecutive failed health checks after which reads with `from: replica` or `from: nearest` avoid an instance",
             ),
           ),
         ).prefault(3),

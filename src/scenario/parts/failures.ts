@@ -11,7 +11,7 @@ const selector = (description: string, example: string) =>
   leaf(z.string().min(1).max(200), description, {
     unit: "text",
     example,
-    expected: "GROUP, GROUP/PART or GROUP/PART/MODE, such as server or partner/bank/hangs",
+    expected: "GROUP, GROUP/COMPONENT or GROUP/COMPONENT/MODE, such as server or partner/bank/hangs",
   });
 
 /** The failure gate. It does not change a run; `hongbao check` judges it. */
@@ -20,28 +20,36 @@ export const failuresSchema = z
     survive: z
       .array(
         selector(
-          "Failures after which all goals must be met again: `GROUP`, `GROUP/PART` or `GROUP/PART/MODE`, as `hongbao ask FILE failures` names them",
+          "Single failures during which all budgets must be met again after `within`. Write `GROUP`, `GROUP/COMPONENT` or `GROUP/COMPONENT/MODE`, as `hongbao ask FILE failures` names them",
           "server",
         ),
       )
       .prefault([]),
     contain: z
-      .array(selector("Failures that must not spread, lose data or keep the system down", "partner"))
+      .array(
+        selector(
+          "Single failures that may cause errors, but must not spread, lose data or keep the system down after they end",
+          "partner",
+        ),
+      )
       .prefault([]),
     within: quantity(
       duration,
-      "Time after the start of a failure in `survive` from which goals must be met again; 30s by default, or longer if health checks or failovers take longer",
+      "Time after the start of a failure in `survive` by which budgets must be met again; 30s by default, or longer if health checks or failovers take longer",
       { max: WITHIN_MAX_MS },
     ).optional(),
     accept: z
       .array(
         z.strictObject({
-          failure: selector("A known weak point that does not fail the gate", "server/shop/hangs"),
-          as: enumLeaf(FAILURE_VERDICTS, "The accepted outcome; a worse one fails the gate"),
-          upTo: quantity(share, "The largest accepted loss of requests, as `hongbao check` shows it"),
+          failure: selector(
+            "A failure that is an accepted risk, so that it does not fail the gate",
+            "server/shop/hangs",
+          ),
+          as: enumLeaf(FAILURE_VERDICTS, "The accepted outcome; a worse outcome fails the gate"),
+          upTo: quantity(share, "The highest accepted error rate, as `hongbao check` shows it"),
           lostRecords: quantity(
             count,
-            "The most writes and messages that may be lost, or stay stuck in a queue",
+            "Maximum number of writes and messages that may be lost, or stay stuck in a queue",
           ).prefault(0),
           why: text("The reason for accepting the risk"),
         }),

@@ -21,15 +21,12 @@ const fifo = z.strictObject({
   ),
   serialTime: quantity(
     duration,
-    lifted(
-      "0ms",
-      assumed("Time for which a grab blocks its packet's queue", "one operation on the local cache"),
-    ),
+    lifted("0ms", assumed("How long a grab blocks its packet's queue", "one operation on the local cache")),
   ).prefault("0.1ms"),
   transactionsMax: positive(
     count,
     lifted("1000", {
-      description: "Concurrent database transactions for each packet",
+      description: "Maximum number of concurrent database transactions for each packet",
       assumed: "the cap exists, its value is not published",
     }),
   ).prefault(4),
@@ -65,7 +62,8 @@ const cas = z.strictObject({
     { max: 1000 },
   ).prefault(3),
   losers: enumLeaf(["pass", "refuse"], {
-    description: "Whether a grab that failed all retries passes without a reserved share, or is refused",
+    description:
+      "Whether a grab that failed all retries continues without a reserved share (pass), or is refused (refuse)",
     mark: "weak",
     source: "notes on the architecture of 2015: losers of the race may pass; a grab need not be exact",
   }).prefault("pass"),

@@ -22,11 +22,11 @@ const ACCESS_GIVES = ["pictures", "shakes"] as const;
 
 const order: LeafMeta = {
   description:
-    "The feature that the rung disables: a built-in one, or a named part of a request or a service, as in web/tips",
+    "The feature that the degradation rule turns off: a built-in feature, or a `part` of a request type or a service, such as web/tips",
   mark: "derived",
   source: "derived from the article and the 2014 and 2017 decks: least important first",
 };
-const LEVELS = "no source gives the levels";
+const LEVELS = "no source gives the thresholds";
 
 /** Further conditions that apply a rung, each in the unit of its figure. */
 const also = z
@@ -35,23 +35,29 @@ const also = z
       z.strictObject({
         trigger: enumLeaf(
           ["queueWait"],
-          "Condition on the mean time that requests wait for a server; of a queue, the age of its oldest message",
+          "Also turns the feature off when requests wait too long for a server on average. For a queue, the age of its oldest message counts",
         ),
-        on: positive(duration, assumed("Wait from which on the rung is applied", LEVELS)),
-        off: positive(duration, assumed("Wait below which the rung may be lifted", LEVELS)),
+        on: positive(duration, assumed("Waiting time at which the feature is turned off", LEVELS)),
+        off: positive(
+          duration,
+          assumed("Waiting time below which the feature may be turned on again", LEVELS),
+        ),
       }),
       z.strictObject({
-        trigger: enumLeaf(["failures"], "Condition on the share of requests that were refused or failed"),
-        on: positive(share, assumed("Share from which on the rung is applied", LEVELS)),
-        off: positive(share, assumed("Share below which the rung may be lifted", LEVELS)),
+        trigger: enumLeaf(
+          ["failures"],
+          "Also turns the feature off when the error rate (refused plus failed requests) is too high",
+        ),
+        on: positive(share, assumed("Error rate at which the feature is turned off", LEVELS)),
+        off: positive(share, assumed("Error rate below which the feature may be turned on again", LEVELS)),
       }),
       z.strictObject({
         trigger: enumLeaf(
           ["queueDepth"],
-          "Condition on the queue length: messages of a queue, or waiting requests of each server",
+          "Also turns the feature off when a queue is too long: the messages of a message queue, or the waiting requests per server",
         ),
-        on: positive(count, assumed("Queue length from which on the rung is applied", LEVELS)),
-        off: positive(count, assumed("Queue length below which the rung may be lifted", LEVELS)),
+        on: positive(count, assumed("Queue length at which the feature is turned off", LEVELS)),
+        off: positive(count, assumed("Queue length below which the feature may be turned on again", LEVELS)),
       }),
     ]),
   )
@@ -75,7 +81,7 @@ function givesLeaf<const Gives extends readonly [string, ...string[]]>(
   if (custom?.isNeutral)
     return customName(
       partNames(custom),
-      "a part of a request or a service",
+      "a feature (`part`) of a request type or a service",
       order,
     ) as unknown as typeof features;
   const open = leaf(z.string(), order, {
@@ -95,16 +101,19 @@ function rung<const Gives extends readonly [string, ...string[]]>(
   saved: string,
   custom: CustomNames | undefined,
 ) {
-  const saves = quantity(share, assumed(`Share of ${saved} that the rung saves`, LEVELS));
+  const saves = quantity(
+    share,
+    assumed(`Share of ${saved} that is saved while the feature is turned off`, LEVELS),
+  );
   return z.strictObject({
-    name: text("Name of the rung in reports"),
+    name: text("Name of the degradation rule in reports"),
     gives: givesLeaf(gives, custom),
     on: quantity(share, {
       description:
-        "Load from which on the rung is applied: of the part that it watches, of the servers whose work it saves, or of the whole set",
+        "Utilisation at which the feature is turned off. It is measured at the component in `watches`, at the servers that run the feature, or for the whole set",
       assumed: LEVELS,
     }),
-    off: quantity(share, assumed("Load below which the rung is lifted", LEVELS)),
+    off: quantity(share, assumed("Utilisation below which the feature is turned on again", LEVELS)),
     saves:
       custom !== undefined && partNames(custom).length === 0 && !custom.isNeutral
         ? saves
@@ -114,20 +123,20 @@ function rung<const Gives extends readonly [string, ...string[]]>(
 }
 
 const watches = text(
-  "The service, database or queue whose load decides, or `sets`. By default the service that does the part; for a part of a request, the first service that it calls, or else its set",
+  "The service, database or queue whose utilisation triggers the rule, or `sets`. By default the service that runs the feature; for a feature of a request type, the first service that it calls, or else its set",
 ).optional();
 
 function dwell() {
   return quantity(
     duration,
-    assumed("Minimum time between two changes of a rung", "against flapping"),
+    assumed("Minimum time for which a feature stays turned off, or turned on again", "against flapping"),
   ).prefault("10s");
 }
 
 function settle() {
   return quantity(
     duration,
-    assumed("Time between lifting a rung and lifting the next rung", LEVELS),
+    assumed("Time between turning one feature on again and turning on the next", LEVELS),
   ).prefault("0s");
 }
 
@@ -135,18 +144,21 @@ function settle() {
 export function ladderSchema(custom?: CustomNames) {
   return z
     .strictObject({
-      every: quantity(duration, assumed("Time between two evaluations of the load", LEVELS), {
+      every: quantity(duration, assumed("Time between two evaluations of the degradation rules", LEVELS), {
         min: 10,
       }).prefault("1s"),
       window: positive(duration, {
-        description: "Time over which the load of a set or a watched part is averaged",
-        assumed: "short enough to act within a round, long enough to smooth out chance",
+        description: "Time over which the utilisation of a set or a watched component is averaged",
+        assumed: "short enough to act within a spike, long enough to smooth out noise",
       }).prefault("30s"),
       dwell: dwell(),
       settle: settle(),
       catchUp: positive(
         duration,
-        assumed("Time in which the shares that a rung has delayed are shown after it is lifted", LEVELS),
+        assumed(
+          "Time over which packets that were held back are shown to their groups, after `share` is turned on again",
+          LEVELS,
+        ),
       ).prefault("10s"),
       rungs: z.array(rung(GIVES, "the logic servers' work", custom).extend({ watches })).prefault([
         { name: "avatars", gives: "avatars", on: "85%", off: "70%", saves: "8%" },
@@ -156,7 +168,7 @@ export function ladderSchema(custom?: CustomNames) {
       access: z
         .strictObject({
           window: positive(duration, {
-            description: "Time over which the access servers' load is averaged",
+            description: "Time over which the access servers' utilisation is averaged",
             assumed: "a round rises within ten seconds",
           }).prefault("5s"),
           dwell: dwell(),
@@ -174,12 +186,18 @@ function byHand() {
   const byOperators = (description: string): LeafMeta => assumed(description, "a what-if of this scenario");
   return z.array(
     z.strictObject({
-      rung: refersTo("rung", text(byOperators("Name of the rung that operators apply"))),
-      at: momentLeaf(byOperators("Time from which on the rung is applied")),
-      for: positive(duration, byOperators("Duration; by default, to the end of the run")).optional(),
+      rung: refersTo(
+        "rung",
+        text(byOperators("Name of the degradation rule whose feature operators turn off by hand")),
+      ),
+      at: momentLeaf(byOperators("Time at which the feature is turned off")),
+      for: positive(
+        duration,
+        byOperators("How long the feature stays turned off; by default, to the end of the run"),
+      ).optional(),
       regions: someRegions(
-        byOperators("A region in which the rung is applied"),
-        byOperators("The regions in which the rung is applied, or all"),
+        byOperators("A region in which the feature is turned off"),
+        byOperators("The regions in which the feature is turned off, or all"),
       ),
     }),
   );

@@ -3,7 +3,7 @@ import { parsed } from "../leaf.ts";
 
 /** `hongbao ask FILE alerts` checks the figures, because nothing else reads them. */
 const figure = parsed(
-  "What this metric of your Prometheus counts, for alerts",
+  "The simulated metric that corresponds to this metric of your Prometheus, for `hongbao ask FILE alerts`",
   { unit: "figure", example: "requests", expected: "requests, or {is: requests, code: status}" },
   (input) =>
     typeof input === "string" || (typeof input === "object" && input !== null && !Array.isArray(input))

@@ -11,22 +11,31 @@ const hystrix = (description: string): LeafMeta => ({
 
 /** When a circuit breaker opens and closes. */
 export const breakerTerms = {
-  window: positive(duration, hystrix("Time over which calls are counted")).prefault("10s"),
-  minCalls: positive(count, hystrix("Minimum number of calls for a decision")).prefault(20),
-  failures: positive(share, hystrix("Share of failed calls from which on the breaker opens")).prefault("50%"),
+  window: positive(duration, hystrix("Time window over which the circuit breaker counts calls")).prefault(
+    "10s",
+  ),
+  minCalls: positive(
+    count,
+    hystrix("Minimum number of calls in the window before the circuit breaker can open"),
+  ).prefault(20),
+  failures: positive(share, hystrix("Share of failed calls at which the circuit breaker opens")).prefault(
+    "50%",
+  ),
   inARow: positive(
     count,
     role(
       "breaker",
-      "Failed calls in a row at which the breaker opens, in place of `failures`, `minCalls` and `window`",
+      "Consecutive failed calls after which the circuit breaker opens. Use it instead of `failures`, `minCalls` and `window`",
     ),
   ).optional(),
-  open: positive(duration, hystrix("How long the breaker stays open before it lets probes through")).prefault(
-    "5s",
-  ),
-  probes: positive(count, hystrix("Number of probes, which must all succeed to close the breaker")).prefault(
-    1,
-  ),
+  open: positive(
+    duration,
+    hystrix("How long the circuit breaker stays open before it lets trial calls through"),
+  ).prefault("5s"),
+  probes: positive(
+    count,
+    hystrix("Number of trial calls, which must all succeed to close the circuit breaker"),
+  ).prefault(1),
 };
 
 /** Circuit breakers for an access layer's calls about existing orders, to a set or another region that does not answer. */
@@ -43,16 +52,16 @@ export const networkSchema = z
   .strictObject({
     // Above zero, because campuses are simulated in parallel, ahead of each other by up to this delay.
     campusDelay: positive(duration, {
-      description: "One-way delay between two campuses of a region",
+      description: "One-way delay between two data centres of a region",
       mark: "published",
-      source: "PaxosStore paper (2017): 1 to 3 ms there and back",
+      source: "PaxosStore paper (2017): a round trip of 1 to 3 ms",
     }).prefault("0.75ms"),
     callTimeout: positive(
       duration,
       role(
         "wait",
         assumed(
-          "How long a caller waits for the answer of a set. Calls between `services` have `services.NAME.calls.NAME.timeout` instead",
+          "How long a caller waits for the response of a set. Calls between `services` have `services.NAME.calls.NAME.timeout` instead",
           "no source",
         ),
       ),
@@ -69,14 +78,14 @@ export const networkSchema = z
       count,
       role("retry", {
         description:
-          "Retries when a packet is sent over a line to be shown to a group, and no receipt arrives within callTimeout",
+          "Retries when a red packet is sent over a line to be shown to a group, and no receipt arrives within `callTimeout`",
         assumed: "none: receipts are not asked for",
       }),
       { max: 20 },
     ).prefault(0),
     resend: enumLeaf(["none", "tcp"], {
       description:
-        "What happens to a message that a line loses, or a carrier's full buffer drops. tcp: it is sent again until its caller gives up, large messages slow down under loss, and a database's log waits for TCP's next try after a cut; none: it is lost",
+        "What happens to a message that is lost on a line or dropped by a carrier's full buffer. tcp: it is retransmitted until its caller gives up, packet loss slows down large messages, and after a cut, database replication waits for TCP's next retransmission; none: it stays lost",
       assumed: "with a timeout of 1 s, TCP saves hardly any call in a failover",
     }).prefault("none"),
     breakers: breakersSchema.optional(),
@@ -91,26 +100,28 @@ export const bytesSchema = z
     shake: z
       .strictObject({
         up: quantity(size, assumed("Size of a shake's request", WHY)).prefault("300B"),
-        down: quantity(size, assumed("Size of a shake's answer", WHY)).prefault("600B"),
+        down: quantity(size, assumed("Size of a shake's response", WHY)).prefault("600B"),
       })
       .prefault({}),
     other: z
       .strictObject({
-        up: quantity(size, lifted("1B", assumed("Size of a request of any other step", WHY))).prefault(
-          "500B",
-        ),
-        down: quantity(size, lifted("1B", assumed("Size of an answer of any other step", WHY))).prefault(
-          "1kB",
-        ),
+        up: quantity(
+          size,
+          lifted("1B", assumed("Size of a request of any type other than shake", WHY)),
+        ).prefault("500B"),
+        down: quantity(
+          size,
+          lifted("1B", assumed("Size of the response to a request of any type other than shake", WHY)),
+        ).prefault("1kB"),
       })
       .prefault({}),
     prepush: flag({
-      description: "Whether pictures and sounds were pushed to handsets in the days before",
+      description: "Whether pictures and sounds were pushed to clients in the days before the event",
       mark: "published",
       source: "Zhang Wenrui's talk: 65 items, 3.7 PB, pushed from 9 to 18 February",
     }).prefault(true),
     static: quantity(size, {
-      description: "Bytes that each shake loads in addition to its answer if nothing was pushed in advance",
+      description: "Bytes that each shake downloads in addition to its response if `prepush` is false",
       mark: "derived",
       source: "derived: 3 Tb/s of downloads were expected for the planned 10 M shakes/s",
     }).prefault("37.5kB"),
@@ -119,7 +130,7 @@ export const bytesSchema = z
       lifted(
         "1B",
         assumed(
-          "Size of a message on a line between two regions: a call, a read or a write, its answer, a write to a replica, or a message for a queue",
+          "Size of a message on a line between two regions: a call, a read or a write, its response, a write to a replica, or a message for a queue",
           WHY,
         ),
       ),

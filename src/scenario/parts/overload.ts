@@ -14,32 +14,47 @@ const ENVOYS_EXAMPLE = "as in the example of Envoy's documentation";
 const aimd = published("defaults of Netflix's concurrency-limits");
 
 const queueWait = z.strictObject({
-  kind: enumLeaf(["queueWait"], phxrpc("Kind of overload control: refuses requests by queue wait")),
-  threshold: quantity(duration, phxrpc("Mean queue wait above which the refused share rises")).prefault(
-    "20ms",
+  kind: enumLeaf(
+    ["queueWait"],
+    phxrpc(
+      "Kind of overload control: refuses a share of the requests, which rises while their wait in the queue is too long",
+    ),
   ),
+  threshold: quantity(
+    duration,
+    phxrpc("Mean wait in the queue above which the server refuses more requests"),
+  ).prefault("20ms"),
   window: positive(
     duration,
-    phxrpc("Time over which the wait is averaged, and between two changes of the share"),
+    phxrpc("Time over which the wait is averaged. The share of refused requests changes once per window"),
   ).prefault("1s"),
-  step: positive(share, phxrpc("Change of the refused share after each window")).prefault("5%"),
-  max: quantity(share, phxrpc("Largest refused share")).prefault("99%"),
+  step: positive(
+    share,
+    phxrpc("Step by which the share of refused requests rises or falls after each window"),
+  ).prefault("5%"),
+  max: quantity(share, phxrpc("Largest share of the requests that is refused")).prefault("99%"),
 });
 
 const dagorControl = z.strictObject({
   kind: enumLeaf(
     ["dagor"],
-    dagor("Kind of overload control: refuses requests below an admission level of priority"),
+    dagor("Kind of overload control: refuses the requests with the lowest priority first (DAGOR)"),
   ),
-  threshold: quantity(duration, dagor("Mean queue wait above which a server is overloaded")).prefault("20ms"),
-  window: positive(duration, dagor("Longest duration of a window")).prefault("1s"),
-  requests: positive(count, dagor("Largest number of requests in a window")).prefault("2k"),
+  threshold: quantity(duration, dagor("Mean wait in the queue above which a server is overloaded")).prefault(
+    "20ms",
+  ),
+  window: positive(duration, dagor("Longest duration of a window over which the wait is averaged")).prefault(
+    "1s",
+  ),
+  requests: positive(count, dagor("Number of requests after which a window ends early")).prefault("2k"),
   decrease: positive(share, dagor("Reduction of the admitted requests after an overloaded window"), {
     max: 0.99,
   }).prefault("5%"),
   increase: positive(
     share,
-    dagor("Increase of the admitted requests after a good window, as a share of the incoming requests"),
+    dagor(
+      "Increase of the admitted requests after a window without overload, as a share of the incoming requests",
+    ),
   ).prefault("1%"),
   users: positive(count, dagor("Number of user priorities within each business priority"), {
     max: 4096,
@@ -53,7 +68,7 @@ const codel = z.strictObject({
       "Kind of overload control: controlled delay (CoDel), which drops requests at the head of the queue",
     ),
   ),
-  target: quantity(duration, rfc8289("Acceptable standing queue wait")).prefault("5ms"),
+  target: quantity(duration, rfc8289("Wait in the queue that is acceptable in the long run")).prefault("5ms"),
   interval: positive(
     duration,
     rfc8289("How long the wait may exceed the target before the first drop"),
@@ -65,16 +80,25 @@ const tokenBucket = z.strictObject({
     ["tokenBucket"],
     "Kind of overload control: a token bucket, which limits the rate and allows bursts",
   ),
-  rate: positive(rate, role("size", "Requests admitted in the long run")),
+  rate: positive(
+    rate,
+    role(
+      "size",
+      "Sustained rate of requests that each server admits. The limit is per server, not for all servers together",
+    ),
+  ),
   burst: positive(
     count,
-    assumed("Requests admitted at once after a pause", "a tenth of a second at 1 k/s"),
+    assumed(
+      "Size of the bucket: requests that each server admits at once after a pause",
+      "a tenth of a second at 1 k/s",
+    ),
   ).prefault(100),
 });
 
 const concurrencyLimit = z.strictObject({
   kind: enumLeaf(["concurrencyLimit"], "Kind of overload control: limits concurrent requests"),
-  limit: positive(count, "Maximum number of concurrent requests, waiting or in service"),
+  limit: positive(count, "Maximum number of concurrent requests per server, waiting or being processed"),
 });
 
 const adaptiveLimit = z.strictObject({
@@ -84,43 +108,48 @@ const adaptiveLimit = z.strictObject({
   ),
   target: positive(
     duration,
-    assumed("Mean response time above which the limit is lowered", "the queue wait of PhxRPC"),
+    assumed("Mean response time above which the concurrency limit is lowered", "the queue wait of PhxRPC"),
   ).prefault("20ms"),
   window: positive(
     duration,
-    assumed("Time between two changes of the limit", "about a second in the field"),
+    assumed("Time between two changes of the concurrency limit", "about a second is usual"),
   ).prefault("1s"),
-  initial: positive(count, aimd("Limit at the start")).prefault(20),
-  min: positive(count, aimd("Smallest limit")).prefault(20),
-  max: positive(count, aimd("Largest limit")).prefault(200),
-  backOff: positive(share, aimd("Factor for the limit after a window above the target"), {
-    max: 0.99,
-  }).prefault("90%"),
+  initial: positive(count, aimd("Concurrency limit of each server at the start")).prefault(20),
+  min: positive(count, aimd("Smallest concurrency limit of each server")).prefault(20),
+  max: positive(count, aimd("Largest concurrency limit of each server")).prefault(200),
+  backOff: positive(
+    share,
+    aimd("Factor by which the concurrency limit is multiplied after a window above the target"),
+    {
+      max: 0.99,
+    },
+  ).prefault("90%"),
 });
 
 const gradient = z.strictObject({
   kind: enumLeaf(
     ["gradient"],
     envoy(
-      "Kind of overload control: limits concurrent requests, and adapts the limit to the response time without a queue",
+      "Kind of overload control: limits concurrent requests, and adapts the limit to keep the response time near its value without queueing",
     ),
   ),
   buffer: quantity(
     share,
-    envoy("Tolerated increase of the response time over that without a queue"),
+    envoy("Tolerated increase of the response time over its value without queueing"),
   ).prefault("25%"),
-  window: positive(duration, assumed("Time between two changes of the limit", ENVOYS_EXAMPLE)).prefault(
-    "100ms",
-  ),
+  window: positive(
+    duration,
+    assumed("Time between two changes of the concurrency limit", ENVOYS_EXAMPLE),
+  ).prefault("100ms"),
   every: positive(
     duration,
-    assumed("Time between two measurements of the response time without a queue", ENVOYS_EXAMPLE),
+    assumed("Time between two measurements of the response time without queueing", ENVOYS_EXAMPLE),
   ).prefault("1min"),
   requests: positive(
     count,
-    envoy("Requests in each measurement of the response time without a queue"),
+    envoy("Requests in each measurement of the response time without queueing"),
   ).prefault(50),
-  max: positive(count, envoy("Largest limit")).prefault("1k"),
+  max: positive(count, envoy("Largest concurrency limit of each server")).prefault("1k"),
 });
 
 /** Accepts only "fifo". The key exists to explain why: a part computes each request's turn on its arrival, so no other order is possible. */
@@ -137,7 +166,7 @@ const fifo = leaf(
 
 const boundedQueue = z.strictObject({
   kind: enumLeaf(["boundedQueue"], "Kind of overload control: limits the queue length"),
-  length: positive(count, "Requests that may wait; further requests are refused"),
+  length: positive(count, "Requests that may wait at each server; further requests are refused"),
   order: fifo.optional(),
 });
 
@@ -164,7 +193,7 @@ export type Overload = z.output<typeof overloadSchema>;
 /** Controls that measure how long requests wait in the queue. */
 export const WAIT_CONTROLS: readonly string[] = ["queueWait", "dagor", "codel", "boundedQueue"];
 
-const WHY = "the later the step of a packet, the more work has been done for it";
+const WHY = "the later a request comes in a packet's life, the more work has been done for it";
 
 /** Business priorities of the steps, for overload controls that use them. */
 export const prioritiesSchema = z

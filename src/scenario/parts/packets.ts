@@ -35,7 +35,7 @@ export const packetsSchema = z
     won: kind(
       {
         shares: {
-          description: "Shares of a packet won by shaking",
+          description: "Number of shares into which a packet won by shaking is divided",
           mark: "assumed",
           source:
             "a packet of one's own and several to share (Zhang Wenrui's article), here three; two winners in five share them",
@@ -52,7 +52,7 @@ export const packetsSchema = z
     personal: kind(
       {
         shares: {
-          description: "Shares of a personal packet",
+          description: "Number of shares into which a personal packet is divided",
           mark: "derived",
           source: "derived: 2.6 opened for each one sent, in the peak minute of 31 December 2015",
         },
@@ -70,7 +70,7 @@ export const packetsSchema = z
         rate: quantity(
           rate,
           role("size", {
-            description: "Rate at which packets are released to users who shake, whatever the demand",
+            description: "Rate at which packets are released to users who shake, regardless of demand",
             mark: "weak",
             source:
               "a copy of the system built after its engineers' talk: 50 k/s; the talk: tens of thousands a second pass the access servers",
@@ -140,11 +140,15 @@ function group() {
     .strictObject({
       members: distribution(quantityOfMany, {
         description: "Number of members in a group that a packet is shared with",
-        assumed: "median 12, one group in a hundred above 200",
+        assumed: "median 12; 1 % of the groups have more than 200",
       }).prefault({ lognormal: { median: 12, p99: 200 } }),
-      max: positive(count, assumed("Largest group", "the product's limit, from memory"), {
-        max: 10_000,
-      }).prefault(500),
+      max: positive(
+        count,
+        assumed("Maximum number of members in a group", "the product's limit, from memory"),
+        {
+          max: 10_000,
+        },
+      ).prefault(500),
       taking: quantity(
         share,
         assumed("Share of the members who try to grab", "about three grabs for each open"),

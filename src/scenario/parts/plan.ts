@@ -28,7 +28,7 @@ export const planSchema = leaf(
     addProblem(sink, input, { kind: "bad-value", expected: PLAN_EXPECTED });
     return "";
   }),
-  "Planned traffic, which hongbao capacity checks: a factor such as 1.5, or the busiest second, such as 120k/s",
+  "Planned traffic, which `hongbao capacity` checks: a factor for today's traffic, such as 1.5, or the peak rate, such as 120k/s",
   {
     unit: "text",
     example: 1.5,
@@ -42,5 +42,5 @@ export const DEFAULT_RESERVE = 0.2;
 
 export const reserveSchema = positive(
   share,
-  `How much more work than assumed the order of hongbao capacity must handle; without it, ${share.print(DEFAULT_RESERVE)}`,
+  `Headroom of the capacity plan: how much more work than assumed the system must handle in \`hongbao capacity\`; without it, ${share.print(DEFAULT_RESERVE)}`,
 ).optional();

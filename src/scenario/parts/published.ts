@@ -7,7 +7,7 @@ const address = leaf(
     .string()
     .regex(/^https?:\/\/\S+$/)
     .max(500),
-  "Address of the report on the outage",
+  "URL of the report on the outage",
   {
     unit: "text",
     example: "https://example.com/post-mortem",
@@ -17,10 +17,10 @@ const address = leaf(
 
 /** A published fact about an outage, and whether the first model of the outage predicted it. */
 const statement = z.strictObject({
-  says: text("What happened, or would have happened"),
+  says: text("A published fact: what happened, or would have happened"),
   first: enumLeaf(
     ["predicted", "undecided", "missed", "unjudged"],
-    "Verdict of the first model, built without knowledge of this fact; undecided: right, but wrong for some values in the range of an estimate; unjudged: not simulated",
+    "Whether the first model, built without knowledge of this fact, predicted it. undecided: right, but wrong for some values in the range of an estimate; unjudged: not simulated",
   ),
   decides: text("The estimate on which the verdict depends").optional(),
   lacks: text("The mechanism that the simulator lacks").optional(),
@@ -33,7 +33,7 @@ export const publishedSchema = z
   .strictObject({
     title: text("Title of the report on the outage"),
     address,
-    date: text("When it was published"),
+    date: text("Date on which the report on the outage was published"),
     what: text("What really happened, in one or two sentences"),
     statements: z.array(statement).prefault([]),
   })

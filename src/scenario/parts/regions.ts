@@ -41,10 +41,7 @@ export const populationSchema = z
 const users = (network: string) =>
   quantity(
     share,
-    assumed(
-      `Share of the region's handsets on ${network}, if it differs from the carriers' mix`,
-      "no source",
-    ),
+    assumed(`Share of the region's clients on ${network}, if it differs from \`carriers.mix\``, "no source"),
   );
 const mixSchema = z.strictObject({
   wifi: users("WiFi"),
@@ -61,15 +58,16 @@ export const regionsSchema = z
         id: identifier("Identifier of the region"),
         name: text("Name of the region in reports").optional(),
         users: quantity(share, {
-          description: "Share of all users who enter in this region",
+          description: "Share of all users who connect to this region",
           assumed: "no source gives the split between the two cities",
         }),
         campuses: leaf(
-          z.array(identifier("Identifier of an IDC")).min(1),
+          z.array(identifier("Identifier of a data centre")).min(1),
           {
-            description: "IDCs of the region: campuses with power and network of their own",
+            description:
+              "Data centres of the region (availability zones, IDCs), each with its own power and network",
             mark: "published",
-            source: "availability deck 2017: three campuses a city, one may be lost",
+            source: "availability deck 2017: three data centres per city, of which one may fail",
           },
           { unit: "names", example: ["a"], expected: "a list of identifiers" },
         ),
@@ -80,7 +78,7 @@ export const regionsSchema = z
         }).optional(),
         orders: reference(
           "region",
-          "Region whose sets take the orders of this region's users, for example of users overseas; by default, the region itself",
+          "Region whose sets store the orders of this region's users, for example of users overseas; by default, the region itself",
         ).optional(),
       })
       .transform((region) => ({ ...region, name: region.name ?? region.id })),

@@ -21,14 +21,14 @@ function request(custom: CustomNames | undefined) {
   return z.strictObject({
     home: enumLeaf(
       ["user", "new"],
-      "Which set of the user's region serves the request: the set with the user's data (user), or for new data any set that works (new). If `does` names an item, the set of the item's row serves it, in any region",
+      "Which set of the user's region serves the request: the set with the user's data (user), or any healthy set, because the request creates new data (new). If `does` names an item, the set with the item's row serves it, in any region",
     ).prefault("user"),
     does: z
       .array(
         z.strictObject({
           ...verbs,
           part,
-          share: quantity(share, "Share of the requests that need this part; all by default").optional(),
+          share: quantity(share, "Share of the requests that use this feature; all by default").optional(),
           does: z.array(work).min(1).optional(),
         }),
       )
@@ -39,11 +39,11 @@ function request(custom: CustomNames | undefined) {
         z.strictObject({
           request: customName(
             custom?.requests,
-            "a request",
-            "The next request of the same user after a success",
+            "a request type",
+            "The request type that the same user sends next, after a successful response",
           ),
-          share: quantity(share, "Share of the users who send it").prefault("100%"),
-          after: distribution(duration, "Time between the answer and the next request").prefault("0s"),
+          share: quantity(share, "Share of the users who send the next request").prefault("100%"),
+          after: distribution(duration, "Time between the response and the next request").prefault("0s"),
         }),
       )
       .prefault([]),
@@ -51,41 +51,39 @@ function request(custom: CustomNames | undefined) {
       share,
       role("decision", {
         description:
-          "Share of the request's attempts that access servers admit; the rest get a busy page at once",
+          "Share of this request type's attempts that access servers admit; the rest are refused at once",
         assumed: "all requests are admitted",
       }),
     ).prefault("100%"),
     spread: enumLeaf(
       ["unknown"],
-      "Written by hongbao import if only mean times were measured. Then budgets on quantiles of the latency have no verdict",
+      "`hongbao import` writes this key if only mean times were measured. Budgets on latency quantiles then get no verdict",
     ).optional(),
     core: flag(
-      "Whether the request belongs to the system's purpose; budgets cover core requests by default",
+      "Whether this is a core request type: one that the system exists for. A budget without `steps` covers all core request types",
     ).prefault(true),
-    priority: quantity(
-      count,
-      "Business priority for overload controls, 0 being the most important; 0 for core, 4 for others",
-      { max: 15 },
-    ).optional(),
+    priority: quantity(count, "Business priority for overload control, 0 being the most important", {
+      max: 15,
+    }).optional(),
     bytes: z
       .strictObject({
         up: quantity(
           size,
-          "Size of the request. It fills the carriers' links, and the line to a service in another region that the request calls itself. But its upload takes no time and no thread: add a `wait` to the service that reads it",
+          "Size of the request. It uses bandwidth on the carriers' links, and on the line to a service in another region that the request calls directly. The upload itself takes no time and no thread: to model that, add a `wait` to the service that reads it",
         ),
-        down: quantity(size, "Size of the answer"),
+        down: quantity(size, "Size of the response"),
       })
       .optional(),
     timeout: positive(
       duration,
       role(
         "wait",
-        "How long a user waits for the answer to each attempt; `client.timeout` by default, but longer if the work alone takes long",
+        "How long a client waits for the response to each attempt; `client.timeout` by default, but longer if the work alone takes long",
       ),
     ).optional(),
     retries: quantity(
       count,
-      role("retry", "Retries after an attempt without a good answer; `client.retries` by default"),
+      role("retry", "Maximum number of retries after a failed attempt; `client.retries` by default"),
       { max: 100 },
     ).optional(),
     retryPause: quantity(
@@ -110,12 +108,12 @@ function verbsOf(custom: CustomNames | undefined) {
     ...setVerbsOf(custom),
     call: customName(
       custom && [...custom.partners, ...calledNames(custom)],
-      "a partner or service",
-      "The partner or service that the access layer calls and waits for",
+      "a service or external service",
+      "The service or external service that the access server calls and waits for",
     ).optional(),
     times: distribution(quantityOfMany, "Number of messages to publish; one by default").optional(),
     part: text(
-      "Name of a part of the work that only a share of the requests needs, and that a rung can disable",
+      "Name of a feature: work that only some requests may need, and that a degradation rule can turn off",
     ).optional(),
   };
 }
@@ -125,20 +123,20 @@ export function setVerbsOf(custom: CustomNames | undefined) {
   return {
     read: pagesOr(
       custom,
-      "Number of pages to read, or the item whose row to read: from caches, otherwise from database replicas",
+      "Number of database pages to read, or the item whose row is read. Reads try the set's caches first, then its database replicas",
     ).optional(),
     hit: quantity(
       share,
-      "Largest share of the pages in `read` that the caches hold; by default as in `sets.cache`. With `call`, the share of these calls that the caller's cache answers",
+      "Highest cache hit rate for the pages in `read`; by default as in `sets.cache`. With `call`, the hit rate of the caller's cache for this call",
     ).optional(),
     write: pagesOr(
       custom,
-      "Number of new rows to commit, or the item whose row to change, after waiting for the row's lock",
+      "Number of new rows to commit, or the item whose row is changed. A change waits for the row's lock",
     ).optional(),
-    take: item(custom, "The item to take one unit of, unless it is sold out"),
+    take: item(custom, "The item of which the request reserves one unit, unless it is sold out"),
     keep: item(
       custom,
-      "The item whose unit to keep for good, after the previous request took it and before its hold expires",
+      "The item whose reserved unit becomes permanent. The previous request must have taken the unit, and its `hold` must not have expired",
     ),
     publish: customName(
       custom?.queues,
@@ -187,15 +185,15 @@ export function itemsSchema(custom: CustomNames | undefined) {
 const rowsOfItem = z.strictObject({
   count: positive(
     count,
-    role("size", "Number of rows; they are assigned to the sets in turn, and stay there"),
+    role("size", "Number of rows of this item. They are assigned to the sets in turn, and stay there"),
     {
       max: ROWS_MAX,
     },
   ).prefault(1),
-  stock: positive(count, "Number of units in each row; no limit by default").optional(),
+  stock: positive(count, "Units in stock in each row; no limit by default").optional(),
   hold: positive(
     duration,
-    "Time after which a unit that was taken, but not kept, is free again; by default, a taken unit is never freed",
+    "Time after which a reservation (`take`) expires unless it is confirmed (`keep`); by default, a reservation never expires",
   ).optional(),
   turn: distribution(
     duration,
@@ -219,14 +217,14 @@ export const madeOfAll = (called: string) =>
   quantity(
     share,
     role("decision", {
-      description: `Share of the calls to the ${called} that callers make; the rest fail at once`,
+      description: `Share of all calls to the ${called} that are made; the rest fail at once`,
       assumed: "all calls are made",
     }),
   ).prefault("100%");
 
 const partner = z.strictObject({
   is: partKind.optional(),
-  serviceTime: distribution(duration, role("size", "Time between a call and its answer")),
+  serviceTime: distribution(duration, role("size", "Response time of the external service")),
   connections: positive(
     count,
     role("room", "Maximum number of concurrent calls; further calls wait; no limit by default"),
@@ -235,18 +233,18 @@ const partner = z.strictObject({
   limit: positive(rate, "Maximum rate of calls; further calls wait; no limit by default").optional(),
   whenFull: enumLeaf(
     ["wait", "refuse"],
-    "What happens to calls beyond `connections` or `limit`: they wait for their turn, or the partner refuses them at once, as with HTTP status 429",
+    "What happens to calls beyond `connections` or `limit`: they wait for their turn, or the external service refuses them at once, as with HTTP status 429",
   ).prefault("wait"),
   burst: positive(
     count,
-    "Calls that the partner accepts at once after a pause, 1000 for a limit of 1000/h that counts whole hours; by default those of one second with `whenFull: refuse`, and otherwise one",
+    "Calls that the external service accepts at once after a pause, such as 1000 for a limit of 1000/h that is counted per whole hour; by default one second's calls with `whenFull: refuse`, and otherwise one call",
   ).optional(),
   timeout: positive(
     durationOrNone,
     role("wait", {
-      description: "How long a call waits for the answer, queueing included, before it fails",
+      description: "How long a call waits for the response, queueing included, before it fails",
       assumed: "as most clients of payment providers",
     }),
   ).prefault("5s"),
-  made: madeOfAll("partner"),
+  made: madeOfAll("external service"),
 });

@@ -16,7 +16,7 @@ import { bandwidth, count, duration, share, size } from "../units/unit.ts";
 export const linesSchema = z
   .array(
     z.strictObject({
-      id: identifier("Identifier of the line"),
+      id: identifier("Identifier of the line: a dedicated connection between two regions"),
       between: z.tuple([
         reference("region", "Region at one end of the line"),
         reference("region", "Region at the other end of the line"),
@@ -40,14 +40,14 @@ export const linesSchema = z
           "1ms",
           assumed(
             "One-way propagation delay",
-            "about 1,200 km by fibre with equipment: 30 ms there and back",
+            "about 1,200 km of fibre with equipment: a round trip of 30 ms",
           ),
         ),
       ),
       buffer: quantity(
         duration,
         lifted("1min", {
-          description: "Longest queue before the line; a message that would wait longer is lost",
+          description: "Longest queueing delay on the line; a message that would wait longer is lost",
           assumed: "a router's buffer of 50 ms",
         }),
       ).prefault("50ms"),
@@ -76,39 +76,45 @@ export const linesSchema = z
     },
   ]);
 
-const WHY = "no source; about what probes of software-defined wide-area networks do";
+const WHY = "no source; similar to the probes of software-defined wide-area networks";
 
 /** How a route detects a bad path on which hellos still get through. */
 const qualitySchema = choice("kind", "none", [
   z.strictObject({
-    kind: enumLeaf(["none"], "Kind of quality control of a route's paths: hellos only"),
+    kind: enumLeaf(
+      ["none"],
+      "How a route detects a bad path: only by missed hellos, so it does not notice loss or delay",
+    ),
   }),
   z.strictObject({
     kind: enumLeaf(
       ["probes"],
-      "Kind of quality control: probes, which are queued and lost like other messages",
+      "How a route detects a bad path: by probes, which are delayed and lost like other messages",
     ),
     every: quantity(duration, assumed("Time between two probes of a path", WHY), { min: 10 }).prefault(
       "100ms",
     ),
     late: positive(
       duration,
-      assumed("Time after which an echo counts as lost", "three times the round trip of the longest line"),
+      assumed(
+        "Time after which a probe without a reply counts as lost",
+        "three times the round trip of the longest line",
+      ),
     ).prefault("120ms"),
     window: quantity(duration, assumed("Time over which the share of lost probes is computed", WHY), {
       min: 10,
     }).prefault("5s"),
     brown: positive(
       share,
-      assumed("Share of lost or late probes from which on a path is avoided if another path is good", WHY),
+      assumed("Share of lost or late probes at which a path is avoided, if another path is good", WHY),
     ).prefault("10%"),
     clear: quantity(
       share,
-      assumed("Share of lost or late probes at which the path is good again", WHY),
+      assumed("Share of lost or late probes at which an avoided path counts as good again", WHY),
     ).prefault("2%"),
     size: quantity(
       size,
-      assumed("Size of a probe, and of its echo", "a small packet with its headers"),
+      assumed("Size of a probe, and of its reply", "a small packet with its headers"),
     ).prefault("100B"),
   }),
 ]);
@@ -117,7 +123,9 @@ const qualitySchema = choice("kind", "none", [
 export const routesSchema = z
   .array(
     z.strictObject({
-      id: identifier("Identifier of the route"),
+      id: identifier(
+        "Identifier of the route: the order in which traffic between two regions uses lines and detours",
+      ),
       between: z.tuple([
         reference("region", "Region at one end of the route"),
         reference("region", "Region at the other end of the route"),
@@ -134,7 +142,7 @@ export const routesSchema = z
           every: quantity(
             duration,
             lifted("100ms", {
-              description: "Time between two hellos on the line in use",
+              description: "Time between two hellos (keep-alive messages) on the line in use",
               assumed: "with `dead`, a failure is detected after about 4 s",
             }),
             { min: 1 },
@@ -148,8 +156,8 @@ export const routesSchema = z
       switchTime: quantity(
         duration,
         lifted("0s", {
-          description: "Time between the detection and the switch to the backup",
-          assumed: "with detection about 5 s; the article gives no figure",
+          description: "Time from detecting that a line is down until traffic uses the backup",
+          assumed: "about 5 s, including the detection; the article gives no number",
         }),
       ).prefault("1s"),
       holdDown: quantity(
@@ -158,7 +166,7 @@ export const routesSchema = z
       ).prefault("30s"),
       holdDownMax: quantity(duration, {
         description:
-          "The longest hold-down: it doubles when a line fails again within this time after its recovery",
+          "Upper limit of `holdDown`, which doubles whenever a line fails again within this time after its recovery",
         assumed: "route flap damping (RFC 2439) in its simplest form",
       }).prefault("4min"),
     }),

@@ -27,25 +27,30 @@ export const runSchema = z
     ).optional(),
     begin: momentLeaf({
       description:
-        "Time from which on requests are counted; the run starts a minute earlier, with an empty system",
+        "Time at which measuring begins. The simulation starts a minute earlier, with an empty system, to warm up",
       assumed: "the whole scenario by default",
     }).prefault("0s"),
     to: momentLeaf({
-      description: "Time of the last arrivals",
+      description: "Time at which the traffic ends: no new requests arrive after it",
       assumed: "half an hour past midnight, to include the peak of personal packets",
     }).prefault("2015-02-19 00:30"),
     drain: quantity(duration, {
       description:
-        "How long the run may continue after the last arrival, to finish open work; longer by default if that may take longer",
+        "How long the run may continue after the traffic ends, to finish open work; longer by default if that work may take longer",
       assumed: "long enough for repairs",
     }).prefault("10min"),
     scale: quantity(scale, {
-      description: "At scale 1/k, each simulated request stands for k real requests",
+      description: "At scale 1/k, each simulated request represents k real requests",
       assumed: "1/319 still leaves one whole access server in each of the two cities",
     }).prefault("1/1000"),
-    seed: seed(assumed("Seed of every random stream", "any text will do")).prefault("gala-2015"),
+    seed: seed(
+      assumed(
+        "Seed of all random numbers. The same scenario and seed give the same result",
+        "any text will do",
+      ),
+    ).prefault("gala-2015"),
     study: flag(
-      "Marks a scenario that takes too long for CI: a check of several files skips it. Files that extend this file do not inherit the mark",
+      "Marks a scenario that takes too long for CI, so that a check of several files skips it. Files that extend this file do not inherit the mark",
     ).prefault(false),
   })
   .prefault({});

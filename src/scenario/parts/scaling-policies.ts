@@ -13,20 +13,23 @@ const policiesSchema = (changed: "added" | "stopped") =>
             utilisation,
             `Instead of \`servers\`: a share of the servers at the beginning of \`per\``,
           ).optional(),
-          per: positive(duration, "The period, which ends at each evaluation"),
+          per: positive(
+            duration,
+            "Length of the period that the policy limits, counted back from each evaluation",
+          ),
         }),
       )
       .optional(),
     select: enumLeaf(
       ["max", "min", "disabled"],
-      `Whether the policy with the largest or the smallest change counts, or no server is ${changed} at all; max by default`,
+      `Whether the policy that allows the largest change applies (max), or the smallest (min), or no server is ${changed} at all (disabled); max by default`,
     ).optional(),
   });
 
 export const scaleUpSchema = policiesSchema("added").extend({
   wait: quantity(
     duration,
-    "How long more servers must have been needed before servers are added; 0s by default",
+    "Stabilisation window: how long more servers must have been needed before servers are added; 0s by default",
   ).optional(),
 });
 

@@ -80,6 +80,8 @@ function service(
   return z.strictObject({ ...members, made, does: workOf(list, kinds), workRange: workRange(kinds), calls });
 }
 
+export const threadLimit = (description: string) => countOr("none", role("room", description));
+
 /** Keys that all services share. Built only once, because `calls` has an entry for each pair of services. */
 export function serviceMembers(custom: CustomNames | undefined) {
   return {
@@ -87,29 +89,25 @@ export function serviceMembers(custom: CustomNames | undefined) {
     servers: serverCounts(
       role(
         "size",
-        "Number of servers: in total, or in each region or campus, as in {us: 4, eu-a: 2}. A region without servers calls the nearest region that has some. By default `scaling.min`, or one per shard",
+        "Number of servers (pods, instances): in total, or in each region or data centre, as in {us: 4, eu-a: 2}. Callers in a region without servers use the nearest region that has some. By default `scaling.min`, or one per shard",
       ),
     ).optional(),
     routing: enumLeaf(
       ["anyZone", "sameZone"],
-      "Which servers of a region get a call. anyZone: all; sameZone: those in the caller's campus, while any of them is healthy. With either, a call to another campus takes `network.campusDelay` each way. By default all servers, without that delay",
+      "Which servers of a region get a call. anyZone: all; sameZone: the servers in the caller's data centre, while any of them is healthy. With either value, a call to another data centre takes `network.campusDelay` each way. By default all servers, without that delay",
     ).optional(),
     shards: countOr(
       "sets",
-      "Number of shards of the service's data, each with its own servers in every region; the user determines the shard. With `sets`, each set is a cell with its own share of the servers: a request stays in its set, and its failures count for the set's mask",
+      "Number of shards of the service's data, which is sharded by user. Each shard has its own servers in every region. With `sets`, each set (cell) gets its own share of the servers: a request stays in its set, and its failures count towards masking that set",
       1000,
     ).prefault(1),
     largest: positive(
       share,
-      "Share of the users that the first shard has; by default, all shards have the same share",
+      "Share of the users whose data is in the first shard (a hot shard); by default, all shards have the same share",
       { max: 0.99 },
     ).optional(),
-    threads: countOr(
-      "none",
-      role(
-        "room",
-        "Maximum number of concurrent requests per server, including requests that wait for other services; none: no limit",
-      ),
+    threads: threadLimit(
+      "Maximum number of concurrent requests per server, including requests that wait for other services; none: no limit",
     ),
     threadsPerPeer: positive(
       quantityOfMany,
@@ -120,27 +118,27 @@ export function serviceMembers(custom: CustomNames | undefined) {
       count,
       role(
         "room",
-        "Maximum number of open connections to each server, from all callers together and with idle ones; further connections are refused. No limit by default",
+        "Maximum number of open connections to each server, from all callers together, including idle connections; further connections are refused. No limit by default",
       ),
       { max: 10_000_000 },
     ).optional(),
     cores: positive(
       cores,
-      "Cores that a server's threads share; by default, each thread has its own core. 600m, or 0.6, is a CPU limit: one core that may work for 60 ms of each 100 ms",
+      "Cores that a server's threads share; by default, each thread has its own core. A fraction such as 600m or 0.6 is a CPU limit: one core that may work for 60 ms of every 100 ms",
       { max: 10_000 },
     ).optional(),
     crowding: quantity(
       share,
-      "How much longer computing takes each time the number of requests that share the `cores` doubles, because of thread switches, cold caches, locks and garbage collection; 0% by default. Measured: 2% for most web frameworks and pooled databases, over 10% for one in ten",
+      "How much more CPU time a request takes each time the number of requests that share the `cores` doubles, because of context switches, cold caches, locks and garbage collection; 0% by default. Measured: 2% for most web frameworks and pooled databases, and over 10% for a tenth of them",
     ).optional(),
     measuredCores: positive(
       cores,
-      "Cores that each server used when it was measured. If `cores` is omitted, there is no verdict on a run in which a server needs more",
+      "Cores that each server used when it was measured. If `cores` is omitted, a run in which a server needs more cores than this gets no verdict",
       { max: 10_000 },
     ).optional(),
     nodeCores: positive(
       count,
-      "Cores of the node, all of which a server may use at once until it has used up `cores` for 100 ms, as with a CPU limit in Kubernetes; by default no more than `cores` work at once",
+      "Cores of the node that the server runs on. As with a CPU limit in Kubernetes, the server may use all of them at once, until it has used up its quota of `cores` for the current 100 ms; by default no more than `cores` work at once",
       { max: 10_000 },
     ).optional(),
     queue: quantity(
@@ -149,18 +147,18 @@ export function serviceMembers(custom: CustomNames | undefined) {
         "1M",
         role("room", {
           description: "Requests that may wait for a thread of a server; further requests are refused",
-          assumed: "short; Apache Tomcat lets 8,092 wait",
+          assumed: "a short queue; Apache Tomcat lets 8,092 requests wait",
         }),
       ),
     ).prefault(100),
     whenFull: enumLeaf(["refuse", "drop"], {
       description:
-        "What happens to a request when the queue is full: it is refused at once (refuse), or never answered (drop), as with a full listen queue",
+        "What happens to a request when the queue is full: it is refused at once (refuse), or never gets a response (drop), as with a full listen queue",
       assumed: "as most servers and balancers",
     }).prefault("refuse"),
     choose: enumLeaf(["inTurn", "random", "twoChoices", "leastBusy"], {
       description:
-        "How a load balancer chooses a server for each request, also where callers keep a single connection: in turn; at random; the less busy of two random servers; or the least busy of all, as nginx's least_conn. The balancer of each region counts the calls that it has sent to a server, until they are answered or their callers give up",
+        "How the load balancer chooses a server for each request. inTurn: round robin; random; twoChoices: the less busy of two random servers; leastBusy: the least busy of all, as nginx's least_conn. Busy means the calls from that region's balancer whose callers still wait. It balances each request even if callers keep a single connection",
       assumed: "round robin, as in most load balancers",
     }).prefault("inTurn"),
     health: healthSchema(custom).prefault({}),
@@ -190,7 +188,7 @@ export const workRange = (kinds: readonly string[] | undefined) =>
         kinds,
         quantity(
           duration,
-          "Mean computing time of each kind of work. Each element explains the measurements that `hongbao fit` has learned from. For another mix of requests, there is a verdict only if the shortest and the longest times give the same",
+          "Mean CPU time of each operation in `does`, written by `hongbao fit`. Each element of the list fits the measurements. For another mix of requests, there is a verdict only if the shortest and the longest times give the same verdict",
         ).optional(),
       ),
     )
@@ -207,9 +205,9 @@ function work(custom: CustomNames | undefined) {
     ...verbs,
     all,
     part,
-    share: quantity(share, "Share of the requests that need this part; all by default").optional(),
+    share: quantity(share, "Share of the requests that use this feature; all by default").optional(),
     optional: flag(
-      "Whether an answer is good enough without this part; used for advice. If omitted, advice depends on it",
+      "Whether a response is acceptable without this feature. Only the suggested fixes use this key. If it is omitted, a fix that drops the feature states this as a condition",
     ).optional(),
     does: z
       .array(z.strictObject({ ...verbs, all }))
@@ -221,12 +219,12 @@ function work(custom: CustomNames | undefined) {
 function verbsOf(custom: CustomNames | undefined) {
   const call = customName(
     custom && [...calledNames(custom), ...custom.partners],
-    "a service or partner",
-    "The service, database or partner to call and wait for; cards/visa is the work visa of the service cards",
+    "a service or external service",
+    "The service, database or external service to call and wait for. cards/visa calls the operation visa of the service cards",
   );
   const from = enumLeaf(
     READ_SOURCES,
-    "The instance of a database that answers a read: its primary, its healthy replicas in turn (replica), or the healthy instance with the least delay (nearest); `primary` by default",
+    "The database instance that serves a read: the primary, the healthy replicas in turn (replica), or the healthy instance with the least delay (nearest); `primary` by default",
   ).optional();
   const times = positive(
     quantityOfMany,
@@ -234,7 +232,7 @@ function verbsOf(custom: CustomNames | undefined) {
     { max: CALLS_MAX },
   ).optional();
   return {
-    logic: distribution(duration, "Computing time, which needs a thread and a core").optional(),
+    logic: distribution(duration, "CPU time, which needs a thread and a core").optional(),
     wait: distribution(duration, "Waiting time, which needs a thread, but no core").optional(),
     call: call.optional(),
     from,
@@ -248,13 +246,15 @@ function verbsOf(custom: CustomNames | undefined) {
           times,
           shards: enumLeaf(
             ["one", "all"],
-            "Whether the call goes to the shard with the user's data (one), or to every shard (all), as a search in a divided index does. `times` then counts the calls to each; `one` by default",
+            "Whether the call goes to the shard with the user's data (one), or fans out to every shard (all), as a search in a sharded index does. With all, `times` counts the calls to each shard; `one` by default",
           ).optional(),
         }),
       )
       .min(1)
       .optional(),
-    part: text("Name of a part of the work that only a share of the requests needs").optional(),
+    part: text(
+      "Name of a feature: work that only some requests may need, and that a degradation rule can turn off",
+    ).optional(),
   };
 }
 
@@ -285,7 +285,7 @@ const healthSchema = (custom: CustomNames | undefined) =>
       lifted(
         "1s",
         kubernetes(
-          "Time from the start of one check of a server to that of the next, which also waits until the first has ended",
+          "Time between the starts of two health checks of a server. A check never starts before the previous check has ended",
         ),
       ),
       { min: 100 },
@@ -294,35 +294,37 @@ const healthSchema = (custom: CustomNames | undefined) =>
       duration,
       role(
         "wait",
-        kubernetes("How long a check waits for a frozen, silent or unreachable server, or for a thread"),
+        kubernetes(
+          "How long a health check waits for a frozen, silent or unreachable server, or for a free thread",
+        ),
       ),
     ).prefault("1s"),
     failures: positive(
       count,
-      lifted("1", kubernetes("Failed checks in a row after which a server gets no more requests")),
+      lifted("1", kubernetes("Consecutive failed health checks after which a server gets no more requests")),
     ).prefault(3),
     successes: positive(
       count,
-      kubernetes("Successful checks in a row after which a server gets requests again"),
+      kubernetes("Consecutive successful health checks after which a server gets requests again"),
     ).prefault(1),
     needs: customName(
       custom && [...calledNames(custom), ...custom.partners],
-      "a service or partner",
-      "The service or partner that a server calls in each check; if the call fails, the check fails, unless the call has a fallback in `whenFailed`",
+      "a service or external service",
+      "The service or external service that a server calls in each health check. If the call fails, the check fails, unless the call has a fallback in `whenFailed`",
     ).optional(),
     restart: flag({
-      description: "Whether a server that fails its checks is restarted, as by a liveness probe",
+      description: "Whether a server that fails its health checks is restarted, as by a liveness probe",
       assumed: "a readiness probe only keeps requests away",
     }).prefault(false),
     passive: z
       .strictObject({
         failures: positive(
           count,
-          nginx("Failed calls in a row after which a server gets no more calls for a while"),
+          nginx(
+            "Consecutive failed calls after which a server is ejected from the load balancer for the time in `rest`",
+          ),
         ).prefault(1),
-        rest: positive(duration, nginx("How long a server gets no calls after these failures")).prefault(
-          "10s",
-        ),
+        rest: positive(duration, nginx("How long an ejected server gets no calls")).prefault("10s"),
         timeouts: flag({
           description:
             "Whether timeouts of callers count as failures; false for a separate load balancer such as nginx, which does not see them",
@@ -332,21 +334,21 @@ const healthSchema = (custom: CustomNames | undefined) =>
       .optional(),
     answeredBy: enumLeaf(["others", "threads", "nobody"], {
       description:
-        "What answers checks: a separate thread (others), the threads that serve requests, so that a server without a free thread fails checks (threads), or nothing: there are no checks (nobody)",
-      assumed: "checks are meant to find broken servers",
+        "What responds to health checks. others: a separate thread; threads: the threads that serve requests, so that a server without a free thread fails its checks; nobody: there are no health checks",
+      assumed: "health checks are meant to find failed servers",
     }).prefault("others"),
     nodeMonitorGracePeriod: positive(
       duration,
-      "For pods in Kubernetes: how long a silent or unreachable server, whose node is lost, still gets requests, whatever its checks say. With it, a server whose process has ended is out within a second. By default, only checks take servers out",
+      "For pods in Kubernetes: how long a silent or unreachable server, whose node is down, still gets requests, regardless of its health checks. With this key, a server whose process has ended is removed within a second. By default, only health checks remove servers",
     ).optional(),
     outMax: positive(
       share,
-      balancer("Largest share of a shard's servers that may be taken out of service"),
+      balancer("Largest share of a shard's servers that health checks may remove from the load balancer"),
     ).prefault("100%"),
     whenMore: enumLeaf(
       ["askAll", "askNone"],
       balancer(
-        "If more servers than `outMax`, or all, fail their checks: all get requests (askAll), or none (askNone), as in Kubernetes, and calls fail at once",
+        "What happens if all servers, or more than `outMax`, fail their health checks. askAll: all servers get requests (fail open); askNone: no server does, as in Kubernetes, and calls fail at once",
       ),
     ).prefault("askAll"),
   });
@@ -364,14 +366,15 @@ const startSchema = z.strictObject({
   slower: quantity(
     factor,
     {
-      description: "Factor by which the work of a new server takes longer",
+      description: "Factor by which the work of a new server takes longer while it warms up",
       assumed: "caches are cold, code is not compiled",
     },
     { min: 1 },
   ).prefault(1),
-  for: quantity(duration, assumed("How long the work of a new server takes longer", "no source")).prefault(
-    "0s",
-  ),
+  for: quantity(
+    duration,
+    assumed("Duration of the warm-up, during which a new server is slower", "no source"),
+  ).prefault("0s"),
 });
 
 const autoscaler = (description: string): LeafMeta => ({
@@ -385,36 +388,38 @@ const scalingSchema = z.strictObject({
   by: enumLeaf(
     ["cores", "threads"],
     assumed(
-      "The utilisation that the autoscaler measures; waiting requests use threads, but no cores. By default threads if the service has neither `cores` nor `request`",
+      "The utilisation that the autoscaler measures. Requests that wait for a call use threads, but no cores. By default threads if the service has neither `cores` nor `request`",
       "as most autoscalers",
     ),
   ).prefault("cores"),
-  target: positive(utilisation, autoscaler("Target utilisation")).prefault("80%"),
+  target: positive(utilisation, autoscaler("Utilisation that the autoscaler aims for")).prefault("80%"),
   request: positive(
     cores,
-    "Requested cores of each server, of which `target` is a share, as in Kubernetes; by default, `cores`. With it, each evaluation at most doubles the servers, or raises them to 4, unless the rule has `add`, `up` or `down`",
+    "CPU request of each server, as in Kubernetes: `target` is a share of it; by default, `cores`. With this key, each evaluation at most doubles the servers, or raises them to 4, unless `scaling` has `add`, `up` or `down`",
     { max: 10_000 },
   ).optional(),
   min: serverCounts(
-    "Minimum number of servers: in total, or in each region or campus, as in {us: 4, eu: 1}. A service without `servers` begins with it",
+    "Minimum number of servers: in total, or in each region or data centre, as in {us: 4, eu: 1}. A service without `servers` starts with this number",
   ),
   max: serverCounts(
-    "Maximum number of servers: in total, which the regions share as they do `servers`, or in each region or campus, as in {us: 12, eu: 12}",
+    "Maximum number of servers: in total, or in each region or data centre, as in {us: 12, eu: 12}. A total is split over the regions in the same way as `servers`",
   ),
   replaceAfter: positive(
     duration,
-    "How long a server is down, or isolated with its campus, until it is replaced in a campus that works: about 6 min in Kubernetes. By default it counts as idle until it is back",
+    "Time after which a server that is down, or in an isolated data centre, is replaced in a working data centre: about 6 min in Kubernetes. By default the server is not replaced, and counts as idle until it is back",
   ).optional(),
   add: positive(
     count,
     "Servers added at each evaluation above the target, even if other servers are still starting; by default, as many as the target needs",
   ).optional(),
-  every: quantity(duration, lifted("1s", autoscaler("Time between two evaluations")), { min: 1000 }).prefault(
-    "15s",
-  ),
+  every: quantity(duration, lifted("1s", autoscaler("Time between two evaluations by the autoscaler")), {
+    min: 1000,
+  }).prefault("15s"),
   calm: quantity(
     duration,
-    autoscaler("How long fewer servers must have been sufficient before servers are stopped"),
+    autoscaler(
+      "Stabilisation window: how long fewer servers must have been sufficient before servers are stopped",
+    ),
   ).prefault("5min"),
   up: scaleUpSchema.optional(),
   down: scaleDownSchema.optional(),
@@ -425,10 +430,10 @@ const callTerms = z.strictObject({
     duration,
     role(
       "wait",
-      "How long a caller waits for the answer to each attempt, including the wait for a connection; by default without a limit",
+      "How long a caller waits for the response to each attempt, including the wait for a connection; by default without a limit",
     ),
   ).optional(),
-  retries: quantity(count, role("retry", "Retries after an attempt without a good answer"), {
+  retries: quantity(count, role("retry", "Maximum number of retries after a failed attempt"), {
     max: 20,
   }).prefault(0),
   retryPause: quantity(
@@ -454,12 +459,12 @@ const callTerms = z.strictObject({
     count,
     role(
       "room",
-      "Connections of each calling server to each shard, of which a request needs only one at a time; no limit by default",
+      "Size of the connection pool that each calling server has for each shard. A request needs only one connection at a time; no limit by default",
     ),
   ).optional(),
   poolMin: quantity(
     count,
-    "Connections of the pool that stay open while nobody uses them, if the service has `maxConnections`. Further ones are opened when all are in use, and closed after 10 s without use. By default the whole pool stays open, as with HikariCP",
+    "Idle connections that the pool keeps open, if the called service has `maxConnections`. More are opened when all are in use, and closed after 10 s without use. By default the whole pool stays open, as with HikariCP",
   ).optional(),
   poolTo: enumLeaf(
     ["shard", "server"],
@@ -471,13 +476,13 @@ const callTerms = z.strictObject({
   ).optional(),
   hedge: positive(
     duration,
-    "Time without an answer after which the call is also made to another server. The first good answer counts. Unlike in gRPC, the slower call goes on unless `cancel` is set, and `retries` still apply; never by default",
+    "Time without a response after which the call is also sent to another server (a hedged request). The first successful response counts. Unlike in gRPC, the slower call continues unless `cancel` is set, and `retries` still apply; never by default",
   ).optional(),
   breaker: z
     .strictObject({
       per: enumLeaf(["shard", "service"], {
         description:
-          "Whether there is a circuit breaker for each shard of the called service, or one for the whole service, as in most client libraries, so that a failing shard stops the calls to all",
+          "Whether there is a circuit breaker for each shard of the called service (shard), or one for the whole service (service), as in most client libraries. With service, a failing shard stops the calls to all shards",
         assumed: "a failing shard should not stop the others",
       }).prefault("shard"),
       location: enumLeaf(
@@ -489,30 +494,30 @@ const callTerms = z.strictObject({
     .optional(),
   cache: z
     .strictObject({
-      hit: positive(share, "Share of the calls that the cache answers when it is full"),
-      entries: positive(count, "Number of answers that the cache holds, all requested equally often", {
+      hit: positive(share, "Hit rate of the cache when it is full"),
+      entries: positive(count, "Number of responses that the cache stores. All are requested equally often", {
         max: 1e8,
       }),
       location: enumLeaf(
         ["apart", "server"],
-        "Where the answers are: in a separate cache, such as Redis, that outlives the caller's servers (apart); or in the memory of each of them, which has nothing when it starts (server)",
+        "Where responses are cached: in a separate cache, such as Redis, that outlives the caller's servers (apart); or in the memory of each calling server, where the cache is empty after a start (server)",
       ).optional(),
       in: refersTo(
         "campus",
         leaf(
-          z.union([z.string(), z.array(reference("campus", "A campus with a cache")).min(1)]),
-          "Campus of a separate cache, which is lost with it and comes back empty. Each region of the caller has its own cache, so with several regions this is a list. By default no fault of a campus reaches the cache",
-          { unit: "names", example: "main-1", expected: "a campus, or a list with one in each region" },
+          z.union([z.string(), z.array(reference("campus", "A data centre with a cache")).min(1)]),
+          "Data centre of a separate cache. The cache goes down with that data centre, and comes back empty. Each region of the caller has its own cache, so with several regions this is a list. By default no fault of a data centre affects the cache",
+          { unit: "names", example: "main-1", expected: "a data centre, or a list with one in each region" },
         ),
       ).optional(),
       lostByErrors: flag(
-        assumed("Whether a failed call deletes the cached answer", "errors are not cached"),
+        assumed("Whether a failed call deletes the cached response", "errors are not cached"),
       ).prefault(false),
     })
     .optional(),
   network: quantity(
     duration,
-    assumed("Network round-trip time", "in one campus, far below a service time"),
+    assumed("Network round-trip time", "within one data centre, it is far below a service time"),
   ).prefault("0ms"),
   bytes: z
     .strictObject({
@@ -522,15 +527,15 @@ const callTerms = z.strictObject({
       ).optional(),
       down: quantity(
         size,
-        "Size of the answer on a line between two regions; `bytes.service` by default",
+        "Size of the response on a line between two regions; `bytes.service` by default",
       ).optional(),
     })
     .optional(),
   cancel: flag(
-    "Whether the service knows its caller's deadline, and stops working and waiting after it",
+    "Deadline propagation: whether the called service knows its caller's deadline, and stops working and waiting after it",
   ).prefault(false),
   optional: flag(
-    "Whether the caller may answer without this service; used for advice, not simulated. If omitted, advice depends on it",
+    "Whether the caller's response is acceptable without this service. It is not simulated: only the suggested fixes use this key. If it is omitted, a fix that skips the call states this as a condition",
   ).optional(),
 });
 
@@ -546,7 +551,7 @@ function whenFailed(custom: CustomNames | undefined) {
   const about = {
     unit: "word",
     example: "fail",
-    expected: `${choiceText(FAILED_WORDS)}, or {call: NAME} with a service or partner`,
+    expected: `${choiceText(FAILED_WORDS)}, or {call: NAME} with a service or external service`,
     anyOf: [
       { enum: FAILED_WORDS },
       { type: "object", properties: { call }, required: ["call"], additionalProperties: false },
@@ -563,14 +568,14 @@ function whenFailed(custom: CustomNames | undefined) {
       sink,
       input,
       isCall
-        ? { found: quoted(call), ...unknownName(call, names ?? [], "a service or partner") }
+        ? { found: quoted(call), ...unknownName(call, names ?? [], "a service or external service") }
         : { kind: "bad-value", expected },
     );
     return z.NEVER;
   };
   return leaf(
     read(parse),
-    "What the caller does when all attempts have failed: it fails, too (fail), continues without the answer (goOn), or calls another service or partner instead ({call: NAME}), with the terms of that call",
+    "What the caller does when all attempts have failed: it fails, too (fail), continues without the response (goOn), or falls back to another service or external service ({call: NAME}). The fallback uses its own entry in `calls`",
     about,
   );
 }

@@ -19,10 +19,7 @@ const cacheSchema = z
     latency: distribution(duration, lifted("0ms", LATENCY)).prefault({ exponential: "0.25ms" }),
     hit: quantity(
       share,
-      assumed(
-        "Share of the reads that the cache answers",
-        "most records are read seconds after they were written",
-      ),
+      assumed("Hit rate of the set's cache", "most records are read seconds after they were written"),
     ).prefault("95%"),
     expiry: expiry("the cache"),
     singleFlight: flag({
@@ -35,7 +32,7 @@ const cacheSchema = z
         hit: quantity(
           share,
           assumed(
-            "Share of the first cache's misses that the backup cache answers",
+            "Hit rate of the backup cache, for reads that missed the first cache",
             "evicts as the first cache does",
           ),
         ).prefault("95%"),
@@ -53,38 +50,40 @@ function expiry(where: string) {
 }
 
 const LIMITS = "no source names the access server's limits";
-const GRAY = "no source; long enough to distinguish 1 failed call in 10 from chance";
+const GRAY = "no source; long enough to distinguish 10 % failed calls from noise";
 
 /** How a region's access servers detect a failing set by its calls, and mask it: a masked set gets no new orders. */
 const healthSchema = z
   .strictObject({
     byCalls: flag(
-      "Whether failed calls mask a set; true by default. With false, only a cell whose servers all fail their health checks is masked, as by most proxies",
+      "Whether a set is masked (gets no new orders) when calls to it fail; true by default. With false, a set is only masked when all its servers fail their health checks, as by most proxies",
     ).optional(),
     window: positive(duration, assumed("Time over which calls to a set are counted", LIMITS)).prefault("1s"),
-    minCalls: positive(count, assumed("Minimum number of calls for a decision", LIMITS)).prefault(20),
+    minCalls: positive(
+      count,
+      assumed("Minimum number of calls in the window before a set can be masked", LIMITS),
+    ).prefault(20),
     failures: positive(
       share,
-      assumed("Share of failed calls from which on a set is masked", LIMITS),
+      assumed("Share of failed calls at which a set is masked: it gets no new orders", LIMITS),
     ).prefault("50%"),
     gray: gray(),
     maskedMax: quantity(share, {
       description: "Largest share of a region's sets that may be masked at a time; 0% disables masking",
       assumed:
-        "a campus may take a third of the sets with it; with half of them masked, the rest carry twice their load",
+        "a data centre outage may take down a third of the sets; with half of the sets masked, the rest carry twice their load",
     }).prefault("50%"),
     open: positive(duration, assumed("How long a set stays masked before it is probed", LIMITS)).prefault(
       "10s",
     ),
     openMax: positive(duration, {
-      description:
-        "The longest time before the first probe: it doubles when a set is masked again within this time",
+      description: "Upper limit of `open`, which doubles whenever a set is masked again within this time",
       assumed: "a set that fails intermittently passes single probes",
     }).prefault("5min"),
     probes: positive(rate, assumed("Rate of probes to a masked set", LIMITS)).prefault("1/s"),
     successes: positive(
       count,
-      assumed("Successful probes in a row after which the set is unmasked", LIMITS),
+      assumed("Consecutive successful probes after which the set is unmasked", LIMITS),
     ).prefault(3),
     ramp: quantity(duration, {
       description: "Time until a set that was unmasked, or that joined, gets its full share of new orders",
@@ -92,7 +91,7 @@ const healthSchema = z
     }).prefault("20s"),
     rampFrom: quantity(
       share,
-      assumed("Part of its full share that the set gets at first", "its caches are cold"),
+      assumed("Share of its usual new orders that a set gets at the start of `ramp`", "its caches are cold"),
     ).prefault("10%"),
   })
   .prefault({});
@@ -110,10 +109,10 @@ function gray() {
       ),
       failures: positive(
         share,
-        assumed("Share of failed or slow calls from which on a set is masked", GRAY),
+        assumed("Share of failed or slow calls at which a set is masked for a gray failure", GRAY),
       ).prefault("10%"),
       slow: positive(duration, {
-        description: "Time from which on a call counts as slow",
+        description: "Response time at which a call counts as slow",
         assumed: "ten times a healthy set's time",
       }).prefault("400ms"),
       peers: quantity(factor, {
@@ -125,7 +124,7 @@ function gray() {
         description:
           "Largest share of a region's sets that may be masked or down when a set is masked for a gray failure; a single set always may be masked",
         assumed:
-          "without a campus, the remaining sets are slow because of their load, and masking more of them makes it worse",
+          "when a data centre is down, the remaining sets are slow because of their load, and masking more of them makes it worse",
       }).prefault("10%"),
     })
     .prefault({});
@@ -140,7 +139,10 @@ export const setsSchema = z
       count,
       role(
         "size",
-        assumed("Number of sets", "no source for 2015; 10 in 2017's drawing, 1,000 at the most later"),
+        assumed(
+          "Number of sets (cells). Each set has its own logic servers, cache, database and queues",
+          "no source for 2015; 10 in 2017's drawing, 1,000 at the most later",
+        ),
       ),
       { max: 1000 },
     ).prefault(48),
@@ -148,7 +150,7 @@ export const setsSchema = z
       .strictObject({
         virtualNodes: positive(
           count,
-          assumed("Points of each set on the hash ring", "sets differ by about 5 %"),
+          assumed("Virtual nodes of each set on the consistent hashing ring", "sets differ by about 5 %"),
           { max: 10_000 },
         ).prefault(400),
       })
@@ -161,7 +163,7 @@ export const setsSchema = z
             count,
             role("size", {
               description:
-                "Number of sets that join at this time; they continue the numbering, and are assigned to the campuses in turn",
+                "Number of sets that join at this time. They continue the numbering, and are assigned to the data centres in turn",
               assumed: JOINS,
             }),
             { max: 1000 },
@@ -180,7 +182,7 @@ export const setsSchema = z
     ).prefault(2),
     elsewhere: quantity(durationOrNone, {
       description:
-        "Time until a set whose campus is lost is served by other campuses, which have replicas of its data; none: never",
+        "Time until other data centres, which have replicas of its data, serve a set whose data centre is down; none: never",
       assumed: "a failover has to be prepared",
     }).prefault("none"),
     health: healthSchema,
@@ -196,15 +198,15 @@ function logic() {
     .strictObject({
       servers: positive(
         countOrNone,
-        role("size", assumed("Logic servers of a set", "three times what the rounds need")),
+        role(
+          "size",
+          assumed("Number of logic (application) servers in each set", "three times what the rounds need"),
+        ),
         { max: 10_000 },
       ).prefault(28),
       serviceTime: distribution(
         duration,
-        lifted(
-          "1us",
-          role("size", assumed("Time that a logic server works on a step of a request", "no source")),
-        ),
+        lifted("1us", role("size", assumed("Time that a logic server works on a request", "no source"))),
       ).prefault({ exponential: "0.8ms" }),
       overload: overloadSchema.prefault({}),
     })

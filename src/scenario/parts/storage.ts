@@ -26,13 +26,13 @@ export const databaseMembers = {
   }).optional(),
   work: distribution(duration, {
     description: "Time of a transaction's statements, between locking its row and the commit",
-    assumed: "included in `legs`; a short transaction took 0.9 ms of processor time in MySQL",
+    assumed: "included in `legs`; a short transaction took 0.9 ms of CPU time in MySQL",
   }).prefault("0ms"),
   deadlockCheck: quantity(
     duration,
     lifted("0ms", {
       description:
-        "Time that deadlock detection blocks the lock manager when a transaction starts to wait for a row, for each transaction ahead of it",
+        "Time for which deadlock detection blocks the lock manager when a transaction starts to wait for a row. It applies once for each transaction that waits already",
       mark: "measured",
       source:
         "MySQL 5.7.20: 4us to 8us with 450 waiting transactions; write 2us for current MySQL and MariaDB",
@@ -69,7 +69,7 @@ export const storageSchema = z
     replicas: positive(
       count,
       article(
-        "Replicas of a set's data (N), with the primary; 2 for a primary and a standby, with `failover.decidedBy`",
+        "Number of replicas of a set's data (N), including the primary. For a primary with one standby, set 2 and see `failover.decidedBy`",
       ),
       { max: 15 },
     ).prefault(3),
@@ -82,7 +82,7 @@ export const storageSchema = z
     reads: positive(
       rate,
       assumed(
-        "Maximum rate of reads of a set's database, all replicas together: 100/s for two replicas that answer 50/s each; no limit by default",
+        "Maximum rate of reads of a set's database, for all replicas together: 100/s for two replicas that serve 50/s each; no limit by default",
         "a what-if",
       ),
     ).optional(),
@@ -117,8 +117,8 @@ export const storageSchema = z
       .array(
         quantity(count, {
           description:
-            "Campus of each replica, counted from the set's own campus within the region; the network delay is added to `legs`. By default replicas 0, 1, 2, ... are in successive campuses, and `legs` includes the delay",
-          assumed: "losing a campus should not take two replicas",
+            "Data centre of each replica, as an offset within the region: 0 is the set's own data centre, 1 the next. The network delay is added to `legs`. By default replicas 0, 1, 2, ... are in successive data centres, and `legs` includes the delay",
+          assumed: "a data centre outage should not take down two replicas",
         }),
       )
       .min(1)
@@ -127,7 +127,7 @@ export const storageSchema = z
       .array(
         quantity(count, {
           description:
-            "Region of each replica, counted from the set's own region among the regions with sets; by default all replicas are in the set's region. Needs `placement`",
+            "Region of each replica, as an offset among the regions with sets: 0 is the set's own region, 1 the next; by default all replicas are in the set's region. Needs `placement`",
           assumed: "the replicas of a set are in one city",
         }),
       )
@@ -147,8 +147,8 @@ export const storageSchema = z
     }).prefault("primary"),
     hedge: quantity(duration, {
       description:
-        "Time without an answer after which a read also queries another replica (R = 1); never by default",
-      assumed: "a what-if: 95 % of reads are answered by 1.5 ms",
+        "Time without a response after which a read also queries another replica (a hedged read, with R = 1); never by default",
+      assumed: "a what-if: 95 % of reads take at most 1.5 ms",
     }).optional(),
     legs: z
       .strictObject({
@@ -185,7 +185,7 @@ export const storageSchema = z
     applyRate: positive(
       rate,
       assumed(
-        "Writes that each replica can apply. It acknowledges them on receipt, so more writes make reads stale and a failover longer, but delay no commit; no limit by default",
+        "Rate at which each replica can apply writes. A replica acknowledges writes on receipt, so a higher write rate makes reads stale and a failover longer, but delays no commit; no limit by default",
         "a what-if; MySQL's semi-synchronous replicas acknowledge a write before they apply it",
       ),
     ).optional(),
@@ -201,7 +201,7 @@ export const storageSchema = z
       .strictObject({
         detection: distribution(
           duration,
-          lifted("0ms", assumed("Time until the other replicas detect the loss of a primary", FAILOVER)),
+          lifted("0ms", assumed("Time until the other replicas detect that the primary is down", FAILOVER)),
         ).prefault("700ms"),
         election: distribution(
           duration,
@@ -213,7 +213,7 @@ export const storageSchema = z
         ).prefault("300ms"),
         decidedBy: enumLeaf(["copies", "outside"], {
           description:
-            "What decides that another replica takes over. copies: a majority of them, so that of two replicas none ever takes over; outside: a separate system, as with managed databases, Patroni or Sentinel, so that a single standby is enough",
+            "What decides that another replica takes over. copies: a majority of the replicas, so there is no failover with only two; outside: a separate system, as with managed databases, Patroni or Sentinel, so that a single standby is enough",
           assumed: "PaxosStore's replicas elect their leader",
         }).prefault("copies"),
       })

@@ -11,7 +11,7 @@ const COUNTED = ["/s", "/min", "/h", "each", "row"] as const;
 
 const columnSchema = leaf(
   z.union([z.string().min(1), z.record(z.string(), z.string())]),
-  "Column of the file, or a column for each region, such as {fra: eu, nyc: us}; by default the column with the name of the request",
+  "Column of the file, or a column for each region, such as {fra: eu, nyc: us}; by default the column with the name of the request type",
   {
     unit: "text",
     example: "browse",
@@ -35,30 +35,30 @@ export function measuredMembers() {
   });
   return {
     file: text(
-      "File of measured traffic: a table with a column of times, the answer to a Prometheus range query, or a log",
+      "File of measured traffic: a table with a column of times, the result of a Prometheus range query, or a log",
     ).optional(),
     encoding: text(
-      "Code page of the file, such as windows-1251 or shift_jis; by default UTF-8 or UTF-16, or else windows-1252",
+      "Character encoding of the file, such as windows-1251 or shift_jis; by default UTF-8 or UTF-16, or else windows-1252",
     ).optional(),
     column: columnSchema.optional(),
     rows: text(
-      "Reads only rows with a cell that is this word, or a path that begins with it; * stands for one segment of a whole path",
+      "Reads only the rows that have this word as a field, or a URL path that begins with it. In a complete path, * matches one segment",
     ).optional(),
     time: text("Column with the times; by default the first column that contains times").optional(),
     unit: enumLeaf(
       COUNTED,
-      "Unit of its numbers: requests per second, minute or hour, or in each interval; row: each row is a request. By default it is read from the header",
+      "Unit of the file's numbers: requests per second, minute or hour, or per interval (each); row: each row is a request. By default it is read from the header",
     ).optional(),
-    times: positive(factor, assumed("Factor for the measured traffic", "1 by default"), {
+    times: positive(factor, assumed("Factor by which the measured traffic is multiplied", "1 by default"), {
       max: 1000,
     }).optional(),
     at: momentLeaf(
       "Time of the file's first row in the run; by default, its times are used unchanged",
     ).optional(),
-    zone: zone("Time zone of times without a zone; by default the zone of the run's clock").optional(),
+    zone: zone("Time zone of the file's times, if they name none; by default `run.zone`").optional(),
     covers: enumLeaf(
       ["after", "before"],
-      "Whether a row covers the interval after its time, or the interval before it, as rate() does. By default before for answers of Prometheus, otherwise after. In a log: whether a request began at its time (after) or was answered then (before). By default as its format shows",
+      "Whether a row covers the interval after its time, or the interval before it, as rate() does. By default before for Prometheus results, otherwise after. In a log: whether a request began at its time (after) or ended then (before). For a log, the default follows from its format",
     ).optional(),
     measured: leaf(z.array(stretch).min(1), assumed("Measured traffic over time", "none by default"), {
       unit: "measured",
@@ -69,7 +69,7 @@ export function measuredMembers() {
 }
 
 const CURVE =
-  "assumed: a curve that reproduces the published figures: 14 M/s at 22:30, 7.2 bn shakes until then, 11 bn in total";
+  "assumed: a curve that reproduces the published numbers: 14 M/s at 22:30, 7.2 bn shakes until then, 11 bn in total";
 const SENDS =
   "assumed: 177 M personal packets, the published 1.01 bn without the packets won by shaking (the next five days had 450 M a day sent and received); the peak above 10 k/s is published (payment system for 2016)";
 
@@ -79,7 +79,7 @@ export function trafficSchema(custom?: CustomNames) {
     load: positive(
       factor,
       {
-        description: "Factor for all rates of traffic",
+        description: "Factor by which all traffic rates are multiplied",
         assumed: "1 by default",
       },
       { max: 1000 },
@@ -88,7 +88,7 @@ export function trafficSchema(custom?: CustomNames) {
     send: curve("personal packets sent", SENDS),
   });
   const source = "assumed: the requests of this scenario";
-  const each = z.strictObject({ ...membersOf("this request", source), ...DEPENDENT_ARRIVALS });
+  const each = z.strictObject({ ...membersOf("this request type", source), ...DEPENDENT_ARRIVALS });
   return withNames(curves, custom?.requests, each.prefault({}));
 }
 
@@ -103,13 +103,14 @@ const DEPENDENT_ARRIVALS = {
     .strictObject({
       clients: positive(
         count,
-        "Number of clients in the data centre, such as jobs or a load test, each of which sends its next request after the end of the last (closed model). They use no mobile network, wait without end and do not retry, unless the file sets `carriers`, a `timeout` or `retries`",
+        "Number of clients inside the data centre, such as jobs or a load test. Each sends its next request when its previous request has ended (closed model). They use no mobile network, wait forever and do not retry, unless the file sets `carriers`, a `timeout` or `retries`",
         {
           max: 1_000_000,
         },
       ),
       think: distribution(duration, {
-        description: "Pause of a client between an answer, or its last failed attempt, and its next request",
+        description:
+          "Think time: pause between a response, or the last failed attempt, and the client's next request",
         assumed: "load tests have no pause by default",
       }).prefault("0s"),
     })
@@ -182,23 +183,30 @@ function membersOf(what: string, source: string) {
     // `withWholeRun` adds the times that a file omits.
     .meta({ filled: ["from", "to"] });
   const frame = z.strictObject({
-    after: quantity(duration, meta("Time of a keyframe, from the start of its round")),
-    rate: quantity(rate, meta(`Rate of ${what} at this keyframe`)),
+    after: quantity(duration, meta("Time of this point of the spike, counted from the spike's start")),
+    rate: quantity(rate, meta(`Rate of ${what} at this point of the spike`)),
     approach: enumLeaf(["linear", "exponential"], {
-      ...assumed("How the rate changes from the previous keyframe to this one", "linear by default"),
+      ...assumed(
+        "How the rate changes from the previous point of the spike to this point",
+        "linear by default",
+      ),
     }).prefault("linear"),
   });
   const round = z.strictObject({
-    name: text("Name of the round in reports"),
-    at: momentLeaf(meta("Start of the round")),
-    frames: leaf(z.array(frame).min(2), meta("Keyframes of the round"), {
-      unit: "frames",
-      example: [
-        { after: "0s", rate: "0/s" },
-        { after: "1s", rate: "0/s" },
-      ],
-      expected: "a list of keyframes {after: 10s, rate: 2M/s}",
-    }),
+    name: text("Name of the spike (in the gala: the round) in reports"),
+    at: momentLeaf(meta("Start of the spike")),
+    frames: leaf(
+      z.array(frame).min(2),
+      meta("Shape of the spike: a list of points, each with a time and a rate"),
+      {
+        unit: "frames",
+        example: [
+          { after: "0s", rate: "0/s" },
+          { after: "1s", rate: "0/s" },
+        ],
+        expected: "a list of points {after: 10s, rate: 2M/s}",
+      },
+    ),
   });
   return {
     background: z.array(background).prefault([]),

@@ -17,7 +17,7 @@ function parse(input: unknown): Word | undefined {
 
 const text = { type: "string", minLength: 1 };
 const word = parsed(
-  "Word for this part or request in reports",
+  "Word that reports use for this component or request type",
   {
     unit: "words",
     example: "payments",

@@ -67,7 +67,7 @@ const NEUTRAL = locatedAt(
   NOWHERE,
 );
 
-const TIMEOUT = "or twice the p99 of a slower request's work; no limit for closed clients";
+const TIMEOUT = "or twice the p99 of the work if a request type is slower; no limit for closed clients";
 
 /** Defaults that depend on other keys, or that the model supplies. */
 const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = {
@@ -92,7 +92,7 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "client.retries": { gala: "`1`; 0 for closed clients" },
   "requests.NAME.timeout": { gala: "as in `client`" },
   "requests.NAME.retryPause": { gala: "`client.retryPause`" },
-  "requests.NAME.priority": { gala: "0 for core requests, 4 for others" },
+  "requests.NAME.priority": { gala: "0 for core request types, 4 for others" },
   "services.NAME.scaling.by": { gala: "`cores`; threads if the service has no `cores`" },
   "services.NAME.calls.NAME.poolTo": { gala: "`shard`" },
   "services.NAME.calls.NAME.whenFull": { gala: "none: required with `pool`" },
@@ -103,6 +103,8 @@ const COMPUTED: Readonly<Record<string, { gala?: string; neutral?: string }>> = 
   "access.blocking": { neutral: "`false`; true if the file sets `servers` or `workers`" },
   "network.callTimeout": { neutral: "`1s`, or twice the p99 of slower work" },
   "sets.count": { neutral: "one for each region, or as many as the file names" },
-  "sets.cache.hit": { neutral: "`0%`; as under gala if the file has `sets.cache` or loses a cache" },
+  "sets.cache.hit": {
+    neutral: "`0%`; as under gala if the file has `sets.cache` or a fault that takes a cache down",
+  },
   "queues.reconciliation.enabled": { neutral: "`false`; true if the file has `queues.reconciliation`" },
 };

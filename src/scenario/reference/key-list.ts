@@ -35,7 +35,7 @@ function listKeys(): Key[] {
   const ofFile = (name: string, unit: string, description: string, example: unknown, preset?: unknown) =>
     keyOf([name], plainLeaf(unit, description, example), preset, name === "version");
   return [
-    ofFile("version", "number", "Version of the file language", SCENARIO_VERSION),
+    ofFile("version", "number", "Version of the scenario file format", SCENARIO_VERSION),
     ofFile(
       "kind",
       "architecture or lab",
@@ -91,7 +91,14 @@ function keysOf(schema: Schema, path: readonly string[], above?: unknown): Key[]
       if (first === undefined || second === undefined) return [];
       const description = `First: ${first.description}. Second: ${second.description}`;
       const example = first.to === "campus" ? ["sz-1", "sz-2"] : ["sz", "sh"];
-      return [keyWith({ ...first, unit: `pair of ${first.to} ids`, description, example })];
+      return [
+        keyWith({
+          ...first,
+          unit: `pair of ${first.to === "campus" ? "data centre" : first.to} ids`,
+          description,
+          example,
+        }),
+      ];
     }
     case "union": {
       const { options } = def as z.core.$ZodUnionDef;
@@ -141,7 +148,7 @@ function keyOf(path: readonly string[], leaf: LeafRecord, preset: unknown, isNee
     leaf.unit === "flag"
       ? preset !== true
       : withSample(
-          leaf.example,
+          typicalValue(path, leaf) ?? leaf.example,
           SAMPLES[leaf.to ?? ""] ??
             SAMPLES[path.at(-1) ?? ""] ??
             (leaf.expected === "a text" ? "some text" : "main"),
@@ -226,6 +233,12 @@ const SAMPLES: Readonly<Record<string, string>> = {
   time: "Time",
   date: "2026-03-02",
 };
+
+/** An example for keys whose smallest valid value, which the schema offers, would mislead or have no effect. */
+function typicalValue(path: readonly string[], { unit }: LeafRecord): unknown {
+  if (path.at(-1) === "confidence") return "95%";
+  return unit === "factor" && ["factor", "slower"].includes(path.at(-1) ?? "") ? 5 : undefined;
+}
 
 function withSample(example: unknown, sample: string): unknown {
   if (Array.isArray(example)) return example.map((item) => withSample(item, sample));

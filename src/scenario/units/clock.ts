@@ -25,7 +25,7 @@ export const DATE_EXPECTED = "a date and time such as 2015-02-18 20:00";
 /** "2015-02-18 20:00[:SS[.mmm]]" -> ms since 1970 on the scenario's clock. */
 export function parseDateTime(text: string): number | NotAQuantity {
   const [, year = "", month = "", day = "", time = ""] = DATE.exec(text) ?? [];
-  if (year === "") return { why: "it is no date with a time" };
+  if (year === "") return { why: "it is not a date with a time" };
   const timeMs = parseTimeOfDay(time);
   if (!isQuantity(timeMs)) return timeMs;
   const dateMs = Date.UTC(Number(year), Number(month) - 1, Number(day));
@@ -40,7 +40,7 @@ export function parseDateTime(text: string): number | NotAQuantity {
 /** "22:30", "22:30:05.250" -> ms since midnight. */
 function parseTimeOfDay(text: string): Ms | NotAQuantity {
   const [, hours, minutes, seconds = "0", fraction = ""] = TIME.exec(text) ?? [];
-  if (hours === undefined || minutes === undefined) return { why: "it is no time of day" };
+  if (hours === undefined || minutes === undefined) return { why: "it is not a time of day" };
   if (Number(hours) > 23 || Number(minutes) > 59 || Number(seconds) > 59)
     return { why: "the day has no such time" };
   const whole = (Number(hours) * 60 + Number(minutes)) * 60 + Number(seconds);

@@ -54,7 +54,11 @@ export const bandwidthPrice: PriceNotation = {
   parse: (text) => {
     const [, digits, size, currency, bandwidthUnit, span] = BANDWIDTH_PRICE.exec(text) ?? [];
     if (currency === undefined || bandwidthUnit === undefined || span === undefined)
-      return { why: isPrice(price.parse(text)) ? "it does not say of how much bandwidth" : whyNoPrice(text) };
+      return {
+        why: isPrice(price.parse(text))
+          ? "it does not say how much bandwidth the price is for"
+          : whyNoPrice(text),
+      };
     return priceFrom(digits, size, currency, span, 9 - (BANDWIDTHS[bandwidthUnit] ?? 9));
   },
 };
@@ -87,6 +91,6 @@ function whyNoPrice(text: string): string {
     return text.startsWith("-") ? "it may not be negative" : "it does not start with a number";
   if (/^[,'’_\u00a0\u202f ]\d/.test(rest)) return "digits may not be grouped";
   if (rest.trim() === "" || rest in SIZES) return "it has no unit";
-  if (!rest.includes("/")) return "it does not say for how long";
-  return "its unit is no currency and span";
+  if (!rest.includes("/")) return "it has no period, such as /month";
+  return "its unit is not a currency and a period";
 }

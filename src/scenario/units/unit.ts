@@ -231,14 +231,14 @@ const K_MAX = 1e9;
 /** 1/106 -> 106, 1/1 -> 1, 2/7 -> 3.5. */
 export const scale: Unit<Scale> = {
   name: "scale",
-  expected: "a scale such as 1/106, or 1/1 for the whole world",
+  expected: "a scale such as 1/106, or 1/1 to simulate every request",
   example: "1/1",
   pattern: "\\d+(\\.\\d+)?\\/\\d+(\\.\\d+)?",
   parse(text: string): Scale | NotAQuantity {
     const [, simulated, real] = FRACTION.exec(text) ?? [];
-    if (simulated === undefined || real === undefined) return { why: "it is no fraction" };
+    if (simulated === undefined || real === undefined) return { why: "it is not a fraction" };
     const k = Number(real) / Number(simulated);
-    if (!(k >= 1)) return { why: "it would simulate more than the whole world" };
+    if (!(k >= 1)) return { why: "it would simulate more requests than there are" };
     if (!(k <= K_MAX)) return { why: "it would leave nothing to simulate" };
     return k;
   },
