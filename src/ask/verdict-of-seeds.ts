@@ -1,7 +1,6 @@
 import { mayBeLuckyRun } from "../answer/findings/caveat.ts";
 import { isBeyond } from "../answer/findings/slow-answers.ts";
 import { judgementOf } from "../answer/judgement.ts";
-import { TOO_CLOSE } from "../result/figure-text.ts";
 import type { Goal, Result } from "../result/result.ts";
 import { missedByChanceIn } from "./doubts.ts";
 import { seedsForChance } from "./event-budget.ts";
@@ -36,10 +35,9 @@ const MOST = 0.75;
 
 /** The goal as a missed one, if its run and most others are beyond its limit; otherwise the same goal. */
 function decidedBy(others: TrialOutcome, goal: Goal): Goal {
-  const { between, ...rest } = goal;
+  const { between, isTooClose: _, ...rest } = goal;
   const of = 1 + others.replications.length;
   const runs = 1 + others.replications.filter((_, run) => others.isBeyondIn(run, goal.id)).length;
   if (between === undefined || !isBeyond(goal) || runs < MOST * of) return goal;
-  const text = goal.text.replace(TOO_CLOSE, `missed in ${runs} of ${of} runs`);
-  return { ...rest, text, isKept: false, missedIn: { runs, of } };
+  return { ...rest, isKept: false, missedIn: { runs, of } };
 }

@@ -1,6 +1,7 @@
 import { z } from "zod";
 import { decidingDefaultsSchema } from "../result/deciding-defaults.ts";
 import { FIGURE_UNITS } from "../result/figures/figure.ts";
+import { metricNotesShape } from "../result/figures/metric-notes.ts";
 import { gateVerdictSchema } from "../result/gate-verdict.ts";
 import { seenSchema } from "../result/miss.ts";
 import { assumesSchema } from "../result/verdict-assumption.ts";
@@ -17,12 +18,20 @@ const verdictSchema = z.strictObject({
   id: z.string(),
   /** Index of the budget in the scenario's list. */
   budget: z.number(),
+  /** The metric in words: "p99 latency of shake requests (errors count as 15 s)". */
   text: z.string(),
+  /** Follows the id in the name of the JUnit case. Unlike `text`, it does not change between releases. */
+  caseName: z.string().optional(),
+  /** Set if the verdict is on a change of the metric, since a baseline or from A to B. */
+  change: z.enum(["increase", "decrease"]).optional(),
+  ...metricNotesShape,
   unit: z.enum(FIGURE_UNITS),
   severity: z.enum(["error", "warn"]),
   verdict: z.enum(VERDICTS),
   /** Why the verdict is neither pass nor fail, why a budget fails although its figure is good, or which kind of request misses it alone. */
   why: z.string().nullable(),
+  /** Set if the budget is undecided, because some runs meet it by far and others miss it by far. */
+  isDecidedByChance: z.literal(true).optional(),
   estimate: figure,
   /** Bounds of the figure, with the confidence of one look; null if they are infinite or unknown. */
   low: figure,

@@ -1,6 +1,7 @@
 import { max as greatest } from "d3-array";
-import { CHANCE_DECIDES } from "../result/figure-text.ts";
 import type { Figure, Observation, Replication } from "../result/figures/figure.ts";
+import { metricNotesOf } from "../result/figures/metric-notes.ts";
+import { metricText } from "../result/figures/metric-text.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { countedSlice, worstIn } from "../result/figures/worst.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
@@ -46,18 +47,21 @@ export function judge(
     ...(max === undefined ? [] : [sideOf({ max }, "less", figures, replications, look)]),
     ...(min === undefined ? [] : [sideOf({ min }, "more", figures, replications, look)]),
   ];
-  const [{ better, estimate, margin, verdict, why }] = sides.sort(
+  const [{ better, estimate, margin, verdict, why, isDecidedByChance }] = sides.sort(
     (a, b) =>
       WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict) || (a.margin ?? 0) - (b.margin ?? 0),
   ) as [Side];
   return {
     id,
     budget: index,
-    text: figure.text,
+    text: metricText(figure),
+    caseName: figure.caseName ?? figure.text,
+    ...metricNotesOf(figure),
     unit: figure.unit,
     severity: budget.severity === "warn" ? "warn" : "error",
     verdict,
     why,
+    ...(isDecidedByChance && { isDecidedByChance }),
     estimate: estimate?.value ?? null,
     low: finite(estimate?.low),
     high: finite(estimate?.high),
@@ -88,6 +92,7 @@ interface Side {
   margin: number | null;
   verdict: VerdictWord;
   why: string | null;
+  isDecidedByChance: boolean;
 }
 
 function sideOf(
@@ -113,14 +118,11 @@ function sideOf(
   const decision: Decided =
     strict.why === WITHIN && isFlawless ? { verdict: "pass", why: NO_EXCEPTION } : strict;
   // A single run has no scatter to extrapolate.
-  const seen =
-    decision.why === WITHIN && estimate !== undefined && replications.length > 1
-      ? {
-          ...decision,
-          why:
-            farMissesText(limit, figures) ?? whyOpen(provable, figure, estimate, replications.length, alpha),
-        }
-      : decision;
+  const isOpen = decision.why === WITHIN && estimate !== undefined && replications.length > 1;
+  const farMisses = isOpen ? farMissesText(limit, figures) : undefined;
+  const seen = isOpen
+    ? { ...decision, why: farMisses ?? whyOpen(provable, figure, estimate, replications.length, alpha) }
+    : decision;
   const judged = unlessUntested(inTheLongRun(seen, unsettled, limit.max !== undefined), figure);
   const why =
     judged.verdict === "fail"
@@ -129,7 +131,14 @@ function sideOf(
           replications,
         )
       : (judged.why ?? missedAlone(figures));
-  return { better, estimate, margin, ...judged, why };
+  return {
+    better,
+    estimate,
+    margin,
+    ...judged,
+    why,
+    isDecidedByChance: farMisses !== undefined && judged.why === farMisses,
+  };
 }
 
 /** Runs without an exception must prove that exceptions are rarer than this share. */
@@ -180,7 +189,7 @@ function farMissesText(
   });
   const missed = used.filter((share) => share > FAR).length;
   return missed > 0 && used.some((share) => share < 1 / FAR)
-    ? `${CHANCE_DECIDES}: the limit is missed by far in ${missed} of ${figures.length} runs`
+    ? `chance decides: the limit is missed by far in ${missed} of ${figures.length} runs`
     : undefined;
 }
 

@@ -2,6 +2,7 @@ import type { z } from "zod";
 import type { MeasuredScale } from "../answer/compare/measured-scale.ts";
 import type { CheckedScenario } from "../check/check-report.ts";
 import { brokenPlaces } from "../result/broken-places.ts";
+import { upgradedVerdict } from "../result/older-budget-texts.ts";
 import type { Result } from "../result/result.ts";
 import { InputError } from "./input-error.ts";
 import { readJson } from "./read-text.ts";
@@ -19,7 +20,7 @@ export async function readChecked(source: string, scenario: Result["scenario"]):
   const found =
     scenarios.find(({ sha256 }) => sha256 === scenario.sha256) ??
     scenarios.find((checked) => isOfScenario(checked, scenario));
-  if (found !== undefined) return found;
+  if (found !== undefined) return { ...found, verdicts: found.verdicts.map(upgradedVerdict) };
   const judged = scenarios.map(({ name }) => `"${name}"`).join(", ");
   throw new InputError(
     `${source} contains verdicts on ${judged || "no scenario"}, expected the scenario of the result, "${scenario.name}", with the same values`,

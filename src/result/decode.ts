@@ -6,6 +6,7 @@ import {
   labResultSchema,
 } from "../lab/result/lab-result.ts";
 import { brokenPlaces } from "./broken-places.ts";
+import { upgradedGoal } from "./older-budget-texts.ts";
 import { parseJson } from "./parse-json.ts";
 import { RESULT_FORMAT, RESULT_VERSION, type Result, resultSchema } from "./result.ts";
 
@@ -20,15 +21,19 @@ export class ResultFormatError extends Error {
  * @throws ResultFormatError for a text that is not JSON, no result, of another version, or invalid
  */
 export function decodeResult(text: string): Result {
-  return checked(parse(text), { format: RESULT_FORMAT, version: RESULT_VERSION, schema: resultSchema });
+  return checkedResult(parse(text));
 }
 
 /** Reads a result of a system or of a lab, by its format. */
 export function decodeAnyResult(text: string): Result | LabResult {
   const json = parse(text);
-  if (formatOf(json) !== LAB_RESULT_FORMAT)
-    return checked(json, { format: RESULT_FORMAT, version: RESULT_VERSION, schema: resultSchema });
+  if (formatOf(json) !== LAB_RESULT_FORMAT) return checkedResult(json);
   return checked(json, { format: LAB_RESULT_FORMAT, version: LAB_RESULT_VERSION, schema: labResultSchema });
+}
+
+function checkedResult(json: unknown): Result {
+  const result = checked(json, { format: RESULT_FORMAT, version: RESULT_VERSION, schema: resultSchema });
+  return result.goals === undefined ? result : { ...result, goals: result.goals.map(upgradedGoal) };
 }
 
 interface Contract<T> {

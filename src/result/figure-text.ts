@@ -133,27 +133,3 @@ export function relativeText(change: number | null): string {
 export function timesText(factor: number): string {
   return `${factorText(factor)} x`;
 }
-
-/** In the text of a latency goal that counts unanswered requests as slow ones. */
-export const NO_ANSWER_COUNTS = "no answer counting as";
-
-/** In the text of a goal that is undecided, because other seeds may be on the other side of its limit. */
-export const TOO_CLOSE = "too close to its limit for one run to tell";
-
-/** In the text of a queue's age, before the age with which lost messages count. */
-export const LOST_COUNTS = "a lost message counting as";
-
-/** In the text of a queue's age, before the age with which messages count that a stopped queue will never deliver. */
-export const STOPPED_COUNTS = "a message in the permanently stopped queue counting as";
-
-/** In the text of a recovery that leaves out an outage. */
-export const LATER_FAULT_APART = "apart from a later fault";
-
-/** Ends the text of a recovery whose figure is only the time until the end of the run. */
-export const NOT_RECOVERED = "but a run ended before that";
-
-export const countsUnanswered = ({ text }: { readonly text: string }): boolean =>
-  text.includes(NO_ANSWER_COUNTS);
-
-/** Begins the reason of a check whose seeds disagree by far. */
-export const CHANCE_DECIDES = "chance decides";

@@ -54,7 +54,7 @@ export const GROUP_TEXTS: Readonly<Record<Group, string>> = {
   core: "core requests",
   won: "winning shakes",
   packets: "packet requests",
-  whole: "requests of all steps",
+  whole: "all requests",
 };
 
 /** The sum of the counts of a group. */

@@ -1,15 +1,9 @@
 import { inPlainWords } from "../lab/result/lab-figures.ts";
 import { timeOfDay } from "./clock-text.ts";
 import type { DecidingDefaults } from "./deciding-defaults.ts";
-import {
-  distanceText,
-  figureText,
-  intervalText,
-  LOST_COUNTS,
-  limitText,
-  NOT_RECOVERED,
-} from "./figure-text.ts";
+import { distanceText, figureText, intervalText, limitText } from "./figure-text.ts";
 import type { FigureUnit } from "./figures/figure.ts";
+import type { MetricNotes } from "./figures/metric-notes.ts";
 import { listText } from "./listed.ts";
 import { countText, durationText, percentText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
@@ -18,10 +12,14 @@ import { assumptionLines, type WithAssumptions } from "./verdict-assumption.ts";
 export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
 
 /** The verdict of a check on one budget. */
-export interface BudgetVerdict extends WithAssumptions {
+export interface BudgetVerdict extends WithAssumptions, Readonly<MetricNotes> {
   readonly id: string;
   /** The figure in words. */
   readonly text: string;
+  /** Set if the verdict is on a change of the metric. */
+  readonly change?: "increase" | "decrease" | undefined;
+  /** Set if some runs meet the budget by far, and others miss it by far. */
+  readonly isDecidedByChance?: true | undefined;
   readonly unit: FigureUnit;
   readonly severity: "error" | "warn";
   readonly verdict: (typeof VERDICTS)[number];
@@ -90,8 +88,7 @@ export function budgetWords(judged: BudgetVerdict) {
 export const intervalLabel = ({ confidence, replications }: BudgetVerdict): string =>
   `${percentText(confidence)} confidence interval from ${replications} seeds`;
 
-const nameOf = ({ id, text }: BudgetVerdict): string =>
-  [id, ...(/^(?:in|de)crease(?= of )/.exec(text) ?? [])].join(": ");
+const nameOf = ({ id, change }: BudgetVerdict): string => (change === undefined ? id : `${id}: ${change}`);
 
 /** The lines beside a met budget: what the pass does not cover, and what it assumes. */
 export const passDetails = (judged: BudgetVerdict): string[] => [
@@ -138,8 +135,8 @@ export function verdictTable<Of extends BudgetVerdict>(
 }
 
 /** Whether the estimate is the age with which lost messages count, and not that of any message. */
-export const isOfLostMessages = ({ text, estimate }: BudgetVerdict): boolean =>
-  text.endsWith(`${LOST_COUNTS} ${durationText(estimate ?? 0)}`);
+export const isOfLostMessages = ({ lostCountAsMs, estimate }: BudgetVerdict): boolean =>
+  lostCountAsMs !== undefined && durationText(lostCountAsMs) === durationText(estimate ?? 0);
 
 /** Whether the estimate is the age with which the messages of a stopped queue count. */
 export const isOfStoppedQueue = ({ hasStoppedQueue, unit, verdict }: BudgetVerdict): boolean =>
@@ -147,12 +144,12 @@ export const isOfStoppedQueue = ({ hasStoppedQueue, unit, verdict }: BudgetVerdi
 
 /** Estimate, interval, limit and margin. A figure that only depends on the end of the run has neither interval nor margin. */
 function figureCells(judged: BudgetVerdict): string[] {
-  const { estimate, low, high, max, min, unit, text, verdict } = judged;
+  const { estimate, low, high, max, min, unit, verdict } = judged;
   const figure = estimate === null ? "-" : figureText(estimate, unit, max, min);
   const limit = limitText(max, min, unit);
   if (verdict === "fail" && isOfLostMessages(judged)) return ["messages lost", "-", limit, "-"];
   if (isOfStoppedQueue(judged)) return ["queue stopped", "-", limit, "-"];
-  if (verdict === "fail" && text.endsWith(NOT_RECOVERED)) return [`over ${figure}`, "-", limit, "-"];
+  if (verdict === "fail" && judged.isUnrecovered) return [`over ${figure}`, "-", limit, "-"];
   const margin = estimate === null || judged.margin === null ? "-" : distanceText(estimate, max, min, unit);
   return [figure, intervalText(low, high, unit), limit, margin];
 }

@@ -1,5 +1,4 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
-import { sliceText, TOO_CLOSE } from "../result/figure-text.ts";
 import { budgetFigure } from "../result/figures/budget-figures.ts";
 import {
   asksForGood,
@@ -8,6 +7,8 @@ import {
   type Observation,
   unansweredIn,
 } from "../result/figures/figure.ts";
+import { metricNotesOf } from "../result/figures/metric-notes.ts";
+import { metricText } from "../result/figures/metric-text.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { decisive, judgeable, type Shown, worstIn } from "../result/figures/worst.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
@@ -35,14 +36,8 @@ export function goalsOf(
     return {
       id: figure.id,
       figure: budget.figure,
-      text: [
-        figure.text,
-        ...("slices" in budget && budget.slices
-          ? [`${eachText(budget.slices.each)}${figure.badSlices > 0 ? ` but ${figure.badSlices}` : ""}`]
-          : []),
-        ...(few === undefined ? [] : [`of ${few} simulated: too few to tell`]),
-        ...(isClose ? [TOO_CLOSE] : []),
-      ].join(", "),
+      text: metricText(figure),
+      ...metricNotesOf(figure),
       unit: figure.unit,
       value,
       max,
@@ -51,6 +46,8 @@ export function goalsOf(
       ...(inTime === undefined ? {} : { inTime }),
       ...(isClose || (between !== undefined && isWide(between)) ? { between } : {}),
       isKept,
+      ...(isClose && { isTooClose: true as const }),
+      ...(few === undefined ? {} : { fewSamples: few }),
       ...(figure.alone === undefined ? {} : { alone: figure.alone }),
       ...(figure.assumes && { assumes: figure.assumes }),
       ...(figure.hasStoppedQueue && { hasStoppedQueue: true as const }),
@@ -170,22 +167,14 @@ export const isMissed = (figure: Figure, limits: Limits): boolean =>
 /** Whether a range is too wide to be shown as a single figure. */
 const isWide = ([low, high]: readonly [number, number]): boolean => high > 1.25 * low && low > 1;
 
-/** "in each second", "in every 10 s". */
-function eachText(ms: number): string {
-  const slice = sliceText(ms);
-  return `in ${/^\d/.test(slice) ? "every" : "each"} ${slice}`;
-}
-
 /** The figure minute by minute if it covers at least two minutes; otherwise unchanged. */
 function byMinute(budget: Budget, figure: Figure, world: WorldSnapshot, result: Result): Figure {
   const isWhole = figure.sliceMs === figure.toMs - figure.fromMs;
   if (!isWhole || figure.sliceMs < 2 * MINUTE_MS || budgetFigure(budget.figure)?.byMinute !== true)
     return figure;
   const sliced = { ...budget, slices: { each: MINUTE_MS, bad: 0 } } as Budget;
-  return (
-    figuresOf(sliced, observed(sliced, { world, result }, figure)).find(({ id }) => id === figure.id) ??
-    figure
-  );
+  const run = { world, result };
+  return figuresOf(sliced, observed(sliced, run, figure), run).find(({ id }) => id === figure.id) ?? figure;
 }
 
 /** The value of every part in every slice. */

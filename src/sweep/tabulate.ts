@@ -1,5 +1,6 @@
 import { type Estimate, estimateOf } from "../check/estimate.ts";
 import type { Figure, Replication } from "../result/figures/figure.ts";
+import { metricText } from "../result/figures/metric-text.ts";
 import { roundFigure } from "../result/round-figure.ts";
 import type { FinishedOutcome } from "../result/sweep/finished-run.ts";
 import {
@@ -64,8 +65,10 @@ function addFigures(known: Map<string, SweepFigure>, { budgets, figures }: Repli
     [budgets, true],
     [figures, false],
   ] as const)
-    for (const { id, text, unit, better } of list)
-      if (!known.has(id)) known.set(id, { id, text, unit, better, budgeted });
+    for (const figure of list) {
+      const { id, unit, better } = figure;
+      if (!known.has(id)) known.set(id, { id, text: metricText(figure), unit, better, budgeted });
+    }
 }
 
 function allOf({ budgets, figures }: Replication): Map<string, Figure> {

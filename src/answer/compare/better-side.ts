@@ -2,7 +2,9 @@ import { groups, sort } from "d3-array";
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../../result/answer.ts";
 import type { Comparison } from "../../result/compare/comparison.ts";
-import { figureText, NO_ANSWER_COUNTS, NOT_RECOVERED } from "../../result/figure-text.ts";
+import { figureText } from "../../result/figure-text.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
+import { withNotes } from "../../result/figures/metric-text.ts";
 import { capitalised } from "../../result/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import { clip } from "../../result/terminal-text.ts";
@@ -105,7 +107,9 @@ export function betterSide(
   const figures = onceEach(compared)
     .filter(({ id }) => !(isOtherTraffic && id.endsWith(".goodput")))
     .map((figure) =>
-      omitsLosses(figure, compared) ? { ...figure, text: `${figure.text}, answered requests only` } : figure,
+      omitsLosses(figure, compared)
+        ? { ...figure, text: withNotes(figure.text, ["without errors"]) }
+        : figure,
     );
   const moved = figures.filter((figure) => isNoticeable(figure) && !isForAnswers(figure, compared));
   const sure = moved.filter(isSureMove);
@@ -117,8 +121,7 @@ export function betterSide(
   );
   const isSure = sure.length > 0;
   // A latency that counts unanswered requests hides that requests are lost.
-  const isLeading = (figure: MovedFigure) =>
-    Number(isAskedFor(figure) && !figure.text.includes(NO_ANSWER_COUNTS));
+  const isLeading = (figure: MovedFigure) => Number(isAskedFor(figure) && !countsUnanswered(figure));
   const all = (isSure ? sure : perhaps).toSorted(
     (figure, other) => isLeading(other) - isLeading(figure) || byNotice(figure, other),
   );
@@ -198,20 +201,12 @@ function sideText(changes: Comparison["changes"]): string {
   return called === null ? "B" : `${capitalised(called)}, the system`;
 }
 
-/** "better: the share of buy requests answered went from 97 % to 100 %." */
+/** "better: the availability of buy requests went from 97 % to 100 %." */
 function movedText(figure: MovedFigure): string {
   const { text, unit, a, b } = figure;
-  const words = inPlainWords(text)
-    .replace(`, ${NOT_RECOVERED}`, "")
-    .replace("requests of all steps", "all requests")
-    .replace(/^(.+) later than allowed, or missing$/, "late or missing $1")
-    .replace(/, (?!or )(.+)$/, " ($1)")
-    .replace(/^attempts (?:a (.+)|for each of (.+)s)$/, "number of attempts per $1$2");
-  const isShareOf = unit === "share" && /answered|refused|failed|^late |not handled|^stale/.test(words);
-  const subject = isShareOf ? `the share of ${words}` : /^(what|the) /.test(words) ? words : `the ${words}`;
   const valueText = (value: number, other: number) =>
-    `${text.endsWith(NOT_RECOVERED) && value > other ? "over " : ""}${figureText(value, unit, other)}`;
-  return `${directionOf(figure)}: ${subject} went from ${valueText(a, b)} to ${valueText(b, a)}.`;
+    `${figure.isUnrecovered && value > other ? "over " : ""}${figureText(value, unit, other)}`;
+  return `${directionOf(figure)}: the ${inPlainWords(text)} went from ${valueText(a, b)} to ${valueText(b, a)}.`;
 }
 
 /** The changes of settings, without the name and description. */

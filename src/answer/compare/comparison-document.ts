@@ -4,7 +4,6 @@ import {
   type ComparedSide,
   type Comparison,
   MOVE_SIGNS,
-  NO_SAMPLES,
 } from "../../result/compare/comparison.ts";
 import { changeIntervalText, changeText, figureText, relativeText } from "../../result/figure-text.ts";
 import type { Tone } from "../../result/report-table.ts";
@@ -96,7 +95,7 @@ export function figuresTable(comparison: Comparison): ReportTable {
         .slice(0, 1)
         .map(({ id }) => `Latencies such as ${id} leave out the requests without an answer.`),
       ...leftOut
-        .filter(({ id, why }) => !(id.includes(".") && why.startsWith(NO_SAMPLES)))
+        .filter(({ id, hasNoSamples }) => !(id.includes(".") && hasNoSamples))
         .map(({ id, why }) => `not compared: ${id}, ${why}`),
       `${countsText(counted, figures.length)}.`,
       methodText(counted),

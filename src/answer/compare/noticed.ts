@@ -1,5 +1,5 @@
 import type { ComparedFigure } from "../../result/compare/comparison.ts";
-import { NO_ANSWER_COUNTS } from "../../result/figure-text.ts";
+import { countsUnanswered, type MetricNotes } from "../../result/figures/metric-notes.ts";
 
 /** Patterns of ids, in the order in which users notice their figures. Other figures only matter to operators. */
 const NOTICED = [
@@ -20,7 +20,7 @@ const SHARE_MIN = 1e-4;
 const PART_MIN = 0.01;
 
 type FigureSides = Pick<ComparedFigure, "id" | "text" | "unit" | "a" | "b">;
-export type MovedFigure = FigureSides & Pick<ComparedFigure, "move" | "better">;
+export type MovedFigure = FigureSides & Pick<ComparedFigure, "move" | "better" | "figure"> & MetricNotes;
 
 export function isNoticeable({ unit, a, b }: FigureSides): boolean {
   const by = Math.abs(b - a);
@@ -37,7 +37,7 @@ export const movesManyAnswers = ({ id, a, b }: FigureSides): boolean =>
 export function onceEach<T extends FigureSides>(figures: readonly T[]): T[] {
   const seen = new Set<string>();
   return figures.filter(({ text, unit, a, b }) => {
-    const same = JSON.stringify([text.replace(/ an? /g, " "), unit, a, b]);
+    const same = JSON.stringify([text, unit, a, b]);
     return !seen.has(same) && seen.add(same);
   });
 }
@@ -54,10 +54,15 @@ export function byNotice(figure: FigureSides, other: FigureSides): number {
 /** Figures of a kind of requests that follow from its answers: the network cost and median latency of those that are answered, and how the other requests ended. */
 const BY_ANSWERS = /^(.+?)\.(?:(trips|hops|bytes|client\.p50|service\.p\d+)|failed|refused)$/;
 
+const MESSAGE_METRICS = ["queueAge", "lateRecords", "allRight"];
+
+const isOfMessages = ({ id, figure = "" }: MovedFigure): boolean =>
+  id.startsWith("queues.") || MESSAGE_METRICS.includes(figure);
+
 /** Whether a figure moved only because more or fewer requests are answered, or because refusals and failures replaced each other. */
 export function isForAnswers(figure: MovedFigure, all: readonly MovedFigure[]): boolean {
   // Requests that fail publish no messages.
-  if (/\bmessages?\b/.test(figure.text) && directionOf(figure) === "better")
+  if (isOfMessages(figure) && directionOf(figure) === "better")
     return all.some((other) => other.move === "worse" && movesManyAnswers(other));
   const [, step, cost] = BY_ANSWERS.exec(figure.id) ?? [];
   const answered = all.find(({ id }) => id === `${step}.answered`);
@@ -95,7 +100,7 @@ export function isRedundant(figure: MovedFigure, all: readonly MovedFigure[]): b
   const { id, a, b, move } = figure;
   const [group = "", name] = id.split(".");
   // With many losses, a budget on latency only shows the timeout.
-  if (name === undefined) return figure.text.includes(NO_ANSWER_COUNTS) && !isNoticeable(figure);
+  if (name === undefined) return countsUnanswered(figure) && !isNoticeable(figure);
   if (name === "load" && Math.max(a, b) < IDLE) return true;
   if (!isNoticeable(figure) && (move === "no change seen" || !isSeenByUsers(figure))) return true;
   if (["trips", "hops", "bytes"].includes(name) && isForAnswers(figure, all)) return true;

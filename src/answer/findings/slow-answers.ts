@@ -1,4 +1,4 @@
-import { countsUnanswered } from "../../result/figure-text.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { type SourcedNumber, sumAt } from "../../result/message.ts";
 import { type LatencyLimit, latencyLimits } from "../../result/people-of.ts";
 import type { Goal, Result } from "../../result/result.ts";

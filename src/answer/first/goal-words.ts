@@ -1,12 +1,6 @@
-import {
-  figureText,
-  LATER_FAULT_APART,
-  LOST_COUNTS,
-  limitText,
-  NO_ANSWER_COUNTS,
-  roughFigureText,
-} from "../../result/figure-text.ts";
+import { figureText, limitText, roughFigureText } from "../../result/figure-text.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { metricNoteTexts } from "../../result/figures/metric-notes.ts";
 import { hasRedeliveries } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
 import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../../result/loss-windows.ts";
@@ -240,7 +234,7 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
     // Another goal may count the unanswered requests.
     const isOfAnswered =
       !isMinimum(of) &&
-      !of.goal.text.includes(NO_ANSWER_COUNTS) &&
+      of.goal.errorsCountAsMs === undefined &&
       unansweredRequests(of.result, textMember(of.budget, "step") as Step).value > 0;
     return {
       text: isOfAnswered
@@ -333,8 +327,8 @@ const BY_FIGURE: Readonly<Record<string, GoalWording>> = {
   utilisation: (of) => ({ text: msg`${partsOf(of)} ${atMost(of)} ${bound(of)} busy` }),
   recovery: (of) => ({
     text: msg`${goodShare(of)}${requestsOf(of)} answered ${of.budget.answers === "full" ? "in full " : ""}again for good ${within(of)} ${bound(of)}${since(of.result, of.budget)}`,
-    value: of.goal.text.includes(LATER_FAULT_APART)
-      ? msg`${figureOf(of)}, ${LATER_FAULT_APART}`
+    value: of.goal.ignoresLaterFault
+      ? msg`${figureOf(of)}, apart from a later fault`
       : (neverRecovered(of) ?? afterLaterFault(of)),
   }),
 };
@@ -396,7 +390,7 @@ function afterLaterFault(context: GoalContext): Sentence | undefined {
 
 /** A few unanswered requests raise a mean by far. */
 function unansweredText({ goal }: GoalContext): Sentence {
-  const [counting] = new RegExp(`${NO_ANSWER_COUNTS} [^,]+`).exec(goal.text) ?? [];
+  const [counting] = metricNoteTexts(goal);
   return counting === undefined ? [] : msg`, ${{ name: counting }}`;
 }
 
@@ -404,7 +398,7 @@ function unansweredText({ goal }: GoalContext): Sentence {
 function withLost(context: GoalContext): Sentence | undefined {
   const lost = sumAt(context.result, "books", textMember(context.budget, "queue"), "missing");
   const late = sumAt(context.result, "books", textMember(context.budget, "queue"), "late");
-  if (lost.value > 0 && context.goal.isKept === false && context.goal.text.includes(LOST_COUNTS))
+  if (lost.value > 0 && context.goal.isKept === false && context.goal.lostCountAsMs !== undefined)
     return msg`${countIn(context.result, lost, roundedCountText)} ${lost.value === 1 ? "was" : "were"} lost${late.value > lost.value ? msg`, and ${countIn(context.result, late, roundedCountText)} were late` : []}`;
   return lost.value > 0 && context.goal.isKept === true
     ? msg`${figureOf(context)}, apart from ${countIn(context.result, lost, roundedCountText)} that were lost`

@@ -1,5 +1,5 @@
 import { min, range, sum } from "d3-array";
-import { countsUnanswered } from "../../result/figure-text.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import type { Note } from "../../result/form.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";

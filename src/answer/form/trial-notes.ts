@@ -1,7 +1,7 @@
 import { costText } from "../../result/bill.ts";
 import type { Cure } from "../../result/cures.ts";
-import { countsUnanswered } from "../../result/figure-text.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import type { Note } from "../../result/form.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/losses.ts";

@@ -11,6 +11,7 @@ import {
 import { screen } from "../../experiment/judge.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { Replication } from "../../result/figures/figure.ts";
+import { metricText } from "../../result/figures/metric-text.ts";
 import { stateOf } from "../goals.ts";
 import type { SearchAxis } from "./span.ts";
 
@@ -109,7 +110,7 @@ export class SearchRuns<Searched extends SearchSpace = SearchAxis> {
       const figure = figures.find((figure) => figure.id === id);
       return {
         id,
-        text: figure?.text ?? "",
+        text: figure === undefined ? "" : metricText(figure),
         unit: figure?.unit ?? "factor",
         severity: limit.severity === "warn" ? "warn" : "error",
         max: limit.max ?? null,

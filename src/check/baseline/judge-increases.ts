@@ -1,7 +1,9 @@
 import { budgetIdOf } from "../../answer/first/goal-words.ts";
+import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { BaselineFigure } from "../../result/compare/baseline.ts";
 import { limitsIncrease } from "../../result/compare/increase-limits.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
+import { metricText } from "../../result/figures/metric-text.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { Verdict } from "../check-report.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
@@ -105,7 +107,9 @@ function verdictOf(
   return {
     id: figure.id,
     budget: index,
-    text: `${kind.text} of ${figure.text} ${earlier.since}${kind.relative ? `, as a share of ${earlier.whole}` : ""}`,
+    text: `${kind.relative ? "relative " : ""}${kind.text} in ${inPlainWords(metricText(figure))} ${earlier.since}`,
+    caseName: `${kind.text} of ${figure.caseName ?? figure.text} ${earlier.since}${kind.relative ? `, as a share of ${earlier.whole}` : ""}`,
+    change: kind.text,
     unit: kind.relative ? "share" : figure.unit,
     severity: budget.severity === "warn" ? "warn" : "error",
     verdict: longRun.verdict,

@@ -1,12 +1,7 @@
-import { type ComparedFigure, type Comparison, NO_SAMPLES } from "../../result/compare/comparison.ts";
-import {
-  LATER_FAULT_APART,
-  LOST_COUNTS,
-  NO_ANSWER_COUNTS,
-  NOT_RECOVERED,
-  STOPPED_COUNTS,
-} from "../../result/figure-text.ts";
+import type { ComparedFigure, Comparison } from "../../result/compare/comparison.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
+import { metricNotesOf } from "../../result/figures/metric-notes.ts";
+import { metricText } from "../../result/figures/metric-text.ts";
 import { tBeyond, tQuantile } from "../../stats/student.ts";
 import { jackknifeError } from "../bounds.ts";
 import { type Jackknifed, jackknifed } from "../estimate.ts";
@@ -66,15 +61,11 @@ function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[
   }));
 }
 
-/** Remarks at the end of a figure's text. They tell how a run went, not what the figure measures. */
-const OF_LOSSES = new RegExp(`, (?:${[NO_ANSWER_COUNTS, LOST_COUNTS, STOPPED_COUNTS].join("|")}).*`);
-const OF_RECOVERY = new RegExp(`, (?:${[LATER_FAULT_APART, NOT_RECOVERED].join("|")}).*`);
-
-/** Only a side with losses says how its figure counts them. If both sides say so, they have to count alike. */
-const isSameText = (a: string, b: string): boolean =>
-  a.replace(OF_RECOVERY, "") === b.replace(OF_RECOVERY, "") ||
-  a.replace(OF_LOSSES, "") === b ||
-  b.replace(OF_LOSSES, "") === a;
+/** Only a side with errors or lost messages says how its metric counts them. If both sides say so, they have to count alike. */
+const countAlike = (a: Figure, b: Figure): boolean =>
+  (["errorsCountAsMs", "lostCountAsMs", "stoppedCountAsMs"] as const).every(
+    (member) => a[member] === undefined || b[member] === undefined || a[member] === b[member],
+  );
 
 function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][number] {
   const [ofA] = a;
@@ -84,20 +75,18 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
   const notCompared = (why: string) => ({ id: either.id, text: either.text, why });
   if (ofA === undefined) return notCompared("only B has it");
   if (ofB === undefined) return notCompared("only A has it");
-  if (ofA.unit !== ofB.unit || !isSameText(ofA.text, ofB.text) || ofA.take !== ofB.take)
-    return notCompared(`A measures “${ofA.text}”, but B “${ofB.text}”`);
+  if (ofA.unit !== ofB.unit || ofA.text !== ofB.text || !countAlike(ofA, ofB) || ofA.take !== ofB.take)
+    return notCompared(`A measures “${metricText(ofA)}”, but B “${metricText(ofB)}”`);
   if (a.length !== b.length) return notCompared("not all runs have it");
   const [inA, inB] = [jackknifed(a), jackknifed(b)];
   if (inA === undefined || inB === undefined) {
     const where = inA === undefined ? (inB === undefined ? "both" : "A") : "B";
-    return notCompared(
-      ofB.samplesMin > 1
-        ? `too few samples in ${where}, ${ofB.samplesMin} needed`
-        : `${NO_SAMPLES} in ${where}`,
-    );
+    return ofB.samplesMin > 1
+      ? notCompared(`too few samples in ${where}, ${ofB.samplesMin} needed`)
+      : { ...notCompared(`no samples in ${where}`), hasNoSamples: true };
   }
   return {
-    figure: ofA.text.length > ofB.text.length ? { ...ofB, text: ofA.text } : ofB,
+    figure: { ...metricNotesOf(ofA), ...ofB },
     isBudget,
     a: inA,
     b: inB,
@@ -106,11 +95,13 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
 }
 
 function compared({ figure, a, b, paired }: Measured, pOfAll: number, whole: boolean): ComparedFigure {
-  const { id, text, unit, better } = figure;
+  const { id, unit, better } = figure;
   const { change, low, high, p } = paired;
   return {
     id,
-    text,
+    text: metricText(figure),
+    ...(figure.figure === undefined ? {} : { figure: figure.figure }),
+    ...metricNotesOf(figure),
     unit,
     better,
     a: a.value,

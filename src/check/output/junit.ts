@@ -52,7 +52,7 @@ function suite(scenario: CheckedScenario): string {
 
 function testcase(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
   // The text of a failure counts servers, so it would rename the case with each change of size.
-  const name = `${judged.id}: ${"rule" in judged ? judged.rule : judged.text}`;
+  const name = `${judged.id}: ${"rule" in judged ? judged.rule : (judged.caseName ?? judged.text)}`;
   const head = `    <testcase classname="${attribute(scenario.file)}" name="${attribute(`${name}${overridesText(scenario)}`)}" ${TIME}`;
   const body = bodyOf(judged, scenario);
   return body === "" ? `${head}/>\n` : `${head}>\n      ${body}\n    </testcase>\n`;

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { FIGURE_UNITS } from "../figures/figure.ts";
+import { metricNotesShape } from "../figures/metric-notes.ts";
 
 export const COMPARISON_FORMAT = "hongbao-comparison";
 export const COMPARISON_VERSION = 1;
@@ -40,6 +41,9 @@ const side = z.strictObject({
 export const comparedFigureSchema = z.strictObject({
   id: z.string(),
   text: z.string(),
+  /** The `figure` of a budget; absent for a metric that every run has. */
+  figure: z.string().optional(),
+  ...metricNotesShape,
   unit: z.enum(FIGURE_UNITS),
   better: z.enum(["less", "more"]),
   /** The values over all replications. */
@@ -80,7 +84,15 @@ export const comparisonSchema = z.strictObject({
   /** The figures that both sides have, most significant first. */
   figures: z.array(comparedFigureSchema),
   /** Figures that are not compared, and why. */
-  leftOut: z.array(z.strictObject({ id: z.string(), text: z.string(), why: z.string() })),
+  leftOut: z.array(
+    z.strictObject({
+      id: z.string(),
+      text: z.string(),
+      why: z.string(),
+      /** Set if a side has no samples, usually because the scenario lacks the component. */
+      hasNoSamples: z.literal(true).optional(),
+    }),
+  ),
   /** Ids of the budgets that each side misses with these runs, as a check would judge them; absent if there are none. */
   missed: z.strictObject({ a: z.array(z.string()), b: z.array(z.string()) }).optional(),
   /** Undecided goals that a side misses on average or in some run, or may miss in a longer run. */
@@ -106,6 +118,3 @@ export const MOVE_SIGNS: Readonly<Record<ComparedFigure["move"], string>> = {
   same: "=",
   "not judged": " ",
 };
-
-/** Begins the reason for leaving out a figure, usually that of a part which the scenario lacks. */
-export const NO_SAMPLES = "no samples";

@@ -3,6 +3,7 @@ import { needSchema } from "../parts/need.ts";
 import { peopleSchema } from "../people.ts";
 import type { Span } from "../span.ts";
 import { assumesSchema } from "../verdict-assumption.ts";
+import { metricNotesShape } from "./metric-notes.ts";
 
 /**
  * A figure of one run, in a form that replications can merge first: times as histograms (never as quantiles), shares and rates as two
@@ -67,8 +68,12 @@ const unsettled = z.strictObject({
 export const figureSchema = z.strictObject({
   /** "grab.client.p99", or the id of a budget. */
   id: z.string(),
-  /** In words: "p99 of the client latency of grab". */
+  /** The metric's name, without slices and notes: "p99 latency of grab requests". */
   text: z.string(),
+  /** For a budget: its `figure`, and its name as a JUnit case. */
+  figure: z.string().optional(),
+  caseName: z.string().optional(),
+  ...metricNotesShape,
   unit: z.enum(FIGURE_UNITS),
   /** The better direction. */
   better: z.enum(["less", "more"]),

@@ -65,7 +65,7 @@ function figuresInLast(ms: number, budget: OfRequests, run: ObservedRun): Figure
     "step" in budget
       ? observeLatency(budget, run, { fromMs: fromMs - ((fromMs - originMs) % PART_WINDOW_MS), toMs }, false)
       : observeRequests(budget, run, { fromMs, toMs });
-  return figuresOf(budget, seen).map((figure) => ({ ...figure, samplesMin: 1 }));
+  return figuresOf(budget, seen, run).map((figure) => ({ ...figure, samplesMin: 1 }));
 }
 
 /** Simulated requests that were lost, and count against a figure. Slow answers are left out, because a few slow seconds are chance. */

@@ -42,7 +42,7 @@ export function watchedLevel({ budget, figure }: BudgetFigure, { world }: Observ
     budget.judge === "each"
       ? figure.parts.map(({ part }) => part)
       : askedParts(budget, world.params.scenario);
-  return narrowed(levelOf(budget).of, parts);
+  return narrowed(levelOf(budget), parts);
 }
 
 /** The part with the highest level in a period. */

@@ -1,8 +1,6 @@
 import { sum } from "d3-array";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
-import { timeOfDay } from "../../result/clock-text.ts";
 import { countsOf } from "../../result/counts.ts";
-import { LOST_COUNTS, STOPPED_COUNTS } from "../../result/figure-text.ts";
 import type { Figure, Observation } from "../../result/figures/figure.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
 import {
@@ -14,17 +12,13 @@ import {
   REPLICA_LAG,
 } from "../../result/figures/part-levels.ts";
 import { lateCredits, lateRecords, ledgerErrorFen } from "../../result/figures/standard-figures.ts";
-import { listText } from "../../result/listed.ts";
-import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetSpan, inPartWindows, inStepWindows, isMisfit } from "../../scenario/budgets/budget-span.ts";
-import { quantileText } from "../../scenario/budgets/quantile-text.ts";
-import { faultInWords, faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
+import { faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
 import { readsAreNeverStale } from "../../scenario/storage-quorums.ts";
-import { share } from "../../scenario/units/unit.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { staleAges } from "../collect-money.ts";
@@ -44,37 +38,7 @@ export function observeBudget(budget: Budget, world: WorldSnapshot, result: Resu
   const seen = withFullLastSlice(budget, observed(budget, run, spanOf(budget, world)), world, (whole, span) =>
     observed(whole, run, span),
   );
-  return figuresOf(budget, {
-    ...seen,
-    text: `${seen.text}${whereText(budget)}${whenText(budget, world, result)}`,
-  });
-}
-
-/** The users that a budget covers, unless each region or carrier has a figure of its own. */
-function whereText(budget: Budget): string {
-  if (!("regions" in budget || "carriers" in budget) || budget.judge === "each") return "";
-  const { regions, carriers } = budget;
-  return `${carriers === undefined ? "" : `, on ${listText(carriers)}`}${regions === undefined ? "" : `, in ${listText(regions)}`}`;
-}
-
-/** The time that a budget covers, as text. It distinguishes two budgets on the same figure. */
-function whenText(budget: Budget, { params }: WorldSnapshot, { clock }: Result): string {
-  const {
-    during,
-    margin,
-    after,
-    for: forMs,
-    phase,
-    from,
-    to,
-  } = ("when" in budget ? budget.when : undefined) ?? {};
-  const time = (atMs: number) => timeOfDay(clock.start, atMs);
-  if (during !== undefined)
-    return `, during ${faultInWords(params.scenario, during)}${margin ? ` and the ${durationText(margin)} after it` : ""}`;
-  if (after !== undefined)
-    return `, ${forMs === undefined ? "" : `in the ${durationText(forMs)} `}after ${faultInWords(params.scenario, after)}`;
-  if (phase !== undefined) return `, in "${phase}"`;
-  return `${from === undefined ? "" : `, from ${time(from)}`}${to === undefined ? "" : `${from === undefined ? "," : ""} to ${time(to)}`}`;
+  return figuresOf(budget, seen, run);
 }
 
 /** The part of a budget's time that this run measured. */
@@ -147,7 +111,7 @@ type CountBudget = Extract<Budget, { figure: "count" }>;
 function observeCount({ of }: CountBudget, { result }: ObservedRun, span: Span): BudgetMeasurements {
   const count = countsOf(result).find(({ path }) => path === of);
   const slices = [{ kind: "level" as const, value: count?.value ?? null, samples: 1 }];
-  return { text: count?.meaning ?? of, span, parts: [{ part: "", slices }] };
+  return { span, parts: [{ part: "", slices }] };
 }
 
 type LevelBudget = Extract<Budget, { figure: "utilisation" | "queueAge" | "lag" }>;
@@ -157,7 +121,7 @@ type RadiusBudget = Extract<Budget, { figure: "blastRadius" }>;
 function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whole: Span): BudgetMeasurements {
   const { scenario, fromMs } = world.params;
   const span = inPartWindows(whole, fromMs);
-  const { of, text } = levelOf(budget);
+  const of = levelOf(budget);
   const slices = slicesOf(span, budget.slices?.each);
   const budgetedParts = askedParts(budget, scenario);
   const groups = budget.judge === "each" ? budgetedParts.map((part) => [part]) : [budgetedParts];
@@ -178,7 +142,7 @@ function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whol
     slices: slices.map((slice) => named(lostIn(group, slice) ?? highestIn(group, slice))),
   }));
   const lostMs = lostIn(budgetedParts, span)?.value;
-  return { text: lostMs ? `${text}, ${LOST_COUNTS} ${durationText(lostMs)}` : text, span, parts };
+  return { notes: lostMs ? { lostCountAsMs: lostMs } : {}, span, parts };
 }
 
 /** After the last whole window of traffic, parts are partly idle. Their load can still exceed a `max`, but says nothing about a `min`. */
@@ -193,19 +157,16 @@ const isDiluted = (
   seen.kind === "level" &&
   (seen.value ?? min) < min;
 
-export function levelOf(budget: LevelBudget): { of: LevelOf; text: string } {
+export function levelOf(budget: LevelBudget): LevelOf {
   switch (budget.figure) {
     case "utilisation":
-      return { of: loadOf(budget.of), text: `highest utilisation of ${budget.of}` };
+      return loadOf(budget.of);
     case "queueAge":
-      return { of: queueAgeOf(budget.queue), text: `age of the oldest ${budget.queue} message` };
+      return queueAgeOf(budget.queue);
     case "lag":
       return {
-        of: {
-          ...REPLICA_LAG,
-          partOf: (replica) => (budget.except?.includes(replica) ? undefined : REPLICA_LAG.partOf(replica)),
-        },
-        text: `longest lag of ${budget.of === undefined ? "a replica" : `a replica of ${budget.of}`}${budget.except ? ` other than ${listText(budget.except, 3)}` : ""}`,
+        ...REPLICA_LAG,
+        partOf: (replica) => (budget.except?.includes(replica) ? undefined : REPLICA_LAG.partOf(replica)),
       };
   }
 }
@@ -230,7 +191,6 @@ function observeRadius(
 ): BudgetMeasurements {
   const span = inPartWindows(whole, world.params.fromMs);
   return {
-    text: `${of} hurt at once, each by more than ${share.print(hurt)}`,
     span,
     parts: [{ part: "", slices: [hurtShare(result, of, hurt, span)] }],
   };
@@ -257,7 +217,6 @@ function observeStaleReads(
     : slicesOf(span, budget.slices?.each).map((slice) => readsIn(result, slice, series));
   const isImpossible = readsAreNeverStale(world.params.scenario);
   return {
-    text: `stale reads${of && ` of ${of}`}${steps ? ` by ${listText(steps)} requests` : ""}`,
     span,
     parts: [{ part: "", slices: isImpossible ? slices.map((seen) => ({ ...seen, isImpossible })) : slices }],
   };
@@ -287,7 +246,6 @@ function observeStaleAge({ quantile }: AgeBudget, { world }: ObservedRun, span: 
   const ages = staleAges(world, collectDatabases(world));
   return {
     take: quantile,
-    text: `${quantileText(quantile)} of how old stale reads are`,
     span,
     parts: [{ part: "", slices: [histogramTimes(ages.toJSON())] }],
   };
@@ -300,20 +258,10 @@ type RightBudget = Pick<Extract<Budget, { figure: "moneyRight" }>, "book" | "fau
 function observeLedger({ result }: ObservedRun, span: Span): BudgetMeasurements {
   const slices = [{ kind: "level" as const, value: ledgerErrorFen(result), samples: 1 }];
   return {
-    text: "what the books are off by",
     span,
     parts: [{ part: "", slices }],
   };
 }
-
-/** Names of a book's records in texts. */
-const RECORDS: Readonly<Partial<Record<string, string>>> = {
-  wallet: "credits",
-  lists: "entries of lists",
-  orders: "records of orders",
-  avatars: "pictures",
-};
-const recordsOf = (book: string): string => RECORDS[book] ?? `${book} messages`;
 
 /** Messages in a stopped queue are late before they are overdue. */
 function observeLateCredits(
@@ -329,7 +277,6 @@ function observeLateCredits(
       ? { ...seen, part: seen.part + late, whole: seen.whole + late, samples: seen.samples + late }
       : seen;
   return {
-    text: `${recordsOf(book)} later than allowed, or missing`,
     span,
     parts: [{ part: "", slices: [withLate] }],
     stoppedParts: stopped.length > 0 ? [""] : [],
@@ -357,7 +304,7 @@ function observeBookLag(
   }
   return {
     take: quantile,
-    text: `${quantileText(quantile)} of the lag of ${recordsOf(book)}${stopped.length > 0 && neverMs > runMs ? `, ${STOPPED_COUNTS} ${durationText(neverMs)}` : ""}`,
+    notes: stopped.length > 0 && neverMs > runMs ? { stoppedCountAsMs: neverMs } : {},
     stoppedParts: stopped.length > 0 ? [""] : [],
     span,
     parts: [{ part: "", slices: [histogramTimes(lags.toJSON())] }],
@@ -381,7 +328,6 @@ function observeMoneyRight(
   const value = isWithin ? tookMs : null;
   const atMs = rightAgainAtMs ?? result.clock.endedMs;
   return {
-    text: `time${fault === undefined ? "" : ` from ${faultInWords(world.params.scenario, fault)}`} until ${book === "wallet" ? "the money was" : `${recordsOf(book)} were`} right for good`,
     span,
     parts: [{ part: "", slices: [{ kind: "level", value, ...(value ? { atMs } : {}), samples: 1 }] }],
   };
@@ -391,27 +337,22 @@ type OwnBudget = Extract<Budget, { figure: "wrongRecords" | "soldOut" | "lapsed"
 
 /** Figures of the scenario's own items, queues and requests, over the whole run. */
 function observeOwn(budget: OwnBudget, { result }: ObservedRun, span: Span): BudgetMeasurements {
-  const observedAs = (text: string, slice: Observation): BudgetMeasurements => {
-    return { text, span, parts: [{ part: "", slices: [slice] }] };
-  };
+  const observedAs = (slice: Observation): BudgetMeasurements => ({
+    span,
+    parts: [{ part: "", slices: [slice] }],
+  });
   switch (budget.figure) {
     case "wrongRecords":
-      return observedAs(
-        `records of ${budget.of} missing, or made twice`,
-        level(wrongRecords(result, budget.of)),
-      );
+      return observedAs(level(wrongRecords(result, budget.of)));
     case "soldOut": {
       // If it is never sold out, the whole run counts. That can break a maximum, but not meet it.
       const atMs = result.items?.[budget.of]?.soldOutAtMs ?? null;
       const tookMs = Math.max(0, (atMs ?? span.toMs) - span.fromMs);
       const value = atMs === null && tookMs <= (budget.max ?? -1) ? null : tookMs;
-      return observedAs(`time until ${budget.of} is sold out`, { kind: "level", value, samples: 1 });
+      return observedAs({ kind: "level", value, samples: 1 });
     }
     case "lapsed":
-      return observedAs(
-        `${budget.step} requests that came when the hold was over`,
-        lapsedShare(result, budget),
-      );
+      return observedAs(lapsedShare(result, budget));
   }
 }
 

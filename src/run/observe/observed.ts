@@ -1,9 +1,12 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { BUDGET_FIGURES } from "../../result/figures/budget-figures.ts";
 import { type Figure, type Observation, samplesForQuantile } from "../../result/figures/figure.ts";
+import type { MetricNotes } from "../../result/figures/metric-notes.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
+import { caseName } from "./case-name.ts";
+import { metricName } from "./metric-name.ts";
 
 /** Minimum number of samples for a verdict: the budget's `samples`, the number that its quantile needs, or 1. */
 function samplesNeeded(budget: Budget): number {
@@ -14,7 +17,7 @@ function samplesNeeded(budget: Budget): number {
 /** Measurements of a budget's figure in one run. */
 export interface BudgetMeasurements {
   take?: Figure["take"];
-  text: string;
+  notes?: MetricNotes;
   span: Span;
   overlap?: Figure["overlap"];
   parts: { part: string; slices: Observation[] }[];
@@ -23,12 +26,19 @@ export interface BudgetMeasurements {
 }
 
 /** The figures that a budget is judged by: one, or one for each part. */
-export function figuresOf(budget: Budget, seen: BudgetMeasurements): Figure[] {
+export function figuresOf(
+  budget: Budget,
+  seen: BudgetMeasurements,
+  { world, result }: ObservedRun,
+): Figure[] {
   const { unit, better } = BUDGET_FIGURES[budget.figure];
-  const { take = "mean", text, span, overlap, parts } = seen;
+  const { take = "mean", notes = {}, span, overlap, parts } = seen;
+  const { scenario } = world.params;
   const slices = "slices" in budget ? budget.slices : undefined;
   const { fromMs, toMs } = span;
   const figure = {
+    figure: budget.figure,
+    ...notes,
     unit,
     better,
     take,
@@ -50,10 +60,15 @@ export function figuresOf(budget: Budget, seen: BudgetMeasurements): Figure[] {
   });
   // If there is no part to judge, the figure appears without data.
   const isEach = "judge" in budget && (budget.judge === "each" || budget.judge === "eachStep");
-  if (parts.length === 0 || !isEach) return [{ id: budget.id, text, ...withParts(parts) }];
+  const name = caseName(budget, scenario, result, notes);
+  if (parts.length === 0 || !isEach)
+    return [
+      { id: budget.id, text: metricName(budget, scenario, result), caseName: name, ...withParts(parts) },
+    ];
   return parts.map((observedPart) => ({
     id: `${budget.id}[${observedPart.part}]`,
-    text: `${text}, ${observedPart.part}`,
+    text: metricName(budget, scenario, result, observedPart.part),
+    caseName: `${name}, ${observedPart.part}`,
     ...withParts([observedPart]),
   }));
 }

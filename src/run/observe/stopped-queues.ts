@@ -5,8 +5,6 @@ import { UP } from "../../model/messaging/broker-cluster.ts";
 import { NOWHERE } from "../../model/network/paths.ts";
 import type { Steps } from "../../model/network/steps.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
-import { STOPPED_COUNTS } from "../../result/figure-text.ts";
-import { durationText } from "../../result/number-text.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
@@ -108,5 +106,5 @@ export function withStoppedAge(
   const stoppedParts = parts.flatMap((seen, i) => (seen === ages.parts[i] ? [] : [seen.part]));
   return stoppedParts.length === 0
     ? ages
-    : { ...ages, parts, stoppedParts, text: `${ages.text}, ${STOPPED_COUNTS} ${durationText(value)}` };
+    : { ...ages, parts, stoppedParts, notes: { ...ages.notes, stoppedCountAsMs: value } };
 }

@@ -1,6 +1,6 @@
 import { max, rollup } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { activeActions, activeFaults, faultInWords, periodOfFault } from "../../scenario/names.ts";
+import { activeActions, activeFaults, periodOfFault } from "../../scenario/names.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
 import type { BudgetMeasurements, ObservedRun } from "./observed.ts";
@@ -24,7 +24,6 @@ export function observeTimeToMask(
   const isKnown =
     faults.every(({ at }) => at >= span.fromMs && at < toMs) && !(isOpen && tookMs <= (budget.max ?? -1));
   return {
-    text: `time from ${faultInWords(scenario, budget.fault)} until its sets were masked, or the traffic ended`,
     span,
     parts: [{ part: "", slices: [{ kind: "level", value: isKnown ? tookMs : null, samples: 1 }] }],
   };

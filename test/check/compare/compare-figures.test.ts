@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { compareFigures } from "../../../src/check/compare/compare-figures.ts";
-import { LATER_FAULT_APART, NOT_RECOVERED } from "../../../src/result/figure-text.ts";
 import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
+import type { MetricNotes } from "../../../src/result/figures/metric-notes.ts";
 import { figureOf, level } from "../figure-of.ts";
 import { side } from "./pairs.ts";
 
@@ -102,20 +102,21 @@ test("the worst parts of both sides are compared, even if they are different par
   expect(figures[0]).toMatchObject({ a: 9, b: 4, change: -5 });
 });
 
-test("A latency is compared although only one side has requests without an answer.", () => {
-  const sideWith = (text: string, value: number) =>
-    side(...NOISE.map((noise) => [figureOf(level(value + (noise * value) / 100), { id: "fast", text })]));
-  const losing = sideWith("p99 of page, no answer counting as 15 s", 15_000);
-  const { figures, leftOut } = compareFigures(losing, sideWith("p99 of page", 300), true);
+test("A latency is compared although only one side has errors, unless both count them differently.", () => {
+  const sideWith = (notes: MetricNotes, value: number) =>
+    side(...NOISE.map((noise) => [figureOf(level(value + (noise * value) / 100), { id: "fast", ...notes })]));
+  const losing = sideWith({ errorsCountAsMs: 15_000 }, 15_000);
+  const { figures, leftOut } = compareFigures(losing, sideWith({}, 300), true);
   expect(leftOut).toEqual([]);
-  expect(figures).toMatchObject([{ id: "fast", move: "better" }]);
+  expect(figures).toMatchObject([{ id: "fast", move: "better", errorsCountAsMs: 15_000 }]);
+  expect(compareFigures(losing, sideWith({ errorsCountAsMs: 5000 }, 5000), true).figures).toEqual([]);
 });
 
-test.each([NOT_RECOVERED, LATER_FAULT_APART])(
-  "A recovery is compared even if one side adds “%s”.",
-  (remark) => {
-    const recovery = (ms: number, text: string) => side([figureOf(level(ms), { id: "back", text })]);
-    const [a, b] = [recovery(12, "time to recover"), recovery(140, `time to recover, ${remark}`)];
-    expect(compareFigures(a, b, true)).toMatchObject({ figures: [{ id: "back" }], leftOut: [] });
+test.each<MetricNotes>([{ isUnrecovered: true }, { ignoresLaterFault: true }])(
+  "A recovery is compared even if only one side has %o.",
+  (notes) => {
+    const a = side([figureOf(level(12), { id: "back" })]);
+    const b = side([figureOf(level(140), { id: "back", ...notes })]);
+    expect(compareFigures(a, b, true)).toMatchObject({ figures: [{ id: "back", ...notes }], leftOut: [] });
   },
 );
