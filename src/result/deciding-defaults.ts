@@ -36,18 +36,18 @@ export const DEFAULT_LABEL = "Default";
 const keysText = (all: readonly LiftedDefault[]): string =>
   `the default${all.length === 1 ? "" : "s"} of ${listText(all.map(({ key }) => key))}`;
 
-/** A line for each deciding default of a budget, without a label. */
+/** The line on the deciding defaults of a budget, without a label; none if it has no such defaults. */
 export function defaultTexts({ id, unit, max, min, defaults }: BudgetWithDefaults): string[] {
   if (defaults === undefined) return [];
   const { keys, value, isLimited } = defaults;
   const met = `“${id}” is met (${figureText(value, unit, max, min)})`;
   if (isLimited)
-    return [`${met} without ${keysText(keys)}; the search ended before it found which of them decide`];
-  return keys.map((one) => {
-    const others = keys.filter((other) => other !== one);
-    const more = others.length === 0 ? "" : `, and without ${keysText(others)}`;
-    return `${one.key} is ${one.value} by default; with ${one.lifted}${more}, ${met}`;
-  });
+    return [`${met} without ${keysText(keys)}; the search ended before it found which of them matter`];
+  const [only] = keys;
+  if (only !== undefined && keys.length === 1)
+    return [`${only.key} is ${only.value} by default; with ${only.lifted}, ${met}`];
+  const changes = keys.map(({ key, value, lifted }) => `${key} from ${value} to ${lifted}`);
+  return [`${met} if these defaults are changed together: ${changes.join("; ")}`];
 }
 
 /** `defaultTexts` with their label, as lines of a message. */

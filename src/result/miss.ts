@@ -77,16 +77,16 @@ export type FullParts = z.infer<typeof fullSchema>;
 
 export const MISS_LABELS = {
   when: "When",
-  who: "Who",
-  full: "Full",
-  behind: "Behind",
-  lostAt: "Lost",
-  broken: "Broken",
+  who: "Affected",
+  full: "Saturated",
+  behind: "Lagging",
+  lostAt: "Failing",
+  broken: "Fault",
 } as const;
 
 export const MISS_KINDS = ["when", "who", "full", "behind", "lostAt", "broken"] as const;
 
-/** An observation in words: "access servers in Hangzhou", "93 % busy, 22 % refused". */
+/** An observation in words: "access servers in Hangzhou", "93 % busy; refuses 22 % of incoming requests". */
 export const missRowSchema = z.strictObject({
   kind: z.enum(MISS_KINDS),
   what: z.string(),

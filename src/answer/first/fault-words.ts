@@ -4,6 +4,8 @@ import { type JsonRecord, scenarioList, scenarioValue, shardsIn, textMember } fr
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { conjugated, FAULT_CLAUSES, type Tense } from "./fault-clauses.ts";
+import { faultSize } from "./fault-size.ts";
 import { partLabel, regionName } from "./words.ts";
 
 const older = (kind: string): FaultWords | undefined =>
@@ -32,7 +34,7 @@ export function faultWords(
   { kind: id, text, words: own }: Pick<Incident, "kind" | "text" | "words">,
   keys: FaultKeys = {},
 ): FaultWords {
-  const words = own ?? older(id) ?? kind(text, text, `*: ${text}`);
+  const words = older(id) ?? own ?? kind(text, text, `*: ${text}`);
   if (keys.kind === "lockTable" && keys.work === undefined)
     return { ...words, happens: "all tables of * are locked" };
   if (keys.kind === "stopConsumers" && (keys.consumers || keys.slower || keys.frozen))
@@ -151,23 +153,6 @@ export function culprit(result: Result, incident: Incident): string {
   return label.startsWith("the ") ? `the ${one.split(" ")[0]} ${label.slice(4)}` : `the ${one} ${label}`;
 }
 
-/** From this share of failing calls on, a part fails "often". */
-const OFTEN = 0.1;
-
-/** Whether the part was slow, failed or both, as the scenario says. */
-function grayText(result: Result, incident: Incident): string {
-  const faults = faultsOf(result, incident);
-  const most = (...keys: string[]) =>
-    Math.max(0, ...faults.flatMap((fault) => keys.map((key) => Number(fault[key] ?? 0))));
-  if (faults.some(({ silent }) => silent === 1)) return "* never answers";
-  if (faults.some(({ frozen }) => frozen === true)) return "* stands still";
-  const [isSlow, share] = [most("delay", "slower") > 0, most("failures", "silent")];
-  if (share === 0) return isSlow ? "* is slow" : GRAY;
-  const verb = most("failures") > 0 ? "fails" : "hangs";
-  const fails = share === 1 ? verb : share >= OFTEN ? `often ${verb}` : `${verb} now and then`;
-  return isSlow ? `* is slow, and ${fails}` : `* ${fails}`;
-}
-
 /** Whether a failover began when a copy of a database crashed. The gala's readers know the copies by their names. */
 export const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boolean =>
   kind === "crashReplica" &&
@@ -182,59 +167,64 @@ const isInEachRegion = (result: Result, incident: Incident): boolean =>
   scenarioList(result, "regions").length > 1 &&
   scenarioValue(result, "databases", incident.part) === undefined;
 
-/** What happened, with a star for the part: "servers of * are lost". */
-function happensText(result: Result, incident: Incident): string {
-  const keys = keysOf(result, incident);
-  const { happens } = faultWords(incident, keys);
-  if (happens === GRAY) return grayText(result, incident);
-  if (incident.kind === "degradeCalls" && Boolean(keys.loss) !== Boolean(keys.delay))
-    return happens.replace(keys.delay ? "get lost or " : " or come late", "");
-  if (isOfPrimary(result, incident))
-    return `the primary of the ${partLabel(result, incident.part.split("/")[0] ?? "")} crashes`;
-  if (incident.kind === "loseServers" && keys.servers === 1)
-    return `${happens.replace("servers of * are", "a server of * is")}${isInEachRegion(result, incident) ? " in each of its regions" : ""}`;
-  // A part may be called "database set-01".
-  return /^database\b/.test(partLabel(result, incident.part))
-    ? happens.replace("the database of *", partLabel(result, incident.part) === "database" ? "the *" : "*")
-    : happens;
-}
-
-/** What happened, for a reader who does not know the system: "Fibre broken: the line sz-sh-main is cut". */
-export function faultSentence(result: Result, incident: Incident): string {
-  const isSeveral = (serversHit(result, incident)?.hit ?? 1) > 1;
-  const happens = happensText(result, incident)
-    .replace(
-      /\b(?:is|stands|fails|hangs|answers)\b/g,
-      (verb) => (isSeveral ? PLURAL[verb] : undefined) ?? verb,
-    )
-    .replace("*", () => oneOfMany(result, incident));
-  const name = ownFaultName(result, incident);
-  return capitalised(name === "" ? happens : `${name}: ${happens}`);
-}
-
-const PLURAL: Readonly<Record<string, string>> = {
-  ...{ is: "are", stands: "stand", fails: "fail", hangs: "hang", answers: "answer" },
-};
-
-/** Verbs of `FaultWords.happens`, and their past tense. */
-const PAST: Readonly<Record<string, string>> = {
-  ...{ is: "was", are: "were", fails: "failed", hangs: "hung", crashes: "crashed", stands: "stood" },
-  // "Never answered" would claim that the part was silent in the whole run.
-  "never answers": "stopped answering",
-  ...{ cannot: "could not", loses: "lost", lag: "lagged", get: "got", come: "came" },
-};
-
-/** What happened, as a clause in the past tense: "the line sz-sh-main was cut". */
-export function faultClause(result: Result, incident: Incident): string {
-  const past = happensText(result, incident).replace(
-    /\b(?:is|are|fails|hangs|crashes|stands|cannot|loses|lag|get|come|never answers)\b/g,
-    (verb) => PAST[verb] ?? verb,
+/** The scenario's entry for an incident. Faults of one kind that hit a component together are in the order of their incidents. */
+function entryOf(result: Result, incident: Incident): JsonRecord {
+  const { kind, part, atMs } = incident;
+  const ofPart = faultsOf(result, incident);
+  // The name of a component, such as "all sets", need not be among the keys of its fault.
+  const entries =
+    ofPart.length > 0
+      ? ofPart
+      : scenarioList(result, "faults").filter((fault) => fault.kind === kind && fault.at === atMs);
+  const active = entries.filter(({ off }) => !off);
+  const together = (result.incidents ?? []).filter(
+    (other) => other.kind === kind && other.atMs === atMs && (ofPart.length === 0 || other.part === part),
   );
+  return active[together.indexOf(incident)] ?? active[0] ?? {};
+}
+
+/** A clause of `FAULT_CLAUSES`, adapted to the system. */
+function clauseFor(result: Result, incident: Incident): string {
+  const { kind, part, text } = incident;
+  const keys = entryOf(result, incident);
+  if (isOfPrimary(result, incident))
+    return `the primary of the ${partLabel(result, part.split("/")[0] ?? "")} {crashes}`;
+  const clause = Object.hasOwn(FAULT_CLAUSES, kind) ? FAULT_CLAUSES[kind]?.(keys) : undefined;
+  if (clause === undefined) return `*: ${text}`;
+  if (kind === "loseServers" && keys.servers !== undefined && isInEachRegion(result, incident))
+    return `${clause} in each of its regions`;
+  // Outside the gala, a set is called "database set-01".
+  return /^database\b/.test(partLabel(result, part))
+    ? clause.replace("the database of *", partLabel(result, part) === "database" ? "the *" : "*")
+    : clause;
+}
+
+function filledClause(result: Result, incident: Incident, tense: Tense, subject: string): string {
+  const isPlural = (serversHit(result, incident)?.hit ?? 1) > 1;
+  return conjugated(clauseFor(result, incident), tense, isPlural).replace("*", () => subject);
+}
+
+/** What a fault does, and how strongly: "provider is slow", "calls take 20 s longer". The size may be empty. */
+export function faultStatement(result: Result, incident: Incident): { what: string; size: string } {
+  return {
+    what: filledClause(result, incident, "present", oneOfMany(result, incident)),
+    size: faultSize(entryOf(result, incident)),
+  };
+}
+
+/** What happened, after the fault's own name: "Fibre broken: the network line sz-sh-main is cut". */
+export function faultSentence(result: Result, incident: Incident): string {
+  const { what } = faultStatement(result, incident);
+  const name = ownFaultName(result, incident);
+  return capitalised(name === "" ? what : `${name}: ${what}`);
+}
+
+/** What happened, as a clause in the past tense: "data centre c was down". */
+export function faultClause(result: Result, incident: Incident): string {
   const label = labelOf(result, incident);
   const { hit, unit } = serversHit(result, incident) ?? {};
-  if (hit === undefined) return past.replace("*", () => label);
-  if (hit === 1) return past.replace("*", () => `a ${unit} of ${label}`);
-  return past.replace(/\bwas\b/g, "were").replace("*", () => `${hit} ${unit}s of ${label}`);
+  const servers = hit === 1 ? `a ${unit}` : `${hit} ${unit}s`;
+  return filledClause(result, incident, "past", hit === undefined ? label : `${servers} of ${label}`);
 }
 
 /** "1 slow server", "2 failing shards"; undefined if the fault hit the whole part. */

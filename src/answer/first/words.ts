@@ -3,14 +3,14 @@ import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../res
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 
-/** Words for the gala's own steps. */
-const BUILT_IN: Readonly<Record<string, Sentence>> = {
-  shake: ["shakes"],
-  send: ["packets to send"],
-  share: ["packets to share"],
-  grab: ["grabs"],
-  open: ["openings"],
-};
+/** Names of request types that would read as part of the sentence, as in "open requests". */
+const AMBIGUOUS = new Set([
+  ...["send", "share", "grab", "open", "ask", "get", "close"],
+  ...["all", "other", "new", "old", "slow", "fast", "late", "pending"],
+]);
+
+/** The name of a request type before a noun, in quotes if it would be misread without them. */
+export const typeName = (step: string): string => (AMBIGUOUS.has(step) ? `“${step}”` : step);
 
 /** The scenario's own word for a step, part or group of users, or "". */
 function ownWord(result: Result, name: string): string {
@@ -25,14 +25,14 @@ const REQUESTS = " requests";
 /** Noun for a step's requests: "shakes", "payments". */
 export function requestNoun(result: Result, step: Step): Sentence {
   const own = ownWord(result, step);
-  const builtIn = hasPackets(result) ? BUILT_IN[step] : undefined;
-  return own === "" ? (builtIn ?? [{ name: step }, REQUESTS]) : [{ name: own }];
+  const builtIn = hasPackets(result) && step === "shake" ? ["shakes"] : undefined;
+  return own === "" ? (builtIn ?? [{ name: typeName(step) }, REQUESTS]) : [{ name: own }];
 }
 
 /** Names of part families: in the gala, and in other systems. */
 const FAMILIES: Readonly<Record<string, readonly [string, string]>> = {
   clusters: ["access servers", "access servers"],
-  carriers: ["networks", "users' network"],
+  carriers: ["carrier networks", "users' network"],
   sets: ["sets", "database"],
   lines: ["lines between regions", "lines between regions"],
   bank: ["bank", "bank"],
@@ -58,6 +58,14 @@ export const regionName = (result: Result, id: string): string =>
     "name",
   ) || id;
 
+/** "data centre b". Other places, such as regions, keep their names. */
+export function placeName(result: Result, id: string): string {
+  const isDataCentre = scenarioList(result, "regions").some(
+    ({ campuses }) => Array.isArray(campuses) && campuses.includes(id),
+  );
+  return isDataCentre ? `data centre ${id}` : id;
+}
+
 /** A part's own word or its name: "mobile in Shanghai" for a part of a region, "web to store" for calls. */
 export function partLabel(result: Result, part: string): string {
   const word = ownWord(result, part);
@@ -70,7 +78,7 @@ export function partLabel(result: Result, part: string): string {
     return `${partLabel(result, line)} from ${nameOf(from)} to ${nameOf(to)}`;
   const [service, within] = part.split(":");
   if (service !== undefined && within !== undefined && result.databases?.[service] !== undefined)
-    return `${partLabel(result, service)} in ${within}`;
+    return `${partLabel(result, service)} in ${placeName(result, within)}`;
   if (
     service !== undefined &&
     scenarioList(result, "regions").some((one) => textMember(one, "id") === within)

@@ -11,17 +11,20 @@ import {
   rowsKey,
   rowText,
 } from "../../result/miss.ts";
-import { durationText, percentText, rateText, wholeText } from "../../result/number-text.ts";
+import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { customStep } from "../../result/steps.ts";
+import { kinds } from "../findings/count-text.ts";
 import { LOST_AT } from "../findings/moments/lost-at.ts";
 import { type FaultGroup, faultGroupOf, faultGroupsOf } from "../first/fault-groups.ts";
-import { usedOf } from "../first/goal-words.ts";
-import { databaseWords, familyWord, partLabel, regionName, requestNoun } from "../first/words.ts";
+import { faultStatement } from "../first/fault-words.ts";
+import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../first/goal-words.ts";
+import { databaseWords, familyWord, partLabel, placeName, regionName, requestNoun } from "../first/words.ts";
 import { present } from "./cells.ts";
+import { incidentsOf } from "./reactions.ts";
 import { goalFigure } from "./what-if.ts";
 
 /** A row, with the fault that it names. */
@@ -31,6 +34,11 @@ export type RowWithFault = MissRow & { readonly fault?: FaultGroup };
 const [FAULTS_MAX, GOALS_MAX] = [5, 3];
 /** A smaller share of refused requests is left out. */
 const NOTABLE = 0.01;
+
+/** A period with a smaller share of the run's bad requests says so, because the others came at other times. */
+const NEARLY_ALL = 0.9;
+/** More faults that begin together are counted instead of stated. */
+const STATED_MAX = 3;
 
 const percent = (share: number): string => percentText(share, 2);
 
@@ -42,18 +50,19 @@ export const goalsWithMiss = ({ goals = [] }: Result): Goal[] =>
   );
 
 /** When, for whom and where a run missed a goal, in words. Every medium shows these rows. */
-export function missRows(result: Result, { miss }: Goal): RowWithFault[] {
-  return (miss?.periods ?? []).flatMap(({ when, who = [], full = [], noConnection, behind, lost, faults }) =>
-    present<RowWithFault>([
-      when && whenRow(result, when, miss?.curve?.better),
-      ...who.map((one) => whoRow(result, one)),
-      ...full.map((parts) => fullRow(result, parts, when?.requests === undefined)),
-      noConnection && noConnectionRow(result, noConnection),
-      behind && behindRow(result, behind),
-      lost && lostRow(result, lost),
-      ...brokenRows(result, faults, when),
-      ...refusedPromotionRows(result, faults, when),
-    ]),
+export function missRows(result: Result, goal: Goal): RowWithFault[] {
+  return (goal.miss?.periods ?? []).flatMap(
+    ({ when, who = [], full = [], noConnection, behind, lost, faults }) =>
+      present<RowWithFault>([
+        when && whenRow(result, goal, when),
+        ...who.map((one) => whoRow(result, goal, one)),
+        ...full.map((parts) => fullRow(result, parts, when?.requests === undefined)),
+        noConnection && noConnectionRow(result, noConnection),
+        behind && behindRow(result, behind),
+        lost && lostRow(result, lost),
+        ...brokenRows(result, faults),
+        ...refusedPromotionRows(result, faults, when),
+      ]),
   );
 }
 
@@ -66,8 +75,8 @@ export function missLines(result: Result): Line[] {
     const goals = alike.map(({ goal }) => goal.id);
     return [
       ...alike.map(({ goal }): Line => {
-        const text = `“${goal.id}”: ${goalFigure(goal, goal.value)}, needs ${limitText(goal.max, goal.min, goal.unit)}`;
-        return { ...line, goals: [goal.id], kind: "miss", label: "Goal", text };
+        const text = `“${goal.id}”: ${goal.text} is ${goalFigure(goal, goal.value)}; it must be ${limitText(goal.max, goal.min, goal.unit)}`;
+        return { ...line, goals: [goal.id], kind: "miss", label: "Budget", text };
       }),
       ...(alike[0]?.rows ?? []).map(
         (row): Line => ({ ...line, goals, kind: row.kind, label: MISS_LABELS[row.kind], text: rowText(row) }),
@@ -81,31 +90,55 @@ export const isMissRow = ({ kind }: Line): boolean => Object.hasOwn(MISS_LABELS,
 /** Whether a line names the part at which a goal was missed. */
 export const namesPart = ({ kind }: Line): boolean => kind === "full" || kind === "behind";
 
-function whenRow(
-  { clock }: Result,
-  { fromMs, toMs, isOnAndOff, requests }: NonNullable<MissPeriod["when"]>,
-  better: "less" | "more" = "less",
-): MissRow {
+/** The requests that count against a budget: what they "were", and their noun. */
+function badRequestWords(result: Result, goal: Goal): { were: string; noun: string } {
+  const figure = figureOfGoal(result, goal);
+  if (figure === "latency" || figure === "meanLatency")
+    return { were: "missed the latency limit", noun: "slow requests" };
+  if (figure === "refused") return { were: "were refused", noun: "refused requests" };
+  if (figure === "failed") return { were: "failed", noun: "failed requests" };
+  return budgetOf(result, goal)?.answers === "full"
+    ? { were: "were errors or degraded", noun: "errors and degraded responses" }
+    : { were: "were errors", noun: "errors" };
+}
+
+function whenRow(result: Result, goal: Goal, when: NonNullable<MissPeriod["when"]>): MissRow {
+  const { clock } = result;
+  const { fromMs, toMs, isOnAndOff, requests } = when;
   const isToTheEnd = toMs >= (requests === undefined ? clock.endedMs : clock.toMs);
-  const until = isToTheEnd ? "the end" : timeOfDay(clock.start, toMs);
+  const until = isToTheEnd ? "the end of the run" : timeOfDay(clock.start, toMs);
+  const what = `${timeOfDay(clock.start, fromMs)} to ${until}${isOnAndOff ? ", intermittently" : ""}`;
+  if (requests === undefined) {
+    const side = goal.miss?.curve?.better === "more" ? "below" : "above";
+    return { kind: "when", what, detail: `the metric was ${side} its limit` };
+  }
+  const { were, noun } = badRequestWords(result, goal);
+  const which = plainText(kinds(result, stepsOfGoal(result, goal))) || "requests";
+  const load = `at ${countText(requests.rps, 2)} requests/s`;
+  const coverage = requests.ofMiss < NEARLY_ALL ? `; ${percent(requests.ofMiss)} of the run's ${noun}` : "";
   return {
     kind: "when",
-    what: `${timeOfDay(clock.start, fromMs)} to ${until}${isOnAndOff ? ", on and off" : ""}`,
-    detail:
-      requests === undefined
-        ? `${better === "less" ? "above" : "below"} the limit`
-        : `${percent(requests.ofMiss)} of the miss; ${percent(requests.badShare)} of ${rateText(requests.rps, 2)} affected`,
+    what,
+    detail: `${percent(requests.badShare)} of ${which} ${were}, ${load}${coverage}`,
   };
 }
 
-function whoRow(result: Result, who: NonNullable<MissPeriod["who"]>[number]): MissRow {
+function whoRow(result: Result, goal: Goal, who: NonNullable<MissPeriod["who"]>[number]): MissRow {
   const { by, name, ofMiss, ofRequests } = who;
-  const users = name.includes("/") ? partLabel(result, name) : regionName(result, name);
+  const users = name.includes("/")
+    ? `users of ${partLabel(result, name)}`
+    : `users in ${regionName(result, name)}`;
   return {
     kind: "who",
     what: by === "users" ? users : plainText(requestNoun(result, customStep(name))),
-    detail: `${percent(ofMiss)} of the miss, ${percent(ofRequests)} of the requests`,
+    detail: `${percent(ofMiss)} of the ${badRequestWords(result, goal).noun}, but only ${percent(ofRequests)} of the traffic`,
   };
+}
+
+function refusedText(family: string, share: number): string {
+  if (family === "carriers") return `drops ${percent(share)} of its traffic`;
+  const work = family === "queues" ? "messages" : family === "clusters" ? "requests" : "calls";
+  return `${percent(share)} of incoming ${work} refused`;
 }
 
 /** @param isPeak whether the figure is the highest one, and no mean */
@@ -119,10 +152,13 @@ function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
       parts.length < of &&
       `${parts.length} of ${of} ${family === "services" ? "shards" : kind?.many}`,
     `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}`,
-    refused > NOTABLE && `${percent(refused)} ${family === "carriers" ? "dropped" : "refused"}`,
-    waitsFor !== undefined && `waits for ${partLabel(result, waitsFor)}`,
-  ]);
-  return { kind: "full", what, detail: detail.join(", ") };
+    waitsFor !== undefined && `waiting for ${partLabel(result, waitsFor)}`,
+  ]).join(", ");
+  return {
+    kind: "full",
+    what,
+    detail: refused > NOTABLE ? `${detail}; ${refusedText(family, refused)}` : detail,
+  };
 }
 
 function fullName(result: Result, { family, parts: [part = "", ...others], of, region }: FullParts): string {
@@ -133,14 +169,14 @@ function fullName(result: Result, { family, parts: [part = "", ...others], of, r
       : ` in ${regionName(result, region)}`;
   if (family === "clusters" && region !== undefined && isAll) return `${familyWord(result, family)}${place}`;
   if (family === "clusters") return `access servers of ${part}`;
-  if (family === "calls") return `pool from ${partLabel(result, part)}`;
+  if (family === "calls") return `connection pool from ${partLabel(result, part)}`;
   if (others.length === 0) return partLabel(result, part);
   return `${familyWord(result, family) ?? partLabel(result, part.split(":")[0] ?? "")}${place}`;
 }
 
 function noConnectionRow(result: Result, { part, share }: NonNullable<MissPeriod["noConnection"]>): MissRow {
   const limit = scenarioValue(result, "services", part.split(":")[0] ?? "", "maxConnections");
-  const detail = `limit of ${wholeText(Number(limit))} connections, ${percent(share)} of calls got none`;
+  const detail = `at its limit of ${wholeText(Number(limit))} connections; ${percent(share)} of calls got no connection`;
   return { kind: "full", what: partLabel(result, part), detail };
 }
 
@@ -148,13 +184,13 @@ function behindRow(result: Result, { family, part, maxMs }: NonNullable<MissPeri
   const [owner = "", name = ""] = part.split("/");
   const isOnlySet = Object.keys(result.series.parts.sets ?? {}).length < 2;
   const replica = result.databases?.[owner]
-    ? `replica of ${partLabel(result, owner)} in ${name}`
+    ? `replica of ${partLabel(result, owner)} in ${placeName(result, name)}`
     : `replica ${name} of ${databaseWords(result, owner)}`;
   const queue = `queue ${partLabel(result, name)}${isOnlySet ? "" : ` in ${owner}`}`;
   return {
     kind: "behind",
     what: family === "queues" ? queue : replica,
-    detail: `up to ${durationText(maxMs)}`,
+    detail: `lag of up to ${durationText(maxMs)}`,
   };
 }
 
@@ -163,14 +199,14 @@ function lostRow(result: Result, { by, name, share }: NonNullable<MissPeriod["lo
     return {
       kind: "lostAt",
       what: `calls from ${partLabel(result, name)}`,
-      detail: `${percent(share)} fail`,
+      detail: `${percent(share)} of these calls fail`,
     };
-  const reason = plainText(LOST_AT[name]?.text ?? ["Users give up waiting"]);
+  const reason = plainText(LOST_AT[name]?.text ?? ["Clients time out"]);
   const what = `${reason.charAt(0).toLowerCase()}${reason.slice(1)}`;
-  return { kind: "lostAt", what, detail: `${percent(share)} of the losses` };
+  return { kind: "lostAt", what, detail: `${percent(share)} of the errors` };
 }
 
-function brokenRows(result: Result, places: readonly number[], period: Span | undefined): RowWithFault[] {
+function brokenRows(result: Result, places: readonly number[]): RowWithFault[] {
   // Faults that begin together form a group, even if only some of them can reach the budget.
   const faults = faultGroupsOf(result).flatMap((group) => {
     const own = group.places.filter((place) => places.includes(place));
@@ -180,8 +216,8 @@ function brokenRows(result: Result, places: readonly number[], period: Span | un
   const rows = faults.map(
     (fault): RowWithFault => ({
       kind: "broken",
-      what: fault.text,
-      detail: timeOf(result, fault, period),
+      what: statedFault(result, fault),
+      detail: periodOf(result, fault),
       fault,
     }),
   );
@@ -217,12 +253,19 @@ function refusedPromotionRows(
   });
 }
 
-/** The time of a fault, as far as it differs from a period. */
-function timeOf({ clock }: Result, { atMs, untilMs }: FaultGroup, period: Span | undefined): string {
-  const time = (ms: number) => timeOfDay(clock.start, ms);
-  const isLater = period === undefined || atMs > period.fromMs;
-  const endMs = untilMs !== null && untilMs < (period?.toMs ?? clock.endedMs) ? untilMs : undefined;
-  const only = period === undefined ? "" : "only ";
-  if (endMs === undefined) return isLater ? `${only}from ${time(atMs)}` : "throughout";
-  return isLater ? `${only}${time(atMs)} to ${time(endMs)}` : `until ${time(endMs)}`;
+/** "provider is slow: calls take 20 s longer" */
+function statedFault(result: Result, fault: FaultGroup): string {
+  if (fault.places.length > STATED_MAX) return fault.text;
+  const statements = incidentsOf(result, fault).map((incident) => {
+    const { what, size } = faultStatement(result, incident);
+    return size === "" ? what : `${what}: ${size}`;
+  });
+  return [...new Set(statements)].join("; ");
+}
+
+function periodOf({ clock }: Result, { atMs, untilMs }: FaultGroup): string {
+  const from = timeOfDay(clock.start, atMs);
+  if (untilMs === atMs) return `at ${from}`;
+  const hasEnded = untilMs !== null && untilMs < clock.endedMs;
+  return `from ${from} to ${hasEnded ? timeOfDay(clock.start, untilMs) : "the end of the run"}`;
 }

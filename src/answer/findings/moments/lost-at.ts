@@ -14,21 +14,24 @@ const AT_SETS = ["sets", "lines", "items"];
 
 /** By the reasons in `totals`. */
 export const LOST_AT: Readonly<Record<string, LostAt>> = {
-  "refused.access": { families: ["clusters"], text: ["Access servers reject requests"] },
-  "refused.admission": { families: ["clusters"], text: ["Operators admit fewer requests"] },
-  "refused.set": { families: AT_SETS, text: ["Sets reject requests"] },
-  "refused.service": { families: ["services"], text: ["Services reject requests"] },
+  "refused.access": { families: ["clusters"], text: ["Access servers refuse requests"] },
+  "refused.admission": { families: ["clusters"], text: ["An operator's admission limit refuses requests"] },
+  "refused.set": { families: AT_SETS, text: ["Sets refuse requests"] },
+  "refused.service": { families: ["services"], text: ["Services refuse requests"] },
   "refused.packet": { families: AT_SETS, text: ["Too many users want the same packet"] },
-  "refused.early": { families: AT_SETS, text: ["Access servers reject requests for overloaded sets"] },
-  "refused.ladder": { families: AT_SETS, text: ["A kind of request is switched off"] },
+  "refused.early": { families: AT_SETS, text: ["Access servers refuse requests for overloaded sets"] },
+  "refused.ladder": { families: AT_SETS, text: ["A degradation rule has turned off a request type"] },
   "refused.later": { families: AT_SETS, text: ["Sets ask users to come back later"] },
-  "failed.carrier": { families: ["carriers"], text: ["Carriers lose requests"] },
+  "failed.carrier": { families: ["carriers"], text: ["The users' networks (carriers) drop requests"] },
   "failed.access": { families: ["clusters"], text: ["Users cannot reach an access server"] },
-  "failed.call": { families: AT_SETS, text: ["Sets do not answer in time"] },
-  "failed.storage": { families: AT_SETS, text: ["Databases do not answer"] },
-  "failed.service": { families: ["services"], text: ["A service does not answer in time"] },
-  "failed.lapsed": { families: ["items"], text: ["Users pay after their hold has expired"] },
-  "failed.partner": { families: ["partners", "bank"], text: ["A partner does not answer in time"] },
+  "failed.call": { families: AT_SETS, text: ["Calls to sets time out"] },
+  "failed.storage": { families: AT_SETS, text: ["Databases do not respond"] },
+  "failed.service": { families: ["services"], text: ["A service does not respond in time"] },
+  "failed.lapsed": { families: ["items"], text: ["Users pay after their reservation has expired"] },
+  "failed.partner": {
+    families: ["partners", "bank"],
+    text: ["An external service does not respond in time"],
+  },
 };
 
 /** Where the step with the largest share of losses lost most requests. Undefined if no reason is known. */
@@ -65,7 +68,7 @@ export function failingCall(
     .sort((a, b) => b.share - a.share);
   return (
     first &&
-    msg`Calls from ${{ name: first.from }} to ${{ name: first.to }} fail${first.isOfPool ? " when their pool is full" : ""}`
+    msg`Calls from ${{ name: first.from }} to ${{ name: first.to }} fail${first.isOfPool ? " when their connection pool is full" : ""}`
   );
 }
 
