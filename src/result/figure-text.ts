@@ -84,7 +84,21 @@ export function limitText(
 ): string {
   const least = min === null ? [] : [`${atLeast} ${TEXTS[unit](min, DIGITS_MAX)}`];
   const most = max === null ? [] : [`${atMost} ${TEXTS[unit](max, DIGITS_MAX)}`];
-  return [...least, ...most].join(", ");
+  return [...least, ...most].join(" and ");
+}
+
+/** A budget with a value: "availability of browse requests is 83.2 %; it must be at least 99.9 %". */
+export function budgetText(
+  {
+    text,
+    unit,
+    max,
+    min,
+  }: Readonly<{ text: string; unit: FigureUnit; max: number | null; min: number | null }>,
+  value: number | null,
+): string {
+  const measured = value === null ? "has no data" : `is ${figureText(value, unit, max, min)}`;
+  return `${text} ${measured}; it must be ${limitText(max, min, unit)}`;
 }
 
 /** The margin in JUnit messages, as a share of the limit: "17 % within", "226 % beyond". A limit of 0 has no shares. */

@@ -43,29 +43,6 @@ export const approximateCountText = (count: number): string =>
   count < FEW ? roundedCountText(count) : `about ${roundedCountText(count)}`;
 const FEW = 10;
 
-/** The smallest round denominator for a share: 0.02 is 2 in 100, 0.005 is 5 in 1,000, 0.0025 is 1 in 400. */
-export function wholeOf(share: number): number {
-  const isWhole = (count: number) => Math.abs(count - Math.round(count)) < 1e-6 * count;
-  if (share >= 0.01 && isWhole(100 * share)) return 100;
-  if (isWhole(1000 * share)) return 1000;
-  const others = 1 / share;
-  if (isWhole(others)) return Math.round(others);
-  for (let of = 1000; of < 1e9; of *= 10) if (isWhole(of * share)) return of;
-  return 100;
-}
-
-/** "11 in 1,000", "2.4 in 100", with more digits if it would otherwise look equal to the limit. */
-export function partsText(share: number, of: number, limit = share): string {
-  const text = (value: number, digits: number) => {
-    const parts = value * of;
-    const rounded = digits === 2 && parts >= 10 ? Math.round(parts) : Number(parts.toPrecision(digits));
-    return `${rounded} in ${wholeText(of)}`;
-  };
-  let digits = 2;
-  while (digits < 10 && share !== limit && text(share, digits) === text(limit, digits)) digits++;
-  return text(share, digits);
-}
-
 const NUMBERS = "no one two three four five six seven eight nine ten eleven twelve".split(" ");
 /** "seven", and digits from 13 on. */
 export const numberWord = (count: number): string => NUMBERS[count] ?? roundedCountText(count);

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type ComparedFigure, comparedFigureSchema } from "../../result/compare/comparison.ts";
+import { type ComparedFigure, comparedFigureSchema, leftOutSchema } from "../../result/compare/comparison.ts";
 import { figureText, signedPercentText } from "../../result/figure-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { ReportTable } from "../../result/report-table.ts";
@@ -26,7 +26,7 @@ export const measuredScaleSchema = z.strictObject({
   /** In each figure, `a` is the value at the finer scale and `b` at the other; `change` is the error, with its 95 % interval. */
   figures: z.array(comparedFigureSchema),
   /** Figures without an error, and the reasons. */
-  leftOut: z.array(z.strictObject({ id: z.string(), text: z.string(), why: z.string() })),
+  leftOut: z.array(leftOutSchema),
 });
 
 export type MeasuredScale = z.infer<typeof measuredScaleSchema>;

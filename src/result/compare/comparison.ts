@@ -63,6 +63,15 @@ export const comparedFigureSchema = z.strictObject({
   samples: z.strictObject({ a: z.number(), b: z.number() }),
 });
 
+/** A metric that is not compared, and why. */
+export const leftOutSchema = z.strictObject({
+  id: z.string(),
+  text: z.string(),
+  why: z.string(),
+  /** Set if a side has no samples, usually because the scenario lacks the component. */
+  hasNoSamples: z.literal(true).optional(),
+});
+
 /**
  * The differences between two sides, before and after a change. All outputs of `hongbao compare` are made from this document.
  */
@@ -84,15 +93,7 @@ export const comparisonSchema = z.strictObject({
   /** The figures that both sides have, most significant first. */
   figures: z.array(comparedFigureSchema),
   /** Figures that are not compared, and why. */
-  leftOut: z.array(
-    z.strictObject({
-      id: z.string(),
-      text: z.string(),
-      why: z.string(),
-      /** Set if a side has no samples, usually because the scenario lacks the component. */
-      hasNoSamples: z.literal(true).optional(),
-    }),
-  ),
+  leftOut: z.array(leftOutSchema),
   /** Ids of the budgets that each side misses with these runs, as a check would judge them; absent if there are none. */
   missed: z.strictObject({ a: z.array(z.string()), b: z.array(z.string()) }).optional(),
   /** Undecided goals that a side misses on average or in some run, or may miss in a longer run. */

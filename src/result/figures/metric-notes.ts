@@ -27,6 +27,8 @@ export const metricNotesOf = (source: Readonly<MetricNotes>): MetricNotes =>
 export const countsUnanswered = ({ errorsCountAsMs }: Readonly<MetricNotes>): boolean =>
   errorsCountAsMs !== undefined;
 
+export const STOPPED_QUEUE = "the queue has stopped permanently";
+
 /** The notes in words: "errors count as 15 s". */
 export function metricNoteTexts(notes: Readonly<MetricNotes>): string[] {
   const countAs = (subject: string, ms: number | undefined) =>
