@@ -39,13 +39,13 @@ export function amountText(amount: number): string {
   return decimals === "" ? grouped : `${grouped}.${decimals}`;
 }
 
-/** "Costs 96,760 EUR/month, of that 48,000 for 12 sets" */
+/** "Costs 96,760 EUR/month, including 48,000 for 12 sets" */
 export function billLines(bill: Bill | undefined, isMaximum = false): string[] {
   if (bill === undefined) return [];
   const [dearest] = [...bill.items].sort((a, b) => b.total - a.total);
   const most =
     dearest === undefined || bill.items.length === 1
       ? ""
-      : `, of that ${amountText(dearest.total)} for ${countText(dearest.count)} ${dearest.of}`;
+      : `, including ${amountText(dearest.total)} for ${countText(dearest.count)} ${dearest.of}`;
   return [clip(`Costs ${isMaximum ? "at most " : ""}${costText(bill.total, bill.unit)}${most}`)];
 }

@@ -44,7 +44,7 @@ interface Contract<T> {
 
 function checked<T>(json: unknown, { format, version: expected, schema }: Contract<T>): T {
   if (typeof json !== "object" || json === null || formatOf(json) !== format)
-    throw new ResultFormatError(`is no hongbao result: "format" should be "${format}"`);
+    throw new ResultFormatError(`is not a hongbao result: "format" should be "${format}"`);
   const version = "version" in json ? json.version : undefined;
   if (version !== expected)
     throw new ResultFormatError(

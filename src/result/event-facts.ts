@@ -1,8 +1,8 @@
 import type { TimelineEvent } from "./result.ts";
 
 /** What a failover led to. */
-export const SAME_LEADER = "the same leader again";
-export const OTHER_LEADER = "another leader";
+export const SAME_LEADER = "the same primary is back";
+export const OTHER_LEADER = "another replica is the primary";
 
 /** An event with a short text, without the reason and the observer. */
 export type EventWithFacts = TimelineEvent & { what: string };

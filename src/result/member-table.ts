@@ -22,13 +22,13 @@ const UNITS: Readonly<Record<string, FigureUnit>> = {
 
 /** Reasons whose names in `result.json` say too little. */
 const REASONS: Readonly<Record<string, string>> = {
-  "refused.early": "access, for a set",
-  "refused.later": "told “later”",
-  "refused.admission": "not let in",
-  "lost.full": "no room",
-  "lost.loss": "lost on the way",
-  "lost.cut": "sent into a cut",
-  "lost.inFlight": "under way at a cut",
+  "refused.early": "by access servers, to protect a set",
+  "refused.later": "asked to come back later",
+  "refused.admission": "not admitted",
+  "lost.full": "buffer full",
+  "lost.loss": "packet loss",
+  "lost.cut": "sent on a cut line",
+  "lost.inFlight": "in flight when the line was cut",
   "bytes.shown": "packets shown to groups",
 };
 

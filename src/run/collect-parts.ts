@@ -240,11 +240,16 @@ function moneyEvents(world: WorldSnapshot): TimelineEvent[] {
   const wrong = centres.map(({ wrongFirstAtMs }) => wrongFirstAtMs).filter((atMs) => atMs !== null);
   if (wrong.length === 0) return [];
   const events: TimelineEvent[] = [
-    { atMs: Math.min(...wrong), kind: "moneyWrong", part: "wallet", text: "first credit later than allowed" },
+    { atMs: Math.min(...wrong), kind: "moneyWrong", part: "wallet", text: "first late payment" },
   ];
   const right = centres.map(({ rightAgainAtMs }) => rightAgainAtMs).filter((atMs) => atMs !== null);
   if (right.length === centres.length) {
-    events.push({ atMs: Math.max(...right), kind: "moneyRight", part: "wallet", text: "money right again" });
+    events.push({
+      atMs: Math.max(...right),
+      kind: "moneyRight",
+      part: "wallet",
+      text: "all payments are correct again",
+    });
   }
   return events;
 }
@@ -321,8 +326,8 @@ export function failoverEvents(failovers: Failovers): TimelineEvent[] {
     part: set,
     text:
       from === to
-        ? `${to} leads again`
-        : `${to} leads instead of ${from} (held dead after ${Math.round(detectedAfterMs)} ms)`,
+        ? `${to} is the primary again`
+        : `${to} replaces ${from} as the primary (failure detected after ${Math.round(detectedAfterMs)} ms)`,
     what: from === to ? SAME_LEADER : OTHER_LEADER,
   }));
 }

@@ -26,10 +26,7 @@ export interface NoDelay {
 /** Turns an error that the scenario caused into a `ScenarioFault`. Returns any other error unchanged. */
 export function inWordsOf(scenario: Scenario, error: unknown): unknown {
   if (isOutOfMemory(error))
-    return new ScenarioFault(
-      "the run does not fit into memory; expected less traffic, or a coarser --scale",
-      [],
-    );
+    return new ScenarioFault("the run does not fit into memory; use less traffic, or a coarser --scale", []);
   if (!isStandstill(error)) return error;
   const delays = noDelays(scenario);
   // If every user pauses somewhere, the endless loop is a bug in hongbao.
@@ -52,10 +49,10 @@ export function standstillFault(
   const events = error.events.slice(0, EVENTS_SHOWN).map((name) => `"${name}"`);
   const why =
     first === undefined
-      ? "; expected a delay above 0 on the path of these requests"
-      : `, with 0 for ${delays.map(({ text }) => text).join(", ")}; expected ${first.text} above 0`;
+      ? "; add a delay above 0 to the path of these requests"
+      : `, with 0 for ${delays.map(({ text }) => text).join(", ")}; set ${first.text} above 0`;
   return new ScenarioFault(
-    `simulated time stands still at ${at}: events of that moment follow each other without end (${events.join(", ")})${why}`,
+    `simulated time does not advance at ${at}: events trigger each other in an endless loop (${events.join(", ")})${why}`,
     first?.path ?? [],
   );
 }

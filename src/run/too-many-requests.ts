@@ -30,7 +30,7 @@ export function refuseAbsurdRates({ traffic, regions }: Scenario, { k, fromMs, t
   if (peak === undefined || peak.rps / k <= SLOTS_MAX * regions.length) return;
   const coarser = Number((peak.rps / ADVISED_RPS).toPrecision(1));
   throw new ScenarioFault(
-    `${peak.name} reaches ${rateText(peak.rps)}, and at scale 1/${k} its requests do not fit into memory; expected a lower rate, or a coarser scale such as --scale 1/${coarser}`,
+    `${peak.name} reaches ${rateText(peak.rps)}, and at scale 1/${k} its requests do not fit into memory; use a lower rate, or a coarser scale such as --scale 1/${coarser}`,
     ["traffic", peak.name],
   );
 }

@@ -99,7 +99,7 @@ export function faultNames({ faults }: Scenario): string[] {
 /** A fault's name for messages, in quotes: "database down" for a fault that the scenario gives no name. */
 export function faultInWords({ faults }: Scenario, fault: string): string {
   const unnamed = faults.find(({ name, kind }) => name === undefined && kind === fault);
-  return `"${unnamed === undefined ? fault : faultText(unnamed)}"`;
+  return `“${unnamed === undefined ? fault : faultText(unnamed)}”`;
 }
 
 /** Whether a fault with this name has no end, and so lasts until the end of the drain. */

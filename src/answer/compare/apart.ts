@@ -10,7 +10,7 @@ export function apart(before: DescribedScenario, after: DescribedScenario): stri
   if (description !== "" && description !== before.description) return description;
   const changes = scenarioChanges(before, after);
   const called = calledBy(changes, "after");
-  if (called !== null) return `The same ${called}.`;
+  if (called !== null) return `The same scenario ${called}.`;
   const keys = new Set(settingsIn(changes).map(({ path }) => path.split(".")[0] ?? path));
   return keys.size === 0 ? undefined : `Differs in ${listText([...keys])}.`;
 }

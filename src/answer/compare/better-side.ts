@@ -2,6 +2,7 @@ import { groups, sort } from "d3-array";
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import type { Answer } from "../../result/answer.ts";
 import type { Comparison } from "../../result/compare/comparison.ts";
+import { ABSENT } from "../../result/compare/scenario-changes.ts";
 import { figureText } from "../../result/figure-text.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { withNotes } from "../../result/figures/metric-text.ts";
@@ -30,8 +31,7 @@ export const MORE_SEEDS = "More seeds (--seeds) would show whether that is chanc
 
 /** The meaning of "better" and "perhaps". */
 export function surenessText({ confidence, figures }: Pick<Comparison, "confidence" | "figures">): string {
-  const wrong = Math.round(1 / (1 - confidence));
-  return `The risk that chance alone makes any of the ${figures.length} figures "better" or "worse" is 1 in ${wrong}. For "perhaps", each figure has that risk.`;
+  return `"Better" and "worse" are significant at ${percentText(confidence)} confidence, after a correction for testing ${figures.length} metrics at once. "Perhaps" is significant only without that correction.`;
 }
 
 /** The better side, and the goals that B misses: a gain is no good news while goals are missed. */
@@ -67,7 +67,7 @@ export function comparisonAnswer({
       ...answer.details,
       ...uneven.map(
         ({ side, worst, best }) =>
-          `The runs of ${side} differ widely: the best answered ${percentText(best)} of all requests, the worst ${percentText(worst)}.`,
+          `The runs of ${side} differ widely: availability is ${percentText(best)} in the best run and ${percentText(worst)} in the worst.`,
       ),
       ...groups(goals, (id) => MISSED_BY[stateOf("a", id)][stateOf("b", id)]).map(([text, ids]) =>
         text.replace("*", () => goalsText(ids)),
@@ -108,7 +108,7 @@ export function betterSide(
     .filter(({ id }) => !(isOtherTraffic && id.endsWith(".goodput")))
     .map((figure) =>
       omitsLosses(figure, compared)
-        ? { ...figure, text: withNotes(figure.text, ["without errors"]) }
+        ? { ...figure, text: withNotes(figure.text, ["errors are not counted"]) }
         : figure,
     );
   const moved = figures.filter((figure) => isNoticeable(figure) && !isForAnswers(figure, compared));
@@ -175,7 +175,7 @@ export function betterSide(
         : [`${isSureMove(hardest) ? "Much" : "Perhaps much"} ${movedText(hardest)}`]),
       ...(against === undefined
         ? []
-        : [`${isSure ? "But another figure is" : "Another figure may be"} ${movedText(against)}`]),
+        : [`${isSure ? "But another metric is" : "Another metric may be"} ${movedText(against)}`]),
       ...(unsure === undefined ? [] : [`Perhaps ${movedText(unsure)} ${MORE_SEEDS}`]),
       ...doubts,
     ],
@@ -190,8 +190,8 @@ function withoutDifference(compared: readonly MovedFigure[], isOpen: boolean): A
   return {
     tone: "warn",
     headline: isOpen
-      ? "No difference was seen beyond chance."
-      : `No difference was seen${isSame ? "" : " that users would notice"}.`,
+      ? "The differences may be chance."
+      : `There is no difference${isSame ? "" : " that users would notice"}.`,
     details: isOpen ? ["More seeds (--seeds) may show a difference."] : [],
   };
 }
@@ -240,7 +240,7 @@ export function settingText(path: string, written: string): string {
   if (/^faults\..*\.off$/.test(path)) return value === "true" ? "without the fault" : "with the fault";
   if (/^faults\..*\.for$/.test(path)) return `with a fault that lasts ${value}`;
   if (value === "true") return `with ${words}`;
-  if (value === "false" || value === "not there") return `without ${words}`;
+  if (value === "false" || value === ABSENT) return `without ${words}`;
   if (/^[a-z]+$/i.test(value) && words !== name) return `with ${clip(name, 40)}: ${value}`;
   if (!/^[\d.]+$/.test(value) || !words.endsWith("s")) return `with ${words} ${value}`;
   return `with ${value} ${value === "1" ? words.replace(/ies$/, "y").replace(/s$/, "") : words}`;

@@ -30,10 +30,10 @@ export function comparisonDocument(comparison: Comparison): ReportDocument {
     sentences: [
       ...(isRun
         ? [headline, ...details]
-        : ["No run was needed: every figure would be the same to the digit."]),
+        : ["No run was needed: A and B simulate the same system, so every metric is identical."]),
       `A: ${sideText(a)}`,
       `B: ${sideText(b)}`,
-      ...(flags.length === 0 ? [] : [`both ${flags.join(" ")}`]),
+      ...(flags.length === 0 ? [] : [`Options of both: ${flags.join(" ")}`]),
     ],
     tables: [changesTable(changes), ...(isRun ? [figuresTable(comparison)] : [])],
   };
@@ -44,7 +44,7 @@ export function changesTable(all: Comparison["changes"]): ReportTable {
   const changes = settingsIn(all);
   return firstRows(
     {
-      caption: changes.length === 0 ? "In the scenario nothing changed." : "In the scenario",
+      caption: changes.length === 0 ? "No setting differs." : "Settings that differ",
       columns: ["setting", "A", "B"],
       rows: changes.map(({ path, before, after }) => [path, before, after]),
     },
@@ -73,10 +73,10 @@ export function figuresTable(comparison: Comparison): ReportTable {
         Number(isAskedFor(b)) - Number(isAskedFor(a)) ||
         byNotice(a, b),
     );
-  const interval = `${Math.round(100 * confidence)} % interval`;
+  const interval = `${Math.round(100 * confidence)} % confidence interval`;
   return {
-    caption: "In the figures",
-    columns: ["moved", "figure", "A", "B", "change", "in per cent", interval, "in words"],
+    caption: "Metrics that differ",
+    columns: ["result", "metric", "A", "B", "change", "relative", interval, "meaning"],
     terminalColumns: 7,
     rows: figures.map((figure) => [
       isUnclear(figure) ? "? unclear" : `${MOVE_SIGNS[figure.move]} ${figure.move}`,
@@ -93,10 +93,10 @@ export function figuresTable(comparison: Comparison): ReportTable {
       ...figures
         .filter((figure) => omitsLosses(figure, comparison.figures))
         .slice(0, 1)
-        .map(({ id }) => `Latencies such as ${id} leave out the requests without an answer.`),
+        .map(({ id }) => `Latencies such as ${id} do not count errors.`),
       ...leftOut
         .filter(({ id, hasNoSamples }) => !(id.includes(".") && hasNoSamples))
-        .map(({ id, why }) => `not compared: ${id}, ${why}`),
+        .map(({ id, why }) => `Not compared: ${id}: ${why}`),
       `${countsText(counted, figures.length)}.`,
       methodText(counted),
     ],
@@ -105,7 +105,7 @@ export function figuresTable(comparison: Comparison): ReportTable {
 
 /** "night.yaml --set a=1: A night (scale 1/319, 5 seeds from gala on, hongbao 0.1.0)", and incomplete runs. */
 function sideText({ file, flags, name, k, seeds, engine, incomplete }: ComparedSide): string {
-  const under = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds from ${seeds[0]} on`;
+  const under = seeds.length === 1 ? `seed ${seeds[0]}` : `${seeds.length} seeds, starting with ${seeds[0]}`;
   const facts = [
     ...(k === null ? [] : [`scale 1/${k}`]),
     seeds.length === 0 ? "not run" : under,
@@ -117,22 +117,21 @@ function sideText({ file, flags, name, k, seeds, engine, incomplete }: ComparedS
 
 /** The number of figures, and why some have no row. */
 function countsText({ figures, pairs }: Comparison, listed: number): string {
-  if (figures.length === 0) return "Nothing is compared: no figure is in both with enough samples";
-  const all = `${figures.length} figure${figures.length === 1 ? "" : "s"}`;
+  if (figures.length === 0) return "Nothing is compared: no metric has enough samples on both sides";
+  const all = `${figures.length} metric${figures.length === 1 ? "" : "s"}`;
   if (figures.every(({ move }) => move === "not judged"))
-    return `${all}, none of them judged: ${pairs < 2 ? "one run of each side gives no interval" : "a run was cut short"}`;
-  if (figures.every(({ move }) => move === "same")) return `${all}, all the same to the digit`;
+    return `${all}, none of them judged: ${pairs < 2 ? "one run of each side gives no confidence interval" : "a run was cut short"}`;
+  if (figures.every(({ move }) => move === "same")) return `${all}, all identical`;
   return listed === figures.length
     ? all
-    : `${all}, of which ${listed} ${listed === 1 ? "is" : "are"} listed. The others hardly moved, or follow from these (--json has all)`;
+    : `${all}, of which ${listed} ${listed === 1 ? "is" : "are"} listed. The others hardly changed, or follow from the listed metrics (--json has all)`;
 }
 
 /** The basis of the intervals, and the meaning of "better" and "perhaps". */
 function methodText({ pairs, paired, confidence, figures }: Comparison): string {
   const traffic = paired
     ? "Both runs of a pair had the same seed, and so the same traffic."
-    : "The two sides ran under different seeds: part of every difference is chance.";
-  if (pairs < 2)
-    return `One run of each side, so there is no interval: several seeds would give one. ${traffic}`;
+    : "The two sides ran with different seeds, so part of every difference is chance.";
+  if (pairs < 2) return `Each side ran once; a confidence interval needs several seeds. ${traffic}`;
   return `${pairs} pairs of runs. ${traffic} ${surenessText({ confidence, figures })}`;
 }

@@ -40,15 +40,15 @@ export function errorWord({ relative, low, high, change }: ComparedFigure): "sma
   return low !== null && high !== null && low <= 0 && high >= 0 ? "chance" : "off";
 }
 
-const ERROR_WORDS = { small: "within 3 %", chance: "no more than chance", off: "OFF" } as const;
+const ERROR_WORDS = { small: "within 3 %", chance: "may be chance", off: "OVER 3 %" } as const;
 
 /** The error of each figure, for a terminal and a page. */
 export function measuredScaleTable(measured: MeasuredScale): ReportTable {
   const { k, finer, figures, leftOut } = measured;
   const off = figures.filter((figure) => errorWord(figure) === "off").length;
   return {
-    caption: `The error of each figure at 1/${k}`,
-    columns: ["figure", `at 1/${k}`, `at 1/${finer}`, "error", "95 % interval", "verdict"],
+    caption: `Deviation of each metric at scale 1/${k}`,
+    columns: ["metric", `at 1/${k}`, `at 1/${finer}`, "deviation", "95 % confidence interval", "verdict"],
     rows: figures.map((figure) => [
       figure.id,
       figureText(figure.b, figure.unit, figure.a),
@@ -67,9 +67,9 @@ export const measuredScaleText = ({ name, k, finer, seeds, fromMs, toMs }: Measu
   `${name}: ${durationText(toMs - fromMs)}, ${seeds.length} seeds each at 1/${k} and at 1/${finer}`;
 
 function summaryOf(off: number, figures: number): string {
-  if (figures === 0) return "No figure could be compared: nothing is known of this scale's error.";
-  if (off === 0) return "No figure is off by more than 3 % and more than chance.";
-  return `${off} of ${figures} figures are off by more than 3 % and more than chance.`;
+  if (figures === 0) return "No metric could be compared, so the accuracy of this scale is unknown.";
+  if (off === 0) return "No metric deviates significantly by more than 3 %.";
+  return `${off} of ${figures} metrics deviate significantly by more than 3 %.`;
 }
 
 /** The interval as shares of the figure at the finer scale; "-" if the figure is 0. */

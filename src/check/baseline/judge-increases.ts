@@ -157,9 +157,10 @@ function reasonForNoVerdict(
   alpha: number,
 ): string {
   const seeds = found.each.length;
-  if (seeds < REPLICATIONS_MIN) return `it rests on ${seeds} of at least ${REPLICATIONS_MIN} pairs of runs`;
+  if (seeds < REPLICATIONS_MIN)
+    return `a verdict needs at least ${REPLICATIONS_MIN} pairs of runs, but there ${seeds === 1 ? "is" : "are"} only ${seeds}`;
   if (kind.relative && !Number.isFinite(found.high - found.low))
-    return `${whole} has none, of which nothing is a share: limit it by max`;
+    return `the metric is 0 in ${whole}, so a change in percent is undefined: use \`max\` instead`;
   return openText({ ...found, limit: max, seeds, alpha }, ofSeeds);
 }
 

@@ -31,7 +31,7 @@ export function sinceBaseline(baseline: Baseline, replications: readonly Replica
 }
 
 const LACKING =
-  "the baseline does not have it: the budget is new, or there were too few samples. hongbao baseline write measures it";
+  "the baseline does not have this metric: the budget is new, or there were too few samples. To add it, run `hongbao baseline write`";
 
 /** Budgets of older files, which do not describe their figures, are matched by id. */
 function ownFigure({ figures }: Baseline, { measures }: Limit, id: string): BaselineFigure | undefined {

@@ -73,11 +73,11 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
   const either = ofB ?? ofA;
   if (either === undefined) throw new Error("a figure of neither side");
   const notCompared = (why: string) => ({ id: either.id, text: either.text, why });
-  if (ofA === undefined) return notCompared("only B has it");
-  if (ofB === undefined) return notCompared("only A has it");
+  if (ofA === undefined) return notCompared("only B has this metric");
+  if (ofB === undefined) return notCompared("only A has this metric");
   if (ofA.unit !== ofB.unit || ofA.text !== ofB.text || !countAlike(ofA, ofB) || ofA.take !== ofB.take)
-    return notCompared(`A measures “${metricText(ofA)}”, but B “${metricText(ofB)}”`);
-  if (a.length !== b.length) return notCompared("not all runs have it");
+    return notCompared(`A measures “${metricText(ofA)}”, but B measures “${metricText(ofB)}”`);
+  if (a.length !== b.length) return notCompared("some runs do not have this metric");
   const [inA, inB] = [jackknifed(a), jackknifed(b)];
   if (inA === undefined || inB === undefined) {
     const where = inA === undefined ? (inB === undefined ? "both" : "A") : "B";

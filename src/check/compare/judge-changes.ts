@@ -38,7 +38,7 @@ export function judgeChanges(
       const [before, now] = [inA.get(id), inB.get(id)];
       if (now === undefined) return undefined;
       return before === undefined
-        ? "A does not have it, or too few samples"
+        ? "A does not have this metric, or has too few samples"
         : { before, now, isExact: isSame };
     },
   });

@@ -10,7 +10,7 @@ const NAME_COLUMNS_MAX = 24;
 export function adviceTable({ advice, warmup }: LabResult): ReportTable {
   return {
     caption: "Warm-up and precision, by source",
-    columns: ["run length", "warm-up ends after", "left out", "mean within", "for 1 %"],
+    columns: ["source", "warm-up ends after", "requests left out", "precision of the mean", "needed for 1 %"],
     rows: advice.map((advice) => [
       clip(advice.source, NAME_COLUMNS_MAX),
       hasNoWarmup(advice) ? "-" : advice.warmup === null ? "too short to tell" : `${advice.warmup} requests`,

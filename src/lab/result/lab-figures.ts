@@ -77,7 +77,7 @@ type PacketFigure = (typeof PACKET_FIGURES)[number];
 export type LabFigure = SourceFigure | StationFigure | GroupFigure | LinkFigure | PacketFigure;
 
 /**
- * Figures at a moment. For a source: answers and attempts in the second before, and the share of answers that took at least a given time.
+ * Figures at a moment. For a source: answers and attempts in the second before, and the share of responses that took at least a given time.
  * For a station: the number of customers. For a replica group: the results of reads at a given time after a write.
  */
 export const FIGURES_OVER_TIME: Readonly<
@@ -127,12 +127,12 @@ export const labFigure = (id: string, part: string, name: string, observation: O
 
 /** Names of the figures in sentences; files and scenarios use the short names. */
 const WORDS: Readonly<Record<string, string>> = {
-  throughput: "answers per second",
+  throughput: "responses per second",
   busy: "mean number in service",
   queue: "mean number waiting",
   present: "mean number waiting or in service",
-  refused: "share rejected by a full queue",
-  shed: "share rejected by overload control",
+  refused: "share refused by a full queue",
+  shed: "share refused by overload control",
   lost: "share lost",
   abandoned: "share that gave up waiting",
   waited: "share that had to wait",
@@ -149,10 +149,10 @@ const WORDS: Readonly<Record<string, string>> = {
 
 /** Names of figures at a moment, or after a time. */
 const AT: Readonly<Record<string, (at: string) => string>> = {
-  throughput: (at) => `answers per second, at ${at}`,
+  throughput: (at) => `responses per second, at ${at}`,
   attempts: (at) => `attempts per second, at ${at}`,
   present: (at) => `number waiting or in service, at ${at}`,
-  slower: (at) => `share of answers that took ${at} or longer`,
+  slower: (at) => `share of responses that took ${at} or longer`,
   fresh: (at) => `share of reads that saw a write ${at} after it`,
 };
 

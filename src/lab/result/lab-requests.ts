@@ -67,13 +67,13 @@ function reasonOf({ outcome, at }: LabRequest): string {
     case "refused":
       return at === "" ? "all stations masked" : `queue of ${at} full`;
     case "shed":
-      return `rejected by the overload control of ${at}`;
+      return `refused by the overload control of ${at}`;
     case "lost":
       return `lost on ${at}`;
     case "abandoned":
       return `gave up waiting at ${at}`;
     case "timedOut":
-      return "no answer in time";
+      return "no response in time";
     case "inFlight":
       return "in flight at the end of the run";
   }

@@ -13,8 +13,8 @@ export function labFigureTables(result: LabResult): ReportTable[] {
   const served = [...result.sources, ...result.stations, ...result.links];
   return [
     {
-      caption: "Times, each with the interval of its mean",
-      columns: ["time", "mean", "95 % interval", "p50", "p95", "p99", "p99.9"],
+      caption: "Times, each with the confidence interval of its mean",
+      columns: ["time", "mean", "95 % confidence interval", "p50", "p95", "p99", "p99.9"],
       rows: [
         ...served.flatMap((part) => timeRows(part, ["wait", "response"])),
         ...result.replicaGroups.flatMap((part) => timeRows(part, ["response", "read"])),
@@ -31,23 +31,23 @@ export function labFigureTables(result: LabResult): ReportTable[] {
         "lost",
         "gave up",
         "timed out",
-        "answers/s",
+        "responses/s",
       ],
       rows: served.map(shareRow),
     },
     {
-      caption: "Requests at each part, on average over time",
+      caption: "Requests at each component, on average over time",
       columns: ["mean number", "waiting", "in service", "total", "utilisation"],
       rows: [...result.stations, ...result.links].map(levelRow),
     },
     {
-      caption: "Packets of sets, and the latency of the answers",
-      columns: ["packets", "answers/s", "opened/s", "refused", "empty", "let down", "p50", "p99"],
+      caption: "Packets of sets, and the latency of the responses",
+      columns: ["packets", "responses/s", "opened/s", "refused", "empty", "granted but empty", "p50", "p99"],
       rows: (result.packets ?? []).map(packetRow),
     },
     {
-      caption: "Figures at moments",
-      columns: ["at a moment", "mean", "95 % interval"],
+      caption: "Metrics at given times",
+      columns: ["metric", "mean", "95 % confidence interval"],
       rows: momentRows(result),
     },
   ].filter(({ rows }) => rows.length > 0);
@@ -148,10 +148,10 @@ export function knownValuesTable(results: readonly LabResult[]): ReportTable {
   return {
     caption: "Known values beside the estimates",
     columns: [
-      ...(isOne ? ["known"] : ["case", "figure"]),
+      ...(isOne ? ["known"] : ["case", "metric"]),
       "exact",
       "estimate",
-      `${level} interval`,
+      `${level} confidence interval`,
       "verdict",
     ],
     rows: all.map(({ lab, of, figure, exact, estimate, bounds = estimate, verdict }) => {

@@ -31,10 +31,10 @@ export function labSummary(result: LabResult, { footer = [] }: LabSummaryOptions
   return `${lines.join("\n")}\n`;
 }
 
-/** "50 x 800 k requests after 5000". */
+/** "50 runs of 800 k requests after a warm-up of 5000". */
 export function labRunText({ replications, requests, warmup }: LabResult): string {
-  const after = warmup > 0 ? ` after ${countText(warmup)}` : "";
-  return `${replications} x ${countText(requests)} requests${after}`;
+  const after = warmup > 0 ? ` after a warm-up of ${countText(warmup)}` : "";
+  return `${replications} ${replications === 1 ? "run" : "runs"} of ${countText(requests)} requests${after}`;
 }
 
 const NAME_MAX = 60;
@@ -86,7 +86,7 @@ export function labAnswer({ exact, sources, complete, unsettled = [] }: LabResul
     };
   const [first, ...others] = took;
   return first === undefined
-    ? { tone: "warn", headline: "No request was answered.", details: [] }
+    ? { tone: "warn", headline: "No request got a response.", details: [] }
     : { tone: "plain", headline: first, details: others };
 }
 
@@ -108,6 +108,6 @@ function tookText({ id, figures: of }: LabResult["sources"][number]): string[] {
   return [
     unanswered >= 0.01
       ? `${name}: ${percentText(Math.min(1, unanswered))} ${how}; the others took ${average}.`
-      : `${name}: ${average}, 1 in 100 longer than ${durationText(slow.estimate)}.`,
+      : `${name}: the response time is ${average}, and its p99 is ${durationText(slow.estimate)}.`,
   ];
 }

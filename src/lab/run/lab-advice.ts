@@ -36,9 +36,9 @@ export class LabAdviceTally {
     const used =
       blocks === undefined ? [] : [...blocks.counts.keys()].filter((i) => (blocks.counts[i] ?? 0) > 0);
     if (blocks === undefined || used.length < VALUES_MIN)
-      return refused(`it has ${used.length} blocks of answers, and ${VALUES_MIN} are needed`);
+      return refused(`it has ${used.length} blocks of responses, and ${VALUES_MIN} are needed`);
     const { cut, reliable } = mser5(used.map((i) => (blocks.sums[i] ?? 0) / (blocks.counts[i] ?? 1)));
-    if (!reliable) return refused("the warm-up takes more than half of it");
+    if (!reliable) return refused("the warm-up takes more than half of the run");
     const over = (used[cut] ?? 0) * blocks.size;
     const own = meanFrom(blocks, Math.ceil(warmup / blocks.size));
     const change = over > warmup ? meanFrom(blocks, used[cut] ?? 0) / own - 1 : 0;

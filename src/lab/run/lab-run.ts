@@ -143,7 +143,7 @@ function whyIncomplete(
   if (ended === "interrupted") return `interrupted in replication ${number} of ${run.replications}`;
   if (ended === "dry" && progress < run.warmup + run.requests)
     return `replication ${number}: the sources ended after ${progress} requests`;
-  return ended === "stuck" ? `replication ${number}: ${inFlight} requests were still under way` : undefined;
+  return ended === "stuck" ? `replication ${number}: ${inFlight} requests were still in flight` : undefined;
 }
 
 /** Clients that retry at once are the only cause in a lab. */

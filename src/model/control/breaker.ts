@@ -105,9 +105,9 @@ export class CircuitBreaker {
     this.startPause(nowMs);
     const why =
       inARow === undefined
-        ? `${window.failures} of the last ${window.calls} had failed`
-        : `${inARow} in a row had failed`;
-    this.record(nowMs, "calls stopped", why, { openedBy: why });
+        ? `${window.failures} of the last ${window.calls} calls failed`
+        : `${inARow} ${inARow === 1 ? "call" : "calls in a row"} failed`;
+    this.record(nowMs, "circuit breaker opens", why, { openedBy: why });
   }
 
   private judgeProbe(ok: boolean, nowMs: number): void {
@@ -121,7 +121,11 @@ export class CircuitBreaker {
     this.awayMs += nowMs - this.openedMs;
     this.halfOpenMs = Number.POSITIVE_INFINITY;
     this.window.clear();
-    this.record(nowMs, "calls go on", `${this.params.probes} to try had succeeded`);
+    this.record(
+      nowMs,
+      "circuit breaker closes",
+      `${this.params.probes} trial ${this.params.probes === 1 ? "call" : "calls"} succeeded`,
+    );
   }
 
   private startPause(nowMs: number): void {

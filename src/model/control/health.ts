@@ -119,7 +119,7 @@ export class Health {
   /** Adds the part at nowMs. Its caches are cold, so it starts on a ramp. */
   join(nowMs: number): void {
     this.rampsFromMs = nowMs;
-    this.sink?.({ atMs: nowMs, kind: "join", part: this.part, text: "takes new orders from now on" });
+    this.sink?.({ atMs: nowMs, kind: "join", part: this.part, text: "starts to take new orders" });
   }
 
   /** Share of its users that may use the part at nowMs, without probes: 0 while masked, below 1 on the ramp. */
@@ -184,7 +184,7 @@ export class Health {
 
   private maskFor(calls: CallWindow, nowMs: number, isSilent: boolean): void {
     this.isSilent = isSilent;
-    this.mask(nowMs, false, `${calls.failures} of its last ${calls.calls} calls had failed`);
+    this.mask(nowMs, false, `${calls.failures} of its last ${calls.calls} calls failed`);
   }
 
   /** Masks a part that fails now and then, or is slow, if it is worse than its peers. */
@@ -195,7 +195,7 @@ export class Health {
     this.mask(
       nowMs,
       true,
-      `${long.failures} of its last ${long.calls} calls had failed or were slow, more than its peers'`,
+      `${long.failures} of its last ${long.calls} calls failed or were slow, more than in other sets`,
     );
   }
 
@@ -243,7 +243,7 @@ export class Health {
   private holdBack(nowMs: number, why: string): void {
     if (nowMs - this.heldBackMs < this.params.open) return;
     this.heldBackMs = nowMs;
-    this.record(nowMs, "detect", "not masked, because too many parts are", why);
+    this.record(nowMs, "detect", "not masked, because too many other sets are masked", why);
   }
 
   private unmask(nowMs: number, why: string): void {

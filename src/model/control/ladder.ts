@@ -199,7 +199,7 @@ export class Ladder {
     }
     const { name } = this.rungs[rung];
     const state = on ? "up" : "back";
-    const text = `${name} given ${state}${suffix}`;
+    const text = `${name} turned ${on ? "off" : "on again"}${suffix}`;
     this.sink?.({ atMs: nowMs, kind: "rung", part: this.part, text, rung: name, state });
   }
 }

@@ -133,7 +133,7 @@ export class Route {
     const health = this.paths[path];
     if (health.isBrown === brown) return;
     health.setBrown(brown, this.sim.now);
-    this.recordChange(path, brown, brown ? "brown" : "good again", why);
+    this.recordChange(path, brown, brown ? "degraded" : "healthy again", why);
   }
 
   /** Prefers a path to all others while it is good. Without `path`, restores the normal order. */
@@ -177,7 +177,7 @@ export class Route {
     this.missed[i] = this.missed[i] + 1;
     if (this.missed[i] !== this.params.hello.dead) return;
     this.paths[i].setDead(true, this.sim.now);
-    this.recordChange(i, true, "dead", `${this.params.hello.dead} hellos missed`);
+    this.recordChange(i, true, "down", `${this.params.hello.dead} keepalive probes missed`);
   }
 
   private gotHello(i: number): void {
@@ -185,7 +185,7 @@ export class Route {
     const health = this.paths[i];
     if (!health.isDead) return;
     health.setDead(false, this.sim.now);
-    this.recordChange(i, false, "alive", "hellos come back");
+    this.recordChange(i, false, "up again", "keepalive probes arrive again");
   }
 
   /** Records a change in a path's health, and chooses the path again. */

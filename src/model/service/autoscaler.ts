@@ -107,9 +107,11 @@ export class Autoscaler {
     fleet.resize(Math.max(fleet.size, Math.min(before, this.limits.max)));
     this.wasSteady = false;
     const servers = fleet.size - before;
-    const all = `${lost} lost server${lost > 1 ? "s" : ""}`;
+    const all = `${lost} failed server${lost > 1 ? "s" : ""}`;
     const text =
-      servers === 0 ? `replaces ${all}` : `gives up ${all}, and has room to replace ${lost + servers}`;
+      servers === 0
+        ? `replaces ${all}`
+        : `removes ${all}, and can replace ${lost + servers} within its maximum`;
     sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers });
   }
 
@@ -141,7 +143,7 @@ export class Autoscaler {
     const isForced = wanted === (more > 0 ? min : max) && (more > 0 ? needed < min : needed > max);
     const limit =
       more > 0 && wanted > terms.min
-        ? "a campus is below its minimum"
+        ? "a data centre is below its minimum"
         : `its ${more > 0 ? "minimum" : "maximum"} is ${wanted}`;
     const reason = isForced
       ? limit
@@ -161,7 +163,7 @@ export class Autoscaler {
     const isMissed =
       fleet.size < this.limits.max && Math.round(running) < fleet.size && needed > (1 + TOLERANCE) * running;
     if (isMissed && !this.hasMissed) {
-      const text = "starts no server, because servers that are out of use count as idle";
+      const text = "starts no server, because servers that get no requests count as idle";
       sink?.({ atMs: sim.now, kind: "scaleMissed", part: name, text });
     }
     this.hasMissed ||= isMissed;

@@ -56,7 +56,7 @@ export class CallBreakers {
 
   /** A server starts with closed breakers. */
   serverStarts(server: number, atMs: number): void {
-    const what = "calls go on";
+    const what = "circuit breaker closes";
     for (const target of this.targets)
       if (target.byServer.delete(server) && target.isStopped)
         this.record(target, {

@@ -260,7 +260,7 @@ export class ConnectionLimit {
       const real = (count: number) => Math.round(count * pool.size * k);
       const text =
         lacking === 0
-          ? `a connection to ${name} for every server again`
+          ? `every server has a connection to ${name} again`
           : `no connection to ${name} on ${real(servers.length) === 1 ? "its only server" : `${real(lacking)} of its ${real(servers.length)} servers`}`;
       sink?.({
         atMs: sim.now,

@@ -205,7 +205,9 @@ export class HealthChecks {
     const isBack = this.outNow === 0;
     if (isBack !== this.isAnyOut) return;
     this.isAnyOut = !isBack;
-    const text = isBack ? "all servers get requests again" : "a server fails, and gets no requests";
+    const text = isBack
+      ? "all servers get requests again"
+      : "a server fails its health checks, and gets no requests";
     sink?.({ atMs: sim.now, kind: isBack ? "unmask" : "mask", part: name, text });
   }
 }

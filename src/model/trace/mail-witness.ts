@@ -29,15 +29,15 @@ import { addTraceEvent, addTraceSpan, type Draft, type DraftOf } from "./story-b
 
 /** Meaning of a set's answer, by status. */
 const SAYS: Readonly<Record<number, string>> = {
-  [OK]: "it is done",
-  [NONE_LEFT]: "none is left",
+  [OK]: "done",
+  [NONE_LEFT]: "nothing is left",
   [NOT_THERE]: "the requested item no longer exists",
   [SET_BUSY]: "the set is overloaded",
   [PACKET_BUSY]: "too many of the packet's openings are in the database",
   [UNAVAILABLE]: "the database is unavailable",
   [LATER]: "the database is unavailable: come back later, nothing is lost",
-  [GIVEN_UP]: "the step is switched off by the ladder",
-  [TOO_LATE]: "the set skips it: the caller has timed out by then",
+  [GIVEN_UP]: "a degradation rule has turned this request type off",
+  [TOO_LATE]: "the set skips the call: the caller has timed out by then",
 };
 
 /** Purpose of a round trip before the call itself, and its part in the campus. */
@@ -46,8 +46,8 @@ const TRIPS: Readonly<Record<number, string>> = {
   [HANDSHAKE]: "opens a connection",
 };
 const TURNS: Readonly<Record<number, string>> = {
-  [TRIP_BACK]: "campus network, to the order's data and back",
-  [HANDSHAKE_BACK]: "campus network, to the campus and back",
+  [TRIP_BACK]: "data centre network, to the order's data and back",
+  [HANDSHAKE_BACK]: "data centre network, to the other data centre and back",
 };
 const AWAY: readonly number[] = [CALL, TRIP, HANDSHAKE];
 const BACK: readonly number[] = [REPLY, TRIP_BACK, HANDSHAKE_BACK];
@@ -62,7 +62,7 @@ export class MailWitness {
   private leaveMs = 0;
   private onLine = false;
   /** Description of the time between the edge and its campuses. */
-  private onCampus = "campus network";
+  private onCampus = "data centre network";
 
   constructor(world: World, region: number, draftOf: DraftOf) {
     this.world = world;
@@ -102,7 +102,7 @@ export class MailWitness {
       const asks = TRIPS[kind];
       if (draft !== undefined && asks !== undefined && from === this.region)
         addTraceEvent(draft, Math.max(draft.atMs, leaveMs), `${this.edge.name} edge`, asks);
-      this.onCampus = TURNS[kind] ?? "campus network";
+      this.onCampus = TURNS[kind] ?? "data centre network";
       this.carry(draft, go);
       const there = this.world.edges[to]?.name;
       if (draft !== undefined && !this.onLine)
@@ -140,7 +140,7 @@ export class MailWitness {
           addTraceEvent(draft, this.leaveMs, line.name, "loses the message");
         else if (post.resends !== undefined && line.nextCutMs(this.leaveMs) < dueMs)
           addTraceEvent(draft, this.leaveMs, line.name, "is cut while the message is on it");
-        else addTraceSpan(draft, dueMs + (this.leaveMs - nowMs), line.name, "queue and distance");
+        else addTraceSpan(draft, dueMs + (this.leaveMs - nowMs), line.name, "queueing and propagation delay");
         return dueMs;
       });
     around(post, "died", (go, _hop, _line, sentMs, nowMs) => {
@@ -177,7 +177,7 @@ export class MailWitness {
           draft,
           this.edge.sim.now,
           "back at the edge",
-          "the answer is too late: the caller has timed out",
+          "the response is too late: the caller has timed out",
         );
       go();
     });
@@ -185,7 +185,7 @@ export class MailWitness {
 
   private says(draft: Draft | undefined, status: number): void {
     if (draft !== undefined)
-      addTraceSpan(draft, this.edge.sim.now, "back at the edge", `the answer says "${SAYS[status]}"`);
+      addTraceSpan(draft, this.edge.sim.now, "back at the edge", `the response says "${SAYS[status]}"`);
   }
 
   /** Records messages between this region's edge and its campuses, which a fault may lose. */
@@ -201,7 +201,7 @@ export class MailWitness {
       return lost;
     };
     around(gate, "losesCall", (go, campus) => recordLoss(campus, go(), "is cut off: calls are lost"));
-    around(gate, "losesAnswer", (go, campus) => recordLoss(campus, go(), "is cut off: answers are lost"));
+    around(gate, "losesAnswer", (go, campus) => recordLoss(campus, go(), "is cut off: responses are lost"));
   }
 
   private byKind(kind: number, from: number, to: number, slot: number, tag: number): Draft | undefined {

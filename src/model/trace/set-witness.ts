@@ -23,10 +23,10 @@ const SOURCE_WORDS = ["the cache", "the backup cache", "a replica", "the primary
 
 /** Work of a set for a request that the scenario defines. Reads and commits are recorded elsewhere. */
 const VERBS: Readonly<Record<number, string>> = {
-  [LOGIC]: "does more of its logic",
+  [LOGIC]: "continues its work",
   [TAKE]: "is asked for a unit",
   [KEEP]: "is asked to keep the unit",
-  [PUBLISH]: "leaves messages",
+  [PUBLISH]: "publishes messages",
 };
 
 /** Records the work of an IDC's sets: logic servers, the packet's queue, the database, reads, and the credit. */
@@ -46,9 +46,9 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
     const inbox = world.federation.inbox(district);
     const from = fromRegion(inbox.arg[slot]);
     const draft = draftOf(from, inbox.get(slot, M_SLOT), inbox.get(slot, M_TAG));
-    if (draft !== undefined) addTraceSpan(draft, idc.sim.now, `to ${idc.idc.id}`, "campus network");
+    if (draft !== undefined) addTraceSpan(draft, idc.sim.now, `to ${idc.idc.id}`, "data centre network");
     if (draft !== undefined && door.lost)
-      addTraceEvent(draft, idc.sim.now, idc.idc.id, "the campus is lost: there is no answer");
+      addTraceEvent(draft, idc.sim.now, idc.idc.id, "the data centre is down: there is no response");
     serve(draft, go);
     if (draft !== undefined && !door.lost && door.service.status === PENDING)
       pending.set(door.service.call, draft);
@@ -87,7 +87,7 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
           draft,
           doneAtMs,
           `${cell.parts.name} database`,
-          `${OUTCOME_WORDS.get(outcome)}, after a wait for others`,
+          `${OUTCOME_WORDS.get(outcome)}, after waiting for other transactions`,
         );
       }
       serve(draft, go);
@@ -109,8 +109,8 @@ function watchLogic(cell: SetCell, served: ServedRequest): void {
     const outcome = entered
       ? `waits ${wait} for a server, is served`
       : cell.skipped
-        ? `skips it: after a wait of ${wait}, the caller will have timed out`
-        : `rejects it: overload control, at a wait of ${wait}`;
+        ? `skips the call: after a wait of ${wait}, the caller will have timed out`
+        : `refuses the call: overload control, at a wait of ${wait}`;
     addTraceSpan(draft, cell.readyMs, `${name} logic`, outcome);
     return entered;
   });
@@ -118,7 +118,7 @@ function watchLogic(cell: SetCell, served: ServedRequest): void {
     const fails = go();
     const draft = served();
     if (fails && draft !== undefined)
-      addTraceEvent(draft, cell.readyMs, name, "fails without a visible reason (a gray set)");
+      addTraceEvent(draft, cell.readyMs, name, "fails without a visible reason (a gray failure)");
     return fails;
   });
 }
@@ -167,7 +167,7 @@ function watchReads(cell: SetCell, served: ServedRequest): void {
     if (draft === undefined) return source;
     const old = reads.stale ? ", which lacks the latest write" : "";
     if (source === READ_SOURCE.none)
-      addTraceEvent(draft, draft.atMs, `${name} reads`, "no answer: the details are left out");
+      addTraceEvent(draft, draft.atMs, `${name} reads`, "no response: the details are left out");
     else
       addTraceSpan(
         draft,

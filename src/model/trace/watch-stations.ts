@@ -28,7 +28,7 @@ export function watchCarriers(edge: RegionEdge, turn: Turn): void {
       const draft = turn.draft;
       if (draft === undefined) return readMs;
       if (leaveMs > draft.atMs + TICK_MS)
-        addTraceSpan(draft, leaveMs, "access server", "passes the answer on");
+        addTraceSpan(draft, leaveMs, "access server", "forwards the response");
       draft.atMs = leaveMs;
       if (readMs === Number.POSITIVE_INFINITY) {
         dropped(draft, "downlink");
@@ -60,14 +60,14 @@ export function watchDirectEntry({ journey }: RegionEdge, turn: Turn): void {
   around(direct, "down", (go, nowMs, _path, _bytes, _stream, aheadMs = 0) => {
     const readMs = go();
     if (turn.draft === undefined) return readMs;
-    addTraceSpan(turn.draft, nowMs + aheadMs, "access server", "passes the answer on");
+    addTraceSpan(turn.draft, nowMs + aheadMs, "access server", "forwards the response");
     addTraceSpan(turn.draft, readMs, where, "on the way to the client");
     return readMs;
   });
 }
 
-const REFUSES = "rejects it: overload control, or a full queue";
-const SKIPS = "skips it: the handset will have given up by then";
+const REFUSES = "refuses the request: overload control, or a full queue";
+const SKIPS = "skips the request: the client will have given up by then";
 
 /** Records the access servers' work for a request. */
 export function watchServers(edge: RegionEdge, turn: Turn): void {
@@ -117,7 +117,7 @@ function watchWorkers(lane: AccessServer, name: string, turn: Turn): void {
   });
   around(lane, "compute", (go) => {
     const doneMs = go();
-    if (turn.draft !== undefined) addTraceSpan(turn.draft, doneMs, name, "a worker accepts it");
+    if (turn.draft !== undefined) addTraceSpan(turn.draft, doneMs, name, "a worker accepts the request");
     return doneMs;
   });
 }
@@ -129,7 +129,7 @@ export function dropped(draft: Draft | undefined, way: string): void {
       draft,
       draft.atMs,
       `${draft.carrier} ${way}`,
-      "drops it: its buffer is full, or the carrier has an outage",
+      "drops the message: its buffer is full, or the carrier has an outage",
     );
 }
 
@@ -143,5 +143,5 @@ function airText({ access, airMs }: Draft, tookMs: number): string {
   const moreMs = tookMs - airMs;
   return moreMs < 0.05
     ? access
-    : `${access}: ${msText(airMs)}, and ${msText(moreMs)} for congestion or sending again`;
+    : `${access}: ${msText(airMs)}, and ${msText(moreMs)} for congestion or retransmission`;
 }

@@ -74,7 +74,7 @@ class EdgeWitness {
       go();
       const step = requests.step(slot);
       const returned = requests.isBack(slot) ? this.drafts.get(slot) : undefined;
-      if (returned !== undefined) addTraceSpan(returned, ms, "handset", "waits until its user comes back");
+      if (returned !== undefined) addTraceSpan(returned, ms, "client", "waits until its user comes back");
       const loose = step === SHAKE ? this.turn.draft : returned;
       const draft = loose ?? (this.book.follows(step, ms) ? this.begin(step, slot, ms) : undefined);
       if (draft !== undefined) this.drafts.set(slot, draft);
@@ -84,7 +84,7 @@ class EdgeWitness {
       const draft = this.drafts.get(slot);
       if (draft === undefined || draft.attempts >= requests.attempts(slot)) return;
       draft.attempts = requests.attempts(slot);
-      addTraceEvent(draft, ms, "handset", `sends attempt ${draft.attempts}`);
+      addTraceEvent(draft, ms, "client", `sends attempt ${draft.attempts}`);
     });
     around(requests, "setOrder", (go, slot, order) => {
       go();
@@ -99,7 +99,7 @@ class EdgeWitness {
       this.tags.delete(slot);
       if (draft === undefined) return next;
       const nowMs = this.edge.sim.now;
-      if (nowMs > draft.atMs) addTraceSpan(draft, nowMs, "access server", "is still waiting for an answer");
+      if (nowMs > draft.atMs) addTraceSpan(draft, nowMs, "access server", "is still waiting for a response");
       draft.atMs = nowMs;
       this.drafts.set(next, draft);
       return next;
@@ -110,7 +110,7 @@ class EdgeWitness {
       this.drafts.delete(slot);
       this.tags.delete(slot);
       if (draft === undefined) return next;
-      addTraceEvent(draft, draft.atMs, "handset", SEEN.refused("later"));
+      addTraceEvent(draft, draft.atMs, "client", SEEN.refused("later"));
       draft.attempts = 0;
       this.drafts.set(next, draft);
       return next;
@@ -153,7 +153,7 @@ class EdgeWitness {
       calledMs: beganMs,
       airMs: path - pathOf(accessOf(path), 0),
     });
-    addTraceEvent(draft, beganMs, "handset", "sends attempt 1");
+    addTraceEvent(draft, beganMs, "client", "sends attempt 1");
     return draft;
   }
 
@@ -185,7 +185,7 @@ class EdgeWitness {
     around(journey, "endAtAccess", (go, slot, _nowMs, enteredMs, server) => {
       const draft = draftAt(slot);
       if (draft !== undefined && server === undefined)
-        addTraceSpan(draft, enteredMs, "city network", "finds no access server: its campus is lost");
+        addTraceSpan(draft, enteredMs, "city network", "finds no access server: its data centre is down");
       this.turn.of(draft, go);
     });
     around(journey, "work", (go, slot) => this.turn.of(draftAt(slot), go));
@@ -199,14 +199,14 @@ class EdgeWitness {
         addTraceEvent(
           draft,
           draft.atMs,
-          "handset",
-          `gets no answer to attempt ${draft.attempts} in time (${FAILURES[why]})`,
+          "client",
+          `gets no response to attempt ${draft.attempts} in time (${FAILURES[why]})`,
         );
       this.turn.of(draft, go);
     });
     around(journey, "attempt", (go, slot, atMs) => {
       const draft = draftAt(slot);
-      if (draft !== undefined) addTraceSpan(draft, atMs, "handset", "pauses before the next attempt");
+      if (draft !== undefined) addTraceSpan(draft, atMs, "client", "pauses before the next attempt");
       go();
     });
     for (const counts of tallies.countsOf()) this.watchEndings(counts);
@@ -235,8 +235,8 @@ class EdgeWitness {
     draft.ending = ending;
     draft.because = because;
     draft.endedMs = ms;
-    if (ms > draft.atMs) addTraceSpan(draft, ms, "handset", "waits until it gives up");
-    addTraceEvent(draft, ms, "handset", SEEN[ending](because));
+    if (ms > draft.atMs) addTraceSpan(draft, ms, "client", "waits until it gives up");
+    addTraceEvent(draft, ms, "client", SEEN[ending](because));
   }
 
   /**
@@ -279,7 +279,7 @@ class EdgeWitness {
       drafts.delete(task);
       go();
       if (draft === undefined || draft.ending !== undefined) return;
-      const what = ending === OK ? "answers" : FAILS[ending];
+      const what = ending === OK ? "responds" : FAILS[ending];
       draft.hops.push({ fromMs: tasks.calledMs[task], toMs: sim.now, where: link.name, what });
       draft.atMs = Math.max(draft.atMs, sim.now);
     });
@@ -317,7 +317,7 @@ class EdgeWitness {
             draft,
             Math.max(draft.atMs, nowMs),
             "access server",
-            `does not call ${this.setName(set)}: its breaker is open`,
+            `does not call ${this.setName(set)}: its circuit breaker is open`,
           );
         return admitted;
       });
@@ -337,19 +337,19 @@ class EdgeWitness {
 
 /** How an attempt of a call between services ends, by number. */
 const FAILS: readonly string[] = [
-  "answers",
-  "rejects the request: its queue is full",
-  "does not answer in time",
+  "responds",
+  "refuses the request: its queue is full",
+  "does not respond in time",
   "is not called: no connection is free",
-  "is not called: the breaker is open",
-  "is lost",
-  "answers with an error",
+  "is not called: the circuit breaker is open",
+  "is not reached: the server is down",
+  "responds with an error",
 ];
 
 /** The result that the user sees. */
 const SEEN: Readonly<Record<NonNullable<Draft["ending"]>, (because: string) => string>> = {
-  full: (said) => `reads the answer: ${said}`,
-  degraded: (said) => `reads the answer, which lacks some features: ${said}`,
-  refused: (by) => (by === "later" ? "is asked to come back later" : `shows a busy page: refused by ${by}`),
+  full: (said) => `reads the response: ${said}`,
+  degraded: (said) => `reads the response, which lacks some features: ${said}`,
+  refused: (by) => (by === "later" ? "is asked to come back later" : `shows an error: refused by ${by}`),
   failed: (why) => `shows an error: ${why}`,
 };

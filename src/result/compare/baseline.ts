@@ -70,7 +70,7 @@ export function encodeBaseline({ figures, ...head }: Baseline): string {
 export function decodeBaseline(text: string): Baseline {
   const json = parsed(text);
   if (typeof json !== "object" || json === null || !("format" in json) || json.format !== BASELINE_FORMAT)
-    throw new BaselineFormatError(`is no baseline: "format" should be "${BASELINE_FORMAT}"`);
+    throw new BaselineFormatError(`is not a baseline: "format" should be "${BASELINE_FORMAT}"`);
   const version = "version" in json ? json.version : undefined;
   if (version !== BASELINE_VERSION)
     throw new BaselineFormatError(
@@ -79,14 +79,14 @@ export function decodeBaseline(text: string): Baseline {
   const checked = baselineSchema.safeParse(json);
   if (!checked.success)
     throw new BaselineFormatError(
-      `breaks the contract of a baseline:\n  ${brokenPlaces(checked.error.issues).join("\n  ")}`,
+      `is not a valid baseline:\n  ${brokenPlaces(checked.error.issues).join("\n  ")}`,
     );
   const { seeds, figures } = checked.data;
   const short = figures.find((figure) =>
     [figure.each, figure.without, figure.trials].some(({ length }) => length !== seeds.length),
   );
   if (short !== undefined)
-    throw new BaselineFormatError(`has another number of values than seeds at ${short.id}`);
+    throw new BaselineFormatError(`does not have one value for each seed at ${short.id}`);
   return checked.data;
 }
 

@@ -7,7 +7,7 @@ export interface ScenarioChange {
   readonly after: string;
 }
 
-const ABSENT = "not there";
+export const ABSENT = "not set";
 const EMPTY_LIST = "none";
 const EMPTY_MAP = "{}";
 

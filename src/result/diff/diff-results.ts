@@ -36,8 +36,8 @@ const LENGTH_MAX = 200;
 
 /** A value as text, with all digits. */
 function valueText(value: unknown): string {
-  if (value === undefined) return "not there";
-  const text = JSON.stringify(value) ?? "not there";
+  if (value === undefined) return "absent";
+  const text = JSON.stringify(value) ?? "absent";
   return text.length <= LENGTH_MAX ? text : `${text.slice(0, LENGTH_MAX - 1)}…`;
 }
 
@@ -76,8 +76,8 @@ function inputsOf(a: AnyResult, b: AnyResult): ResultDiff["inputs"] {
     ...(result.kind === "architecture"
       ? ([
           ["scale", `1/${result.scale.k}`],
-          ["first moment that counts [ms]", String(result.clock.fromMs)],
-          ["end of the arrivals [ms]", String(result.clock.toMs)],
+          ["start of the measured period [ms]", String(result.clock.fromMs)],
+          ["end of the traffic [ms]", String(result.clock.toMs)],
         ] as const)
       : []),
     ["version of hongbao", result.engine.version],
@@ -195,7 +195,12 @@ function firstWindow(a: Result, b: Result): FirstDifference | undefined {
     const [inA, inB] = [a.timeline[at], b.timeline[at]];
     if (JSON.stringify(inA) === JSON.stringify(inB)) continue;
     const atMs = divergeAtMs(inA, inB);
-    const event = { path: `timeline[${at}]`, words: "what happened", a: valueText(inA), b: valueText(inB) };
+    const event = {
+      path: `timeline[${at}]`,
+      words: "an event of the timeline",
+      a: valueText(inA),
+      b: valueText(inB),
+    };
     offer({ ...event, fromMs: atMs, toMs: atMs });
   }
   return first;
@@ -214,10 +219,10 @@ function divergeAtMs(a: TimelineEvent | undefined, b: TimelineEvent | undefined)
 }
 
 const STEP_WORDS: Readonly<Record<string, string>> = {
-  attempts: "tried, retries included",
-  full: "answered in full",
-  degraded: "answered in part",
-  inFlight: "under way",
+  attempts: "attempted, including retries",
+  full: "with a complete response",
+  degraded: "with a degraded response",
+  inFlight: "in flight",
 };
 
 /** Every series that either result has. */
@@ -226,7 +231,7 @@ function pairsOf(a: Result, b: Result): Pair[] {
   const steps = memberPairs(a.series.steps, b.series.steps).flatMap(([step, inA, inB]) =>
     memberPairs(inA, inB).map(([metric, values, other]) => ({
       path: `series.steps.${step}.${metric}`,
-      words: `${step}s ${STEP_WORDS[metric] ?? metric}`,
+      words: `${step} requests ${STEP_WORDS[metric] ?? metric}`,
       a: values ?? [],
       b: other ?? [],
       windowMs: stepWindowMs,

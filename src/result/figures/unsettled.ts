@@ -26,7 +26,7 @@ export function unsettledIn(figures: readonly Figure[]): Figure["unsettled"] {
     if (share === undefined) continue;
     const more = durationText(1000 * share, 2);
     return {
-      why: `${name} wait longer and longer, ${more} more each second until the traffic ends`,
+      why: `${name} wait longer and longer, ${more} longer with each second until the traffic ends`,
       endless: false,
     };
   }

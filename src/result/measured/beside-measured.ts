@@ -75,14 +75,14 @@ function comparedOf(result: Result, column: MeasuredColumn): FigureComparison | 
   if (within.length === 0) return "none of its rows lies within the run";
   const fitting = within.filter((reading) => isBetween(reading.toMs - reading.fromMs, min, max));
   if (fitting.length === 0)
-    return `a row has to last ${max === min ? "just" : "at least"} ${min / 1000} s, as the windows of the simulated figure do`;
+    return `a row has to last ${max === min ? "just" : "at least"} ${min / 1000} s, like the windows of the simulated metric`;
   const rows = fitting.flatMap((reading): MeasuredRow[] => {
     const simulated = figure.over(reading.fromMs, reading.toMs);
     return simulated === null
       ? []
       : [{ fromMs: reading.fromMs, toMs: reading.toMs, measured: reading.value, simulated }];
   });
-  if (rows.length === 0) return "too few requests were simulated to say: try a finer --scale";
+  if (rows.length === 0) return "too few requests were simulated to compare: try a finer --scale";
   return {
     name: figure.name,
     path: figure.path,
@@ -114,7 +114,8 @@ function readIn(
 ): { figure: SimulatedFigure; readings: readonly Reading[] } | string {
   const given = unit === undefined ? withUsualUnit(named, name, readings) : { unit, readings };
   const values = given === undefined ? undefined : asShareOfCores(named, given);
-  if (values === undefined) return `its values have no unit, expected one behind its name: ${unitsOf(named)}`;
+  if (values === undefined)
+    return `its values have no unit, expected a unit after the name: ${unitsOf(named)}`;
   for (const figure of [named, named.share]) {
     if (figure?.unit === values.unit) return { figure, readings: values.readings };
     if (values.unit !== "each" || figure === undefined) continue;

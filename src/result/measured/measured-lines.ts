@@ -18,7 +18,7 @@ export function measuredLines(run: MeasuredRun): string[] {
     measuredSentence(run),
     "",
     ...terminalTable(measuredTable(run, FIGURES_MAX)),
-    ...(more > 0 ? [`and ${more} closer ones in measured.json`] : []),
+    ...(more > 0 ? [`and ${more} metrics with smaller differences in measured.json`] : []),
     ...leftOut.slice(0, LEFT_OUT_MAX).map(({ column, why }) => `Not compared: ${clip(column, 40)}: ${why}`),
     ...(leftOut.length > LEFT_OUT_MAX
       ? [`Not compared: ${leftOut.length - LEFT_OUT_MAX} more columns of ${clip(file, 60)}`]
@@ -29,8 +29,8 @@ export function measuredLines(run: MeasuredRun): string[] {
 
 /** The difference of each figure from the simulated one. */
 export const measuredTable = (run: MeasuredRun, most: number): ReportTable => ({
-  caption: "How far the measurement is from the model",
-  columns: ["measured", "in the mean", "farthest apart", `within ${percentText(run.close)}`],
+  caption: "Measured values compared with the simulation",
+  columns: ["metric", "mean difference", "largest difference", `time within ${percentText(run.close)}`],
   rows: worstOf(run, most).map((figure) => [
     clip(figure.name, 40),
     differenceText(figure),
@@ -43,8 +43,8 @@ export const measuredTable = (run: MeasuredRun, most: number): ReportTable => ({
 export function measuredSentence({ figures, file, close }: MeasuredRun): string {
   if (figures.length === 0) return `Nothing in ${clip(file, 60)} could be compared.`;
   const share = figures.reduce((sum, { closeShare }) => sum + closeShare, 0) / figures.length;
-  const many = figures.length === 1 ? "1 figure was" : `${figures.length} figures were`;
-  return `${many} compared with ${clip(file, 60)}: within ${percentText(close)} for ${percentText(share)} of the time.`;
+  const many = figures.length === 1 ? "1 metric was" : `${figures.length} metrics were`;
+  return `${many} compared with ${clip(file, 60)}. The simulation is within ${percentText(close)} of the measurement for ${percentText(share)} of the time.`;
 }
 
 /** The figures in the order of the file; if there are too many, the figures with the largest errors. */
@@ -56,7 +56,7 @@ export function worstOf({ figures }: MeasuredRun, most: number): readonly Measur
 /** "+10 %" if the measured value is 10 % higher than the simulated value. */
 export function differenceText({ difference, rows }: MeasuredFigure): string {
   if (difference !== null) return difference === 0 ? "0 %" : relativeText(difference);
-  return rows.every(({ measured }) => measured === 0) ? "both 0" : "none simulated";
+  return rows.every(({ measured }) => measured === 0) ? "both 0" : "simulated 0";
 }
 
 /** "22:31:00 12 M/s, simulated 14 M/s" */
@@ -64,7 +64,7 @@ function farthestText({ rows, farthest, unit }: MeasuredFigure, start: string): 
   const row = rows[farthest];
   if (row === undefined || row.measured === row.simulated) return "-";
   const [measured, simulated] = [valueText(row.measured, unit), valueText(row.simulated, unit)];
-  return `${timeOfDay(start, row.fromMs)} ${measured}, simulated ${simulated}`;
+  return `${timeOfDay(start, row.fromMs)}: ${measured}, simulated ${simulated}`;
 }
 
 /** A value with its unit, as the result's tables name it. */

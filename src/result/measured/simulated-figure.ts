@@ -140,7 +140,7 @@ export function whyNoFigure(result: Result, name: string): string {
   if (ofRequest !== undefined)
     return `the run has this metric for each request type, but not for all together: name one, as in "${ofRequest}"`;
   const meant = figureLike(result, name);
-  return `this run has no figure of that name${meant === undefined ? "" : ` (did you mean "${meant}"?)`}`;
+  return `this run has no metric of that name${meant === undefined ? "" : ` (did you mean "${meant}"?)`}`;
 }
 
 /** The figure with the most similar name: "shake p99" for "shaek p99". */

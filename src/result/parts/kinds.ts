@@ -49,7 +49,7 @@ export interface PartKind {
   readonly lost?: {
     readonly metric: string;
     readonly how: string;
-    /** What happened to the lost work; default "rejected". */
+    /** What happened to the lost work; default "refused". */
     readonly verb?: string;
     readonly count?: string;
     readonly except?: string;
@@ -65,7 +65,7 @@ export interface PartKind {
   readonly larger: readonly Size[];
 }
 
-/** "partner, connections" */
+/** "service, threads" */
 export const kindText = ({ one, what }: PartKind): string => (what === undefined ? one : `${one}, ${what}`);
 
 type SizeDetails = Pick<Size, "alone" | "blamed" | "price" | "except" | "shared">;
@@ -108,7 +108,7 @@ const CROWDED_OUT = {
 
 const named = (family: string, one: string, many = `${one}s`) => ({ family, one, many });
 
-const REJECTING = { metric: "rejectShare", how: "rejecting requests" };
+const REJECTING = { metric: "rejectShare", how: "refusing requests" };
 const CLUSTER = { ...named("clusters", "access cluster"), lost: REJECTING };
 const SET = {
   ...named("sets", "set"),
@@ -118,7 +118,7 @@ const CARRIER = {
   ...named("carriers", "carrier entry", "carrier entries"),
   lost: { metric: "dropShare", how: "losing messages" },
 };
-const PARTNER = { ...named("partners", "partner"), lost: CROWDED_OUT };
+const PARTNER = { ...named("partners", "external service"), lost: CROWDED_OUT };
 const BANK = { ...named("bank", "bank"), lost: CROWDED_OUT };
 const SERVICE = {
   ...named("services", "service"),
@@ -192,7 +192,7 @@ export const PART_KINDS: readonly PartKind[] = [
     metric: "poolUtilisation",
     what: "connections",
     used: "in use",
-    lost: { metric: "poolRefusedShare", how: "out of connections, and rejecting calls" },
+    lost: { metric: "poolRefusedShare", how: "out of connections, and refusing calls" },
     larger: [counted("services.*.calls.*.pool", "connections from each server of * to *")],
   },
   {
@@ -215,7 +215,7 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "admission limit",
     how: "at its admission limit",
     used: "used",
-    lost: { metric: "limitedShare", how: "rejecting requests above its admission limit" },
+    lost: { metric: "limitedShare", how: "refusing requests above its admission limit" },
     larger: [
       counted("services.*.overload.rate", "requests a second admitted by each server of *", {
         blamed: "the rate limit of *",
@@ -259,7 +259,7 @@ export const PART_KINDS: readonly PartKind[] = [
     what: "places",
     how: "full",
     used: "taken",
-    lost: { metric: "refusedShare", how: "full, and rejecting messages" },
+    lost: { metric: "refusedShare", how: "full, and refusing messages" },
     larger: [
       counted("queues.*.depthMax", "slots in the queue * in each set", {
         blamed: "the length limit of the queue *",
@@ -270,7 +270,7 @@ export const PART_KINDS: readonly PartKind[] = [
     ...named("queues", "queue"),
     metric: "utilisation",
     what: "consumers",
-    how: "falling behind",
+    how: "lagging",
     blamed: "too few consumers of *",
     mayLag: { came: "publishedRps", done: ["doneRps", "creditedRps"] },
     larger: [

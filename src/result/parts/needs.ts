@@ -4,7 +4,7 @@ import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import type { Need } from "./need.ts";
 
-/** Words for a need: "the database does 900 writes a second", "it would have to do 90,000 writes a second". */
+/** Words for a need: "the database handles 900 writes a second", "it would have to handle 90,000 writes a second". */
 interface Words {
   /** `*` is the part's name. */
   readonly who: string;
@@ -13,7 +13,12 @@ interface Words {
   readonly unit: string;
 }
 
-const OF_DATABASE: Words = { who: "database", has: "does", would: "would have to do", unit: " a second" };
+const OF_DATABASE: Words = {
+  who: "database",
+  has: "handles",
+  would: "would have to handle",
+  unit: " a second",
+};
 const having = (who: string): Words => ({ who, has: "has", would: "would need", unit: "" });
 const promoting = (replica: string): Words => ({
   who: "*",
@@ -42,7 +47,7 @@ const KINDS = [
   { key: /^sets\.storage\.reads$/, any: 5000, few: 200_000, what: "reads", ...OF_DATABASE },
   { key: /^sets\.storage\.commits$/, any: 500, few: 50_000, what: "writes", ...OF_DATABASE },
   // Four small servers, and the site of a large company.
-  { key: /^sets\.logic\.servers$/, any: 16, few: 1000, what: "cores", ...having("the logic of requests") },
+  { key: /^sets\.logic\.servers$/, any: 16, few: 1000, what: "cores", ...having("the request logic") },
   // One process runs 64; a scenario allows at most 10,000.
   { key: /^queues\.(.+)\.consumers$/, any: 64, few: 10_000, what: "consumers", ...having("the queue *") },
   // Nearly all services have these protections, so they matter only if they helped.
@@ -50,8 +55,8 @@ const KINDS = [
     ...{ key: /^services\.(.+)\.health$/, any: 0, few: Number.POSITIVE_INFINITY, what: "" },
     ...{
       who: "the health checks of *",
-      has: "remove broken servers",
-      would: "would have to remove broken servers",
+      has: "remove failed servers",
+      would: "would have to remove failed servers",
       unit: "",
     },
   },
@@ -60,8 +65,8 @@ const KINDS = [
     ...{ who: "each server of *", has: "lets at most", would: "would let at most", unit: " wait" },
   },
   {
-    ...{ key: /^sets\.cache\.hit$/, any: 0, few: Number.POSITIVE_INFINITY, what: "of 100 reads" },
-    ...{ who: "the cache", has: "answers", would: "would have to answer", unit: "" },
+    ...{ key: /^sets\.cache\.hit$/, any: 0, few: Number.POSITIVE_INFINITY, what: "% of the reads" },
+    ...{ who: "the cache", has: "serves", would: "would have to serve", unit: "" },
   },
   // A service keeps its cache while its servers restart only if the cache is not in their memory.
   {
@@ -99,7 +104,7 @@ const KINDS = [
   // Users of slow requests wait longer than for a page.
   {
     ...{ key: /^client\.timeout$/, any: 0, few: Number.POSITIVE_INFINITY, what: "s" },
-    ...{ who: "users", has: "wait up to", would: "would have to wait up to", unit: " for each answer" },
+    ...{ who: "clients", has: "wait up to", would: "would have to wait up to", unit: " for each response" },
   },
   // The capacity of partners is unknown.
   {
@@ -192,12 +197,9 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
     return [
       {
         who: name || kind.who,
-        used:
-          kind.has === "takes"
-            ? msg`got up to ${figure} ${what} in one second`
-            : isSlowed(result, need)
-              ? msg`needs a capacity of ${figure} ${what}${kind.unit} to keep up when it is slowed`
-              : msg`needs ${figure} ${what}${kind.unit}`,
+        used: isSlowed(result, need)
+          ? msg`needs a capacity of ${figure} ${what}${kind.unit} to keep up when it is slowed`
+          : msg`needs ${figure} ${what}${kind.unit}`,
       },
     ];
   });

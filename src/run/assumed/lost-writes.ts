@@ -17,8 +17,8 @@ const USUAL_TIMEOUT_MS = 10_000;
 
 const ackTimeoutAssumption = (owner: string, key: string, worst: Figure) => ({
   key,
-  text: `the primary of ${owner} acknowledges no write while it reaches no synchronous replica`,
-  advice: `MySQL's primary goes on alone after ${durationText(USUAL_TIMEOUT_MS)}, and these writes are lost with it. If yours does, set ${key}=${USUAL_TIMEOUT_MS / 1000}s.`,
+  text: `the primary of ${owner} acknowledges no write while it cannot reach a synchronous replica`,
+  advice: `MySQL's primary continues without a replica after ${durationText(USUAL_TIMEOUT_MS)}, and those writes are lost if it fails. If yours does the same, set ${key}=${USUAL_TIMEOUT_MS / 1000}s.`,
   worst,
 });
 
@@ -72,7 +72,7 @@ export const waitingSetPrimary: AssumptionSource = (budget, figure, { world, res
           {
             key: DECIDED_BY,
             text: "the primary of a set stops as soon as it has no majority of the replicas",
-            advice: `MySQL's primary goes on alone, and these writes are lost with it. If yours does, set ${DECIDED_BY}=outside; if the replicas elect it, write copies.`,
+            advice: `MySQL's primary continues without a majority, and those writes are lost if it fails. If yours does the same, set ${DECIDED_BY}=outside; if the replicas elect the primary, set it to copies.`,
             worst,
           },
         ]

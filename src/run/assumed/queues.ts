@@ -50,8 +50,8 @@ export const unawaitedFollower: AssumptionSource = (budget, figure, run) =>
     if (longestMs === undefined || (isOfMessages && longestMs <= allowedAgeMs(budget, queue))) return [];
     return {
       key: `queues.${name}.brokers.minInsyncReplicas`,
-      text: `writes to ${name} do not wait for a lost broker that only has a copy of their partition`,
-      advice: `In Kafka with acks=all, they wait until the loss is detected, here for ${durationText(failover)}. To simulate that, set queues.${name}.brokers.minInsyncReplicas=${Math.min(2, count - 1)}.`,
+      text: `writes to ${name} do not wait for a broker that is down and only has a copy of their partition`,
+      advice: `In Kafka with acks=all, they wait until the failure is detected, here for ${durationText(failover)}. To simulate that, set queues.${name}.brokers.minInsyncReplicas=${Math.min(2, count - 1)}.`,
       worst: isOfMessages ? undefined : withStalls(budget, figure, run, stalls, longestMs),
     };
   });
@@ -92,7 +92,7 @@ export const fewCopies: AssumptionSource = (budget, figure, run) =>
     return {
       key: `queues.${name}.brokers.count`,
       text: `each partition of ${name} has a copy on all ${count} brokers`,
-      advice: `With ${COPIES} copies, the lost brokers can stop a partition. Set queues.${name}.brokers.count to the replication factor.`,
+      advice: `With ${COPIES} copies, the brokers that are down can stop a partition. Set queues.${name}.brokers.count to the replication factor.`,
     };
   });
 
@@ -108,7 +108,7 @@ export const longHold: AssumptionSource = (budget, _, run) =>
         : {
             key,
             text,
-            advice: `RabbitMQ requeues it after consumer_timeout, 30 min by default. Write your broker's limit as ${key}.`,
+            advice: `RabbitMQ requeues it after consumer_timeout, 30 min by default. Set ${key} to your broker's limit.`,
           };
     // A `visibilityTimeout` repeats only the overdue messages, so it is too mild for Kafka once it is reached.
     return heldMs <= (visibilityTimeout ?? POLL_INTERVAL_MS)
@@ -116,7 +116,7 @@ export const longHold: AssumptionSource = (budget, _, run) =>
       : {
           key,
           text,
-          advice: `Kafka drops the consumer after max.poll.interval.ms, 5 min by default, and delivers its whole batch again. Lower queues.${name}.batch.size, or write a longer interval as ${key}.`,
+          advice: `Kafka drops the consumer after max.poll.interval.ms, 5 min by default, and delivers its whole batch again. Lower queues.${name}.batch.size, or set ${key} to a longer interval.`,
         };
   });
 

@@ -96,7 +96,7 @@ export const instantSetReplay: AssumptionSource = (budget, figure, run) => {
 const assumption = (replica: string, key: string, writesRps: Series) => ({
   key,
   text: `${replica} applies every write at once, at up to ${rateText(max(writesRps, Number) ?? 0, 2)}`,
-  advice: `A replica that applies fewer falls behind, even if it is synchronous. Write the rate that each of yours can apply: ${key}.`,
+  advice: `A slower replica lags, even if it is synchronous. Set ${key} to the rate that each of your replicas can apply.`,
 });
 
 interface LaggingWindow extends Span {

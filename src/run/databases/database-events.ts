@@ -12,8 +12,8 @@ const BEHIND_MS = 1000;
 
 const REFUSALS: Readonly<Record<Refusal["rule"], string>> = {
   candidates:
-    "no replica is promoted: no synchronous one with every acknowledged write is left (promotion.candidates)",
-  lagMax: "no replica is promoted: each lacks too much of the log (promotion.lagMax)",
+    "no replica is promoted: no synchronous replica with every acknowledged write is left (`promotion.candidates`)",
+  lagMax: "no replica is promoted: every replica lags too far (`promotion.lagMax`)",
 };
 
 /** Failovers, refused promotions, commits without a synchronous replica, and replicas that fall behind. @param lags by instance and window [ms] */
@@ -56,7 +56,7 @@ export function databaseEvents(
       while (isBehind(end)) end++;
       // Lag grows by at most a second each second, so it had begun by then.
       const atMs = Math.max(timeOf(window), Math.min(run.toMs, timeOf(window + 1)) - firstMs);
-      const text = `the replica in ${instance} falls behind`;
+      const text = `the replica in ${instance} starts to lag`;
       return [
         {
           ...period(atMs, timeOf(end)),

@@ -43,7 +43,7 @@ export const blockedClients: Source = (budget, figure, run) => {
 
 function blockedText(kinds: ReturnType<typeof blockedKinds>, { result }: ObservedRun): string {
   const all = result.scale.k * sum(kinds, ({ blocked }) => sum(blocked, ({ clients }) => clients));
-  return `closed clients send nothing while they wait, and ${countText(significantCount(all, result.scale.k))} of them never got an answer: give their requests a short \`timeout\``;
+  return `closed-loop clients send nothing while they wait, and ${countText(significantCount(all, result.scale.k))} of them never got a response: give their requests a short \`timeout\``;
 }
 
 function blockedKinds(budget: Budget, figure: Figure, run: ObservedRun) {

@@ -45,14 +45,15 @@ export const lastingLosses: Source<OfRequests> = (sliced, figure, run) => {
     const isDown = ms >= LONG_MS && lost.share === 1 && lost.count >= IN_A_ROW_MIN;
     if (isDown || (isMissed(last, budget) && lossesIn(budget, last, run) >= REPORTED_MIN))
       return {
-        why: `“${figure.id}” is met over the whole run, but not in its last ${durationText(last.sliceMs)} (${figureText(value, last.unit)}${outcomeText(budget)}), so a longer run may miss it`,
+        why: `budget “${figure.id}” is met over the whole run, but not in its last ${durationText(last.sliceMs)} (${figureText(value, last.unit)}${outcomeText(budget)}), so a longer run may miss it`,
       };
   }
   return undefined;
 };
 
 function outcomeText(budget: OfRequests): string {
-  if (budget.figure === "availability") return budget.answers === "full" ? " answered in full" : " answered";
+  if (budget.figure === "availability")
+    return budget.answers === "full" ? " complete responses" : " availability";
   return budget.figure === "failed" || budget.figure === "refused" ? ` ${budget.figure}` : "";
 }
 

@@ -52,7 +52,7 @@ function runningQueueOf(budget: Budget, run: ObservedRun) {
 }
 
 const waitingText = (count: number, queue: string, { result }: ObservedRun): string =>
-  `${countText(significantCount(count, result.scale.k))} ${queue} messages still wait when the run ends, and may come too late: a longer \`run.drain\` shows it`;
+  `${countText(significantCount(count, result.scale.k))} ${queue} messages are still waiting when the run ends, and may be late: set a longer \`run.drain\` to find out`;
 
 export const waitingMessages: Source = (budget, figure, run) => {
   const { name, waiting } = runningQueueOf(budget, run);
@@ -110,7 +110,7 @@ export const stuckAge: Source = (budget, figure, run) => {
   const stuckMs = max(books, ({ queue }) => queue.stuckForMs) ?? 0;
   if (stuckMs <= 0 || !reachesEnd(budget, figure, run)) return undefined;
   return {
-    why: `a faulty consumer still holds ${name} messages when the run ends: a longer \`run.drain\` shows whether they return`,
+    why: `a faulty consumer still holds ${name} messages when the run ends: set a longer \`run.drain\` to see whether they return`,
     ...(stuckMs < Number.POSITIVE_INFINITY && { worst: withLevel(figure, (ageMs) => ageMs + stuckMs) }),
   };
 };
@@ -122,7 +122,7 @@ export const prefetchedAge: Source = (budget, figure, run) => {
   if (spec?.prefetch === undefined || !isBuiltIn(name, spec)) return undefined;
   const lagMs = run.result.books?.[name]?.lagMs.max ?? 0;
   return {
-    why: `the age of ${name} leaves out prefetched messages, and some took longer than allowed: limit \`bookLag\` instead`,
+    why: `the age of ${name} messages does not count the time after a consumer has prefetched them, and some took longer than allowed: use a budget on \`bookLag\` instead`,
     worst: withLevel(figure, (ageMs) => Math.max(ageMs, lagMs)),
   };
 };
@@ -135,7 +135,7 @@ export const blockedQueue: Source = (budget, figure, run) => {
     return { why: `a partition of ${name} still waits for a frozen consumer when the run ends` };
   return books.some(({ blockedUntilMs }) => blockedUntilMs > run.result.clock.toMs)
     ? {
-        why: `publishing to ${name} still fails when the traffic ends, and such messages are in no figure of the queue`,
+        why: `publishing to ${name} still fails when the traffic ends, and the queue's metrics do not count these messages`,
       }
     : undefined;
 };
@@ -145,7 +145,7 @@ export const goneMessages: Source = (budget, figure, run) => {
   const { name, waiting, centres } = queueOf(budget, run);
   if (waiting <= 0 || centres.every(({ lostFromMs }) => lostFromMs.length === 0)) return undefined;
   return {
-    why: `${name} messages were lost, but are not yet overdue when the run ends: a longer \`run.drain\` shows whether they are repaired`,
+    why: `${name} messages were lost, but are not yet overdue when the run ends: set a longer \`run.drain\` to see whether they are repaired`,
     ...(figure.unit === "count" && { worst: withLevel(figure, (count) => count + waiting) }),
   };
 };
@@ -169,6 +169,6 @@ export const caughtUpWithoutTraffic: Source = (budget, _, run) => {
 
 /** Money whose message is gone, and that a repair has yet to find. Money that waits in a queue is late, not missing. */
 export const uncreditedMoney: Source = (_, figure, { result }) => ({
-  why: "credits have lost their messages, and are not repaired when the run ends: a longer `run.drain` shows whether they will be",
+  why: "the messages of some payments were lost, and are not repaired when the run ends: set a longer `run.drain` to see whether they will be",
   worst: withLevel(figure, (fen) => fen + (result.money.unrepairedFen ?? 0)),
 });

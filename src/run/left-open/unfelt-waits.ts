@@ -26,12 +26,12 @@ export const unfeltWaits: Source = (budget, figure, { world, result }) => {
     const [cause, help] =
       onLines > spilled
         ? ["a busy or lossy line", "try more bandwidth or smaller messages"]
-        : ["room in the queue", "set `whenFull: refuse`"];
+        : ["space in the queue", "set `whenFull: refuse`"];
     const isFew = count < FEW * sum(own, ({ centre }) => centre.claims);
     const worst = withBadSamples(budget, figure, () => count);
     if (isFew && isKeptWell(budget, worst)) continue;
     return {
-      why: `${countText(significantCount(count * result.scale.k, result.scale.k))} ${name} messages waited for ${cause}, and the wait of their requests for \`confirms\` is not simulated: ${help}`,
+      why: `${countText(significantCount(count * result.scale.k, result.scale.k))} ${name} messages waited for ${cause}, and the simulation does not add this wait to the requests that wait for \`confirms\`: ${help}`,
     };
   }
   return undefined;
@@ -49,7 +49,7 @@ export const unfeltLosses: Source = (budget, figure, { world }) => {
   const count = sum(booksOf(world), ({ overLines }) => overLines) * (1 - (1 - loss) ** 2);
   if (count === 0) return undefined;
   return {
-    why: "requests wait for `confirms` from another region, and a lossy line adds only its mean delay to these waits",
+    why: "requests wait for `confirms` from another region, and the simulation adds only the mean delay of packet loss to these waits, not its rare long delays",
     worst: withBadSamples(budget, figure, () => Math.round(count)),
   };
 };

@@ -11,6 +11,6 @@ export const unseenFault: Source = (_, figure, { world }) => {
   if (figure.toMs < seenMs || !activeFaults(scenario).some(({ at }) => seenMs <= at && at < toMs))
     return undefined;
   return {
-    why: `a fault begins in the last ${durationText(toMs - seenMs)}, in which parts are not measured: set \`run.drain\` to ${durationText(PART_WINDOW_MS)} or more`,
+    why: `a fault begins in the last ${durationText(toMs - seenMs)}, in which components are not measured: set \`run.drain\` to ${durationText(PART_WINDOW_MS)} or more`,
   };
 };

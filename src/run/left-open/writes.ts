@@ -20,7 +20,7 @@ const stillBehind = (name: string | undefined): Doubt | undefined =>
   name === undefined
     ? undefined
     : {
-        why: `a replica of ${name} is still behind when the run ends, so a later \`run.to\` may show a longer lag`,
+        why: `a replica of ${name} still lags when the run ends, so a later \`run.to\` may show a longer lag`,
       };
 
 /** Writes that a running replica of a named database lacks when the traffic ends. */
@@ -59,12 +59,12 @@ export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) 
 
 export const lostDatabase: Source<BudgetOn<"rto" | "rpo" | "lostWrites">> = ({ of }, _, { result }) =>
   result.databases?.[of]?.isLost
-    ? { why: `every instance of ${of} is lost for good, and backups are not simulated` }
+    ? { why: `every instance of ${of} is permanently down, and backups are not simulated` }
     : undefined;
 
 export const unendedOutage: Source<BudgetOn<"rto">> = ({ of }, figure, { result }) => {
   const { isDown, unappliedMs = 0 } = result.databases?.[of] ?? {};
-  if (isDown) return { why: `${of} has acknowledged no write again when the run ends` };
+  if (isDown) return { why: `${of} still accepts no writes when the run ends` };
   return {
     why: `the promoted replica of ${of} would first need ${durationText(unappliedMs, 2)} to apply its log: add that to \`databases.${of}.failover\``,
     worst: withLevel(figure, (ms) => ms + unappliedMs),
@@ -83,10 +83,10 @@ export const exposedWrites: Source = (budget, figure, run) => {
   const isCount = figure.unit === "count";
   const remedy =
     isCount && (budget.max ?? 0) >= 1
-      ? `a simulated write stands for ${countText(k)}, so use a finer scale`
+      ? `each simulated write represents ${countText(k)} real writes, so use a finer --scale`
       : `${name === SET_STORAGE ? "raise `sets.storage.write`" : "use `sync: true`"}, or allow that loss`;
   return {
-    why: `${name} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept them: ${remedy}`,
+    why: `${name} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so it was only luck that none was lost: ${remedy}`,
     worst: withLevel(figure, (lost) => Math.max(lost, isCount ? k : exposedMs)),
   };
 };
@@ -107,7 +107,7 @@ export const forbiddenPromotion: Source = (_, __, { world, result }) => {
   const broken = doubtfulPromotions(world.params.scenario, result).find(({ isStated }) => isStated);
   return (
     broken && {
-      why: `the run promoted a replica that was further behind than \`${broken.key}\` allows, and a real database would stay down: remove \`failover\` to simulate that`,
+      why: `the run promoted a replica that lagged more than \`${broken.key}\` allows, and a real database would stay down: remove \`failover\` to simulate that`,
     }
   );
 };

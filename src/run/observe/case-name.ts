@@ -1,6 +1,6 @@
 /**
- * Names of budgets as JUnit cases. CI systems keep the history of a case by its name, so these words never change. Readers see
- * the names of `metric-name.ts`.
+ * Names of budgets as JUnit cases. CI systems keep the history of a case by its name, so these words never change, nor may
+ * the descriptions of the counts that a budget can name. Readers see the names of `metric-name.ts`.
  */
 import { timeOfDay } from "../../result/clock-text.ts";
 import { countsOf } from "../../result/counts.ts";
@@ -10,9 +10,9 @@ import { durationText } from "../../result/number-text.ts";
 import { olderNotesText } from "../../result/older-budget-texts.ts";
 import type { Result } from "../../result/result.ts";
 import { quantileText } from "../../scenario/budgets/quantile-text.ts";
-import { faultInWords } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { share } from "../../scenario/units/unit.ts";
+import { caseFaultName } from "./case-fault-name.ts";
 import { ownTimeouts } from "./metric-name.ts";
 import type { Steps } from "./request-outcomes.ts";
 
@@ -47,7 +47,7 @@ const recordsOf = (book: string): string => RECORDS[book] ?? `${book} messages`;
 
 function subjectText(budget: Budget, scenario: Scenario, result: Result): string {
   const correctAgain = (book: string, fault: string | undefined) =>
-    `time${fault === undefined ? "" : ` from ${faultInWords(scenario, fault)}`} until ${book === "wallet" ? "the money was" : `${recordsOf(book)} were`} right for good`;
+    `time${fault === undefined ? "" : ` from ${caseFaultName(scenario, fault)}`} until ${book === "wallet" ? "the money was" : `${recordsOf(book)} were`} right for good`;
   switch (budget.figure) {
     case "latency":
       return `${quantileText(budget.quantile)} of the ${budget.clock} latency of ${budget.step}`;
@@ -69,7 +69,7 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "queueAge":
       return `age of the oldest ${budget.queue} message`;
     case "timeToMask":
-      return `time from ${faultInWords(scenario, budget.fault)} until its sets were masked, or the traffic ended`;
+      return `time from ${caseFaultName(scenario, budget.fault)} until its sets were masked, or the traffic ended`;
     case "blastRadius":
       return `${budget.of} hurt at once, each by more than ${share.print(budget.hurt)}`;
     case "rto":
@@ -104,7 +104,7 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
       return `${budget.step} requests that came when the hold was over`;
     case "recovery": {
       const since =
-        budget.fault === undefined ? `the end of "${budget.phase}"` : faultInWords(scenario, budget.fault);
+        budget.fault === undefined ? `the end of "${budget.phase}"` : caseFaultName(scenario, budget.fault);
       return `time from ${since} until ${share.print(budget.good)} of ${requestsText(budget.steps)} are answered again`;
     }
   }
@@ -119,9 +119,9 @@ function placeText(budget: Budget): string {
 function periodText(budget: Budget, scenario: Scenario, { clock }: Result): string {
   const when = ("when" in budget ? budget.when : undefined) ?? {};
   if (when.during !== undefined)
-    return `, during ${faultInWords(scenario, when.during)}${when.margin ? ` and the ${durationText(when.margin)} after it` : ""}`;
+    return `, during ${caseFaultName(scenario, when.during)}${when.margin ? ` and the ${durationText(when.margin)} after it` : ""}`;
   if (when.after !== undefined)
-    return `, ${when.for === undefined ? "" : `in the ${durationText(when.for)} `}after ${faultInWords(scenario, when.after)}`;
+    return `, ${when.for === undefined ? "" : `in the ${durationText(when.for)} `}after ${caseFaultName(scenario, when.after)}`;
   if (when.phase !== undefined) return `, in "${when.phase}"`;
   const from = when.from === undefined ? "" : `, from ${timeOfDay(clock.start, when.from)}`;
   return when.to === undefined ? from : `${from || ","} to ${timeOfDay(clock.start, when.to)}`;

@@ -45,15 +45,12 @@ function narrowedTo(budget: Budget, part: string): Budget {
   return { ...budget, regions: [region], carriers: carrier && [carrier] } as Budget;
 }
 
-const quotedFault = (scenario: Scenario, fault: string): string =>
-  `“${faultInWords(scenario, fault).slice(1, -1)}”`;
-
 const requestsText = (steps: Steps): string =>
   typeof steps === "string" ? GROUP_TEXTS[steps] : `${listText(steps)} requests`;
 
 function subjectText(budget: Budget, scenario: Scenario, result: Result): string {
   const after = (fault: string | undefined) =>
-    fault === undefined ? "" : ` after the start of ${quotedFault(scenario, fault)}`;
+    fault === undefined ? "" : ` after the start of ${faultInWords(scenario, fault)}`;
   switch (budget.figure) {
     case "latency":
       return latencyMetric(quantileText(budget.quantile), budget.clock, budget.step);
@@ -136,9 +133,9 @@ function placeText(budget: Budget, scenario: Scenario): string {
 function periodText(budget: Budget, scenario: Scenario, { clock }: Result): string {
   const when = ("when" in budget ? budget.when : undefined) ?? {};
   if (when.during !== undefined)
-    return ` during ${quotedFault(scenario, when.during)}${when.margin ? ` and the ${durationText(when.margin)} after it` : ""}`;
+    return ` during ${faultInWords(scenario, when.during)}${when.margin ? ` and the ${durationText(when.margin)} after it` : ""}`;
   if (when.after !== undefined)
-    return `${when.for === undefined ? "" : ` in the ${durationText(when.for)}`} after ${quotedFault(scenario, when.after)}`;
+    return `${when.for === undefined ? "" : ` in the ${durationText(when.for)}`} after ${faultInWords(scenario, when.after)}`;
   if (when.phase !== undefined) return ` during “${when.phase}”`;
   const from = when.from === undefined ? "" : ` from ${timeOfDay(clock.start, when.from)}`;
   return when.to === undefined ? from : `${from} ${from ? "to" : "until"} ${timeOfDay(clock.start, when.to)}`;

@@ -165,7 +165,7 @@ export class RecoveryWatch {
 
   private end(how: Recovery["how"], afterMs: number | null = null): string {
     this.found = { how, afterMs };
-    return "its recovery is known";
+    return "it ended early, because the outcome of the recovery was known";
   }
 }
 

@@ -19,5 +19,5 @@ export const forgottenFaults = (scenario: Scenario, fromMs: number): string[] =>
     .filter(({ at }) => at < fromMs && !isRemembered(scenario, at, fromMs))
     .map(
       (fault) =>
-        `"${faultText(fault)}" (${faultTarget(fault).part}) struck ${durationText(fromMs - fault.at, 2)} before this part of the run begins: queues that it left are missing`,
+        `the fault “${faultText(fault)}” (${faultTarget(fault).part}) began ${durationText(fromMs - fault.at, 2)} before the simulated period, so the backlog that it left is missing`,
     );

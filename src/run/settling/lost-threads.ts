@@ -35,7 +35,7 @@ export function threadsRunOut(
     blocked.length >= first.all
       ? `has run out of ${what}`
       : `runs out of ${what} ${durationText(atMs - toMs, 2)} after the run’s end`;
-  return `${service} ${when}, because calls from ${caller} to ${called} keep waiting for answers that never come. To end such calls, set \`services.${caller}.calls.${called}.timeout\``;
+  return `${service} ${when}, because calls from ${caller} to ${called} keep waiting for responses that never come. To end such calls, set \`services.${caller}.calls.${called}.timeout\``;
 }
 
 /** Whether health checks restart servers without free threads, and did so in this run. So its figures include the effect. */

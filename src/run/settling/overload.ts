@@ -144,7 +144,7 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
     (one) => !behind.has(one.id) && one.leastRps > one.capacityRps && !isHelped(one.id, scenario),
   );
   if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
-    return `${isHeldBack ? "once all requests are answered, " : ""}${overloadText({ id: queue, leastRps, capacityRps, isTemporary: false })}`;
+    return `${isHeldBack ? "once all requests succeed, " : ""}${overloadText({ id: queue, leastRps, capacityRps, isTemporary: false })}`;
   // The partner is full before the consumers are, so more of them would not help.
   const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
   const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));

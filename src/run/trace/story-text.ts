@@ -11,6 +11,11 @@ export function storiesText(stories: readonly RequestTrace[], start: string): st
   return stories.map((story, i) => storyText(story, start, `${i + 1} of ${stories.length}`)).join("\n");
 }
 
+const ENDINGS: Readonly<Partial<Record<string, string>>> = {
+  full: "complete response",
+  degraded: "degraded response",
+};
+
 function storyText(story: RequestTrace, start: string, place: string): string {
   const { step, region, carrier, access, order, attempts, beganMs, endedMs, ending, because } = story;
   const about =
@@ -18,7 +23,7 @@ function storyText(story: RequestTrace, start: string, place: string): string {
       ? ""
       : `, ${order.packet === undefined ? "data in" : `packet ${order.packet} of`} ${order.set}`;
   const tries = attempts === 1 ? "one attempt" : `${attempts} attempts`;
-  const head = `${step} ${place}: ${ending} (${because}) after ${durationText(endedMs - beganMs)} and ${tries}`;
+  const head = `${step} request ${place}: ${ENDINGS[ending] ?? ending} (${because}) after ${durationText(endedMs - beganMs)} and ${tries}`;
   const userText =
     access === "direct"
       ? `a client in the data centre of ${region}${about}`
