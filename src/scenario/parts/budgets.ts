@@ -210,14 +210,14 @@ export const budgetsSchema = z
       budget("bookLag", { book: bookLeaf(), quantile: quantileLeaf() }),
       budget("moneyRight", {
         book: bookLeaf(),
-        fault: faultLeaf("The fault at whose start the clock starts").optional(),
+        fault: faultLeaf("The fault from whose start the time is measured").optional(),
       }),
       budget("lateRecords", {
         of: queueOf(),
       }),
       budget("allRight", {
         of: queueOf(),
-        fault: faultLeaf("The fault at whose start the clock starts").optional(),
+        fault: faultLeaf("The fault from whose start the time is measured").optional(),
       }),
       budget("wrongRecords", {
         of: reference("record", "The item or queue whose records the budget covers"),
@@ -235,7 +235,7 @@ export const budgetsSchema = z
         ...ofParts,
         ...inTime,
       }),
-      budget("timeToMask", { fault: faultLeaf("The fault at whose start the clock starts") }),
+      budget("timeToMask", { fault: faultLeaf("The fault from whose start the time is measured") }),
       budget("blastRadius", {
         of: enumLeaf(HURTABLE, "Type of component that the budget covers").prefault("sets"),
         hurt: quantity(
@@ -245,10 +245,10 @@ export const budgetsSchema = z
         when,
       }),
       budget("recovery", {
-        fault: faultLeaf("The fault at whose start the clock starts").optional(),
+        fault: faultLeaf("The fault from whose start the time is measured").optional(),
         phase: refersTo(
           "round",
-          text("The spike (in `rounds` of the traffic) at whose end the clock starts"),
+          text("The spike (in `rounds` of the traffic) from whose end the time is measured"),
         ).optional(),
         steps: stepsLeaf(),
         answers: answersLeaf(),

@@ -84,13 +84,13 @@ const tokenBucket = z.strictObject({
     rate,
     role(
       "size",
-      "Sustained rate of requests that each server admits. The limit is per server, not for all servers together",
+      "Sustained rate of requests that each server admits: the limit is per server, not in total. In `sets.logic`, it is per set",
     ),
   ),
   burst: positive(
     count,
     assumed(
-      "Size of the bucket: requests that each server admits at once after a pause",
+      "Size of the bucket: requests that each server admits at once after a pause. In `sets.logic`, it is per set",
       "a tenth of a second at 1 k/s",
     ),
   ).prefault(100),
@@ -98,7 +98,10 @@ const tokenBucket = z.strictObject({
 
 const concurrencyLimit = z.strictObject({
   kind: enumLeaf(["concurrencyLimit"], "Kind of overload control: limits concurrent requests"),
-  limit: positive(count, "Maximum number of concurrent requests per server, waiting or being processed"),
+  limit: positive(
+    count,
+    "Maximum number of concurrent requests per server, waiting or being processed. In `sets.logic`, it is per set",
+  ),
 });
 
 const adaptiveLimit = z.strictObject({
@@ -114,9 +117,18 @@ const adaptiveLimit = z.strictObject({
     duration,
     assumed("Time between two changes of the concurrency limit", "about a second is usual"),
   ).prefault("1s"),
-  initial: positive(count, aimd("Concurrency limit of each server at the start")).prefault(20),
-  min: positive(count, aimd("Smallest concurrency limit of each server")).prefault(20),
-  max: positive(count, aimd("Largest concurrency limit of each server")).prefault(200),
+  initial: positive(
+    count,
+    aimd("Concurrency limit at the start, per server. In `sets.logic`, it is per set"),
+  ).prefault(20),
+  min: positive(
+    count,
+    aimd("Smallest concurrency limit, per server. In `sets.logic`, it is per set"),
+  ).prefault(20),
+  max: positive(
+    count,
+    aimd("Largest concurrency limit, per server. In `sets.logic`, it is per set"),
+  ).prefault(200),
   backOff: positive(
     share,
     aimd("Factor by which the concurrency limit is multiplied after a window above the target"),
@@ -149,7 +161,10 @@ const gradient = z.strictObject({
     count,
     envoy("Requests in each measurement of the response time without queueing"),
   ).prefault(50),
-  max: positive(count, envoy("Largest concurrency limit of each server")).prefault("1k"),
+  max: positive(
+    count,
+    envoy("Largest concurrency limit, per server. In `sets.logic`, it is per set"),
+  ).prefault("1k"),
 });
 
 /** Accepts only "fifo". The key exists to explain why: a part computes each request's turn on its arrival, so no other order is possible. */
@@ -166,7 +181,10 @@ const fifo = leaf(
 
 const boundedQueue = z.strictObject({
   kind: enumLeaf(["boundedQueue"], "Kind of overload control: limits the queue length"),
-  length: positive(count, "Requests that may wait at each server; further requests are refused"),
+  length: positive(
+    count,
+    "Requests that may wait at each server; further requests are refused. In `sets.logic`, the limit is per set",
+  ),
   order: fifo.optional(),
 });
 

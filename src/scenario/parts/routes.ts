@@ -83,7 +83,7 @@ const qualitySchema = choice("kind", "none", [
   z.strictObject({
     kind: enumLeaf(
       ["none"],
-      "How a route detects a bad path: only by missed hellos, so it does not notice loss or delay",
+      "How a route detects a bad path: only by missed hellos, so it does not notice delay or moderate loss",
     ),
   }),
   z.strictObject({
