@@ -48,7 +48,7 @@ export function judgementOf(result: Result): Judgement {
     if (hasCollapsed(result)) return { ...found, tone: "bad" };
     return without({
       tone: "warn",
-      why: msg`scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse, use ${{ name: `--scale ${decides}` }}`,
+      why: msg`scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse; use ${{ name: `--scale ${decides}` }}`,
     });
   }
   const tone = toneOf(result, found);
@@ -74,7 +74,7 @@ function missingVerdict(result: Result): Doubt | undefined {
   if (money.violations.length > 0)
     return {
       tone: "bad",
-      why: msg`the books do not balance: ${{ name: money.violations.join("; ") }}`,
+      why: msg`the simulated money does not add up: ${{ name: money.violations.join("; ") }}`,
     };
   if (undecided !== undefined) return { tone: "warn", why: [{ name: undecided }] };
   return stepsOf(result).every((step) => result.totals[step].offered === 0)

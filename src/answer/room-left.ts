@@ -38,7 +38,8 @@ interface RoomLeft {
 export function smallestHeadroom(result: Result): RoomLeft {
   const [inAll, whole] = [headroomByPart(result), withoutFaults(result)];
   const [fullest] = inAll;
-  if (fullest === undefined) return { short: ["No data"], why: ["no part had any load"], isEstimate: false };
+  if (fullest === undefined)
+    return { short: ["No data"], why: ["no component had any load"], isEstimate: false };
   const growing = inAll.find((part) => part.load.kind.mayLag !== undefined && isGrowing(result, part));
   if (growing !== undefined && holds(result))
     return {
@@ -47,7 +48,7 @@ export function smallestHeadroom(result: Result): RoomLeft {
       isEstimate: false,
     };
   if (!holds(result)) {
-    const why = msg`${result.goals?.some(({ isKept }) => isKept === false) ? "a goal is missed" : "users are harmed"} at the current load already; busiest part: ${partText(fullest)}, ${busyText(result, fullest)}`;
+    const why = msg`${result.goals?.some(({ isKept }) => isKept === false) ? "a budget is already missed" : "users are already affected"} at the current load; busiest component: ${partText(fullest)}, ${busyText(result, fullest)}`;
     return { short: ["None"], why, isEstimate: false };
   }
   // If parts of a kind were saturated during faults and all goals were met, that does not limit the kind.
@@ -56,7 +57,7 @@ export function smallestHeadroom(result: Result): RoomLeft {
     (part) => (tolerated.has(part.load.kind) && whole.find(({ load }) => isSame(load, part.load))) || part,
   );
   const least = limits.reduce((a, b) => (headroomFactor(b) < headroomFactor(a) ? b : a));
-  const why = [msg`busiest part: ${partText(least)}, ${busyText(result, least)}`];
+  const why = [msg`busiest component: ${partText(least)}, ${busyText(result, least)}`];
   const [first] = whole;
   // Between faults, a queue has more headroom merely because the time is shorter.
   const isOfQueue =
@@ -96,7 +97,7 @@ function withoutFaults(result: Result): Headroom[] {
   return isBroken && isWhole !== undefined ? headroomByPart(result, isWhole) : [];
 }
 
-/** "provider (partner, connections)" */
+/** "provider (external service, connections)" */
 const partText = ({ load: { kind, part } }: Headroom): Sentence => msg`${{ name: part }} (${kindText(kind)})`;
 
 /** "94.5 % busy". A part that rejects requests shows that share instead, because it is never busy all the time. */
@@ -109,10 +110,10 @@ function busyText(result: Result, part: Headroom): Sentence {
       ? msg`${share} busy`
       : full.value > 1
         ? [withText(full, () => "more work than it can do in time")]
-        : msg`${share} of what it can do in time`;
+        : msg`${share} of the work that it can do in time`;
   if (lost === 0) return busy;
   const away = sumAt(result, "series", "parts", family, load.part, rejecting?.metric ?? "", lostIn);
-  const turnedAway = msg`${withText(away, percentText)} ${rejecting?.verb ?? "rejected"}`;
+  const turnedAway = msg`${withText(away, percentText)} ${rejecting?.verb ?? "refused"}`;
   return hasNoHeadroom(part) ? turnedAway : joined([busy, turnedAway], ", ");
 }
 

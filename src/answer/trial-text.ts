@@ -2,14 +2,14 @@ import type { Drawback, KindOfChange, TriedChange } from "../result/trials.ts";
 import { goalsText } from "./findings/verdict-text.ts";
 
 const DRAWBACKS: Readonly<Record<Exclude<Drawback["kind"], "breaksGoals">, string>> = {
-  sellsLess: "sells less",
-  losesMessages: "loses or repeats more messages",
-  staysDown: "lets calls fail long after the fault",
-  moreUnanswered: "leaves more requests unanswered",
-  moreLate: "makes more messages late",
-  longWaits: "makes more users wait for over 10 s",
-  harmsQuietDay: "does harm outside the fault",
-  movesHarm: "only moves the harm: these requests miss a goal even without other traffic",
+  sellsLess: "sells fewer items",
+  losesMessages: "loses or duplicates more messages",
+  staysDown: "keeps calls failing long after the fault",
+  moreUnanswered: "causes more errors",
+  moreLate: "delays more messages",
+  longWaits: "makes more responses slower than 10 s",
+  harmsQuietDay: "makes things worse when there is no fault",
+  movesHarm: "only moves the problem: these requests miss a budget even without other traffic",
   failsWithOtherSeeds: "fails with other seeds",
 };
 
@@ -17,13 +17,13 @@ const DRAWBACKS: Readonly<Record<Exclude<Drawback["kind"], "breaksGoals">, strin
 export const drawbackText = ({ kind, goals = [] }: Drawback): string =>
   kind === "breaksGoals" ? `misses ${goalsText(goals)}` : DRAWBACKS[kind];
 
-/** "meets the goal “fast”, but sells less"; empty for a change without an effect. */
+/** "meets the budget “fast”, but sells fewer items"; empty for a change without an effect. */
 export function effectOfTriedText({
   meets,
   helps,
   drawback,
 }: Pick<TriedChange, "meets" | "helps" | "drawback">): string {
-  const gain = meets.length > 0 ? `meets ${goalsText(meets)}` : helps ? "reduces the harm" : "";
+  const gain = meets.length > 0 ? `meets ${goalsText(meets)}` : helps ? "reduces the impact" : "";
   if (drawback === undefined) return gain && `${gain} in a first run`;
   return `${gain && `${gain}, but `}${drawbackText(drawback)}`;
 }
@@ -35,8 +35,8 @@ export function triedText(tried: Omit<TriedChange, "set">): string {
 }
 
 export const UNTRIED: Readonly<Record<KindOfChange, string>> = {
-  settings: "rules, limits and smaller answers",
-  sizes: "larger sizes",
-  switches: "prepared switches",
-  values: "other timeouts, retries, pools and breakers",
+  settings: "rules, limits and degraded responses",
+  sizes: "increases in capacity",
+  switches: "feature switches",
+  values: "settings of timeouts, retries, pools and circuit breakers",
 };

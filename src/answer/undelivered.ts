@@ -25,7 +25,7 @@ function owedMoney(result: Result): Sentence | undefined {
   if (!isWrong && owed.value <= REPORTED_SHARE_MIN * result.money.openedFen) return undefined;
   return owed.value > 0
     ? msg`${withText(owed, moneyText)} were still owed`
-    : msg`${withText(sumAt(result, "books", "wallet", "excessFen"), moneyText)} too much was in wallets`;
+    : msg`${withText(sumAt(result, "books", "wallet", "excessFen"), moneyText)} too much had been paid into wallets`;
 }
 
 function owedMessages(result: Result, except: readonly string[]): Sentence | undefined {
@@ -36,14 +36,14 @@ function owedMessages(result: Result, except: readonly string[]): Sentence | und
     .sort((a, b) => b.left.value - a.left.value);
   if (most === undefined) return undefined;
   const [noun, verb] = most.left.value === 1 ? ["message", "was"] : ["messages", "were"];
-  return msg`${countIn(result, most.left, roundedCountText)} ${noun} in the queue ${{ name: most.queue }} ${verb} ${lossWords(result, most.queue) ?? "still not handled"}`;
+  return msg`${countIn(result, most.left, roundedCountText)} ${noun} in the queue ${{ name: most.queue }} ${verb} ${lossWords(result, most.queue) ?? "still unprocessed"}`;
 }
 
 /** What became of the unprocessed messages of a queue; undefined if some still wait. */
 export function lossWords(result: Result, queue: string): string | undefined {
   const { lost = 0, dead = 0, expired = 0 } = result.books?.[queue] ?? {};
   if (lost + dead < unprocessedMessages(result, queue).value) return undefined;
-  if (dead === 0 && expired > 0 && expired === lost) return "lost to expiry";
+  if (dead === 0 && expired > 0 && expired === lost) return "lost through expiry";
   return dead === 0 ? "lost" : `${lost === 0 ? "" : "lost or "}in the dead-letter queue`;
 }
 

@@ -1,5 +1,4 @@
 import { offeredUntil, REPORTED_MIN } from "../result/loss-windows.ts";
-import { LOSS_SHARES, lossShareText } from "../result/losses.ts";
 import {
   constant,
   dividedBy,
@@ -12,11 +11,11 @@ import {
   times,
   withText,
 } from "../result/message.ts";
-import { wholeText } from "../result/number-text.ts";
+import { percentText } from "../result/number-text.ts";
 import type { Result, Step } from "../result/result.ts";
-import { approximate } from "../result/significance.ts";
 import { stepsOf } from "../result/steps.ts";
 import { lostIn, unansweredByWindow } from "../result/unanswered.ts";
+import { typeName } from "./first/words.ts";
 
 const MINUTE_MS = 60_000;
 
@@ -27,8 +26,6 @@ type Minute = readonly [from: number, to: number];
 export interface WorstMinute {
   readonly step: Step;
   readonly answered: SourcedNumber;
-  /** How the other requests ended. */
-  readonly lost: "was refused" | "failed" | "got no answer" | "was refused or failed";
   readonly at: SourcedNumber;
   readonly until: SourcedNumber;
 }
@@ -66,36 +63,21 @@ export function worstMinute(result: Result): WorstMinute | undefined {
   }
   if (worst === undefined) return undefined;
   const { step, span, answeredIn } = worst;
-  const sum = (names: readonly string[], within = span) =>
+  const sum = (names: readonly string[], within: Minute) =>
     names.map((name) => sumAt(result, "series", "steps", step, name, within)).reduce(plus);
   const startOf = (window: number) =>
     plus(sumAt(result, "series", "fromMs"), times(constant(window), sumAt(result, "series", "stepWindowMs")));
   const [answered, lost] = [sum(["full", "degraded"], answeredIn), lostIn(result, step, span)];
-  const [refused, failed] = [sum(["refused"]).value, sum(["failed"]).value];
   return {
     step,
     answered: dividedBy(answered, plus(answered, lost)),
-    lost:
-      refused === 0
-        ? failed === lost.value
-          ? "failed"
-          : "got no answer"
-        : refused === lost.value
-          ? "was refused"
-          : "was refused or failed",
     at: startOf(span[0]),
     until: startOf(span[1]),
   };
 }
 
-/** "about 1 in 30 grab requests was refused or failed", "about 80 % of the shake requests failed". */
-export function lostAtWorst({ step, answered, lost: what }: WorstMinute): Sentence {
-  const lost = withText(minus(constant(1), answered), oneIn);
-  const isMany = lost.value >= LOSS_SHARES.many;
-  return msg`${lost}${isMany ? " of the" : ""} ${{ name: step }} requests ${isMany ? what.replace("was", "were") : what}`;
-}
-
-/** "about 1 in 30", "about 1 in 25,000", and "about 80 %" for large shares. */
-function oneIn(share: number): string {
-  return share >= LOSS_SHARES.many ? lossShareText(share) : `about 1 in ${wholeText(approximate(1 / share))}`;
+/** "3.3 % of “grab” requests were errors" */
+export function lostAtWorst({ step, answered }: WorstMinute): Sentence {
+  const lost = withText(minus(constant(1), answered), (share) => percentText(share, 2));
+  return msg`${lost} of ${{ name: typeName(step) }} requests were errors`;
 }

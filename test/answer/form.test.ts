@@ -56,16 +56,17 @@ test("A search without a find differs from no search.", () => {
 });
 
 test.each<[Partial<GoalEvidence>, string, string[], string[]]>([
-  [{ met: 20 }, "met 20/20", [], []],
-  [{ met: 19, missed: 1, missedWith: "1/7" }, "MISSED 1/20", ["undecided"], ["chance"]],
-  [{ met: 1, undecided: 2, narrowlyMissed: 2 }, "undecided 2/3", ["undecided"], ["close"]],
-  [{ state: "missed", missed: 3 }, "MISSED 3/3", ["misses"], []],
-  [{ state: "missed", missed: 1, undecided: 2, narrowlyMissed: 2 }, "MISSED 3/3", ["misses"], []],
+  [{ met: 20 }, "met in 20 of 20 runs", [], []],
+  [{ met: 19, missed: 1, missedWith: "1/7" }, "MISSED in 1 of 20 runs", ["undecided"], ["chance"]],
+  [{ met: 1, undecided: 2, narrowlyMissed: 2 }, "undecided in 2 of 3 runs", ["undecided"], ["close"]],
+  [{ state: "missed", missed: 3 }, "MISSED in 3 of 3 runs", ["misses"], []],
+  [{ state: "missed", missed: 1, undecided: 2, narrowlyMissed: 2 }, "MISSED in 3 of 3 runs", ["misses"], []],
 ])("A goal's cell has the worst verdict of any seed: %j", (seeds, text, facts, codes) => {
   const browsing: GoalEvidence = { value: 1, state: "met", met: 0, missed: 0, undecided: 0, ...seeds };
   const result = withFix({ evidence: { k: 1, seeds: 1, caveats: [], goals: { browsing } } });
   const { rows, lines, notes } = formOf(result);
-  expect(rows[0]?.cells.at(-1)?.text).toBe(text);
+  const [verdict, runs] = rows.map(({ cells }) => cellText(cells.at(-1)?.text ?? ""));
+  expect(`${verdict} in ${runs} runs`).toBe(text);
   expect(lines.flatMap(({ column, kind }) => (column === "fix 1" ? kind : []))).toEqual(["remedy", ...facts]);
   expect(notes.flatMap(({ columns, code }) => (columns.includes("fix 1") ? code : []))).toEqual(codes);
 });

@@ -16,7 +16,7 @@ test("A count is marked as rough only if it is scaled, and rests on few simulate
 });
 
 test("The night's timeline marks the errors of the congested carrier as rough, but not those of the cut line.", () => {
-  const counts = summary(stored("night"), { colour: false }).matchAll(/^ +users +(\S+)/gm);
+  const counts = summary(stored("night"), { colour: false }).matchAll(/^ +Impact +(\S+)/gm);
   expect([...counts].slice(0, 2).map(([, count = ""]) => isMarked(count))).toEqual([true, false]);
 });
 

@@ -37,7 +37,7 @@ test("the harm at a broken part has each outcome that its count includes, and ot
 
 test("a carrier's unanswered requests of several kinds are not called packets", () => {
   const mixed = withIncident("congestCarrier", ({ harm }) => ({ harm: harm && { ...harm, of: undefined } }));
-  expect(plainText(faultHarmsOf(mixed)[0]?.what ?? [])).toBe("requests unanswered");
+  expect(plainText(faultHarmsOf(mixed)[0]?.what ?? [])).toBe("errors");
 });
 
 const twoRegions = (faults: string) => `

@@ -37,15 +37,15 @@ test("run writes result, report and tables, prints the summary and says where th
   const written = tables(sampleResult()).map(({ file }) => file);
   expect(readdirSync(out).sort()).toEqual(["report.html", "result.json", ...written].sort());
   expect(stdout).toContain("shake");
-  expect(stdout.trimEnd().split("\n").at(-1)).toBe(
-    `Wrote result.json, report.html and ${written.length} tables to ${out}`,
+  expect(stdout.split("\n")).toContain(
+    `Report: ${join(out, "report.html")} (JSON and CSV files are in the same folder)`,
   );
 });
 
 test("with --json stdout carries the bytes of result.json and nothing else", async () => {
   const { stdout, stderr } = await hongbao(["run", "a.yaml", "--out", out, "--json"]);
   expect(stdout).toBe(readFileSync(join(out, "result.json"), "utf8"));
-  expect(stderr).toContain("Wrote result.json");
+  expect(stderr).toContain(`Report: ${join(out, "report.html")}`);
 });
 
 test("run with several workers draws the report on a thread of its own", async () => {

@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { peakOf } from "../../src/answer/first/peak.ts";
-import { totalsOf } from "../../src/answer/form/totals.ts";
 import { peakText } from "../../src/answer/form/verdict.ts";
 import { plainText } from "../../src/result/message.ts";
 import { customStep } from "../../src/result/steps.ts";
@@ -43,7 +42,7 @@ requests: {page: {does: [logic: 1ms]}}`),
   expect(steady.toMs - steady.fromMs).toBe(10_000);
 });
 
-test("Heavy traffic has one peak, its busiest second, in the verdict and in the totals.", () => {
+test("Heavy traffic has one peak, its busiest second, which the verdict names.", () => {
   const night = stored("night");
   const shake = night.series.steps.shake;
   // So little above the others that a mean over ten seconds would hide it.
@@ -51,6 +50,5 @@ test("Heavy traffic has one peak, its busiest second, in the verdict and in the 
   const steps = { ...night.series.steps, shake: { ...shake, offered } };
   const result = { ...night, series: { ...night.series, steps } };
   expect(peakOf(result, "shake").rate.value).toBe(15e6);
-  for (const text of [plainText(peakText(result)), totalsOf(result).join()])
-    expect(text).toContain("15 million");
+  expect(plainText(peakText(result))).toContain("15 million");
 });

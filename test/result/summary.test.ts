@@ -26,7 +26,7 @@ test("the summary has events before figures, and the notes and footer of its opt
   expect(chainAt(lines)).toBeGreaterThan(2);
   expect(chainAt(lines)).toBeLessThan(tableAt(lines));
   expect(lines).toContain(notes[0]);
-  expect(lines.slice(-2)).toEqual([...footer, ""]);
+  expect(lines.filter(isNoCommand).slice(-2)).toEqual([...footer, ""]);
 });
 
 test("a long table of steps leaves room for what happened", () => {
@@ -67,21 +67,19 @@ test("the summary of a custom system has the server-side latency; that of the ga
     },
     series: { ...series, steps: { buy: series.steps.shake } },
   } as unknown as Result;
-  const latencyLine = /^Server-side latency \(p50, p99\): (.*)$/m;
-  expect(latencyLine.exec(summary(own, plain))?.[1]).toBe("buy 2.1 ms, 9 ms");
+  const latencyLine = /^Server-side p50 \/ p99: (.*)$/m;
+  expect(latencyLine.exec(summary(own, plain))?.[1]).toBe("buy 2.1 ms / 9 ms");
   expect(summary(busyNight(), plain)).not.toMatch(latencyLine);
   const retried = {
     ...own,
     totals: { buy: { ...shake, attempts: 1.01 * shake.offered } },
   } as unknown as Result;
-  expect(summary(retried, plain)).toContain(
-    "Server-side latency (p50, p99) without failed tries: buy 2.1 ms",
-  );
+  expect(summary(retried, plain)).toContain("Server-side p50 / p99 of the successful attempts: buy 2.1 ms");
 });
 
 test("at a scale that is too coarse there is no verdict, but figures, and the scale that decides", () => {
   const result = { ...shakesAnswered(1000), scale: { k: 3190, notes: [], decisive: 1060 } };
-  expect(firstLine(result)).toContain("1/3190 is too coarse, use --scale 1/1060");
+  expect(firstLine(result)).toContain("1/3190 is too coarse; use --scale 1/1060");
   expect(summary(result, plain)).toMatch(/^shake +~1 k /m);
   result.scale = { k: 1060, notes: [], decisive: 1060 };
   expect(firstLine(result)).not.toContain("NO VERDICT");
@@ -105,10 +103,10 @@ test("money and records that stay wrong are listed for each book", () => {
     orders: wallet,
   };
   expect(summary(result, plain)).toContain(
-    "\nStill wrong: 4.59 k CNY owed; missing: wallet ~3 k, lists 4 k\n",
+    "\nStill wrong at the end: 4.59 k CNY owed; records missing: wallet ~3 k, lists 4 k\n",
   );
   result.books = { wallet: { ...wallet, excessFen: 12_000 } };
-  expect(summary(result, plain)).toContain("\nStill wrong: 120 CNY paid too much\n");
+  expect(summary(result, plain)).toContain("\nStill wrong at the end: 120 CNY paid too much\n");
 });
 
 test("an interrupted run says so first", () => {
@@ -120,20 +118,7 @@ test("a step without samples shows dashes, not zeros", () => {
   const grab = summary(sampleResult(), plain)
     .split("\n")
     .find((line) => line.startsWith("grab"));
-  expect(grab?.split(/\s+/)).toEqual(["grab", "0", "-", "-", "-", "-", "-", "-"]);
-});
-
-test("the money line says when the money was right again", () => {
-  const figureOf = (rightAgainAtMs: number | null): string =>
-    summary(sampleResult({ money: { ...sampleResult().money, rightAgainAtMs } }), plain);
-  expect(figureOf(0)).toContain("Money: right all the time;");
-  expect(figureOf(90_000)).toContain("Money: right again at 20:01:30;");
-  expect(figureOf(null)).toContain("Money: not right by the end;");
-});
-
-test("the money opened in a window does not include the warm-up", () => {
-  const money = { ...sampleResult().money, openedFen: 50_000, warmUpFen: 20_000 };
-  expect(summary(sampleResult({ money }), plain)).toContain("; 300 CNY opened\n");
+  expect(grab?.split(/\s+/)).toEqual(["grab", "0", "-", "-", "-", "-"]);
 });
 
 test("no name from a scenario can move the cursor or colour the screen", () => {
@@ -150,7 +135,11 @@ test("colour marks the headline only where it was asked for", () => {
   expect(summary(sampleResult(), plain)).not.toContain("\u001b");
 });
 
-const firstLine = (result: Result): string => summary(result, plain).split(/\n(?! {2})/)[2] ?? "";
+const firstLine = (result: Result): string =>
+  summary(result, plain)
+    .split("\n\n")[1]
+    ?.split(/\n(?! {2})/)[0]
+    ?.replace(/\n +/g, " ") ?? "";
 
 /** Every tenth shake was refused, at the scale 1/1. */
 function manyRefused(): Result {
@@ -163,7 +152,7 @@ function manyRefused(): Result {
 
 /** The line of the first thing that happened. */
 const chainAt = (lines: readonly string[]): number =>
-  lines.findIndex((line) => /^20:00:00 +FAULT +line-0: /.test(line));
+  lines.findIndex((line) => /^20:00:00 +Fault( 1)? +.*line-0 /.test(line));
 const tableAt = (lines: readonly string[]): number => lines.findIndex((line) => line.startsWith("REQUESTS "));
 
 /** A second in which so many of a thousand shakes were answered, a million times over. */
@@ -240,7 +229,7 @@ test("The opening, which is printed before the search for causes, is the beginni
   });
   const text = summary(result, plain);
   expect(text.startsWith(opening(result, false))).toBe(true);
-  expect(text).toMatch(/^20:00:00 (?:█×)+█? 20:\d\d:\d\d {2}× unanswered$/m);
+  expect(text).toMatch(/^20:00:00 {2}(?:█×)+█? {2}20:\d\d:\d\d\n.*× = mostly errors$/m);
 });
 
 test("The next command names the file.", () => {

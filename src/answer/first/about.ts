@@ -3,7 +3,7 @@ import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 
 const ABOUT_MAX = 160;
-const GAME = "Viewers of a television show shake their phones to win money.";
+const GAME = "Viewers of a TV gala shake their phones to win a packet of money.";
 
 /** Introduces a run to a new reader: the gala's game or the short part of the scenario's description, and what the command changed. */
 export function aboutOf(result: Result): string {
@@ -14,7 +14,7 @@ export function aboutOf(result: Result): string {
 }
 
 /** The first sentences of the scenario's description, up to `lengthMax` characters. */
-function describedIn({ scenario }: Result, lengthMax: number): string[] {
+export function describedIn({ scenario }: Result, lengthMax: number): string[] {
   const sentences = scenario.description.match(/.+?[.!?](?=\s|$)/gs) ?? [];
   const fitting: string[] = [];
   for (const sentence of sentences.map((text) => text.trim())) {

@@ -4,8 +4,9 @@ import { percentText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { budgetOf, figureOfGoal } from "./goal-words.ts";
+import { typeName } from "./words.ts";
 
-/** The requests of one kind that miss a goal alone: "only 78 % of the open requests were answered in their worst 10 s"; empty if none do. */
+/** The requests of one kind that miss a goal alone: "only 78 % of “open” requests got a response in their worst 10 s"; empty if none do. */
 export function aloneText(result: Result, goal: Goal): Sentence {
   if (goal.alone === undefined) return [];
   const place = result.goals?.indexOf(goal) ?? 0;
@@ -14,10 +15,10 @@ export function aloneText(result: Result, goal: Goal): Sentence {
   const slices = budgetOf(result, goal)?.slices;
   const each = isJsonRecord(slices) ? Number(slices.each) : Number.NaN;
   const when = Number.isNaN(each) ? [] : msg` in their worst ${{ name: sliceText(each) }}`;
-  const how = ended === undefined ? " were answered" : ended === "refused" ? " were refused" : " failed";
+  const how = ended === undefined ? " got a response" : ended === "refused" ? " were refused" : " failed";
   if (ended === undefined && goal.alone.value === 0)
-    return msg`no ${{ name: goal.alone.step }} request was answered${when}`;
-  return msg`${ended === undefined ? "only " : ""}${share} of the ${{ name: goal.alone.step }} requests${how}${when}`;
+    return msg`no ${{ name: typeName(goal.alone.step) }} request got a response${when}`;
+  return msg`${ended === undefined ? "only " : ""}${share} of ${{ name: typeName(goal.alone.step) }} requests${how}${when}`;
 }
 
 /** The met goal that one kind of request misses by most. */

@@ -33,10 +33,10 @@ export function failoverText(result: Result, place: number): Sentence {
   const isStuck =
     (commits[windowAt(first.atMs) - 1] ?? 0) > 0 &&
     commits[windowAt(first.atMs + first.servesAfterMs) + 1] === 0;
-  const limitation = waitForRequests(result, first) ?? [isStuck ? ", but committed no writes at first" : ""];
+  const limitation = waitForRequests(result, first) ?? [isStuck ? ", but commits no writes at first" : ""];
   return isBack
-    ? msg`no replica took over until the failed one was back, after ${after}`
-    : msg`a replica took over, after ${after}${limitation}`;
+    ? msg`none: no replica takes over before the primary is back after ${after}`
+    : msg`a replica takes over after ${after}${limitation}`;
 }
 
 /** The leader of a lost data centre may be replaced long before requests are sent elsewhere, if they ever are. */
@@ -47,6 +47,6 @@ function waitForRequests(result: Result, { atMs, servesAfterMs }: Failover): Sen
   const elsewhereMs = Number(scenarioValue(result, "sets", "elsewhere") ?? 0);
   if (Math.min(elsewhereMs, lostMs) <= 2 * servesAfterMs) return undefined;
   return elsewhereMs < lostMs
-    ? msg`, but got requests only after ${timeText(constant(elsewhereMs))}`
-    : [", but got no requests while the data centre was lost"];
+    ? msg`, but gets requests only after ${timeText(constant(elsewhereMs))}`
+    : [", but gets no requests while the data centre is down"];
 }

@@ -42,6 +42,7 @@ function grayClause({ silent = 0, failures = 0, frozen, delay, slower }: JsonRec
 
 function consumersClause({ consumers, frozen, slower }: JsonRecord): string {
   const state = frozen ? "frozen" : slower ? "slow" : "stopped";
+  if (consumers === undefined && state === "stopped") return "queue * {stops} processing";
   if (consumers === 1) return `a consumer of queue * {is} ${state}`;
   return `${consumers ?? "the"} consumers of queue * {are} ${state}`;
 }
@@ -85,8 +86,8 @@ export const FAULT_CLAUSES: Readonly<Record<string, (keys: JsonRecord) => string
   loseCallCache: () => "the cache of calls from * {is} emptied",
   loseCache: ({ tier }) =>
     tier === "both"
-      ? "both caches of * {are} emptied"
-      : `the ${tier === "backup" ? "backup " : ""}cache of * {is} emptied`,
+      ? "both caches of * {are} down"
+      : `the ${tier === "backup" ? "backup " : ""}cache of * {is} down`,
   slowReplicas: () => "replicas in * {are} slow",
   partitionReplicas: () => "replicas in * {cannot} reach each other",
   congestCarrier: () => "the users' network (carrier *) {is} congested",

@@ -23,7 +23,8 @@ const SIZES: Readonly<Record<string, (value: number, kind: string) => string | f
   extraRtt: (ms) => `${durationText(ms)} of extra round-trip time`,
   failures: (share) => share < 1 && `${percentText(share)} of calls fail`,
   silent: (share) => share < 1 && `${percentText(share)} of calls get no response`,
-  loss: (share, kind) => `${percentText(share)} ${kind === "degradeCalls" ? "of calls dropped" : "loss"}`,
+  loss: (share, kind) =>
+    `${percentText(share)} ${kind === "degradeCalls" ? "of calls dropped" : "packet loss"}`,
   share: (share, kind) => kind in SHARES && `${percentText(share)} ${SHARES[kind]}`,
   down: (ms) => `down for ${durationText(ms)}`,
   up: (ms) => `then up for ${durationText(ms)}`,

@@ -204,10 +204,22 @@ function filledClause(result: Result, incident: Incident, tense: Tense, subject:
   return conjugated(clauseFor(result, incident), tense, isPlural).replace("*", () => subject);
 }
 
-/** What a fault does, and how strongly: "provider is slow", "calls take 20 s longer". The size may be empty. */
-export function faultStatement(result: Result, incident: Incident): { what: string; size: string } {
+/** What a fault does, and how strongly. */
+export interface FaultStatement {
+  /** "queue wallet loses messages" */
+  readonly what: string;
+  /** The start of `what`, up to the component: "queue wallet". */
+  readonly subject: string;
+  /** "2 % of messages lost"; empty for a fault without a size. */
+  readonly size: string;
+}
+
+export function faultStatement(result: Result, incident: Incident): FaultStatement {
+  const component = oneOfMany(result, incident);
+  const [before = ""] = clauseFor(result, incident).split("*");
   return {
-    what: filledClause(result, incident, "present", oneOfMany(result, incident)),
+    what: filledClause(result, incident, "present", component),
+    subject: `${before}${component}`,
     size: faultSize(entryOf(result, incident)),
   };
 }

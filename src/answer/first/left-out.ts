@@ -56,7 +56,7 @@ export function missingFeatureText(result: Result, step: Step): Sentence {
   const all = steps.reduce((sum, other) => sum + result.totals[other].answered.degraded, 0);
   return first !== undefined && others.length === 0 && first.requests >= NEARLY_ALL * all
     ? ["without ", { name: first.where === "services" ? first.rung : first.gives }]
-    : ["with something left out"];
+    : ["with some features turned off"];
 }
 
 /** The failed service that all degraded answers lacked. Undefined if there may be another reason. */

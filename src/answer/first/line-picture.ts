@@ -1,20 +1,19 @@
 import { timeOfDay } from "../../result/clock-text.ts";
+import { plainText } from "../../result/message.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { stepsOf } from "../../result/steps.ts";
-import { clip, columnsOf as columnsOfText } from "../../result/terminal-text.ts";
+import { clip } from "../../result/terminal-text.ts";
 import { columnsOf } from "./columns.ts";
+import { requestNoun } from "./words.ts";
 
 const BLOCKS = "▁▂▃▄▅▆▇█";
 const LOST = "×";
 const WIDTH = 48;
-const NAME_MAX = 16;
+const NAME_MAX = 24;
 
-/** A step's requests over time, as one line of text, with its name if there are others: "shake 22:30:00 ▁▅████▇▆××▅▄▃ 22:34:00  × unanswered". Undefined without requests. */
-export function linePicture(result: Result, step: Step): string | undefined {
+/** The responses to a request type over time, as a line of text and its legend. Empty without requests. */
+export function linePicture(result: Result, step: Step): string[] {
   const { whole, reduced, lost, fromMs, toMs } = columnsOf(result, step, 0);
-  const isOneOfSeveral = stepsOf(result).some((other) => other !== step && result.totals[other].offered > 0);
-  const name = isOneOfSeveral ? `${clip(step, NAME_MAX)} ` : "";
-  const width = Math.min(WIDTH - columnsOfText(name), whole.length);
+  const width = Math.min(WIDTH, whole.length);
   const slots = Array.from({ length: width }, (_, i) => {
     const mean = (counts: readonly number[]) => {
       const slot = counts.slice(
@@ -26,12 +25,15 @@ export function linePicture(result: Result, step: Step): string | undefined {
     return { good: mean(whole) + mean(reduced), bad: mean(lost) };
   });
   const most = Math.max(0, ...slots.map(({ good }) => good));
-  if (slots.every(({ good, bad }) => good + bad === 0)) return undefined;
+  if (slots.every(({ good, bad }) => good + bad === 0)) return [];
   const signs = slots
     .map(({ good, bad }) =>
       bad > good ? LOST : good === 0 ? " " : BLOCKS[Math.min(7, Math.floor((8 * good) / most))],
     )
     .join("");
   const time = (atMs: number) => timeOfDay(result.clock.start, atMs);
-  return `${name}${time(fromMs)} ${signs} ${time(toMs)}${signs.includes(LOST) ? `  ${LOST} unanswered` : ""}`;
+  const which = clip(plainText(requestNoun(result, step)), NAME_MAX);
+  const legend = `chart: successful ${which} per second${signs.includes(LOST) ? `; ${LOST} = mostly errors` : ""}`;
+  const start = `${time(fromMs)}  `;
+  return [`${start}${signs}  ${time(toMs)}`, `${" ".repeat(start.length)}${legend}`];
 }

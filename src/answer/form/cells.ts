@@ -32,6 +32,10 @@ export const asSentence = (cell: ReportCell): Sentence =>
 /** All names, each in quotes: an id may be any word. */
 export const quotedList = (ids: readonly string[]): string => ids.map((id) => `“${id}”`).join(", ");
 
+/** "budget “up”", "budgets “up”, “fast”" */
+export const budgetsText = (ids: readonly string[]): string =>
+  `budget${ids.length === 1 ? "" : "s"} ${quotedList(ids)}`;
+
 /** The items whose conditions hold, of a list of `condition && item`. */
 export const present = <Item>(items: readonly (Item | false | undefined)[]): Item[] =>
   items.filter((item): item is Item => item !== false && item !== undefined);

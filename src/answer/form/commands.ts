@@ -7,10 +7,12 @@ import { present } from "./cells.ts";
 export interface NextCommand {
   readonly label: string;
   readonly command: string;
+  /** The id of the column whose change it tries. */
+  readonly column?: string;
   readonly isDetail?: boolean | undefined;
 }
 
-const LABELS = { why: "Find causes", cure: "Find fixes", room: "Headroom" } as const;
+const LABELS = { why: "Find causes", cure: "Find fixes", room: "Find the headroom" } as const;
 
 /** The commands that try the changes, and those that find out more. */
 export function commandsOf(result: Result, { columns, lines }: Explanation): NextCommand[] {
@@ -25,6 +27,7 @@ export function commandsOf(result: Result, { columns, lines }: Explanation): Nex
   return [
     ...changes.map(({ id, set, isDetail }) => ({
       label: `Try ${id}`,
+      column: id,
       command: changedCommand(commandOn(result, "run"), set),
       isDetail,
     })),

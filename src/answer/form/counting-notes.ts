@@ -25,7 +25,7 @@ export function countingNotes(result: Result, goal: Goal): Note[] {
 
 type Rule = (result: Result, goal: Goal, budget: JsonRecord) => (string | false)[];
 
-export const ONLY_ANSWERS = "only answered requests count";
+export const ONLY_ANSWERS = "this latency leaves out errors";
 
 /** By the goal's figure. */
 const RULES: Readonly<Record<string, Rule>> = {
@@ -35,13 +35,11 @@ const RULES: Readonly<Record<string, Rule>> = {
     const slow = slowAnswers(result).find(({ id }) => id === budgetIdOf(goal));
     const hasLosses = areManyRequests(result, unansweredRequests(result, step));
     return [
-      isBeyond(goal) &&
-        (slow?.isTippedByLosses ?? goal.inTime !== undefined) &&
-        "unanswered requests count as too slow",
+      isBeyond(goal) && (slow?.isTippedByLosses ?? goal.inTime !== undefined) && "errors count as too slow",
       !isBeyond(goal) && hasLosses && !countsUnanswered(goal) && ONLY_ANSWERS,
       slow !== undefined &&
         hasClosedClients(result, step) &&
-        "these clients wait for each answer, so real users would see more slow ones",
+        "these clients wait for each response before they send again, so real users would see more slow responses",
     ];
   },
   recovery(result, { isKept, max }, budget) {
@@ -50,9 +48,9 @@ const RULES: Readonly<Record<string, Rule>> = {
     return [
       budget.fault !== undefined &&
         shortestMs > (max ?? shortestMs) &&
-        "the time counts from the start of the fault, which itself lasts longer than the goal allows",
+        "the time counts from the start of the fault, which itself lasts longer than the budget allows",
       isBelowBeforeFaults(result, stepsOfBudget(result, budget), Number(budget.good)) &&
-        "some seconds before the fault had too few answers, too",
+        "availability was sometimes too low even before the fault",
     ];
   },
   bookLag: (_, goal) => [goal.hasStoppedQueue === true && STOPPED_QUEUE],
@@ -64,15 +62,18 @@ const RULES: Readonly<Record<string, Rule>> = {
     return [
       hasLate &&
         allowsMore &&
-        `messages count as late after queues.${queue}.allowedLag, not after this goal’s longer limit`,
+        `messages count as late after queues.${queue}.allowedLag, not after this budget’s longer limit`,
       goal.isKept === false &&
         !hasLate &&
         Boolean(result.books?.[queue]?.missing) &&
         "lost messages count as too old",
-      hasLate && !allowsMore && goal.isKept === true && "only the wait for a consumer counts",
+      hasLate &&
+        !allowsMore &&
+        goal.isKept === true &&
+        "this budget counts only the time that a message waits for a consumer",
       goal.isKept === false &&
         countsCopies(result, goal) &&
-        "messages that are delivered again count until they are acknowledged",
+        "redelivered messages count until they are acknowledged",
     ];
   },
 };

@@ -1,5 +1,6 @@
 import { minus, msg, type Sentence, sumAt, withTimeText } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
+import { placeName } from "../first/words.ts";
 import { countIn, lasting } from "./cells.ts";
 
 /** The failovers of named databases, their commits without a replica, and their replicas' lag, as entries of the timeline. */
@@ -13,24 +14,27 @@ export function databaseEntries(result: Result) {
       part,
       text: msg`${{ name: part }}: ${text}`,
     });
-    const until = () => (untilMs === null ? ["the end"] : msg`${withTimeText(result, figure("untilMs"))}`);
+    const until = () =>
+      untilMs === null ? ["the end of the run"] : msg`${withTimeText(result, figure("untilMs"))}`;
     if (kind === "alone")
       return entry("replicaLag", "atMs", msg`commits without a synchronous replica until ${until()}`);
     if (kind === "noFailover") return entry("failover", "atMs", msg`${{ name: why }}`);
     if (instance === undefined) return [];
-    const replica = msg`the replica in ${{ name: instance }}`;
+    const replica = msg`the replica in ${{ name: placeName(result, instance) }}`;
     if (kind === "lag")
       return entry(
         "replicaLag",
         "atMs",
-        msg`${replica} is up to ${lasting(figure("lagMs"), 2)} behind, until ${until()}`,
+        msg`${replica} lags by up to ${lasting(figure("lagMs"), 2)}, until ${until()}`,
       );
     if (untilMs === null) return entry("failover", "atMs", msg`the run ends before ${replica} takes over`);
-    const lost = lostWrites ? msg`${countIn(result, figure("lostWrites"))}` : ["none"];
+    const lost = lostWrites
+      ? msg`acknowledged writes lost: ${countIn(result, figure("lostWrites"))}`
+      : ["no acknowledged write is lost"];
     return entry(
       "failover",
       "untilMs",
-      msg`${replica} takes over after ${lasting(minus(figure("untilMs"), figure("atMs")), 2)}; acknowledged writes lost: ${lost}`,
+      msg`${replica} becomes the primary after ${lasting(minus(figure("untilMs"), figure("atMs")), 2)}; ${lost}`,
     );
   });
 }

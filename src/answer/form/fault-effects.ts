@@ -1,6 +1,7 @@
 import { constant, maxAt, msg, type Sentence, sumAt } from "../../result/message.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
 import { count } from "../findings/count-text.ts";
 import { harmAtTimeOf } from "../findings/harm-at-time.ts";
 import { failoverText, isUnusedSet } from "../first/failover-text.ts";
@@ -37,14 +38,20 @@ function routes(result: Result, fault: FaultGroup): Effect[] {
   const text =
     found.to === null
       ? ["none: the route has no working line left"]
-      : msg`${{ name: found.to }} takes over after ${found.after}`;
+      : msg`traffic is rerouted over ${{ name: found.to }} after ${found.after}`;
   return [{ event: "route", text }];
 }
 
 function maskedSets(result: Result, fault: FaultGroup): Effect[] {
   const found = maskingOf(result, fault);
+  const rerouted = hasPackets(result) ? "new packets go" : "new data goes";
   return found
-    ? [{ event: "masking", text: msg`after ${found.after}, until ${found.until ?? "the end"}` }]
+    ? [
+        {
+          event: "masking",
+          text: msg`the set (cell) is masked after ${found.after}: ${rerouted} to other sets until ${found.until ?? "the end of the run"}`,
+        },
+      ]
     : [];
 }
 
@@ -57,7 +64,7 @@ function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
   return [
     {
       event: "health",
-      text: msg`taken out of use after ${lasting(sumAt(result, "incidents", place, "avoidedAfterMs"), 2)}`,
+      text: msg`health checks take the affected servers out of rotation after ${lasting(sumAt(result, "incidents", place, "avoidedAfterMs"), 2)}`,
     },
   ];
 }
@@ -68,7 +75,7 @@ function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): 
   const time = lost && sumAt(result, "scenario", "resolved", "queues", lost.part, "brokers", "failover");
   if (!time?.value || atMs + time.value >= (untilMs ?? result.clock.endedMs)) return [];
   if (result.books?.[lost?.part ?? ""]?.brokers?.failoversMs.includes(atMs + time.value) === false) return [];
-  return [{ event: "failover", text: msg`a replica of the broker takes over after ${lasting(time, 2)}` }];
+  return [{ event: "failover", text: msg`another broker takes over after ${lasting(time, 2)}` }];
 }
 
 function failovers(result: Result, fault: FaultGroup): Effect[] {
@@ -85,7 +92,7 @@ function replicaLag(result: Result, fault: FaultGroup): Effect[] {
   // The last writes of a fault arrive in the window after it.
   const span = [windowOf(fault.atMs), windowOf(fault.untilMs ?? result.clock.endedMs) + 2] as const;
   const lag = maxAt(result, "series", "parts", "replicas", "*", "lagMaxMs", span);
-  return lag.value > 0 ? [{ event: "replicaLag", text: msg`up to ${lasting(lag, 2)}` }] : [];
+  return lag.value > 0 ? [{ event: "replicaLag", text: msg`replica lag of up to ${lasting(lag, 2)}` }] : [];
 }
 
 function queueLag(result: Result, fault: FaultGroup): Effect[] {
@@ -96,7 +103,9 @@ function queueLag(result: Result, fault: FaultGroup): Effect[] {
   );
   if (kind !== "late" || !result.books?.[of]?.late || isShared) return [];
   const lag = queueLagOf(result, of);
-  return lag.value > allowedLagMs(result, of).value ? [{ event: "queueLag", text: msg`up to ${lag}` }] : [];
+  return lag.value > allowedLagMs(result, of).value
+    ? [{ event: "queueLag", text: msg`queue lag of up to ${lag}` }]
+    : [];
 }
 
 /** A harm that several faults share follows the last of them. */

@@ -22,7 +22,7 @@ export interface HarmOfFaults extends Pick<FaultHarm, "kind" | "of"> {
   /** Several faults, in order of time, if their harms overlap. A single run cannot divide such a harm. */
   readonly faults: readonly FaultGroup[];
   readonly count: FormattedNumber;
-  /** Follows the count: "requests unanswered". */
+  /** Follows the count: "errors". */
   readonly what: Sentence;
 }
 
@@ -114,7 +114,7 @@ function withWords(result: Result, counted: Counted): HarmOfFaults {
   const { kind, of, mostOverMs } = harm;
   const most = mostOverMs === undefined ? [] : msg`, most of them over ${lasting(constant(mostOverMs))}`;
   const beside = others
-    ? msg`, besides ${countIn(result, others)} other ${inNumber(others, ["requests"])}`
+    ? msg`, and ${countIn(result, others)} ${inNumber(others, ["errors"])} in other request types`
     : [];
   return {
     faults,

@@ -22,11 +22,12 @@ import { hasPackets, usedSteps } from "../../result/steps.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
 import { sumOf } from "../findings/accounts.ts";
 import { hasRetriesByUsers } from "../findings/caveat.ts";
+import { inNumber } from "../findings/count-text.ts";
 import { harmAtTimeOf, messagesOf, SLOW_MS } from "../findings/harm-at-time.ts";
 import { slowAnswers } from "../findings/slow-answers.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { cameBack, serviceMissing } from "../first/left-out.ts";
-import { partLabel, requestNoun } from "../first/words.ts";
+import { partLabel, requestNoun, typeName } from "../first/words.ts";
 import { judgementOf } from "../judgement.ts";
 import { lossWords } from "../undelivered.ts";
 import { countIn, lasting, percent, present } from "./cells.ts";
@@ -38,18 +39,19 @@ export interface Harm {
   readonly count: SourcedNumber;
   /** All requests or messages of their kind. */
   readonly of?: SourcedNumber;
-  /** Follows the count: "requests unanswered". */
+  /** Follows the count: "errors". */
   readonly what: Sentence;
 }
 
 /** Every harm of a run. The count of unanswered requests is always there, and comes last if it is 0. */
 export function harmsOf(result: Result): Harm[] {
   const of = sumAt(result, "totals", "*", "offered");
+  const errors = unansweredRequests(result);
   const lost: Harm = {
     kind: "unanswered",
-    count: unansweredRequests(result),
+    count: errors,
     of,
-    what: ["requests unanswered"],
+    what: inNumber(errors, ["errors"]),
   };
   const all = [
     lost,
@@ -67,16 +69,17 @@ export function harmsOf(result: Result): Harm[] {
 
 export const harmLines = (result: Result): Line[] =>
   harmsOf(result).map(({ count, of, what, ...harm }) => {
-    const line = { question: "what", label: "Harm", ...harm, count: count.value } as const;
+    const line = { question: "what", label: "Impact", ...harm, count: count.value } as const;
     // Older results lack the number of all messages. A small total would be below the bound that stands for a few.
     if (!of?.value || (count.value > 0 && isFew(result, of)))
       return { ...line, text: msg`${harmCount(result, count)} ${what}` };
     const share = count.value === 0 || isFew(result, count) ? [] : msg` (${percent(dividedBy(count, of))})`;
-    return {
-      ...line,
-      of: of.value,
-      text: msg`${harmCount(result, count)} of ${countIn(result, of)} ${what}${share}`,
-    };
+    const some = harmCount(result, count);
+    const text =
+      harm.kind === "unanswered" || harm.kind === "answered"
+        ? msg`${some} ${what} in ${countIn(result, of)} requests${share}`
+        : msg`${some} of ${countIn(result, of)} ${what}${share}`;
+    return { ...line, of: of.value, text };
   });
 
 /** At a coarse scale, a few simulated requests or messages may be chance. */
@@ -102,7 +105,7 @@ const inUsersWords = (result: Result): Harm[] =>
 const unseenPackets = (result: Result): Harm => ({
   kind: "unseen",
   count: sumAt(result, "totals", "*", "unseen"),
-  what: ["group members never shown their packet"],
+  what: ["group members never shown a packet that was shared with them"],
 });
 
 function lostWrites(result: Result): Harm[] {
@@ -139,18 +142,18 @@ function ofMessages(result: Result): Harm[] {
     const counted = (name: string) =>
       isGala ? sumAt(result, "money", `${name}Credits`) : sumAt(result, "books", queue, name);
     return present([
-      harm("missing", counted("missing"), [lossWords(result, queue) ?? "unhandled at the end"]),
-      harm("late", counted("late"), msg`later than ${lasting(allowedLagMs(result, queue))}`),
-      !isGala && harm("twice", repeatedMessages(result, queue), ["handled twice"]),
+      harm("missing", counted("missing"), [lossWords(result, queue) ?? "still unprocessed at the end"]),
+      harm("late", counted("late"), msg`delayed by more than ${lasting(allowedLagMs(result, queue))}`),
+      !isGala && harm("twice", repeatedMessages(result, queue), ["processed twice"]),
     ]);
   });
 }
 
-/** "page answers over 500 ms at the servers" */
+/** "page responses slower than 500 ms at the servers" */
 export const slowLabel = ({ step, limitMs, isAtServers }: LatencyLimit): Sentence =>
-  msg`${{ name: step }} answers over ${lasting(limitMs)}${isAtServers ? " at the servers" : ""}`;
+  msg`${{ name: typeName(step) }} responses slower than ${lasting(limitMs)}${isAtServers ? " at the servers" : ""}`;
 
-export const WAITED_LABEL = msg`answers over ${lasting(constant(LONG_MS))}`;
+export const WAITED_LABEL = msg`responses slower than ${lasting(constant(LONG_MS))}`;
 
 /** Answers that were slow, lacked something, or took several attempts. */
 function ofAnswers(result: Result): Harm[] {
@@ -180,7 +183,7 @@ function ofAnswers(result: Result): Harm[] {
       kind: "reduced",
       count: total("answered", "degraded"),
       of,
-      what: msg`answers degraded${cameBack(result, "open").value > 0 ? " or postponed" : ""}${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
+      what: msg`responses degraded${cameBack(result, "open").value > 0 ? " or postponed" : ""}${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
     },
     hasRetriesByUsers(result) && {
       kind: "retries",
@@ -199,13 +202,13 @@ function slowDuringFault(result: Result): Harm[] {
   );
   if (most === undefined) return [];
   const { harm, count } = most;
-  const which = harm.of === undefined ? [] : msg`${{ name: harm.of }} `;
+  const which = harm.of === undefined ? [] : msg`${{ name: typeName(harm.of) }} `;
   return [
     {
       kind: "slow",
       about: present([harm.of]),
       count,
-      what: msg`${which}answers over ${lasting(constant(SLOW_MS))} during a fault`,
+      what: msg`${which}responses slower than ${lasting(constant(SLOW_MS))} during a fault`,
     },
   ];
 }
@@ -217,8 +220,8 @@ export function besideLines(result: Result): Line[] {
     if (series?.[step] === undefined || name === undefined) return [];
     const total = (counts: string) => sumAt(result, "reruns", at, "series", step, counts);
     const share = dividedBy(total("unanswered"), plus(total("answered"), total("unanswered")));
-    const goals = `${missed.length} goal${missed.length === 1 ? "" : "s"}`;
-    const text = msg`“${{ name }}”: ${{ name: goals }} missed, ${percent(share)} of ${requestNoun(result, step)} unanswered`;
-    return [{ question: "what", kind: "beside", label: "Beside", goals: missed, text }];
+    const goals = `${missed.length} budget${missed.length === 1 ? "" : "s"}`;
+    const text = msg`“${{ name }}”: ${{ name: goals }} missed, and ${percent(share)} of ${requestNoun(result, step)} were errors`;
+    return [{ question: "what", kind: "beside", label: "Compared with", goals: missed, text }];
   });
 }

@@ -1,6 +1,7 @@
 import { groups, sort } from "d3-array";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { limitText } from "../../result/figure-text.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import type { Line } from "../../result/form.ts";
 import { plainText } from "../../result/message.ts";
 import {
@@ -94,7 +95,9 @@ export const namesPart = ({ kind }: Line): boolean => kind === "full" || kind ==
 function badRequestWords(result: Result, goal: Goal): { were: string; noun: string } {
   const figure = figureOfGoal(result, goal);
   if (figure === "latency" || figure === "meanLatency")
-    return { were: "missed the latency limit", noun: "slow requests" };
+    return countsUnanswered(goal)
+      ? { were: "were too slow or errors", noun: "slow responses and errors" }
+      : { were: "were too slow", noun: "slow responses" };
   if (figure === "refused") return { were: "were refused", noun: "refused requests" };
   if (figure === "failed") return { were: "failed", noun: "failed requests" };
   return budgetOf(result, goal)?.answers === "full"
@@ -201,8 +204,7 @@ function lostRow(result: Result, { by, name, share }: NonNullable<MissPeriod["lo
       what: `calls from ${partLabel(result, name)}`,
       detail: `${percent(share)} of these calls fail`,
     };
-  const reason = plainText(LOST_AT[name]?.text ?? ["Clients time out"]);
-  const what = `${reason.charAt(0).toLowerCase()}${reason.slice(1)}`;
+  const what = plainText(LOST_AT[name]?.text ?? ["clients time out"]);
   return { kind: "lostAt", what, detail: `${percent(share)} of the errors` };
 }
 

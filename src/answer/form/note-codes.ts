@@ -2,7 +2,7 @@ import { groups } from "d3-array";
 import type { Column, Note } from "../../result/form.ts";
 import { msg, type Sentence } from "../../result/message.ts";
 import { cellText, type ReportCell } from "../../result/report-table.ts";
-import { asSentence, present, quotedList } from "./cells.ts";
+import { asSentence, budgetsText, present } from "./cells.ts";
 
 /** All codes of notes, with their levels. A warning is always printed. docs/reference/answer.md has a paragraph on each code. */
 export const NOTE_LEVELS = {
@@ -58,11 +58,11 @@ export const note = (code: NoteCode, text: ReportCell, goals: readonly string[] 
 /** "warning[close]" */
 export const noteLabel = ({ level, code }: Pick<Note, "level" | "code">): string => `${level}[${code}]`;
 
-/** A note after its subject: "with fix 1, goal “up”: …". */
+/** A note after its subject: "with fix 1, budget “up”: …". */
 export function noteText({ columns, goals, text }: Note, all: readonly Column[] = []): Sentence {
   const subjects = present([
     ...all.map(({ id, title }) => columns.includes(id) && title),
-    goals.length > 0 && `goal${goals.length === 1 ? "" : "s"} ${quotedList(goals)}`,
+    goals.length > 0 && budgetsText(goals),
   ]);
   return subjects.length === 0
     ? asSentence(text)

@@ -60,7 +60,7 @@ function outageLines(result: Result): Line[] {
   ) {
     const share = minus(constant(1), worst.answered);
     const minute = { fromMs: worst.at, toMs: worst.until, steps: [worst.step], share };
-    lines.push({ ...outageLine(result, minute, false), kind: "worstMinute", label: "Bad minute" });
+    lines.push({ ...outageLine(result, minute, false), kind: "worstMinute", label: "Worst minute" });
   }
   if (rest !== undefined)
     lines.push(
@@ -73,14 +73,14 @@ function outageLine(result: Result, period: Period, isOpenEnded: boolean, isOnAn
   const { fromMs, toMs, steps, share } = period;
   // After the traffic, only requests that were still waiting end, so no share describes them.
   const isAfter = fromMs.value >= result.clock.toMs;
-  const until = isOpenEnded && !isAfter ? "the end, NOT RECOVERED" : withTimeText(result, toMs);
+  const until = isOpenEnded && !isAfter ? "the end of the run, NOT RECOVERED" : withTimeText(result, toMs);
   const what = isAfter
-    ? msg`waiting ${kinds(result, steps)} failed after the traffic had ended`
-    : msg`${percent(share)} of ${kinds(result, steps)} unanswered`;
+    ? msg`${kinds(result, steps)} that were still waiting failed after the traffic had ended`
+    : msg`${percent(share)} of ${kinds(result, steps)} were errors`;
   return {
     ...{ question: "what", kind: "outage", label: "Outage", about: [...steps] },
     ...{ fromMs: fromMs.value, toMs: toMs.value, share: share.value, isOpenEnded: isOpenEnded && !isAfter },
-    text: msg`${withTimeText(result, fromMs)} to ${until}${isOnAndOff ? ", on and off" : ""}: ${what}`,
+    text: msg`${withTimeText(result, fromMs)} to ${until}${isOnAndOff ? ", intermittently" : ""}: ${what}`,
   };
 }
 

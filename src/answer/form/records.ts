@@ -9,11 +9,10 @@ import { present } from "./cells.ts";
 import { formOf } from "./form.ts";
 import { mergedNotes, noteLabel, noteText } from "./note-codes.ts";
 import { isFact } from "./tables.ts";
-import { EVENT_LABELS } from "./timeline.ts";
 import { trialLines } from "./trial-lines.ts";
 import { trialNotes } from "./trial-notes.ts";
 import { cureTrial, ownColumn } from "./trials.ts";
-import { isSubRow, rowsOf } from "./what-if.ts";
+import { isSubRow, rowsOf, verdictInRuns } from "./what-if.ts";
 
 export type FindingRecord = NonNullable<Result["findings"]>[number];
 
@@ -30,10 +29,10 @@ const KNOWN_AS: Readonly<Record<string, Pick<FindingRecord, "question" | "kind">
 export function findingRecords(result: Result): FindingRecord[] {
   const form = formOf(result);
   const moments = form.timeline.map(
-    ({ atMs, event, text }): FindingRecord => ({
+    ({ atMs, label, text }): FindingRecord => ({
       question: "when",
       kind: "moment",
-      text: `${timeOfDay(result.clock.start, atMs)} ${EVENT_LABELS[event]}: ${plainText(text)}`,
+      text: `${timeOfDay(result.clock.start, atMs)} ${label}: ${plainText(text)}`,
     }),
   );
   return sort([...recordsOf(form), ...moments], ({ question }) => ORDER.indexOf(question));
@@ -60,7 +59,7 @@ export const noteRecord = (one: Note): FindingRecord => ({
 
 const asFullSentence = (text: ReportCell): string => cellText(text).replace(/\.?$/, ".");
 
-/** "Then: goal “up” met 3/3; requests unanswered 1,220 instead of 11,300." */
+/** "With it, budget “up” met in 3 of 3 runs; errors: 1,220 instead of 11,300." */
 function columnText(
   { lines, columns, rows, notes }: Omit<Explanation, "verdict" | "tone">,
   column: Column,
@@ -70,8 +69,8 @@ function columnText(
     if (was === undefined || is === undefined || (isSubRow(row) && !is.isMore)) return [];
     if (row.kind === "seeds") return [];
     if (row.kind === "goal")
-      return is.state === "met" && was.state === "met" ? [] : `${row.label} ${cellText(is.text)}`;
-    const label = isSubRow(row) ? `${row.label} requests unanswered` : row.label;
+      return is.state === "met" && was.state === "met" ? [] : `${row.label} ${verdictInRuns(is)}`;
+    const label = isSubRow(row) ? `errors ${row.label}` : row.label;
     return is.value === undefined || is.value + (was.value ?? 0) === 0
       ? []
       : `${label}: ${cellText(is.text)} instead of ${cellText(was.text)}`;

@@ -16,12 +16,13 @@ import { hasPackets } from "../../result/steps.ts";
 import { passAssumptionText } from "../../result/verdict-assumption.ts";
 import { caveatsOf } from "../findings/caveat.ts";
 import { growingQueueText } from "../findings/saturated-at-end.ts";
-import { isClaim } from "../first/goal-words.ts";
+import { figureOfGoal, isClaim } from "../first/goal-words.ts";
 import { judgementOf } from "../judgement.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { present } from "./cells.ts";
 import { countingNotes } from "./counting-notes.ts";
 import { mergedNotes, note } from "./note-codes.ts";
+import { seedText } from "./seed-text.ts";
 import { verdictOf } from "./verdict.ts";
 import { goalFigure, needsText } from "./what-if.ts";
 
@@ -36,13 +37,19 @@ export const runNotes = (result: Result): Note[] =>
   ]);
 
 export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["missedByChance"]>): Note {
-  const without = open === undefined ? "" : `; that count includes ${open.runs} without a verdict`;
-  const which = goals.length > 1 ? "at least one " : "";
+  const without = open === undefined ? "" : `; ${open.runs} of these runs had no verdict`;
+  const which = goals.length > 1 ? "at least one is " : "";
   return note(
     "chance",
-    `${which}missed with ${runs} of ${of} seeds, such as --seed=${seed}${without}`,
+    `${which}missed in ${runs} of ${of} runs with different seeds${without}. To see such a run, add --seed=${seed}${seedMeaning(seed)}`,
     goals,
   );
+}
+
+/** A seed such as "1/4" looks like a fraction. */
+function seedMeaning(seed: string): string {
+  const text = seedText(seed);
+  return text === `seed ${seed}` ? "" : ` (${text})`;
 }
 
 function goalNotes(result: Result, goal: Goal): Note[] {
@@ -50,9 +57,13 @@ function goalNotes(result: Result, goal: Goal): Note[] {
   return present([
     isKept === null && verdictOf(result) !== "noVerdict" && whyUndecided(goal),
     alone &&
-      note("one-kind", `${alone.step} requests alone would miss it (${goalFigure(goal, alone.value)})`, [id]),
+      note(
+        "one-kind",
+        `met overall, but requests of type “${alone.step}” would miss it on their own (${goalFigure(goal, alone.value)})`,
+        [id],
+      ),
     ...assumes.map((one) => isKept === true && note("assumption", passAssumptionText(one), [id])),
-    missedIn && note("seeds", `missed with ${missedIn.runs} of ${missedIn.of} seeds`, [id]),
+    missedIn && note("seeds", `missed in ${missedIn.runs} of ${missedIn.of} runs with different seeds`, [id]),
     isClaim(result, goal) &&
       note("expected", "expects a failure, so “met” means that the failure happened", [id]),
   ]);
@@ -61,11 +72,12 @@ function goalNotes(result: Result, goal: Goal): Note[] {
 function whyUndecided(goal: Goal): Note {
   const { id, unsettled, between, value } = goal;
   if (unsettled !== undefined) return note("unsettled", unsettled, [id]);
-  if (between === undefined || value === null) return note("few", "too little data in one run", [id]);
+  if (between === undefined || value === null)
+    return note("few", "one run has too little data for a verdict", [id]);
   const range = between.map((end) => goalFigure(goal, end)).join(" to ");
   return note(
     "close",
-    `needs ${needsText(goal)}; this run has ${goalFigure(goal, value)}, and other seeds may give ${range}`,
+    `too close to its limit (${needsText(goal)}) for a verdict: this run gives ${goalFigure(goal, value)}, and other seeds may give ${range}`,
     [id],
   );
 }
@@ -82,10 +94,15 @@ function caveatNotes(result: Result): Note[] {
     ...caveatsOf(result).map(
       ({ kind, text }) => (!areAllMissed || OF_ANY_RUN.includes(kind)) && note(kind, text),
     ),
-    owed && note("missing", msg`at the end, ${owed}`),
-    growing && note("saturated", msg`at the end, ${growing}`),
+    owed && note("missing", msg`at the end of the run, ${owed}`),
+    growing && note("saturated", msg`at the end of the run, ${growing}`),
   ]);
 }
+
+/** Outside the gala, the scenario's note on defaults is about latency, which only a budget on latency depends on. */
+const mayDependOnDefaults = (result: Result): boolean =>
+  hasPackets(result) ||
+  (result.goals ?? []).some((goal) => ["latency", "meanLatency"].includes(figureOfGoal(result, goal)));
 
 function assumptionNotes(result: Result): Note[] {
   const { k, decisive = k } = result.scale;
@@ -93,7 +110,11 @@ function assumptionNotes(result: Result): Note[] {
   const needs = conditionsOf(result.needs ?? []);
   const limits = defaultLimits(result);
   return present([
-    k > decisive && note("coarse", `chance moves the figures at this scale; use --scale 1/${decisive}`),
+    k > decisive &&
+      note(
+        "coarse",
+        `too few requests are simulated at this scale for reliable results; use --scale 1/${decisive}`,
+      ),
     !isBad &&
       needs.length > 0 &&
       note(
@@ -103,14 +124,14 @@ function assumptionNotes(result: Result): Note[] {
     isBad && limits.length > 0 && note("default", limits),
     ...(result.notes ?? []).map(({ kind, text }) => ({
       ...note(kind, text),
-      isDetail: kind === "default" && isBad,
+      isDetail: kind === "default" && (isBad || !mayDependOnDefaults(result)),
     })),
     scenarioValue(result, "failures") !== undefined &&
-      note("gate", "a run does not judge the key `failures`; `hongbao check` does"),
+      note("gate", "`hongbao run` does not test the failure gate (`failures`); use `hongbao check`"),
     k > 1 &&
       note(
         "scale",
-        `1 in ${wholeText(k)} requests was simulated. A count of fewer than ${ROUGH_BELOW} simulated requests is marked ${ROUGH_MARK}, and can be off severalfold`,
+        `counts are estimates: 1 in ${wholeText(k)} requests was simulated. Counts marked ${ROUGH_MARK} come from fewer than ${ROUGH_BELOW} simulated requests, and may be several times too high or too low`,
       ),
   ]);
 }

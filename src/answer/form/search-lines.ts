@@ -15,9 +15,9 @@ const ENDS: Readonly<Record<SearchEnd | "none", readonly [Line["kind"], string]>
   limited: ["notFound", "none found before the search reached its limit"],
   interrupted: ["notFound", "none found before the search was interrupted"],
   failed: ["notFound", "none found before a run of the search failed"],
-  tooLong: ["notSearched", "not searched: the run is too long for a short search"],
-  tooCoarse: ["notSearched", "not searched: the scale is too coarse"],
-  none: ["notSearched", "not searched"],
+  tooLong: ["notSearched", "not searched for, because the run is too long for a quick search"],
+  tooCoarse: ["notSearched", "not searched for, because the scale is too coarse"],
+  none: ["notSearched", "not searched for"],
 };
 
 /** Maximum number of changes without success that a terminal lists. */
@@ -33,7 +33,10 @@ export function incompleteLines({ search }: Result): Line[] {
       "the search for causes and fixes is still running. Reload this page when the command has ended",
     );
   return search?.isInterrupted
-    ? line("INCOMPLETE", "interrupted: causes, fixes and runs with other seeds may be missing")
+    ? line(
+        "INCOMPLETE",
+        "the search was interrupted, so causes, fixes and runs with other seeds may be missing",
+      )
     : [];
 }
 
@@ -97,7 +100,7 @@ export function triedLines(result: Result, findings: readonly Finding[]): Line[]
       (text, i): Line => ({
         question,
         kind: "tried",
-        label: "Tried",
+        label: "Also tested",
         text,
         isDetail: isFixed || i >= TRIED_MAX,
       }),
@@ -106,8 +109,8 @@ export function triedLines(result: Result, findings: readonly Finding[]): Line[]
       (kind): Line => ({
         question,
         kind: "untried",
-        label: "Unfinished",
-        text: `the search for ${UNTRIED[kind]}`,
+        label: "Not tested",
+        text: `the search ended before it had tried all ${UNTRIED[kind]}`,
         isDetail: isFixed,
       }),
     ),

@@ -1,8 +1,10 @@
 import { sort, sum } from "d3-array";
 import { timeOfDay } from "../../result/clock-text.ts";
 import type { Explanation, Line } from "../../result/form.ts";
+import { LOSS_SHARES } from "../../result/losses.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import type { ReportDocument, ReportTable } from "../../result/report-table.ts";
+import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { scaledCountText } from "../../result/significance.ts";
 import { stepsOf } from "../../result/steps.ts";
@@ -12,11 +14,11 @@ import { present } from "./cells.ts";
 import { type Form, formOf } from "./form.ts";
 import { isMissRow } from "./miss-rows.ts";
 import { noteLabel, noteText } from "./note-codes.ts";
-import { EVENT_LABELS } from "./timeline.ts";
+import { seedText } from "./seed-text.ts";
 import { totalsOf } from "./totals.ts";
 import { FACT_LABELS } from "./trial-lines.ts";
 import { STATE_WORDS, stateOf } from "./verdict.ts";
-import { goalFigure, isSubRow, needsText } from "./what-if.ts";
+import { goalFigure, isRunsRow, isSubRow, needsText, verdictInRuns } from "./what-if.ts";
 
 /** Indents a label that belongs to the row above it. Pages and Markdown would drop ordinary spaces. */
 const INDENT = "\u00a0\u00a0";
@@ -41,17 +43,19 @@ export const linesTable = (lines: readonly Line[]): ReportTable =>
 
 export function whatIfTable({ columns, rows }: Explanation): ReportTable {
   const cells = rows.flatMap((row) => row.cells);
+  // In forms that older versions stored, the cell of a verdict has its runs, too.
+  const hasRunsRows = rows.some(isRunsRow);
   return {
     caption: "What if",
     columns: ["", ...columns.map(({ title }) => title)],
     rows: rows.map((row) => [
       `${isSubRow(row) ? INDENT : ""}${row.label}`,
-      ...row.cells.map(({ text }) => text),
+      ...row.cells.map((cell) => (cell.seeds && !hasRunsRows ? verdictInRuns(cell) : cell.text)),
     ]),
     notes: present([
       cells.some(({ seeds }) => seeds) &&
-        "n/m: the worst verdict, given by n of m seeds. Figures are of the first seed.",
-      cells.some(({ isMore }) => isMore) && "▲ more than in this run",
+        "Each column shows the worst verdict of its runs, and its first run's numbers.",
+      cells.some(({ isMore }) => isMore) && "▲ higher than in this run",
       columns.some(({ k }) => k !== columns[0]?.k) && "~ estimated from a run at a coarser scale",
     ]),
   };
@@ -66,9 +70,9 @@ export const notesTable = ({ notes, columns }: Explanation): ReportTable =>
 export const timelineTable = ({ timeline }: Form): ReportTable =>
   labelled(
     "Timeline",
-    timeline.map(({ at, event, text }) => [
+    timeline.map(({ at, label, text }, i) => [
       at ? [at] : "",
-      `${at ? "" : INDENT}${EVENT_LABELS[event]}`,
+      at ? label : label === timeline[i - 1]?.label && !timeline[i - 1]?.at ? "" : `${INDENT}${label}`,
       text,
     ]),
   );
@@ -79,9 +83,16 @@ export const commandsTable = ({ commands }: Form): ReportTable =>
     commands.map(({ label, command }) => [label, command]),
   );
 
-/** @param metMax goals that are met fill the table up to this number of rows, those closest to their limits first */
-export function goalsTable(result: Result, metMax = Number.POSITIVE_INFINITY): ReportTable {
-  const { goals = [] } = result;
+/**
+ * @param metMax budgets that are met fill the table up to this number of rows, those closest to their limits first
+ * @param except ids of budgets to leave out
+ */
+export function goalsTable(
+  result: Result,
+  metMax = Number.POSITIVE_INFINITY,
+  except: readonly string[] = [],
+): ReportTable {
+  const goals = (result.goals ?? []).filter(({ id }) => !except.includes(id));
   const isMet = (goal: Goal) => stateOf(result, goal) === "met";
   const first = sort(goals, isMet, (goal) => -(usedOf(goal) ?? 0)).slice(0, metMax);
   const shown = goals.filter((goal) => !isMet(goal) || first.includes(goal));
@@ -94,40 +105,60 @@ export function goalsTable(result: Result, metMax = Number.POSITIVE_INFINITY): R
   ]);
   const left = goals.length - shown.length;
   return {
-    caption: "Goals",
-    columns: ["", "", "this run", "needs", ""],
-    rows: left === 0 ? rows : [...rows, [`${left} more`, "met", "", "", ""]],
+    caption: except.length === 0 ? "Budgets" : "Other budgets",
+    columns: ["", "", "result", "limit", "metric"],
+    rows,
+    notes: present([
+      left > 0 && `${left} more ${left === 1 ? "budget is" : "budgets are"} met, with more margin.`,
+    ]),
   };
 }
 
+/** The columns on degraded responses and on the two kinds of errors are left out where they would say little. */
 export function requestsTable(result: Result): ReportTable {
-  const rows = stepsOf(result).map((step) => {
+  const all = stepsOf(result).map((step) => {
     const { offered, answered, refused, failed, inFlight } = result.totals[step];
-    const { p50, p99 } = result.latencyMs[step].client;
-    const parts = [
-      answered.full + answered.degraded,
-      answered.degraded,
-      sum(Object.values(refused)),
-      sum(Object.values(failed)) + inFlight,
-    ];
+    const counts = {
+      refused: sum(Object.values(refused)),
+      failed: sum(Object.values(failed)) + inFlight,
+      degraded: answered.degraded,
+    };
+    return { step, offered, errors: counts.refused + counts.failed, ...counts };
+  });
+  const hasRefusals = all.some(({ refused, offered }) => refused > LOSS_SHARES.some * offered);
+  const shares = present([
+    "errors",
+    hasRefusals && "refused",
+    hasRefusals && "failed",
+    all.some(({ degraded }) => degraded > 0) && "degraded",
+  ] as const);
+  const rows = all.map((row) => {
+    const { p50, p99 } = result.latencyMs[row.step].client;
     return [
-      step,
-      scaledCountText(offered, result.scale.k, countText),
-      ...parts.map((part) => (offered > 0 ? percentText(part / offered) : "-")),
+      row.step,
+      scaledCountText(row.offered, result.scale.k, countText),
+      ...shares.map((share) => (row.offered > 0 ? percentText(row[share] / row.offered) : "-")),
       ...[p50, p99].map((ms) => (ms === null ? "-" : durationText(ms))),
     ];
   });
+  const legend = present([
+    hasRefusals && "Errors are refused plus failed requests.",
+    all.some(({ errors, offered }) => errors > LOSS_SHARES.some * offered) && "p50 and p99 leave out errors.",
+  ]);
   return {
     caption: "Requests",
-    columns: ["", "offered", "answered", "degraded", "refused", "failed", "p50", "p99"],
+    columns: ["", "count", ...shares, "p50", "p99"],
     rows,
+    notes: [...(legend.length === 0 ? [] : [legend.join(" ")]), ...totalsOf(result)],
   };
 }
 
-/** "Our shop (20:00:00-20:05:00, seed 1, scale 1/1)" */
-export function runTitle({ scenario, seed, scale, clock }: Result): string {
-  const times = [clock.fromMs, clock.toMs].map((ms) => timeOfDay(clock.start, ms)).join("-");
-  return `${clip(scenario.name, 120)} (${times}, seed ${clip(seed, 24)}, scale 1/${scale.k})`;
+/** "Our shop (20:00:00 to 20:05:00)", with the seed if it is not that of the file. */
+export function runTitle(result: Result): string {
+  const { scenario, seed, clock } = result;
+  const times = [clock.fromMs, clock.toMs].map((ms) => timeOfDay(clock.start, ms)).join(" to ");
+  const ownSeed = scenarioValue(result, "run", "seed") === seed ? "" : `, ${seedText(clip(seed, 24))}`;
+  return `${clip(scenario.name, 120)} (${times}${ownSeed})`;
 }
 
 /** The whole form as a document, for Markdown. */
@@ -135,7 +166,7 @@ export function formDocument(result: Result): ReportDocument {
   const form = formOf(result);
   const tables = [
     ...[linesTable(form.lines), whatIfTable(form), notesTable(form), timelineTable(form)],
-    ...[goalsTable(result), { ...requestsTable(result), notes: totalsOf(result) }, commandsTable(form)],
+    ...[goalsTable(result), requestsTable(result), commandsTable(form)],
   ];
   return { title: runTitle(result), sentences: [], tables: tables.filter(({ rows }) => rows.length > 0) };
 }

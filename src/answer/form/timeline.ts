@@ -20,34 +20,39 @@ import { effectsOf } from "./fault-effects.ts";
 
 /** The closed list of words for what happens in a run. */
 export const EVENT_LABELS = {
-  fault: "FAULT",
-  rush: "RUSH",
-  over: "over",
-  operator: "operator",
-  scaling: "scaling",
-  overload: "overload",
-  throttling: "throttling",
-  health: "health check",
-  connections: "connections",
-  breaker: "breaker",
-  retries: "retries",
-  losses: "losses",
-  standstill: "standstill",
-  degradation: "degradation",
-  fallback: "fallback",
-  recovery: "recovery",
-  caughtUp: "caught up",
-  unrecovered: "at the end",
-  route: "backup route",
-  masking: "set masked",
-  failover: "failover",
-  replicaLag: "replica lag",
-  queueLag: "queue lag",
-  users: "users",
-  reach: "reach",
+  fault: "Fault",
+  rush: "Spike",
+  over: "End",
+  operator: "Operator",
+  scaling: "Autoscaling",
+  overload: "Overload",
+  throttling: "Throttling",
+  health: "Health check",
+  connections: "Connections",
+  breaker: "Breaker",
+  retries: "Retries",
+  losses: "Errors",
+  standstill: "Stall",
+  degradation: "Degradation",
+  fallback: "Fallback",
+  recovery: "Recovery",
+  caughtUp: "Caught up",
+  unrecovered: "No recovery",
+  route: "Rerouting",
+  masking: "Masking",
+  failover: "Failover",
+  replicaLag: "Replica lag",
+  queueLag: "Queue lag",
+  users: "Impact",
+  reach: "Details",
 } as const satisfies Record<Moment["event"], string> & Record<string, string>;
 
+/** Below a fault, these events are what the system did about it. Its other effects are its impact. */
+const MITIGATIONS: readonly TimelineEntry["event"][] = ["route", "masking", "health", "failover"];
+
 export interface TimelineEntry {
+  /** "Fault 2", "Mitigation", "Spike" */
+  readonly label: string;
   readonly event: keyof typeof EVENT_LABELS;
   readonly atMs: number;
   /** Its time of day. Absent for an effect, which follows its fault. */
@@ -56,6 +61,9 @@ export interface TimelineEntry {
   readonly part?: string | undefined;
   readonly isDetail?: boolean;
 }
+
+/** An entry that may leave its label to its event. */
+type Entry = Omit<TimelineEntry, "label"> & { readonly label?: string };
 
 /** Maximum number of entries in a terminal. */
 export const ENTRIES_MAX = 20;
@@ -84,7 +92,7 @@ export function timelineOf(result: Result): TimelineEntry[] {
       moments.findLast((one) => one.incidents?.some((place) => fault.places.includes(place))),
     ]),
   );
-  const entries = moments.flatMap((moment): TimelineEntry[] => {
+  const entries = moments.flatMap((moment): Entry[] => {
     const { event, atMs, at, text, detail, part } = moment;
     if (event !== "fault")
       return [
@@ -98,33 +106,35 @@ export function timelineOf(result: Result): TimelineEntry[] {
         },
       ];
     const effects = faults.flatMap((fault) => (lastOf.get(fault) === moment ? effectsOf(result, fault) : []));
-    return present<TimelineEntry>([
-      { event, atMs, at, part, text },
-      ...effects.map((effect) => ({ ...effect, atMs, part })),
+    const number = 1 + faults.findIndex(({ places }) => places.includes(moment.incidents?.[0] ?? -1));
+    return present<Entry>([
+      { event, atMs, at, part, text, ...(number > 0 && faults.length > 1 && { label: `Fault ${number}` }) },
+      ...effects.map((effect) => ({
+        ...effect,
+        label: MITIGATIONS.includes(effect.event) ? "Mitigation" : EVENT_LABELS.users,
+        atMs,
+        part,
+      })),
       detail.length > 0 && { event: "reach", atMs, part, text: detail, isDetail: true },
     ]);
   });
-  const all: TimelineEntry[] = [
+  const all: Entry[] = [
     ...entries,
     ...databaseEntries(result),
     ...(outage ? outageEntries(result, outage, moments) : []),
   ].sort((a, b) => a.atMs - b.atMs);
-  const rankOf = ({ event }: TimelineEntry) => (MAIN.includes(event) ? MAIN.indexOf(event) : MAIN.length);
+  const rankOf = ({ event }: Entry) => (MAIN.includes(event) ? MAIN.indexOf(event) : MAIN.length);
   const shown = new Set(
     sort(
       all.filter(({ isDetail }) => !isDetail),
       rankOf,
     ).slice(0, ENTRIES_MAX),
   );
-  return all.map((entry) => ({ ...entry, isDetail: !shown.has(entry) }));
+  return all.map((entry) => ({ label: EVENT_LABELS[entry.event], ...entry, isDetail: !shown.has(entry) }));
 }
 
 /** The ends of faults and rushes that an outage outlasts, and the phases of that outage. */
-function outageEntries(
-  result: Result,
-  lost: FindingOf<"unanswered">,
-  moments: readonly Moment[],
-): TimelineEntry[] {
+function outageEntries(result: Result, lost: FindingOf<"unanswered">, moments: readonly Moment[]): Entry[] {
   const { spells, steps, waitingSinceMs, earlier, later, peak } = lost;
   const [first, last] = [spells[0], spells.at(-1)];
   const time = (ms: SourcedNumber) => withTimeText(result, ms);
@@ -145,30 +155,34 @@ function outageEntries(
         until &&
         until.value > at.value &&
         isOutlasted(until) &&
-        entry("over", until, msg`The ${event} of ${at} ends`),
+        entry(
+          "over",
+          until,
+          msg`the ${EVENT_LABELS[event].toLowerCase()} that began at ${at} ends, but the outage continues`,
+        ),
     ),
     first &&
       stalledUntil &&
-      entry("standstill", first.fromMs, msg`Hardly any ${which} are answered until ${time(stalledUntil)}`),
-    waitingSinceMs && entry("overload", waitingSinceMs, ["Requests begin to pile up"], true),
+      entry("standstill", first.fromMs, msg`almost no ${which} get a response until ${time(stalledUntil)}`),
+    waitingSinceMs && entry("overload", waitingSinceMs, ["requests begin to queue up"], true),
     earlier &&
       entry(
         "losses",
         earlier.fromMs,
-        msg`${countIn(result, earlier.count)} ${which} go unanswered before the outage`,
+        msg`${countIn(result, earlier.count)} errors in ${which} before the outage`,
       ),
     peak &&
       entry(
         "losses",
         peak.fromMs,
-        msg`At worst, ${percent(peak.share)} of ${which} go unanswered, until ${time(peak.toMs)}`,
+        msg`the error rate of ${which} peaks at ${percent(peak.share)}, until ${time(peak.toMs)}`,
       ),
     last &&
       later &&
       entry(
         "losses",
         last.toMs,
-        msg`${countIn(result, later.count)} more ${which} go unanswered until ${time(later.untilMs)}`,
+        msg`${countIn(result, later.count)} more errors in ${which} until ${time(later.untilMs)}`,
         true,
       ),
   ]);

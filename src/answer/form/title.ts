@@ -5,7 +5,7 @@ import { numberWord } from "../../result/people-text.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/unanswered.ts";
 import { sumOf } from "../findings/accounts.ts";
-import { kinds, NAMED_MAX } from "../findings/count-text.ts";
+import { inNumber, kinds, NAMED_MAX } from "../findings/count-text.ts";
 import { SLOW_WEIGHT } from "../findings/slow-answers.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { budgetOf, countsUnseen, figureOfGoal, isClaim, stepsOfGoal } from "../first/goal-words.ts";
@@ -103,16 +103,20 @@ function unansweredOf(result: Result, goals: readonly Goal[], all: Harm): Harm |
     .filter((step) => countOf(step).value > 0)
     .slice(0, NAMED_MAX);
   if (steps.length === 0) return [];
+  const count = sumOf(countOf, steps);
   return {
     kind: all.kind,
-    count: sumOf(countOf, steps),
+    count,
     of: sumOf((step) => sumAt(result, "totals", step, "offered"), steps),
-    what: msg`${kinds(result, steps)} unanswered`,
+    what: msg`${inNumber(count, ["errors"])} in ${kinds(result, steps)}`,
   };
 }
 
 function mainHarm(result: Result, harms = harmsOf(result)): Sentence {
   const main = greatest(harms, ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
-  if (main === undefined || main.kind === "answered") return ["all requests answered"];
-  return msg`${harmCount(result, main.count)}${main.count.value === 1 && main.of ? msg` of ${countIn(result, main.of)}` : []} ${main.what}`;
+  if (main === undefined || main.kind === "answered") return ["no errors"];
+  // "1 of 3,990 messages" needs no singular.
+  const isOneOfMany = main.count.value === 1 && main.kind !== "unanswered";
+  const of = isOneOfMany && main.of ? msg` of ${countIn(result, main.of)}` : [];
+  return msg`${harmCount(result, main.count)}${of} ${main.what}`;
 }

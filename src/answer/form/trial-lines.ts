@@ -4,18 +4,18 @@ import type { ReportCell } from "../../result/report-table.ts";
 import type { Result } from "../../result/result.ts";
 import { isMinorCause } from "../findings/finding.ts";
 import { drawbackText } from "../trial-text.ts";
-import { present, quotedList } from "./cells.ts";
+import { budgetsText, present } from "./cells.ts";
 import type { Trial, TrialOf } from "./trials.ts";
 import { goalCell } from "./what-if.ts";
 
 /** The labels of the lines below a cause or a fix. */
 export const FACT_LABELS = {
-  change: "tried",
-  role: "role",
+  change: "tested by",
+  role: "note",
   ended: "ended",
   condition: "only if",
-  misses: "misses",
-  undecided: "unsure",
+  misses: "still misses",
+  undecided: "may miss",
   drawback: "drawback",
 } as const satisfies Partial<Record<Line["kind"], string>>;
 
@@ -51,16 +51,16 @@ function causeFacts(result: Result, finding: TrialOf<"rerun">["finding"]): Fact[
   if (finding.kind === "tooSmall") return [["change", finding.more]];
   if (finding.kind === "harmless")
     return present<Fact>([
-      ["role", finding.otherSeed ? "a cause only with another seed" : "no clear effect in this run"],
-      finding.isDuringOutage && ["role", "came during an outage, so it may still harm a healthy system"],
+      ["role", finding.otherSeed ? "is a cause only with another seed" : "has no clear effect in this run"],
+      finding.isDuringOutage && ["role", "came during an outage, so it might still affect a healthy system"],
     ]);
   const { shortage, overMs, afterMs, recoveredMs } = finding;
   const time = (ms: SourcedNumber) => withTimeText(result, ms);
   return present<Fact>([
     shortage && ["change", shortage.more],
-    isMinorCause(finding) && ["role", "a minor cause"],
-    finding.isAmbiguous && ["role", "one or more of these: they were only left out together"],
-    finding.isEachEnough && ["role", "each of these does the harm by itself"],
+    isMinorCause(finding) && ["role", "causes only a small share of the impact"],
+    finding.isAmbiguous && ["role", "these were only removed together, so the cause may be any of them"],
+    finding.isEachEnough && ["role", "each of these is enough to cause the impact"],
     recoveredMs && ["role", msg`prevents the recovery: without it, the outage ends by ${time(recoveredMs)}`],
     overMs && ["ended", msg`at ${time(overMs)}, but the system did not recover`],
     afterMs && ["ended", msg`at ${time(afterMs)}, before the outage began`],
@@ -79,7 +79,7 @@ function changeFacts(result: Result, trial: TrialOf<"cure" | "rejected">): Fact[
   return present<Fact>([
     trial.kind === "rejected" && trial.record.drawback && ["drawback", drawbackText(trial.record.drawback)],
     ...conditions.map((text): Fact => ["condition", text]),
-    missed.length > 0 && ["misses", quotedList(missed), missed],
-    unsure.length > 0 && ["undecided", quotedList(unsure), unsure],
+    missed.length > 0 && ["misses", budgetsText(missed), missed],
+    unsure.length > 0 && ["undecided", budgetsText(unsure), unsure],
   ]);
 }

@@ -59,20 +59,20 @@ function seedNotes({ evidence, kind }: Trial, { id }: Goal): Note[] {
       narrowlyMissed > 0 &&
       note(
         "close",
-        `beyond its limit with ${narrowlyMissed} of ${of} seeds, though no single run is enough for a verdict`,
+        `slightly beyond its limit in ${narrowlyMissed} of ${of} runs, but too close to it for a verdict`,
         [id],
       ),
   ]);
 }
 
 const COUNTED: Readonly<Record<Measure, string>> = {
-  unanswered: "unanswered requests",
-  answered: "answered requests",
-  late: "late or unhandled messages",
-  missing: "unhandled messages",
-  slow: "slow answers",
-  twice: "repeated messages",
-  degraded: "degraded answers",
+  unanswered: "errors",
+  answered: "responses",
+  late: "late or unprocessed messages",
+  missing: "unprocessed messages",
+  slow: "slow responses",
+  twice: "duplicated messages",
+  degraded: "degraded responses",
 };
 
 /** The counts with a seed for which the change has another effect. */
@@ -85,7 +85,7 @@ function variationNotes(result: Result, { finding }: Trial): Note[] {
   return [
     note(
       "varies",
-      msg`another seed gives ${countIn(result, other.after)} ${COUNTED[measure]}${which}, and ${countIn(result, other.before)} in the unchanged system`,
+      msg`another seed gives ${countIn(result, other.after)} ${COUNTED[measure]}${which}, compared with ${countIn(result, other.before)} without this change`,
     ),
   ];
 }
@@ -115,13 +115,14 @@ function doubtsOnFix(result: Result, trial: TrialOf<"cure">): Note[] {
     ...met.map(
       (goal) => ignoresLosses(result, trial.record, goal) && note("counting", ONLY_ANSWERS, [goal.id]),
     ),
-    alsoUnchanged && note("seeds", "the unchanged system misses it with some seeds, too", alsoUnchanged),
-    usual !== undefined && note("lucky", msg`a typical seed leaves ${counted(usual)} requests unanswered`),
-    isStillDown && note("unrecovered", "requests still fail at the end"),
+    alsoUnchanged && note("seeds", "the unchanged system also misses it with some seeds", alsoUnchanged),
+    usual !== undefined &&
+      note("lucky", msg`the first seed was lucky: a typical one has ${counted(usual)} errors`),
+    isStillDown && note("unrecovered", "requests are still failing at the end of the run"),
     backfires &&
       note(
         "backfires",
-        msg`${counted(backfires.after)} requests unanswered if ${{ name: backfires.when }} (unchanged system: ${counted(backfires.before)})`,
+        msg`${counted(backfires.after)} errors if ${{ name: backfires.when }}, compared with ${counted(backfires.before)} without this change`,
       ),
     // A scenario without goals has no cell that would be undecided.
     !result.goals && trial.record.unsettled !== undefined && note("unsettled", trial.record.unsettled),
@@ -132,7 +133,12 @@ function doubtsOnFix(result: Result, trial: TrialOf<"cure">): Note[] {
 const olderDoubts = ({ missedByChance, mostlyMissed: mostly, unsettled, caveat }: Cure): Note[] =>
   present([
     missedByChance && chanceNote(missedByChance),
-    mostly && note("chance", `met with only ${mostly.met ?? "few"} of ${mostly.of} seeds`, mostly.goals),
+    mostly &&
+      note(
+        "chance",
+        `met in only ${mostly.met ?? "a few"} of ${mostly.of} runs with different seeds`,
+        mostly.goals,
+      ),
     unsettled !== undefined && note("unsettled", unsettled),
     caveat !== undefined && note("harm", caveat),
   ]);
@@ -169,24 +175,24 @@ function limitsOfFix(result: Result, cure: Cure): Note[] {
     ...whyTimeoutText(result, set).map((text) => note("why", text)),
     sets("services.*.scaling.max") &&
       sets("services.*.servers") &&
-      note("includes", "the maximum of the scaling rule changes, too"),
+      note("includes", "this also changes the autoscaler's maximum"),
     fitsOnlyThis &&
       !backfires &&
       !isOfTrouble &&
-      note("fitted", "helps less if the trouble is longer or worse"),
+      note("fitted", "helps less if the fault or spike is longer or stronger"),
     isGenerous && isEnough && cure.goals.length > 0 && note("untuned", "a smaller change may be enough"),
-    cost !== undefined && result.costs && note("cost", `${costText(cost, result.costs.unit)} more`),
+    cost !== undefined && result.costs && note("cost", `costs ${costText(cost, result.costs.unit)} more`),
     // The bill counts the maximum of a scaling rule.
     cost === undefined &&
       ["services.*.scaling.min", "services.*.scaling.target"].some(sets) &&
-      note("cost", "the added servers cost money in quiet hours, too"),
+      note("cost", "the added servers also cost money in quiet hours"),
   ]);
 }
 
 /** More CPU as a fix also raises the request, and may then do more than no limit. */
 const keptRequestText = (set: readonly string[]): string[] =>
   overridesAt(set, "services.*.scaling.request").map(
-    ([, cores]) => `that run keeps the CPU request of ${cores}, by which the autoscaler adds servers`,
+    ([, cores]) => `that run keeps the CPU request of ${cores}, on which the autoscaler bases its decisions`,
   );
 
 const UNEXPLAINED: Readonly<Record<FindingOf<"lossesUnexplained">["harm"], string>> = {

@@ -1,5 +1,6 @@
 import type { Cure } from "../../result/cures.ts";
 import type { Column } from "../../result/form.ts";
+import { capitalised } from "../../result/message.ts";
 import type { Rerun } from "../../result/reruns.ts";
 import type { Result } from "../../result/result.ts";
 import type { Evidence, TriedChange } from "../../result/trials.ts";
@@ -72,9 +73,10 @@ function rerunTrial(
   const id = letter(all.indexOf(finding));
   const main = finding.kind === "cause" && finding.rest?.main;
   const ids = [...all.flatMap((other, i) => (comparisonOf(other) === main ? letter(i) : [])), id];
-  const column = { id, kind: finding.kind, title: `without ${ids.join("+")}`, set, k, isDetail };
+  const noun = finding.kind === "harmless" ? "suspect" : "cause";
+  const column = { id, kind: finding.kind, title: `without ${noun} ${ids.join("+")}`, set, k, isDetail };
   const account = { ...accountAt(result, ["reruns", at], k), ...accountsOf(result, at)?.after };
-  const label = `${finding.kind === "harmless" ? "Suspect" : "Cause"} ${id}`;
+  const label = `${capitalised(noun)} ${id}`;
   return [{ kind: "rerun", finding, record, column, label, account, evidence }];
 }
 

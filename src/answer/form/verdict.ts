@@ -21,7 +21,7 @@ const LABELS: Readonly<Record<Explanation["verdict"], string>> = {
   missed: "MISSED",
   undecided: "UNDECIDED",
   noVerdict: "NO VERDICT",
-  noGoals: "NO GOALS",
+  noGoals: "NO BUDGETS",
 };
 
 /** A goal that this run meets is undecided if other seeds miss it. */
@@ -46,23 +46,28 @@ export function verdictOf(result: Result): Explanation["verdict"] {
 export function verdictLine(result: Result, warnings: number): Line {
   const verdict = verdictOf(result);
   const line = { question: "what", kind: "goals", label: LABELS[verdict] } as const;
-  const tail = warnings === 0 ? [] : [{ name: ` (${warnings} warning${warnings === 1 ? "" : "s"})` }];
+  const tail = warnings === 0 ? [] : [{ name: `; ${warnings} warning${warnings === 1 ? "" : "s"}` }];
   if (verdict === "noVerdict")
     return { ...line, kind: "noVerdict", text: msg`${judgementOf(result).doubt?.why ?? []}${tail}` };
-  if (verdict === "noGoals") return { ...line, text: msg`the scenario has no budgets${tail}` };
+  if (verdict === "noGoals")
+    return { ...line, text: msg`the scenario sets no budgets (SLOs), so nothing is judged${tail}` };
   const goals = goalsThatAre(result, verdict);
-  const which =
-    verdict === "met" ? msg`${tail} at ${peakText(result)}` : msg`: ${{ name: quotedList(goals) }}${tail}`;
-  return { ...line, goals, text: msg`${goalCount(result, verdict)}${which}` };
+  const which = verdict === "met" ? msg`, at ${peakText(result)}` : msg`: ${{ name: quotedList(goals) }}`;
+  const { length } = result.goals ?? [];
+  const count = `${budgetCount(result, verdict)} (SLO${length === 1 ? "" : "s"})`;
+  return { ...line, goals, text: msg`${{ name: count }}${which}${tail}` };
 }
 
-/** "3 of 15 goals missed" */
-export function goalCount(result: Result, state: GoalState): Sentence {
+/** "3 of 15 budgets" */
+function budgetCount(result: Result, state: GoalState): string {
   const { length } = result.goals ?? [];
-  return [
-    { name: `${goalsThatAre(result, state).length} of ${length} goal${length === 1 ? "" : "s"} ${state}` },
-  ];
+  return `${goalsThatAre(result, state).length} of ${length} budget${length === 1 ? "" : "s"}`;
 }
+
+/** "3 of 15 budgets missed" */
+export const goalCount = (result: Result, state: GoalState): Sentence => [
+  { name: `${budgetCount(result, state)} ${state}` },
+];
 
 /** "a peak of 230 requests a second". The gala is known by its shakes alone. */
 export function peakText(result: Result): Sentence {

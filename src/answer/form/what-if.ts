@@ -9,6 +9,7 @@ import { hasPackets, stepsOf, usedSteps } from "../../result/steps.ts";
 import type { GoalEvidence } from "../../result/trials.ts";
 import { type Account, ownAccount, sumOf } from "../findings/accounts.ts";
 import { isMetByDefinition } from "../findings/causes/tried.ts";
+import { typeName } from "../first/words.ts";
 import { countIn, present } from "./cells.ts";
 import { slowLabel, WAITED_LABEL } from "./harm.ts";
 import type { Trial } from "./trials.ts";
@@ -21,14 +22,37 @@ const ROWS_MAX = 14;
 export function rowsOf(result: Result, trials: readonly Trial[]): Row[] {
   if (trials.length === 0) return [];
   const rows = [...goalRows(result, trials), ...countRows(result, trials), ...seedRows(result, trials)];
-  const isNews = ({ kind, about, cells }: Row): boolean => {
+  const isShort = rows.filter((row) => !isRunsRow(row)).length <= ROWS_MAX;
+  const isNews = (row: Row): boolean => {
+    const { kind, about, cells } = row;
     const shown = cells.filter((_, i) => !trials[i - 1]?.column.isDetail);
-    if (kind === "goal") return rows.length <= ROWS_MAX || new Set(shown.map(({ state }) => state)).size > 1;
+    if (isRunsRow(row))
+      return rows.some((goal) => goal.kind === "goal" && goal.about === about && isNews(goal));
+    if (kind === "goal") return isShort || new Set(shown.map(({ state }) => state)).size > 1;
     if (kind !== "figure" && shown.every(({ value }) => !value)) return false;
-    return rows.length <= ROWS_MAX || about === undefined || shown.some(({ isMore }) => isMore);
+    return isShort || about === undefined || shown.some(({ isMore }) => isMore);
   };
   return rows.map((row) => ({ ...row, isDetail: !isNews(row) }));
 }
+
+/** Whether a row says how many runs gave the verdicts of a budget. */
+export const isRunsRow = ({ kind, about }: Row): boolean => kind === "seeds" && about !== undefined;
+
+/** "7 of 20": the runs that gave a cell's verdict, of all its runs. */
+function runsText({ state, seeds }: Cell): string | undefined {
+  if (seeds === undefined || state === undefined || state === "unknown") return undefined;
+  return `${seeds[state]} of ${seeds.met + seeds.missed + seeds.undecided}`;
+}
+
+/** "MISSED in 7 of 20 runs" */
+export function verdictInRuns(cell: Cell): string {
+  const runs = runsText(cell);
+  const verdict = STATE_WORDS[cell.state ?? "unknown"];
+  return runs === undefined ? verdict : `${verdict} in ${runs} runs`;
+}
+
+/** The metrics whose names are short enough for a row. */
+const METRIC_LABELS: Readonly<Record<string, string>> = { availability: "availability", latency: "latency" };
 
 const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
   (result.goals ?? []).flatMap((goal) => {
@@ -38,11 +62,17 @@ const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
     );
     const cells = [ownGoalCell(result, goal), ...trials.map((trial) => goalCell(result, trial, goal))];
     return present<Row>([
-      { kind: "goal", about, label: `goal “${about}”`, cells },
+      { kind: "goal", about, label: `budget “${about}”`, cells },
+      cells.some(({ seeds }) => seeds) && {
+        kind: "seeds",
+        about,
+        label: "in runs (different seeds)",
+        cells: cells.map((cell) => ({ text: runsText(cell) ?? "-" })),
+      },
       values.some((value) => value !== null) && {
         kind: "figure",
         about,
-        label: `needs ${needsText(goal)}`,
+        label: `${METRIC_LABELS[goal.figure ?? ""] ?? "metric"}, must be ${needsText(goal)}`,
         cells: [goal.value, ...values].map((value) => ({
           text: goalFigure(goal, value),
           ...(value !== null && { value }),
@@ -57,7 +87,9 @@ function seedRows({ goals, search }: Result, trials: readonly Trial[]): Row[] {
   const cells = all.map((evidence) =>
     evidence ? { text: String(evidence.seeds), value: evidence.seeds } : { text: "-" },
   );
-  return goals?.length || search === undefined ? [] : [{ kind: "seeds", label: "seeds tried", cells }];
+  return goals?.length || search === undefined
+    ? []
+    : [{ kind: "seeds", label: "runs (different seeds)", cells }];
 }
 
 export const goalFigure = ({ unit, min, max }: Goal, value: number | null): string =>
@@ -67,13 +99,12 @@ export const needsText = ({ max, min, unit }: Goal): string => limitText(max, mi
 
 const stateCell = (state: GoalState): Cell => ({ state, text: STATE_WORDS[state] });
 
-/** The worst verdict of any seed, and how many seeds gave it: "MISSED 7/20". Once a goal is missed, its narrow misses count, too. */
+/** The worst verdict of any seed, and how many seeds gave each verdict. Once a goal is missed, its narrow misses count, too. */
 function seedsCell(found: GoalEvidence, isMissed: boolean): Cell {
   const narrow = isMissed ? (found.narrowlyMissed ?? 0) : 0;
   const seeds = { met: found.met, missed: found.missed + narrow, undecided: found.undecided - narrow };
-  const { met, missed, undecided } = seeds;
-  const state = missed > 0 ? "missed" : undecided > 0 ? "undecided" : "met";
-  return { state, seeds, text: `${STATE_WORDS[state]} ${seeds[state]}/${met + missed + undecided}` };
+  const state = seeds.missed > 0 ? "missed" : seeds.undecided > 0 ? "undecided" : "met";
+  return { ...stateCell(state), seeds };
 }
 
 function ownGoalCell(result: Result, goal: Goal): Cell {
@@ -151,14 +182,14 @@ function ofRequests(result: Result): Measure[] {
     { kind: "sent", label: "requests sent", countOf: ({ asked }) => asked && sumOf(asked, stepsOf(result)) },
     {
       kind: "unanswered",
-      label: "requests unanswered",
+      label: "errors",
       countOf: ({ unanswered }) => sumOf(unanswered, stepsOf(result)),
     },
     ...(steps.length > 1 ? steps : []).map(
       (step): Measure => ({
         kind: "unanswered",
         about: step,
-        label: step,
+        label: `in ${typeName(step)} requests`,
         countOf: ({ unanswered }) => unanswered(step),
       }),
     ),
@@ -175,8 +206,8 @@ function ofRequests(result: Result): Measure[] {
       label: plainText(WAITED_LABEL),
       countOf: ({ waited }) => waited && sumOf(waited, stepsOf(result)),
     },
-    { kind: "degraded", label: "answers degraded", countOf: ({ degraded }) => degraded },
-    { kind: "kept", label: "units of items kept", countOf: ({ kept }) => kept },
+    { kind: "degraded", label: "responses degraded", countOf: ({ degraded }) => degraded },
+    { kind: "kept", label: "items sold", countOf: ({ kept }) => kept },
   ];
 }
 
@@ -184,7 +215,7 @@ function ofMessages(result: Result): Measure[] {
   const inQueue = (about: string, name: string): Measure => ({
     kind: "lateOrMissing",
     about,
-    label: `${name} late or unhandled`,
+    label: `${name} late or unprocessed`,
     countOf: ({ lateIn }) => lateIn?.(about),
   });
   if (hasPackets(result)) return [inQueue("wallet", "payments")];
@@ -193,12 +224,12 @@ function ofMessages(result: Result): Measure[] {
     late.value > missing.value ? minus(late, missing) : constant(0);
   return [
     { kind: "late", label: "messages late", countOf: onlyLate },
-    { kind: "missing", label: "messages unhandled", countOf: ({ missing = constant(0) }) => missing },
+    { kind: "missing", label: "messages unprocessed", countOf: ({ missing = constant(0) }) => missing },
     ...(queues.length > 1 ? queues : []).map((queue) => inQueue(queue, `${queue}:`)),
-    { kind: "twice", label: "messages handled twice", countOf: ({ twice = constant(0) }) => twice },
+    { kind: "twice", label: "messages processed twice", countOf: ({ twice = constant(0) }) => twice },
   ];
 }
 
 /** Whether a row is indented, because it belongs to a row above it. */
 export const isSubRow = ({ kind, about }: Row): boolean =>
-  kind === "figure" || (kind === "unanswered" && about !== undefined);
+  kind === "figure" || ((kind === "unanswered" || kind === "seeds") && about !== undefined);

@@ -36,19 +36,19 @@ import { prepareTargets, type Targets, targetsOf, writeTargets } from "../writte
 
 export const runCommand: Command = {
   usage: "run <file>",
-  describe: "Simulate a scenario and write its result, tables and report",
+  describe: "Simulate a scenario, print what happened, and write a report",
   readsInput: true,
   declare: (parser) =>
     parser
       .positional("file", { type: "string", describe: "Scenario file (YAML)" })
       .option("out", oneValue("Folder for the results [default: reports/<name of the file>]"))
-      .option("seed", oneValue("Seed of all random streams"))
+      .option("seed", oneValue("Seed of the random numbers; the same seed gives the same result"))
       .option("set", setOption("the scenario"))
       .options(WINDOW_OPTIONS)
       .option("measure-scale", {
         type: "boolean",
         describe:
-          "Instead of a result, measure the error of the scale: run at two scales and compare their figures",
+          "Measure the error that scaling down causes: simulate at two scales and compare the metrics. Writes no result",
       })
       .option(
         "finer",
@@ -57,13 +57,13 @@ export const runCommand: Command = {
       .option(
         "workers",
         oneValue(
-          "Threads; each simulates one or more regions [default: 1]. The result does not depend on it",
+          "Number of threads, each of which simulates one or more regions; it does not change the result [default: 1]",
         ),
       )
       .option("probe-recovery", {
         type: "boolean",
         describe:
-          "Also find the load above which requests are not answered again by the end of the run, in up to 8 more runs",
+          "Also find the load above which the system does not recover by the end of the run; takes up to 8 more runs",
       })
       .option("advise", {
         type: "boolean",
@@ -71,7 +71,9 @@ export const runCommand: Command = {
       })
       .option(
         "beside",
-        oneValue("Also simulate this scenario, which covers the same hours, and chart both runs together"),
+        oneValue(
+          "Also simulate this scenario, which must cover the same period, and chart both runs together",
+        ),
       )
       .option("attempts", {
         type: "boolean",
@@ -79,27 +81,30 @@ export const runCommand: Command = {
       })
       .options(MEASURED_OPTIONS)
       .option("json", { type: "boolean", describe: "Print the result as JSON instead of the summary" })
-      .option("markdown", oneValue("Also write the answer as Markdown to this file"))
-      .option("requests", oneValue("For a lab: write each request to this CSV file"))
+      .option("markdown", oneValue("Also write the summary as Markdown to this file"))
+      .option("requests", oneValue("For a lab (a small queueing model): write each request to this CSV file"))
       .option("quiet", QUIET)
       .option("no-report", { type: "boolean", describe: "Do not write report.html" })
       .option("no-what-if", NO_WHAT_IF)
       .option("no-why", {
         type: "boolean",
-        describe: "Do not rerun a failed scenario with changes to find causes and fixes",
+        describe: "Do not search for causes and fixes, which takes further runs",
       })
-      .example("$0 run line-cut.yaml", "results in reports/line-cut/")
-      .example("$0 run gala.yaml --scale 1/35", "a finer scale")
-      .example("$0 run gala.yaml --workers 2", "two regions on two cores")
-      .example("$0 run gala.yaml --from 22:29 --to 22:35", "only six minutes")
-      .example("$0 run gala.yaml --measure-scale --from 22:30 --to 22:31", "the error of its scale")
-      .example("$0 run gala.yaml --set sets.count=36", "with fewer sets")
-      .example("$0 run avalanche.yaml --probe-recovery", "above which load does it stay down?")
-      .example("$0 run avalanche.yaml --advise", "how many more servers would have been enough?")
-      .example("$0 run shop.yaml --beside shop-with-timeouts.yaml", "two runs in one chart")
-      .example("$0 run gala.yaml --measured metrics.csv", "how well does the model match your metrics?")
-      .example("$0 run lab.yaml --requests requests.csv", "each request of a lab")
-      .example("$0 run gala.yaml --json --quiet", "the result for a program"),
+      .example("$0 run shop.yaml", "write the results to reports/shop/")
+      .example("$0 run shop.yaml --set services.shop.servers=8", "change a value of the file")
+      .example("$0 run shop.yaml --beside shop-with-timeouts.yaml", "compare two scenarios in one chart")
+      .example("$0 run shop.yaml --measured metrics.csv", "compare the simulation with your own metrics")
+      .example("$0 run shop.yaml --json --quiet", "print the result for a program")
+      .example("$0 run scenarios/night.yaml --from 22:30 --to 22:32", "simulate only two minutes")
+      .example("$0 run scenarios/night.yaml --scale 1/35", "simulate 1 in 35 requests")
+      .example("$0 run scenarios/night.yaml --workers 2", "simulate two regions on two cores")
+      .example(
+        "$0 run scenarios/night.yaml --measure-scale --from 22:30 --to 22:31",
+        "measure the error of its scale",
+      )
+      .example("$0 run scenarios/avalanche.yaml --probe-recovery", "find the load above which it stays down")
+      .example("$0 run scenarios/avalanche.yaml --advise", "find how many servers would have been enough")
+      .example("$0 run scenarios/lab/mm1.yaml --requests requests.csv", "write each request of a lab"),
   execute,
 };
 
@@ -134,7 +139,7 @@ async function runArchitecture(
   const folder = textOption(args, "out") ?? join("reports", nameOf(file));
   if (args.requests !== undefined)
     throw new InputError(
-      `--requests: only for labs. ${scenario.name} has too many requests to write each; trace shows single ones`,
+      `--requests: only for labs. ${scenario.name} has too many requests to write them all; use \`hongbao trace\` to follow single requests`,
     );
   const options = singleRunOptions(givenOptions, args, scenario);
   const { start, fromMs = scenario.fromMs, toMs = scenario.toMs } = { ...scenario, ...options };
@@ -196,7 +201,9 @@ async function runArchitecture(
     }
     const staleNames = await staleFiles(folder, files);
     if (staleNames.length > 0)
-      await terminal.stderr.write(`Left from an earlier run: ${staleNames.join(", ")}\n`);
+      await terminal.stderr.write(
+        `These files are left over from an earlier run: ${staleNames.join(", ")}\n`,
+      );
     const hasReport = flag(args, "no-report") || files.includes("report.html");
     if (!hasReport && failure === undefined)
       await terminal.stderr.write(
@@ -433,9 +440,7 @@ async function print(
   json: boolean,
   { stdout, stderr }: Context["terminal"],
 ): Promise<void> {
-  const tables = files.filter((name) => name.endsWith(".csv")).length;
-  const pages = files.filter((name) => !name.endsWith(".csv")).join(", ");
-  const footer = files.length === 0 ? [] : [`Wrote ${pages} and ${tables} tables to ${visible(folder)}`];
+  const footer = files.length === 0 ? [] : [filesText(folder, files)];
   if (json) {
     await stdout.write(text, "data");
     if (footer.length > 0) await stderr.write(`${footer.join("\n")}\n`);
@@ -443,6 +448,12 @@ async function print(
   }
   const { details } = await import("../../answer/summary.ts");
   await stdout.write(details(result, { footer }), "painted");
+}
+
+function filesText(folder: string, files: readonly string[]): string {
+  return files.includes("report.html")
+    ? `Report: ${visible(join(folder, "report.html"))} (JSON and CSV files are in the same folder)`
+    : `Result: ${visible(join(folder, "result.json"))} (CSV files are in the same folder)`;
 }
 
 /** `run` does not judge budgets. Its exit code says whether the result is complete. */

@@ -32,9 +32,11 @@ export function answeredWithout(result: Result): Moment[] {
     const start = sinceFault(result, startOf(result, "partWindowMs", window), partWindowMs);
     // Single calls may fail long before any user notices.
     const at = start.value + partWindowMs <= noticed.value ? noticed : start;
-    const text = msg`${{ name: call.caller }} answers without ${{ name: call.to }}`;
+    const text = msg`${{ name: call.caller }} responds without ${{ name: call.to }}`;
     const many =
-      serviceMissing(result) === undefined ? [] : msg`${countIn(result, degraded, countText)} requests`;
+      serviceMissing(result) === undefined
+        ? []
+        : msg`${countIn(result, degraded, countText)} responses degraded`;
     return [moment(result, at, "fallback", text, many, call.caller)];
   });
 }

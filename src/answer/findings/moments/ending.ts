@@ -41,7 +41,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const isOver = hasEnded || isQuiet(result, troubled, last, at.value);
   const waiting = sumAt(result, "totals", "*", "inFlight");
   const isWaiting = last === windows.at(-1) && waiting.value / result.scale.k >= REPORTED_MIN;
-  const text = msg`The run ends while ${countIn(result, waiting, countText)} requests still wait for an answer`;
+  const text = msg`the run ends while ${countIn(result, waiting, countText)} requests are still waiting for a response`;
   const stillWaiting = [moment(result, sumAt(result, "clock", "endedMs"), "unrecovered", text)];
   // Waiting requests count as lost in the last window, although none of them has failed.
   if (isWaiting && 2 * waiting.value >= last.lost) return stillWaiting;
@@ -49,7 +49,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   const crowd = sumAt(result, "series", "steps", "*", "inFlight", windowAt(result, clock.toMs) - 1);
   // Some requests are in flight at any time.
   if (isLater && Math.abs(crowd.value - lost.count.value) <= lost.count.value / 2) {
-    const waits = msg`The traffic ends while ${countIn(result, crowd, roundedCountText)} requests still wait for an answer`;
+    const waits = msg`the traffic ends while ${countIn(result, crowd, roundedCountText)} requests are still waiting for a response`;
     return [moment(result, sumAt(result, "clock", "toMs"), "unrecovered", waits)];
   }
   if (!isLater && (lost?.isOpenEnded === true || (troubled.some(hasTrafficEnd) && !isOver)))
@@ -63,7 +63,7 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
       ? []
       : [
           moment(result, at, "recovery", [
-            at.value > clock.toMs ? "With the traffic over, the last requests fail" : "No more requests fail",
+            at.value > clock.toMs ? "the last errors occur, after the traffic has ended" : "errors stop",
           ]),
         ];
   const share = answeredIn(result, after);
@@ -76,27 +76,25 @@ function requestsEnd(result: Result, windows: readonly Window[], { troubled, los
   // The losses of a later fault are no tail of this outage.
   const hasLaterFault = result.incidents?.some(({ atMs }) => main.value < atMs && atMs < at.value) === true;
   if ((!isNearlyAll || hasLaterFault) && hasTail && tail.value > LOSS_SHARES.most)
-    return [moment(result, main, "recovery", ["Most requests are answered again"])];
+    return [moment(result, main, "recovery", ["most requests succeed again"])];
   if (isNearlyAll && hasTail) {
     if (goesOnFailing(result, [end, trafficEnd])) return [];
-    const which = tail.value >= LOSS_SHARES.nearlyAll ? "Nearly all" : "Most";
-    const more = msg`${countIn(result, since, roundedCountText)} more ${since.value === 1 ? "goes" : "go"} unanswered until ${withTimeText(result, at)}`;
+    const which = tail.value >= LOSS_SHARES.nearlyAll ? "nearly all" : "most";
+    const more = msg`${countIn(result, since, roundedCountText)} more ${inNumber(since, ["errors"])} until ${withTimeText(result, at)}`;
     return tail.value > LOSS_SHARES.most
-      ? [moment(result, main, "recovery", msg`${which} requests are answered again; ${more}`)]
-      : [moment(result, at, "recovery", ["Nearly all requests are answered again"])];
+      ? [moment(result, main, "recovery", msg`${which} requests succeed again; ${more}`)]
+      : [moment(result, at, "recovery", ["nearly all requests succeed again"])];
   }
   const wasDown = troubled.some((window) => answeredIn(result, window).value < 1 - LOSS_SHARES.most);
   if (!wasDown) {
     if (isNearlyAll && goesOnFailing(result, [end, trafficEnd])) return [];
-    const part = isNearlyAll ? "Nearly all" : withText(share, (share) => `About ${percentText(share, 2)}`);
-    return [
-      moment(result, at, "recovery", msg`${part}${isNearlyAll ? "" : " of the"} requests are answered`),
-    ];
+    const part = isNearlyAll ? "nearly all" : withText(share, (share) => `about ${percentText(share, 2)}`);
+    return [moment(result, at, "recovery", msg`${part}${isNearlyAll ? "" : " of"} requests succeed again`)];
   }
   const detail = isNearlyAll
     ? []
     : msg`${withText(share, (share) => `about ${percentText(share, 2)}`)} of them`;
-  return [moment(result, firstAnswer(result, end), "recovery", ["Requests are answered again"], detail)];
+  return [moment(result, firstAnswer(result, end), "recovery", ["requests succeed again"], detail)];
 }
 
 /** If the first finding has an end time, the losses after that time are counted. Otherwise the two sentences would disagree. */
@@ -106,8 +104,8 @@ function stillFailing(result: Result, lost: Trouble["lost"]): Moment {
   const later = since && lostBetween(result, since.value, end.value);
   const text =
     since && later?.value
-      ? msg`The traffic ends; ${countIn(result, later, roundedCountText)} more ${inNumber(later, ["requests"])} went unanswered since ${withTimeText(result, since)}`
-      : ["The traffic ends while requests still fail"];
+      ? msg`the traffic ends, with ${countIn(result, later, roundedCountText)} more ${inNumber(later, ["errors"])} since ${withTimeText(result, since)}`
+      : ["requests are still failing when the traffic ends"];
   return moment(result, end, "unrecovered", text);
 }
 
@@ -168,12 +166,12 @@ function endOfLosses(result: Result, { span: [from, to] }: Window): number {
 function moneyEnd(result: Result): Moment[] {
   const { rightAgainAtMs } = result.money;
   if (rightAgainAtMs === null) {
-    const text = msg`The run ends before all payments have arrived`;
+    const text = msg`the run ends before all payments have arrived`;
     return [moment(result, sumAt(result, "clock", "endedMs"), "unrecovered", text)];
   }
   if (!hasLateCredits(result) || rightAgainAtMs === 0) return [];
   const right = sumAt(result, "money", "rightAgainAtMs");
-  return [moment(result, right, "caughtUp", msg`All payments have arrived`)];
+  return [moment(result, right, "caughtUp", msg`all payments have reached the users' wallets`)];
 }
 
 function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
@@ -185,21 +183,21 @@ function queueEnd(result: Result, { queue, late }: LateQueue): Moment {
     const endedMs = sumAt(result, "clock", "endedMs");
     const waited = withText(minus(endedMs, sumAt(result, "clock", "toMs")), durationText);
     // The period of a run is that of its traffic, so a later time needs its reason.
-    const ends = msg`The run ends${endedMs.value > result.clock.toMs ? msg`, ${waited} after the traffic` : []}`;
+    const ends = msg`the run ends${endedMs.value > result.clock.toMs ? msg`, ${waited} after the traffic` : []}`;
     const lost = left.value > 0 ? lossWords(result, queue) : undefined;
     const state =
       lost !== undefined || missing.value > 0
-        ? msg`${countIn(result, left, roundedCountText)} ${noun} in the queue ${name} ${verb} ${lost ?? "still not handled"}`
+        ? msg`${countIn(result, left, roundedCountText)} ${noun} in the queue ${name} ${verb} ${lost ?? "still unprocessed"}`
         : repeatedMessages(result, queue).value > 0
-          ? msg`some messages in the queue ${name} were handled twice`
-          : msg`not all records of ${name} are right`;
+          ? msg`some messages in the queue ${name} were processed twice`
+          : msg`some records of ${name} are still wrong`;
     return moment(result, endedMs, "unrecovered", msg`${ends}; ${state}`);
   }
   const right = sumAt(result, "books", queue, "rightAgainAtMs");
-  const came = msg`${approximateCountIn(result, late)} came late`;
+  const came = msg`${approximateCountIn(result, late)} messages were late`;
   const text =
     right.value > result.clock.toMs
-      ? msg`The queue ${name} catches up only after the traffic has ended`
-      : msg`No message in the queue ${name} is late any more`;
+      ? msg`the queue ${name} catches up only after the traffic has ended`
+      : msg`the queue ${name} is on time again`;
   return moment(result, right, "caughtUp", text, came);
 }

@@ -20,6 +20,7 @@ import { pairText } from "../../../result/parts/kinds.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans } from "../../../result/span.ts";
+import { hasPackets } from "../../../result/steps.ts";
 import { countIn } from "../../form/cells.ts";
 import { keepsConnections } from "../connections-text.ts";
 import { count, lateWords } from "../count-text.ts";
@@ -54,8 +55,10 @@ export function byHand(result: Result): Moment[] {
         ? []
         : msg` for ${withText(minus(sumAt(result, "timeline", i, "untilMs"), at), durationText)}`;
     const others =
-      i === door && keptOut.value > 0 ? msg`; ${countIn(result, keptOut, countText)} were rejected` : [];
-    return [moment(result, at, "operator", msg`${{ name: part }}, ${{ name: text }}${lasts}${others}`)];
+      i === door && keptOut.value > 0
+        ? msg`; ${countIn(result, keptOut, countText)} requests were refused`
+        : [];
+    return [moment(result, at, "operator", msg`${{ name: part }}: ${{ name: text }}${lasts}${others}`)];
   });
 }
 
@@ -109,7 +112,8 @@ export function refusedConnections(result: Result): Moment[] {
         .slice(0, end < 0 ? undefined : end)
         .map(withFacts)
         .at(-1)?.servers;
-      const later = !most || most === servers ? [] : msg`later on ${count(constant(most))} servers`;
+      const later =
+        !most || most === servers ? [] : msg`later on as many as ${count(constant(most))} servers`;
       // Requests fail only once these servers have started, so the time would seem wrong.
       const areStarting =
         Number(scenarioValue(result, "services", part, "start", "takes")) >= NOTICED_MS &&
@@ -166,14 +170,14 @@ function openings(result: Result, pair: string): Moment[] {
   return all
     .filter((_, i) => i === 0 || i === all.length - 1)
     .map(({ at, why }, i) => {
-      const text = msg`The circuit breaker ${{ name: pairText(pair) }} opens${i === 0 ? "" : again}`;
+      const text = msg`the circuit breaker ${{ name: pairText(pair) }} opens${i === 0 ? "" : again}`;
       return moment(result, at, "breaker", text, [{ name: why }], pair);
     });
 }
 
-/** "“avatars” off", and for a rung that flaps "“avatars” off 5 times". */
+/** "“avatars” turned off", and for a rule that flaps "“avatars” turned off 5 times". */
 export const rungOffText = (rung: string, times: number): Sentence =>
-  msg`“${{ name: rung }}” off${times > 1 ? msg` ${count(constant(times))} times` : []}`;
+  msg`“${{ name: rung }}” turned off${times > 1 ? msg` ${count(constant(times))} times` : []}`;
 
 /** Each feature that a ladder switched off, from its first time to its last. */
 export function givenUp(result: Result): Moment[] {
@@ -186,11 +190,12 @@ export function givenUp(result: Result): Moment[] {
     if (first === undefined || last === undefined) return [];
     const until = Number.isFinite(last.untilMs)
       ? withTimeText(result, sumAt(result, "timeline", last.place, "untilMs"))
-      : "the end";
+      : "the end of the run";
     const { length } = mergedSpans(taken.map(({ atMs, untilMs }) => ({ fromMs: atMs, toMs: untilMs })));
-    const text = msg`${rungOffText(rung, length)} until ${until}`;
+    const text = msg`feature ${rungOffText(rung, length)} until ${until}`;
     const i = (result.ladder ?? []).findIndex((one) => one.rung === rung);
-    const many = i < 0 ? [] : msg`${countIn(result, sumAt(result, "ladder", i, "requests"))} requests`;
+    const many =
+      i < 0 ? [] : msg`${countIn(result, sumAt(result, "ladder", i, "requests"))} requests affected`;
     return moment(result, eventAt(result, first.place), "degradation", text, many, first.part);
   });
 }
@@ -217,7 +222,7 @@ export function masks(result: Result): Moment[] {
       eventAt(result, first),
       "masking",
       text,
-      [`${masked.value < 2 ? "it gets" : "they get"} no new orders`],
+      [`new ${hasPackets(result) ? "packets go" : "data goes"} to other sets`],
       part,
     ),
   ];
@@ -230,7 +235,7 @@ export function money(result: Result): Moment[] {
   if (!hasLateCredits(result) || isOwned) return [];
   // For credits that were late before `fromMs` there is no event.
   const at = wrong < 0 ? sumAt(result, "clock", "fromMs") : eventAt(result, wrong);
-  const text = wrong < 0 ? msg`Credits are late from the beginning` : msg`Payments fall behind`;
+  const text = wrong < 0 ? msg`payments are late from the start of the run` : msg`payments begin to lag`;
   return [
     moment(
       result,

@@ -17,11 +17,18 @@ import {
 import { countText, durationText, percentText } from "../../../result/number-text.ts";
 import { PART_KINDS } from "../../../result/parts/kinds.ts";
 import { roundedCountText } from "../../../result/people-text.ts";
-import { scenarioValue } from "../../../result/resolved.ts";
+import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { serversOf } from "../../../result/servers.ts";
 import { hasPackets } from "../../../result/steps.ts";
-import { faultsOf, inRegionText, isOfPrimary, serversHitText } from "../../first/fault-words.ts";
+import {
+  faultStatement,
+  faultsOf,
+  inRegionText,
+  isOfPrimary,
+  ownFaultName,
+  serversHitText,
+} from "../../first/fault-words.ts";
 import { approximateCountIn, countIn } from "../../form/cells.ts";
 import { inNumber } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
@@ -36,7 +43,8 @@ export function faults(result: Result): Moment[] {
   const { incidents = [], timeline, clock } = result;
   const byFault = groups(
     incidents.map((incident, place) => ({
-      ...{ ...incident, place },
+      ...incident,
+      place,
       // Readers take a replica for a copy that only answers reads.
       text: isOfPrimary(result, incident) ? incident.text.replace("replica", "the primary") : incident.text,
     })),
@@ -68,11 +76,18 @@ export function faults(result: Result): Moment[] {
           : first.updatedAfterMs !== undefined
             ? msg` for ${withText(sumAt(result, "incidents", first.place, "updatedAfterMs"), durationText)}`
             : first.untilMs === null || first.untilMs > clock.endedMs
-              ? msg`, until the run ends`
+              ? msg`${first.kind === "crashReplica" ? " and stays down" : ""} until the end of the run`
               : msg` for ${withText(minus(sumAt(result, "incidents", first.place, "untilMs"), at), durationText)}`;
-    const name = mergedText(sameParts.map(({ first: { text } }) => text));
-    const what = msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name }}${lasts}${hasSpareServer(result, first) ? "; a second server starts first" : ""}`;
     const places = sameParts.flatMap((same) => same.places);
+    const texts = sameParts.map(({ first: { text } }) => text);
+    const { what: stated, size } =
+      parts.length === 1
+        ? statementOf(result, places)
+        : {
+            what: msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name: mergedText(texts) }}`,
+            size: [],
+          };
+    const what = msg`${stated}${lasts}${size}${hasSpareServer(result, first) ? "; a second server starts first" : ""}`;
     return [
       {
         ...moment(result, at, "fault", what, harm, parts.join(", ")),
@@ -92,6 +107,24 @@ export function faults(result: Result): Moment[] {
   return [...moments, ...others];
 }
 
+/** What the faults of one component do, and what follows their period: their size, and a name by which a budget refers to them. */
+function statementOf(result: Result, places: readonly number[]): { what: Sentence; size: Sentence } {
+  const incidents = places.flatMap((place) => result.incidents?.[place] ?? []);
+  const all = incidents.map((incident) => faultStatement(result, incident));
+  const statements = all.filter(({ what }, i) => all.findIndex((one) => one.what === what) === i);
+  const size = all.flatMap((one) => one.size || []).join(", ");
+  const name = incidents
+    .map((incident) => ownFaultName(result, incident))
+    .find((own) => scenarioList(result, "budgets").some(({ fault }) => fault === own));
+  const clauses = statements.map(({ what, subject }, i) =>
+    subject === statements[i - 1]?.subject ? what.replace(`${subject} `, "") : what,
+  );
+  return {
+    what: [{ name: listText(clauses) }],
+    size: msg`${size ? msg`: ${{ name: size }}` : []}${name ? msg` (fault “${{ name }}”)` : []}`,
+  };
+}
+
 /** "consumers stopped and messages lost (wallet restarts)": a name that all texts end with stands once. */
 function mergedText(texts: readonly string[]): string {
   const [name = ""] = / \([^()]*\)$/.exec(texts[0] ?? "") ?? [];
@@ -107,7 +140,7 @@ export function partsText({ series }: Result, parts: readonly string[]): Sentenc
   if (parts.length <= NAMED_MAX)
     return [{ name: [...new Set(parts)].join(", ").replace(/, ([^,]*)$/, " and $1") }];
   const kind = PART_KINDS.find(({ family }) => parts.every((part) => part in (series.parts[family] ?? {})));
-  return msg`${withText(constant(parts.length), countText)} ${kind?.many ?? "parts"}`;
+  return msg`${withText(constant(parts.length), countText)} ${kind?.many ?? "components"}`;
 }
 
 /** Figures of what happened to the messages of a queue after a fault. */
@@ -115,10 +148,10 @@ const FATES: readonly (readonly [count: string, what: string])[] = [
   ["lost", "messages were lost"],
   ["expired", "of them expired"],
   ["unconfirmed", "publications were not confirmed"],
-  ["writtenTwice", "were written twice"],
-  ["duplicatesStopped", "duplicates were stopped"],
+  ["writtenTwice", "messages were processed twice"],
+  ["duplicatesStopped", "duplicates were discarded"],
   ["redelivered", "messages were redelivered"],
-  ["byReconciliation", "were found by reconciliation"],
+  ["byReconciliation", "messages were recovered by reconciliation"],
 ];
 
 /** What a fault did to the messages of its queue. Empty for several faults, whose effects cannot be separated. */
@@ -155,14 +188,14 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
     Object.keys(result.services ?? {}).length > 0 ? "calls" : hasPackets(result) ? "requests" : "attempts";
   return [
     ...(needed.value / k >= REPORTED_MIN
-      ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed it were answered`]
+      ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed this component succeeded`]
       : requests.value > 0
         ? [msg`calls of ${countIn(result, requests, countText)} ${inNumber(requests, ["requests"])} failed`]
         : []),
-    ...effectText("membersUnseen", 0, "members were not shown a packet"),
-    ...effectText("attemptsWithoutAccess", 0, "attempts were sent to its lost access servers"),
+    ...effectText("membersUnseen", 0, "group members were not shown a packet"),
+    ...effectText("attemptsWithoutAccess", 0, "attempts were sent to access servers that were down"),
     ...effectText("messagesLost", 0, "messages were lost on its links"),
-    ...effectText("creditsLate", k * REPORTED_MIN - 1, "credits came late"),
+    ...effectText("creditsLate", k * REPORTED_MIN - 1, "payments were late"),
     ...(places.length === 1 ? reactionTo(result, places[0] as number) : []),
   ];
 }
@@ -188,7 +221,7 @@ function reactionTo(result: Result, place: number): Sentence[] {
   } = result.incidents?.[place] ?? {};
   // Other requests may still fail then, so nothing says that harm was avoided.
   const isService = scenarioValue(result, "services", part) !== undefined;
-  const reaction = kind.endsWith("Line") ? "rerouted" : "taken out of use";
+  const reaction = kind.endsWith("Line") ? "rerouted" : "taken out of rotation";
   // A server that fails only some calls passes some health checks.
   const isTakenBack =
     kind === "grayService" &&
@@ -215,8 +248,8 @@ function reactionTo(result: Result, place: number): Sentence[] {
       : foundAfterMs !== null && kind !== "restartServers" && !staysInUse
         ? [
             isService && isTakenBack
-              ? ["its health checks notice only on and off"]
-              : msg`${isService ? "its health checks notice" : "detected"} after ${withText(after("foundAfterMs"), durationText)}`,
+              ? ["health checks detect the fault only intermittently"]
+              : msg`${isService ? "detected by health checks" : "detected"} after ${withText(after("foundAfterMs"), durationText)}`,
           ]
         : []),
   ];

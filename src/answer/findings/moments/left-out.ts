@@ -28,7 +28,7 @@ export function leftOut(result: Result): Moment[] {
         first.value > start.value || isStillOut ? first : start,
         "health",
         failedChecksText(result, name),
-        since < crowded || (isStillOut && first.value < start.value) ? [] : msg`${called} rejects requests`,
+        since < crowded || (isStillOut && first.value < start.value) ? [] : msg`${called} refuses requests`,
         name,
       ),
     ];
@@ -48,11 +48,11 @@ export function isOneOut(result: Result, name: string): boolean {
   );
 }
 
-/** "Servers of web fail their health checks, and are restarted" */
+/** "servers of web fail their health checks and are restarted" */
 export function failedChecksText(result: Result, name: string): Sentence {
   const called = { name: partLabel(result, name) };
-  const then = areRestarted(result, name) ? "restarted" : "taken out of use";
+  const then = areRestarted(result, name) ? "restarted" : "taken out of rotation";
   return isOneOut(result, name)
-    ? msg`A server of ${called} fails its health checks, and is ${then}`
-    : msg`Servers of ${called} fail their health checks, and are ${then}`;
+    ? msg`a server of ${called} fails its health checks and is ${then}`
+    : msg`servers of ${called} fail their health checks and are ${then}`;
 }

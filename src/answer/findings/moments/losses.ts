@@ -7,7 +7,7 @@ import {
 } from "../../../result/loss-windows.ts";
 import { lossShareText } from "../../../result/losses.ts";
 import { constant, minus, msg, type SourcedNumber, withText, withTimeText } from "../../../result/message.ts";
-import { countText } from "../../../result/number-text.ts";
+import { countText, percentText } from "../../../result/number-text.ts";
 import { roundedCountText } from "../../../result/people-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
@@ -56,13 +56,13 @@ export function silence(result: Result, windows: readonly Window[]): Moment[] {
   const answered = countIn(result, requests(result, span, "full", "degraded"), countText);
   const offered = countIn(result, requests(result, span, "offered"), countText);
   const at = sinceFault(result, startOf(result, "stepWindowMs", span[0]), result.series.stepWindowMs);
-  const detail = msg`${answered} answer${answered.value === 1 ? "" : "s"} to ${offered} requests in ten seconds`;
+  const detail = msg`${answered} response${answered.value === 1 ? "" : "s"} to ${offered} requests in ten seconds`;
   return [
     moment(
       result,
       at,
       "standstill",
-      msg`Fewer than ${withText(constant(ANSWERED_MIN), () => "1 in 100")} requests are answered`,
+      msg`fewer than ${withText(constant(ANSWERED_MIN), percentText)} of requests get a response`,
       detail,
     ),
   ];
@@ -106,16 +106,16 @@ export function firstLosses(
   const main = lost?.spells[0]?.fromMs ?? start;
   const early = lostBetween(result, start.value, main.value);
   if (main.value >= first.toMs && early.value > 1) {
-    const text = msg`Until ${withTimeText(result, main)}, ${countIn(result, early, roundedCountText)} requests go unanswered`;
+    const text = msg`${countIn(result, early, roundedCountText)} errors before the outage begins at ${withTimeText(result, main)}`;
     return [moment(result, start, "losses", text)];
   }
   const [worst] = busyWindows(troubled)
     .map((window) => minus(constant(1), answeredIn(result, window)))
     .filter(({ value }) => value > 0)
     .sort((a, b) => b.value - a.value);
-  const text = failingCall(result, first) ?? mostLostAt(result)?.text ?? ["Some requests go unanswered"];
+  const text = failingCall(result, first) ?? mostLostAt(result)?.text ?? ["the first errors occur"];
   const many =
-    worst && msg`${withText(worst, lossShareText)} of the requests were lost in the worst ten seconds`;
+    worst && msg`${withText(worst, lossShareText)} of requests were errors in the worst ten seconds`;
   return [
     moment(result, main.value < first.toMs && main.value > start.value ? main : start, "losses", text, many),
   ];

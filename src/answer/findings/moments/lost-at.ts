@@ -14,23 +14,23 @@ const AT_SETS = ["sets", "lines", "items"];
 
 /** By the reasons in `totals`. */
 export const LOST_AT: Readonly<Record<string, LostAt>> = {
-  "refused.access": { families: ["clusters"], text: ["Access servers refuse requests"] },
-  "refused.admission": { families: ["clusters"], text: ["An operator's admission limit refuses requests"] },
-  "refused.set": { families: AT_SETS, text: ["Sets refuse requests"] },
-  "refused.service": { families: ["services"], text: ["Services refuse requests"] },
-  "refused.packet": { families: AT_SETS, text: ["Too many users want the same packet"] },
-  "refused.early": { families: AT_SETS, text: ["Access servers refuse requests for overloaded sets"] },
-  "refused.ladder": { families: AT_SETS, text: ["A degradation rule has turned off a request type"] },
-  "refused.later": { families: AT_SETS, text: ["Sets ask users to come back later"] },
-  "failed.carrier": { families: ["carriers"], text: ["The users' networks (carriers) drop requests"] },
-  "failed.access": { families: ["clusters"], text: ["Users cannot reach an access server"] },
-  "failed.call": { families: AT_SETS, text: ["Calls to sets time out"] },
-  "failed.storage": { families: AT_SETS, text: ["Databases do not respond"] },
-  "failed.service": { families: ["services"], text: ["A service does not respond in time"] },
-  "failed.lapsed": { families: ["items"], text: ["Users pay after their reservation has expired"] },
+  "refused.access": { families: ["clusters"], text: ["access servers refuse requests"] },
+  "refused.admission": { families: ["clusters"], text: ["an operator's admission limit refuses requests"] },
+  "refused.set": { families: AT_SETS, text: ["sets refuse requests"] },
+  "refused.service": { families: ["services"], text: ["services refuse requests"] },
+  "refused.packet": { families: AT_SETS, text: ["too many users want the same packet"] },
+  "refused.early": { families: AT_SETS, text: ["access servers refuse requests for overloaded sets"] },
+  "refused.ladder": { families: AT_SETS, text: ["a degradation rule has turned off a request type"] },
+  "refused.later": { families: AT_SETS, text: ["sets ask users to come back later"] },
+  "failed.carrier": { families: ["carriers"], text: ["the users' networks (carriers) drop requests"] },
+  "failed.access": { families: ["clusters"], text: ["users cannot reach an access server"] },
+  "failed.call": { families: AT_SETS, text: ["calls to sets time out"] },
+  "failed.storage": { families: AT_SETS, text: ["databases do not respond"] },
+  "failed.service": { families: ["services"], text: ["a service does not respond in time"] },
+  "failed.lapsed": { families: ["items"], text: ["users pay after their reservation has expired"] },
   "failed.partner": {
     families: ["partners", "bank"],
-    text: ["An external service does not respond in time"],
+    text: ["an external service does not respond in time"],
   },
 };
 
@@ -47,7 +47,7 @@ export function mostLostAt(result: Result): LostAt | undefined {
   return LOST_AT[most?.reason ?? ""];
 }
 
-/** "Calls from shop to bank fail": in a chain of failing calls the last one, whose callee does not lose calls itself. */
+/** "calls from shop to bank fail": in a chain of failing calls the last one, whose callee does not lose calls itself. */
 export function failingCall(
   { series }: Result,
   { atMs, toMs }: { readonly atMs: number; readonly toMs: number },
@@ -68,7 +68,7 @@ export function failingCall(
     .sort((a, b) => b.share - a.share);
   return (
     first &&
-    msg`Calls from ${{ name: first.from }} to ${{ name: first.to }} fail${first.isOfPool ? " when their connection pool is full" : ""}`
+    msg`calls from ${{ name: first.from }} to ${{ name: first.to }} fail${first.isOfPool ? " when their connection pool is full" : ""}`
   );
 }
 

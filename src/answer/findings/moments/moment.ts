@@ -1,6 +1,5 @@
 import type { Window } from "../../../result/loss-windows.ts";
 import {
-  capitaliseSentence,
   constant,
   dividedBy,
   joined,
@@ -68,7 +67,7 @@ function withDatabaseWords(result: Result, text: Sentence): Sentence {
     typeof part === "object" && "name" in part ? { name: databaseWords(result, part.name) } : part,
   );
   // "database: database down" repeats itself.
-  if (/^database: database\b/.test(plainText(words))) return capitaliseSentence(words.slice(2));
+  if (/^database: database\b/.test(plainText(words))) return words.slice(2);
   // "database set-01: database 3 times as slow" repeats itself, too.
   const isNumbered = /^database set-\d+: database /.test(plainText(words));
   return words.map((part, i) =>

@@ -154,7 +154,7 @@ function overloadsOf(
     whyLate(result, load, window).length > 0
       ? "so far behind that messages are late"
       : "late with its messages";
-  const text = isCatchingUp ? "catching up, but its messages are late now" : lagging;
+  const text = isCatchingUp ? "catching up, but its messages are still late" : lagging;
   return since(window, "oldestAgeMs", allowedLagMs(result, part).value, text);
 }
 
@@ -278,10 +278,10 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     load.late !== undefined
       ? whyLate(result, load, window)
       : family === "items"
-        ? msg`requests wait in line for its busiest rows`
+        ? msg`requests queue for its busiest rows`
         : metric === load.metric
-          ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} in use` : `${what} ${used}`}`}${growth(result, load, window)}`
-          : msg`${withText(mostRejected, atMost)} of ${metric === "crowdedOutShare" ? "the calls to it fail" : shards === undefined ? "them" : "the calls there"}${growth(result, load, window)}`;
+          ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} is in use` : `${what} ${what.endsWith("s") ? "are" : "is"} ${used}`}`}${growth(result, load, window)}`
+          : msg`${withText(mostRejected, atMost)} of ${metric === "crowdedOutShare" ? "the calls to it fail" : shards === undefined ? "its incoming work" : "the calls to those shards"}${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"
@@ -292,16 +292,16 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     if (isAlone && shards !== undefined)
       return msg`${{ name: `${shards.full} of ${shards.of} shards` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${ofOne}`;
     if (isAlone)
-      return msg`${part === one || called === "database" ? "The " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `The ${one} `}${{ name: called }} is ${ofOne}`;
+      return msg`${part === one || called === "database" ? "the " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `the ${one} `}${{ name: called }} is ${ofOne}`;
     const how = ofOne.replace(/its (\w+ limit)/, "their $1s");
     // Only the gala's readers know of clusters.
     if (together.value === all.value && family === "clusters" && !hasPackets(result))
-      return msg`All access servers are ${how}`;
+      return msg`all access servers are ${how}`;
     // The part that they wait for may lack something else, and is not in their count.
     if (family === "services" && waits.length > 0 && together.value < all.value)
-      return msg`Several services are ${how}`;
+      return msg`several services are ${how}`;
     return together.value === all.value
-      ? msg`${withText(all, (count) => (count === 2 ? "Both" : `All ${countText(count)}`))} ${many} are ${how}`
+      ? msg`${withText(all, (count) => (count === 2 ? "both" : `all ${countText(count)}`))} ${many} are ${how}`
       : msg`${withText(together, countText)} of ${withText(all, countText)} ${many} are ${how}`;
   };
   const text = describe(saturated.how);
@@ -335,8 +335,8 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
       result,
       at,
       load.late === undefined ? "overload" : "queueLag",
-      msg`${isStill ? msg`A minute after the fault, ${lowerArticle(describe(`still ${saturated.how}`))}` : text}${waits}`,
-      waits.length > 0 || isTold ? [] : isAlone ? measure : msg`${name} first, ${measure}`,
+      msg`${isStill ? msg`a minute after the fault, ${describe(`still ${saturated.how}`)}` : text}${waits}`,
+      waits.length > 0 || isTold ? [] : isAlone ? measure : msg`the first is ${name}: ${measure}`,
       part,
     ),
     ...(load.late === undefined && {
@@ -344,12 +344,6 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
     }),
   };
 }
-
-/** Names keep their case within a sentence, but other first words do not. */
-const lowerArticle = ([first = "", ...rest]: Sentence): Sentence => [
-  typeof first === "string" ? first.toLowerCase() : first,
-  ...rest,
-];
 
 /** Why the messages of a queue are late; empty if the series show no reason. */
 function whyLate(result: Result, load: PartLoad, window: number): Sentence {
@@ -372,7 +366,7 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
   // A message that outlasts its visibility timeout is tried again, although it does not fail.
   const failed = dead + Math.max(0, byRetry - duplicatesStopped - writtenTwice);
   // A few messages fail in any queue. They are the reason only if they can be most of the late ones.
-  return 2 * failed > late ? ["messages fail, and wait for their next try"] : [];
+  return 2 * failed > late ? ["messages fail, and wait for a retry"] : [];
 }
 
 /** The first second of a part's window in which requests went unanswered; without any, or if callers retry the part's failures, the start of the window. */
@@ -498,7 +492,7 @@ function waitsFor(
   const [first] = waited;
   if (first === undefined) return [];
   const isPool = isPoolFull(result, first, span);
-  const wait = isPool ? "wait for a connection to" : "are blocked on";
+  const wait = isPool ? "are waiting for a connection to" : "are waiting for";
   // A smaller share is a mean over some time, which would read as if the other threads were free.
   const share = first.share.value < BUSY ? [] : msg`${withText(first.share, lossShareText)} of `;
   return msg`: ${share}${isAlone ? "its" : "their"} ${what} ${wait} ${wayText(waited)}`;
@@ -513,5 +507,5 @@ function growth(result: Result, { kind, part }: PartLoad, window: number): Sente
   const load = (at: number) => sumAt(result, "series", "parts", kind.family, part, "loadPerServerRps", at);
   const [before, now] = [load(window - 1), load(window)];
   if (window === 0 || before.value <= 0 || now.value < GROWS * before.value) return [];
-  return msg`; ${withText(dividedBy(now, before), timesText)} the load of ten seconds before`;
+  return msg`; ${withText(dividedBy(now, before), timesText)} the load of ten seconds earlier`;
 }

@@ -19,7 +19,7 @@ export function throttledServices({ series }: Result): string[] {
   return [...new Set(parts.sort((a, b) => b.most - a.most).map(({ name }) => name))];
 }
 
-const upToText = (share: number): string => `up to ${percentText(share, 2)} of the`;
+const upToText = (share: number): string => `up to ${percentText(share, 2)} of`;
 
 /** When servers were first throttled in many periods of their CPU limit. */
 export function throttled(result: Result): Moment[] {
@@ -37,6 +37,6 @@ export function throttled(result: Result): Moment[] {
   const isOne = names.length === 1;
   const limits = msg`CPU limit${isOne ? "" : "s"} of ${{ name: listText(names) }}`;
   const start = startOf(result, "partWindowMs", Math.min(...windows));
-  const text = msg`The ${limits} throttle${isOne ? "s its" : " their"} servers in ${withText(most, upToText)} CFS periods`;
+  const text = msg`the ${limits} throttle${isOne ? "s its" : " their"} servers in ${withText(most, upToText)} CFS periods`;
   return [moment(result, start, "throttling", text, [], first)];
 }

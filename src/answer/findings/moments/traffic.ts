@@ -7,7 +7,6 @@ import {
   windowsOf,
 } from "../../../result/loss-windows.ts";
 import {
-  capitaliseSentence,
   constant,
   dividedBy,
   msg,
@@ -81,12 +80,12 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
     const start =
       name === "" ? startOf(result, "stepWindowMs", first ?? now.span[0]) : constant(Number(rush?.at));
     const unnamed = isNew
-      ? msg`${many} ${hasBegun ? "come back" : "begin"}`
-      : msg`far more ${many} arrive than ten seconds before`;
+      ? msg`${many} ${hasBegun ? "begin to arrive again" : "begin to arrive"}`
+      : msg`the rate of ${many} rises sharply`;
     const text =
-      name === "" ? unnamed : msg`the rush ${name === "rush" ? [] : msg`“${{ name }}” `}of ${many} begins`;
+      name === "" ? unnamed : msg`the spike ${name === "rush" ? [] : msg`“${{ name }}” `}of ${many} begins`;
     const until = endOfSurge(result, step, [before.atMs, now.toMs]);
-    return [{ step, surge: { ...moment(result, start, "rush", capitaliseSentence(text)), until } }];
+    return [{ step, surge: { ...moment(result, start, "rush", text), until } }];
   });
   // Requests that follow others only repeat their surge.
   const own = all.filter(({ step }) => !isFollowing(result, step));
@@ -134,7 +133,6 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   // After long pauses, requests are sent again when few new ones begin.
   const mean = dividedBy(sumAt(result, "totals", "*", "attempts"), sumAt(result, "totals", "*", "offered"));
   const load = mean.value > highest.value ? mean : highest;
-  const who = hasPackets(result) ? "Phones" : "Clients";
   const allowed = [["client"], ...stepsOf(result).map((step) => ["requests", step])].map((path) =>
     Number(scenarioValue(result, ...path, "retries") ?? 0),
   );
@@ -143,7 +141,7 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
   const many =
     !hasPackets(result) && triesMax > 1 && load.value > triesMax
       ? msg`each request makes up to ${withText(constant(triesMax), String)} attempts`
-      : msg`up to ${withText(load, (value) => factorText(value, 2))} times as many attempts as new requests`;
+      : msg`up to ${withText(load, (value) => factorText(value, 2))} attempts per new request`;
   // Retries may build up for minutes before they are many.
   const calm = busy.findLastIndex((window) => window.atMs < first.atMs && ratio(window) < RETRIES_BEGIN);
   const at = sinceFault(
@@ -151,7 +149,7 @@ export function retries(result: Result, windows: readonly Window[]): Moment[] {
     startOf(result, "stepWindowMs", (busy[calm + 1] ?? first).span[0]),
     WINDOW_MS,
   );
-  return [moment(result, at, "retries", [`${who} retry`], many)];
+  return [moment(result, at, "retries", ["clients retry"], many)];
 }
 
 /** The service whose retries put most load on another service, and may keep it down. */
