@@ -1,5 +1,5 @@
 import { min, range, sum } from "d3-array";
-import { countsUnanswered } from "../../result/figures/metric-notes.ts";
+import { countsUnanswered, STOPPED_QUEUE } from "../../result/figures/metric-notes.ts";
 import type { Note } from "../../result/form.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
@@ -13,7 +13,7 @@ import { budgetIdOf, budgetOf, countsCopies, figureOfGoal } from "../first/goal-
 import { present } from "./cells.ts";
 import { note } from "./note-codes.ts";
 
-const STOPPED_QUEUE = "the queue has stopped permanently, so its messages count as too old";
+const STOPPED_QUEUE_NOTE = `${STOPPED_QUEUE}, so its messages count as too old`;
 
 /** How a goal counts, where its verdict would otherwise seem to contradict the harm. */
 export function countingNotes(result: Result, goal: Goal): Note[] {
@@ -53,9 +53,9 @@ const RULES: Readonly<Record<string, Rule>> = {
         "availability was sometimes too low even before the fault",
     ];
   },
-  bookLag: (_, goal) => [goal.hasStoppedQueue === true && STOPPED_QUEUE],
+  bookLag: (_, goal) => [goal.hasStoppedQueue === true && STOPPED_QUEUE_NOTE],
   queueAge(result, goal, budget) {
-    if (goal.hasStoppedQueue) return [STOPPED_QUEUE];
+    if (goal.hasStoppedQueue) return [STOPPED_QUEUE_NOTE];
     const queue = textMember(budget, "queue");
     const hasLate = Boolean(result.books?.[queue]?.late);
     const allowsMore = (goal.max ?? 0) > allowedLagMs(result, queue).value;

@@ -1,6 +1,6 @@
 import { groups, sort } from "d3-array";
 import { timeOfDay } from "../../result/clock-text.ts";
-import { limitText } from "../../result/figure-text.ts";
+import { budgetText } from "../../result/figure-text.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import type { Line } from "../../result/form.ts";
 import { plainText } from "../../result/message.ts";
@@ -26,7 +26,6 @@ import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../first/goal-words
 import { databaseWords, familyWord, partLabel, placeName, regionName, requestNoun } from "../first/words.ts";
 import { present } from "./cells.ts";
 import { incidentsOf } from "./reactions.ts";
-import { goalFigure } from "./what-if.ts";
 
 /** A row, with the fault that it names. */
 export type RowWithFault = MissRow & { readonly fault?: FaultGroup };
@@ -76,7 +75,7 @@ export function missLines(result: Result): Line[] {
     const goals = alike.map(({ goal }) => goal.id);
     return [
       ...alike.map(({ goal }): Line => {
-        const text = `“${goal.id}”: ${goal.text} is ${goalFigure(goal, goal.value)}; it must be ${limitText(goal.max, goal.min, goal.unit)}`;
+        const text = `“${goal.id}”: ${budgetText(goal, goal.value)}`;
         return { ...line, goals: [goal.id], kind: "miss", label: "Budget", text };
       }),
       ...(alike[0]?.rows ?? []).map(

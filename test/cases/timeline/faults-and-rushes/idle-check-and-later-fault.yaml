@@ -4,7 +4,7 @@ x-expect:
     search: none
     verdict: noGoals
     timeline:
-      has: {event: fault, text: "*never answers for 50 s"}
+      has: {event: fault, text: "*stops responding for 50 s"}
       none: [{event: reach}, {event: losses}]
 
 version: 1

@@ -2,7 +2,7 @@
 x-expect:
   - ask: run
     search: causes
-    timeline: {event: fault, text: "*each of 2 regions*"}
+    timeline: {event: fault, text: "*each of its regions*"}
     lines: {text: "*each of its regions*"}
 
 version: 1

@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: noGoals
-    timeline: {event: reach, at: 9..11, text: all * answered}
+    timeline: {event: reach, at: 9..11, text: all * succeeded}
 
 version: 1
 name: small

@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     timeline: {event: overload, part: "shop:region2", text: "*database*"}
-    lines: {kind: full, text: "shop in region2 *waits for database*"}
+    lines: {kind: full, text: "shop in region2 *waiting for database*"}
 
 version: 1
 name: Web shop

@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: missed
-    timeline: {event: overload, at: 128..130, text: "*rejecting*"}
+    timeline: {event: overload, at: 128..130, text: "*refusing*"}
 
 version: 1
 name: small

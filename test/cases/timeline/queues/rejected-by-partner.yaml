@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: noGoals
-    timeline: {event: queueLag, text: "*wait for their next try"}
+    timeline: {event: queueLag, text: "*wait for a retry"}
     result: {series: {parts: {partners: {post: {crowdedOutShare: 0.5..1}}}}}
 
 version: 1

@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: noGoals
-    timeline: {event: reach, text: "*on and off*"}
+    timeline: {event: reach, text: "*intermittently*"}
 
 version: 1
 name: small
