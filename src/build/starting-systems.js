@@ -6,10 +6,12 @@ import { parse } from "yaml";
 const GIVEN_GALLERY = "(gallery)";
 const GALLERY = new URL("../../scenarios/", import.meta.url);
 
-/** Folders of the gallery with systems to start from, their headings, and the files that come first or are the only ones. */
+/** The examples that the page offers first. */
+const FEATURED = ["night", "start/sale"];
+
+/** Folders with further examples, their headings, and the files that come first. */
 const GROUPS = [
-  { folder: "start", first: ["sale", "web-shop", "ticket-sale", "chat", "card-payments"] },
-  { folder: ".", group: "A night on television", only: ["night"] },
+  { folder: "start", group: "More systems", first: ["web-shop", "ticket-sale", "chat", "card-payments"] },
   { folder: "classics", group: "Classic failures" },
 ];
 
@@ -18,23 +20,24 @@ const EVENINGS = ["start/web-shop", "start/ticket-sale", "rehearsals/gala-round"
 
 /** The systems that the page offers, each with its name and what to look at. */
 export function startingSystems() {
-  const systems = GROUPS.flatMap(({ folder, group, first = [], only }) => {
+  const systems = GROUPS.flatMap(({ folder, group, first = [] }) => {
     const place = new URL(`${folder}/`, GALLERY);
     if (!existsSync(place)) return [];
-    const names =
-      only ??
-      readdirSync(place).flatMap((file) => (file.endsWith(".yaml") ? [file.slice(0, -".yaml".length)] : []));
+    const names = readdirSync(place)
+      .flatMap((file) => (file.endsWith(".yaml") ? [file.slice(0, -".yaml".length)] : []))
+      .filter((name) => !FEATURED.includes(`${folder}/${name}`));
     const rankOf = (name) => (first.includes(name) ? first.indexOf(name) : first.length);
     return names
       .sort((a, b) => rankOf(a) - rankOf(b) || (a < b ? -1 : 1))
-      .map((name) => ({ ...systemIn(new URL(`${name}.yaml`, place)), ...(group && { group }) }));
+      .map((name) => ({ ...systemIn(new URL(`${name}.yaml`, place)), group }));
   });
   const evenings = EVENINGS.map((name) => {
     const system = systemIn(new URL(`${name}.yaml`, GALLERY));
     const hasSecret = (parse(system.text).faults ?? []).some(({ off }) => off !== true);
-    return { ...system, group: "Rehearse an evening", rehearses: hasSecret ? "its faults" : "any fault" };
+    return { ...system, group: "Incident exercises", rehearses: hasSecret ? "its faults" : "any fault" };
   });
-  return [...systems, ...evenings];
+  const featured = FEATURED.map((name) => systemIn(new URL(`${name}.yaml`, GALLERY)));
+  return [...featured, ...systems, ...evenings];
 }
 
 /** A system extends files by their names in the gallery, so that its saved file works in any folder. */

@@ -117,7 +117,7 @@ async function answerSurvey(scenario: Scenario, question: Question): Promise<voi
   const decidingK = coarsestScale(scenario);
   if (k > ownK && k > decidingK)
     throw new InputError(
-      `A survey needs scale 1/${decidingK}, at which this traffic is too large for the page. Lower the traffic, shorten the run, or save the file and run “hongbao ask FILE failures”.`,
+      `Testing every failure needs scale 1/${decidingK}, at which this traffic is too large for the page. Lower the traffic, shorten the run, or save the file and run “hongbao ask FILE failures”.`,
     );
   const read = (set: readonly string[]) => scenarioWith(set, question);
   const trials = new Trials(

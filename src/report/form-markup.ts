@@ -1,5 +1,5 @@
 import { asSentence } from "../answer/form/cells.ts";
-import { noteLabel, noteText } from "../answer/form/note-codes.ts";
+import { noteText } from "../answer/form/note-codes.ts";
 import { isFact, linesTable, whatIfTable } from "../answer/form/tables.ts";
 import type { Explanation, Line } from "../result/form.ts";
 import type { ReportCell } from "../result/report-table.ts";
@@ -43,18 +43,23 @@ function whatIfMarkup(form: Explanation): Markup | null {
   );
   const shown = {
     ...table,
-    caption: "What if: each column is a simulated run",
-    columns: ["Goal or count", ...table.columns.slice(1)],
+    caption: "This run, compared with runs in which something was changed",
+    columns: ["Metric", ...table.columns.slice(1)],
     rows,
     look: "numbers",
   };
   return rows.length === 0 ? null : html`<div class="form-table">${tableMarkup(shown)}</div>`;
 }
 
+const NOTE_LABELS = {
+  warning: html`<dt class="warn">Warning</dt>`,
+  note: html`<dt class="fact">Note</dt>`,
+};
+
 export function notesMarkup({ notes, columns }: Pick<Explanation, "notes" | "columns">): Markup | null {
   const items = notes.map(
     (one) =>
-      html`<dt class="${one.level === "warning" ? "warn" : "fact"}">${noteLabel(one)}</dt><dd data-note="${one.code}">${text(noteText(one, columns))}</dd>`,
+      html`${NOTE_LABELS[one.level]}<dd data-note="${one.code}">${text(noteText(one, columns))} <code class="note-code" title="The code under which the manual explains this ${one.level}">${one.code}</code></dd>`,
   );
   return notes.length === 0 ? null : html`<dl class="form-lines form-notes">${items}</dl>`;
 }

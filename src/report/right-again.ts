@@ -12,5 +12,5 @@ export function rightAgain({ result }: View): Sentence {
   if (rightAgainAtMs === 0) return msg`No payment was ever more than ${lag} late.`;
   if (!hasLateCredits(result))
     return msg`Fewer than ${withText(constant(REPORTED_MIN), countText)} simulated payments were more than ${lag} late, which may be chance.`;
-  return msg`Late payments had caught up at ${withTimeText(result, sumAt(result, "money", "rightAgainAtMs"))}.`;
+  return msg`All late payments had arrived by ${withTimeText(result, sumAt(result, "money", "rightAgainAtMs"))}.`;
 }

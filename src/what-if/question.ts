@@ -32,7 +32,7 @@ export function changedScenario(
   const shared = sets.flatMap((set) => SHARED.exec(set) ?? []);
   if (shared.length > 0)
     return {
-      problems: shared.map((path) => `${path}: the same for all runs here; change it with hongbao run`),
+      problems: shared.map((path) => `${path}: cannot be changed on this page; use hongbao run`),
     };
   const { node, problems } = changedTree(resolved, sets);
   const checked = problems.length > 0 ? { problems } : checkTree(node);

@@ -39,7 +39,7 @@ export function renderLab(given: LabResult): string {
       ...(result.exact.length > 0
         ? [{ id: "known", title: "Known values", body: knownValuesSection(result) }]
         : []),
-      { id: "figures", title: "Figures", body: figures(result) },
+      { id: "figures", title: "Metrics", body: figures(result) },
       { id: "length", title: "Is the run long enough?", body: tableMarkup(adviceTable(result)) },
       { id: "repeat", title: "To reproduce this run", body: html`<p><code>${result.command}</code></p>` },
     ],
@@ -48,7 +48,7 @@ export function renderLab(given: LabResult): string {
 
 function knownValuesSection(result: LabResult): Markup {
   return html`${tableMarkup(knownValuesTable([result]))}
-<p class="note">A known value fails if it is outside the interval. It holds if it is inside, and the interval is no wider than the tolerance allows.</p>`;
+<p class="note">The simulation disagrees with a known value if the value is outside the confidence interval. It agrees if the value is inside, and the interval is no wider than the tolerance.</p>`;
 }
 
 function figures(result: LabResult): Markup {
@@ -65,7 +65,7 @@ function overTime({ series }: LabResult): Markup {
   const left = parts.length - charts.length;
   const more =
     left > 0
-      ? html`<p class="note">${counted(left, "part")} more ${left === 1 ? "is" : "are"} in series.csv.</p>`
+      ? html`<p class="note">series.csv has the data of ${counted(left, "more component")}.</p>`
       : null;
   return html`<p class="lead">Means over the replications, including the warm-up.</p>
 <div class="figures">${charts}</div>${more}`;
@@ -81,7 +81,7 @@ const ROWS_MAX = 50;
 const WORDS: Readonly<Record<LabSeries["parts"][number]["quantity"], string>> = {
   offered: "first attempts",
   attempts: "all attempts",
-  done: "answers in time",
+  done: "responses in time",
   waiting: "waiting",
   busy: "in service",
 };

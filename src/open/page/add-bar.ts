@@ -25,7 +25,7 @@ export function drawAddBar(
 ): void {
   const bar = html`<p><span>Add</span>${additions.map((one) => tool(one.kind, one.label, one.hint, () => add(one)))}</p>
     <p>
-      ${tool("budgets", "Goals", "Add, change and remove goals", () => open("budgets"))}
+      ${tool("budgets", "Budgets", "Add, change and remove budgets (SLOs)", () => open("budgets"))}
       ${tool("system", "System", "Name, traffic, clients and regions", () => open("system"))}
     </p>`;
   render(additions.length === 0 ? nothing : bar, byId("add"));

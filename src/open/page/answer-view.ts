@@ -78,10 +78,10 @@ function goals({ result, findings }: Answer, { chooseGoal }: AnswerActs): Templa
     </button>`;
     return { isMet: state === "met", row };
   });
-  if (rows.length === 0) return html`<button type="button" @click=${() => chooseGoal()}>Set a goal</button>`;
+  if (rows.length === 0) return html`<button type="button" @click=${() => chooseGoal()}>Add a budget (SLO)</button>`;
   const met = rows.flatMap(({ isMet, row }) => (isMet ? row : []));
   return html`${rows.flatMap(({ isMet, row }) => (isMet ? [] : row))}
-    ${met.length > MET_MAX ? html`<details><summary>Goals that are met</summary>${met}</details>` : met}`;
+    ${met.length > MET_MAX ? html`<details><summary>Budgets that are met</summary>${met}</details>` : met}`;
 }
 
 /** Harm, causes and fixes, with buttons that try the changes. */
@@ -115,18 +115,18 @@ function buttons(
     html` <button type="button" class="try" @click=${act}>${label}</button>`;
   if (kind === "reduced")
     return skipped.map(({ caller, to }) =>
-      button(`Do it later, through a queue: ${to}`, () => acts.doLater(caller, to)),
+      button(`Call ${to} later, through a queue`, () => acts.doLater(caller, to)),
     );
   // A standby may be for several parts, or for all databases.
   if (kind === "standby" && result.incidents?.some((fault) => fault.part === part))
-    return button(`Do without ${part}`, () => acts.goWithout(part));
+    return button(`Respond without ${part}`, () => acts.goWithout(part));
   if (kind !== "remedy" && kind !== "rejected") return nothing;
   const set = form.columns.find(({ id }) => id === column)?.set ?? [];
   return html`. <span class="meaning">${meaningOf(set)}</span>${button("Try it", () => acts.tryFix(set))}`;
 }
 
 const moments = ({ timeline }: Form, { seek }: AnswerActs): TemplateResult =>
-  html`<h2 ?hidden=${timeline.length === 0}>What happened, step by step</h2>
+  html`<h2 ?hidden=${timeline.length === 0}>Timeline</h2>
     <ol id="moments">${timeline.map(
       ({ at, atMs, event, text }) =>
         html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${EVENT_LABELS[event]}</b> ${withNbsp(plainText(text))}</span></li>`,
@@ -137,6 +137,6 @@ function latencies(result: Result): TemplateResult {
     const { p50, p90, p99 } = result.latencyMs[step].client;
     return [step, ...[p50, p90, p99].map((ms) => (ms === null ? "-" : durationText(ms)))];
   });
-  return html`<h2>Latency of answered requests, at the users</h2>
-    <div id="latency" class="form-table">${fromReport(tableMarkup({ caption: "", columns: ["Request", "p50", "p90", "p99"], rows }))}</div>`;
+  return html`<h2>Latency of successful requests, at the client</h2>
+    <div id="latency" class="form-table">${fromReport(tableMarkup({ caption: "", columns: ["Request type", "p50", "p90", "p99"], rows }))}</div>`;
 }

@@ -65,7 +65,7 @@ export class Draft {
   /** The draft after an edit, or why the edit is refused. Each click comes through here, so none makes the file invalid. */
   after(edit: Edit, { isRemoval = false }: EditOptions = {}): Outcome {
     const [known] = this.problems;
-    if (known !== undefined) return { refusal: `First mend the file. ${formatProblem(known)}` };
+    if (known !== undefined) return { refusal: `Fix the file first. ${formatProblem(known)}` };
     const file = new EditedText(this.text, this.inherited);
     try {
       edit(file);

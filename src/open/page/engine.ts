@@ -42,6 +42,6 @@ export class Engine {
   private post(task: EngineTask): void {
     this.worker
       .then((worker) => worker.postMessage(task))
-      .catch((error) => this.tell?.({ kind: "failed", message: `the engine did not start: ${error}` }));
+      .catch((error) => this.tell?.({ kind: "failed", message: `the simulator did not start: ${error}` }));
   }
 }

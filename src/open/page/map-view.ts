@@ -168,8 +168,8 @@ export class MapView {
           : elementTemplate(spot.at(step)),
     );
     render(svg`${spots}${newLink ? svg`<path class="new-link" d=${newLink}></path>` : nothing}`, this.svg);
-    const list = html`<select aria-label="Parts that are not drawn" @change=${(event: Event) => this.pick(event)}>
-      <option value="">${others.length} more parts</option>
+    const list = html`<select aria-label="Components that are not drawn" @change=${(event: Event) => this.pick(event)}>
+      <option value="">${others.length} more components</option>
       ${others.map(({ part, text }) => html`<option value=${part.id}>${part.name}${text && `: ${text}`}</option>`)}
     </select>`;
     render(

@@ -58,12 +58,12 @@ export class RunView {
             <div class="hours"><span>${clock?.text(clock.fromMs)}</span><span>${clock?.text(clock.toMs)}</span></div>
           </div>
           <div class="controls">
-            <button type="button" id="rehearse" title="Something breaks, and you are not told what">Rehearse</button>
+            <button type="button" id="rehearse" title="Practise an incident: something fails, and you are not told what">Exercise</button>
             <button type="button" id="more-charts" aria-expanded=${this.isTall} @click=${resize}>Charts</button>
           </div>
         </div>
         </header>
-        <div class="fault-row" ?hidden=${this.isTall || !timeline?.bars.length}><b>What breaks</b><div class="track">${this.bars.element}</div></div>
+        <div class="fault-row" ?hidden=${this.isTall || !timeline?.bars.length}><b>Faults</b><div class="track">${this.bars.element}</div></div>
         <div id="strips" aria-busy=${areStripsOld} @click=${(event: Event) => this.seekFault(event)}>${fromReport(raw(strips))}</div>`,
       byId("run"),
     );

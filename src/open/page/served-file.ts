@@ -22,10 +22,10 @@ class Unreachable extends Error {}
 async function request(path: string, options: RequestInit = {}): Promise<Response> {
   const reply = await fetch(path, { ...options, signal: AbortSignal.timeout(TIMEOUT_MS) }).catch(() => {
     throw new Unreachable(
-      "hongbao has stopped, or does not answer. Start it again, and go on in the page that it opens.",
+      "hongbao has stopped, or does not respond. Start it again, and continue in the page that it opens.",
     );
   });
-  if (reply.status === 403) throw new Unreachable("hongbao was started again. Go on at its new address.");
+  if (reply.status === 403) throw new Unreachable("hongbao was restarted. Continue at its new address.");
   return reply;
 }
 
@@ -127,7 +127,7 @@ export class ServedFile {
     this.seenTag = tag;
     const overwrite = () => void this.inTurn(() => this.write(tag));
     if (reply.status === 404) {
-      if (template === undefined) this.tell(`${text}.`, { "Write it again": overwrite });
+      if (template === undefined) this.tell(`${text}.`, { "Save it again": overwrite });
       else this.take(template, tag);
       return;
     }
@@ -137,7 +137,7 @@ export class ServedFile {
     else if (tag === this.tag) await this.save();
     else
       this.tell("Another program changed the file.", {
-        "Take the other text": () => this.take(text, tag),
+        "Load its version": () => this.take(text, tag),
         "Keep mine": overwrite,
       });
   }

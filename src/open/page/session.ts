@@ -140,7 +140,7 @@ export class Session {
     const others = saveFiles(name, writtenLike(editor.text, this.opened), files);
     if (others.length > 0)
       this.notices.show("system", {
-        text: `The file needs ${others.join(", ")} beside it. If your browser asks, allow several downloads.`,
+        text: `The file needs ${others.join(", ")} in the same folder. If your browser asks, allow several downloads.`,
       });
   }
 
@@ -172,7 +172,7 @@ export class Session {
     keepInTab({ ...work, id: this.id }, this.address);
     const isSafe = id !== undefined || file?.hasEdits === false;
     const trouble = {
-      text: "Your changes are not kept: this browser's storage is full or switched off. Save the file, or delete systems under “Open”.",
+      text: "Your changes are not saved: this browser's storage is full or turned off. Save the file, or delete systems under “Open”.",
       actions: { "Save the file": () => this.saveFile() },
     };
     const isBeingSaved = file !== undefined && !this.notices.has("file");
@@ -183,14 +183,14 @@ export class Session {
   private switchTo(opened: Opened, files: GivenFiles): boolean {
     if (
       !this.keep() &&
-      !confirm(`This browser could not keep your changes to “${this.page.name}”. Discard them?`)
+      !confirm(`This browser could not save your changes to “${this.page.name}”. Discard them?`)
     )
       return false;
     this.opened = opened;
     this.page.begin(files);
     const { served } = this;
     const notice = served && {
-      text: `This system is kept in the browser, and ${served.name} stays as it is.`,
+      text: `This system is saved in the browser, and ${served.name} stays as it is.`,
       actions: { [`Back to ${served.name}`]: () => this.openServed(served) },
     };
     this.notices.show("system", this.shownFile === undefined ? notice : undefined);

@@ -25,7 +25,7 @@ export function startShareMenu(page: SystemPage, session: Session, source: strin
       () => true,
       () => false,
     );
-    page.say(`${told} ${isCopied ? "The address is copied." : "Copy the address."}`);
+    page.say(`${told} ${isCopied ? "The link is copied." : "Copy it from the address bar."}`);
   }
 
   const actions: Readonly<Record<string, () => void | Promise<void>>> = {
@@ -33,13 +33,13 @@ export function startShareMenu(page: SystemPage, session: Session, source: strin
       session.linked();
       await copyLink(
         await linkHash(sharedText(system())),
-        "The address of this page now holds the whole system.",
+        "The link to this page now contains the whole system.",
       );
     },
     "copy-rehearsal": async () =>
       copyLink(
         await linkHash(JSON.stringify(system()), "rehearse"),
-        "People who open the address of this page rehearse these faults.",
+        "The link to this page now starts an exercise with these faults.",
       ),
     "save-page": () =>
       download(pageWith(source, sharedText(system())), `${fileName(page.name)}.html`, "text/html"),

@@ -188,7 +188,7 @@ export class Simulation {
     byId("status").textContent =
       `${where}${first?.message ?? ""}${others.length === 0 ? "" : ` (and ${others.length} more)`}`;
     if (first === undefined) return;
-    const activity = this.run === undefined ? "" : "The picture shows the last file without one.";
+    const activity = this.run === undefined ? "" : "The map shows the last valid version.";
     this.draw({ message: { headline: "The file has a problem.", tone: "bad" }, activity });
   }
 
@@ -240,7 +240,7 @@ export class Simulation {
     const { preview } = this;
     return (
       preview && {
-        text: `${preview.label}. This failure is played alone, and your file is unchanged.`,
+        text: `${preview.label}. This failure is simulated alone, and your file is unchanged.`,
         actions: {
           "Add it to the file": () => this.addToFile(preview),
           Back: () => this.simulate(undefined),
@@ -263,9 +263,9 @@ export class Simulation {
     const { k = 1, ownK = 1 } = this.shown.scale ?? {};
     if (k <= ownK) return undefined;
     return {
-      text: `This traffic is large, so it is scaled down: one simulated request stands for ${wholeText(k)}.`,
+      text: `This traffic is large, so it is scaled down: each simulated request represents ${wholeText(k)} real ones.`,
       actions: {
-        [`Use scale 1/${ownK}: ${wholeText(Math.ceil(k / ownK))} times as slow`]: () =>
+        [`Use scale 1/${ownK} (takes ${wholeText(Math.ceil(k / ownK))} times as long)`]: () =>
           this.simulate(this.preview, ownK),
       },
     };
@@ -291,5 +291,5 @@ function hintOf({ form: { tone, notes } }: Answer["findings"]): string {
   // The page has no command line.
   if (notes.some(({ code }) => code === "chance"))
     return "To use another seed, set “seed” under “run” in the file.";
-  return tone === "good" ? "Click a part or an arrow to break it, or to change it." : "";
+  return tone === "good" ? "Click a component or an arrow to break or change it." : "";
 }

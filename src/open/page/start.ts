@@ -41,17 +41,19 @@ export class StartDialog {
     this.session.keep();
     const kept = allKeptWork();
     const isNew = purpose === "new";
+    const empty = emptySystem(kept.map(({ name }) => name));
     render(
       html`<div class="content">
         <header>
           <h2 id="start-title">${isNew ? "What do you want to try?" : "Open a system"}</h2>
+          <button type="button" ?hidden=${!isNew} title=${empty.about} @click=${() => this.choose(empty)}>${empty.name}</button>
           <button type="button" id="open-file" title="Choose a scenario together with the files that it needs" @click=${() => this.chooser.click()}>Open a file</button>
           <button type="button" id="close-start" @click=${() => this.close()}>Close</button>
         </header>
         ${problem === undefined ? nothing : html`<p role="alert">${problem}</p>`}
-        <p>${isNew ? "Choose a system. Then click a part, and break it." : "This browser keeps each system that you change, until you delete it."}</p>
+        <p>${isNew ? "Choose a system. Then click one of its components, break it, and see what happens." : "This browser saves each system that you change, until you delete it."}</p>
         ${kept.length === 0 ? nothing : this.keptCards(kept, purpose)}
-        ${isNew ? this.systemCards(kept) : nothing}
+        ${isNew ? this.examples() : nothing}
       </div>`,
       this.dialog,
     );
@@ -68,7 +70,7 @@ export class StartDialog {
 
   private keptCards(kept: readonly Work[], purpose: Purpose): TemplateResult {
     const shown = purpose === "new" ? kept.slice(0, RECENT) : kept;
-    return html`<h3>Yours, kept in this browser</h3>
+    return html`<h3>Your systems, saved in this browser</h3>
       <div class="cards">${repeat(
         shown,
         ({ id }) => id,
@@ -95,18 +97,23 @@ export class StartDialog {
     </div>`;
   }
 
-  private systemCards(kept: readonly Work[]): TemplateResult[] {
-    const systems = [emptySystem(kept.map(({ name }) => name)), ...this.systems];
-    const card = (system: StartingSystem) => {
-      const open = () => {
-        this.close();
-        this.acts.open(system);
-      };
-      return html`<button type="button" @click=${open}><b>${system.name}</b><span>${system.about}</span></button>`;
-    };
-    return groups(systems, ({ group = "Systems to start from" }) => group).map(
-      ([group, own]) => html`<h3>${group}</h3><div class="cards">${own.map(card)}</div>`,
+  /** The main examples as cards, and all others by name only. */
+  private examples(): TemplateResult {
+    const card = (system: StartingSystem) =>
+      html`<button type="button" @click=${() => this.choose(system)}><b>${system.name}</b><span>${system.about}</span><i aria-hidden="true">Open →</i></button>`;
+    const item = (system: StartingSystem) =>
+      html`<li><button type="button" title=${system.about} @click=${() => this.choose(system)}>${system.name}</button></li>`;
+    const featured = this.systems.filter(({ group }) => group === undefined);
+    const others = this.systems.filter(({ group }) => group !== undefined);
+    const lists = groups(others, ({ group }) => group).map(
+      ([group, own]) => html`<div><h3>${group}</h3><ul>${own.map(item)}</ul></div>`,
     );
+    return html`<div class="featured">${featured.map(card)}</div><div class="examples">${lists}</div>`;
+  }
+
+  private choose(system: StartingSystem): void {
+    this.close();
+    this.acts.open(system);
   }
 }
 

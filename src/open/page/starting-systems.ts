@@ -5,7 +5,7 @@ export interface StartingSystem {
   readonly name: string;
   /** What to look at, in one or two sentences. */
   readonly about: string;
-  /** The heading above it; none by default. */
+  /** The heading of its list. A system without one is offered first, as a large card. */
   readonly group?: string;
   /** Its file in the gallery. */
   readonly path?: string;
@@ -20,8 +20,8 @@ export function emptySystem(taken: readonly string[] = []): StartingSystem {
   let name = "My system";
   for (let number = 2; taken.includes(name); number++) name = `My system ${number}`;
   return {
-    name: "Empty page",
-    about: "One kind of request, and one service",
+    name: "Start from scratch",
+    about: "One request type and one service. Add your own components to them.",
     text: `version: 1
 name: ${name}
 defaults: neutral

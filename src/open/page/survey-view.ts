@@ -61,9 +61,9 @@ export class SurveyView {
     const toggle = () => (isRunning ? this.engine?.stop() : draft && this.start(draft));
     render(
       html`<button type="button" id="start-survey" class="try" ?disabled=${!isRunning && draft?.scenario === undefined} @click=${toggle}>
-          ${isRunning ? "Stop" : "Break every part in turn"}
+          ${isRunning ? "Stop" : "Test every single failure"}
         </button>
-        <p class="outdated" ?hidden=${!isOutdated}>The file has changed since this survey began. Run it again to play its rows.</p>
+        <p class="outdated" ?hidden=${!isOutdated}>The scenario has changed since this test began. Run the test again to replay its failures.</p>
         ${this.content(asked?.part, isOutdated)}`,
       byId("survey"),
     );
@@ -78,7 +78,7 @@ export class SurveyView {
       case "failed":
         return html`<p role="alert">${part.message}</p>`;
       default:
-        return html`<p class="meaning">Each server, database, partner, line and place goes down, hangs or becomes slow at the peak, one at a time. Your file stays as it is.</p>`;
+        return html`<p class="meaning">Each server, database, external service, line and data centre goes down, hangs or becomes slow at the peak, one at a time. Your scenario is not changed.</p>`;
     }
   }
 
@@ -89,7 +89,7 @@ export class SurveyView {
         <b>${row.label}</b> ${facts(row)}
       </button>`;
     return html`<h2 class=${tone}>${headline}</h2>
-      <p class="meaning">Click a failure to play it. <mark>Marked</mark> requests do not use its part.</p>
+      <p class="meaning">Click a failure to replay it. <mark>Marked</mark> requests had errors although they do not use the failed component.</p>
       ${repeat(
         failureGroups(survey),
         ({ verdict }) => verdict,
@@ -113,7 +113,7 @@ function facts(row: ShownRow): TemplateResult {
   const losses = row.steps
     .filter(({ during }) => during > 0)
     .map((step) => {
-      const text = `${lostText(step.during)} % lost`;
+      const text = `${lostText(step.during)} % errors`;
       return fact(step.step, isHarmedBystander(step) ? html`<mark>${text}</mark>` : text);
     });
   const rto = row.rtoMs !== null && row.rtoMs >= OUTAGE_MIN_MS ? durationText(row.rtoMs) : "";

@@ -173,7 +173,7 @@ export class SystemPage implements EditingPage {
     const isOther = opens !== undefined && opens !== this.chosen;
     if (edit !== undefined) {
       const outcome = this.editor.isReadOnly
-        ? { refusal: "This file can only be read." }
+        ? { refusal: "This file is read-only." }
         : this.draft.after(edit, action);
       if ("refusal" in outcome) {
         this.say(outcome.refusal);
@@ -197,7 +197,7 @@ export class SystemPage implements EditingPage {
 
   private remove(id: string | undefined): void {
     const action = this.panelOf(id)?.remove;
-    if (action === undefined) this.say("This part cannot be removed.");
+    if (action === undefined) this.say("This component cannot be removed.");
     // The next fault or replica has the same id now.
     else if (this.perform(action) === undefined && id === this.chosen) this.choose(undefined);
   }

@@ -25,7 +25,7 @@ function figures({ result, earlier, findings }: Answer): TemplateResult {
   const shown = keyFigures(result, earlier).map(({ kind, label, value, text, before }) => {
     const first = before === undefined ? html`<b>${text}</b>` : before.text;
     const change = before && html` → <b class=${value > before.value ? "worse" : "better"}>${text}</b>`;
-    return html`<span data-figure=${kind}>${kind === "unanswered" ? html`${first} ${label}` : html`${label}: ${first}`}${change}</span> `;
+    return html`<span data-figure=${kind}>${label}: ${first}${change}</span> `;
   });
   // Readers stop at a good verdict.
   const { length } = findings.form.notes.filter(

@@ -66,7 +66,7 @@ export function openScenarioFile(name: string): ScenarioFile | string {
   const found = DISK.read(path, SIZE_MAX);
   if ("why" in found && existsSync(path)) return found.why;
   if ("bytes" in found && fileText(found.bytes).text.includes("\0"))
-    return "is not a text, expected a scenario file";
+    return "is not a text file, expected a scenario file";
   return new ScenarioFile(path);
 }
 

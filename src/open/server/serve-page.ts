@@ -35,7 +35,7 @@ interface ServerOptions {
 
 const REFUSED: Reply = {
   status: 403,
-  body: "Open the whole address that hongbao has printed: it changes with each start. A tunnel needs the same port at both ends, which --port chooses.",
+  body: "Open the full address that hongbao printed; it changes with each start. A tunnel needs the same port at both ends: set it with --port.",
 };
 
 /**

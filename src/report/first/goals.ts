@@ -55,14 +55,14 @@ export function goals(
   const kept = met.filter((one) => !lucky.includes(one));
   const near = missed.length + open.length + lucky.length === 0 ? kept.splice(0, NEAREST) : [];
   return html`<section id="goals" aria-labelledby="goals-title"><h2 id="goals-title">${sentence(heading(result, missed.length, all.length))}</h2>
-${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "One run cannot tell" : "No verdict"}</h3>${list(result, open)}`}${lucky.length === 0 ? null : html`<h3>Met in this run, but missed with other random numbers</h3>${list(result, lucky)}`}${list(result, near)}${rest(result, kept, near.length + lucky.length > 0)}${switchedOff(result)}</section>`;
+${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "Undecided after one run" : "Undecided"}</h3>${list(result, open)}`}${lucky.length === 0 ? null : html`<h3>Met in this run, but missed with other seeds</h3>${list(result, lucky)}`}${list(result, near)}${rest(result, kept, near.length + lucky.length > 0)}${switchedOff(result)}</section>`;
 }
 
 /** Names the goals that the scenario switches off, because "all goals met" does not cover them. */
 function switchedOff(result: Result): Markup | null {
   const off = scenarioList(result, "budgets").filter((budget) => textMember(budget, "severity") === "off");
   if (off.length === 0) return null;
-  return html`<p class="note">Switched off in the file, so not judged: <bdi>${off.map((budget) => textMember(budget, "id")).join(", ")}</bdi></p>`;
+  return html`<p class="note">Turned off in the scenario, so not evaluated: <bdi>${off.map((budget) => textMember(budget, "id")).join(", ")}</bdi></p>`;
 }
 
 function heading(result: Result, missed: number, all: number): Sentence {
@@ -77,14 +77,14 @@ function heading(result: Result, missed: number, all: number): Sentence {
   if (isJudged && result.goals?.every((goal) => isClaim(result, goal)))
     return [missed === 0 ? "The system fails, as the scenario expects" : "The scenario expects a failure"];
   if (missed > 0 && all === 1)
-    return msg`${withText(count, () => "Goal")} missed${atScaleText(result)}: ${{ name: result.goals?.[0]?.id ?? "" }}`;
+    return msg`${withText(count, () => "Budget")} missed${atScaleText(result)}: ${{ name: result.goals?.[0]?.id ?? "" }}`;
   if (missed > 0)
-    return msg`${withText(countAt(result, ["goals", "*", "isKept"], ["<", 0.5]), countText)} of ${count} goals missed${atScaleText(result)}`;
-  if (kept.value === 0) return [all === 1 ? "No verdict on the goal" : "No verdict on the goals"];
+    return msg`${withText(countAt(result, ["goals", "*", "isKept"], ["<", 0.5]), countText)} of ${count} budgets missed${atScaleText(result)}`;
+  if (kept.value === 0) return [all === 1 ? "The budget is undecided" : "The budgets are undecided"];
   if (kept.value < all)
-    return msg`${withText(kept, countText)} of ${count} goals met, no verdict on the other${all - kept.value === 1 ? "" : "s"}`;
+    return msg`${withText(kept, countText)} of ${count} budgets met, the other${all - kept.value === 1 ? "" : "s"} undecided`;
   // The verdict above already says that all goals were met.
-  return [all === 1 ? "How close the goal was" : "How close the goals were"];
+  return [all === 1 ? "How much of the budget was used" : "How much of each budget was used"];
 }
 
 /** Whether a goal is a published fact about an outage, which the simulation has to reproduce. */

@@ -67,7 +67,7 @@ export function header(view: View, form: Explanation): Markup {
   );
   return html`<header class="top"><p class="kicker"><b>A simulation: ${scenarioName(view)},</b> ${clock.date()}. <bdi>${shorten(aboutOf(result), TEXT_MAX)}</bdi></p>
 <h1 class="headline ${form.tone}${plainText(title).length > HEADLINE_MAX ? " long" : ""}">${stressed(title, form)}</h1>
-<p class="stand">${sentence(leadOf(result))}${seeds.length > 0 && html` ${sentence(judge(view), TEXT_MAX)}.`}${warnings > 0 && html` <a href="#harm"><bdi>${counted(warnings, "warning")}</bdi></a>`}</p>
+<p class="stand">${sentence(leadOf(result))}${seeds.length > 0 && html` ${sentence(judge(view), TEXT_MAX)}.`}${warnings > 0 && html` <a href="#impact"><bdi>${counted(warnings, "warning")}</bdi></a>`}</p>
 ${linesMarkup({ ...form, lines }, (line) => html`${scopeOf(form, line)}${tryLink(form, line)}`)}${notesMarkup({ ...form, notes: form.notes.filter((note) => isWarningOn(lines, note)) })}${published(view)}</header>`;
 }
 
@@ -84,12 +84,12 @@ function stressed(title: Sentence, { verdict, tone }: Explanation): Markup[] {
 
 function leadOf(result: Result): Sentence {
   const offered = sumAt(result, "totals", "*", "offered");
-  if (offered.value === 0) return ["The system got no requests."];
+  if (offered.value === 0) return ["The system received no requests."];
   const answered = withText(dividedBy(sumAt(result, "totals", "*", "answered", "*"), offered), percentText);
   // Without faults, the headline of met goals has the peak.
   const peak =
     (result.incidents ?? []).length === 0 && verdictOf(result) === "met"
       ? []
       : msg`, with ${peakText(result)}`;
-  return msg`The system got ${countIn(result, offered)} requests${peak}. It answered ${answered} of all requests.`;
+  return msg`The system received ${countIn(result, offered)} requests${peak}. Its availability was ${answered}.`;
 }

@@ -5,7 +5,7 @@ import { withNbsp } from "../words.ts";
 
 /** Questions whose answers say what to do: during an incident, and before the next one. */
 const TO_DO = ["plan", "cure"] as const;
-const WHEN = { plan: "During the incident", cure: "Before the next one" };
+const WHEN = { plan: "During the incident", cure: "Before the next incident" };
 
 /** What to do, if a question about it was answered. */
 export function next({ answers }: View): Markup | null {

@@ -71,12 +71,12 @@ export function parts(view: View): Markup | null {
   ];
   const heading =
     first === undefined
-      ? ["What was used"]
+      ? ["Resources in use"]
       : fullNames.length === 0
-        ? msg`The busiest part: ${{ name: nameOf(result, first).name }}`
+        ? msg`Busiest component: ${{ name: nameOf(result, first).name }}`
         : fullNames.length <= NAMED_MAX
-          ? msg`Full at times: ${{ name: listText(fullNames) }}`
-          : ["Several parts were full at times"];
+          ? msg`Saturated at times: ${{ name: listText(fullNames) }}`
+          : ["Several components were saturated at times"];
   const limits = full.length > 0 ? defaultLimits(result) : [];
   const row = (room: Headroom) => {
     const { name, more } = nameOf(result, room);
@@ -91,7 +91,7 @@ export function parts(view: View): Markup | null {
     ];
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
-<p>The busiest parts at their peaks${full.some(({ lost }) => lost > 0) ? ", and the largest share of attempts that they lost" : null}.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
+<p>Peak utilisation of the busiest components.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
 ${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
 }
 
@@ -102,7 +102,7 @@ const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
 const refuserRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
   barOf(1, "full", true),
-  `all were open, so some callers got no connection${services?.[name]?.timedOut ? "; a call that times out holds its connection until its work is done" : ""}`,
+  `all were in use, so some callers got no connection${services?.[name]?.timedOut ? "; a call that times out holds its connection until its work is done" : ""}`,
 ];
 
 /** A part without a limit in the scenario has no bar, because its utilisation is unknown. */
@@ -115,7 +115,7 @@ const openRow = ({ who, used }: ReturnType<typeof usedWithoutLimit>[number]): Pa
 /** The command that finds the headroom, if the run met its goals. */
 const more = ({ result }: View): Markup | null =>
   nextQuestion(result) === "room"
-    ? html`<p class="note">How much more load it can take: <code>${commandOn(result, "ask", "room")}</code></p>`
+    ? html`<p class="note">To find the headroom: <code>${commandOn(result, "ask", "room")}</code></p>`
     : null;
 
 /** A payment provider is known by its name, but a set by its kind, because there are many sets. */
@@ -184,7 +184,7 @@ function busy(result: Result, room: Headroom): Sentence {
   const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
   if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
     return isFull || isGrowing(result, { load })
-      ? [withText(full, () => "fell behind")]
+      ? [withText(full, () => "could not keep up")]
       : msg`at ${share} of the load at which messages become late${spilled}`;
   // A single server may be full and reject requests.
   const hasServers = serversOf(result, load.name).count > 1;
@@ -193,12 +193,12 @@ function busy(result: Result, room: Headroom): Sentence {
       ? ""
       : hasServers
         ? ` and all ${sectionOf(result, room) ? "its " : ""}servers`
-        : ", but full for moments";
+        : ", but briefly saturated";
   const windows = isFull ? load.full.filter((value) => (value ?? 0) >= FULL).length : span[1] - span[0];
   // A part that is full for half of a window rejects requests in it.
   const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));
   if (isFull && saturated > windows && load.late === undefined)
-    return msg`${share} ${load.kind.how === "full" ? "full" : "busy"} for at least ${timeOf(windows)}; lost attempts for up to ${timeOf(saturated)}`;
+    return msg`${share} ${load.kind.how === "full" ? "full" : "busy"} for at least ${timeOf(windows)}; overloaded for up to ${timeOf(saturated)}`;
   const lasts = timeOf(windows);
   return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial || windows <= FEW_WINDOWS ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
 }
@@ -208,5 +208,5 @@ function rejected(result: Result, room: Headroom): Markup | null {
   if (!hasNoHeadroom(room) || room.lost === 0) return null;
   const { kind, part } = room.load;
   const share = sumAt(result, "series", "parts", kind.family, part, kind.lost?.metric ?? "", room.lostIn);
-  return html`<small>${sentence(msg`up to ${withText(share, (value) => percentText(value, 2))} ${kind.lost?.verb ?? "rejected"}`)}</small>`;
+  return html`<small>${sentence(msg`up to ${withText(share, (value) => percentText(value, 2))} ${kind.lost?.verb ?? "refused"}`)}</small>`;
 }

@@ -5,6 +5,7 @@ import { countIn, percent } from "../../answer/form/cells.ts";
 import { REPORTED_MIN, windowsOf } from "../../result/loss-windows.ts";
 import {
   capitaliseSentence,
+  constant,
   dividedBy,
   msg,
   plus,
@@ -21,7 +22,7 @@ import { sentence } from "../sentence.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
 
-const COLUMNS = ["Type", "Requests", "Degraded", "Unanswered", "Answered in the worst ten seconds"];
+const COLUMNS = ["Type", "Requests", "Degraded", "Errors", "Availability in the worst ten seconds"];
 
 /** A row for each kind of request. */
 export function requests({ result }: View): Markup | null {
@@ -38,10 +39,10 @@ export function requests({ result }: View): Markup | null {
       [countIn(result, offered)],
       [degraded.value > 0 ? percent(dividedBy(degraded, offered)) : "none"],
       [lost.value > 0 ? countIn(result, lost) : "none"],
-      lost.value > 0 ? worstShare(result, step) : ["all"],
+      lost.value > 0 ? worstShare(result, step) : [percent(constant(1))],
     ];
   });
-  return html`<section id="requests" aria-labelledby="requests-title"><h2 id="requests-title">Answers by request type</h2>
+  return html`<section id="requests" aria-labelledby="requests-title"><h2 id="requests-title">Requests by type</h2>
 ${tableMarkup({ caption: "", columns: COLUMNS, rows, look: "answers" })}${steps.map((step) => took(result, step))}</section>`;
 }
 
@@ -63,6 +64,6 @@ function worstShare(result: Result, step: Step): Sentence {
 function took(result: Result, step: Step): Markup | null {
   const half = timesOf(result, step, "p50");
   if (half === undefined) return null;
-  const text = msg`${requestNoun(result, step)}: median latency ${timeText(half.user)}, server-side ${timeText(half.servers)}`;
+  const text = msg`${requestNoun(result, step)}: median latency ${timeText(half.user)}, service latency ${timeText(half.servers)}`;
   return html`<p class="note">${sentence(capitaliseSentence(text))}</p>`;
 }

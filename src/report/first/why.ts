@@ -16,10 +16,10 @@ export function why({ result, answers }: View, form: Explanation): Markup | null
   );
   return html`<section id="why" aria-labelledby="why-title"><h2 id="why-title">Causes and fixes</h2>
 ${explanationMarkup({ ...form, lines, notes }, (line) => tryLink(form, line))}
-${open.map((question) => html`<p class="note">${question === "why" ? "To try more causes" : "To try more changes"}, with more seeds: <code>${commandOn(result, "ask", question)}</code></p>`)}</section>`;
+${open.map((question) => html`<p class="note">${question === "why" ? "To test more causes" : "To test more fixes"}, with more seeds: <code>${commandOn(result, "ask", question)}</code></p>`)}</section>`;
 }
 
-/** Notes on the run itself stand beside its harm. */
+/** Notes on the run itself are shown with its impact. */
 export const isOnRun = ({ columns }: Note): boolean => columns.length === 0;
 
 /** The link that simulates the change of a line. */

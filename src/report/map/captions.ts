@@ -34,7 +34,7 @@ function captionOf(result: Result, event: TimelineEvent): Caption[] {
   if (kind === "phase") return [[atMs, `Start of ${part}`]];
   if (kind === "switch" || kind === "switchBack") return [[atMs, `Route ${part} switches ${what}`]];
   if (kind === "rung")
-    return [[atMs, `Degradation ${state === "up" ? "begins" : "ends"}: ${rung} (${part})`]];
+    return [[atMs, `Degradation: “${rung}” is turned ${state === "up" ? "off" : "on again"} (${part})`]];
   // A server that health checks take out would hide the fault that broke it.
   if (kind === "mask" || kind === "unmask")
     return setNames(result).includes(part) ? [[atMs, `${part} is ${kind}ed`]] : [];

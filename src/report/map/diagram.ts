@@ -167,7 +167,7 @@ const instancesOf = (system: SystemParts): MapNode[] =>
 function campusOf(campus: MapPart, tiles: readonly MapNode[], parts: readonly MapPart[]): MapNode {
   const inside = tiles.filter(({ part }) => part.campus === campus.name);
   const names = parts.filter((part) => !isInCells(part) && part.campuses?.includes(campus.name)).map(titleOf);
-  const listed = names.length > NAMES_MAX ? `${names.length} of these parts` : names.join(", ");
+  const listed = names.length > NAMES_MAX ? `${names.length} components` : names.join(", ");
   const [sets, drawn] = [
     campus.members?.length ?? 0,
     inside.filter(({ part }) => part.kind === "set").length,

@@ -15,9 +15,9 @@ type Target = Pick<Condition, "id"> & Partial<Condition>;
 const LOOKS: Readonly<Record<string, Partial<Condition>>> = {
   cutLine: { kind: "down", text: "cut" },
   partitionRegions: { kind: "down" },
-  loseEntry: { kind: "down", text: "lost" },
+  loseEntry: { kind: "down", text: "down" },
   congestCarrier: { text: "congested" },
-  loseIdc: { kind: "down", text: "lost" },
+  loseIdc: { kind: "down", text: "down" },
   loseRegion: { kind: "down" },
   isolateCampus: { text: "isolated" },
   cutOffCampus: { text: "cut off" },
@@ -58,7 +58,7 @@ export function faultConditions(result: Result): Condition[] {
 const queuesWithoutBroker = ({ books = {} }: Result): Condition[] =>
   Object.entries(books).flatMap(([name, { brokers }]) =>
     (brokers?.outages ?? []).map(
-      (span): Condition => ({ id: `queues/${name}`, kind: "down", text: "no broker serves it", ...span }),
+      (span): Condition => ({ id: `queues/${name}`, kind: "down", text: "no broker available", ...span }),
     ),
   );
 
@@ -128,7 +128,7 @@ function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Co
     const members = instanceNames(campuses)
       .filter((_, i) => isHit(campuses[i]) && (fault.replica ?? i) === i)
       .slice(0, Math.min(shards, servers));
-    return isLoss ? { members, kind: "down", text: "lost" } : { members, text };
+    return isLoss ? { members, kind: "down", text: "down" } : { members, text };
   }
   if (scenarioValue(result, "services", name, "shards") !== "sets")
     return { region, ...(isLoss && Math.min(shards, servers) === Infinity && { kind: "down" }) };
@@ -137,7 +137,7 @@ function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Co
   const members = cell
     ? [cell]
     : [...byRegion.values()].flatMap((sets) => sets.slice(0, Math.min(shards, servers)));
-  const memberText = isLoss ? "servers lost" : text;
+  const memberText = isLoss ? "servers down" : text;
   const count = members.filter((set) => region === undefined || regionOfSet(result, set) === region).length;
-  return { region, members, memberText, text: `fault in ${count} ${count === 1 ? "cell" : "cells"}` };
+  return { region, members, memberText, text: `fault in ${count} ${count === 1 ? "set" : "sets"}` };
 }

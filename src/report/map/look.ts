@@ -4,7 +4,7 @@ import type { Span } from "../../result/span.ts";
 import { type Condition, overlaps } from "./condition.ts";
 import { isOneOfMany, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
 import { type Load, type MapFigures, shareText } from "./figures.ts";
-import { titleOf } from "./parts.ts";
+import { type MapPartKind, titleOf } from "./parts.ts";
 import { placeOf } from "./places.ts";
 import { sizeText } from "./size-text.ts";
 import { withoutChance } from "./without-chance.ts";
@@ -122,7 +122,7 @@ function nodeLook(node: MapNode, moment: Moment | undefined): Look {
   }
   const notes = [description, ...lost.notes, ...troubleNotes(node, conditions, load)];
   if (part.kind === "users" && load.failed === 0)
-    notes.push({ text: load.rate === 0 ? "no requests" : "all answered", tone: "detail" });
+    notes.push({ text: load.rate === 0 ? "no requests" : "no errors", tone: "detail" });
   // Neutral access servers have no limit.
   const busy = part.kind === "access" && (load.busy ?? 0) < IDLE_MAX ? undefined : load.busy;
   // The arrows from users, and the cells in a set, have figures of their own.
@@ -131,13 +131,15 @@ function nodeLook(node: MapNode, moment: Moment | undefined): Look {
   return { name, figure, busy, notes, states: [] };
 }
 
+/** The kinds of parts that have no size to show. */
+const KIND_NAMES: Partial<Record<MapPartKind, string>> = { partner: "external service", queue: "queue" };
+
 /** What a part is: its size, its place, or its role in a database. */
 function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
   const { part, shape, instance, detail = "" } = node;
   if (shape === "box") {
-    const isNamed = part.kind === "partner" || part.kind === "queue";
     return {
-      text: isNamed ? part.kind : sizeText(node, moment?.figures.result, moment?.toMs ?? 0),
+      text: KIND_NAMES[part.kind] ?? sizeText(node, moment?.figures.result, moment?.toMs ?? 0),
       tone: "detail",
     };
   }
@@ -177,7 +179,7 @@ function lostPlaces(node: MapNode, load: Load, moment: Moment | undefined) {
   }
   const notes = (shape === "box" ? (part.campuses ?? []) : []).flatMap((name): Note[] => {
     const lost = lossOf(`campuses/${name}`);
-    return lost && isIn(region)(lost) ? [{ ...noteOf(lost), text: `lost in ${name}` }] : [];
+    return lost && isIn(region)(lost) ? [{ ...noteOf(lost), text: `data centre ${name} down` }] : [];
   });
   return { isDown: false, notes };
 }
@@ -219,7 +221,7 @@ function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load:
   const losses = [
     ...lossNotes(
       load.failed,
-      part.kind === "users" ? "unanswered" : part.kind === "carrier" ? "lost" : "fail",
+      part.kind === "users" ? "errors" : part.kind === "carrier" ? "dropped" : "failed",
     ),
     ...lossNotes(load.refused, "refused"),
   ];
@@ -228,7 +230,7 @@ function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load:
     ...all("breaker", "failover", "warning", "route").map(noteOf),
     ...inPlaceOf(all("lag"), isLate && { text: lag, tone: "late" }),
     ...losses,
-    { text: servers > 0 ? `${servers} taken out` : "", tone: "lost" },
+    { text: servers > 0 ? `${servers} removed` : "", tone: "lost" },
     { text: without === undefined ? "" : `without ${without}`, tone: "degraded" },
     ...all("role").map(noteOf),
   ];
@@ -251,7 +253,7 @@ function arrowLook(arrow: MapArrow, moment: Moment | undefined): Look {
   const notes = [
     ...during(moment, id).filter(isIn(from.region)).map(noteOf),
     // Users say themselves how many of their requests are unanswered.
-    ...(request === undefined ? lossNotes(load.failed, "fail") : []),
+    ...(request === undefined ? lossNotes(load.failed, "failed") : []),
   ];
   return {
     name,

@@ -30,8 +30,8 @@ function drawn(result: Result, moments: readonly Moment[], step: number) {
 function othersList({ others, otherLinks }: Excerpt): Markup | null {
   if (others.length + otherLinks === 0) return null;
   const troubled = others.filter(({ isTroubled }) => isTroubled).length;
-  return html`<details class="not-drawn"><summary>Not drawn: ${counted(others.length, "part")} (${troubled || "none"} in trouble)${otherLinks > 0 && ` and ${wholeText(otherLinks)} of the calls`}</summary>
-<p class="muted">Above ${WHOLE_MAX.parts} parts, ${WHOLE_MAX.links} calls or ${WHOLE_MAX.sets} sets, the map shows the parts in the worst trouble, or else the busiest, with their neighbours.</p>
+  return html`<details class="not-drawn"><summary>Not drawn: ${counted(others.length, "component")} (${troubled || "none"} with problems)${otherLinks > 0 && ` and ${wholeText(otherLinks)} of the calls`}</summary>
+<p class="muted">With more than ${WHOLE_MAX.parts} components, ${WHOLE_MAX.links} calls or ${WHOLE_MAX.sets} sets, the map shows the components with the worst problems, or else the busiest ones, and their neighbours.</p>
 <ul>${others.map(({ part, text }) => html`<li><b><bdi>${part.name}</bdi></b> ${text}</li>`)}</ul></details>`;
 }
 
@@ -74,7 +74,7 @@ export function mapSection({ recorded, clock, toMs }: View): { markup: Markup; p
   const markup = html`<section id="map" aria-labelledby="map-title"><div class="map-caption">
 <h2 id="map-title">The system at <output id="now" aria-live="off">${clock.second(stillMs)}</output></h2>
 <p id="said">${captions.findLast(([atMs]) => atMs <= stillMs)?.[1]}</p>
-<p class="muted">Percentages show how busy each part is. Figures cover ${duration(figures.windowMs)}.</p></div>
+<p class="muted">Percentages show the utilisation of each component over ${duration(figures.windowMs)}.</p></div>
 ${maps}
 </section>`;
   const startsMs = steps.map(({ fromMs }) => fromMs);

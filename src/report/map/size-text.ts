@@ -12,7 +12,7 @@ const counted = (count: number, one: string): string => `${wholeText(count)} ${o
 /** The size of a service just before a moment of a run, or as its file has it: "4 servers", "9 shards", "max 97 connections". */
 export function sizeText({ part, region }: MapNode, result: Result | undefined, beforeMs: number): string {
   const { shards, scaling, maxConnections, servers: written } = part.settings ?? {};
-  if (shards === "sets") return "a cell in each set";
+  if (shards === "sets") return "runs in each set";
   const range = isJsonRecord(scaling) ? scaling : undefined;
   // Scaling events count simulated servers.
   if (range !== undefined && result?.scale.k !== 1)
@@ -26,7 +26,7 @@ export function sizeText({ part, region }: MapNode, result: Result | undefined, 
   if (Number.isNaN(now))
     return typeof maxConnections === "number" ? `max ${counted(maxConnections, "connection")}` : "";
   if (result === undefined || (part.regions?.length ?? 1) === 1) return counted(now, "server");
-  if (named === undefined || now !== first) return `${counted(now, "server")} in all`;
+  if (named === undefined || now !== first) return `${counted(now, "server")} in total`;
   const here = named.filter(([place]) => place === region || placeOf(result, "idc", place) === region);
   return counted(
     sum(here, ([, count]) => Number(count)),

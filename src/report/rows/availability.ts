@@ -34,8 +34,8 @@ const SENT = [
   { counts: "attempts", name: "with retries", text: "retries", colour: "var(--late)" },
   { counts: "offered", name: "offered", text: "first attempts", colour: "var(--ok)" },
 ] as const;
-const UNANSWERED = { name: "unanswered", unit: "share" } as const;
-const HEADS = ["requests", "answered", "degraded"];
+const UNANSWERED = { name: "error rate", unit: "share" } as const;
+const HEADS = ["requests", "availability", "degraded"];
 
 type Counts = readonly number[];
 
@@ -49,7 +49,7 @@ export function availability(view: View, axis: Span): Panel | undefined {
     const rates = [
       rate("offered", offered),
       ...(result.totals[step].attempts > result.totals[step].offered ? [rate("with retries", attempts)] : []),
-      rate("answered in full", full),
+      rate("complete responses", full),
       ...(degraded.some(Boolean) ? [rate("degraded", degraded)] : []),
     ];
     const others = otherRuns(view, UNANSWERED, (run) => lossesOf(run, step, windowMs));
@@ -60,8 +60,8 @@ export function availability(view: View, axis: Span): Panel | undefined {
     };
   });
   if (rows.length === 0) return undefined;
-  const none = unansweredRequests(result).value === 0 ? " All requests of this run were answered." : "";
-  const about = `Share of requests unanswered in each ${duration(windowMs)}.${none}`;
+  const none = unansweredRequests(result).value === 0 ? " This run had no errors." : "";
+  const about = `Error rate in each ${duration(windowMs)}.${none}`;
   const own = { ...groupOf(about, rows, axis), keys: otherRunKeys(view, UNANSWERED.name) };
   return {
     id: "availability",
@@ -108,7 +108,7 @@ function retries(result: Result, axis: Span, windowMs: number): RowGroup[] {
       },
     ];
   });
-  const about = html`<b>Attempts</b> a second, each row up to its own peak.`;
+  const about = html`<b>Attempts</b> a second, each row scaled to its own peak.`;
   return rows.length === 0
     ? []
     : [{ about, keys: SENT.toReversed(), heads: ["attempts", "per request"], rows }];
@@ -141,12 +141,12 @@ function rowOf(name: string, losses: WindowValues | undefined, axis: Span, more:
 function groupOf(about: RowGroup["about"], rows: readonly Row[], axis: Span): RowGroup {
   const top = max(rows, ({ curves }) => topOf(curves, axis)) ?? 0;
   const scale =
-    top > 0 && ` ${rows.length > 1 ? "All rows reach" : "The row reaches"} from 0 to ${shareText(top)}.`;
+    top > 0 && ` The scale${rows.length > 1 ? " of all rows" : ""} is 0 to ${shareText(top)}.`;
   return {
     about: html`${about}${scale}`,
     keys: [],
     heads: HEADS,
-    mainHead: "answered",
+    mainHead: "availability",
     rows: rows.map((row) => ({ ...row, max: top })),
   };
 }

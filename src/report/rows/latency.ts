@@ -21,7 +21,7 @@ const QUANTILES = [
 type Quantile = (typeof QUANTILES)[number];
 const HEADS = QUANTILES.map(({ name }) => name).toReversed();
 
-const SIDES = { client: "For users", service: "Inside the service" } as const;
+const SIDES = { client: "At the client", service: "Service latency" } as const;
 type Side = keyof typeof SIDES;
 
 /** Rows share a scale if their peaks differ by at most this factor. */
@@ -47,12 +47,12 @@ function groupOf(view: View, side: Side, axis: Span): RowGroup {
   const isShared = rows.length > 1 && most <= SHARED_MAX * least;
   const windowText = duration(view.result.series.partWindowMs);
   const quantileKeys = QUANTILES.toReversed().map(({ name, colour }) => ({
-    text: name === "p99" ? `p99, where ${windowText} have enough simulated answers` : name,
+    text: name === "p99" ? `p99, where ${windowText} have enough simulated responses` : name,
     colour,
   }));
   const isMeasured = rows.some(({ curves }) => curves.some(({ look }) => look === MEASURED));
   return {
-    about: html`<b>${SIDES[side]},</b> ${isShared ? "all rows on one scale" : "each row up to its own peak"}.`,
+    about: html`<b>${SIDES[side]},</b> ${isShared ? "all rows on one scale" : "each row scaled to its own peak"}.`,
     keys: [
       ...(side === "client" ? quantileKeys : []),
       ...otherRunKeys(view, compared.name),

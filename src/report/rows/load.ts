@@ -36,15 +36,23 @@ const KEYS: readonly Key[] = [
     text: i === STEPS.length - 1 ? percentText(from) : String(Math.round(100 * from)),
     colour: `var(--l${i})`,
   })),
-  { text: "full", colour: SATURATED },
-  { text: "behind", colour: LATE },
-  { text: "rejecting or dropping", colour: LOST },
+  { text: "saturated", colour: SATURATED },
+  { text: "lagging", colour: LATE },
+  { text: "refusing or dropping", colour: LOST },
 ];
 
 /** Headings by family, in the order in which a request meets the parts. Other families follow under their own names. */
 const FAMILIES: Readonly<Record<string, string>> = {
-  ...{ carriers: "Carriers", clusters: "Access", lines: "Lines", services: "Services", calls: "Pools" },
-  ...{ databases: "Databases", sets: "Sets", items: "Items", queues: "Queues", partners: "Partners" },
+  carriers: "Carriers",
+  clusters: "Access",
+  lines: "Lines",
+  services: "Services",
+  calls: "Pools",
+  databases: "Databases",
+  sets: "Sets",
+  items: "Items",
+  queues: "Queues",
+  partners: "External",
   bank: "Bank",
 };
 
@@ -89,11 +97,11 @@ export function load(view: View, axis: Span): Panel {
   return rows.length === 0
     ? {
         ...panel,
-        groups: [{ about: "No part of this run reported a utilisation.", keys: [], heads: [], rows }],
+        groups: [{ about: "No component of this run reported a utilisation.", keys: [], heads: [], rows }],
       }
     : {
         ...panel,
-        groups: [{ about: "Busy, from", keys: KEYS, heads, rows }],
+        groups: [{ about: "Utilisation, from", keys: KEYS, heads, rows }],
         notes: html`${families.map(({ note }) => note)}${headroom(result)}`,
       };
 }
@@ -106,7 +114,7 @@ const inRun = (row: Row, run: string): Row => ({
 
 function headroom(result: Result): Markup {
   const { short, why, isEstimate } = smallestHeadroom(result);
-  return html`<p>Headroom: <b>${sentence(short)}</b>; ${sentence(why)}.${isEstimate && html` This estimate takes the mean of each part's busiest period. <code>${commandOn(result, "capacity")}</code> finds the limit.`}</p>`;
+  return html`<p>Headroom: <b>${sentence(short)}</b>; ${sentence(why)}.${isEstimate && html` This estimate uses the mean load in each component's busiest period. <code>${commandOn(result, "capacity")}</code> finds the limit.`}</p>`;
 }
 
 function familiesOf(result: Result, axis: Span): [family: string, rows: Row[]][] {
@@ -212,7 +220,7 @@ function troubleOf(result: Result, loads: readonly PartLoad[]): Curve[] {
         ]),
     {
       ...inPartWindows(result, lost),
-      name: "rejected or dropped",
+      name: "refused or dropped",
       unit: "share",
       look: cellsFrom(REPORTED_SHARE_MIN, LOST),
     },

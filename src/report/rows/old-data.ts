@@ -25,7 +25,7 @@ const LAG = { name: "longest lag", unit: "ms" } as const;
 /** Stale reads, and the lag of replicas. */
 export function oldData(view: View, axis: Span): Panel | undefined {
   const all = [reads(view, axis), lags(view, axis)].filter(({ rows }) => rows.length > 0);
-  return all.length === 0 ? undefined : { id: "old-data", title: "Old data", groups: all };
+  return all.length === 0 ? undefined : { id: "old-data", title: "Stale data", groups: all };
 }
 
 const readsOf = (result: Result, metric: string): WindowValues | undefined => {
@@ -115,7 +115,7 @@ function lags(view: View, axis: Span): RowGroup {
   });
   return {
     about: html`<b>Lag</b> of the replica that is furthest behind.`,
-    keys: [{ text: `from ${duration(NOTICED_MS)} on`, colour: "var(--late)" }, ...otherRunKeys(view, "lag")],
+    keys: [{ text: `${duration(NOTICED_MS)} or more`, colour: "var(--late)" }, ...otherRunKeys(view, "lag")],
     heads: ["longest"],
     rows,
   };

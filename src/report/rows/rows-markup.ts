@@ -41,7 +41,7 @@ export function rowsMarkup(panels: readonly Panel[], run: RunStrips, clock: Cloc
     ([name, px]) => html`<div class="strip-${name}">${axisSvg(run, clock, px)}</div>`,
   );
   return html`<div class="time-rows">
-<div class="time-row row-axis"><b>${run.faults.length > 0 ? "What broke" : "Time"}</b><div class="strip-plot">${axis}</div><p id="zoom" hidden><span>Point for values, drag to zoom.</span><button type="button" id="reset" hidden>Whole run</button></p></div>
+<div class="time-row row-axis"><b>${run.faults.length > 0 ? "Faults" : "Time"}</b><div class="strip-plot">${axis}</div><p id="zoom" hidden><span>Hover for values, drag to zoom.</span><button type="button" id="reset" hidden>Whole run</button></p></div>
 ${panels.map((panel) => panelMarkup(panel, run, clock))}</div>`;
 }
 

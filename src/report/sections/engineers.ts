@@ -26,7 +26,7 @@ const BLOCKS: readonly (readonly [id: string, title: string, bodyOf: (view: View
   ["items", "Items", items],
   ["costs", "Costs", costs],
   ["seeds", "Seeds", seeds],
-  ["budgets", "Goals", budgets],
+  ["budgets", "Budgets", budgets],
   ["asked", "Questions", ({ answers }) => (answers.length === 0 ? null : answersFound(answers))],
   ["assumptions", "Assumptions", assumptions],
   ["repeat", "Reproduce", repeat],
@@ -43,7 +43,7 @@ export function engineers(view: View, run: RunStrips, panels: readonly Panel[]):
     );
   });
   return html`<details id="engineers"${before && raw(" open")}><summary>For engineers <span>availability, latency, load and assumptions</span></summary>
-${before && html`<p class="muted">Areas and figures show B, <bdi>${comparedWith(view, before)}</bdi>.</p>`}${rowsMarkup(panels, run, view.clock)}${blocks}</details>`;
+${before && html`<p class="muted">Filled areas and numbers show B, <bdi>${comparedWith(view, before)}</bdi>.</p>`}${rowsMarkup(panels, run, view.clock)}${blocks}</details>`;
 }
 
 /** "with 6 call retries, compared to 2 call retries", or by the other scenario's name. */
@@ -52,5 +52,5 @@ function comparedWith(after: View, before: View): string {
   const [a, b] = [calledBy(changes, "before"), calledBy(changes, "after")];
   return a === null || b === null
     ? `compared with ${shorten(before.result.scenario.name, NAME_MAX)}`
-    : `${b}, compared to ${a.replace(/^with /, "")}`;
+    : `${b}, compared with ${a.replace(/^with /, "")}`;
 }

@@ -30,7 +30,7 @@ export function faults(view: View): Markup | null {
   const [table, timeline] = [faultTable(view.result), folded("Timeline", moments(view))];
   return (
     (table ?? timeline) &&
-    html`${table ?? html`<p>Nothing was broken on purpose in this run.</p>`}${timeline}`
+    html`${table ?? html`<p>This run has no faults.</p>`}${timeline}`
   );
 }
 
@@ -56,8 +56,8 @@ function faultTable(result: Result): Markup | null {
     groups.map((group) => ["incidents", first(group)]),
     {
       caption: result.incidents?.some(meetsOrders)
-        ? "Affected requests: those whose set failed, or is reached over the failed line."
-        : "The numbers are those on the time axis.",
+        ? "A request is affected if its set failed, or is reached over the failed line."
+        : "Faults are numbered as on the time axis.",
       columns: {
         began: (path) => [withTimeText(result, sumAt(result, ...path, "atMs"))],
         lasted: (path) => {
@@ -67,9 +67,9 @@ function faultTable(result: Result): Markup | null {
           return untilMs === null ? "to the end" : durationText(untilMs - atMs);
         },
         "detected after": figure("foundAfterMs", "never", isAvoidable),
-        "avoided after": figure("avoidedAfterMs", "never", isAvoidable),
+        "mitigated after": figure("avoidedAfterMs", "never", isAvoidable),
         "affected requests": figure("blast.share", "", meetsOrders),
-        "of them answered": figure("blast.inside.availability", "no data", meetsOrders),
+        "their availability": figure("blast.inside.availability", "no data", meetsOrders),
       },
     },
   );

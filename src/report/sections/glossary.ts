@@ -12,13 +12,19 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   ["open", "a member with a share learns its amount, and is paid"],
   [
     "set",
-    "a self-contained cell of servers, caches, database replicas and queues; an order stays in its set",
+    "a self-contained group of servers, caches, database replicas and queues; also called a cell",
   ],
-  ["masked", "a failing set gets no new orders"],
-  ["rung", "a feature that is switched off under load; the ladder lists them in order"],
-  ["degraded", "answered without some features, to save work"],
+  ["masked", "a failing set that is masked gets no new work"],
+  ["degradation rule", "turns one feature off under load, and on again afterwards"],
+  ["degraded", "a response without some features, which saves work"],
+  ["budget", "a limit on a metric; also called an SLO"],
+  ["error", "a request that was refused, or that got no successful reply in time"],
+  ["availability", "the percentage of requests that got a response, complete or degraded"],
+  ["service latency", "the time that a request spends in the access servers and behind them"],
+  ["access server", "a server that clients connect to; also called an API gateway"],
+  ["saturated", "a component has as much work as it can do, so further work waits or is refused"],
   ["credit", "the opened amount is written into the user's wallet, a moment later"],
-  ["p50, p99", "half of all answers, or 99 in 100, took at most this long"],
+  ["p50, p99", "50 % or 99 % of all responses took at most this long"],
   ["seed", "selects the random numbers of a run: the same seed gives the same run"],
 ];
 
@@ -26,7 +32,7 @@ export function glossary({ result }: View): Markup {
   const hasSets = Object.keys(result.series.parts.sets ?? {}).length > 0;
   const others: readonly string[] = [
     ...(hasPackets(result) ? [] : [...STEPS, "credit"]),
-    ...(hasSets ? [] : ["set", "masked", "rung"]),
+    ...(hasSets ? [] : ["set", "masked", "degradation rule"]),
   ];
   return html`<dl class="glossary">${WORDS.filter(([word]) => !others.includes(word)).map(([word, meaning]) => html`<div><dt>${word}</dt><dd>${meaning}</dd></div>\n`)}</dl>`;
 }

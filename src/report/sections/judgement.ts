@@ -34,11 +34,11 @@ export function judge(view: View): Sentence {
   // If a seed has no verdict, because of a coarse scale or wrong books, there is none over all seeds.
   if (worst.doubt !== undefined) return msg`No verdict: ${worst.doubt.why}`;
   const good = all.filter(({ tone }) => tone === "good").length;
-  const where = good === all.length ? `In all ${all.length} seeds` : `Good in ${good} of ${all.length} seeds`;
+  const where = good === all.length ? `All ${all.length} runs` : `${good} of ${all.length} runs`;
   // The figures are plain text, because they are in the worst seed's result, not in the page's.
   const text = plainText(titleOf(worst.result));
   const worstText = `${shorten(worst.result.seed, 24)}: ${text.charAt(0).toLowerCase()}${text.slice(1)}`;
-  return msg`${{ name: where }}; the worst, ${{ name: worstText }}`;
+  return msg`${{ name: where }} with different seeds went well. The worst had seed ${{ name: worstText }}`;
 }
 
 const answeredAtWorst = (result: Result): number => outcomes(result)[0]?.answeredShare ?? 1;

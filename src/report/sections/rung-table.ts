@@ -12,19 +12,19 @@ import { counted } from "../words.ts";
 export function rungTable({ result }: View): Markup | null {
   const rungs = sort(membersAt(result, "ladder"), (rung) => -sumAt(result, ...rung, "requests").value);
   if (rungs.length === 0) return null;
-  if (result.ladder?.every(({ taken }) => taken === 0)) return html`<p>No feature was switched off.</p>`;
+  if (result.ladder?.every(({ taken }) => taken === 0)) return html`<p>No feature was turned off.</p>`;
   return tableMarkup({
     ...memberTable(result, rungs, {
       caption: "Durations are sums over all sets or regions.",
       columns: {
-        "switched off": "rung",
+        "degradation rule": "rung",
         where: ([, place]) => {
           const { parts = 0, where } = result.ladder?.[Number(place)] ?? {};
           return parts === 0 ? "never" : counted(parts, where === "sets" ? "set" : "region");
         },
-        for: (rung) =>
+        "turned off for": (rung) =>
           sumAt(result, ...rung, "parts").value === 0 ? "–" : cellAt(result, [...rung, "heldMs"]),
-        "requests without it": (rung) => [countIn(result, sumAt(result, ...rung, "requests"), countText)],
+        "degraded requests": (rung) => [countIn(result, sumAt(result, ...rung, "requests"), countText)],
       },
     }),
     look: "numbers",

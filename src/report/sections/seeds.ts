@@ -40,15 +40,15 @@ export function seeds(view: View): Markup | null {
     ];
   });
   return tableMarkup({
-    caption: "Areas and figures show the first seed, and lines the worst of all seeds.",
+    caption: "In the charts, filled areas and numbers show the first seed, and lines the worst of all seeds.",
     columns: [
       "seed",
       "verdict",
-      "answered, worst step",
-      ...(ofPackets ? ["peak second"] : []),
+      "lowest availability",
+      ...(ofPackets ? ["peak rate"] : []),
       ...steps.map((step) => `${step} p99`),
-      ...(ofPackets ? ["payments caught up"] : []),
-      "fullest part",
+      ...(ofPackets ? ["all payments arrived"] : []),
+      "busiest component",
     ],
     rows,
   });

@@ -24,7 +24,7 @@ export function money(view: View): Markup | null {
   const { result } = view;
   if (!hasPackets(result)) return null;
   const { packets, violations } = result.money;
-  if (packets === 0 && violations.length === 0) return html`<p>No packet was made in this run.</p>`;
+  if (packets === 0 && violations.length === 0) return html`<p>No packet was created in this run.</p>`;
   const figure = (name: string, text: (value: number) => string) =>
     withText(sumAt(result, "money", name), text);
   const [amount, count] = [
@@ -33,11 +33,11 @@ export function money(view: View): Markup | null {
   ];
   const refunded = result.money.refundedFen > 0 ? msg` + ${amount("refundedFen")} refunded` : "";
   const ledger = msg`${amount("createdFen")} put in = ${amount("openedFen")} opened${refunded} + ${amount("remainingFen")} still in packets.`;
-  const payments = msg`${count("credits")} payments reached wallets: ${count("lateCredits")} later than ${figure("allowedLagMs", durationText)}, ${count("repaired")} by a repair. Missing at the end: ${count("missingCredits")}.`;
+  const payments = msg`${count("credits")} payments reached wallets: ${count("lateCredits")} later than ${figure("allowedLagMs", durationText)}, ${count("repaired")} through reconciliation. Missing at the end: ${count("missingCredits")}.`;
   const audit =
     violations.length === 0
-      ? html`<p><b>The books balance to the fen.</b> ${sentence(ledger)}</p>`
-      : html`<p><b>The books do not balance:</b></p><ul>${violations.map((text) => html`<li><bdi>${text}</bdi></li>`)}</ul>`;
+      ? html`<p><b>The money adds up exactly.</b> ${sentence(ledger)}</p>`
+      : html`<p><b>The money does not add up:</b></p><ul>${violations.map((text) => html`<li><bdi>${text}</bdi></li>`)}</ul>`;
   return html`${audit}<p class="muted">${sentence(payments)} ${sentence(rightAgain(view))}${warmUp(view)}</p>`;
 }
 
@@ -48,11 +48,11 @@ export function messages(view: View): Markup | null {
   if (hasPackets(result) && books.length <= 1) return null;
   return figureTable(
     memberTable(result, books, {
-      caption: `Late and missing: for longer than the allowed lag.${warmUp(view)}`,
+      caption: `A message counts as late or missing once it exceeds the allowed lag.${warmUp(view)}`,
       columns: {
         queue: ([, name]) => [{ name: String(name) }],
-        "to be done": "owed",
-        done: "written",
+        "to handle": "owed",
+        handled: "written",
         late: "late",
         "missing at the end": "missing",
         "lag, p50": "lagMs.p50",
@@ -73,10 +73,10 @@ export function costs({ result }: View): Markup | null {
   const { costs: bill } = result;
   if (bill === undefined) return null;
   const total = (value: number | null) => (value === null ? "no data" : costText(value, bill.unit));
-  return html`<p>The layout costs ${hasScaling(result) ? "at most " : null}<bdi>${resultFigure(result, "costs.total", total)}</bdi>.</p>
+  return html`<p>The system costs ${hasScaling(result) ? "at most " : null}<bdi>${resultFigure(result, "costs.total", total)}</bdi>.</p>
 ${tableMarkup({
   caption: `Costs in ${bill.unit}`,
-  columns: ["part", "number", "cost of each", "total"],
+  columns: ["component", "number", "cost of each", "total"],
   rows: bill.items.map((item) => [
     item.of,
     countLabel(item.count),

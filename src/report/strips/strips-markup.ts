@@ -34,7 +34,7 @@ interface Player {
 export function stripsMarkup(run: RunStrips, clock: Clock, player?: Player): Markup {
   const { axis, faults, strips } = run;
   return html`<div class="strips" data-from="${axis.fromMs}" data-to="${axis.toMs}">
-<div class="strip-axis"><b class="strip-name">${faults.length > 0 ? "What broke" : "Time"}</b><div class="strip-plot">${forAllWidths((px) => axisSvg(run, clock, px))}${player?.slider}</div>${player?.buttons}</div>
+<div class="strip-axis"><b class="strip-name">${faults.length > 0 ? "Faults" : "Time"}</b><div class="strip-plot">${forAllWidths((px) => axisSvg(run, clock, px))}${player?.slider}</div>${player?.buttons}</div>
 ${strips.map((strip) => stripMarkup(run, strip))}${unmarkedFaults(run)}${player?.map}</div>`;
 }
 

@@ -46,7 +46,7 @@ const secondsText = (ms) =>
   ms < 90_000 ? `${Math.max(1, Math.round(ms / 1000))} s` : `${Math.round(ms / 60_000)} min`;
 
 /** How long the first question takes. The unchanged run is simulated as well, for the charts. */
-export const aboutText = () => `about ${secondsText(expectedMs())}, and the same again for the charts`;
+export const aboutText = () => `Takes about ${secondsText(expectedMs())}, and as long again for the charts.`;
 
 function expectedMs() {
   const [first] = asItWas.runs;
@@ -102,7 +102,7 @@ function compareWithPage({ column, result }) {
   asItWas.column = column;
   const { totals } = JSON.parse(result);
   if (data.writtenBy !== data.base.version)
-    asItWas.note = `simulated again: the report's own figures are by hongbao ${data.writtenBy}`;
+    asItWas.note = `simulated again: the report's own numbers are from hongbao ${data.writtenBy}`;
   else if (asked.why === "" && !isSame(totals, data.totals))
     asItWas.note =
       "simulated again: this browser calculates differently from the machine that made the report";
@@ -129,7 +129,7 @@ async function show(variant) {
   say(
     variant === asItWas
       ? "The page shows the unchanged run."
-      : `${nameOf(variant)}: ${variant.column.headline}. Above, the page shows both runs: A is the unchanged run, B the variant.`,
+      : `${nameOf(variant)}: ${variant.column.headline}. Above, the page shows both runs: A is the unchanged run, B the changed one.`,
   );
 }
 
@@ -165,7 +165,7 @@ export function answer(sets, yaml) {
 function drop(question) {
   questions.splice(questions.indexOf(question), 1);
   question.control?.abort();
-  say(`${nameOf(question)} was dropped.`);
+  say(`${nameOf(question)} was removed.`);
   if (shown === question) {
     history.replaceState(null, "", location.pathname);
     show(asItWas);
@@ -227,7 +227,7 @@ async function copy(text) {
     say("Copied.");
   } catch {
     getSelection().selectAllChildren(shownText);
-    say("Selected, to be copied.");
+    say("The text is selected. Copy it with the keyboard.");
   }
 }
 
@@ -261,7 +261,7 @@ function head(variant) {
   buttons.append(
     button("Copy command", variant, () => copy(commandTo(variant))),
     button("Copy YAML", variant, () => copy(variant.yaml)),
-    button(variant.runs.length === 0 ? "Cancel" : "Drop", variant, () => drop(variant)),
+    button(variant.runs.length === 0 ? "Cancel" : "Remove", variant, () => drop(variant)),
   );
   return element("th", parts, { scope: "col" });
 }

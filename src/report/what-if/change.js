@@ -20,7 +20,7 @@ async function showPage() {
 
 changeButton.addEventListener("click", () => {
   changeButton.disabled = true;
-  changeButton.textContent = "Preparing the page …";
+  changeButton.textContent = "Opening the editor …";
   history.pushState(null, "", CHANGE);
   showPage();
 });

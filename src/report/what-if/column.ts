@@ -47,6 +47,6 @@ function answeredCells(result: Result): Cell[] {
     const { offered, answered } = result.totals[step];
     if (offered === 0) return [];
     const text = percentText((answered.full + answered.degraded) / offered);
-    return [{ id: `answered ${step}`, name: `${step}: answered`, limit: "", text, tone: "" }];
+    return [{ id: `answered ${step}`, name: `availability of ${step}`, limit: "", text, tone: "" }];
   });
 }

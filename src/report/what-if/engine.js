@@ -33,7 +33,7 @@ export async function ask(question, { onShare, signal } = {}) {
       const leave = () => reject(signal.reason);
       if (signal?.aborted) leave();
       signal?.addEventListener("abort", leave, { once: true });
-      worker.onerror = (event) => reject(new Error(event.message || "the engine did not start"));
+      worker.onerror = (event) => reject(new Error(event.message || "the simulator did not start"));
       worker.onmessage = ({ data: told }) => {
         if (told.share !== undefined) onShare?.(told.share);
         else if (told.failed !== undefined) reject(new Error(told.failed));

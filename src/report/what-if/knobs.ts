@@ -1,4 +1,7 @@
-import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
+import { groups } from "d3-array";
+import { type FaultGroup, faultGroupsOf } from "../../answer/first/fault-groups.ts";
+import { faultWordsIn } from "../../answer/first/fault-words.ts";
+import { incidentsOf } from "../../answer/form/reactions.ts";
 import { capitalised } from "../../result/message.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";
@@ -34,7 +37,7 @@ export function knobsOf(view: View): Knob[] {
   const load = partsIn(result).traffic?.load ?? 1;
   const traffic: Knob = {
     path: "traffic.load",
-    name: "Traffic ×",
+    name: "Traffic multiplier",
     value: load,
     unit: "",
     ...sliderRange(load),
@@ -52,7 +55,7 @@ export function switchKnobs({ result, clock }: View, fromMs: number, toMs: numbe
   const end = (fromMs + 1000 * Math.floor((toMs - fromMs) / 1000)) / 1000;
   return switches.map(({ name, set, to }, i) => ({
     path: `switches.${i}.at`,
-    name: `Set "${name ?? (typeof to === "string" ? `${set} ${to}` : set)}" at`,
+    name: `Turn on the switch “${name ?? (typeof to === "string" ? `${set} ${to}` : set)}” at`,
     value: end,
     unit: "s",
     ...{ min: fromMs / 1000, max: end, step: 1 },
@@ -159,17 +162,16 @@ const partsIn = ({ scenario }: Result): ScenarioParts => scenario.resolved as Sc
 /** Sliders for the durations of faults. A group of faults has one slider. */
 function faults(result: Result): Knob[] {
   const places = placesOf(result);
-  const lasting = faultGroupsOf(result).flatMap((fault): Knob[] => {
+  const lasting = faultGroupsOf(result).flatMap((fault, index): Knob[] => {
     const paths = fault.places.flatMap((place) => places[place] ?? []).map((i) => `faults.${i}.for`);
     const [first, ...also] = paths;
     if (first === undefined || fault.untilMs === null) return [];
-    const name = fault.brief === fault.short ? fault.text : capitalised(fault.short);
     const value = (fault.untilMs - fault.atMs) / 1000;
     return [
       {
         path: first,
         ...(also.length > 0 && { also }),
-        name: `${name} for`,
+        name: `Duration of fault ${index + 1} (${kindOf(result, fault)})`,
         value,
         unit: "s",
         ...sliderRange(value),
@@ -177,6 +179,13 @@ function faults(result: Result): Knob[] {
     ];
   });
   return lasting.slice(0, FAULTS_MAX);
+}
+
+/** "congested network", "slow databases". A fault's own name may not say what fails. */
+function kindOf(result: Result, fault: FaultGroup): string {
+  const words = incidentsOf(result, fault).map((incident) => faultWordsIn(result, incident));
+  const kinds = groups(words, ({ one }) => one).map(([one, [, second]]) => second?.many ?? one);
+  return kinds.join(", ");
 }
 
 /** The index in the scenario of each incident's fault. Faults without effect have no incident. */
@@ -212,7 +221,7 @@ function protection(result: Result): Knob | undefined {
   const own = (path: string, name: string) =>
     isDefault(result, path) ? undefined : parameter(result, path, name);
   const taken = result.ladder?.find(({ taken, where }) => taken > 0 && where !== "access");
-  if (taken !== undefined) return own(`ladder.rungs.${taken.rung}.on`, `${taken.rung}: given up from`);
+  if (taken !== undefined) return own(`ladder.rungs.${taken.rung}.on`, `Utilisation that turns off “${taken.rung}”`);
   const isMasked = result.timeline.some(({ kind }) => kind === "mask");
-  return isMasked ? own("sets.health.maskedMax", "Sets that may be masked") : undefined;
+  return isMasked ? own("sets.health.maskedMax", "Share of sets that may be masked") : undefined;
 }

@@ -47,7 +47,7 @@ async function check(sets) {
     wrong.textContent = "Nothing has changed yet: move a slider, or name a parameter.";
     return;
   }
-  say("Checking the question.");
+  say("Checking the changes.");
   try {
     const { problems, yaml } = await ask({ ask: "check", sets, window: data.window, seed: data.seeds[0] });
     wrong.textContent = problems.join("\n");
@@ -55,7 +55,7 @@ async function check(sets) {
     if (problems.length === 0) answer(sets, yaml);
   } catch (error) {
     say("");
-    wrong.textContent = `The engine does not run in this browser: ${error.message}`;
+    wrong.textContent = `The simulator does not run in this browser: ${error.message}`;
   }
 }
 
@@ -69,8 +69,8 @@ async function explain() {
   const { expected, limits, source } = parameter ?? {};
   meaning.textContent =
     parameter === undefined
-      ? "There is no parameter of this name."
-      : `${parameter.meaning}. Write ${expected}${limits === "" ? "" : `, ${limits}`}. Its value here: ${parameter.value || "none"}. Source: ${source}.`;
+      ? "There is no parameter with this name."
+      : `${parameter.meaning}. Write ${expected}${limits === "" ? "" : `, ${limits}`}. Current value: ${parameter.value || "none"}. Source: ${source}.`;
 }
 
 for (const knob of knobs) {

@@ -67,10 +67,10 @@ function commandOf(
 function section(knobs: readonly Knob[], why: string): Markup {
   return html`<section id="what-if" aria-labelledby="what-if-title" hidden>
 <h2 id="what-if-title">What if …</h2>
-<p><button type="button" id="change-system">Change this system</button> <span class="note">as a map: add, resize and break its parts, and see at once what happens</span></p>
+<p>Change a value, and simulate the run again. This page contains the simulator, and works offline. ${why}</p>
 <form>
 <div class="knobs">${knobs.map(knobMarkup)}</div>
-<details><summary>Any other value, by name</summary>
+<details><summary>Change any other parameter</summary>
 <div class="by-name"><label>Parameter <input name="path" list="what-if-paths" autocomplete="off" spellcheck="false" placeholder="access.workers"></label>
 <label>Value <input name="value" autocomplete="off" spellcheck="false"></label></div>
 <datalist id="what-if-paths"></datalist></details>
@@ -80,7 +80,7 @@ function section(knobs: readonly Knob[], why: string): Markup {
 <p class="tone bad" id="what-if-wrong" role="alert"></p>
 </form>
 <div class="scroll" id="what-if-answers" tabindex="-1"></div>
-<p class="note">Simulated in this page, offline, by the engine that made this report. ${why}</p>
+<p><button type="button" id="change-system">Open in the editor</button> <span class="note">Add, resize and break components on a map.</span></p>
 </section>
 `;
 }
@@ -90,7 +90,7 @@ function knobMarkup(
   i: number,
 ): Markup {
   const moment = clock === undefined ? null : html` data-clock="${clock}"`;
-  return html`<div><label for="knob-${i}">${name}</label> <output for="knob-${i}">${value} ${unit}</output><input type="range" id="knob-${i}" data-paths="${[path, ...also].join(" ")}" data-unit="${unit}"${moment} min="${min}" max="${max}" step="${step}" value="${value}"></div>
+  return html`<div class="knob"><label for="knob-${i}">${name}</label> <output for="knob-${i}">${value} ${unit}</output><input type="range" id="knob-${i}" data-paths="${[path, ...also].join(" ")}" data-unit="${unit}"${moment} min="${min}" max="${max}" step="${step}" value="${value}"></div>
 `;
 }
 
@@ -120,7 +120,7 @@ function askedWindow(
   // These minutes may have more events than others. The factor allows for that.
   const coarser = Math.max(1, Math.ceil((left * 3) / EVENTS_MAX));
   const scaleText = coarser === 1 ? "" : `, at the coarser scale of 1/${scale.k * coarser}`;
-  const why = `The whole run would take a browser too long. The page simulates ${clock.time(start)} to ${clock.time(end)}${scaleText}.`;
+  const why = `The whole run would take too long in a browser, so the page simulates only ${clock.time(start)} to ${clock.time(end)}${scaleText}.`;
   return { k: scale.k * coarser, fromMs: start, toMs: end, why };
 }
 

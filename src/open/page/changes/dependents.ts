@@ -5,7 +5,7 @@ import { pathOf } from "./fixes.ts";
 /** Lists and maps whose elements are about other parts, and make no sense without them. People are told of those that have a word. */
 const DEPENDENTS: readonly [keys: string, word?: string][] = [
   ["faults", "fault"],
-  ["budgets", "goal"],
+  ["budgets", "budget"],
   ["actions", "action"],
   ["switches", "switch"],
   ["ladder.rungs", "rung"],

@@ -10,9 +10,9 @@ const NAMES = ["id", "name", "part", "kind"];
 const MEANINGS: readonly [setting: RegExp, meaning: string][] = [
   [
     /^services\.[^.]+\.calls\.[^.]+\.whenFull=fail$/,
-    "Calls above this limit fail at once, so that they hold up no other requests.",
+    "Calls above this limit fail at once, so that they do not delay other requests.",
   ],
-  [/^services\.[^.]+\.queue=\d+$/, "A server whose queue is full rejects further requests at once."],
+  [/^services\.[^.]+\.queue=\d+$/, "A server whose queue is full refuses further requests at once."],
 ];
 
 export const meaningOf = (sets: readonly string[]): string =>

@@ -8,7 +8,7 @@ import { NAMING } from "./rename-part.ts";
 export function removePart(file: EditedText, part: PartPath): void {
   const [section, name] = part;
   if (section === "requests" && file.keys(section).length === 1 && file.keys("traffic").length <= 1)
-    throw new InputError("A system needs users. First add others.");
+    throw new InputError("A system needs users. Add other users before you remove these.");
   for (const other of ["requests", "services"])
     for (const key of file.keys(other))
       if (key !== name || other !== section) disconnectFrom(file, [other, key], part);

@@ -28,7 +28,7 @@ function collectionIn(text: string): unknown {
   try {
     return parse(text, { logLevel: "error", maxAliasCount: 0 });
   } catch {
-    throw new InputError(`“${text}” is no list or map, such as [a, b] or {exponential: 5ms}.`);
+    throw new InputError(`“${text}” is not a list or map, such as [a, b] or {exponential: 5ms}.`);
   }
 }
 

@@ -41,7 +41,7 @@ export function newReplica(draft: ValidDraft, database: string): Action {
     opens: `databases/${database}/replicas/${draft.file.items("databases", database, "replicas").length}`,
     edit: (file) => addReplica(file, draft.scenario, database),
     note: isService
-      ? `The calls to ${database} are now reads, and the rarest requests also write. Click it to change that.`
+      ? `The calls to ${database} are now reads, and the rarest request type also writes. Click the database to change that.`
       : undefined,
   };
 }
@@ -97,18 +97,18 @@ const part = (kind: NewPart, label: string, hint: string): Addition => ({
 });
 
 const PARTS: readonly Addition[] = [
-  part("users", "Users", "One kind of request, and how many a second"),
+  part("users", "Users", "A request type, and its rate"),
   part("service", "Service", "Servers behind a load balancer"),
   part("database", "Database", "A primary with eight cores, and as many connections as PostgreSQL has"),
   {
     kind: "replica",
     label: "Replica",
-    hint: "A copy of the database in another region or zone, which takes over",
+    hint: "A copy of the database in another region or data centre, for failover",
     action: replicaOfChosen,
   },
-  { kind: "cache", label: "Cache", hint: "Answers a part of the calls to a database", action: newCache },
-  part("queue", "Queue", "Work that is done after the answer, such as mails"),
-  part("partner", "Partner", "Somebody else's system, such as a payment provider"),
+  { kind: "cache", label: "Cache", hint: "Serves some of the calls to a database", action: newCache },
+  part("queue", "Queue", "Work that is done after the response, such as mails"),
+  part("partner", "External service", "A service that others operate, such as a payment provider"),
 ];
 
 const SET: Addition = {
@@ -122,7 +122,7 @@ const SET: Addition = {
 };
 
 const PLACES: readonly Addition[] = [
-  { kind: "zone", label: "Zone", hint: "A data centre in the chosen region", action: zoneOfChosen },
+  { kind: "zone", label: "Data centre", hint: "An availability zone in the selected region", action: zoneOfChosen },
   {
     kind: "region",
     label: "Region",

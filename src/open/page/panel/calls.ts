@@ -37,8 +37,8 @@ export const connection = ({ system }: ValidDraft, from: string, to: string): Ac
       !TARGETS[caller[0]]?.includes(called[0]) ||
       [caller, called].some((part) => file.value(part) === undefined)
     )
-      throw new InputError("Arrows lead from users, services and queues to the parts that they call.");
-    if (system.links.has(`${from} > ${to}`)) throw new InputError("They are connected already.");
+      throw new InputError("Arrows lead from users, services and queues to the components that they call.");
+    if (system.links.has(`${from} > ${to}`)) throw new InputError("These components are already connected.");
     connect(file, caller, called);
     if (caller[0] === "services" && file.keys(...called, "writes").length > 0)
       addFirstWrite(file, caller[1], called[1]);
@@ -141,7 +141,7 @@ function termsSections(draft: ValidDraft, service: string, to: PartPath): Sectio
   const hasCache = written("cache") !== undefined;
   const terms = [
     ...fieldsAt(draft, path, { timeout: "Timeout", retries: "Retries" }, DATABASE_CALL),
-    fieldAt(draft, [...path, "pool"], "Calls at once, from each server", {
+    fieldAt(draft, [...path, "pool"], "Concurrent calls per server", {
       guess: DATABASE_CALL.pool,
       write(file, pool) {
         writeKey(file, draft, [...path, "pool"], pool);
@@ -157,7 +157,7 @@ function termsSections(draft: ValidDraft, service: string, to: PartPath): Sectio
     checkbox("Circuit breaker", written("breaker") !== undefined, (isOn) => ({
       edit: (file) => writeKey(file, draft, [...path, "breaker"], isOn ? {} : undefined),
     })),
-    checkbox("Answer without it if it fails", (written("whenFailed") ?? "fail") !== "fail", (isOn) => ({
+    checkbox("Respond without it if it fails", (written("whenFailed") ?? "fail") !== "fail", (isOn) => ({
       edit: (file) => (isOn ? goWithout(file, [service], target) : file.remove([...path, "whenFailed"])),
     })),
     checkbox("Cache", hasCache, (isOn) =>
@@ -167,7 +167,7 @@ function termsSections(draft: ValidDraft, service: string, to: PartPath): Sectio
   const cache = () => [
     ...fieldsAt(draft, [...path, "cache"], { hit: "Hit rate", entries: "Entries" }, NEW_CACHE),
     ...cachedFor(draft.file, service, target).map(({ request, isCached }) =>
-      checkbox(`Answers ${request}`, isCached, (isOn) => ({
+      checkbox(`Serves ${request}`, isCached, (isOn) => ({
         edit: (file) => setCached(file, service, target, request, isOn),
       })),
     ),

@@ -42,18 +42,18 @@ export function databasePanel(draft: ValidDraft, name: string): Panel | undefine
         ],
         buttons: [...ofReplicas, { label: "Add a replica", ...newReplica(draft, name) }],
       },
-      { title: "Add a goal", buttons: databaseGoals(draft, name) },
+      { title: "Add a budget", buttons: databaseGoals(draft, name) },
       {
         title: "Settings",
         fields: [
           ...fieldsAt(
             draft,
             path,
-            { cores: "Cores of each instance", maxConnections: "Connections at most" },
+            { cores: "Cores per instance", maxConnections: "Connection limit" },
             BLUEPRINTS.database,
           ),
           ...["reads", "writes"].flatMap((kind) =>
-            workFields(draft, [...path, kind], "Computing time", "5ms"),
+            workFields(draft, [...path, kind], "CPU time", "5ms"),
           ),
         ],
       },
@@ -77,7 +77,7 @@ export function replicaPanel(draft: ValidDraft, name: string, index: number): Pa
     value: replicasServing(draft.scenario, name)[index],
     write: (file, isOn) => setServesReads(file, draft, name, index, isOn === true),
   });
-  const labels = { in: "Runs in", lag: "Lag", applyRate: "Applies writes at most" };
+  const labels = { in: "Runs in", lag: "Lag", applyRate: "Highest rate of applied writes" };
   return {
     name,
     kind: `Replica ${index + 1}`,
@@ -91,7 +91,7 @@ export function replicaPanel(draft: ValidDraft, name: string, index: number): Pa
       {
         title: "Database",
         fields: failoverFields(draft, name),
-        buttons: [{ label: "Its other settings", opens: `databases/${name}` }],
+        buttons: [{ label: "Other settings of the database", opens: `databases/${name}` }],
       },
     ],
   };

@@ -117,8 +117,8 @@ export function faultPanel(draft: ValidDraft, path: Path): Panel | undefined {
     (key) => key === "for" || draft.file.keys(...path).includes(key),
   );
   return {
-    name: bar?.text ?? "Without effect",
-    kind: path[0] === "faults" ? "Fault" : "Burst",
+    name: bar?.text ?? "No effect",
+    kind: path[0] === "faults" ? "Fault" : "Spike",
     path,
     remove: removal((file) => file.remove(path)),
     sections: [

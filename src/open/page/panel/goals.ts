@@ -15,8 +15,8 @@ const LABELS = {
   min: "At least",
   max: "At most",
   quantile: "Percentile",
-  step: "Request",
-  of: "Of",
+  step: "Request type",
+  of: "Component",
   queue: "Queue",
   fault: "After the fault",
 };
@@ -72,12 +72,12 @@ export function goalsPanel(draft: ValidDraft): Panel {
     };
   });
   return {
-    name: "Goals",
+    name: "Budgets",
     kind: "",
     path: ["budgets"],
     sections: [
-      { title: "Add a goal", buttons: offered },
-      { title: "Goals of this system", buttons: goals },
+      { title: "Add a budget", buttons: offered },
+      { title: "Budgets of this system", buttons: goals },
     ],
   };
 }
@@ -101,11 +101,11 @@ export function goalPanel(draft: ValidDraft, id: string): Panel | undefined {
     });
   return {
     name: id,
-    kind: `Goal: ${goal.figure}`,
+    kind: `Budget: ${goal.figure}`,
     path,
     remove: removal((file) => file.remove(path)),
     rename(typed) {
-      const next = identifierOf(typed, "goal");
+      const next = identifierOf(typed, "budget");
       return {
         opens: `budgets/${next}`,
         edit(file) {
@@ -117,10 +117,10 @@ export function goalPanel(draft: ValidDraft, id: string): Panel | undefined {
     sections: [
       { title: "Settings", fields },
       {
-        title: "Only for the requests",
+        title: "Only for these request types",
         fields: "steps" in goal ? reportedSteps(draft.scenario).map(stepField) : [],
       },
-      { title: "Other goals", buttons: [{ label: "All goals", opens: "budgets" }] },
+      { title: "Other budgets", buttons: [{ label: "All budgets", opens: "budgets" }] },
       allKeys(draft, path),
     ],
   };

@@ -5,7 +5,7 @@ import type { Field } from "../fields/controls.ts";
 import { fieldAt, fieldsAt } from "../fields/schema-fields.ts";
 import { allKeys, type Panel } from "./panel.ts";
 
-const SIZE_OF_SETS = { count: "Sets", "logic.servers": "Logic servers of each set" };
+const SIZE_OF_SETS = { count: "Sets", "logic.servers": "Logic servers per set" };
 const BANDWIDTH = { "uplink.bandwidth": "Bandwidth from users", "downlink.bandwidth": "Bandwidth to users" };
 
 /** The whole system. Its buttons lead to the parts that a map may leave out. */
@@ -29,14 +29,14 @@ export function systemPanel(draft: ValidDraft): Panel {
         title: "Settings",
         fields: [
           ...fieldsAt(draft, [], {
-            "traffic.load": "Factor for all traffic",
-            "client.retries": "Retries of clients",
+            "traffic.load": "Traffic multiplier",
+            "client.retries": "Client retries",
             "run.seed": "Seed",
           }),
           ...(hasPackets ? sizes : []),
         ],
       },
-      { title: "Parts", buttons: parts },
+      { title: "Components", buttons: parts },
       ...["run", "client", "network"].map((key) => allKeys(draft, [key])),
     ],
   };
@@ -48,7 +48,7 @@ export function setPanel(draft: ValidDraft, name?: string): Panel | undefined {
   const path = ["sets"];
   const labels = {
     ...SIZE_OF_SETS,
-    "storage.commits": "Commits of each database",
+    "storage.commits": "Commit rate per database",
     "storage.replicas": "Replicas",
     "storage.asyncLag": "Lag of replicas",
     "cache.hit": "Hit rate of caches",
@@ -77,8 +77,8 @@ function accessServers(draft: ValidDraft): Field[] {
 export function accessPanel(draft: ValidDraft): Panel {
   const path = ["access"];
   const labels = {
-    workers: "Workers of each",
-    serviceTime: "Time for a request",
+    workers: "Workers per server",
+    serviceTime: "Time per request",
     admit: "Requests admitted",
   };
   const fields = [...accessServers(draft), ...fieldsAt(draft, path, labels)];
@@ -114,7 +114,7 @@ export function carrierPanel(draft: ValidDraft, region: string, id: string): Pan
         fields: fieldsAt(
           draft,
           ["regions", home],
-          { capacity: "Factor for their bandwidth" },
+          { capacity: "Bandwidth multiplier" },
           { capacity: 1 },
         ),
       },

@@ -117,7 +117,7 @@ export class PanelView {
         ({ title }) => title,
         (section, place) => this.sectionMarkup(section, place),
       )}
-      ${hasGuess ? html`<p class="guesses"><abbr>≈</abbr> marks a guess. Change it to your number.</p>` : nothing}`;
+      ${hasGuess ? html`<p class="guesses"><abbr>≈</abbr> marks a guess. Replace it with your own number.</p>` : nothing}`;
   }
 
   private sectionMarkup(section: Section, place: number) {

@@ -28,11 +28,11 @@ export function namedPart(draft: ValidDraft, path: PartPath, kind: string): Omit
     path,
     remove: removal((file) => removePart(file, path)),
     rename(typed) {
-      const wanted = identifierOf(typed, kind.toLowerCase());
+      const wanted = identifierOf(typed, kind.toLowerCase().replaceAll(" ", "-"));
       // The extended file goes on using the identifier.
       const id = draft.file.isInherited(path) ? name : wanted;
       if (id !== name && freeName(draft.file, id) !== id)
-        throw new InputError(`Another part is called ${id}.`);
+        throw new InputError(`Another component is called ${id}.`);
       return {
         opens: `${section}/${id}`,
         edit(file) {
@@ -59,7 +59,7 @@ export function usersPanel(draft: ValidDraft, name: string): Panel | undefined {
   const rate = ["traffic", name, "background", 0, "rate"];
   const fields = [
     ...(draft.file.value(rate) === undefined ? [] : [fieldAt(draft, rate, "Requests", { guess: NEW_RATE })]),
-    fieldAt(draft, ["traffic", "load"], "Factor for all traffic"),
+    fieldAt(draft, ["traffic", "load"], "Traffic multiplier"),
   ];
   return {
     ...namedPart(draft, path, "Users"),
@@ -82,15 +82,15 @@ export function servicePanel(draft: ValidDraft, name: string): Panel | undefined
   const serversIn = (place: string) => serversField(draft, name, place, `Servers in ${place}`);
   const isPlaced = scenario.regions.length > 1 || isJsonRecord(file.value([...path, "servers"]));
   const limits = isDatabase
-    ? { maxConnections: "Connections at most" }
-    : { threads: "Requests at once, in each", queue: "Requests that wait, in each" };
+    ? { maxConnections: "Connection limit" }
+    : { threads: "Threads per server", queue: "Queue limit per server" };
   const health = [...path, "health"];
   const fields = [
     ...(isPlaced
       ? scenario.regions.map(({ id }) => serversIn(id))
       : fieldsAt(draft, path, { servers: "Servers" }, BLUEPRINTS.service)),
-    ...fieldsAt(draft, path, { cores: "Cores of each", ...limits }, BLUEPRINTS.service),
-    ...workFields(draft, [...path, "does"], "Computing time", "10ms"),
+    ...fieldsAt(draft, path, { cores: "Cores per server", ...limits }, BLUEPRINTS.service),
+    ...workFields(draft, [...path, "does"], "CPU time", "10ms"),
     checkbox("Health checks", file.value(health) !== undefined, (isOn) => ({
       edit: (file) => writeKey(file, draft, health, isOn ? {} : undefined),
     })),
@@ -106,7 +106,7 @@ export function servicePanel(draft: ValidDraft, name: string): Panel | undefined
       { title: "Settings", fields },
       callsSection(draft, path),
       ...needsSections(draft, path),
-      { title: "Servers by zone", look: "folded", fields: isInCells ? [] : idcIds(scenario).map(serversIn) },
+      { title: "Servers by data centre", look: "folded", fields: isInCells ? [] : idcIds(scenario).map(serversIn) },
       allKeys(draft, path),
     ],
   };
@@ -122,7 +122,7 @@ export function queuePanel(draft: ValidDraft, name: string): Panel | undefined {
     fields: fieldsAt(
       draft,
       path,
-      { consumers: "Consumers", serviceTime: "Time for one message" },
+      { consumers: "Consumers", serviceTime: "Time per message" },
       BLUEPRINTS.queue,
     ),
   };
@@ -158,11 +158,11 @@ export function partnerPanel(draft: ValidDraft, name: string): Panel | undefined
   const fields = fieldsAt(
     draft,
     path,
-    { serviceTime: "Answers in", limit: "Accepts at most" },
+    { serviceTime: "Response time", limit: "Rate limit" },
     { ...BLUEPRINTS.partner, limit: NEW_RATE },
   );
   return {
-    ...namedPart(draft, path, "Partner"),
+    ...namedPart(draft, path, "External service"),
     sections: [{ title: "Settings", fields }, ...needsSections(draft, path), allKeys(draft, path)],
   };
 }

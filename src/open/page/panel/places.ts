@@ -33,7 +33,7 @@ function renaming(
       opens: `${kind}/${id}`,
       edit(file) {
         writePlaces(file, draft);
-        if (id !== old && freeName(file, id) !== id) throw new InputError(`Another part is called ${id}.`);
+        if (id !== old && freeName(file, id) !== id) throw new InputError(`Another component is called ${id}.`);
         renameId(file, kind, old, id);
         if (label !== undefined) writeKey(file, draft, label(id), typed === id ? undefined : typed);
       },
@@ -64,7 +64,7 @@ export function regionPanel(draft: ValidDraft, id: string): Panel | undefined {
         setUsers(file, draft, index, amount);
       },
     }),
-    fieldAt(draft, ["access", "elsewhere"], "Users leave a lost region after", { guess: NEW_FAILOVER.users }),
+    fieldAt(draft, ["access", "elsewhere"], "If it is down, users switch region after", { guess: NEW_FAILOVER.users }),
   ];
   const zones = region.campuses.map((zone) => ({ label: zone, opens: `campuses/${zone}` }));
   return {
@@ -76,7 +76,7 @@ export function regionPanel(draft: ValidDraft, id: string): Panel | undefined {
     sections: [
       { title: "Users", fields: regions.length > 1 ? users : [] },
       serversHere(draft, id),
-      { title: "Zones", buttons: [...zones, { label: "Add a zone", ...newZone(draft, index) }] },
+      { title: "Data centres", buttons: [...zones, { label: "Add a data centre", ...newZone(draft, index) }] },
       {
         title: "Lines",
         buttons: lines
@@ -95,15 +95,15 @@ export function zonePanel(draft: ValidDraft, id: string): Panel | undefined {
   const path = ["regions", index, "campuses", region.campuses.indexOf(id)];
   return {
     name: id,
-    kind: "Zone (data centre)",
+    kind: "Data centre",
     path,
     rename: renaming(draft, "campuses", path, id),
     remove: region.campuses.length > 1 ? removal((file) => removeZone(file, draft, index, id)) : undefined,
     sections: [
       serversHere(draft, id),
       {
-        title: "All zones",
-        fields: fieldsAt(draft, ["network"], { campusDelay: "Delay between two zones" }),
+        title: "All data centres",
+        fields: fieldsAt(draft, ["network"], { campusDelay: "Delay between two data centres" }),
       },
       { title: "Region", buttons: [{ label: region.name, opens: `regions/${region.id}` }] },
     ],
@@ -139,7 +139,7 @@ export function linePanel(draft: ValidDraft, id: string): Panel | undefined {
         fields: fieldsAt(
           draft,
           path,
-          { bandwidth: "Bandwidth", delay: "Delay, one way", loss: "Loss", buffer: "Buffer" },
+          { bandwidth: "Bandwidth", delay: "Delay, one way", loss: "Packet loss", buffer: "Buffer" },
           NEW_LINE,
         ),
         buttons: [backup],

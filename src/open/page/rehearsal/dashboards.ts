@@ -45,7 +45,7 @@ const WATCHED: readonly {
       { name: "callsRps", label: "calls", print: rateText },
       { name: "refusedShare", label: "refused", print: shareText, bad: BAD_SHARE },
       { name: "threadsUtilisation", label: "threads in use", print: shareText, bad: FULL },
-      { name: "coresUtilisation", label: "processors in use", print: shareText, bad: FULL },
+      { name: "coresUtilisation", label: "cores in use", print: shareText, bad: FULL },
     ],
   },
   {
@@ -53,14 +53,14 @@ const WATCHED: readonly {
     metrics: [
       { name: "callsRps", label: "calls", print: rateText },
       { name: "failShare", label: "failed", print: shareText, bad: BAD_SHARE },
-      { name: "threadsShare", label: "threads that wait for it", print: shareText, bad: BAD_THREADS },
+      { name: "threadsShare", label: "threads waiting", print: shareText, bad: BAD_THREADS },
     ],
   },
   {
     family: "queues",
     metrics: [
       { name: "depth", label: "waiting", print: countText },
-      { name: "oldestAgeMs", label: "oldest", print: durationText, bad: BAD_AGE_MS },
+      { name: "oldestAgeMs", label: "oldest message", print: durationText, bad: BAD_AGE_MS },
     ],
   },
   {
@@ -115,7 +115,7 @@ function requestsAt(result: Result, nowMs: number): Dashboard[] {
       curves: [
         curve("requests", rates, rateText),
         curve("errors", errors, shareText, BAD_SHARE),
-        curve("95 % within", times, durationText),
+        curve("p95 latency", times, durationText),
       ],
     };
   });

@@ -35,33 +35,33 @@ export function debriefScreen(debrief: Debrief, acts: DebriefActs): TemplateResu
   const { evening, effects, best } = debrief;
   const { clock, taken, result, untouched } = evening;
   const rows = [
-    ["Nobody does anything", unanswered(untouched)],
+    ["Without any action", unanswered(untouched)],
     ["You", unanswered(result)],
     ...(evening.plan.othersLost === undefined
       ? []
-      : [["The person who sent you this evening", evening.plan.othersLost] as const]),
+      : [["The person who sent you this exercise", evening.plan.othersLost] as const]),
     ["The best plan that was found", best?.unanswered],
   ] as const;
   const most = Math.max(1, ...rows.map(([, lost = 0]) => lost));
   return html`
-<header><b class="brand">Rehearsal</b> <button type="button" class="close" @click=${acts.close}>Close</button></header>
+<header><b class="brand">Exercise</b> <button type="button" class="close" @click=${acts.close}>Close</button></header>
 <article>
 <h1>${headline(debrief)}</h1>
-<p class="broke">What broke: ${evening.secrets.map(({ text, fromMs, toMs }, i) => html`${i > 0 ? "; " : ""}<b>${text}</b>, from ${clock.text(fromMs)} to ${clock.text(toMs)}`)}.</p>
-<h2>Unanswered requests, of ${roundedCountText(groupTotals(result, "whole").offered)}</h2>
+<p class="broke">What failed: ${evening.secrets.map(({ text, fromMs, toMs }, i) => html`${i > 0 ? "; " : ""}<b>${text}</b>, from ${clock.text(fromMs)} to ${clock.text(toMs)}`)}.</p>
+<h2>Errors in ${roundedCountText(groupTotals(result, "whole").offered)} requests</h2>
 <ul class="compared">${rows.map(
     ([name, lost]) =>
       html`<li><span>${name}</span><b>${lost === undefined ? "…" : roundedCountText(lost)}</b><svg viewBox="0 0 100 12" preserveAspectRatio="none" aria-hidden="true"><rect width="${((100 * (lost ?? 0)) / most).toFixed(1)}" height="12"/></svg></li>`,
   )}</ul>
 ${chart(evening)}
 <h2>What you did</h2>
-${taken.length === 0 ? html`<p>You watched.</p>` : html`<ol class="done">${taken.map((one, i) => html`<li>${takenText(one, clock)}. ${effectText(effects?.[i], unanswered(untouched))}</li>`)}</ol>`}
+${taken.length === 0 ? html`<p>You took no action.</p>` : html`<ol class="done">${taken.map((one, i) => html`<li>${takenText(one, clock)}. ${effectText(effects?.[i], unanswered(untouched))}</li>`)}</ol>`}
 <h2>What would have helped most</h2>
 ${bestPlanText(debrief)}
-<p class="row"><button type="button" @click=${acts.repeat}>Play it again</button>
-<button type="button" @click=${acts.playOther}>Another evening</button>
-<button type="button" @click=${acts.open}>Open this evening as a file</button>
-<button type="button" @click=${acts.save}>Save this evening for others to play</button></p>
+<p class="row"><button type="button" @click=${acts.repeat}>Repeat this exercise</button>
+<button type="button" @click=${acts.playOther}>Another exercise</button>
+<button type="button" @click=${acts.open}>Save this exercise as a scenario</button>
+<button type="button" @click=${acts.save}>Download it for others to try</button></p>
 </article>`;
 }
 
@@ -69,20 +69,20 @@ ${bestPlanText(debrief)}
 function headline({ evening: { untouched, result, taken } }: Debrief): string {
   const [without, now] = [unanswered(untouched), unanswered(result)];
   const count = roundedCountText(Math.abs(without - now));
-  if (taken.length === 0) return `You watched, and ${roundedCountText(now)} requests went unanswered.`;
-  if (Math.abs(without - now) <= CHANCE * without) return "It went as it would have gone without you.";
+  if (taken.length === 0) return `You took no action, and there were ${roundedCountText(now)} errors.`;
+  if (Math.abs(without - now) <= CHANCE * without) return "Your actions made no difference.";
   return now < without
-    ? `You saved ${count} of ${roundedCountText(without)} requests.`
-    : `This time ${count} more requests were lost than without you.`;
+    ? `You prevented ${count} of ${roundedCountText(without)} errors.`
+    : `This time there were ${count} more errors than without any action.`;
 }
 
 function effectText(effect: Effect | undefined, lost: number): TemplateResult {
   if (effect === undefined) return html`<span class="wait">…</span>`;
   const count = roundedCountText(Math.abs(effect.saved));
-  if (Math.abs(effect.saved) <= CHANCE * lost) return html`It changed next to nothing.`;
-  if (effect.saved > 0) return html`<b class="good">It saved ${count} requests.</b>`;
+  if (Math.abs(effect.saved) <= CHANCE * lost) return html`It made almost no difference.`;
+  if (effect.saved > 0) return html`<b class="good">It prevented ${count} errors.</b>`;
   const why = effect.why === undefined ? "" : `: ${effect.why}`;
-  return html`<b class="bad">It cost ${count} requests</b>${why}. Now you know before the real evening.`;
+  return html`<b class="bad">It caused ${count} more errors</b>${why}. Now you know before a real incident.`;
 }
 
 function bestPlanText({
@@ -93,12 +93,12 @@ function bestPlanText({
 }: Debrief): TemplateResult {
   if (problem !== undefined) return html`<p role="alert">${problem}</p>`;
   if (best === undefined)
-    return html`<p class="wait" role="status">Trying what you could have done: ${tried} runs …</p>`;
+    return html`<p class="wait" role="status">Testing other actions: ${tried} runs …</p>`;
   if (best.unanswered >= (1 - CHANCE) * unanswered(untouched))
-    return html`<p>Nothing that you could do would have helped.</p>`;
-  if (best.taken === taken) return html`<p>Nothing that was tried beats what you did.</p>`;
+    return html`<p>None of the available actions would have helped.</p>`;
+  if (best.taken === taken) return html`<p>No tested plan is better than yours.</p>`;
   const saved = roundedCountText(unanswered(untouched) - best.unanswered);
-  return html`<ol class="done">${best.taken.map((one) => html`<li>${takenText(one, clock)}</li>`)}</ol><p>${best.taken.length > 1 ? "Together, this" : "This"} saves ${saved} requests.</p>`;
+  return html`<ol class="done">${best.taken.map((one) => html`<li>${takenText(one, clock)}</li>`)}</ol><p>${best.taken.length > 1 ? "Together, these actions prevent" : "This prevents"} ${saved} errors.</p>`;
 }
 
 /** Unanswered requests over time: without the players, and with them. */
@@ -114,5 +114,5 @@ function chart({ untouched, result, clock }: Evening): TemplateResult {
     });
     return svg`<polyline class="plot ${name}" points="${points.join(" ")}"/>`;
   };
-  return html`<figure><svg viewBox="0 -2 ${CHART.width} ${CHART.height + 4}" preserveAspectRatio="none" role="img" aria-label="Unanswered requests over time">${line("without", without)}${line("now", now)}</svg><figcaption><span>${clock.text(clock.fromMs)}</span><span class="key"><i class="without"></i>without you <i class="now"></i>with you</span><span>${clock.text(clock.toMs)}</span></figcaption></figure>`;
+  return html`<figure><svg viewBox="0 -2 ${CHART.width} ${CHART.height + 4}" preserveAspectRatio="none" role="img" aria-label="Errors over time">${line("without", without)}${line("now", now)}</svg><figcaption><span>${clock.text(clock.fromMs)}</span><span class="key"><i class="without"></i>without any action <i class="now"></i>with your actions</span><span>${clock.text(clock.toMs)}</span></figcaption></figure>`;
 }

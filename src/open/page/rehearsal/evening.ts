@@ -128,7 +128,7 @@ export class Evening {
       hopeless ??= evening;
     }
     if (hopeless !== undefined) return hopeless;
-    throw new Error("This system withstood everything that was tried. Nothing is left to rehearse.");
+    throw new Error("This system survived every fault that was tried, so there is no exercise for it.");
   }
 
   /** Whether players can do something: tries all possible actions of one kind at once. */

@@ -35,9 +35,9 @@ export function playScreen(play: Play, { change, take, end }: PlayActs): Templat
   const { name, evening, alerts, nowMs, speed, isPaused, isBusy, status } = play;
   const chooseSpeed = ({ target }: Event) => change({ speed: Number((target as HTMLSelectElement).value) });
   return html`<header>
-      <b class="brand">Rehearsal</b> <span>${name}</span>
-      <output class="clock" aria-label="Time of the rehearsal">${evening?.clock.text(1000 * Math.floor(nowMs / 1000))}</output>
-      <button type="button" @click=${() => change({ isPaused: !isPaused })}>${isPaused ? "Go on" : "Pause"}</button>
+      <b class="brand">Exercise</b> <span>${name}</span>
+      <output class="clock" aria-label="Time in the exercise">${evening?.clock.text(1000 * Math.floor(nowMs / 1000))}</output>
+      <button type="button" @click=${() => change({ isPaused: !isPaused })}>${isPaused ? "Continue" : "Pause"}</button>
       <label>Speed <select @change=${chooseSpeed}>${SPEEDS.map(
         (times) => html`<option value=${times} ?selected=${times === speed}>${times} ×</option>`,
       )}</select></label>
@@ -54,7 +54,7 @@ export function playScreen(play: Play, { change, take, end }: PlayActs): Templat
 const firingAlerts = (alerts: readonly FiringAlert[], nowMs: number, clock: RunClock): TemplateResult[] =>
   alerts.flatMap(({ name, firing }) => {
     const now = firing.find(([fromMs, toMs]) => fromMs <= nowMs && nowMs <= toMs);
-    return now === undefined ? [] : html`<li><b>${name}</b> fires since ${clock.text(now[0])}</li>`;
+    return now === undefined ? [] : html`<li><b>${name}</b> has been firing since ${clock.text(now[0])}</li>`;
   });
 
 /** The map and the dashboards. They change only at the end of a window. */

@@ -20,7 +20,7 @@ const START: Play = {
   speed: 3,
   isPaused: false,
   isBusy: false,
-  status: "Preparing the evening: something will break, and you will not be told what …",
+  status: "Preparing the exercise: something will fail, and you will not be told what …",
 };
 
 /** What the page does with an evening that is over. */
@@ -65,7 +65,7 @@ export class Rehearsal {
     if (!this.dialog.open) this.dialog.showModal();
     try {
       const evening = await Evening.prepare(plan, (text, k) => this.simulate({ ...plan, text }, k), chance);
-      this.show({ evening, nowMs: evening.clock.fromMs, status: "Watch, and act when you see trouble." });
+      this.show({ evening, nowMs: evening.clock.fromMs, status: "Watch the dashboards, and act when you see a problem." });
       void this.findAlerts(evening);
       this.startClock(evening);
     } catch (error) {
@@ -109,7 +109,7 @@ export class Rehearsal {
             reject(new Error(part.message));
             break;
           case "lab":
-            reject(new Error("A lab has nothing that people could rehearse."));
+            reject(new Error("A lab cannot be used for an exercise."));
             break;
           case "result": {
             const { clock, bars, actions = [] } = read as NonNullable<typeof read>;

@@ -13,7 +13,7 @@ import { faultsAt, faultsNear, faultsWith, isNotable, startsOf } from "./reactio
 
 const LANE_PX = 44;
 
-const NEVER: Fact = { value: "never", tone: "lost", what: ["took writes again"] };
+const NEVER: Fact = { value: "never", tone: "lost", what: ["accepted writes again"] };
 
 /** A strip for each named database that stopped writing. */
 export const databaseStrips: StripSource = (result, faults) =>
@@ -114,7 +114,7 @@ export const leaderStrips: StripSource = (result, faults) => {
           : {
               value: lasting(sumAt(result, "failovers", place, "servesAfterMs"), 2),
               tone: "served",
-              what: ["until the replicas had a leader again"],
+              what: ["until a new primary took over"],
             },
       facts: [],
     },

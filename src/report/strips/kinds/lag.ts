@@ -75,7 +75,7 @@ export const lagStrips: StripSource = (result, faults) => {
       ...extentOf(spans),
       kind: "lag",
       title: "Eventual-consistency lag",
-      about: ["How far replicas and queues are behind"],
+      about: ["How far replicas and queues lag behind the writes"],
       lanes,
       figure: { value: worst.peak, tone: "late", what: worst.what },
       facts: lags.flatMap(({ facts }) => facts),

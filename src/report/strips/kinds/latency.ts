@@ -28,7 +28,7 @@ export function latencyStrips(result: Result): EventStrip[] {
     (step): Fact => ({
       value: lasting(p99Of(step)),
       tone: "served",
-      what: msg`${{ name: "p99" }} of all answered ${requestNoun(result, step)}`,
+      what: msg`${{ name: "p99" }} latency of successful ${requestNoun(result, step)}`,
     }),
   );
   if (figure === undefined) return [];
@@ -40,7 +40,7 @@ export function latencyStrips(result: Result): EventStrip[] {
       toMs: fromMs,
       kind: "latency",
       title: "Latency",
-      about: ["Time until users had their answer"],
+      about: ["Time until clients had their response"],
       lanes,
       figure,
       facts,

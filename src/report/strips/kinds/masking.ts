@@ -72,7 +72,7 @@ export const maskingStrips: StripSource = (result, faults) => {
       kind: "masking",
       title: "Set masking",
       about: [
-        `New ${hasPackets(result) ? "packets" : "work"}, by set. A set is a group of servers with its own data.`,
+        `New ${hasPackets(result) ? "packets" : "work"}, by set. A set is a group of servers with its own data. Masking sends new work to other sets.`,
       ],
       lanes: [
         ...lanes.map((lane) => ({ ...lane, max })),
@@ -82,7 +82,7 @@ export const maskingStrips: StripSource = (result, faults) => {
         slowestOf(reactions, {
           until: [`until the failed ${which} masked`],
           never: [masked.length > 0 ? "masked all failed sets" : "masked automatically"],
-        }) ?? timesFact(masked.length, "masked, without a fault of the set"),
+        }) ?? timesFact(masked.length, "masked, although the set had no fault"),
       facts: [],
     },
   ];

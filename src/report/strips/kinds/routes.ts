@@ -90,7 +90,7 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
     ),
     kind: "routes",
     title: "Backup routes",
-    about: msg`Traffic from ${{ name: regionName(result, from) }} to ${{ name: regionName(result, to) }}, by line`,
+    about: msg`Traffic from ${{ name: regionName(result, from) }} to ${{ name: regionName(result, to) }}, on each network line`,
     lanes: lanes.map((lane) => ({ ...lane, max })),
     figure:
       slowestOf(reactions, {

@@ -65,8 +65,8 @@ export const serverStrips: StripSource = (result, faults) => {
       ],
       figure:
         slowestOf(reactions, {
-          until: ["until health checks took servers out of use"],
-          never: ["avoided the failed servers"],
+          until: ["until health checks removed the servers"],
+          never: ["removed the failed servers"],
         }) ?? timesFact(masks.length, "servers failed their health checks"),
       facts: [],
     };
@@ -111,7 +111,7 @@ function serversLane(result: Result, name: string, reactions: readonly Reaction[
     columns,
     gaps: gapsOf(reactions),
     labels: present<Label>([
-      unused.length > 0 && { ...extentOf(unused), tone: "degraded", texts: [["out of use"]] },
+      unused.length > 0 && { ...extentOf(unused), tone: "degraded", texts: [["removed"]] },
       { ...wholeRun(result), prefers: "start", tone: "served", texts: [["in use"]] },
     ]),
   };

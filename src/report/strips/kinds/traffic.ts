@@ -86,9 +86,9 @@ export function trafficStrips(
       title:
         rungs.length > 0 || steps.some((step) => degradedAnswers(result, step).value > 0)
           ? "Degradation"
-          : "Answers",
+          : "Requests",
       about: capitaliseSentence(
-        msg`${noun} a second, by the answer that they got${before ? ". B, after the change" : ""}`,
+        msg`${noun} a second, by outcome${before ? ". B, after the change" : ""}`,
       ),
       lanes: [
         {
@@ -109,7 +109,7 @@ export function trafficStrips(
       figure: {
         value: lost,
         tone: columns.some((one) => one.lost) ? "lost" : "served",
-        what: msg`${noun} unanswered`,
+        what: msg`${noun} ended in an error`,
       },
     })),
   };
@@ -178,10 +178,10 @@ function laneOf(columns: readonly Column[], highest: number, lacking: Sentence):
   };
   const degraded = label("degraded", lacking, ["degraded"]);
   const labels = [
-    label("lost", ["unanswered"]),
+    label("lost", ["errors"]),
     sum(columns, ({ waiting }) => waiting) > highest && label("waiting", ["waiting"]),
     degraded,
-    degraded ? label("served", ["whole answers"], ["whole"]) : label("served", ["answered"]),
+    degraded ? label("served", ["complete responses"], ["complete"]) : label("served", ["successful"]),
   ];
   return { heightPx: LANE_PX, max: highest, columns, labels: present(labels) };
 }
@@ -200,7 +200,7 @@ function enlargedLosses(all: readonly Column[], highest: number): Lane[] {
     {
       heightPx: LOSSES_PX,
       columns,
-      labels: [{ ...span, tone: "lost", texts: [["unanswered, on a larger scale"]] }],
+      labels: [{ ...span, tone: "lost", texts: [["errors, magnified"]] }],
     },
   ];
 }
@@ -219,7 +219,7 @@ function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fa
   const lost: Fact = {
     value: isChance ? plainText(harmCount(result, count)) : countIn(result, count),
     tone: isHarm ? "lost" : "served",
-    what: msg`${noun} unanswered`,
+    what: msg`${noun} ended in an error`,
   };
   if (reduced.value <= 0)
     return [
@@ -228,13 +228,13 @@ function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fa
         : {
             value: countIn(result, offered),
             tone: "served",
-            what: msg`${noun}, ${isChance ? harmCount(result, count) : "none"} unanswered`,
+            what: msg`${noun}, with ${isChance ? harmCount(result, count) : "no"} errors`,
           },
     ];
   const degraded: Fact = {
     value: percent(dividedBy(reduced, offered)),
     tone: "served",
-    what: msg`of the ${noun} were answered ${lacking}`,
+    what: msg`of ${noun} got a response ${lacking}`,
   };
   return reduced.value > count.value ? [degraded, lost] : [lost, degraded];
 }
@@ -247,7 +247,7 @@ function rungBars(result: Result): Bars[] {
     return {
       spans,
       tone: "degraded",
-      texts: [spans.length > 1 ? msg`${text}, ${total} in all` : msg`${text} for ${total}`, text],
+      texts: [spans.length > 1 ? msg`${text}, ${total} in total` : msg`${text} for ${total}`, text],
     };
   });
 }
@@ -275,7 +275,7 @@ function besides(result: Result, shown: readonly Step[]): Twin[] {
     const goals: Fact = {
       value: withText(constant(missed.length), String),
       tone: missed.length > 0 ? "lost" : "served",
-      what: [missed.length === 1 ? "goal missed" : "goals missed"],
+      what: [missed.length === 1 ? "budget missed" : "budgets missed"],
     };
     return {
       title: what,
