@@ -34,7 +34,7 @@ function lookOf(result: Result, kind: Harm["kind"]): Look {
     reduced: { label: "Degraded responses", tone: "served" },
     retries: { label: "Retries", tone: "served" },
   };
-  return looks[kind] ?? { label: "Cost of errors", tone: "lost" };
+  return looks[kind] ?? { label: "Business impact", tone: "lost" };
 }
 
 /** What users noticed in the whole run: labelled numbers, then outages and the notes on the run. */

@@ -230,7 +230,7 @@ function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load:
     ...all("breaker", "failover", "warning", "route").map(noteOf),
     ...inPlaceOf(all("lag"), isLate && { text: lag, tone: "late" }),
     ...losses,
-    { text: servers > 0 ? `${servers} removed` : "", tone: "lost" },
+    { text: servers > 0 ? `${servers} ${servers === 1 ? "server" : "servers"} removed` : "", tone: "lost" },
     { text: without === undefined ? "" : `without ${without}`, tone: "degraded" },
     ...all("role").map(noteOf),
   ];

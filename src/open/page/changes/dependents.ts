@@ -8,7 +8,7 @@ const DEPENDENTS: readonly [keys: string, word?: string][] = [
   ["budgets", "budget"],
   ["actions", "action"],
   ["switches", "switch"],
-  ["ladder.rungs", "rung"],
+  ["ladder.rungs", "degradation rule"],
   ["ladder.byHand", "action"],
   ["failures.*", "failure"],
   ["published.statements", "statement"],

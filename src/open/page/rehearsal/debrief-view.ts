@@ -61,7 +61,7 @@ ${bestPlanText(debrief)}
 <p class="row"><button type="button" @click=${acts.repeat}>Repeat this exercise</button>
 <button type="button" @click=${acts.playOther}>Another exercise</button>
 <button type="button" @click=${acts.open}>Save this exercise as a scenario</button>
-<button type="button" @click=${acts.save}>Download it for others to try</button></p>
+<button type="button" @click=${acts.save}>Download this exercise for others</button></p>
 </article>`;
 }
 
