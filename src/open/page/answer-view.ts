@@ -78,7 +78,8 @@ function goals({ result, findings }: Answer, { chooseGoal }: AnswerActs): Templa
     </button>`;
     return { isMet: state === "met", row };
   });
-  if (rows.length === 0) return html`<button type="button" @click=${() => chooseGoal()}>Add a budget (SLO)</button>`;
+  if (rows.length === 0)
+    return html`<button type="button" @click=${() => chooseGoal()}>Add a budget (SLO)</button>`;
   const met = rows.flatMap(({ isMet, row }) => (isMet ? row : []));
   return html`${rows.flatMap(({ isMet, row }) => (isMet ? [] : row))}
     ${met.length > MET_MAX ? html`<details><summary>Budgets that are met</summary>${met}</details>` : met}`;

@@ -19,7 +19,9 @@ function allFigures(result: Result): KeyFigure[] {
   const counted = (value: number) => ({ value, text: countIn(result, constant(value)).text });
   const latencies = usedSteps(result).flatMap((step): KeyFigure[] => {
     const value = result.latencyMs[step].client.p99;
-    return value === null ? [] : [{ kind: "p99", label: `p99 latency of ${step}`, value, text: durationText(value) }];
+    return value === null
+      ? []
+      : [{ kind: "p99", label: `p99 latency of ${step}`, value, text: durationText(value) }];
   });
   const ofDatabases = Object.entries(result.databases ?? {}).flatMap(([name, database]): KeyFigure[] => {
     const { rtoMs, lostWrites, isDown } = database;

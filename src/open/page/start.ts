@@ -99,8 +99,8 @@ export class StartDialog {
 
   /** The main examples as cards, and all others by name only. */
   private examples(): TemplateResult {
-    const card = (system: StartingSystem) =>
-      html`<button type="button" @click=${() => this.choose(system)}><b>${system.name}</b><span>${system.about}</span><i aria-hidden="true">Open →</i></button>`;
+    const card = (system: StartingSystem, index: number) =>
+      html`<button type="button" ?autofocus=${index === 0} @click=${() => this.choose(system)}><b>${system.name}</b><span>${system.about}</span><i aria-hidden="true">Open →</i></button>`;
     const item = (system: StartingSystem) =>
       html`<li><button type="button" title=${system.about} @click=${() => this.choose(system)}>${system.name}</button></li>`;
     const featured = this.systems.filter(({ group }) => group === undefined);

@@ -123,8 +123,12 @@ function nameOf(result: Result, room: Headroom): { name: string; more: string } 
   const { kind, part, name } = room.load;
   const { family, one, what } = kind;
   const general = familyWord(result, family);
+  const noun = isDatabase(result, name) ? "database" : one;
   return general === undefined
-    ? { name: partLabel(result, name), more: [one, what, sectionOf(result, room)].filter(Boolean).join(", ") }
+    ? {
+        name: partLabel(result, name),
+        more: [noun, what, sectionOf(result, room)].filter(Boolean).join(", "),
+      }
     : {
         name: general,
         more: [partLabel(result, part).replace(`${general} `, ""), what]
@@ -133,9 +137,12 @@ function nameOf(result: Result, room: Headroom): { name: string; more: string } 
       };
 }
 
+const isDatabase = (result: Result, name: string): boolean => result.databases?.[name] !== undefined;
+
 /** "busiest shard"; undefined if the figures are those of a whole part. */
 function sectionOf(result: Result, { load: { kind, part, name } }: Headroom): string | undefined {
   if (kind.family !== "services" || part === name) return undefined;
+  if (isDatabase(result, name)) return "busiest instance";
   return shardsIn(result, name) > 1 ? "busiest shard" : "busiest region";
 }
 

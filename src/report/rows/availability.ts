@@ -140,8 +140,7 @@ function rowOf(name: string, losses: WindowValues | undefined, axis: Span, more:
 
 function groupOf(about: RowGroup["about"], rows: readonly Row[], axis: Span): RowGroup {
   const top = max(rows, ({ curves }) => topOf(curves, axis)) ?? 0;
-  const scale =
-    top > 0 && ` The scale${rows.length > 1 ? " of all rows" : ""} is 0 to ${shareText(top)}.`;
+  const scale = top > 0 && ` The scale${rows.length > 1 ? " of all rows" : ""} is 0 to ${shareText(top)}.`;
   return {
     about: html`${about}${scale}`,
     keys: [],

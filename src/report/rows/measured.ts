@@ -46,7 +46,9 @@ export function measurements({ measured }: View, axis: Span): Panel | undefined 
   return {
     id: "measured",
     title: "Measured",
-    groups: [{ about: "Each row is scaled to its own peak.", keys: [SIMULATED_KEY, MEASURED_KEY], heads, rows }],
+    groups: [
+      { about: "Each row is scaled to its own peak.", keys: [SIMULATED_KEY, MEASURED_KEY], heads, rows },
+    ],
     notes: html`<p>${withNbsp(`${measuredSentence(measured)} A difference of +10 % means that 10 % more was measured than simulated.`)}</p>
 ${leftOut.length > 0 && html`<p>Not compared: ${listText(leftOut.map(({ column }) => shorten(column, 40)))}.</p>`}
 ${figures.length > 0 && folded("The largest differences", tableMarkup(measuredTable(measured, TABLE_MAX)))}`,

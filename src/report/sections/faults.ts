@@ -28,10 +28,7 @@ const meetsOrders = (incident?: Incident): boolean => incident?.blast?.share != 
 /** The faults, and all events in order. */
 export function faults(view: View): Markup | null {
   const [table, timeline] = [faultTable(view.result), folded("Timeline", moments(view))];
-  return (
-    (table ?? timeline) &&
-    html`${table ?? html`<p>This run has no faults.</p>`}${timeline}`
-  );
+  return (table ?? timeline) && html`${table ?? html`<p>This run has no faults.</p>`}${timeline}`;
 }
 
 /** Each fault: how soon the system detected and avoided it, and how the affected requests fared. */

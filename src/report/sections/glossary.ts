@@ -10,10 +10,7 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   ["share", "a packet is shown to a group"],
   ["grab", "a member of the group tries to get a share of the packet"],
   ["open", "a member with a share learns its amount, and is paid"],
-  [
-    "set",
-    "a self-contained group of servers, caches, database replicas and queues; also called a cell",
-  ],
+  ["set", "a self-contained group of servers, caches, database replicas and queues; also called a cell"],
   ["masked", "a failing set that is masked gets no new work"],
   ["degradation rule", "turns one feature off under load, and on again afterwards"],
   ["degraded", "a response without some features, which saves work"],

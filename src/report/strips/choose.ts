@@ -118,13 +118,14 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
 }
 
 const isSame = (a: Fact, b: Fact): boolean =>
-  plainText([a.value, ...a.what]) === plainText([b.value, ...b.what]);
+  a.isErrorCount === true && b.isErrorCount === true && plainText([a.value]) === plainText([b.value]);
 
 /** The harms of all faults, the largest first. */
 function harmFacts(result: Result, all: readonly FaultGroup[]) {
   return sort(faultHarmsOf(result), ({ count }) => -count.value).map(({ kind, count, what, faults }) => ({
     kind,
     value: count,
+    isErrorCount: kind === "unanswered",
     tone: kind === "unanswered" ? ("lost" as const) : ("late" as const),
     what,
     faults: all.filter(({ places }) => faults.some((fault) => fault.places[0] === places[0])),

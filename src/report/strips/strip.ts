@@ -47,6 +47,8 @@ export interface Fact {
   readonly value: FormattedNumber | string;
   readonly tone: Tone;
   readonly what: Sentence;
+  /** Whether the value is a number of errors. A strip shows the same number of errors only once. */
+  readonly isErrorCount?: boolean;
   /** The faults whose harm it is. */
   readonly faults?: readonly FaultGroup[];
 }

@@ -221,7 +221,8 @@ function protection(result: Result): Knob | undefined {
   const own = (path: string, name: string) =>
     isDefault(result, path) ? undefined : parameter(result, path, name);
   const taken = result.ladder?.find(({ taken, where }) => taken > 0 && where !== "access");
-  if (taken !== undefined) return own(`ladder.rungs.${taken.rung}.on`, `Utilisation that turns off “${taken.rung}”`);
+  if (taken !== undefined)
+    return own(`ladder.rungs.${taken.rung}.on`, `Utilisation that turns off “${taken.rung}”`);
   const isMasked = result.timeline.some(({ kind }) => kind === "mask");
   return isMasked ? own("sets.health.maskedMax", "Share of sets that may be masked") : undefined;
 }

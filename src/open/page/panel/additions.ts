@@ -122,7 +122,12 @@ const SET: Addition = {
 };
 
 const PLACES: readonly Addition[] = [
-  { kind: "zone", label: "Data centre", hint: "An availability zone in the selected region", action: zoneOfChosen },
+  {
+    kind: "zone",
+    label: "Data centre",
+    hint: "An availability zone in the selected region",
+    action: zoneOfChosen,
+  },
   {
     kind: "region",
     label: "Region",

@@ -52,9 +52,7 @@ export function databasePanel(draft: ValidDraft, name: string): Panel | undefine
             { cores: "Cores per instance", maxConnections: "Connection limit" },
             BLUEPRINTS.database,
           ),
-          ...["reads", "writes"].flatMap((kind) =>
-            workFields(draft, [...path, kind], "CPU time", "5ms"),
-          ),
+          ...["reads", "writes"].flatMap((kind) => workFields(draft, [...path, kind], "CPU time", "5ms")),
         ],
       },
       ...needsSections(draft, path),

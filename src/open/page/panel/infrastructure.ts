@@ -111,12 +111,7 @@ export function carrierPanel(draft: ValidDraft, region: string, id: string): Pan
       { title: "In each region", fields: own },
       {
         title: `All carriers in ${region}`,
-        fields: fieldsAt(
-          draft,
-          ["regions", home],
-          { capacity: "Bandwidth multiplier" },
-          { capacity: 1 },
-        ),
+        fields: fieldsAt(draft, ["regions", home], { capacity: "Bandwidth multiplier" }, { capacity: 1 }),
       },
       allKeys(draft, ["carriers"]),
     ],

@@ -106,7 +106,11 @@ export function servicePanel(draft: ValidDraft, name: string): Panel | undefined
       { title: "Settings", fields },
       callsSection(draft, path),
       ...needsSections(draft, path),
-      { title: "Servers by data centre", look: "folded", fields: isInCells ? [] : idcIds(scenario).map(serversIn) },
+      {
+        title: "Servers by data centre",
+        look: "folded",
+        fields: isInCells ? [] : idcIds(scenario).map(serversIn),
+      },
       allKeys(draft, path),
     ],
   };

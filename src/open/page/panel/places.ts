@@ -33,7 +33,8 @@ function renaming(
       opens: `${kind}/${id}`,
       edit(file) {
         writePlaces(file, draft);
-        if (id !== old && freeName(file, id) !== id) throw new InputError(`Another component is called ${id}.`);
+        if (id !== old && freeName(file, id) !== id)
+          throw new InputError(`Another component is called ${id}.`);
         renameId(file, kind, old, id);
         if (label !== undefined) writeKey(file, draft, label(id), typed === id ? undefined : typed);
       },
@@ -64,7 +65,9 @@ export function regionPanel(draft: ValidDraft, id: string): Panel | undefined {
         setUsers(file, draft, index, amount);
       },
     }),
-    fieldAt(draft, ["access", "elsewhere"], "If it is down, users switch region after", { guess: NEW_FAILOVER.users }),
+    fieldAt(draft, ["access", "elsewhere"], "If it is down, users switch region after", {
+      guess: NEW_FAILOVER.users,
+    }),
   ];
   const zones = region.campuses.map((zone) => ({ label: zone, opens: `campuses/${zone}` }));
   return {
@@ -76,7 +79,10 @@ export function regionPanel(draft: ValidDraft, id: string): Panel | undefined {
     sections: [
       { title: "Users", fields: regions.length > 1 ? users : [] },
       serversHere(draft, id),
-      { title: "Data centres", buttons: [...zones, { label: "Add a data centre", ...newZone(draft, index) }] },
+      {
+        title: "Data centres",
+        buttons: [...zones, { label: "Add a data centre", ...newZone(draft, index) }],
+      },
       {
         title: "Lines",
         buttons: lines

@@ -65,7 +65,11 @@ export class Rehearsal {
     if (!this.dialog.open) this.dialog.showModal();
     try {
       const evening = await Evening.prepare(plan, (text, k) => this.simulate({ ...plan, text }, k), chance);
-      this.show({ evening, nowMs: evening.clock.fromMs, status: "Watch the dashboards, and act when you see a problem." });
+      this.show({
+        evening,
+        nowMs: evening.clock.fromMs,
+        status: "Watch the dashboards, and act when you see a problem.",
+      });
       void this.findAlerts(evening);
       this.startClock(evening);
     } catch (error) {

@@ -57,7 +57,7 @@ export const serverStrips: StripSource = (result, faults) => {
         masks.map((mask) => spanOf(result, mask)),
       ),
       kind: "failover",
-      title: "Failover",
+      title: "Health checks",
       about: msg`Servers of ${{ name: partLabel(result, name) }}`,
       lanes: [
         { ...serversLane(result, name, reactions, masks[0]?.atMs), faults: own },

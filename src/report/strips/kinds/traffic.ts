@@ -87,9 +87,7 @@ export function trafficStrips(
         rungs.length > 0 || steps.some((step) => degradedAnswers(result, step).value > 0)
           ? "Degradation"
           : "Requests",
-      about: capitaliseSentence(
-        msg`${noun} a second, by outcome${before ? ". B, after the change" : ""}`,
-      ),
+      about: capitaliseSentence(msg`${noun} a second, by outcome${before ? ". B, after the change" : ""}`),
       lanes: [
         {
           ...lane,
@@ -219,6 +217,7 @@ function factsOf(result: Result, steps: readonly Step[], lacking: Sentence): [Fa
   const lost: Fact = {
     value: isChance ? plainText(harmCount(result, count)) : countIn(result, count),
     tone: isHarm ? "lost" : "served",
+    isErrorCount: true,
     what: msg`${noun} ended in an error`,
   };
   if (reduced.value <= 0)
