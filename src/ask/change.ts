@@ -80,7 +80,7 @@ function editText(edit: Edit): string {
   if (pools === undefined) return text;
   return pools === "smaller"
     ? `${text}, with smaller pools`
-    : `${text}, which need more connections than ${listText(pools.exceeded)} takes`;
+    : `${text}, which would exceed the connection limit of ${listText(pools.exceeded)}`;
 }
 
 /** A change in words: "A, and B", or "A; B; and C". */

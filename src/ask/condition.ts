@@ -3,47 +3,47 @@ import { durationText, percentText } from "../result/number-text.ts";
 
 /** The kinds of conditions, with words that fit after "if". */
 const WORDS = {
-  agrees: (partner: string) => `${partner} agrees`,
-  takesConnections: (part: string) => `${part} can take as many`,
-  hasMemory: (service: string) => `${service} has the memory for as many connections`,
+  agrees: (partner: string) => `${partner} agrees to a higher limit`,
+  takesConnections: (part: string) => `${part} can take that many connections`,
+  hasMemory: (service: string) => `${service} has the memory for that many connections`,
   hasSpareCpu: (service: string) => `${service} has CPU time to spare`,
   canBeSpread: (service: string) => `the work of ${service} can be spread over replicas or shards`,
-  isStateless: (service: string) => `both servers of ${service} can answer any call`,
-  hasRoomToSurge: (service: string) => `${service} has room for one more server during the update`,
+  isStateless: (service: string) => `both servers of ${service} can handle any call`,
+  hasRoomToSurge: (service: string) => `${service} can run one extra server during the update`,
   mayBlockMore: (from: string, to: string) => `you accept that a slow ${to} blocks more threads of ${from}`,
 
   noSlower: (part: string) => `${part} gets no slower than in this fault`,
   neverSlow: (parts: readonly string[]) =>
     `${listText(parts)} never ${parts.length === 1 ? "gets" : "get"} slow`,
-  failsBriefly: (part: string) => `${part} fails only briefly, or only for few calls`,
+  failsBriefly: (part: string) => `${part} fails only briefly, or only for a few calls`,
   bearsRetries: (part: string) => `more calls do not make ${part} fail more often`,
-  isIdempotent: (part: string) => `${part} recognises a repeated call`,
-  bearsHedges: (part: string) => `${part} may get a call twice`,
-  canReplace: (spare: string, part: string) => `${spare} can do the same as ${part}`,
+  isIdempotent: (part: string) => `calls to ${part} are idempotent`,
+  bearsHedges: (part: string) => `it is safe to send a call to ${part} twice`,
+  canReplace: (spare: string, part: string) => `${spare} can replace ${part}`,
 
-  mayLackCall: (callers: string, to: string) => `${callers} may answer without ${to} (or with older data)`,
-  mayLackShard: (callers: string) => `${callers} may answer without that data (or with older data)`,
-  mayLackPart: (service: string, part: string) => `${service} may answer without “${part}”`,
+  mayLackCall: (callers: string, to: string) => `${callers} may respond without ${to} (or with stale data)`,
+  mayLackShard: (callers: string) => `${callers} may respond without the data of that shard (or with stale data)`,
+  mayLackPart: (service: string, part: string) => `${service} may respond without “${part}”`,
   hasOlderAnswer: (callers: string, to: string) =>
-    `calls to ${to} only read, and ${callers} always has an earlier answer to reuse`,
+    `calls to ${to} only read, and ${callers} always has an earlier response to reuse`,
   isCacheable: (share: number, callers: string, to: string) =>
-    `${percentText(share)} of the calls from ${callers} to ${to} ask for popular answers, which may be some minutes old`,
+    `${percentText(share)} of the calls from ${callers} to ${to} ask for popular data, which may be a few minutes stale`,
   hasCacheServer: () => "you can run a cache server",
   mayReorder: () => "the messages of one customer may be handled in any order",
   mayStayReserved: (item: string, ms: number) => `unpaid ${item} may stay reserved for ${durationText(ms)}`,
 
   mattersLess: (step: string) => `“${step}” requests matter less than the others`,
-  peopleWait: (ms: number) => `people accept a wait of up to ${durationText(ms)} (no goal counts this wait)`,
-  controlsApp: () => "you can change the app that retries",
-  controlsTiming: () => "you control when they are sent",
-  canBeMoved: () => "they can be blocked, or moved to a quiet time of day",
+  peopleWait: (ms: number) => `users accept a wait of up to ${durationText(ms)} (no budget counts this wait)`,
+  controlsApp: () => "you can change how clients retry",
+  controlsTiming: () => "you control when these requests are sent",
+  canBeMoved: () => "these requests can be blocked, or moved to a quiet time of day",
   mayTakeLonger: () => "this job may take longer",
 
   isNoticed: (ms: number) => `somebody notices within ${durationText(ms)} that the consumers have stopped`,
   isMovedAtOnce: (line: string) => `operators react as soon as ${line} loses messages`,
   isOwnChange: (part: string) => `your team changed “${part}”`,
   shorterLock: () => "the lock can be shortened, as in an online schema change",
-  hasRemoteReplicas: () => "the other data centre has replicas of their data",
+  hasRemoteReplicas: () => "the other data centre has replicas of these databases",
   mayCommitAlone: (database: string) => `${database} may acknowledge writes that no replica has`,
   fastFailover: () => "the failover can be that fast",
   fastDatabaseFailover: () =>
@@ -80,4 +80,4 @@ export function clauseText<Kind extends keyof Subjects>({ kind, about }: Clause<
   return words[kind](...about);
 }
 
-export const conditionText = (condition: Condition): string => condition.map(clauseText).join(", and that ");
+export const conditionText = (condition: Condition): string => condition.map(clauseText).join(", and ");

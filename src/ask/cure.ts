@@ -55,7 +55,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const findings: AnswerFinding[] = [
     ...shown.map((found) => alikeOf(result, { ...found, others: (found.others ?? []).filter(isUntold) })),
     ...maybe.map(({ goals, ...way }) => {
-      const at = `in a first run with ${moreText(way)}`;
+      const at = `in a single run with ${moreText(way)}`;
       return {
         kind: "limit",
         fails: { at, missed: [], met: missed.filter((goal) => goals.includes(goal)) },
@@ -86,7 +86,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     explained: { ...result, cures: [...cures, ...fixesOfHarm].map(({ cure }) => cure), search },
     tone: missed.length === 0 ? "good" : "plain",
     findings,
-    tries: [{ what: "as it was", outcome: own }, ...[...shown, ...fixesOfHarm].map(tryOf)],
+    tries: [{ what: "unchanged", outcome: own }, ...[...shown, ...fixesOfHarm].map(tryOf)],
     more: {
       search,
       ...(untried.length === 0 ? {} : { untried: [...untried] }),

@@ -13,7 +13,7 @@ import { SEEDS, SEEDS_MAX } from "./base-run.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import type { Trials } from "./trials.ts";
 
-export const OWN_RUN = "the run without changes";
+export const OWN_RUN = "the unchanged scenario";
 
 /**
  * What `check` would say against a scenario whose own run meets its goals. No answer may be greener than a check.

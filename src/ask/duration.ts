@@ -93,9 +93,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       { kind: "firstOnly", all: scenario.faults.filter(isTried).length > 1 ? [off] : [] },
     ],
     tries: [
-      { what: "without it", outcome: without },
+      { what: "without the fault", outcome: without },
       ...limit.tries.map(({ ms, outcome }) => ({
-        what: `for ${durationText(ms)}`,
+        what: `with a duration of ${durationText(ms)}`,
         outcome,
         ...(![longestMs, missedMs, limit.shorter?.ms].includes(ms) && { isIntermediate: true as const }),
       })),

@@ -100,7 +100,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
           ? `${percentText(isMore ? by - 1 : 1 - 1 / by, 2)} ${isMore ? "higher" : "lower"}`
           : `${text} instead of ${dial.text}`;
         const key = keyText(scenario, dial.path);
-        const at = i === 0 ? `check ${key} first: if it` : `if ${key}`;
+        const at = i === 0 ? `measure ${key} first: if it` : `if ${key}`;
         return {
           kind: "limit",
           fails: testedAt(`${at} is ${value}`, outcome, goals),
@@ -112,22 +112,22 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       { kind: "missedNow", all: own.goalsThatAre("missed") },
       {
         kind: "idle",
-        tried: "with half or twice",
+        tried: "if you halve or double",
         all:
           // Without a goal that could be judged, nothing is known of any effect.
           quiet.length === 0 || screen.goals.length === 0
             ? []
             : [
-                `any one of the ${quiet.length}${quiet.length + untried < all ? " other" : ""} assumed values${untried > 0 ? " that were tried" : ""}, in one run each`,
+                `any one of the ${quiet.length}${quiet.length + untried < all ? " other" : ""} assumed values${untried > 0 ? " that were tested" : ""} (one run each)`,
               ],
       },
       { kind: "close", all: close },
-      { kind: "fixed", all: ["traffic", "faults", "servers", "shards", "published values"] },
+      { kind: "fixed", all: ["traffic", "faults", "the numbers of servers or shards", "values from published sources"] },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
     ],
     tries: [
-      { what: "as it was", outcome: own },
+      { what: "unchanged", outcome: own },
       ...listed.map(({ dial, text, outcome }) => ({ what: `${dial.path}: ${text}`, outcome })),
     ],
     more: {

@@ -51,7 +51,7 @@ export function slowdowns(scenario: Scenario, changed: AnyScenario): { when: str
     const part =
       scenario.partners?.[to] === undefined ? `grayService, service: ${to}` : `grayPartner, partner: ${to}`;
     return {
-      when: `${to} gets four times as slow${first.for === undefined ? "" : ` for ${durationText(first.for)}`}`,
+      when: `${to} is 4 times slower${first.for === undefined ? "" : ` for ${durationText(first.for)}`}`,
       sets: [
         ...withoutFaults(scenario, [first]),
         `faults.${place}={kind: ${part}, name: ${name}, slower: 4, ${time}}`,

@@ -132,7 +132,7 @@ export class TrialOutcome {
     const { id = "", alone } = budgets.find((figure) => figure.alone !== undefined) ?? {};
     const ofOneKind =
       alone &&
-      `${goalsText([id])} is met only by all requests together, not by the ${alone.step} requests alone`;
+      `${goalsText([id])} is met overall, but ${alone.step} requests alone would miss it`;
     return ofOneKind === undefined ? caveats : [{ kind: "one-kind", text: ofOneKind }, ...caveats];
   }
 

@@ -12,46 +12,46 @@ interface Question {
 /** The questions of `hongbao ask`. A new question needs a row here, and a module with its search, findings and table. */
 export const QUESTIONS = {
   why: {
-    asks: "which fault or bottleneck caused each missed goal?",
+    asks: "which fault or bottleneck caused each missed budget?",
     isAboutRun: true,
     load: () => import("./why.ts"),
   },
   cure: {
-    asks: "which changes would meet the missed goals? Cheapest first",
+    asks: "which fixes would meet the missed budgets? Cheapest first",
     isAboutRun: true,
     load: () => import("./cure.ts"),
   },
   failures: {
-    asks: "what happens if any one part is lost, hangs or is slow at the peak?",
+    asks: "what happens if any one component is down, hangs or is slow at the peak?",
     load: () => import("./failures/failures-answer.ts"),
   },
   room: {
-    asks: "how much headroom is left, with the scenario's faults and without?",
+    asks: "how much headroom is there for more load, with and without the scenario's faults?",
     load: () => import("./room.ts"),
   },
   duration: {
-    asks: "how long may a fault last, such as a table that a migration locks, until a goal is missed?",
+    asks: "how long can a fault, such as a locked table, last before a budget is missed?",
     load: () => import("./duration.ts"),
   },
   edge: {
-    asks: "from how long a fault or peak on is a goal missed, and does it not recover?",
+    asks: "how long can a fault or spike last before the system no longer recovers (its recovery limit)?",
     load: () => import("./edge/edge.ts"),
   },
   plan: {
-    asks: "which action should operators take, how soon, and which never?",
+    asks: "which prepared switches should operators turn on, by when, and which should they avoid?",
     isAboutRun: true,
     load: () => import("./plan/plan.ts"),
   },
   settings: {
-    asks: "which values of a timeout, retry, pool or breaker meet all goals?",
+    asks: "which values of a timeout, retry, pool or circuit breaker meet all budgets?",
     load: () => import("./settings.ts"),
   },
   guesses: {
-    asks: "which assumed values decide whether a goal is met? Measure those first",
+    asks: "which assumed values decide whether a budget is met? Measure those first",
     load: () => import("./guesses.ts"),
   },
   alerts: {
-    asks: "when would your alerting rules fire? Name their files after the question",
+    asks: "when would your alerting rules fire? List the rule files after the question",
     load: () => import("./alerts/alert-answer.ts"),
   },
 } as const satisfies Readonly<Record<string, Question>>;

@@ -60,10 +60,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       },
     ],
     tries: [
-      { what: "as it was", outcome: as.own },
-      ...(without === undefined ? [] : [{ what: "without its faults", outcome: without.own }]),
+      { what: "unchanged", outcome: as.own },
+      ...(without === undefined ? [] : [{ what: "without the faults", outcome: without.own }]),
       ...triesOf(as, loadText, ""),
-      ...triesOf(without, loadText, ", without its faults"),
+      ...triesOf(without, loadText, ", without the faults"),
     ],
     more: { room: { as: roomData(as), without: without === undefined ? null : roomData(without) } },
   };
@@ -93,18 +93,18 @@ function outageOf({ shown: [highest] = [], own }: Room): string | undefined {
   const { outcome } = highest;
   const isMissed = outcome.goalsThatAre("missed").some((goal) => outcome.isOf("availability", goal));
   return isMissed && shareOf(outcome) > Math.max(LOSS_SHARES.some, 2 * shareOf(own))
-    ? `${percentText(shareOf(outcome), 2)} of all requests went unanswered`
+    ? `${percentText(shareOf(outcome), 2)} of all requests were errors`
     : undefined;
 }
 
 function uncoveredText({ kind, of, areMost }: UncoveredHarm): string {
   switch (kind) {
     case "unanswered":
-      return `${areMost ? "most" : "over a tenth"} of the ${listText(of)} requests go unanswered`;
+      return `${areMost ? "most" : `over ${percentText(LOSS_SHARES.many)} of`} ${listText(of)} requests are errors`;
     case "late":
       return `messages in the queue${of.length > 1 ? "s" : ""} ${listText(of)} are late or lost`;
     case "degraded":
-      return "most answers are degraded";
+      return "most responses are degraded";
   }
 }
 
@@ -156,7 +156,7 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
     {
       kind: "uncovered",
       all: room.uncovered?.harms.map(uncoveredText) ?? [],
-      tried: `${(room.uncovered?.load ?? 1) > 1 ? "already" : "even"} ${loadText(room.uncovered?.load ?? 1)}`,
+      tried: `${(room.uncovered?.load ?? 1) > 1 ? "" : "even "}${loadText(room.uncovered?.load ?? 1)}`,
     },
     ...(gap ? [{ ...common, fails: { at: loadText(gap.load), missed: gap.missed } }] : []),
     { kind: "needingLoad", all: room.needingLoad },
@@ -186,7 +186,7 @@ function missedAnyway(room: Room): Tested[] {
     .filter((goal) => beyond === "least" && room.judged.includes(goal) && !atLowest.missed.includes(goal));
   return [
     atLowest,
-    testedAt("at an eighth of the current load, though not at the current one", least, metNow),
+    testedAt("at an eighth of the current load, though not at the current load", least, metNow),
     {
       ...testedAt(now, own, missedNow(room)),
       missed: [...ofRate, ...missedNow(room), ...skipped, ...untold],

@@ -67,7 +67,7 @@ const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Re
     const sets = [`${serviceKey(name, services[name])}.start.slower=1`];
     return sinceMs === undefined || start.slower <= 1 || start.for === 0
       ? []
-      : { name: `the warm-up of ${durationText(start.for)} of new servers of ${name}`, sets, sinceMs };
+      : { name: `the ${durationText(start.for)} that new servers of ${name} need to warm up`, sets, sinceMs };
   });
 
 function catchingUp(scenario: Scenario, result: Result) {

@@ -62,7 +62,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.window$/,
-    (amount, name, to) => `a circuit breaker from ${name} to ${to} that counts failures over ${amount}`,
+    (amount, name, to) => `a circuit breaker from ${name} to ${to} that counts errors over ${amount}`,
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.minCalls$/,
@@ -71,7 +71,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.breaker\.failures$/,
-    (amount, name, to) => `a circuit breaker from ${name} to ${to} that opens at a failure rate of ${amount}`,
+    (amount, name, to) => `a circuit breaker from ${name} to ${to} that opens at an error rate of ${amount}`,
   ],
   [
     /^services\.([^.]+)\.calls\.([^.]+)\.retryPause$/,
@@ -100,7 +100,7 @@ const WORDS: readonly (readonly [RegExp, (amount: string, name: string, to: stri
   [/^network\.callTimeout$/, (amount) => `a timeout of ${amount} for calls to databases`],
   [/^client\.retryPause$/, (amount) => `a pause of ${amount} before clients retry`],
   [/^client\.retries$/, (amount) => `${retriesText(amount)} by clients`],
-  [/^client\.timeout\.(\w+)$/, (amount, name) => `a timeout of ${amount} of clients on ${name}`],
+  [/^client\.timeout\.(\w+)$/, (amount, name) => `a timeout of ${amount} for clients on ${name}`],
 ];
 
 /** "at most 3.5s", "57 or more", "1.9s to 3.5s" */

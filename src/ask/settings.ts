@@ -88,7 +88,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   return {
     tone: missed.length === 0 ? "good" : cures.length > 0 ? "warn" : "bad",
     findings,
-    tries: [{ what: "as it was", outcome: own }, ...cures.map(tryOf)],
+    tries: [{ what: "unchanged", outcome: own }, ...cures.map(tryOf)],
     more: { settings: rangesData(ranges) },
   };
 }

@@ -187,7 +187,7 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     return { ...suspectOf(name, [maxFor(AMPLE * max)]), sinceMs: sinceMs(part) };
   });
   const stopping = harmfulScaleDowns(scenario, result).map(({ name: part }) => {
-    const name = `the rule that will stop servers of ${part}`;
+    const name = `the autoscaler’s upcoming scale-down of ${part}`;
     return suspectOf(name, [`services.${part}.scaling=null`]);
   });
   const isNew = ({ sets }: Suspect) => !stopped.some((other) => other.sets.join() === sets.join());
@@ -259,20 +259,20 @@ export const queueLossesUnderSuspicion = ({ queues }: Scenario, { books = {} }: 
 /** Times that were too short: a visibility timeout that repeated messages, and a hold that expired before users paid. */
 export const shortTimesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] => [
   ...shortVisibility(scenario, result).map(({ queue, ms }) => ({
-    ...suspectOf(`the visibility timeout of ${durationText(ms)} of ${queue}`, [
+    ...suspectOf(`the visibility timeout of ${durationText(ms)} for the queue ${queue}`, [
       `queues.${queue}.visibilityTimeout=null`,
     ]),
     isAmplifier: true,
   })),
   ...shortHolds(scenario, result).map(({ item, hold }) =>
-    suspectOf(`the limit of ${durationText(hold)} on holds of ${item}`, [`items.${item}.hold=null`]),
+    suspectOf(`the limit of ${durationText(hold)} on reservations of ${item}`, [`items.${item}.hold=null`]),
   ),
 ];
 
 /** Scaling rules that did not see an overload, because waiting threads use no cores. */
 export const idleRulesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
   idleScalingRules(scenario, result).map((name) =>
-    suspectOf(`the scaling of ${name} by its cores instead of its threads`, [
+    suspectOf(`the autoscaling of ${name} by CPU use instead of thread use`, [
       `services.${name}.scaling.by=threads`,
     ]),
   );

@@ -115,23 +115,23 @@ const hitsPartOf = (scenario: Scenario, { faults }: Suspect, { set }: Switch): b
     .flatMap((fault) => faultTarget(fault).names)
     .some((name) => set.split(".").includes(name));
 
-/** 'the switch "longer pause", thrown at 20:10:00' */
+/** "turning on the switch “longer pause” at 20:10:00" */
 export const thrownText = (scenario: Scenario, thrown: Thrown): string =>
-  `the switch "${switchText(scenario, thrown.switch)}", ${whenText(scenario, thrown)}`;
+  `turning on the switch “${switchText(scenario, thrown.switch)}” ${whenText(scenario, thrown)}`;
 
-/** 'the switches "more servers" and "no search" together, thrown at 20:10:00' */
+/** "turning on the switches “more servers” and “no search” together at 20:10:00" */
 export function combinedText(scenario: Scenario, all: readonly Thrown[]): string {
   const [when, ...others] = new Set(all.map((thrown) => whenText(scenario, thrown)));
   const names = all.map(
     (thrown) =>
-      `"${switchText(scenario, thrown.switch)}"${others.length > 0 ? ` (${whenText(scenario, thrown)})` : ""}`,
+      `“${switchText(scenario, thrown.switch)}”${others.length > 0 ? ` (${whenText(scenario, thrown)})` : ""}`,
   );
-  return `the switches ${listText(names, names.length)} together${others.length > 0 ? "" : `, ${when}`}`;
+  return `turning on the switches ${listText(names, names.length)}${others.length > 0 ? "" : ` together ${when}`}`;
 }
 
 function whenText({ run }: Scenario, { atMs, backMs }: Thrown): string {
   const [at, back] = [atMs, backMs].map((ms) => ms !== undefined && timeOfDay(run.from, ms));
-  return `thrown at ${at}${back ? ` and back at ${back}` : ""}`;
+  return `at ${at}${back ? ` and off at ${back}` : ""}`;
 }
 
 /** The scenario's name for a switch, or "handsets: pause of 8s between shakes". */

@@ -45,7 +45,7 @@ export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspe
       ...(isAside || isExtra ? [{ ...suspectOf(`the “${name}” requests`, all), isBurst: !isAside }] : []),
       ...withRepeats(bursts).flatMap(([part, ...repeats]) => {
         const which =
-          part.called === undefined ? `from ${timeOfDay(run.from, part.fromMs)} on` : `“${part.called}”`;
+          part.called === undefined ? `starting at ${timeOfDay(run.from, part.fromMs)}` : `“${part.called}”`;
         const below = usualAt(part.fromMs);
         const factor = (below + part.rate) / usual;
         if (factor <= 1) return [];
@@ -54,8 +54,8 @@ export function trafficUnderSuspicion(scenario: Scenario, result: Result): Suspe
         const height = `${times} times the usual “${name}” traffic`;
         const burst =
           repeats.length > 0
-            ? `the ${1 + repeats.length} bursts to ${height}`
-            : `the ${isHighBefore ? "period with" : part.toMs < toMs ? "burst to" : "rise to"} ${height} (${which})`;
+            ? `the ${1 + repeats.length} spikes to ${height}`
+            : `the ${isHighBefore ? "period with" : part.toMs < toMs ? "spike to" : "rise to"} ${height} (${which})`;
         // Without a step that replaces the usual traffic, that traffic goes on.
         const without = [part, ...repeats].map((one) =>
           pathsOf(one).replace(/\.rate=.+/, `.rate=${rate.print(usual - below)}`),

@@ -355,7 +355,7 @@ export class Trials<Of extends Window = Required<Window>> {
       this.eventsOf.set(key, outcome.replication.events);
       return outcome.replication;
     }
-    const why = outcome === undefined ? "its outcome is not there any more" : outcome.message;
+    const why = outcome === undefined ? "its stored result is missing" : outcome.message;
     throw new RunFailed(`${[...sets, `seed ${task.seed}`].join(", ")}: ${why}`, outcome?.blame);
   }
 }

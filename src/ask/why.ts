@@ -95,7 +95,7 @@ function firstOverload(result: Result): AnswerFinding[] {
 
 /** The unchanged run, then those without suspects. */
 export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetails["tries"] => [
-  { what: "as it was", outcome: own },
+  { what: "unchanged", outcome: own },
   ...[...without, ...(innocent === undefined ? [] : [innocent])].map((run) => ({
     what: wordsOf(suspects, run.suspects),
     ...namesOf(suspects, run.suspects),

@@ -79,12 +79,12 @@ export function longWorkUnderSuspicion(scenario: Scenario, result: Result): Susp
       work.flatMap((step, i) => [
         ...suspect(
           step.logic,
-          `${called} computes for a call`,
+          `each call to ${called} spends on the CPU`,
           `${pathOfWork(scenario, called).join(".")}.${i}.logic`,
         ),
         ...suspect(
           step.wait,
-          `${called} waits in a call`,
+          `each call to ${called} spends waiting`,
           `${pathOfWork(scenario, called).join(".")}.${i}.wait`,
         ),
       ]),

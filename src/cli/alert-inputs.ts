@@ -12,11 +12,11 @@ const SHORTEST_MS = 3000;
 /** The options of `hongbao ask FILE alerts RULES`. */
 export const ALERT_OPTIONS = {
   metrics: oneValue(
-    "For alerts: a file with the meaning of your own metrics, such as 'calls_total: requests'",
+    "For alerts: a file that says what your own metrics measure, such as 'calls_total: requests'",
   ),
   series: oneValue("For alerts: the series of your Prometheus, as saved from /api/v1/series"),
   every: oneValue(
-    `For alerts: time between two scrapes, and between two evaluations [default: ${EVERY.join(", ")}, and the answer says where these differ]`,
+    `For alerts: the scrape interval and evaluation interval of Prometheus [default: each of ${EVERY.join(", ")}]`,
   ),
 } as const;
 
@@ -40,7 +40,7 @@ export async function alertInputs(
   const ruleFiles = listOption(args, "rules");
   if (ruleFiles.length === 0)
     throw new InputError(
-      "a file with alerting rules is missing, expected: hongbao ask FILE alerts RULES, such as hongbao ask shop.yaml alerts rules.yml",
+      "the question alerts needs a file with alerting rules, as in: hongbao ask shop.yaml alerts rules.yml",
     );
   const every = textOption(args, "every");
   const everyS = (every === undefined ? EVERY : [every]).map((text) => {

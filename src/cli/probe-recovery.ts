@@ -1,9 +1,9 @@
 import { timeOfDay } from "../result/clock-text.ts";
-import { timesText } from "../result/figure-text.ts";
-import { durationText, rateText } from "../result/number-text.ts";
+import { durationText, percentText, rateText } from "../result/number-text.ts";
 import type { RecoveryProbe } from "../result/recovery-probe.ts";
 import type { Result } from "../result/result.ts";
 import { terminalTable } from "../result/terminal-table.ts";
+import { wrapped } from "../result/terminal-text.ts";
 import type { RunOptions } from "../run/run-options.ts";
 import type { LoadedScenario } from "./engine.ts";
 import { writeFiles } from "./output-folder.ts";
@@ -26,7 +26,7 @@ export async function probeRecovery(
   const probe = await scenario.probeRecovery(options, result, ({ factor, afterMs }) => {
     if (isInterrupted()) return;
     progress?.note(
-      `${timesText(factor)} the load: requests are ${afterMs === null ? "not " : ""}answered again`,
+      `${percentText(factor)} of the load: ${afterMs === null ? "not " : ""}recovered`,
     );
   });
   if (isInterrupted()) return ["Interrupted: the recovery was not determined."];
@@ -34,34 +34,36 @@ export async function probeRecovery(
   return [...recoveryLines(probe, scenario.start), `Wrote ${FILE} to ${folder}`];
 }
 
-/** The outcome as text: a line for each load, and the load at which it changes. */
+/** The outcome as text: the load at which the system no longer recovers, then a line for each load. */
 function recoveryLines(probe: RecoveryProbe, start: string): string[] {
   const { trigger, untilMs, tries, holds, fails } = probe;
   const load = (factor: number) => loadText(probe, factor);
   const rows = tries.map(({ factor, afterMs }) => [
     `  ${load(factor)}`,
     afterMs === null
-      ? `not answered again by ${timeOfDay(start, untilMs)}`
+      ? `not recovered by ${timeOfDay(start, untilMs)}`
       : afterMs === 0
-        ? "answered at once"
-        : `answered again after ${durationText(afterMs)}`,
+        ? "recovered at once"
+        : `recovered after ${durationText(afterMs)}`,
   ]);
+  const name = `“${trigger.name}”`;
   const conclusion =
     fails === null
-      ? "Requests are answered again at every load that was tried."
+      ? `The system recovers from ${name} at every load that was tested.`
       : holds === null
-        ? "Requests are not answered again at any load that was tried."
-        : `Requests are answered again at up to ${load(holds)}, but not at ${load(fails)} or more.`;
+        ? `The system does not recover from ${name} at any load that was tested.`
+        : `The system recovers from ${name} at up to ${load(holds)}, but not at ${percentText(fails)} or more.`;
   return [
-    `After "${trigger.name}", over at ${timeOfDay(start, trigger.overMs)}, when 99 % of the core requests are answered:`,
+    ...wrapped(conclusion),
     ...terminalTable({ caption: "", columns: [], rows }),
-    conclusion,
+    ...wrapped(
+      `Recovered means that at least 99 % of core requests get a response. Times count from the end of ${name} at ${timeOfDay(start, trigger.overMs)}.`,
+    ),
   ];
 }
 
 function loadText({ trigger, steadyRps }: RecoveryProbe, factor: number): string {
-  const times = timesText(factor);
   return trigger.varied === "traffic"
-    ? `${times} all traffic`
-    : `${times} the background (${rateText(steadyRps * factor)})`;
+    ? `${percentText(factor)} of the current load`
+    : `${percentText(factor)} of the background traffic (${rateText(steadyRps * factor)})`;
 }

@@ -5,6 +5,8 @@ import {
   shownPeriod,
 } from "../../result/ask/alerts.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
+import { plainLine } from "../../result/terminal-text.ts";
+import { withOwnNames } from "./alert-words.ts";
 
 /** Width of the timetable in a terminal. */
 const COLUMNS = 40;
@@ -15,9 +17,9 @@ const ROWS_MAX = 3;
 export const alertRows = ({ rules }: AlertsAnswer): readonly AlertAnswer[] =>
   rules.filter((rule) => rule.verdict === "fires" || dependsOnScrapes(rule)).slice(0, ROWS_MAX);
 
-/** The sentences of an answer with the timetable before them: its first and last time, lost requests, then a row for each of the earliest alerts. */
-export function timetableLines(alerts: AlertsAnswer, details: readonly string[]): string[] {
-  const rows = alertRows(alerts);
+/** A chart for a terminal: its first and last time, a row for errors, a row for each of the earliest alerts, and a legend. */
+export function timetableLines(alerts: AlertsAnswer): string[] {
+  const rows = alertRows({ ...alerts, rules: withOwnNames(alerts.rules) });
   const { fromMs, toMs } = shownPeriod(alerts, rows);
   const columnMs = (toMs - fromMs) / COLUMNS;
   const drawn = (signOf: (beginMs: number, endMs: number) => string) =>
@@ -31,15 +33,15 @@ export function timetableLines(alerts: AlertsAnswer, details: readonly string[])
     return alerts.lost.slice(first, end).reduce((sum, lost) => sum + lost, 0);
   };
   const total = alerts.lost.reduce((sum, lost) => sum + lost, 0);
-  const bars = [
-    drawn((beginMs, endMs) => (lostIn(beginMs, endMs) > total / 1000 ? "×" : "·")),
-    ...rows.map(({ pending, firing }) =>
-      drawn((...column) => (touches(firing, ...column) ? "█" : touches(pending, ...column) ? "░" : "·")),
-    ),
-  ];
-  const [first, last] = [fromMs, toMs].map((ms) => timeOfDay(alerts.start, ms)) as [string, string];
+  const errors = drawn((beginMs, endMs) => (lostIn(beginMs, endMs) > total / 1000 ? "×" : "·"));
+  const barOf = ({ pending, firing }: AlertAnswer) =>
+    drawn((...column) => (touches(firing, ...column) ? "█" : touches(pending, ...column) ? "░" : "·"));
+  const first = timeOfDay(alerts.start, fromMs);
+  const last = timeOfDay(alerts.start, toMs);
   return [
     `${first}${last.padStart(COLUMNS - first.length)}`,
-    ...details.map((sentence, i) => (bars[i] === undefined ? sentence : `${bars[i]} ${sentence}`)),
+    `${errors} errors`,
+    ...rows.map((rule) => `${barOf(rule)} ${plainLine(rule.name)}`),
+    ...(rows.length === 0 ? [] : ["░ pending   █ firing"]),
   ];
 }

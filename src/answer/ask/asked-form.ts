@@ -72,7 +72,7 @@ function unprovenFaults(result: Result): Note[] {
     const harm = msg`${countIn(result, found.count)} ${harmText(result, found)}`;
     return note(
       "unexplained",
-      msg`at the time of ${faultName(result, fault)}, which no run proves to be a cause: ${harm}`,
+      msg`${harm} at the time of ${faultName(result, fault)}, but no run proves that this fault is the cause`,
     );
   });
 }

@@ -24,7 +24,7 @@ export interface AlertsFinding {
   readonly unjudged: readonly { readonly why: string; readonly what: string }[];
 }
 
-/** The alerts with a row in the timetable come right after the lost requests. */
+/** The result first, then a sentence for each of the earliest alerts, then the other alerts by verdict. */
 export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: AlertsFinding): string[] {
   const { missed, start, beganAtMs } = answer;
   const rules = withOwnNames(answer.rules);
@@ -36,10 +36,10 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
   const total = Math.round(answer.lost.reduce((sum, lost) => sum + lost, 0));
   const trouble =
     beganAtMs === null
-      ? "No fault, and hardly any lost requests"
+      ? "The run has no fault, and hardly any errors"
       : fault === undefined
-        ? `From ${timeOfDay(start, beganAtMs)} on, ${behind === undefined ? "requests are lost" : `${behind} falls behind`}`
-        : `${timeOfDay(start, beganAtMs)} ${fault.part}: ${fault.text}`;
+        ? `Times count from ${timeOfDay(start, beganAtMs)}, when ${behind === undefined ? "the errors begin" : `${behind} begins to lag`}`
+        : `Times count from the fault at ${timeOfDay(start, beganAtMs)} (${fault.part}: ${fault.text})`;
   const wouldFire = ({ why, wouldFireAfterMs: afterMs }: AlertAnswer) =>
     why ??
     (afterMs === null
@@ -47,28 +47,28 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
       : `would fire if the ${fault === undefined ? "overload" : "fault"} lasted ${durationText(afterMs)}`);
   const periods = missed.map(([first, last]) => `${timeOfDay(start, first)} to ${timeOfDay(start, last)}`);
   return [
-    `${trouble}. ${countText(rules, fires, byScrapes)}`,
-    total === 0 ? "No requests are lost." : `${wholeText(total)} requests are lost.`,
+    `${countText(rules, fires, byScrapes)} ${trouble}.`,
+    total === 0 ? "No requests fail or are refused." : `The run has ${wholeText(total)} ${total === 1 ? "error" : "errors"} (requests that fail or are refused).`,
     ...rows.map((rule) => rowText(rule, total)),
     ...listed(
       "These alerts fire later",
       fires.filter((rule) => !rows.includes(rule)),
     ),
     ...(fires.length > 0 && periods.length > 0
-      ? [`No alert during the losses from ${listText(periods, 2)}.`]
+      ? [`No alert fires during the errors from ${listText(periods, 2)}.`]
       : []),
     ...listed(
-      "Depending on how often Prometheus scrapes",
+      "These alerts fire only with some scrape intervals",
       byScrapes.filter((rule) => !rows.includes(rule)),
     ),
     ...listed(
-      "Firing in some runs only",
+      "These alerts fire in some runs only",
       edge.filter((rule) => !dependsOnScrapes(rule)),
     ),
-    ...listed("Never", having("never"), (rule) =>
+    ...listed("These alerts never fire", having("never"), (rule) =>
       [wouldFire(rule), ...(rule.why === null ? conditionTexts(rule) : [])].filter(Boolean).join(", "),
     ),
-    ...listed("False alarm on a quiet day, and not counted", having("falseAlarm")),
+    ...listed("These alerts are false alarms, because they also fire on a quiet day", having("falseAlarm")),
     ...(quietLoad === undefined
       ? ["False alarms are not judged: even a low load overloads the system."]
       : quietLoad < 1
@@ -98,24 +98,24 @@ function countText(
   return `No ${which}alert fires${rules.some(({ verdict }) => verdict === "edge") ? " in every run" : ""}.`;
 }
 
-/** "ErrorBudgetBurn: after 1 min 5 s to 2 min 30 s, after 96 % of the losses" */
+/** "ErrorBudgetBurn fires after 1 min 5 s to 2 min 30 s. By then, 96 % of the errors have happened." */
 function rowText(rule: AlertAnswer, total: number): string {
   const { name, firesAfterMs, lostBefore } = rule;
   const times = [...new Set(firesAfterMs)].map((ms) => durationText(ms)).join(" to ");
   const share = (lostBefore ?? 0) / total;
-  const part = share > 0.995 ? "all" : `${percentText(share, 2)} of the`;
-  return [
-    `${name}: after ${times}`,
-    ...(dependsOnScrapes(rule) ? [`only ${scrapesText(rule)}`] : []),
-    ...(total === 0 ? [] : [share < 0.005 ? "before nearly all losses" : `after ${part} losses`]),
+  const fires = [
+    `${name} fires after ${times}`,
+    ...(dependsOnScrapes(rule) ? [`but only ${scrapesText(rule)}`] : []),
     ...conditionTexts(rule),
   ].join(", ");
+  const part = share > 0.995 ? "all" : share < 0.005 ? "hardly any" : `${percentText(share, 2)} of the`;
+  return total === 0 ? `${fires}.` : `${fires}. By then, ${part} errors have happened.`;
 }
 
 const conditionTexts = ({ conditions }: AlertAnswer): string[] =>
   conditions.length === 0 ? [] : [`if your series have ${listText(conditions, 2)}`];
 
-/** "Never: Slow (would fire if the fault lasted 2 min), DiskFull and 3 more." */
+/** "These alerts never fire: Slow (would fire if the fault lasted 2 min), DiskFull and 3 more." */
 function listed(
   what: string,
   rules: readonly AlertAnswer[],

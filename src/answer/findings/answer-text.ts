@@ -77,96 +77,101 @@ interface Listed {
 const LISTED = {
   /** Goals on which seeds disagree. */
   undecided: (all) =>
-    `In the unchanged system, chance may decide ${goals(all)}: three runs are too few to tell. The command “check” tries more seeds.`,
+    `Without any change, ${goalsAre(all)} undecided: three runs with different seeds are too few to tell. \`hongbao check\` runs more seeds.`,
   /** Goals on which seeds disagree, because waits keep growing in some runs. */
-  growingInSome: (all, why) => `There is no verdict on ${goals(all)}: in some runs, ${why}.`,
+  growingInSome: (all, why) => `${capitalised(goalsAre(all))} undecided: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
   growing: (all, why = "") =>
-    `${capitalised(goals(all))} ${all.length === 1 ? "is at risk, so this answer counts it" : "are at risk, so this answer counts them"} as missed: ${why}.`,
+    `${capitalised(goalsAre(all))} at risk, and counted as missed here: ${why}.`,
   /** Goals that the unchanged scenario misses, in an answer about other values. */
-  missedNow: (all) => `With the values in the file, ${goals(all)} ${all.length === 1 ? "is" : "are"} missed.`,
+  missedNow: (all) => `With the values in the file, ${goalsAre(all)} missed.`,
   /** Goals so close to their limits that any change may decide them. */
-  close: (all) => `Left out, because runs with other random numbers may disagree: ${goals(all)}.`,
+  close: (all) => `This result leaves out ${goals(all)}, which may be met with one seed and missed with another.`,
   /** Goals that are missed now, and that no lower load meets with all seeds. */
   noLimit: (all) =>
-    `At the lower loads that were tried, some runs may still miss ${goals(all)}, so no limit was found.`,
+    `No safe load was found: even at the lower loads that were tested, some runs may miss ${goals(all)}.`,
   /** Harm that no goal limits. */
-  uncovered: (all, at = "") => `But ${at}, ${all.join(", and ")}. No goal notices that.`,
+  uncovered: (all, at = "") => `However, ${at}, ${all.join(", and ")}. No budget covers that.`,
   /** Switches that get in each other's way. */
   notTogether: (all, best) =>
     `Do not combine ${names(all, "or")} with ${best}: that is worse than ${best} alone.`,
   /** Helpful switches that add nothing to better switches. */
   needless: (all, best) => `With ${best}, there is no need for ${names(all, "or")}.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
-  byChance: (all) => `Only a few requests decide ${goals(all)}, so finding a limit takes a longer run.`,
+  byChance: (all) => `Only a few requests decide ${goals(all)}, so no limit can be found. Make the run longer.`,
   /** Goals on a rate of answers, in a search for a lower load. */
   needingLoad: (all) =>
-    `Left out, because a lower load cannot meet a goal for a rate of answers: ${goals(all)}.`,
+    `This result leaves out ${goals(all)}, because a minimum throughput cannot be met at a lower load.`,
   /** Goals that only warn, and so limit nothing. */
-  warning: (all) => `Left out as only a warning: ${goals(all)}.`,
+  warning: (all) => `This result leaves out ${goals(all)}, which ${onlyWarn(all)}.`,
   /** Goals that need a finer scale than the search could afford. */
-  unjudged: (all) => `The scale was too coarse to judge ${goals(all)}.`,
+  unjudged: (all) => `The search simulated too small a share of the requests to judge ${goals(all)}.`,
   /** Goals that no change meets, unless it does other harm. */
   unmet: (all, tried) =>
-    `${tried === undefined ? "No fix was found" : `No ${tried} that was tried is a fix`} for ${goals(all)}.`,
+    `No ${tried === undefined ? "fix was found for" : `${tried} was found that meets`} ${goals(all)}.`,
   /** The moment at which a burst overloaded the first part. */
-  brokeFirst: ([moment], at) => `The overload shows from ${at} on (${moment}).`,
+  brokeFirst: ([moment], at) => `The overload begins at ${at} (${moment}).`,
   /** Changes that a search has tried. */
-  tried: (all) => `Tried: ${all.join("; ")}.`,
+  tried: (all) => `Tested, but not advised: ${all.join("; ")}.`,
   /** Values or changes that decide no goal. */
   idle: (all, tried) =>
     tried === undefined
-      ? `In one run each, these settings decided no goal, from an eighth to 8 times their value: ${names(all)}.`
+      ? `These settings change no verdict ${TESTED_RANGE} (one run each): ${names(all)}.`
       : `No verdict changes ${tried} ${names(all, "or")}.`,
   /** Switches that help or harm with some seeds only. */
   unsureSwitch: (all) => `The runs disagree on the effect of the switch ${names(all, "or")}.`,
   /** The time that lost servers need to start. */
-  startTime: ([time]) => `However short the fault is, lost servers need ${time} to start.`,
+  startTime: ([time]) => `However short the fault is, the servers need ${time} to start again.`,
   /** Switches for the servers of an autoscaled service. */
-  undone: (all) => `A scaling rule may undo ${names(all)}. Try a higher minimum of servers instead.`,
+  undone: (all) => `The autoscaler may undo the switch ${names(all)}. Raise its minimum number of servers instead.`,
   /** Faults that miss no goal without the others. */
-  harmless: (all) => `No switch is needed for ${names(all, "or")} alone.`,
+  harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still do harm. */
-  noFix: (all) => `The following settings fix no goal, from an eighth to 8 times their value: ${names(all)}.`,
+  noFix: (all) => `These settings fix no missed budget ${TESTED_RANGE}: ${names(all)}.`,
   /** Goals that more or faster retries meet, or more room to wait in. */
   risky: (all, values) =>
     `Setting ${values} met ${goals(all)} in a run. That is not advised, because it can prolong an overload.`,
   /** Settings whose range has only the current value. */
-  noLeeway: (all) => `Keep ${names(all)}: other values may do harm.`,
-  neededRetries: (all) => `A lower value of ${names(all)} does harm.`,
+  noLeeway: (all) => `Do not change ${names(all)}: other values may make things worse.`,
+  neededRetries: (all) => `Do not lower ${names(all)}: lower values make things worse.`,
   /** Goals that all seeds meet, close to their limits. */
   narrow: (all, at = "") =>
-    `${capitalised(at)}, ${goals(all)} ${all.length === 1 ? "is" : "are"} met only narrowly.`,
+    `${capitalised(at)}, ${goalsAre(all)} met only narrowly.`,
   /** Goals that set a limit, although they only warn. */
   limitingWarning: (all) =>
-    `Missing ${goals(all)} is only a warning. For the limit of the other goals, add ${all.map((id) => `--set budgets.${id}.severity=off`).join(" ")}`,
+    `${capitalised(goals(all))} ${onlyWarn(all)}. For the limit of the other budgets, add ${all.map((id) => `--set budgets.${id}.severity=off`).join(" ")}`,
   /** Calls and requests that a fault loses. */
-  endless: (all) => `${capitalised(names(all))} have no timeout, so they wait forever for a lost answer.`,
+  endless: (all) => `${capitalised(names(all))} have no timeout, so they wait forever if no response comes.`,
   /** Goals with too few requests for a figure. */
   unseen: (all, tried = "") => `There are too few requests${tried} to judge ${goals(all)}.`,
   /** Values that decide a goal when halved or doubled. */
-  decisive: (all) => `Halved or doubled, these decide a goal, too: ${names(all)}.`,
+  decisive: (all) => `These values also change a verdict if they are halved or doubled: ${names(all)}.`,
   /** The override that leaves out the only fault that was varied. */
   firstOnly: ([off]) => `Only the first fault was varied. To ask about the next one, add --set ${off}.`,
   /** Goals that a run has enough requests to miss, but too few to meet. */
   unprovable: (all) =>
-    `A single run has too few requests to judge ${goals(all)} after a change. Make the run longer, or judge a change with the command “check”.`,
+    `A single run has too few requests to judge ${goals(all)} after a change. Make the run longer, or test the change with \`hongbao check\`.`,
   /** Settings with a range each. */
-  eachAlone: () => "Each setting was varied alone. Two changes together may do harm.",
+  eachAlone: () => "Each setting was varied alone. Changing two at once may not be safe.",
   /** What a question does not vary. */
   fixed: (all) => `Not varied: ${names(all)}.`,
   /** Values that decide a goal narrowly, or with some seeds only. */
-  unsure: (all) => `Halved or doubled, these values may decide a goal: ${names(all)}.`,
+  unsure: (all) => `These values may change a verdict if they are halved or doubled, but the runs leave that open: ${names(all)}.`,
   /** Changes that do as much as the one before. */
   alike: (all, met) => `Also worth trying for ${met}: ${names(all, "or")}.`,
   /** What was skipped to save time. */
   untried: (all) =>
-    `Not tried, to save time: ${names(all)}. The same command with a larger --runs goes on from there.`,
+    `Not tested, to save time: ${names(all)}. ${CONTINUE_SEARCH}`,
 } as const satisfies Readonly<Record<string, (all: readonly string[], tried?: string) => string>>;
 
 const NAMES_MAX = 8;
 const names = (all: readonly string[], word?: "or") => listText(all, NAMES_MAX, word);
 const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
+const goalsAre = (all: readonly string[]) => `${goals(all)} ${all.length === 1 ? "is" : "are"}`;
+const onlyWarn = (all: readonly string[]) => `only ${all.length === 1 ? "warns" : "warn"} (\`severity: warn\`)`;
+const TESTED_RANGE = "between an eighth and 8 times their current value";
+
+export const CONTINUE_SEARCH = "To continue the search, repeat the command with a larger --runs.";
 
 /** The reason why a question counts goals as missed that the run leaves undecided. */
 export function growingIn({ goals = [] }: Result, missed: readonly string[]): AnswerFinding {
@@ -235,36 +240,36 @@ function answerText(finding: AnswerFinding): string | string[] {
     case "inTime":
       return switchTexts(finding);
     case "blocked":
-      return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Each such fault takes more threads, unless these calls get a timeout.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system stays down.`}`;
+      return `The system never fully recovers. In a run where ${finding.after}, ${finding.threads} long afterwards. Every repeat of the fault blocks more threads, unless these calls get a timeout.${finding.downMs === null ? "" : ` If the fault lasts ${durationText(finding.downMs, 2)}, the system does not recover at all.`}`;
     case "noneMissed":
-      return `No goal ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
+      return `No budget ${finding.isClear ? "was missed in any run" : "is clearly missed"}.`;
     case "unlucky":
-      return `${capitalised(plainText(noteText(chanceNote(finding))))}. This answer is about that seed.`;
+      return `${capitalised(plainText(noteText(chanceNote(finding))))}. This result describes the run with that seed.`;
     case "nearLimit":
       return finding.runs === 0
         ? `All ${finding.of} runs meet ${goals(finding.goals)}, some of them only narrowly.`
         : `The scenario narrowly misses ${goalsText(finding.goals, NAMES_MAX, "or")} in ${finding.runs} of ${finding.of} runs.`;
     case "caveat":
-      return `A warning from ${finding.run}: ${finding.caveat}.`;
+      return `Warning about ${finding.run}: ${finding.caveat}.`;
     case "tipping":
-      return `Near this limit, some runs fare far worse than others. Within the limit, all ${finding.runs} runs passed, but a rare run may not.`;
+      return `Near this limit, results vary widely. Within the limit, the budgets were met in ${finding.runs} of ${finding.runs} runs (different seeds), but a rare run may still miss one.`;
     case "noWorse":
-      return `Keep ${finding.setting} ${finding.range.startsWith("at ") ? "" : "at "}${finding.range} (now ${finding.now}): other values may do harm.`;
+      return `${finding.setting} should be ${finding.range} (now ${finding.now}): other values may make things worse.`;
     case "helpless":
-      return `No ${finding.tried} that was tried ${finding.aim ?? "helps"}.`;
+      return `No ${finding.tried} that was tested ${finding.aim ?? "helps"}.`;
     case "lacking":
       return `The scenario has no ${finding.what}.${finding.example === undefined ? "" : ` To add one: ${finding.example}`}`;
     case "wholeRun":
-      return `“${finding.goal}” judges the whole run of ${durationText(finding.runMs)}, so a short failure counts little. To judge the worst 10 s: --set budgets.${finding.goal}.slices.each=10s`;
+      return `${capitalised(goals([finding.goal]))} covers the whole run of ${durationText(finding.runMs)}, so a short outage hardly affects it. To apply it to the worst 10 s, add --set budgets.${finding.goal}.slices.each=10s`;
     case "assumedGoal":
-      return `The scenario has no goal for its requests, so the goal “${finding.goal}” was added: at least ${percentText(finding.min)}${finding.isOfCore ? " of the core requests" : ""} get an answer.`;
+      return `The scenario has no budget for its requests, so ${goals([finding.goal])} was added: availability${finding.isOfCore ? " of core requests" : ""} must be at least ${percentText(finding.min)}.`;
     default:
       return finding.all.length === 0 ? [] : LISTED[finding.kind](finding.all, finding.tried);
   }
 }
 
 const leadOf = (finding: FindingOf<"remedy" | "harmful">): string =>
-  finding.kind === "remedy" ? "What would help:" : finding.isTradeOff ? "A trade-off:" : "Do not use";
+  finding.kind === "remedy" ? "Fix:" : finding.isTradeOff ? "Trade-off:" : "Avoid";
 
 /** What a change would do; nothing if its runs do not prove a help. */
 export const remedyFindings = (result: Result, cure: Cure): AnswerFinding[] =>

@@ -65,6 +65,6 @@ export function endlessCallsText(result: Result, faults: readonly number[]): Sen
   if (call === undefined) return [];
   const [from = "", to = ""] = endsOf(call);
   return [
-    msg`calls from ${{ name: from }} to ${{ name: to }} have no timeout, so each lost call blocks a thread for good`,
+    msg`calls from ${{ name: from }} to ${{ name: to }} have no timeout, so each call without a response blocks a thread permanently`,
   ];
 }

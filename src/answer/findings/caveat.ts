@@ -118,7 +118,7 @@ function recognisedText(result: Result): Sentence | undefined {
   );
   return queue === undefined
     ? undefined
-    : msg`the simulation assumes that ${{ name: calledBy(queue) }} recognises ${countIn(result, copiesIn(queue), roundedCountText)} repeated messages from the queue ${{ name: queue }}`;
+    : msg`the simulation assumes that ${{ name: calledBy(queue) }} recognises and ignores ${countIn(result, copiesIn(queue), roundedCountText)} duplicate messages from the queue ${{ name: queue }}`;
 }
 
 /** Many messages of one of the scenario's own queues that were handled twice. */
@@ -151,7 +151,7 @@ function unjudgedLossesText(result: Result): Sentence | undefined {
   const found = unjudgedLosses(result);
   return (
     found &&
-    msg`${partOf(result, found)} ${requestNoun(result, found.step)} went unanswered, and no goal on availability covers them`
+    msg`${partOf(result, found)} ${requestNoun(result, found.step)} were errors, and no availability budget covers them`
   );
 }
 
@@ -159,7 +159,7 @@ function mostlyDegradedText(result: Result): Sentence | undefined {
   const most = mostReduced(result);
   if (most === undefined || most.share.value <= LOSS_SHARES.most) return undefined;
   const isAll = result.totals[most.step].answered.full === 0;
-  return msg`${isAll ? "all" : "most"} answers to ${requestNoun(result, most.step)} were degraded`;
+  return msg`${isAll ? "all" : "most"} responses to ${requestNoun(result, most.step)} were degraded`;
 }
 
 /** Whether services repeat calls. Retries may bring down a few runs, of which the other runs show nothing. */

@@ -16,7 +16,7 @@ import { partLabel } from "../first/words.ts";
 import { windowAt } from "./moments/moment.ts";
 import { goalsText } from "./verdict-text.ts";
 
-/** "a fault that loses requests began only 4 s before the end, so a longer run may miss goals" */
+/** "a fault that causes errors began only 4 s before the end, so a longer run may miss budgets" */
 export function cutOffText(result: Result): Sentence | undefined {
   const update = unfinishedUpdateText(result);
   const what =
@@ -26,7 +26,7 @@ export function cutOffText(result: Result): Sentence | undefined {
     laterRush(result) ??
     fillingQueue(result) ??
     pendingScaleDown(result);
-  return what && msg`${what}, so a longer run may miss goals`;
+  return what && msg`${what}, so a longer run may miss budgets`;
 }
 
 function unfinishedUpdateText(result: Result): Sentence | undefined {
@@ -53,7 +53,7 @@ function lateFault(result: Result): Sentence | undefined {
   const fault = incidents[place];
   if (fault === undefined) return undefined;
   const lasted = minus(sumAt(result, "clock", "toMs"), sumAt(result, "incidents", place, "atMs"));
-  return msg`a fault ${isLosing(fault) ? "that loses requests" : "that does not stop"} began only ${withText(lasted, (ms) => durationText(ms))} before the end`;
+  return msg`a fault ${isLosing(fault) ? "that causes errors" : "without a duration"} began only ${withText(lasted, (ms) => durationText(ms))} before the run ended`;
 }
 
 /** A fault without an end. A goal on the whole run may be met only thanks to the time before it. */
@@ -73,7 +73,7 @@ function lastingFault(result: Result): Sentence | undefined {
   });
   return (
     goal &&
-    msg`a fault has not ended, and requests still fail at a higher rate than ${{ name: goalsText([goal.id]) }} allows`
+    msg`a fault has not ended, and the error rate is still higher than ${{ name: goalsText([goal.id]) }} allows`
   );
 }
 
@@ -83,7 +83,7 @@ function laterRush(result: Result): Sentence | undefined {
   const rush = (hasPackets(result) ? [] : stepsOf(result))
     .flatMap((step) => scenarioList(result, "traffic", step, "rounds"))
     .find(({ at }) => Number(at) >= endMs);
-  return rush && msg`the rush “${{ name: textMember(rush, "name") }}” begins only after the end of the run`;
+  return rush && msg`the spike “${{ name: textMember(rush, "name") }}” begins only after the end of the run`;
 }
 
 /** A queue fills up if it gets this many times the messages that it handles, and this share of its places is taken. */
@@ -125,5 +125,5 @@ function pendingScaleDown(result: Result): Sentence | undefined {
   });
   return name === undefined
     ? undefined
-    : msg`the scaling rule of ${{ name }} will stop servers after the end of the run`;
+    : msg`the autoscaler of ${{ name }} will remove servers after the end of the run`;
 }

@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
 import {
   constant,
+  joined,
   minus,
   msg,
   plus,
@@ -130,25 +131,29 @@ export const SLOW_MS = 1000;
 /** The age from which the series `oldReads` counts a read [ms]. */
 const OLD_MS = 1000;
 
-const slowText = (result: Result, step = ""): Sentence =>
-  msg`${step === "" ? "requests" : requestNoun(result, step as Step)} took over ${withText(constant(SLOW_MS), durationText)}`;
+const slowText = (step: string): Sentence =>
+  msg`${step === "" ? [] : msg`${{ name: step }} `}responses slower than ${withText(constant(SLOW_MS), durationText)}`;
 
-/** "requests postponed or unanswered" */
-function outcomesText(outcomes: readonly Outcome[]): string {
-  if (!outcomes.includes("unanswered")) return "told to come back later";
-  const ofRequests = outcomes.includes("postponed") ? "postponed or unanswered" : "unanswered";
-  return outcomes.includes("unseen") ? `${ofRequests}, or packets not shown` : ofRequests;
+/** "errors in browse requests", "errors or postponed requests" */
+function outcomesText(result: Result, { harm: { of = "" }, count, outcomes }: HarmAtTime): Sentence {
+  const requests = of === "" ? ["requests"] : requestNoun(result, of as Step);
+  if (outcomes?.includes("unanswered") === false) return msg`${inNumber(count, requests)} postponed`;
+  const others = present<Sentence>([
+    outcomes?.includes("postponed") && msg`postponed ${requests}`,
+    outcomes?.includes("unseen") && ["undelivered packets"],
+  ]);
+  if (others.length > 0) return joined([["errors"], ...others], " or ");
+  return msg`${inNumber(count, ["errors"])}${of === "" ? [] : msg` in ${requests}`}`;
 }
 
-/** Harm as a label that is true of its whole count: "payments late", "requests unanswered" */
-export function harmText(
-  result: Result,
-  { harm: { kind, of = "" }, count, outcomes = ["unanswered"] }: HarmAtTime,
-): Sentence {
+/** Harm as a label that is true of its whole count: "payments late", "errors" */
+export function harmText(result: Result, found: HarmAtTime): Sentence {
+  const { count, harm } = found;
+  const { kind, of = "" } = harm;
   switch (kind) {
     case "unanswered":
     case "putOff":
-      return msg`${inNumber(count, of === "" ? ["requests"] : requestNoun(result, of as Step))} ${outcomesText(outcomes)}`;
+      return outcomesText(result, found);
     case "late":
       return msg`${messagesOf(result, of)} ${lateWords(result)}`;
     case "again":
@@ -156,6 +161,6 @@ export function harmText(
     case "stale":
       return msg`${inNumber(count, ["reads"])} got data over ${withText(constant(OLD_MS), durationText)} old`;
     case "slow":
-      return slowText(result, of);
+      return slowText(of);
   }
 }

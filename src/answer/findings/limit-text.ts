@@ -46,7 +46,7 @@ const NAMED_GOALS = 3;
 const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 const isAre = (all: readonly string[]) => (all.length === 1 ? "is" : "are");
 
-/** "All goals are met with up to 6 % more load. With 29 % more load, the goal “core” is missed." */
+/** "All budgets are met with up to 6 % more load. With 29 % more load, budget “core” is missed." */
 export function limitText(finding: LimitFinding): string {
   const { given, holds, fails } = finding;
   const [first = "", ...others] = [
@@ -61,22 +61,22 @@ export function limitText(finding: LimitFinding): string {
 function betweenText({ holds, fails, estimate, isWide, isAroundCurrent }: LimitFinding): string[] {
   if (estimate !== undefined) return [`the limit is reached ${estimate}`];
   if (isAroundCurrent) return ["the current load lies in between, so it may not be safe"];
-  return holds && fails && isWide ? ["the limit lies in between"] : [];
+  return holds && fails && isWide ? ["the limit lies in between; the runs cannot locate it more precisely"] : [];
 }
 
 /** Names the goals that are met, or the others if they are fewer. */
 function heldText({ at, met, others }: Held): string {
-  if (met.length === 0) return `no goal is clearly missed ${at}`;
-  if (others.length === 0) return `all goals are met ${at}`;
+  if (met.length === 0) return `no budget is clearly missed ${at}`;
+  if (others.length === 0) return `all budgets are met ${at}`;
   return met.length <= Math.max(NAMED_GOALS, others.length)
     ? `${goals(met)} ${isAre(met)} met ${at}`
-    : `all goals except ${listText(
+    : `all budgets except ${listText(
         others.map((id) => `“${id}”`),
         NAMES_MAX,
       )} are met ${at}`;
 }
 
-/** "if provider stays slow for 9 s, the goal “browsing” is missed" */
+/** "if provider stays slow for 9 s, budget “browsing” is missed" */
 function testedText({ at, missed, met = [], undecided = [], why }: Tested): string {
   const clause = (all: readonly string[], state: string) =>
     all.length === 0 ? [] : [`${goals(all)} ${state}`];
@@ -85,5 +85,5 @@ function testedText({ at, missed, met = [], undecided = [], why }: Tested): stri
     ...clause(met, `${isAre(met)} met`),
     ...clause(undecided, "may be missed"),
   ];
-  return `${at}, ${why ?? (states.join(", and ") || "the runs have no verdict")}`;
+  return `${at}, ${why ?? (states.join(", and ") || "the budgets are undecided")}`;
 }

@@ -2,6 +2,11 @@ import { listText } from "../../result/listed.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { roundedCountText } from "../../result/people-text.ts";
 
+export interface OverloadedPart {
+  readonly name: string;
+  readonly isQueue: boolean;
+}
+
 /** What `ask edge` has found, and how its runs differ from the scenario. */
 export type RecoveryFinding =
   | {
@@ -14,7 +19,7 @@ export type RecoveryFinding =
       readonly tried: readonly { readonly lastsMs: number; readonly isBack: boolean | null }[];
       /** Whether seeds disagreed between these durations. */
       readonly isWide?: boolean;
-      /** A change of the system, in words. */
+      /** A fix with its `set`, or another load, in words. */
       readonly change?: string;
       /** What must be true for the change. */
       readonly condition?: string | undefined;
@@ -29,7 +34,7 @@ export type RecoveryFinding =
       readonly kind: "overload";
       readonly trouble: string;
       readonly rps: number;
-      readonly part?: string | undefined;
+      readonly part?: OverloadedPart | undefined;
       /** The part's utilisation without retries, if only these overload it. */
       readonly usualShare?: number | undefined;
       readonly wellAt: number | null;
@@ -55,25 +60,26 @@ export function recoveryText(finding: RecoveryFinding): string {
       const well =
         finding.wellAt === null
           ? ""
-          : ` At ${percentText(finding.wellAt, 2)} of that load, ${finding.part?.startsWith("the queue ") ? "the queue keeps up" : "at least 19 in 20 requests get a full answer"}.`;
-      const { part = "the system", usualShare } = finding;
-      const load = `If a load of ${countText(finding.rps, 2)} requests a second went on`;
+          : ` At ${percentText(finding.wellAt, 2)} of that load, ${finding.part?.isQueue ? "the queue keeps up" : "at least 95 % of requests get a complete response"}.`;
+      const { usualShare } = finding;
+      const part = `${finding.part?.isQueue ? "the queue " : ""}${finding.part?.name ?? "the system"}`;
+      const load = `sustained load of ${countText(finding.rps, 2)} requests a second`;
       return usualShare === undefined
-        ? `${load}, it would be too much for ${part}, even without ${finding.trouble}.${well}`
-        : `${load}, retries could overload ${part} at any time, even without ${finding.trouble}. Without retries, ${part} is ${percentText(usualShare, 2)} busy.${well}`;
+        ? `A ${load} would overload ${part}, even without ${finding.trouble}.${well}`
+        : `At a ${load}, retries could overload ${part} at any time, even without ${finding.trouble}. Without retries, ${part} is ${percentText(usualShare, 2)} busy.${well}`;
     }
     case "staysDown":
-      return `${finding.hasTrouble ? "The system does not recover in the scenario’s own run" : "Requests fail even without a fault"}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. Ask “why” for the cause, and “cure” for a fix.`;
+      return `${finding.hasTrouble ? "The system does not recover in the scenario’s own run" : "Requests fail even without a fault"}. In a run that is ${durationText(finding.forMs)} longer, requests still fail at the end. The questions \`why\` and \`cure\` find the cause and a fix.`;
     case "heldTraffic":
-      return `Recovery was tried at a steady ${countText(finding.rps, 2)} requests a second. The scenario has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")}.`;
+      return `Recovery was tested at a steady ${countText(finding.rps, 2)} requests a second. The scenario itself has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")} requests a second.`;
     case "ownLength":
-      return `In the file, ${finding.lasts} ${durationText(finding.lastsMs)}.`;
+      return `In the scenario, ${finding.lasts} ${durationText(finding.lastsMs)}.`;
     case "fixedBurst":
-      return "Not varied: the steps of `background` traffic. To find out how long a burst may last, write it under `rounds`.";
+      return "The rates of `background` traffic were not varied. To find out how long a spike can last, write it under `rounds`.";
     case "oneAtATime":
-      return "Faults were tried one at a time. Together they may do more harm.";
+      return "Faults were tested one at a time. Together, their impact may be larger.";
     case "assumedFault":
-      return `The scenario has no fault with a duration, so its busiest parts were made to stop answering, one at a time${finding.isInstead ? ", without its own faults" : ""}.`;
+      return `The scenario has no fault with a duration, so hongbao made its busiest components hang, one at a time${finding.isInstead ? ", and left out its other faults" : ""}.`;
   }
 }
 
@@ -94,28 +100,29 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
   const recovers =
     change === undefined
       ? "The system recovers"
-      : `${/^[a-z]+ing /.test(change) ? "By" : "With"} ${change}, the system recovers`;
+      : `${finding.set === undefined ? `With ${change}` : `Fix: ${change}. With this fix`}, the system recovers`;
   const even =
     down + unsure === "" && (change !== undefined || (afterMs ?? 0) <= SOON_MS) && !lostMessages
       ? "even "
       : "";
+  const longest = even !== "" && change === undefined ? " (the longest duration tested)" : "";
   const sentences = [
     back === ""
       ? ""
-      : `${recovers} ${even}if ${lasts} ${back}${down === "" ? list : `, but not if that lasts ${down}`}.`,
+      : `${recovers} ${even}if ${lasts} ${back}${longest}${down === "" ? list : `, but not if that lasts ${down}`}.`,
     back === "" && down !== "" ? `The system does not recover if ${lasts} ${down}${list}.` : "",
     unsure === ""
       ? ""
-      : `Chance decides whether the system recovers if ${back + down === "" ? lasts : "that lasts"} ${unsure}.`,
+      : `If ${back + down === "" ? lasts : "that lasts"} ${unsure}, the system may or may not recover, depending on the seed.`,
     finding.isWide
-      ? "Chance decides in between, and a rare run may stay down even after the shorter time."
+      ? "The recovery limit lies in between, and varies with the seed. A rare run may not recover even from the shorter duration."
       : "",
     // A queue that throws its backlog away recovers soon.
     afterMs === undefined || (lostMessages && afterMs <= SOON_MS)
       ? ""
       : `In these runs, recovery took up to ${durationText(afterMs, 2)}.`,
     lostMessages && back !== ""
-      ? `But in a run with ${back}, about ${roundedCountText(lostMessages)} messages were lost or in the dead-letter queue.`
+      ? `However, with a duration of ${back}, about ${roundedCountText(lostMessages)} messages were lost or in the dead-letter queue.`
       : "",
     finding.condition === undefined ? "" : `This assumes that ${finding.condition}.`,
   ];

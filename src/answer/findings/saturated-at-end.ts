@@ -47,10 +47,10 @@ function saturatedPartsText(result: Result): Sentence | undefined {
   return what ? msg`${what} saturated` : undefined;
 }
 
-/** "web was saturated, so a longer run may miss goals" */
+/** "web was saturated, so a longer run may miss budgets" */
 export function saturatedAtEndText(result: Result): Sentence | undefined {
   const what = saturatedPartsText(result);
-  return what && msg`${what}, so a longer run may ${result.goals?.length ? "miss goals" : "fare worse"}`;
+  return what && msg`${what}, so a longer run may ${result.goals?.length ? "miss budgets" : "have worse results"}`;
 }
 
 /** Beside other missed goals, nothing else would warn of a queue whose messages are not late yet. */
@@ -58,7 +58,7 @@ export function growingQueueText(result: Result): Sentence | undefined {
   const name = stuckQueues(result).find((queue) => !result.books?.[queue]?.late);
   return name === undefined
     ? undefined
-    : msg`the consumers of ${{ name }} were saturated, so a longer run may fare worse`;
+    : msg`the consumers of ${{ name }} were saturated, so a longer run may have worse results`;
 }
 
 /** A service or a queue that is busier has long backlogs now and then. */

@@ -64,6 +64,5 @@ export function shortageText(result: Result, override: string): string | undefin
   const isBlamed = bottleneck !== undefined && bottleneck.full.value >= BUSY && !lacksBoth;
   const blamed = (isBlamed ? bottleneck.load.kind.blamed : undefined) ?? size.blamed;
   if (blamed !== undefined) return withPart(blamed);
-  const isMany = size.isCounted || /^\w+s /.test(what);
-  return `too ${isMany ? "few" : "little"} ${withPart(what)}`;
+  return `${size.isCounted ? "too few" : "not enough"} ${withPart(what)}`;
 }

@@ -26,7 +26,7 @@ export function smallerPoolsText(result: Result, all: readonly string[]): Senten
   return pool === undefined
     ? []
     : [
-        msg`a pool of only ${withText(constant(pool.size), String)} for each server, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined || isFixed ? "" : " when the autoscaler adds servers"}`,
+        msg`the connection pool of each server shrinks to ${withText(constant(pool.size), String)}, to stay within the connection limit of ${{ name: pool.to }}${scenarioValue(result, "services", pool.from, "scaling") === undefined || isFixed ? "" : " when the autoscaler adds servers"}`,
       ];
 }
 
@@ -39,7 +39,7 @@ export const smallerStockText = (result: Result, all: readonly string[]): Senten
     if (!(now < before)) return [];
     const [is, was] = [now, before].map((units) => withText(constant(units), wholeText));
     return [
-      msg`equal rows hold only ${is ?? ""} of the ${was ?? ""} ${{ name: item }}, so the run lacks the rest`,
+      msg`the stock does not divide evenly among the rows, so this run has only ${is ?? ""} of the ${was ?? ""} ${{ name: item }}`,
     ];
   });
 
@@ -55,7 +55,7 @@ export function whyTimeoutText(result: Result, all: readonly string[]): Sentence
   const call = timedCalls(all).find(({ from, to }) => neverReturn(result, from, to));
   return call === undefined || all.every((change) => change.includes(`.calls.${call.to}.`))
     ? []
-    : [msg`the timeout frees the threads of ${{ name: call.from }} that wait for lost calls`];
+    : [msg`the timeout frees the threads of ${{ name: call.from }} that would otherwise wait forever for a response`];
 }
 
 /** A partner goes on with a call that its caller has given up. With a retry or a fallback, a customer may then pay twice. */
@@ -85,7 +85,7 @@ export const partnerLoadText = (result: Result, all: readonly string[]): Sentenc
       );
     return isUnlimited && Number(count) > Number(scenarioValue(result, "queues", queue, "consumers"))
       ? [
-          msg`check that ${{ name: partner }} can take that many calls at a time: the file sets no limit for it`,
+          msg`check that ${{ name: partner }} can take that many concurrent calls: the file sets no limit for it`,
         ]
       : [];
   });
@@ -103,7 +103,7 @@ export const unevenServersText = (result: Result, all: readonly string[]): Sente
     const spare = isSharded ? 0 : Number(servers) % campuses.length;
     return spare > 0 && campuses.indexOf(lost) >= spare
       ? [
-          msg`losing the data centre ${{ name: String(campuses[0]) }} may be worse, because more servers of ${{ name: service }} stand there`,
+          msg`an outage of data centre ${{ name: String(campuses[0]) }} may be worse, because more servers of ${{ name: service }} run there`,
         ]
       : [];
   });
@@ -116,7 +116,7 @@ export function admittedText(result: Result, all: readonly string[]): Sentence[]
     (step) => !covered.includes(step) && unansweredRequests(result, step).value > 0,
   );
   return isOfSomeKinds && others.length > 0 && all.some((change) => /\.overload\.rate=/.test(change))
-    ? [msg`the higher limit also admits the ${kinds(result, others)}, which no goal covers`]
+    ? [msg`the higher limit also admits the ${kinds(result, others)}, which no budget covers`]
     : [];
 }
 
@@ -129,6 +129,6 @@ export const regionsText = (result: Result, all: readonly string[]): Sentence[] 
     return each.length < 2
       ? []
       : [
-          msg`of the servers of ${{ name: service }}, there would be ${{ name: listText(each, each.length) }}`,
+          msg`servers of ${{ name: service }} by region: ${{ name: listText(each, each.length) }}`,
         ];
   });

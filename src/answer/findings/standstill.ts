@@ -58,6 +58,6 @@ export function standstillText(result: Result): Sentence | undefined {
   // Clients that give up again and again do not sit the time out.
   const isFailing = sum([...within(refused), ...within(failed)]) > REPEATED * (max(within(inFlight)) ?? 0);
   if (isClosed && isFailing)
-    return msg`from ${since} on, all ${requestNoun(result, step)} failed for ${lasted}. Their clients wait for each failure, so the goals may count too few`;
-  return msg`from ${since} to ${withTimeText(result, to)}, ${requestNoun(result, step)} had to wait: no answer came for ${lasted}${isClosed ? ". Their clients sent few other requests meanwhile, so the goals hardly count this wait" : ""}`;
+    return msg`all ${requestNoun(result, step)} failed for ${lasted}, starting at ${since}. Each client waits for one request to fail before it sends the next, so the budgets may count too few errors`;
+  return msg`from ${since} to ${withTimeText(result, to)}, ${requestNoun(result, step)} had to wait: no response came for ${lasted}${isClosed ? ". Their clients sent few other requests meanwhile, so the budgets hardly count this wait (coordinated omission)" : ""}`;
 }

@@ -25,7 +25,7 @@ export type SwitchFinding =
 
 export const switchTexts = (finding: SwitchFinding): string[] =>
   finding.kind === "messages"
-    ? [`Do not use ${finding.what}. ${messagesText(finding)}`]
+    ? [`Avoid ${finding.what}. ${messagesText(finding)}`]
     : inTimeText(finding);
 
 export const messagesText = ({ harm, before, after }: Extract<SwitchFinding, { kind: "messages" }>): string =>
@@ -41,10 +41,10 @@ function inTimeText({
   const sentences = [
     ...(helpsUntil === null
       ? []
-      : [`To get at least half of this effect, throw the switch by ${helpsUntil}.`]),
-    ...(keepsUntil === null ? [] : [`To meet ${goalsText(met)}, throw the switch by ${keepsUntil}.`]),
+      : [`To get at least half of this effect, turn on the switch by ${helpsUntil}.`]),
+    ...(keepsUntil === null ? [] : [`To meet ${goalsText(met)}, turn on the switch by ${keepsUntil}.`]),
     ...(keepsUntil === thrownAt ? ["A few seconds later may be too late."] : []),
-    ...(tooEarlyAt === null ? [] : [`The switch helps less if it is thrown at ${tooEarlyAt}.`]),
+    ...(tooEarlyAt === null ? [] : [`The switch helps less if you turn it on earlier, at ${tooEarlyAt}.`]),
   ];
   return sentences.length === 0 ? [] : [sentences.join(" ")];
 }

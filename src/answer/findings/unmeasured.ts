@@ -5,6 +5,8 @@ import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { budgetOf } from "../first/goal-words.ts";
 
+import { goalsText } from "./verdict-text.ts";
+
 /** A part that is down has neither lag nor load, so a goal on these is met by an outage, too. */
 export function unmeasuredText(result: Result): Sentence | undefined {
   for (const goal of result.goals ?? []) {
@@ -15,7 +17,7 @@ export function unmeasuredText(result: Result): Sentence | undefined {
   return undefined;
 }
 
-const nameOf = (budget: JsonRecord) => ({ name: `“${textMember(budget, "id")}”` });
+const nameOf = (budget: JsonRecord) => ({ name: goalsText([textMember(budget, "id")]) });
 
 function withoutReplica(result: Result, budget: JsonRecord): Sentence | undefined {
   if (budget.figure !== "lag" || budget.sets !== undefined) return undefined;
@@ -40,6 +42,6 @@ function withoutLoad(result: Result, budget: JsonRecord): Sentence | undefined {
     return load.kind === "level" && load.value === 0;
   });
   return isIdle
-    ? msg`the parts that ${nameOf(budget)} covers did no work during a fault, which counts as no load`
+    ? msg`the components that ${nameOf(budget)} covers did no work during a fault, so their low utilisation proves nothing`
     : undefined;
 }

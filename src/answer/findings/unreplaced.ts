@@ -24,5 +24,5 @@ export function unreplacedText(result: Result): Sentence | undefined {
   });
   return name === undefined
     ? undefined
-    : msg`lost servers of ${{ name }} count as idle, and are not replaced. If your platform replaces them, set ${{ name: `\`services.${name}.scaling.replaceAfter\`` }}`;
+    : msg`the autoscaler counts servers of ${{ name }} that are down as idle, and does not replace them. If your platform replaces them, set ${{ name: `\`services.${name}.scaling.replaceAfter\`` }}`;
 }

@@ -37,7 +37,7 @@ export async function answer({ trials, scenario, alerts: inputs }: Experiment): 
     findings: [finding],
     tries: [
       {
-        what: "as it was",
+        what: "unchanged",
         outcome: outcomeOfRun(result, scenario, { sets: [], k: result.scale.k, seeds: 1 }),
       },
     ],

@@ -181,7 +181,7 @@ function whyLagIsHidden({ needs }: Question, run: RecordedRun): string | undefin
     return real > HIDDEN_S && reported < real / 10;
   });
   return isHidden
-    ? "a replica is behind, but its metric counts only the writes that it has received"
+    ? "a replica is lagging, but its metric counts only the writes that it has received"
     : undefined;
 }
 

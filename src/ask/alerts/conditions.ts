@@ -19,7 +19,7 @@ export function readSeries({ file, text }: RuleFile): Labels[] {
   const list = Array.isArray(found) ? found : found?.data;
   if (!Array.isArray(list) || !list.every((labels) => typeof labels?.__name__ === "string"))
     throw new InputError(
-      `${file}: expected a list of series, as Prometheus answers to /api/v1/series?match[]={job!=""}`,
+      `${file}: expected a list of series, as Prometheus returns for /api/v1/series?match[]={job!=""}`,
     );
   return list as Labels[];
 }
@@ -40,7 +40,7 @@ function whyNone({ name, matchers }: Selector, saved: readonly Labels[]): string
       name,
       saved.map((labels) => labels.__name__ ?? ""),
     );
-    return `no saved series is named ${name}${meant === undefined ? "" : `, but ${meant}`}`;
+    return `no saved series is named ${name}${meant === undefined ? "" : `; did you mean ${meant}?`}`;
   }
   const canMeet = (labels: Labels, some: readonly Matcher[]) =>
     some.every((matcher) => canPass(matcher, labels[matcher.label] ?? ""));
@@ -49,7 +49,7 @@ function whyNone({ name, matchers }: Selector, saved: readonly Labels[]): string
   if (missed === undefined)
     return `no saved series has ${matchers.filter(isCondition).map(conditionText).join(" and ")}`;
   const hint = hintFor(missed, own);
-  return `no saved series has ${conditionText(missed)}${hint === undefined ? "" : `, but ${hint}`}`;
+  return `no saved series has ${conditionText(missed)}${hint === undefined ? "" : `; did you mean ${hint}?`}`;
 }
 
 /** Whether a label with this text in a saved series can pass. Other statuses appear with the first request that ends with them. */

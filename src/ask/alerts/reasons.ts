@@ -8,8 +8,8 @@ interface Words {
 const KINDS = {
   metric: { one: (what) => `reads ${what}`, several: "read metrics that the simulation does not know" },
   part: {
-    one: (what) => `reads ${what}, and the scenario has no such part`,
-    several: "read figures of parts that the scenario lacks",
+    one: (what) => `reads ${what}, and the scenario has no component with this metric`,
+    several: "read metrics of components that the scenario lacks",
   },
   service: {
     one: (what) => `the scenario has no service named ${what}`,
@@ -24,16 +24,16 @@ const KINDS = {
     several: "select statuses that are not simulated",
   },
   lag: {
-    one: (what) => `reads ${what} during a cut, which needs a database under "databases"`,
-    several: 'read the lag of replicas during a cut, which needs a database under "databases"',
+    one: (what) => `reads ${what} during a network partition, which needs a database under "databases"`,
+    several: 'read the lag of replicas during a network partition, which needs a database under "databases"',
   },
   factor: {
-    one: (what) => `needs ${what}, which is no fixed number in this scenario`,
-    several: "need factors that are no fixed numbers in this scenario",
+    one: (what) => `needs ${what}, which is not a constant in this scenario`,
+    several: "need factors that are not constants in this scenario",
   },
   end: {
-    one: () => "depends on what follows the end of the run; let the run go on longer",
-    several: "depend on what follows the end of the run; let the run go on longer",
+    one: () => "depends on what happens after the run ends; make the run longer",
+    several: "depend on what happens after the run ends; make the run longer",
   },
   relabel: {
     one: () => "computes labels with label_replace or label_join",
@@ -44,8 +44,8 @@ const KINDS = {
     several: "have regular expressions that hongbao cannot read",
   },
   key: {
-    one: (what) => `depends on the key ${what}, which is not read`,
-    several: "depend on keys that are not read",
+    one: (what) => `depends on the key ${what}, which hongbao does not read`,
+    several: "depend on keys that hongbao does not read",
   },
   timing: {
     one: (what) => `reads a recording rule with another ${what}`,
@@ -57,8 +57,8 @@ const KINDS = {
     several: "depend on the date or the time of day",
   },
   counter: {
-    one: () => "compares counters since their start, whenever that was",
-    several: "compare counters since their start, whenever that was",
+    one: () => "uses the raw value of a counter, which depends on when its process started",
+    several: "use the raw values of counters, which depend on when their processes started",
   },
   nothing: { one: () => "reads no series", several: "read no series" },
   evaluation: {

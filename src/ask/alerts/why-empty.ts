@@ -20,7 +20,7 @@ export async function whyEmpty(
       return left && right && !both;
     });
     if (empty !== undefined)
-      found.set(question, `no series on the two sides of "${empty.operator}" have the same labels`);
+      found.set(question, `the series on the two sides of "${empty.operator}" have no matching labels`);
   }
   return found;
 }

@@ -81,7 +81,7 @@ async function inHarderTrouble(
   if (lostIn(after) / harder.longer <= WORSE_MIN * lostIn(outcome) + SPARED * lostIn(own)) return {};
   // A harder trouble does more harm without the cure, too.
   const before = await run(harder.sets);
-  const backfires = before && backfiring("the trouble is worse", before, after);
+  const backfires = before && backfiring("the fault or spike is worse", before, after);
   if (backfires) return { fitsOnlyThis: true, backfires };
   const shareLeft = (cured: TrialOutcome, uncured: TrialOutcome) =>
     lostIn(cured) / Math.max(1, lostIn(uncured));

@@ -32,7 +32,7 @@ const AT_ONCE_MS = 15_000;
 export async function answer({ trials, scenario, commandOf }: Experiment): Promise<AnswerDetails> {
   const found = await edgeOfScenario(trials, scenario);
   if (found === undefined) {
-    const what = "faults, no rush, and no part that others call";
+    const what = "fault, no spike, and no component that others call, so there is nothing to recover from";
     return { tone: "plain", findings: [{ kind: "lacking", what }], tries: [] };
   }
   const forMs =
@@ -167,16 +167,15 @@ function findingsOf(
     ...(isHidden ? [`within the run of ${durationText(goal.runMs)}`] : []),
   ];
   return [
-    ...(isHidden || blocked ? ofRecovery : []),
+    ...ofRecovery,
+    { kind: "endless", all: above === null || blocked ? [] : (found.endless ?? []) },
+    isAssumed
+ ? { kind: "assumedFault", isInstead: activeFaults(scenario).length > 0 } : { kind: "ownLength", lasts, lastsMs: found.disturbance.lastsMs },
     ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
       ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
       : lastingFindings(found.words, goal, given.join(" and ")).filter(
           ({ kind }) => kind !== "caveat" || !blocked,
         )),
-    ...(isAssumed ? [{ kind: "assumedFault", isInstead: activeFaults(scenario).length > 0 } as const] : []),
-    ...(isHidden || blocked ? [] : ofRecovery),
-    { kind: "endless", all: above === null || blocked ? [] : (found.endless ?? []) },
-    ...(isAssumed ? [] : [{ kind: "ownLength", lasts, lastsMs: found.disturbance.lastsMs } as const]),
     ...(kind === "faults" && between[1] > HIGHER * between[0]
       ? [{ kind: "heldTraffic", rps: found.ownRps, between } as const]
       : []),
@@ -195,7 +194,7 @@ function findingsOf(
           {
             kind: "helpless",
             tried: "change",
-            aim: `lets the system recover${found.hasHarmful ? " without other harm" : ""}`,
+            aim: `lets the system recover${found.hasHarmful ? " without making something else worse" : ""}`,
           } as const,
           { kind: "tried", all: changes } as const,
         ]),
@@ -208,7 +207,7 @@ function findingsOf(
 function loadText(load: number, kind: Disturbance["kind"]): string {
   const times = load < 1 ? percentText(load, 2) : load === 2 ? "twice" : `${load} times`;
   return kind === "rush"
-    ? `a rush that adds ${load < 1 ? "only " : ""}${times} as much traffic`
+    ? `a spike that adds ${load < 1 ? "only " : ""}${times} as much traffic`
     : `${times}${load < 1 ? " of" : ""} the current load`;
 }
 
@@ -223,7 +222,7 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
         .filter((id) => goal?.without.stateOf(id) === "kept");
     const missed =
       (await missedWith(1)).length > 0 ? await missedWith(other.trials.hasRunsToSpare ? SEEDS : 1) : [];
-    const fails = { at: `if ${other.words.lasts} ${durationText(lastsMs)} as in the file`, missed };
+    const fails = { at: `if ${other.words.lasts} ${durationText(lastsMs)}, as in the scenario`, missed };
     const limit = goal?.without.isQuick && other.trials.hasRunsToSpare ? await goalLimit(other) : undefined;
     if (limit?.kept && limit.missed)
       found.push(

@@ -1,4 +1,5 @@
 import { greatest, max, sum } from "d3-array";
+import type { OverloadedPart } from "../../answer/findings/recovery-text.ts";
 import { blockedThreadsText } from "../../answer/findings/blocked-threads.ts";
 import { hasRetries } from "../../answer/findings/caveat.ts";
 import { areManyRequests } from "../../answer/findings/count-text.ts";
@@ -61,8 +62,8 @@ export interface EdgeFound {
   readonly k: number;
   /** The largest load at which the system is well without trouble, and the smallest at which it is not. */
   readonly well: Edge;
-  /** The part that fails without any trouble, in words. */
-  readonly overloaded?: string | undefined;
+  /** The part that fails without any trouble. */
+  readonly overloaded?: OverloadedPart | undefined;
   /** Its utilisation without retries, if only these overload it. */
   readonly usualShare?: number | undefined;
   /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
@@ -146,19 +147,19 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
 }
 
 /** The bottleneck of a run without any trouble; if nearly all requests are answered, the queue with the longest backlog. */
-function overloadedIn(result: Result): string | undefined {
+function overloadedIn(result: Result): OverloadedPart | undefined {
   const depthOf = (queue: string) => max(result.series.parts.queues?.[queue]?.depth ?? [], Number) ?? 0;
   const queue = greatest(Object.keys(result.books ?? {}), depthOf);
   const harmed = plus(unansweredRequests(result), sumAt(result, "totals", "*", "answered", "degraded"));
   if (queue && depthOf(queue) >= REPORTED_MIN * result.scale.k && !areManyRequests(result, harmed))
-    return `the queue ${queue}`;
-  return saturatedBottlenecks(result).find(({ load }) => ["services", "partners"].includes(load.kind.family))
-    ?.load.name;
+    return { name: queue, isQueue: true };
+  const bottleneck = saturatedBottlenecks(result).find(({ load }) => ["services", "partners"].includes(load.kind.family));
+  return bottleneck && { name: bottleneck.load.name, isQueue: false };
 }
 
 /** The calculated utilisation of a service, if it has headroom. */
-function usualShareOf(scenario: Scenario, name = ""): number | undefined {
-  const load = estimateLoad(scenario).services.get(name);
+function usualShareOf(scenario: Scenario, part: OverloadedPart | undefined): number | undefined {
+  const load = part?.isQueue === false ? estimateLoad(scenario).services.get(part.name) : undefined;
   return load !== undefined && utilisationOf(load) < CROWDED ? utilisationOf(load) : undefined;
 }
 
@@ -250,7 +251,7 @@ async function helpfulRemedies(
     const { how, afterMs } = await runs.checked(1, lastsMs, remedy.sets);
     if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
   }
-  const noteOn = (remedy: Remedy) => (harmful.has(remedy) ? " (recovers, but does other harm)" : "");
+  const noteOn = (remedy: Remedy) => (harmful.has(remedy) ? " (the system recovers, but something else gets worse)" : "");
   return { remedies, changes: all.map((one) => `${one.what}${noteOn(one)}`), hasHarmful: harmful.size > 0 };
 }
 

@@ -19,7 +19,7 @@ interface FaultPhrases {
 
 /** Words for a disturbance. */
 export interface TroubleWords extends FaultPhrases {
-  /** Text that fits between "if" and a duration: "db stays slow for", "the rush lasts". */
+  /** Text that fits between "if" and a duration: "db stays slow for", "the spike lasts". */
   readonly lasts: string;
 }
 
@@ -30,7 +30,7 @@ export function troubleWords(
 ): TroubleWords {
   const [first] = faults;
   if (kind === "rush" || first === undefined) {
-    const one = `the rush${isOneOfSeveral ? ` at ${timeOfDay(scenario.run.from, atMs)}` : ""}`;
+    const one = `the spike${isOneOfSeveral ? ` at ${timeOfDay(scenario.run.from, atMs)}` : ""}`;
     return { one, happens: `${one} lasts`, lasts: `${one} lasts` };
   }
   const isOne = faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
@@ -78,7 +78,7 @@ export function faultNoun(fault: Fault): FaultPhrases {
   const { one, many } = serverWords(words, unit);
   return hit === 1
     ? { one: `the ${one} of ${part}`, ...grayPhrases(fault, `a ${unit} of ${part}`) }
-    : { one: `the ${many} of ${part}`, ...grayPhrases(fault, `a part of ${part}`) };
+    : { one: `the ${many} of ${part}`, ...grayPhrases(fault, `more than one ${unit} of ${part}`) };
 }
 
 function grayPhrases(
@@ -86,7 +86,7 @@ function grayPhrases(
   subject: string,
 ): Omit<FaultPhrases, "one"> {
   const { silent, delay, failures = 1 } = fault;
-  if (silent === 1) return { happens: `${subject} does not answer` };
+  if (silent === 1) return { happens: `${subject} does not respond` };
   if (delay !== undefined || ("slower" in fault && fault.slower !== undefined))
     return { happens: `${subject} is slow`, stays: `${subject} stays slow` };
   const share = failures > 0 && failures < 1 ? ` ${percentText(failures)} of its calls` : "";

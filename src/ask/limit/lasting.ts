@@ -165,19 +165,19 @@ export function lastingFindings(
     unmetIn(missed.outcome, close).every((goal) => close.includes(goal));
   const unmet = missed ? unmetIn(missed.outcome, close) : [];
   const isOfWarnings = unmet.every((goal) => kept.outcome.isOnlyWarning(goal));
-  const end = kept.ms < twoDigits(longestMs) ? "that was tried" : "that fits into the run";
-  const at = `if ${lasts} ${shorter ? "" : "up to "}${time(kept)}${missed ? "" : `, the longest time ${end}`}`;
+  const end = kept.ms < twoDigits(longestMs) ? "tested" : "that fits into the run";
+  const at = `if ${lasts} ${shorter ? "" : "up to "}${time(kept)}${missed ? "" : `, the longest duration ${end}`}`;
   return [
     {
       ...{ ...common, holds: { ...heldAt(at, [kept.outcome], close), ...(isOfCloseGoals && { met: [] }) } },
-      ...(missed && { fails: failing(`with ${time(missed)}`, missed) }),
+      ...(missed && { fails: failing(`with a duration of ${time(missed)}`, missed) }),
     },
     { kind: "limitingWarning", all: isOfWarnings ? [...new Set(unmet.map((id) => budgetIdOf({ id })))] : [] },
-    ...(caveat === undefined ? [] : [{ kind: "caveat", run: `the run with ${time(kept)}`, caveat } as const]),
+    ...(caveat === undefined ? [] : [{ kind: "caveat", run: `the run with a duration of ${time(kept)}`, caveat } as const]),
     {
       kind: "narrow",
       all: limit.isTipping ? [] : kept.outcome.closeGoals.filter((goal) => !close.includes(goal)),
-      tried: `with ${time(kept)}`,
+      tried: `with a duration of ${time(kept)}`,
     },
     ...(limit.isTipping ? [{ kind: "tipping", runs: kept.outcome.replications.length } as const] : []),
     ...(shorter ? [{ ...common, fails: failing(`if ${lasts} only ${time(shorter)}`, shorter) }] : []),

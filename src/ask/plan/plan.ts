@@ -58,7 +58,7 @@ async function rehearsed({
     const [keepsUntil, helpsUntil] = [clock(effect.keepsUntilMs), clock(effect.helpsUntilMs)];
     const isLeftOn =
       effect.does === "harms" && effect.switch.for === undefined && effect.backMs === undefined;
-    const what = `${thrownText(scenario, effect)}${isLeftOn ? " and left on" : ""}`;
+    const what = `${thrownText(scenario, effect)}${isLeftOn ? " and leaving it on" : ""}`;
     const [hint] = notesOnGivenUp(scenario, [effect.switch]);
     const finding =
       lostMessages(own, effect, what) ??
@@ -127,7 +127,7 @@ async function rehearsed({
       : { kind: "helpless", tried: "switch" };
   const advised = combined.length > 0 ? rows.filter(({ inPlan }) => inPlan) : rowsThat("helps").slice(0, 1);
   const spare = rowsThat("helps").filter((row) => !advised.includes(row));
-  const quoted = (some: typeof rows) => some.map(({ text }) => `"${text}"`);
+  const quoted = (some: typeof rows) => some.map(({ text }) => `“${text}”`);
   const isWorseTogether = spare.some(({ isClashing }) => isClashing);
   return {
     tone: missed.length === 0 ? "good" : helpful.length > 0 ? "warn" : "bad",
@@ -147,16 +147,16 @@ async function rehearsed({
       ...findingsThat("harms"),
       {
         kind: "idle",
-        tried: advised.length > 0 ? "if you throw only the switch" : "with the switch",
-        all: rowsThat("nothing").flatMap(({ text, isUnsure }) => (isUnsure ? [] : `"${text}"`)),
+        tried: advised.length > 0 ? "if you turn on only the switch" : "if you turn on the switch",
+        all: rowsThat("nothing").flatMap(({ text, isUnsure }) => (isUnsure ? [] : `“${text}”`)),
       },
-      { kind: "unsureSwitch", all: rows.flatMap(({ text, isUnsure }) => (isUnsure ? `"${text}"` : [])) },
+      { kind: "unsureSwitch", all: rows.flatMap(({ text, isUnsure }) => (isUnsure ? `“${text}”` : [])) },
       {
         kind: "undone",
-        all: rowsThat("nothing").flatMap((row) => (isScaled(row.switch) ? [`"${row.text}"`] : [])),
+        all: rowsThat("nothing").flatMap((row) => (isScaled(row.switch) ? [`“${row.text}”`] : [])),
       },
       ...(scenario.switches === undefined
-        ? [{ kind: "lacking", what: "switches, so usual ones were tried" } as const]
+        ? [{ kind: "lacking", what: "`switches`, so common actions of operators were tested instead" } as const]
         : []),
       {
         kind: "harmless",
@@ -164,7 +164,7 @@ async function rehearsed({
       },
     ],
     tries: [
-      { what: "nobody acts", outcome: own },
+      { what: "without any switch", outcome: own },
       ...rowsThat("helps", "harms").map(({ text, outcome }) => ({ what: text, outcome })),
       ...(together === undefined || combined.length === 0
         ? []
@@ -240,7 +240,7 @@ function lostMessages(
   };
 }
 
-const ENDS_OVERLOAD = "but it ends the overload, so it may pay off in a longer run";
+const ENDS_OVERLOAD = "however, it ends the overload, so it may pay off in a longer run";
 /** Queues that begin empty explain at most this factor between the losses of two runs. */
 const HEAD_START = 1.5;
 

@@ -27,9 +27,9 @@ const CLOSE = 1.1;
 /** The trigger to probe, or what the scenario lacks. */
 export function probedTrigger(scenario: Scenario, fromMs: number, toMs: number): Trigger | string {
   const trigger = lastTrigger(scenario, fromMs, toMs);
-  if (trigger === undefined) return "a fault or a round that ends within the run, before the arrivals do";
+  if (trigger === undefined) return "a fault or spike that ends within the run, before the traffic does";
   if (toMs - trigger.overMs >= LEFT_MIN_MS) return trigger;
-  return `arrivals for at least 30 s after the end of "${trigger.name}"`;
+  return `traffic for at least 30 s after the end of "${trigger.name}"`;
 }
 
 /**

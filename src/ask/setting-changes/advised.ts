@@ -32,7 +32,7 @@ function standbyOfSets(scenario: Scenario): SettingChange[] {
     scenario.sets.storage.failover.decidedBy === "outside"
       ? limitedWait("the database", "sets.storage")
       : {
-          what: "a separate system that lets the standby of the database take over",
+          what: "an external failover manager that promotes the standby of the database",
           sets: ["sets.storage.failover.decidedBy=outside"],
         },
   ];

@@ -41,14 +41,14 @@ export function breakerChanges({ services = {} }: Scenario, { timeline }: Result
 const perShard = ({ from, to, key, terms }: Breaker): SettingChange[] =>
   terms.per === "shard"
     ? []
-    : [{ what: `a separate breaker from ${from} to each shard of ${to}`, sets: [`${key}.per=shard`] }];
+    : [{ what: `a separate circuit breaker from ${from} to each shard of ${to}`, sets: [`${key}.per=shard`] }];
 
 function lessSensitive({ from, to, key, terms }: Breaker, failures: number): SettingChange[] {
   const { minCalls } = USUAL_BREAKER;
   const { inARow } = terms;
   if (inARow === undefined ? terms.failures >= failures : inARow >= minCalls) return [];
   const sets = [`${key}.failures=${share.print(failures)}`, `${key}.minCalls=${minCalls}`];
-  const opening = `opening the breaker from ${from} to ${to} only when ${percentText(failures)} of`;
+  const opening = `opening the circuit breaker from ${from} to ${to} only when ${percentText(failures)} of`;
   if (inARow !== undefined)
     return [
       {
@@ -64,6 +64,6 @@ function lessSensitive({ from, to, key, terms }: Breaker, failures: number): Set
 
 const shorterPauses = ({ from, to, key, terms: { open } }: Breaker): SettingChange[] =>
   (open > 2 * USUAL_BREAKER.openMs ? [USUAL_BREAKER.openMs, OPEN_MIN_MS] : []).map((ms) => ({
-    what: `a breaker that tries calls from ${from} to ${to} again after ${durationText(ms)} instead of ${durationText(open)}`,
+    what: `a circuit breaker that tries calls from ${from} to ${to} again after ${durationText(ms)} instead of ${durationText(open)}`,
     sets: [`${key}.open=${duration.print(ms)}`],
   }));

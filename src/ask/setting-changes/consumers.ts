@@ -77,7 +77,7 @@ export const withoutRepeats = (scenario: Scenario, result: Result): SettingChang
       ([queue, { unrecognised }]) => unrecognised !== 0 && (result.books?.[queue]?.writtenTwice ?? 0) > 0,
     )
     .map(([queue]) => ({
-      what: `skipping messages in the queue ${queue} that were handled before`,
+      what: `consumers of the queue ${queue} that skip duplicate messages`,
       sets: [`queues.${queue}.unrecognised=0%`],
     })),
 ];

@@ -85,12 +85,12 @@ const synchronousReplicas = (
         : `databases.${name}.replicas.${i}.sync=${replica === chosen}`,
     );
     if (sets.length === 0 || lost.includes(chosen.in)) return [];
-    const what = `commits of ${name} that wait for its replica in ${chosen.in}`;
+    const what = `synchronous replication of ${name} to data centre ${chosen.in}`;
     const plain = { what, sets: [...sets, ...ackTimeout] };
     if (ackTimeout.length > 0 || database.failover === undefined || !lacksAckTimeout(database)) return plain;
     // With this rule, a primary that is cut off waits in spite of the timeout.
     const guarded = [ackTimeoutOf(name), `databases.${name}.promotion.candidates=sync`];
-    return [{ what: `${what}, and the promotion of no other replica`, sets: [...sets, ...guarded] }, plain];
+    return [{ what: `${what}, with failover to that replica only`, sets: [...sets, ...guarded] }, plain];
   });
 
 /** A replica in the nearest campus that no fault takes, and that has no instance yet: an asynchronous one, then a synchronous one. */
@@ -110,7 +110,7 @@ function furtherReplicas(
   if (campus === undefined) return [];
   const lacksFailover = database.failover === undefined;
   return [false, true].map((sync) => ({
-    what: `a ${sync ? "synchronous " : ""}replica of ${name} in ${campus}${lacksFailover ? `, with a failover after ${durationText(FAILOVER_MS)}` : ""}`,
+    what: `a ${sync ? "synchronous " : ""}replica of ${name} in data centre ${campus}${lacksFailover ? `, with a failover after ${durationText(FAILOVER_MS)}` : ""}`,
     sets: [
       `databases.${name}.replicas=${flowText([...database.replicas.map(written), { in: campus, ...(sync && { sync }) }])}`,
       ...(lacksFailover ? [`databases.${name}.failover=${duration.print(FAILOVER_MS)}`] : []),

@@ -17,7 +17,7 @@ export const shortHolds = ({ items = {} }: Scenario, result: Result): { item: st
 export const longerHolds = (scenario: Scenario, result: Result): SettingChange[] =>
   shortHolds(scenario, result).flatMap(({ item, hold }) =>
     LONGER.map((factor) => ({
-      what: `holding ${item} for ${durationText(factor * hold)} instead of ${durationText(hold)}`,
+      what: `reserving ${item} for ${durationText(factor * hold)} instead of ${durationText(hold)}`,
       sets: [`items.${item}.hold=${duration.print(factor * hold)}`],
       condition: onlyIf("mayStayReserved", item, factor * hold),
     })),

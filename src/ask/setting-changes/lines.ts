@@ -21,7 +21,7 @@ export function backupLines(scenario: Scenario): SettingChange[] {
     const at = Math.min(...starts(main));
     const move = { set: "routes.lines", to: backup, at } as Action;
     const byProbes = {
-      what: `probes that move traffic from ${main} to ${backup} when it loses messages`,
+      what: `probes that move traffic from ${main} to ${backup} when ${main} loses messages`,
       sets: [`routes.${id}.quality.kind=probes`],
     };
     const byOperators = {

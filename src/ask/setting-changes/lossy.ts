@@ -67,8 +67,8 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     );
     const how =
       isOlder && failing === to
-        ? `reusing the last answer of ${to}${isChecked ? " (in health checks, too)" : ""}`
-        : `answering${isChecked ? " requests and health checks" : ""} without ${failing === to ? to : `the data of ${failing}`}`;
+        ? `reusing the last response of ${to}${isChecked ? " (in health checks, too)" : ""}`
+        : `responding${isChecked ? " to requests and health checks" : ""} without ${failing === to ? to : `the data of ${failing}`}`;
     // A breaker for the whole service would drop the data of the other shards, too.
     const shared = some.filter(
       ({ terms }) => failing !== to && terms?.breaker && terms.breaker.per !== "shard",
@@ -77,7 +77,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       what: whenFailing(
         limits,
         (fails) =>
-          `${how} when ${failing === to ? "it" : "that shard"} ${fails}${shared.length > 0 ? " (with a separate breaker for each shard)" : ""}`,
+          `${how} when ${failing === to ? "it" : "that shard"} ${fails}${shared.length > 0 ? " (with a separate circuit breaker for each shard)" : ""}`,
       ),
       sets: some.flatMap(({ from }, i) => [
         ...(limits[i]?.sets ?? []),
@@ -110,7 +110,7 @@ function withoutParts(scenario: Scenario, result: Result, trouble: Span): Settin
   return dispensableParts(scenario).flatMap(({ key, service, part, isOptional }) => {
     if (!full.has(service)) return [];
     return {
-      ...during(scenario, trouble, `no “${part}” in answers of ${service}`, `services.${key}.share`),
+      ...during(scenario, trouble, `turning off the feature “${part}” of ${service}`, `services.${key}.share`),
       ...(!isOptional && {
         condition: onlyIf("mayLackPart", service, part),
       }),

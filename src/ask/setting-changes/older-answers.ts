@@ -32,7 +32,7 @@ export function olderAnswers(scenario: Scenario, result: Result): SettingChange[
     const callers = listText(some.map(({ from }) => from));
     return [
       {
-        what: `a cache of popular answers of ${to}`,
+        what: `a cache for popular responses of ${to}`,
         sets: some.map(
           ({ from }) => `services.${from}.calls.${to}.cache={hit: ${popular}, entries: ${ENTRIES}}`,
         ),

@@ -76,7 +76,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
           ]
         : []),
       {
-        what: `no “${name}” requests during these minutes`,
+        what: `no “${name}” requests during the simulated period`,
         sets: [`traffic.${name}.${part.path}`],
         jobAlone: withOnlyTraffic(scenario, name),
         condition: onlyIf("canBeMoved"),

@@ -44,7 +44,7 @@ export function userRetryChanges(scenario: Scenario, result: Result): SettingCha
     .filter((tries) => tries < most)
     .map((tries) => ({
       condition: onlyIf("controlsApp"),
-      what: `users who try ${tries === 0 ? "only once" : "at most twice"} instead of ${most === 1 ? "twice" : `${most + 1} times`}`,
+      what: `${tries === 0 ? "no retries" : "1 retry"} by clients instead of ${most}`,
       sets: [
         ...(isUsual && client.retries > tries ? [`client.retries=${tries}`] : []),
         ...own.flatMap((step) =>
@@ -71,7 +71,7 @@ function ofAccess(scenario: Scenario, result: Result): SettingChange[] {
     ...(access.overload.kind === "none"
       ? [
           {
-            what: "access servers that refuse requests that they cannot answer in time",
+            what: "load shedding at the access servers (they refuse requests that would wait too long)",
             sets: ["access.overload={kind: codel}"],
           },
         ]
@@ -96,7 +96,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
   const full = partsWithoutHeadroom(result, "queues");
   const poisoned = queuesWithPoison(scenario, result).flatMap(([name, { retries }]) =>
     GIVEN_UP.filter((fewer) => fewer < retries).map((fewer) => ({
-      what: `giving up a message in the queue ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)}`,
+      what: `giving up on a message in the queue ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)}`,
       sets: [`queues.${name}.retries=${fewer}`],
     })),
   );
@@ -104,7 +104,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
     whenFull === "stop" && full.has(name)
       ? [
           {
-            what: `consumers that go on while the queue ${name} is full`,
+            what: `consumers that keep working while the queue ${name} is full`,
             sets: [`queues.${name}.whenFull=refuse`],
           },
         ]

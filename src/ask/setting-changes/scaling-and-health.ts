@@ -58,7 +58,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
         ...(answeredBy === "threads"
           ? [
               {
-                what: `answering the health checks of ${name} outside its request threads`,
+                what: `serving the health checks of ${name} outside its request threads`,
                 sets: [`${key}.answeredBy=others`],
               },
             ]
@@ -66,7 +66,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
         ...(hasSeveral && (outMax > most || outMax < lostServerShare(scenario, name, service))
           ? [
               {
-                what: `health checks that ${outMax > most ? "take out at most" : "may take out"} ${percentText(most)} of the servers of ${name}${outMax > most ? "" : ` instead of ${percentText(outMax)}`}`,
+                what: `health checks that ${outMax > most ? "remove at most" : "may remove"} ${percentText(most)} of the servers of ${name}${outMax > most ? "" : ` instead of ${percentText(outMax)}`}`,
                 sets: [`${key}.outMax=${share.print(most)}`],
               },
             ]
@@ -179,6 +179,8 @@ function poolsForMinimum(scenario: Scenario, name: string, count: number): Overr
   return isTooMany && servers ? poolsToMatch(scenario, { ...servers, keepsMax: true }, count) : [];
 }
 
+const SCALED_BY = { cores: "CPU use", threads: "thread use" } as const;
+
 /** Minimum numbers of servers where a rule stopped too many or started them too late, or a fault took some, and rules that measure something else. */
 function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
   const stopping = harmfulScaleDowns(scenario, result).map(({ name }) => name);
@@ -200,7 +202,8 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
       const raised = raisedTo(scenario, service, counts, count);
       return raised === counts ? [] : [`${path}=${serversOverride(raised)}`];
     };
-    const [key, other] = [`services.${name}.scaling`, by === "cores" ? "threads" : "cores"];
+    const key = `services.${name}.scaling`;
+    const other = by === "cores" ? "threads" : "cores";
     const withMin = (count: number): SettingChange => ({
       what:
         count > max
@@ -228,7 +231,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
       ...(stopped.includes(name) || blind.includes(name)
         ? [
             {
-              what: `a scaling of ${name} by its ${other} instead of its ${by}`,
+              what: `autoscaling ${name} by ${SCALED_BY[other]} instead of ${SCALED_BY[by]}`,
               sets: [`${key}.by=${other}`],
             },
           ]

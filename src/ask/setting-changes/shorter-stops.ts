@@ -18,7 +18,7 @@ export const shorterStops = (scenario: Scenario): SettingChange[] =>
     if (allowedMs === undefined || fault.for < allowedMs) return [];
     const stopMs = allowedMs / 2;
     return {
-      what: `starting the consumers of ${fault.queue} again after ${durationText(stopMs)} instead of ${durationText(fault.for)}`,
+      what: `restarting the consumers of ${fault.queue} after ${durationText(stopMs)} instead of ${durationText(fault.for)}`,
       sets: [`faults.${segmentOf(scenario, place)}.for=${duration.print(stopMs)}`],
       condition: onlyIf("isNoticed", stopMs),
     };

@@ -45,12 +45,12 @@ export function waitingRooms(scenario: Scenario, result: Result): SettingChange[
         ? []
         : [
             room(
-              `${heavy.length < rushes.length ? "the highest rushes" : "each rush"} of “${name}” requests`,
+              `${heavy.length < rushes.length ? "the highest spikes" : "each spike"} of “${name}” requests`,
               shortest,
             ),
           ]),
       ...[...new Set([...heavy, ...rushes])].map((rush) =>
-        room(`the rush of “${name}” requests${when(rush)} over ${durationText(rush.lastsMs)}`, [rush]),
+        room(`the spike of “${name}” requests${when(rush)} over ${durationText(rush.lastsMs)}`, [rush]),
       ),
     ];
   });
@@ -68,7 +68,7 @@ function waitMaxMs(result: Result): number {
 /** A slower start of non-core requests that begin in a rush, such as the visits that an own newsletter causes. */
 export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>
   spreadRushes(scenario, result, false).map(({ name, lastsMs, sets }) => ({
-    what: `the same “${name}” requests spread over ${durationText(lastsMs)}`,
+    what: `spreading the “${name}” requests over ${durationText(lastsMs)}`,
     condition: onlyIf("controlsTiming"),
     sets,
   }));

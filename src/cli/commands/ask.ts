@@ -53,33 +53,33 @@ export const askCommand: Command = {
           .map(([word, { asks }]) => `${word}: ${asks}`)
           .join("\n"),
       })
-      .positional("rules", { type: "string", describe: "For alerts: rule files of Prometheus" })
+      .positional("rules", { type: "string", describe: "For alerts: Prometheus rule files" })
       .option("set", setOption("the scenario"))
       .options(WINDOW_OPTIONS)
-      .option("seed", oneValue("First seed; the others derive from it"))
+      .option("seed", oneValue("Seed of the first run; the other seeds derive from it"))
       .option("runs", oneValue(`Maximum number of runs [default: ${RUNS}]`))
       .option(
         "out",
         oneValue(
-          "Folder for the answer; finished runs in it are reused [default: reports/<name of the file>-ask]",
+          "Folder for the result; finished runs in it are reused [default: reports/<name of the file>-ask]",
         ),
       )
       .option(
         "only",
         manyValues(
-          "For failures: try only GROUP, GROUP/PART or GROUP/PART/MODE, and fold no row; repeatable",
+          "For failures: test only GROUP, GROUP/COMPONENT or GROUP/COMPONENT/MODE, and show the details of each failure; repeatable",
         ),
       )
       .options(ALERT_OPTIONS)
       .options(WHERE_OPTIONS)
-      .option("json", { type: "boolean", describe: "Print the answer as JSON instead of text" })
+      .option("json", { type: "boolean", describe: "Print the result as JSON instead of text" })
       .option("quiet", QUIET)
       .option("no-report", {
         type: "boolean",
-        describe: "Do not write report.html, the run's report with the answers",
+        describe: "Do not write report.html, the run's report with the results of why, cure and plan",
       })
-      .example("$0 ask shop.yaml why", "which fault or bottleneck was it?")
-      .example("$0 ask shop.yaml failures", "which part must not fail?")
+      .example("$0 ask shop.yaml why", "which fault or bottleneck caused the missed budgets?")
+      .example("$0 ask shop.yaml failures", "which single failures does the system not survive?")
       .example("$0 ask shop.yaml alerts rules.yml", "would our alerts have fired?"),
   execute,
 };
@@ -169,16 +169,16 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
           context,
         });
         endProgress();
-        await terminal.stderr.write(`A report of the run with this answer: ${join(folder, "report.html")}\n`);
+        await terminal.stderr.write(`Report of the run, with this result: ${join(folder, "report.html")}\n`);
       }
       return found.untried === undefined && notRun === 0 ? EXIT.ok : EXIT.undecided;
     } catch (error) {
       if (isDelivered && signal.aborted)
-        throw new Interrupted("Interrupted. The answer is complete; only report.html is missing.");
+        throw new Interrupted("Interrupted. The result is complete; only report.html is missing.");
       if (!(error instanceof RunLimitError)) throw error;
       endProgress();
       await terminal.stderr.write(
-        `No answer within ${runsMax === 1 ? "one run" : `${runsMax} runs`}: repeat the command with more --runs to continue\n`,
+        `No result within ${runsMax === 1 ? "one run" : `${runsMax} runs`}. To continue the search, repeat the command with a larger --runs.\n`,
       );
       return EXIT.undecided;
     }

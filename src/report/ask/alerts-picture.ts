@@ -29,7 +29,7 @@ const ROWS_MAX = 40;
 
 const VERDICTS: Readonly<Record<AlertAnswer["verdict"], string>> = {
   fires: "fires",
-  edge: "on the edge: only some seeds, or some moments of the scrapes, fire it",
+  edge: "fires in some runs only, depending on the seed and the timing of the scrapes",
   never: "never fires",
   falseAlarm: "false alarm: it also fires on a quiet day",
   unknown: "cannot be judged",
@@ -46,11 +46,11 @@ export function alertsPicture(alerts: AlertsAnswer): Markup {
     rows.length === 0
       ? null
       : html`<div class="plots">${FRAMES.map((frame) => raw(drawPicture(alerts, rows, frame)))}</div>
-<p class="note">Pale: pending, until the time in its “for” is over. Full: firing. Drawn with scrapes every ${durationText(alerts.everyMs)}, and the first of three seeds.</p>`
+<p class="note">A pale bar means pending: the condition is true, but not yet for the time in <code>for</code>. A solid bar means firing. The chart shows the first of three runs, with scrapes every ${durationText(alerts.everyMs)}.</p>`
   }
 <details><summary>Table: all rules</summary>${tableMarkup({
     caption: "Alerting rules, the earliest first",
-    columns: ["alert", "what it does", "after", "lost requests before it", "where"],
+    columns: ["alert", "result", "fires after", "errors until then", "defined in"],
     rows: rules.map((rule) => [
       rule.name,
       [verdictText(rule), ...(rule.why === null ? [] : [rule.why]), ...conditionsOf(rule)].join(", "),
@@ -116,7 +116,7 @@ function drawPicture(
   const times = clock.ticks(fromMs, toMs, ticks).filter((ms) => x(ms) > LEFT + 20 && x(ms) < right - 20);
   const began = beganAtMs === null ? "" : line(x(beganAtMs), TOP, height - 24);
   return `<svg class="plot ${name}" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="When the alerts fire" font-size="12">
-<text x="${LEFT}" y="14" font-weight="700" fill="var(--ink)">${most === 0 ? "no lost requests" : `lost requests, up to ${countText(most, 2)} a second`}</text>
+<text x="${LEFT}" y="14" font-weight="700" fill="var(--ink)">${most === 0 ? "no errors" : `errors, up to ${countText(most, 2)} a second`}</text>
 <path d="M${LEFT},${bottom}${area}L${right},${bottom}Z" fill="var(--lost)"/>
 <line x1="${LEFT}" x2="${right}" y1="${bottom}" y2="${bottom}" stroke="var(--ink)"/>
 ${began}

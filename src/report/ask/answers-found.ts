@@ -7,12 +7,12 @@ import { countLabel } from "../words.ts";
 import { planSheet } from "./plan-sheet.ts";
 
 const TITLES: Readonly<Record<string, string>> = {
-  why: "What did each missed goal depend on?",
-  cure: "What would have met it?",
-  edge: "How long a fault or peak does it recover from?",
-  room: "How much more load can it take?",
+  why: "What caused each missed budget?",
+  cure: "Which fixes would meet the budgets?",
+  edge: "How long can a fault last before the system no longer recovers?",
+  room: "How much headroom is there for more load?",
   plan: "What can operators do?",
-  settings: "Which settings meet the goals?",
+  settings: "Which settings meet the budgets?",
   guesses: "What should be measured first?",
 };
 
@@ -32,6 +32,8 @@ ${plan === undefined ? null : planSheet(plan)}${triesTable(tries)}`,
   )}`;
 }
 
+const MISSED_COLUMN = "budgets missed";
+
 export function triesTable(tries: readonly Tried[]) {
   const total = (counts: Readonly<Record<string, number>>) =>
     Object.values(counts).reduce((sum, count) => sum + count, 0);
@@ -43,32 +45,32 @@ export function triesTable(tries: readonly Tried[]) {
     ) || "none";
   const unansweredCount = ({ people }: Tried) => total(people.unanswered);
   const columns: readonly (readonly [name: string, cell: (attempt: Tried) => string | Markup])[] = [
-    ["run", ({ what }) => what],
+    ["variant", ({ what }) => what],
     // Runs that ended once a goal was missed have no counts.
     [
-      "seeds",
+      "runs",
       ({ seeds, bySeed = seeds }) =>
-        `${countLabel(seeds.length)}${bySeed.length < seeds.length ? ` (${bySeed.length} counted)` : ""}`,
+        `${countLabel(seeds.length)}${bySeed.length < seeds.length ? ` (${bySeed.length} complete)` : ""}`,
     ],
     [
-      "no answer",
+      "errors",
       // A bar needs another bar to compare with.
       (attempt) =>
         tries.length === 1
           ? countLabel(unansweredCount(attempt))
           : html`<span class="gauge">${bar(unansweredCount(attempt) / most, "var(--lost)")} ${countLabel(unansweredCount(attempt))}</span>`,
     ],
-    ["over 10 s", ({ people }) => countLabel(total(people.waited))],
-    ["late or missing", ({ people }) => countLabel(total(people.late))],
-    ["goals missed", (attempt) => goalsThat(attempt, "missed")],
-    ["undecided", (attempt) => goalsThat(attempt, "edge")],
+    ["responses slower than 10 s", ({ people }) => countLabel(total(people.waited))],
+    ["late or missing messages", ({ people }) => countLabel(total(people.late))],
+    [MISSED_COLUMN, (attempt) => goalsThat(attempt, "missed")],
+    ["budgets undecided", (attempt) => goalsThat(attempt, "edge")],
   ];
   const isEmpty = (cell: string | Markup) => cell === "0" || cell === "none";
   const shownColumns = columns.filter(
-    ([name, cell]) => name === "goals missed" || tries.some((attempt) => !isEmpty(cell(attempt))),
+    ([name, cell]) => name === MISSED_COLUMN || tries.some((attempt) => !isEmpty(cell(attempt))),
   );
   return tableMarkup({
-    caption: `${tries.length === 1 ? "The run" : "The run with different changes"}. Numbers of requests are means over the seeds; sentences tell of the first seed.`,
+    caption: "Counts in this table are averages over runs with different seeds. The text above describes the first run.",
     columns: shownColumns.map(([name]) => name),
     rows: tries.map((attempt) => shownColumns.map(([, cell]) => cell(attempt))),
   });

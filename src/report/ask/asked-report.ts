@@ -5,7 +5,7 @@ import { explanationMarkup } from "../form-markup.ts";
 import { html } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import { staticPage } from "../static-page.ts";
-import { counted, countLabel } from "../words.ts";
+import { counted } from "../words.ts";
 import { alertsPicture } from "./alerts-picture.ts";
 import { triesTable } from "./answers-found.ts";
 import { edgePicture } from "./edge-picture.ts";
@@ -23,7 +23,6 @@ export function renderAskResult(answer: AskResult): string {
     told: details,
     tries,
     runs,
-    events,
     engine,
     plan,
     edge,
@@ -37,13 +36,13 @@ export function renderAskResult(answer: AskResult): string {
   return staticPage({
     kind: "ask",
     ...scenario,
-    about: `${question}, answered by ${counted(runs, "run")} of ${countLabel(events)} events in all; hongbao ${engine.version}`,
+    about: `ask ${question}, based on ${counted(runs, "run")}; hongbao ${engine.version}`,
     // The plan itself follows, so only its warnings are told here.
     answer:
       form !== undefined
         ? {
             tone: form.tone,
-            headline: question === "why" ? "What caused it?" : "What would help?",
+            headline: question === "why" ? "What caused it?" : "What would fix it?",
             details: [],
           }
         : plan === undefined
@@ -59,25 +58,25 @@ export function renderAskResult(answer: AskResult): string {
               id: "plan",
               title: plan.switches.some(({ from }) => from !== undefined)
                 ? "What to do, and when"
-                : `From ${plan.at} on`,
+                : `What to do at ${plan.at}`,
               body: planSheet(plan),
             },
           ]),
       ...(edge === undefined || edge.points.length === 0
         ? []
-        : [{ id: "edge", title: "What the system recovers from", body: edgePicture(edge, headline) }]),
+        : [{ id: "edge", title: "Recovery limit", body: edgePicture(edge, headline) }]),
       ...(alerts === undefined
         ? []
         : [{ id: "alerts", title: "When the alerts fire", body: alertsPicture(alerts) }]),
       ...(tries.length === 0 || alerts !== undefined || form !== undefined
         ? []
-        : [{ id: "tries", title: "What was tried", body: triesTable(tries) }]),
+        : [{ id: "tries", title: "What was tested", body: triesTable(tries) }]),
       ...(edge === undefined || edge.remedies.length === 0
         ? []
         : [
             {
               id: "changes",
-              title: "To try the changes",
+              title: "To try the fixes",
               body: html`<pre>${edge.remedies.map(({ what, set }) => `# ${what}\n${commandText(set.flatMap((one) => ["--set", one]))}`).join("\n")}</pre>`,
             },
           ]),
@@ -92,19 +91,19 @@ function repeatCommands({ tries, edge }: AskResult) {
   const commands = edge === undefined ? tries.map(({ command }) => command) : check;
   const lead =
     edge !== undefined
-      ? "In CI, this command fails once the system no longer recovers in time from the fault that the command sets."
+      ? "This command simulates a fault that the system recovers from today. It fails if a later change makes recovery too slow."
       : tries.length === 1
         ? "This command repeats the run."
-        : "Each command repeats the run with one of the changes.";
+        : "Each command repeats one of the runs above.";
   const body = html`<p class="lead">${lead}</p>
 <pre>${commands.join("\n")}</pre>`;
-  return commands.length === 0 ? [] : [{ id: "again", title: "To reproduce", body }];
+  return commands.length === 0 ? [] : [{ id: "again", title: edge === undefined ? "To reproduce" : "To check this in CI", body }];
 }
 
 function planTitle(plan: NonNullable<AskResult["plan"]>, tone: AskResult["tone"]): string {
   const countOf = (use: string) => plan.switches.filter((one) => useOf(plan, one) === use).length;
   const [set, avoid] = [countOf("set"), countOf("avoid")];
   if (tone === "good" && set === 0) return "No switch is needed";
-  if (set === 0) return `No switch helps${countOf("tradeOff") > 0 ? " without other harm" : ""}`;
-  return `Set ${numberWord(set)} ${set === 1 ? "switch" : "switches"}${avoid === 0 ? "" : `, and avoid ${numberWord(avoid)}`}`;
+  if (set === 0) return `No switch helps${countOf("tradeOff") > 0 ? " without a drawback" : ""}`;
+  return `Turn on ${numberWord(set)} ${set === 1 ? "switch" : "switches"}${avoid === 0 ? "" : `, and avoid ${numberWord(avoid)}`}`;
 }

@@ -22,15 +22,15 @@ export function edgePicture(edge: Edge, headline: string): Markup {
   const { trouble, goal, points } = edge;
   const [own] = points;
   const rows = [
-    ["recovers from", own?.always ?? null],
-    ["stays down after", own?.never ?? null],
-    [`${goal?.isSure === false ? "may miss" : "misses"} a goal from`, goal?.missedMs ?? null],
+    ["the system recovers", own?.always ?? null],
+    ["the system does not recover", own?.never ?? null],
+    [`a budget ${goal?.isSure === false ? "may be" : "is"} missed`, goal?.missedMs ?? null],
   ] as const;
   return html`<figure class="full edge"><div class="plots">${FRAMES.map((frame) => raw(drawPicture(edge, frame, headline)))}</div>
-<p class="note">Tried up to ${durationText(edge.longestMs, 2)}.</p>
+<p class="note">Durations up to ${durationText(edge.longestMs, 2)} were tested. Between “recovers” and “does not recover”, either may happen.</p>
 <details><summary>Table: the limits</summary>${tableMarkup({
     caption: `How long ${trouble.happens}, at the current load`,
-    columns: ["the system", "duration"],
+    columns: ["result", "duration"],
     rows: rows.map(([what, ms]) => [what, ms === null ? "none found" : durationText(ms, 2)]),
   })}</details></figure>`;
 }
@@ -62,9 +62,9 @@ function drawPicture(edge: Edge, { name, width }: (typeof FRAMES)[number], headl
   return `<svg class="plot ${name}" viewBox="0 0 ${width} ${HEIGHT}" width="${width}" height="${HEIGHT}" role="img" aria-label="${html`${headline}`.text}" font-size="12">
 ${part(LEFT, safe, "var(--l1)")}${part(safe, lost, "var(--box)")}${part(lost, right, "var(--lost)")}
 ${safe - LEFT > 70 ? `<text x="${LEFT + 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" fill="var(--accent)">recovers</text>` : ""}
-${right - lost > 80 ? `<text x="${right - 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" text-anchor="end" fill="var(--page)">stays down</text>` : ""}
-${trouble.isAssumed ? "" : mark(trouble.lastsMs, `yours: ${durationText(trouble.lastsMs, 2)}`, 20)}
-${goal?.missedMs == null ? "" : mark(goal.missedMs, `a goal ${goal.isSure ? "is" : "may be"} missed: ${durationText(goal.missedMs, 2)}`, 44)}
+${right - lost > 125 ? `<text x="${right - 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" text-anchor="end" fill="var(--page)">does not recover</text>` : ""}
+${trouble.isAssumed ? "" : mark(trouble.lastsMs, `scenario: ${durationText(trouble.lastsMs, 2)}`, 20)}
+${goal?.missedMs == null ? "" : mark(goal.missedMs, `budget ${goal.isSure ? "" : "may be "}missed: ${durationText(goal.missedMs, 2)}`, 44)}
 ${shown.map((ms) => `<text x="${x(ms)}" y="${BAR_TOP + BAR + 18}" text-anchor="${ms === shortestMs ? "start" : "middle"}" fill="var(--muted)">${durationText(ms)}</text>`).join("")}
 <text x="${right}" y="${HEIGHT - 6}" text-anchor="end" font-weight="700" fill="var(--ink)">${title}</text>
 </svg>`;

@@ -8,11 +8,11 @@ type Switch = Plan["switches"][number];
 
 /** The kinds of rows, in their order. */
 const USES = {
-  set: { sign: "✓", word: "Set", look: "helps" },
-  instead: { sign: "", word: "Or else", look: "other" },
-  onlyInstead: { sign: "", word: "Or else", look: "other" },
+  set: { sign: "✓", word: "Turn on", look: "helps" },
+  instead: { sign: "", word: "Alternative", look: "other" },
+  onlyInstead: { sign: "", word: "Alternative", look: "other" },
   tradeOff: { sign: "", word: "Trade-off", look: "other" },
-  avoid: { sign: "✗", word: "Do not use", look: "harms" },
+  avoid: { sign: "✗", word: "Avoid", look: "harms" },
 } as const;
 
 /** The advice on a switch; undefined if it has no effect. Older answers only know what each switch does. */
@@ -27,13 +27,13 @@ export function planSheet(plan: Plan): Markup {
   const idle = switchesFor().map(({ text }) => text);
   const { harmless = [], together } = plan;
   const { length } = switchesFor("set");
-  return html`${together === undefined ? null : html`<p><strong>Set ${length === 2 ? "both" : "all"} switches that are ticked.</strong> ${withNbsp(together)}</p>`}<ol class="switches">${Object.keys(
+  return html`${together === undefined ? null : html`<p><strong>Turn on ${length === 2 ? "both" : "all"} switches marked ✓.</strong> ${withNbsp(together)}</p>`}<ol class="switches">${Object.keys(
     USES,
   )
     .flatMap(switchesFor)
     .map((one) => row(plan, one))}</ol>
-${harmless.length === 0 ? null : html`<p>No goal is missed after ${listText(harmless, 8, "or")} alone.</p>`}
-${idle.length === 0 ? null : html`<p>No clear effect: ${withNbsp(listText(idle, 20))}.</p>`}`;
+${harmless.length === 0 ? null : html`<p>No switch is needed if the only fault is ${listText(harmless, 8, "or")}.</p>`}
+${idle.length === 0 ? null : html`<p>Switches without a clear effect: ${withNbsp(listText(idle, 20))}.</p>`}`;
 }
 
 function row(plan: Plan, one: Switch): Markup {
@@ -44,11 +44,11 @@ function row(plan: Plan, one: Switch): Markup {
   const isOneOfSeveral = isCombined || use === "instead" || use === "onlyInstead";
   const sentences = [
     ...(against?.length ? [`It helps against ${listText(against, 8)}.`] : []),
-    isOneOfSeveral && effect !== "" ? `With this switch alone: ${effect}` : effect,
+    isOneOfSeveral && effect !== "" ? `This switch was also tested alone. ${effect}` : effect,
   ];
   return html`<li class="${look}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
-<div><strong>${withNbsp(text)}</strong> from ${from} ${back === undefined ? "on" : `to ${back}`}
-<p>${use === "onlyInstead" ? html`<em>Do not add it to the ticked switches.</em> ` : null}${withNbsp(sentences.join(" "))}</p></div>
+<div><strong>${withNbsp(text)}</strong> ${back === undefined ? `at ${from}` : `from ${from} to ${back}`}
+<p>${use === "onlyInstead" ? html`<em>Do not combine it with the switches marked ✓.</em> ` : null}${withNbsp(sentences.join(" "))}</p></div>
 ${isCombined ? null : usefulTime(plan, one)}</li>
 `;
 }
@@ -61,9 +61,9 @@ function usefulTime({ at, to }: Plan, { keepsUntil, helpsUntil, saved }: Switch)
     time === null || to === undefined ? 0 : secondsAfter(at, time) / Math.max(1, secondsAfter(at, to));
   const half =
     keepsUntil === null
-      ? html`<br>for half of this effect`
-      : html`<br>to meet the ${saved.length === 1 ? "goal" : "goals"}${helpsUntil === null || helpsUntil === last ? null : html`,<br>by ${helpsUntil} for half of the effect`}`;
-  return html`<p class="until">Set it by <strong>${last}</strong>${half}${to === undefined ? null : bar(shareOf(keepsUntil), shareOf(helpsUntil))}</p>`;
+      ? html`<br>for at least half of the effect`
+      : html`<br>to meet the ${saved.length === 1 ? "budget" : "budgets"}${helpsUntil === null || helpsUntil === last ? null : html`,<br>by ${helpsUntil} for at least half of the effect`}`;
+  return html`<p class="until">Turn it on by <strong>${last}</strong>${half}${to === undefined ? null : bar(shareOf(keepsUntil), shareOf(helpsUntil))}</p>`;
 }
 
 const [WIDTH, HEIGHT] = [160, 12];

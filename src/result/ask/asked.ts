@@ -12,7 +12,7 @@ const GOAL_STATES = ["kept", "missed", "edge", "unseen"] as const;
 
 /** The scenario with some changes, run with several seeds. */
 const tried = z.strictObject({
-  /** "as it was", "without the cut line" */
+  /** "unchanged", "without the cut line" */
   what: z.string(),
   /** Changes besides those of the question itself, as `--set` takes them. */
   set: z.array(z.string()),
