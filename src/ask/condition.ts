@@ -22,7 +22,8 @@ const WORDS = {
   canReplace: (spare: string, part: string) => `${spare} can replace ${part}`,
 
   mayLackCall: (callers: string, to: string) => `${callers} may respond without ${to} (or with stale data)`,
-  mayLackShard: (callers: string) => `${callers} may respond without the data of that shard (or with stale data)`,
+  mayLackShard: (callers: string) =>
+    `${callers} may respond without the data of that shard (or with stale data)`,
   mayLackPart: (service: string, part: string) => `${service} may respond without “${part}”`,
   hasOlderAnswer: (callers: string, to: string) =>
     `calls to ${to} only read, and ${callers} always has an earlier response to reuse`,

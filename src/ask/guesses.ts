@@ -122,7 +122,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
               ],
       },
       { kind: "close", all: close },
-      { kind: "fixed", all: ["traffic", "faults", "the numbers of servers or shards", "values from published sources"] },
+      {
+        kind: "fixed",
+        all: ["traffic", "faults", "the numbers of servers or shards", "values from published sources"],
+      },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
     ],

@@ -131,8 +131,7 @@ export class TrialOutcome {
     const { caveats = [], budgets = [] } = this.replications[0] ?? {};
     const { id = "", alone } = budgets.find((figure) => figure.alone !== undefined) ?? {};
     const ofOneKind =
-      alone &&
-      `${goalsText([id])} is met overall, but ${alone.step} requests alone would miss it`;
+      alone && `${goalsText([id])} is met overall, but ${alone.step} requests alone would miss it`;
     return ofOneKind === undefined ? caveats : [{ kind: "one-kind", text: ofOneKind }, ...caveats];
   }
 

@@ -25,9 +25,7 @@ export async function probeRecovery(
   const isInterrupted = () => options.shouldStop?.() === true;
   const probe = await scenario.probeRecovery(options, result, ({ factor, afterMs }) => {
     if (isInterrupted()) return;
-    progress?.note(
-      `${percentText(factor)} of the load: ${afterMs === null ? "not " : ""}recovered`,
-    );
+    progress?.note(`${percentText(factor)} of the load: ${afterMs === null ? "not " : ""}recovered`);
   });
   if (isInterrupted()) return ["Interrupted: the recovery was not determined."];
   await writeFiles(folder, [{ name: FILE, text: () => `${JSON.stringify(probe, null, 2)}\n` }]);

@@ -19,7 +19,9 @@ test.each([
   async (budgets, isAssumed) => {
     const { told } = await asked("room", madeUpTrials({ text: shop(budgets), answered: () => ({}) }));
     expect(
-      told.some((text) => /no goal for its requests.*“answered” was added: at least 99\.9 %/.test(text)),
+      told.some((text) =>
+        /no budget for its requests.*“answered” was added: availability must be at least 99\.9 %/.test(text),
+      ),
     ).toBe(isAssumed);
   },
 );

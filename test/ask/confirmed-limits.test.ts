@@ -29,8 +29,8 @@ const share = (isMet: boolean) => ({ core: isMet ? 1 : 0.9 });
 test("A duration is not promised with “up to” if a shorter fault misses a goal.", async () => {
   const { all, tone } = await madeUp("duration", (one) => share(lastsMs(one) === 0 || lastsMs(one) > 8000));
   expect(all.slice(0, 2)).toEqual([
-    "All goals are met if bank stays slow for 50 s, the longest time that fits into the run.",
-    "If bank stays slow for only 6.3 s, the goal “core” is missed.",
+    "All budgets are met if bank stays slow for 50 s, the longest duration that fits into the run.",
+    "If bank stays slow for only 6.3 s, budget “core” is missed.",
   ]);
   expect(tone).toBe("warn");
 });
@@ -41,8 +41,8 @@ test("A load is not promised with “up to” if half of it misses a goal.", asy
   const { all } = await madeUp("room", (one) =>
     share(loadOf(one) < 0.2 || Math.abs(loadOf(one) - 0.7) < 0.15),
   );
-  expect(all[0]).toMatch(/^All goals are met at 8\d % of the current load\./);
-  expect(all[1]).toMatch(/^At 4\d % of the current load, the goal “core” is missed\.$/);
+  expect(all[0]).toMatch(/^All budgets are met at 8\d % of the current load\./);
+  expect(all[1]).toMatch(/^At 4\d % of the current load, budget “core” is missed\.$/);
 });
 
 test("Headroom is a range if seeds reach their limits at different loads.", async () => {
@@ -58,7 +58,7 @@ test("A guess that decides a goal with the file's seed alone is not called idle.
     share(seed > 0 || Number(services?.shop?.threads) >= 10),
   );
   expect(guesses?.unsure).toEqual(["services.shop.threads"]);
-  expect(all[0]).toMatch(/^Halved or doubled, these values may decide a goal: services\.shop\.threads/);
+  expect(all[0]).toMatch(/^These values may change a verdict .*: services\.shop\.threads/);
 });
 
 test("A duration next to a cliff is confirmed with more than three seeds.", async () => {

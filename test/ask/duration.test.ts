@@ -32,30 +32,32 @@ const headline = async (...args: Parameters<typeof answer>): Promise<string> =>
 
 test("One sentence says how long a table may be locked, to within a tenth.", async () => {
   expect(await headline(3000)).toMatch(
-    /^All goals are met if a table of db is locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^All budgets are met if a table of db is locked for up to (2\.[89]|3) s\. With a duration of 3\.[1-3] s, budget “core” is missed\.$/,
   );
-  expect(await headline(70)).toMatch(/for up to (6[4-9]|70) ms\. With 7\d ms, the goal “core” is missed/);
+  expect(await headline(70)).toMatch(
+    /for up to (6[4-9]|70) ms\. With a duration of 7\d ms, budget “core” is missed/,
+  );
 });
 
 test("A fault that harms nothing may last to the end of the run, and one that always harms may not occur.", async () => {
   expect(await headline(1e9)).toBe(
-    "All goals are met if a table of db is locked for up to 40 s, the longest time that fits into the run.",
+    "All budgets are met if a table of db is locked for up to 40 s, the longest duration that fits into the run.",
   );
   expect(await headline(-1)).toMatch(
-    /^Even if a table of db is locked for only [\d.]+ ms, the goal “core” is missed\.$/,
+    /^Even if a table of db is locked for only [\d.]+ ms, budget “core” is missed\.$/,
   );
 });
 
 test("A goal on which seeds disagree is not called missed.", async () => {
   expect(await headline(3000, undefined, (seed) => seed > 0)).toMatch(
-    / With 3\.[1-3] s, the goal “core” may be missed\.$/,
+    / With a duration of 3\.[1-3] s, budget “core” may be missed\.$/,
   );
 });
 
 test.each([
   ["", /if db stays slow/],
   ["servers: 1, ", /if a server of db stays slow/],
-  ["servers: 2, ", /if a part of db stays slow/],
+  ["servers: 2, ", /if more than one server of db stays slow/],
 ])("The answer tells a slow server from a slow service: %s", async (servers, words) => {
   const fault = `{kind: grayService, service: db, ${servers}delay: 2s, at: 20s, for: 5s}`;
   expect(await headline(3000, fault)).toMatch(words);
@@ -84,9 +86,9 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
     }),
   });
   const { headline, told, tries } = await asked("duration", { trials, scenario });
-  expect(headline).toBe("Even without the locked table (db), the goal “core” is missed.");
+  expect(headline).toBe("Even without the locked table (db), budget “core” is missed.");
   expect(told[0]).toMatch(
-    /^Without the other faults, all goals are met if a table of db is locked for up to (2\.[89]|3) s\. With 3\.[1-3] s, the goal “core” is missed\.$/,
+    /^Without the other faults, all budgets are met if a table of db is locked for up to (2\.[89]|3) s\. With a duration of 3\.[1-3] s, budget “core” is missed\.$/,
   );
   expect(tries.slice(1).every(({ set }) => set.includes("faults.loseServers.off=true"))).toBe(true);
 });
@@ -94,5 +96,5 @@ test("Where other faults miss a goal anyway, the answer says so, and judges the 
 test("A goal that is missed without the only fault is not blamed on its shortest duration.", async () => {
   const text = SHOP("{kind: lockTable, service: db, work: order, at: 20s}");
   const { headline } = await asked("duration", madeUpTrials({ text, answered: () => ({ core: 0.9 }) }));
-  expect(headline).toBe("Even without the locked table (db), the goal “core” is missed.");
+  expect(headline).toBe("Even without the locked table (db), budget “core” is missed.");
 });

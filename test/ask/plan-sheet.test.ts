@@ -51,7 +51,10 @@ test("A plan combines a switch for each fault, and its sheet ticks only these sw
   const sheet = renderAskResult(answer)
     .replace(/<[^>]+>/g, " ")
     .replace(/\s+/g, " ");
-  expect([...sheet.matchAll(/✓ Set (.+?) from/g)].map(([, name]) => name)).toEqual(["ads off", "shed reads"]);
-  expect(sheet).toContain("Or else scale web");
+  expect([...sheet.matchAll(/✓ Turn on (.+?) (?:at|from)/g)].map(([, name]) => name)).toEqual([
+    "ads off",
+    "shed reads",
+  ]);
+  expect(sheet).toContain("Alternative scale web");
   expect(sheet).toContain("degraded");
 });

@@ -34,9 +34,9 @@ test("Headroom is measured with the faults and without, at the own scale of the 
   expect(found).toMatchObject({
     tone: "good",
     headline:
-      "All goals are met with up to 6 % more load. With 29 % more load, the goal “core” is missed. The limit is reached with about 17 % more load.",
+      "All budgets are met with up to 6 % more load. With 29 % more load, budget “core” is missed. The limit is reached with about 17 % more load.",
     told: [
-      "Without the faults, all goals are met with up to 41 % more load. With 72 % more load, the goal “core” is missed. The limit is reached with about 56 % more load.",
+      "Without the faults, all budgets are met with up to 41 % more load. With 72 % more load, budget “core” is missed. The limit is reached with about 56 % more load.",
     ],
   });
 });
@@ -50,9 +50,9 @@ test("Headroom is negative if a goal is missed at the current load, and goals mi
   expect(found.room?.without).toBeNull();
   expect(found).toMatchObject({
     tone: "bad",
-    headline: "Even at an eighth of the current load, the goal “packets” is missed.",
+    headline: "Even at an eighth of the current load, budget “packets” is missed.",
     told: [
-      "The goal “core” is met at up to 82 % of the current load. At the current load, the goal “core” is missed. The limit is reached at about 91 % of the current load.",
+      "Budget “core” is met at up to 82 % of the current load. At the current load, budget “core” is missed. The limit is reached at about 91 % of the current load.",
     ],
   });
 });
@@ -65,7 +65,7 @@ test("If seeds disagree whether the current load is too high, the answer calls t
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "warn",
     headline:
-      "All goals are met at up to 90 % of the current load. At 110 % of the current load, the goal “core” is missed. The limit is reached at about the current load.",
+      "All budgets are met at up to 90 % of the current load. At 110 % of the current load, budget “core” is missed. The limit is reached at about the current load.",
   });
 });
 
@@ -77,10 +77,10 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
   });
   expect(await asked("room", { trials, scenario })).toMatchObject({
     tone: "bad",
-    headline: "Even at an eighth of the current load, the goals “core” and “packets” are missed.",
+    headline: "Even at an eighth of the current load, budgets “core” and “packets” are missed.",
     told: [
       expect.stringMatching(
-        /^Without the faults, all goals are met at up to 1\.9\d times the current load\./,
+        /^Without the faults, all budgets are met at up to 1\.9\d times the current load\./,
       ),
     ],
   });
@@ -89,8 +89,8 @@ test("A scenario whose goals are missed at any load has no headroom, but may hav
 test("If all goals are met even at the highest load tried, the answer says so.", async () => {
   const { trials, scenario } = madeUpTrials({ text: NIGHT, answered: () => ({ core: 1, packets: 1 }) });
   expect(await asked("room", { trials, scenario })).toMatchObject({
-    headline: "All goals are met even at 8 times the current load.",
-    told: ["Without the faults, all goals are met even at 8 times the current load."],
+    headline: "All budgets are met even at 8 times the current load.",
+    told: ["Without the faults, all budgets are met even at 8 times the current load."],
   });
 });
 
@@ -113,7 +113,7 @@ test("Of several goals that are missed above the limit, the answer names the one
     }),
   });
   expect((await asked("room", { trials, scenario })).headline).toMatch(
-    / With 4\d % more load, the goal “packets” is missed\.$/,
+    / With 4\d % more load, budget “packets” is missed\.$/,
   );
 });
 
@@ -128,7 +128,7 @@ test("If seeds disagree about the limit, the answer names a load on each side, a
   });
   const { headline } = await asked("room", { trials, scenario });
   const [, met, missed] =
-    /^All goals are met at up to (\d+) % of the current load\. At (\d+) % of the current load, the goal “core” is missed\. The limit lies in between\.$/.exec(
+    /^All budgets are met at up to (\d+) % of the current load\. At (\d+) % of the current load, budget “core” is missed\. The limit lies in between; .*$/.exec(
       headline,
     ) ?? [];
   expect([...loads]).toEqual(expect.arrayContaining([Number(met) / 100, Number(missed) / 100]));

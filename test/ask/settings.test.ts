@@ -31,7 +31,7 @@ test("If only some timeouts meet a goal, the answer has their range, and names t
   expect(from).toBeLessThan(2.2);
   expect(to).toBeGreaterThan(3.1);
   expect(to).toBeLessThanOrEqual(3.5);
-  expect(told).toContain("No single setting that was tried is a fix for the goal “never”.");
+  expect(told).toContain("No single setting was found that meets budget “never”.");
   expect(settings).toMatchObject([{ key: "partners.acquirer.timeout", now: "5s", isGood: false }]);
 });
 
@@ -41,9 +41,9 @@ test("Goals that no value meets are named before those that a range meets.", asy
     answered: (scenario) => ({ core: timeoutOf(scenario) >= 1900 ? 1 : 0.9, never: 0.5 }),
   });
   const { headline, told } = await asked("settings", { trials, scenario });
-  expect(headline).toBe("No single setting that was tried is a fix for the goal “never”.");
+  expect(headline).toBe("No single setting was found that meets budget “never”.");
   expect(told[0]).toMatch(
-    /^Keep partners\.acquirer\.timeout at [\d.]+s or more \(now 5s\): other values may do harm\.$/,
+    /^partners\.acquirer\.timeout should be [\d.]+s or more \(now 5s\): other values may make things worse\.$/,
   );
 });
 
@@ -80,10 +80,10 @@ test("The guess with the smallest decisive error comes first.", async () => {
   });
   const { headline, told, guesses } = await asked("guesses", { trials, scenario });
   expect(headline).toMatch(
-    /^Check carriers\.mix\.wifi first: if it is 6[678]% instead of 60%, the goal “core” is missed\.$/,
+    /^Measure carriers\.mix\.wifi first: if it is 6[678]% instead of 60%, budget “core” is missed\.$/,
   );
   expect(told[0]).toMatch(
-    /^If partners\.acquirer\.timeout is 8\.\ds instead of 5s, the goal “core” is missed\.$/,
+    /^If partners\.acquirer\.timeout is 8\.\ds instead of 5s, budget “core” is missed\.$/,
   );
   expect(guesses?.turning.map(({ key }) => key)).toEqual(["carriers.mix.wifi", "partners.acquirer.timeout"]);
 });
@@ -135,7 +135,7 @@ test("Guesses that would take too long are not tried, and the answer has their n
   const { all = 0, untried = 0 } = guesses ?? {};
   expect(untried).toBeGreaterThan(0);
   expect(untried).toBeLessThan(all);
-  expect(told.join(" ")).toContain(`Not tried, to save time: ${untried} more values.`);
+  expect(told.join(" ")).toContain(`Not tested, to save time: ${untried} more values.`);
 });
 
 test("More retries by users are never a better setting.", async () => {

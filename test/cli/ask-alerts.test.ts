@@ -47,14 +47,16 @@ async function ask(...words: string[]) {
   return { code, ...terminal.printed };
 }
 
-test("ask alerts prints the timetable on at most eight lines, and writes it as JSON and as a page", async () => {
+test("ask alerts prints its result, then a chart, and writes it as JSON and as a page", async () => {
   const { code, stdout } = await ask("alerts", rules);
   expect(code).toBe(0);
-  const [answer = ""] = stdout.split("\n\n");
-  expect(answer.split("\n").length).toBeLessThanOrEqual(8);
-  expect(answer).toMatch(/provider: answers 20 s later.*1 of 2 judged alerts/);
-  expect(answer).toMatch(/·+×+[·×]* [\d,]+ requests are lost/);
-  expect(answer).toMatch(/^·+█+·* Errors: .*job="web"/m);
+  const [sentences = "", chart = ""] = stdout.split("\n\n");
+  const paragraphs = sentences.replaceAll("\n  ", " ");
+  expect(paragraphs.split("\n").length).toBeLessThanOrEqual(7);
+  expect(paragraphs).toMatch(/^1 of 2 judged alerts.*provider: .*20 s later/);
+  expect(paragraphs).toMatch(/^The run has [\d,]+ errors/m);
+  expect(paragraphs).toMatch(/^Errors fires after .*job="web"/m);
+  expect(chart).toMatch(/^·+×+[·×]* errors\n·+█+·* Errors$/m);
   const { alerts } = askedSchema.parse(JSON.parse(readFileSync(join(folder, "out/alerts.json"), "utf8")));
   expect(alerts?.rules.map(({ name, verdict }) => [name, verdict])).toEqual([
     // In a range of 1 min, scrapes of each minute find a single sample.
@@ -71,7 +73,7 @@ test("Wrong options, files and expressions are refused before any run", async ()
   const wrong = written("wrong.yml", rulesFor({ Typo: { expr: "sum(up" } }));
   const metrics = written("metrics.yml", "calls_total: {is: requests, cod: status}");
   for (const [words, said] of [
-    [["alerts"], /rules.*expected: hongbao ask FILE alerts RULES/],
+    [["alerts"], /needs a file with alerting rules, as in: hongbao ask/],
     [["alerts", "missing.yml"], /missing\.yml.*no such file/],
     [["alerts", wrong], /wrong\.yml:1: Typo: .*unclosed left parenthesis/],
     [["alerts", rules, "--every", "5 minutes"], /--every: found "5 minutes"/],

@@ -32,7 +32,7 @@ test("ask prints an answer with the commands that reproduce it, and writes it as
   expect(stdout).toContain(`hongbao run ${file} --seed=1 --set faults.1.off=true\n`);
   const answer = askedSchema.parse(JSON.parse(readFileSync(join(folder, "whole/why.json"), "utf8")));
   expect(answer.tries.map(({ what, goals }) => [what, goals.answered])).toEqual([
-    ["as it was", "missed"],
+    ["unchanged", "missed"],
     ["without the failing partner p1", "kept"],
     ["without the failing partner p0", "missed"],
   ]);
@@ -46,10 +46,10 @@ test("The run's report contains the answers to all questions about this run.", a
   await ask("plan", "--out", join(folder, "whole"));
   const page = readFileSync(join(folder, "whole/report.html"), "utf8");
   const section = (id: string) => page.split(`<section id="${id}"`)[1]?.split("</section>")[0];
-  expect(section("next")).toContain("No switch that was tried helps.");
+  expect(section("next")).toContain("No switch that was tested helps.");
   expect(section("next")).not.toContain("hongbao ask");
   expect(page).toContain('data-line="cause"');
-  expect(section("asked")).toMatch(/What did each missed goal depend on\?.*What can operators do\?/s);
+  expect(section("asked")).toMatch(/What caused each missed budget\?.*What can operators do\?/s);
 });
 
 test("The run's report contains earlier answers even if the file name is written differently.", async () => {
@@ -57,7 +57,7 @@ test("The run's report contains earlier answers even if the file name is written
   const words = ["--quiet", "--workers", "1", "--out", join(folder, "whole")];
   await main(["ask", `${folder}/./${basename(file)}`, "plan", ...words], terminal);
   const page = readFileSync(join(folder, "whole/report.html"), "utf8");
-  expect(page).toContain("What did each missed goal depend on?");
+  expect(page).toContain("What caused each missed budget?");
 });
 
 test("A repeated question needs no further run and prints the same bytes; --json prints the file.", async () => {
@@ -88,7 +88,7 @@ test("If a stored result is incomplete, its run is repeated.", async () => {
 test("Without enough runs there is no answer, and exit code 3.", async () => {
   const { code, stdout, stderr } = await ask("why", "--runs", "2", "--out", join(folder, "few"));
   expect([code, stdout]).toEqual([3, ""]);
-  expect(stderr).toContain("No answer within 2 runs");
+  expect(stderr).toContain("No result within 2 runs");
 });
 
 test("For an unknown question, the message suggests the nearest valid one.", async () => {

@@ -27,11 +27,13 @@ async function probe(...more: string[]) {
 test("--probe-recovery says for each load whether requests are answered again, and up to which load they are", async () => {
   const { code, stdout } = await probe();
   expect(code).toBe(0);
-  expect(stdout.trimEnd().split("\n").slice(-5)).toEqual([
-    'After "round 22:30", over at 22:32:00, when 99 % of the core requests are answered:',
-    "  0.5 x the background (500 k/s)  answered again after 1 min 35 s",
-    "  1 x the background (1 M/s)      not answered again by 22:36:00",
-    "Requests are answered again at up to 0.5 x the background (500 k/s), but not at 1 x the background (1 M/s) or more.",
+  expect(stdout.trimEnd().split("\n").slice(-7)).toEqual([
+    "The system recovers from “round 22:30” at up to 50 % of the background traffic",
+    "  (500 k/s), but not at 100 % or more.",
+    "  50 % of the background traffic (500 k/s)  recovered after 1 min 35 s",
+    "  100 % of the background traffic (1 M/s)   not recovered by 22:36:00",
+    "Recovered means that at least 99 % of core requests get a response. Times count",
+    "  from the end of “round 22:30” at 22:32:00.",
     `Wrote recovery.json to ${out}`,
   ]);
   expect(JSON.parse(readFileSync(join(out, "recovery.json"), "utf8"))).toMatchObject({
@@ -43,7 +45,7 @@ test("--probe-recovery says for each load whether requests are answered again, a
 test("with --json stdout has only the result, and the answer about the recovery goes to stderr", async () => {
   const { stdout, stderr } = await probe("--json");
   expect(decodeResult(stdout).seed).toBe("own");
-  expect(stderr).toContain("answered again at up to");
+  expect(stderr).toContain("The system recovers from");
 });
 
 test("an interrupted --probe-recovery gives no answer and writes no recovery.json", async () => {

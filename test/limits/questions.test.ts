@@ -61,7 +61,7 @@ test.each([
     "a recovery that does not happen",
     "edge",
     /^The system never fully recovers\. .+/,
-    "The system recovers if provider does not answer for 20 s.",
+    "The system recovers if provider does not respond for 20 s.",
     /at the end, and /,
   ],
   [

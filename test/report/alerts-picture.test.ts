@@ -25,13 +25,13 @@ const alerts: AlertsAnswer = {
 };
 
 test("The terminal shows the first and last time, lost requests, then when an alert is pending and firing", () => {
-  const lines = timetableLines(alerts, ["300 requests are lost.", "Errors: after 1 min", "Never: Never."]);
+  const lines = timetableLines(alerts);
   // Each column covers 6 s.
   expect(lines).toEqual([
     `20:00:00${" ".repeat(24)}20:04:00`,
-    `${"·".repeat(10)}${"×".repeat(5)}${"·".repeat(25)} 300 requests are lost.`,
-    `${"·".repeat(12)}${"░".repeat(8)}${"█".repeat(10)}${"·".repeat(10)} Errors: after 1 min`,
-    "Never: Never.",
+    `${"·".repeat(10)}${"×".repeat(5)}${"·".repeat(25)} errors`,
+    `${"·".repeat(12)}${"░".repeat(8)}${"█".repeat(10)}${"·".repeat(10)} Errors`,
+    "░ pending   █ firing",
   ]);
 });
 

@@ -30,7 +30,7 @@ test("The limits are drawn for a desk and for a phone, with the names of the sce
   expect(text.match(/<svg class="plot (wide|phone)"/g)).toHaveLength(2);
   expect(text).toContain("how long &lt;db&gt; is slow");
   expect(text).not.toMatch(/<db>|NaN|undefined|Infinity/);
-  expect(text).toMatch(/recovers from<td>8.s<.*stays down after<td>12.s<.*a goal from<td>4.s</);
+  expect(text).toMatch(/recovers<td>8.s<.*does not recover<td>12.s<.*is missed<td>4.s</);
 });
 
 test("Limits that are not known are not drawn.", () => {

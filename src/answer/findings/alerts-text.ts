@@ -48,7 +48,9 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
   const periods = missed.map(([first, last]) => `${timeOfDay(start, first)} to ${timeOfDay(start, last)}`);
   return [
     `${countText(rules, fires, byScrapes)} ${trouble}.`,
-    total === 0 ? "No requests fail or are refused." : `The run has ${wholeText(total)} ${total === 1 ? "error" : "errors"} (requests that fail or are refused).`,
+    total === 0
+      ? "No requests fail or are refused."
+      : `The run has ${wholeText(total)} ${total === 1 ? "error" : "errors"} (requests that fail or are refused).`,
     ...rows.map((rule) => rowText(rule, total)),
     ...listed(
       "These alerts fire later",

@@ -81,12 +81,12 @@ const LISTED = {
   /** Goals on which seeds disagree, because waits keep growing in some runs. */
   growingInSome: (all, why) => `${capitalised(goalsAre(all))} undecided: in some runs, ${why}.`,
   /** Goals without a verdict in a single run, which questions count as missed. */
-  growing: (all, why = "") =>
-    `${capitalised(goalsAre(all))} at risk, and counted as missed here: ${why}.`,
+  growing: (all, why = "") => `${capitalised(goalsAre(all))} at risk, and counted as missed here: ${why}.`,
   /** Goals that the unchanged scenario misses, in an answer about other values. */
   missedNow: (all) => `With the values in the file, ${goalsAre(all)} missed.`,
   /** Goals so close to their limits that any change may decide them. */
-  close: (all) => `This result leaves out ${goals(all)}, which may be met with one seed and missed with another.`,
+  close: (all) =>
+    `This result leaves out ${goals(all)}, which may be met with one seed and missed with another.`,
   /** Goals that are missed now, and that no lower load meets with all seeds. */
   noLimit: (all) =>
     `No safe load was found: even at the lower loads that were tested, some runs may miss ${goals(all)}.`,
@@ -98,7 +98,8 @@ const LISTED = {
   /** Helpful switches that add nothing to better switches. */
   needless: (all, best) => `With ${best}, there is no need for ${names(all, "or")}.`,
   /** Goals that a handful of requests decide, so that any limit would be chance. */
-  byChance: (all) => `Only a few requests decide ${goals(all)}, so no limit can be found. Make the run longer.`,
+  byChance: (all) =>
+    `Only a few requests decide ${goals(all)}, so no limit can be found. Make the run longer.`,
   /** Goals on a rate of answers, in a search for a lower load. */
   needingLoad: (all) =>
     `This result leaves out ${goals(all)}, because a minimum throughput cannot be met at a lower load.`,
@@ -123,7 +124,8 @@ const LISTED = {
   /** The time that lost servers need to start. */
   startTime: ([time]) => `However short the fault is, the servers need ${time} to start again.`,
   /** Switches for the servers of an autoscaled service. */
-  undone: (all) => `The autoscaler may undo the switch ${names(all)}. Raise its minimum number of servers instead.`,
+  undone: (all) =>
+    `The autoscaler may undo the switch ${names(all)}. Raise its minimum number of servers instead.`,
   /** Faults that miss no goal without the others. */
   harmless: (all) => `No switch is needed if the only fault is ${names(all, "or")}.`,
   /** Values that meet no missed goal. They may still do harm. */
@@ -135,8 +137,7 @@ const LISTED = {
   noLeeway: (all) => `Do not change ${names(all)}: other values may make things worse.`,
   neededRetries: (all) => `Do not lower ${names(all)}: lower values make things worse.`,
   /** Goals that all seeds meet, close to their limits. */
-  narrow: (all, at = "") =>
-    `${capitalised(at)}, ${goalsAre(all)} met only narrowly.`,
+  narrow: (all, at = "") => `${capitalised(at)}, ${goalsAre(all)} met only narrowly.`,
   /** Goals that set a limit, although they only warn. */
   limitingWarning: (all) =>
     `${capitalised(goals(all))} ${onlyWarn(all)}. For the limit of the other budgets, add ${all.map((id) => `--set budgets.${id}.severity=off`).join(" ")}`,
@@ -156,19 +157,20 @@ const LISTED = {
   /** What a question does not vary. */
   fixed: (all) => `Not varied: ${names(all)}.`,
   /** Values that decide a goal narrowly, or with some seeds only. */
-  unsure: (all) => `These values may change a verdict if they are halved or doubled, but the runs leave that open: ${names(all)}.`,
+  unsure: (all) =>
+    `These values may change a verdict if they are halved or doubled, but the runs leave that open: ${names(all)}.`,
   /** Changes that do as much as the one before. */
   alike: (all, met) => `Also worth trying for ${met}: ${names(all, "or")}.`,
   /** What was skipped to save time. */
-  untried: (all) =>
-    `Not tested, to save time: ${names(all)}. ${CONTINUE_SEARCH}`,
+  untried: (all) => `Not tested, to save time: ${names(all)}. ${CONTINUE_SEARCH}`,
 } as const satisfies Readonly<Record<string, (all: readonly string[], tried?: string) => string>>;
 
 const NAMES_MAX = 8;
 const names = (all: readonly string[], word?: "or") => listText(all, NAMES_MAX, word);
 const goals = (all: readonly string[]) => goalsText(all, NAMES_MAX);
 const goalsAre = (all: readonly string[]) => `${goals(all)} ${all.length === 1 ? "is" : "are"}`;
-const onlyWarn = (all: readonly string[]) => `only ${all.length === 1 ? "warns" : "warn"} (\`severity: warn\`)`;
+const onlyWarn = (all: readonly string[]) =>
+  `only ${all.length === 1 ? "warns" : "warn"} (\`severity: warn\`)`;
 const TESTED_RANGE = "between an eighth and 8 times their current value";
 
 export const CONTINUE_SEARCH = "To continue the search, repeat the command with a larger --runs.";

@@ -61,7 +61,9 @@ export function limitText(finding: LimitFinding): string {
 function betweenText({ holds, fails, estimate, isWide, isAroundCurrent }: LimitFinding): string[] {
   if (estimate !== undefined) return [`the limit is reached ${estimate}`];
   if (isAroundCurrent) return ["the current load lies in between, so it may not be safe"];
-  return holds && fails && isWide ? ["the limit lies in between; the runs cannot locate it more precisely"] : [];
+  return holds && fails && isWide
+    ? ["the limit lies in between; the runs cannot locate it more precisely"]
+    : [];
 }
 
 /** Names the goals that are met, or the others if they are fewer. */

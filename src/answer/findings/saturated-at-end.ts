@@ -50,7 +50,9 @@ function saturatedPartsText(result: Result): Sentence | undefined {
 /** "web was saturated, so a longer run may miss budgets" */
 export function saturatedAtEndText(result: Result): Sentence | undefined {
   const what = saturatedPartsText(result);
-  return what && msg`${what}, so a longer run may ${result.goals?.length ? "miss budgets" : "have worse results"}`;
+  return (
+    what && msg`${what}, so a longer run may ${result.goals?.length ? "miss budgets" : "have worse results"}`
+  );
 }
 
 /** Beside other missed goals, nothing else would warn of a queue whose messages are not late yet. */

@@ -55,7 +55,9 @@ export function whyTimeoutText(result: Result, all: readonly string[]): Sentence
   const call = timedCalls(all).find(({ from, to }) => neverReturn(result, from, to));
   return call === undefined || all.every((change) => change.includes(`.calls.${call.to}.`))
     ? []
-    : [msg`the timeout frees the threads of ${{ name: call.from }} that would otherwise wait forever for a response`];
+    : [
+        msg`the timeout frees the threads of ${{ name: call.from }} that would otherwise wait forever for a response`,
+      ];
 }
 
 /** A partner goes on with a call that its caller has given up. With a retry or a fallback, a customer may then pay twice. */
@@ -128,7 +130,5 @@ export const regionsText = (result: Result, all: readonly string[]): Sentence[] 
     );
     return each.length < 2
       ? []
-      : [
-          msg`servers of ${{ name: service }} by region: ${{ name: listText(each, each.length) }}`,
-        ];
+      : [msg`servers of ${{ name: service }} by region: ${{ name: listText(each, each.length) }}`];
   });

@@ -24,9 +24,7 @@ export type SwitchFinding =
     };
 
 export const switchTexts = (finding: SwitchFinding): string[] =>
-  finding.kind === "messages"
-    ? [`Avoid ${finding.what}. ${messagesText(finding)}`]
-    : inTimeText(finding);
+  finding.kind === "messages" ? [`Avoid ${finding.what}. ${messagesText(finding)}`] : inTimeText(finding);
 
 export const messagesText = ({ harm, before, after }: Extract<SwitchFinding, { kind: "messages" }>): string =>
   `With it, ${roundedCountText(after)} messages would have been ${harm === "missing" ? "missing at the end" : "handled twice"} instead of ${roundedCountText(before)}.`;

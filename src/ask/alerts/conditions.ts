@@ -40,7 +40,7 @@ function whyNone({ name, matchers }: Selector, saved: readonly Labels[]): string
       name,
       saved.map((labels) => labels.__name__ ?? ""),
     );
-    return `no saved series is named ${name}${meant === undefined ? "" : `; did you mean ${meant}?`}`;
+    return `no saved series is named ${name}${meant === undefined ? "" : `; the closest is ${meant}`}`;
   }
   const canMeet = (labels: Labels, some: readonly Matcher[]) =>
     some.every((matcher) => canPass(matcher, labels[matcher.label] ?? ""));
@@ -49,7 +49,7 @@ function whyNone({ name, matchers }: Selector, saved: readonly Labels[]): string
   if (missed === undefined)
     return `no saved series has ${matchers.filter(isCondition).map(conditionText).join(" and ")}`;
   const hint = hintFor(missed, own);
-  return `no saved series has ${conditionText(missed)}${hint === undefined ? "" : `; did you mean ${hint}?`}`;
+  return `no saved series has ${conditionText(missed)}${hint === undefined ? "" : `; the closest is ${hint}`}`;
 }
 
 /** Whether a label with this text in a saved series can pass. Other statuses appear with the first request that ends with them. */

@@ -170,7 +170,8 @@ function findingsOf(
     ...ofRecovery,
     { kind: "endless", all: above === null || blocked ? [] : (found.endless ?? []) },
     isAssumed
- ? { kind: "assumedFault", isInstead: activeFaults(scenario).length > 0 } : { kind: "ownLength", lasts, lastsMs: found.disturbance.lastsMs },
+      ? { kind: "assumedFault", isInstead: activeFaults(scenario).length > 0 }
+      : { kind: "ownLength", lasts, lastsMs: found.disturbance.lastsMs },
     ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
       ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
       : lastingFindings(found.words, goal, given.join(" and ")).filter(

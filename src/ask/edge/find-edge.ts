@@ -1,8 +1,8 @@
 import { greatest, max, sum } from "d3-array";
-import type { OverloadedPart } from "../../answer/findings/recovery-text.ts";
 import { blockedThreadsText } from "../../answer/findings/blocked-threads.ts";
 import { hasRetries } from "../../answer/findings/caveat.ts";
 import { areManyRequests } from "../../answer/findings/count-text.ts";
+import type { OverloadedPart } from "../../answer/findings/recovery-text.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { plus, sumAt } from "../../result/message.ts";
 import type { Overrides } from "../../result/override-path.ts";
@@ -153,7 +153,9 @@ function overloadedIn(result: Result): OverloadedPart | undefined {
   const harmed = plus(unansweredRequests(result), sumAt(result, "totals", "*", "answered", "degraded"));
   if (queue && depthOf(queue) >= REPORTED_MIN * result.scale.k && !areManyRequests(result, harmed))
     return { name: queue, isQueue: true };
-  const bottleneck = saturatedBottlenecks(result).find(({ load }) => ["services", "partners"].includes(load.kind.family));
+  const bottleneck = saturatedBottlenecks(result).find(({ load }) =>
+    ["services", "partners"].includes(load.kind.family),
+  );
   return bottleneck && { name: bottleneck.load.name, isQueue: false };
 }
 
@@ -251,7 +253,8 @@ async function helpfulRemedies(
     const { how, afterMs } = await runs.checked(1, lastsMs, remedy.sets);
     if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
   }
-  const noteOn = (remedy: Remedy) => (harmful.has(remedy) ? " (the system recovers, but something else gets worse)" : "");
+  const noteOn = (remedy: Remedy) =>
+    harmful.has(remedy) ? " (the system recovers, but something else gets worse)" : "";
   return { remedies, changes: all.map((one) => `${one.what}${noteOn(one)}`), hasHarmful: harmful.size > 0 };
 }
 

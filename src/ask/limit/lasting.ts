@@ -173,7 +173,9 @@ export function lastingFindings(
       ...(missed && { fails: failing(`with a duration of ${time(missed)}`, missed) }),
     },
     { kind: "limitingWarning", all: isOfWarnings ? [...new Set(unmet.map((id) => budgetIdOf({ id })))] : [] },
-    ...(caveat === undefined ? [] : [{ kind: "caveat", run: `the run with a duration of ${time(kept)}`, caveat } as const]),
+    ...(caveat === undefined
+      ? []
+      : [{ kind: "caveat", run: `the run with a duration of ${time(kept)}`, caveat } as const]),
     {
       kind: "narrow",
       all: limit.isTipping ? [] : kept.outcome.closeGoals.filter((goal) => !close.includes(goal)),

@@ -156,7 +156,12 @@ async function rehearsed({
         all: rowsThat("nothing").flatMap((row) => (isScaled(row.switch) ? [`“${row.text}”`] : [])),
       },
       ...(scenario.switches === undefined
-        ? [{ kind: "lacking", what: "`switches`, so common actions of operators were tested instead" } as const]
+        ? [
+            {
+              kind: "lacking",
+              what: "`switches`, so common actions of operators were tested instead",
+            } as const,
+          ]
         : []),
       {
         kind: "harmless",

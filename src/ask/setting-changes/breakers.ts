@@ -41,7 +41,12 @@ export function breakerChanges({ services = {} }: Scenario, { timeline }: Result
 const perShard = ({ from, to, key, terms }: Breaker): SettingChange[] =>
   terms.per === "shard"
     ? []
-    : [{ what: `a separate circuit breaker from ${from} to each shard of ${to}`, sets: [`${key}.per=shard`] }];
+    : [
+        {
+          what: `a separate circuit breaker from ${from} to each shard of ${to}`,
+          sets: [`${key}.per=shard`],
+        },
+      ];
 
 function lessSensitive({ from, to, key, terms }: Breaker, failures: number): SettingChange[] {
   const { minCalls } = USUAL_BREAKER;

@@ -110,7 +110,12 @@ function withoutParts(scenario: Scenario, result: Result, trouble: Span): Settin
   return dispensableParts(scenario).flatMap(({ key, service, part, isOptional }) => {
     if (!full.has(service)) return [];
     return {
-      ...during(scenario, trouble, `turning off the feature “${part}” of ${service}`, `services.${key}.share`),
+      ...during(
+        scenario,
+        trouble,
+        `turning off the feature “${part}” of ${service}`,
+        `services.${key}.share`,
+      ),
       ...(!isOptional && {
         condition: onlyIf("mayLackPart", service, part),
       }),

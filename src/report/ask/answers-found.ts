@@ -70,7 +70,8 @@ export function triesTable(tries: readonly Tried[]) {
     ([name, cell]) => name === MISSED_COLUMN || tries.some((attempt) => !isEmpty(cell(attempt))),
   );
   return tableMarkup({
-    caption: "Counts in this table are averages over runs with different seeds. The text above describes the first run.",
+    caption:
+      "Counts in this table are averages over runs with different seeds. The text above describes the first run.",
     columns: shownColumns.map(([name]) => name),
     rows: tries.map((attempt) => shownColumns.map(([, cell]) => cell(attempt))),
   });

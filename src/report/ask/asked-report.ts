@@ -97,7 +97,9 @@ function repeatCommands({ tries, edge }: AskResult) {
         : "Each command repeats one of the runs above.";
   const body = html`<p class="lead">${lead}</p>
 <pre>${commands.join("\n")}</pre>`;
-  return commands.length === 0 ? [] : [{ id: "again", title: edge === undefined ? "To reproduce" : "To check this in CI", body }];
+  return commands.length === 0
+    ? []
+    : [{ id: "again", title: edge === undefined ? "To reproduce" : "To check this in CI", body }];
 }
 
 function planTitle(plan: NonNullable<AskResult["plan"]>, tone: AskResult["tone"]): string {

@@ -75,7 +75,7 @@ test("A false alarm and an alert that the simulation cannot know are named", () 
   expect(by.Without?.verdict).toBe("falseAlarm");
   expect(by.Disk).toMatchObject({ verdict: "unknown", why: "reads node_filesystem_avail_bytes" });
   expect(by.Evening).toMatchObject({ verdict: "unknown", why: "depends on the date or the time of day" });
-  expect(told.join(" ")).toMatch(/False alarm.*Without.*Not judged: 1 of 17.*node_filesystem/);
+  expect(told.join(" ")).toMatch(/false alarms.*Without.*Not judged: 1 of 17.*node_filesystem/);
   expect(told.length).toBeLessThanOrEqual(10);
   expect(askedSchema.shape.alerts.parse(alerts)).toEqual(alerts);
 });
@@ -94,5 +94,5 @@ test("A team's own metrics, a service's threads and its own count of requests ar
 test("Near a threshold, the answer says that only some runs fire", () => {
   const near = Object.values(answer.by).filter(({ name }) => name.startsWith("Over"));
   expect(near.map(({ verdict }) => verdict)).toContain("edge");
-  expect(answer.told.join(" ")).toContain("Firing in some runs only");
+  expect(answer.told.join(" ")).toContain("These alerts fire in some runs only");
 });

@@ -89,7 +89,7 @@ test("Lost servers report nothing, so a rule about little traffic stays silent",
 test("The answer says why a rule can never fire, or cannot be judged", () => {
   expect(answer.by["different labels"]).toMatchObject({
     verdict: "never",
-    why: 'no series on the two sides of "/" have the same labels',
+    why: 'the series on the two sides of "/" have no matching labels',
   });
   expect(answer.by["another service"]?.why).toBe("the scenario has no service named serach");
 });

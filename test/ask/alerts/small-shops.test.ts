@@ -54,7 +54,7 @@ test("Alerts without a row are named, and a silent alert with how long the fault
   const rules = Object.fromEntries(Object.entries(exprs).map(([name, expr]) => [name, { expr }]));
   const { told } = await judged(shopWith(10, fault), rulesFor(rules));
   expect(told).toContain("These alerts fire later: D and E.");
-  expect(told.join(" ")).toMatch(/Never: Slow \(would fire if the fault lasted \d min/);
+  expect(told.join(" ")).toMatch(/never fire: Slow \(would fire if the fault lasted \d min/);
 });
 
 test("An alert that fires only at some moments of rare scrapes is on the edge", async () => {

@@ -82,10 +82,10 @@ test("The answer says from which length on a goal is missed, and from which the 
   expect(own?.never).toBeGreaterThan(20_000);
   expect(own?.never).toBeLessThan(26_000);
   expect(trouble?.isBack).toBe(true);
-  expect(headline).toMatch(
-    /^All goals are met if bank stays slow for up to \d(\.\d)? s\. With \d(\.\d)? s, the goal “answered” is missed\.$/,
+  expect(told[1]).toMatch(
+    /^All budgets are met if bank stays slow for up to \d(\.\d)? s\. With a duration of \d(\.\d)? s, budget “answered” is missed\.$/,
   );
-  expect(told[0]).toMatch(
+  expect(headline).toMatch(
     /^The system recovers if bank stays slow for 1\d s, but not if that lasts 2\d s\. In these runs, recovery took up to 1 min\.$/,
   );
   expect(edge?.check).toMatch(/--set faults\.grayPartner\.for=1\ds --set 'budgets=\[.*figure: recovery/);
@@ -99,7 +99,7 @@ test("The answer says from which length on a goal is missed, and from which the 
 test("The answer is a warning if the system recovers from a fault of any duration, but misses a goal meanwhile.", async () => {
   const found = await answer(SHOP + SLOW, { recoversMs: () => Number.POSITIVE_INFINITY, keptMs: 4000 });
   expect(found.tone).toBe("warn");
-  expect(found.told[0]).toMatch(/ recovers even if bank stays slow for 5 min/);
+  expect(found.headline).toMatch(/ recovers even if bank stays slow for 5 min/);
   const good = await answer(SHOP + SLOW, { recoversMs: () => Number.POSITIVE_INFINITY });
   expect(good.tone).toBe("good");
 });
@@ -112,15 +112,16 @@ test("If other seeds disagree with the search, the answer has durations on which
   expect(headline).toMatch(
     /^The system recovers if bank stays slow for \d(\.\d)? s, but not if that lasts 4\d s\./,
   );
-  // Met goals do not come first if the system may stay down.
-  expect(told[0]).toMatch(/^Within the run of 10 min, all goals are met if bank stays slow for up to 8 min/);
+  expect(told[1]).toMatch(
+    /^Within the run of 10 min, all budgets are met if bank stays slow for up to 8 min/,
+  );
 });
 
 test("Without a fault or rush in the scenario, each part is silent in a run of its own, and the weakest is named.", async () => {
   const { headline, edge, runs } = await answer(SHOP, {
     recoversMs: (_seed, { faults }) => (faults[0]?.kind === "grayPartner" ? 4000 : Number.POSITIVE_INFINITY),
   });
-  expect(headline).toContain("if bank does not answer for");
+  expect(headline).toContain("if bank does not respond for");
   expect(edge?.points[0]?.always).toBeLessThanOrEqual(4000);
   expect(runs).toBeLessThanOrEqual(50);
 });

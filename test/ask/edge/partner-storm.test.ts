@@ -33,6 +33,6 @@ test("A few lucky seeds pass no check if calls to a partner are retried.", async
 
 test("The system is not said to recover from a second fault if some seeds stay down after it.", async () => {
   expect((await questioned(SIGN_UP).ask("edge")).findings?.map(({ text }) => text)).toContain(
-    "Chance decides whether the system recovers if the fault “restart” (app) lasts 5 min.",
+    "If the fault “restart” (app) lasts 5 min, the system may or may not recover, depending on the seed.",
   );
 });

@@ -64,11 +64,11 @@ describe("the trigger after which recovery is probed", () => {
 
   test("must be followed by at least 30 s of arrivals", () => {
     expect(probedTrigger(scenario, 0, 120_000)).toBe(
-      'arrivals for at least 30 s after the end of "round 20:00"',
+      'traffic for at least 30 s after the end of "round 20:00"',
     );
     expect(probedTrigger(cut, 0, 120_000)).toMatchObject({ name: "digger" });
     expect(probedTrigger(scenario, 0, 50_000)).toBe(
-      "a fault or a round that ends within the run, before the arrivals do",
+      "a fault or spike that ends within the run, before the traffic does",
     );
   });
 

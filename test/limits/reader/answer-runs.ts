@@ -53,7 +53,7 @@ export const goalsOf = (run: Json): string[] => (run.goals ?? []).map(({ id }) =
 export const verdictOn = (run: Json, goal: string): boolean | null =>
   run.goals?.find(({ id }) => id === goal)?.isKept ?? null;
 
-export const goalsIn = (text: string): string[] => idsIn(text.replace(/^the goals? /i, "")).ids;
+export const goalsIn = (text: string): string[] => idsIn(text.replace(/^budgets? /i, "")).ids;
 
 /** No variant has the opposite verdict on any of these goals. */
 export async function haveVerdict(

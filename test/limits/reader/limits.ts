@@ -53,7 +53,7 @@ function settingsIn(text: string): Changes[] | undefined {
 
 /** The variants of the scenario for which a sentence promises met goals. */
 function heldVariants(asked: Asked, at: string): Changes[] | string {
-  const [, words = "", time] = new RegExp(`^${LASTING}(?:, the longest time that .+)?$`).exec(at) ?? [];
+  const [, words = "", time] = new RegExp(`^${LASTING}(?:, the longest duration .+)?$`).exec(at) ?? [];
   if (time !== undefined) {
     const trouble = troubleIn(asked, words);
     const shorter = !at.includes(" up to ")
@@ -75,14 +75,16 @@ function heldVariants(asked: Asked, at: string): Changes[] | string {
 /** The variant of the scenario that the beginning of a sentence names. */
 function failedVariant(asked: Asked, at: string, held: string): Changes | undefined {
   const [, words = new RegExp(LASTING).exec(held)?.[1] ?? "", named, time = named] =
-    new RegExp(`^(?:(?:even )?${LASTING}(?: as in the file)?|with ${DURATION})$`).exec(at) ?? [];
+    new RegExp(`^(?:(?:even )?${LASTING}(?:, as in the scenario)?|with a duration of ${DURATION})$`).exec(
+      at,
+    ) ?? [];
   if (time !== undefined) return troubleIn(asked, words).lasting(msIn(time));
   if (at.startsWith("even without ")) return troubleIn(asked, at).lasting(0);
   if (/^(even )?at an eighth of the current load/.test(at)) return atLoad(1 / 8);
   const load = loadIn(at);
   if (load !== undefined) return atLoad(load);
   const [, key, value] =
-    /^(?:check|if) (\S+) (?:\(\w+: \S+\) )?(?:first: if it )?is (\S+) instead of \S+$/.exec(at) ?? [];
+    /^(?:measure|if) (\S+) (?:\(\w+: \S+\) )?(?:first: if it )?is (\S+) instead of \S+$/.exec(at) ?? [];
   return key === undefined ? undefined : [`${key}=${value}`];
 }
 
@@ -98,8 +100,8 @@ const STATES: readonly Form<Variant>[] = [
 ];
 
 function areStates(variant: Variant, text: string): Promise<Verdict> | Verdict {
-  if (!text.startsWith("the goal")) return isUnsettled(variant);
-  const clauses = text.split(/(?<=missed|met), and (?=the goal)/);
+  if (!text.startsWith("budget")) return isUnsettled(variant);
+  const clauses = text.split(/(?<=missed|met), and (?=budget)/);
   return allOf(...clauses.map((clause) => () => checked(STATES, variant, clause)));
 }
 
@@ -112,9 +114,9 @@ async function isUnsettled(asked: Variant): Promise<Verdict> {
 }
 
 const HELD =
-  /^(?:all goals(?: except (.+?))? are met|(the goals? .+?) (?:is|are) met|no goal is clearly missed) (.+)$/;
+  /^(?:all budgets(?: except (.+?))? are met|(budgets? .+?) (?:is|are) met|no budget is clearly missed) (.+)$/;
 
-/** "Without the faults, all goals are met with up to 6 % more load. With 29 % more load, the goal “core” is missed." */
+/** "Without the faults, all budgets are met with up to 6 % more load. With 29 % more load, budget “core” is missed." */
 export function isLimit(asked: Asked, text: string): Promise<Verdict> {
   const [, given, rest = ""] =
     /^(?:Without the (other )?faults(?: and within [^,]+)?, |Within the run of [^,]+, )?(.+)\.$/.exec(text) ??
@@ -151,7 +153,7 @@ export function isLimit(asked: Asked, text: string): Promise<Verdict> {
     },
     () => {
       if (failing === undefined) return true;
-      const [, at = "", states = ""] = /^(.+?), (?!though )(.+)$/.exec(failing) ?? [];
+      const [, at = "", states = ""] = /^(.+?), (?!though |as in )(.+)$/.exec(failing) ?? [];
       const set = failedVariant(asked, at, held);
       if (set === undefined) return `no form of limit: ${at}`;
       return !asked.isValid([...also, ...set]) || areStates({ ...asked, set: [...also, ...set] }, states);

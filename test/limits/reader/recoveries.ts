@@ -75,7 +75,7 @@ async function minutesAround(
   const { atMs, lasting } = troubleIn(asked, words);
   const toMs = 10_000 * Math.ceil((AT_MS + lastsMs + afterMs + WATCHED_MS) / 10_000);
   const set = [
-    ...goingOn(asked, atMs, toMs, words.includes(" rush")),
+    ...goingOn(asked, atMs, toMs, words.includes(" spike")),
     ...lasting(lastsMs, AT_MS, height),
     ...also,
   ];
@@ -122,7 +122,7 @@ const eachIn = (faults: string): string[] => faults.split(/(?:,| or) (?=the )/);
 
 const RECOVERIES: readonly Form<Recovered>[] = [
   [
-    `The system recovers (?:even )?${LASTING}(?:, but not if that lasts ${DURATION})?(?:: (.+))?`,
+    `The system recovers (?:even )?${LASTING}(?: \\(the longest duration tested\\))?(?:, but not if that lasts ${DURATION})?(?:: (.+))?`,
     (asked, words, back, down, list) =>
       allOf(
         ...eachIn(list || words).map((one) => () => recovers(asked, one, back, [], asked.afterMs)),
@@ -146,18 +146,21 @@ const RECOVERIES: readonly Form<Recovered>[] = [
       ),
   ],
   [
-    `With a rush that adds (?:only )?${COUNT} (%|times) as much traffic, the system recovers (?:even )?${LASTING}`,
+    `With a spike that adds (?:only )?${COUNT} (%|times) as much traffic, the system recovers (?:even )?${LASTING}`,
     (asked, height, unit, words, time) =>
       recovers(asked, words, time, [], asked.afterMs, Number(height) / (unit === "%" ? 100 : 1)),
   ],
   [
-    `But in a run with ${DURATION}, about ${COUNT} messages were lost or in the dead-letter queue`,
+    `However, with a duration of ${DURATION}, about ${COUNT} messages were lost or in the dead-letter queue`,
     async (asked, time) => {
       const { missing } = await minutesAround(asked, asked.words, msIn(time), [], asked.afterMs);
       return missing > 0 || "no message is missing";
     },
   ],
-  ["Chance decides .+|In these runs, recovery took up to .+", () => true],
+  [
+    "If .+, the system may or may not recover, .+|The recovery limit lies in between, .+|A rare run may not recover .+|In these runs, recovery took up to .+",
+    () => true,
+  ],
 ];
 
 /** @param set the change that the sentence is about, unless it is a load */

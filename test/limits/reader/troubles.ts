@@ -15,8 +15,8 @@ export const curvesOf = ({ own }: Asked) =>
 
 /** Words that tell kinds of faults apart. */
 const KINDS: Readonly<Record<string, RegExp>> = {
-  grayService: /(slow|silent|failing) (service|server|shard)|stays slow|does not answer|fails/,
-  grayPartner: /partner|stays slow|does not answer|fails/,
+  grayService: /(slow|silent|failing) (service|server|shard)|stays slow|does not respond|fails/,
+  grayPartner: /partner|stays slow|does not respond|fails/,
   loseServers: /loss of|are lost/,
   restartServers: /deployment/,
   degradeCalls: /calls/,
@@ -58,7 +58,7 @@ export function troubleIn(asked: Asked, words: string): Trouble {
   const time = / at (\d\d:\d\d:\d\d)/.exec(words)?.[1];
   const named = rounds.filter(({ at }) => time === undefined || Math.abs(msAt(asked.own, time) - at) < 1000);
   if (named.length > 0) return ofRush(named);
-  const part = words.replace(" does not answer", "").split(" ").at(-1) ?? "";
+  const part = words.replace(" does not respond", "").split(" ").at(-1) ?? "";
   const target =
     part in (asked.own.scenario.resolved.partners ?? {}) ? "grayPartner, partner" : "grayService, service";
   const lasting = (ms: number, atMs = toMs / 2) =>

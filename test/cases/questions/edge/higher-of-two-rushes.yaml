@@ -2,7 +2,7 @@
 x-expect:
   - ask: edge
     findings:
-      first: {kind: limit, text: "*rush at 12:01:00*"}
+      has: {kind: limit, text: "*spike at 12:01:00*"}
     answer: {edge: {goal: {keptMs: 2000..5999}}}
 
 version: 1

@@ -2,7 +2,7 @@
 x-expect:
   - ask: settings
     findings:
-      - {kind: remedy, text: "*failure rate*never opens*"}
+      - {kind: remedy, text: "*error rate*never opens*"}
       - {kind: remedy, set: "*.breaker.open=*", text: "*instead of 20 s. *"}
     fixes: {keys: services.api.calls.db.breaker.open}
 
