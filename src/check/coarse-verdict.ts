@@ -22,8 +22,8 @@ export function coarseVerdict(
   const open: Verdict = { ...verdict, verdict: "undecided", why };
   if (verdict.verdict !== "fail" || decisive === undefined || decisive.estimate === null) return open;
   const { estimate, unit, max, min, margin } = decisive;
-  const run = `one run at 1/${decidingK} has ${figureText(estimate, unit, max, min)}`;
+  const run = `one run at the finer scale 1/${decidingK} gives ${figureText(estimate, unit, max, min)}`;
   if (decisive.verdict === "fail" || (margin ?? 0) < 0)
-    return { ...verdict, why: `${run}, which is beyond the limit, too` };
-  return { ...open, why: `${why}: ${run}, which is within the limit` };
+    return { ...verdict, why: `${run}, which misses the limit, too` };
+  return { ...open, why: `${why}; ${run}, which is within the limit` };
 }

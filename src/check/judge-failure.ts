@@ -4,7 +4,7 @@ import type { GateVerdict } from "../result/gate-verdict.ts";
 import type { AcceptedRisk } from "../scenario/failures/required.ts";
 
 /** A run with a failure, as the gate sees it. */
-export interface GateRun {
+export interface GateRun extends Pick<GateVerdict, "omitted" | "reactions"> {
   readonly outcome: FailureVerdict;
   /** The share that `upTo` limits. */
   readonly loss: number;
@@ -58,6 +58,8 @@ export function judgeFailure(
     loss: max(runs, ({ loss }) => loss) ?? null,
     lostRecords: max(runs, ({ lostRecords }) => lostRecords) ?? null,
     ...(accepted && { accepted: { ...accepted, isNeeded } }),
+    ...(worst?.reactions?.length && { reactions: worst.reactions }),
+    ...(worst?.omitted?.length && { omitted: worst.omitted }),
     replay: worst?.replay ?? null,
   };
 }

@@ -5,7 +5,8 @@ import { metricText } from "../result/figures/metric-text.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { countedSlice, worstIn } from "../result/figures/worst.ts";
 import { REPORTED_MIN } from "../result/loss-windows.ts";
-import { percentText } from "../result/number-text.ts";
+import { percentText, wholeText } from "../result/number-text.ts";
+import { seedText } from "../result/seed-text.ts";
 import type { Bounds } from "./bounds.ts";
 import { cellsOf } from "./cell.ts";
 import type { Verdict, VerdictWord } from "./check-report.ts";
@@ -144,7 +145,7 @@ function sideOf(
 /** Runs without an exception must prove that exceptions are rarer than this share. */
 const EXCEPTIONS_MAX = 0.001;
 
-const NO_EXCEPTION = "rare exceptions are not ruled out, although no run has one";
+const NO_EXCEPTION = "rare exceptions are not ruled out, although no run had any";
 
 /**
  * The limit that is enough at the last look. No interval proves a share of 0 % or 100 %, so runs without any exception only have to prove
@@ -189,7 +190,7 @@ function farMissesText(
   });
   const missed = used.filter((share) => share > FAR).length;
   return missed > 0 && used.some((share) => share < 1 / FAR)
-    ? `chance decides: the limit is missed by far in ${missed} of ${figures.length} runs`
+    ? `the result depends on chance: the budget is missed by far in ${missed} of ${figures.length} runs, and met easily in others`
     : undefined;
 }
 
@@ -215,7 +216,7 @@ function missedAlone(figures: readonly Figure[]): string | null {
   if (step === undefined || 2 * runs <= figures.length) return null;
   const values = figures.flatMap(({ alone }) => (alone?.step === step ? [alone.value] : []));
   const worst = figures[0]?.better === "less" ? Math.max(...values) : Math.min(...values);
-  return `judged alone, the ${step} requests miss it in ${runs < figures.length ? "at least " : ""}${runs} of ${figures.length} runs, at worst with ${percentText(worst)}. For a verdict on each kind, add “judge: eachStep”`;
+  return `“${step}” requests alone miss the limit in ${runs < figures.length ? "at least " : ""}${runs} of ${figures.length} runs, at worst with ${percentText(worst)}. To judge each request type separately, add “judge: eachStep” to the budget`;
 }
 
 const countOf = (all: readonly string[], text: string): number =>
@@ -227,7 +228,7 @@ function noteOnUnanswered(figures: readonly Figure[]): string | null {
   const share = greatest(worst) ?? 0;
   const take = figures[0]?.take ?? "mean";
   if (share === 0 || (take !== "mean" && share <= 1 - take)) return null;
-  return `${percentText(share)} of the requests${worst.length > 1 ? " of the worst slice" : ""} got no answer, and count as answered too late`;
+  return `${percentText(share)} of the requests${worst.length > 1 ? " in the worst time window" : ""} were errors, which count as too slow`;
 }
 
 /** A note if a limit is missed only because of requests without an answer in time, which releases before 0.7 left out. */
@@ -258,11 +259,11 @@ function noteOnOldReleases(
   if (wasMissed) return null;
   const included = [
     unheard > unseen &&
-      `the ${percentText((unheard - unseen) / all)} of all requests that got no answer before their users gave up or the run ended`,
+      `the ${percentText((unheard - unseen) / all)} of all requests that got no response before their clients gave up or the run ended`,
     unseen > 0 &&
       `${percentText(unseen / all)} for group members who were never shown their packet, and sent no request`,
   ];
-  return `the losses include ${included.filter(Boolean).join(", and ")}`;
+  return `the errors include ${included.filter(Boolean).join(", and ")}`;
 }
 
 interface Decided {
@@ -293,13 +294,16 @@ export function decided(
 ): Decided {
   const broken = replications.find(({ complete }) => !complete);
   if (broken !== undefined) {
-    const why = `seed ${broken.seed} was not run to its end: ${broken.incompleteBecause.join("; ")}`;
+    const why = `${seedText(broken.seed)} ended early: ${broken.incompleteBecause.join("; ")}`;
     return { verdict: "undecided", why };
   }
   if (estimate === undefined) {
     const seed = seedWithoutLevel(id, replications);
-    const few = `fewer than ${samplesMin} samples`;
-    const why = seed === undefined ? few : `seed ${seed} has no value, so all together have none`;
+    const few = `the metric needs at least ${wholeText(samplesMin)} sample${samplesMin === 1 ? "" : "s"}`;
+    const why =
+      seed === undefined
+        ? few
+        : `the metric has no value in ${seedText(seed)}, so there is no mean of all runs`;
     return { verdict: "no data", why };
   }
   const { low, high } = estimate;

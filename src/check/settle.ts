@@ -4,7 +4,7 @@ import { tQuantile } from "../stats/student.ts";
 import type { Bounds } from "./bounds.ts";
 
 /** The first half of a sentence: why a verdict is open because of chance. */
-export const WITHIN = "the limit lies within the interval";
+export const WITHIN = "the limit is inside the confidence interval";
 
 interface Open extends Bounds {
   readonly value: number;
@@ -25,14 +25,14 @@ interface Open extends Bounds {
 export function openText(open: Open, ofSeeds: (seeds: number) => string, runMs?: number): string {
   if (!Number.isFinite(open.value <= open.limit ? open.high : open.low)) {
     const more = open.seeds < SEEDS_MAX ? ofSeeds(Math.min(SEEDS_MAX, MORE * open.seeds)) : "a longer run";
-    return `${WITHIN}, which has no end with so few samples: ${more} may decide it`;
+    return `there are too few samples for a confidence interval; ${more} may give a verdict`;
   }
   const enough = seedsToSettle(open);
-  if (enough <= SEEDS_MAX) return `${WITHIN}: ${ofSeeds(enough)} would likely decide it`;
+  if (enough <= SEEDS_MAX) return `${WITHIN}; ${ofSeeds(enough)} would probably give a verdict`;
   // There is no forecast for a limit of 0 % or 100 % that a few exceptions miss.
   return runMs === undefined || Number.isNaN(enough) || enough > LONGER_MAX * open.seeds
     ? `${WITHIN}, and more seeds would hardly help`
-    : `${WITHIN}: a run of ${durationText((runMs * enough) / open.seeds, 2)} would likely decide it, if any faults grow with it`;
+    : `${WITHIN}; a run of ${durationText((runMs * enough) / open.seeds, 2)}, with any faults longer in proportion, would probably give a verdict`;
 }
 
 /** An open interval cannot be extrapolated, so the advice is this many times the seeds. */

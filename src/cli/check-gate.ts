@@ -43,7 +43,9 @@ export async function withGate(
   const notes = gateNotes(gate.rows, gate.surveys, scenario);
   const notJudged = unjudgedIn(gate.rows, gate.surveys);
   if (workRangeOf(scenario) !== undefined)
-    notes.push("The gate uses the fitted times, not the ends of workRange.");
+    notes.push(
+      "The gate uses the fitted processing times, and does not test the ends of their range (workRange).",
+    );
   return {
     ...checked,
     ...(checked.error === null && broken),

@@ -98,7 +98,7 @@ ${jobBegin(folder, source)}      - name: Save the metrics of the last day
           : "\${PROMETHEUS:?Set this variable of the repository to the address of your Prometheus, which the runner has to reach}"
           curl -fsSG "$PROMETHEUS/api/v1/query_range" -o metrics.json -d step=300 \\
             -d start=$(($(date +%s)-86400)) -d end="$(date +%s)" --data-urlencode 'query=${ALL_METRICS}'
-      - name: Renew the model, and compare the verdicts
+      - name: Regenerate the model, and compare the verdicts
         run: |
           verdicts() {
             # Exit codes 1 and 3 mean a missed or undecided budget. Other errors end the job.
@@ -111,7 +111,7 @@ ${jobBegin(folder, source)}      - name: Save the metrics of the last day
           verdicts --markdown "$GITHUB_STEP_SUMMARY" > "$RUNNER_TEMP/after"
           git add ${name}.measured.yaml
           git diff --cached --quiet || {
-            git -c user.name=renewal -c user.email=renewal@localhost commit -m "Renew the model of ${file}"
+            git -c user.name=renewal -c user.email=renewal@localhost commit -m "Regenerate the model of ${file}"
             git push
           }
           diff "$RUNNER_TEMP/before" "$RUNNER_TEMP/after" || {

@@ -10,7 +10,7 @@ export async function noteUnjudgedGoals(scenario: AnyScenario, { stderr }: Termi
   if (architecture === undefined) return;
   for (const budget of architecture.budgets) {
     const why = whyNoQuantile(budget, architecture);
-    if (why !== undefined) await stderr.write(`Note: left out ${budget.id}: ${why}\n`);
+    if (why !== undefined) await stderr.write(`Note: budget “${budget.id}” is left out: ${why}\n`);
   }
   const { estimateLoad } = await import("../scenario/flow/flow.ts");
   const { notesOnWalletBudgets } = await import("../scenario/notes/notes-on-wallet-budgets.ts");
@@ -20,5 +20,6 @@ export async function noteUnjudgedGoals(scenario: AnyScenario, { stderr }: Termi
 
 /** For commands that give verdicts on budgets only. */
 export async function noteUnjudgedGate({ file, gate }: Checkable, { stderr }: Terminal): Promise<void> {
-  if (gate !== undefined) await stderr.write(`${file}: only hongbao check judges the failure gate\n`);
+  if (gate !== undefined)
+    await stderr.write(`${file}: this command ignores the failure gate; hongbao check tests it\n`);
 }

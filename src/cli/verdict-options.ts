@@ -22,13 +22,21 @@ export function declareVerdicts(parser: Argv, reworded: (describe: string) => st
   const text = (describe: string) => oneValue(reworded(describe));
   const flag = (describe: string) => ({ type: "boolean", describe: reworded(describe) }) as const;
   return parser
-    .option("fail-on", text("Which failing budgets fail the check: error, warn or never [default: error]"))
+    .option(
+      "fail-on",
+      text(
+        "The lowest severity at which a missed budget fails the check: error, warn or never [default: error]",
+      ),
+    )
     .option("on-undecided", text("How to treat an undecided budget: fail, warn or pass [default: fail]"))
     .option("json", flag("Print the verdicts as JSON instead of text"))
     .option("junit", text("Also write JUnit XML to this file"))
     .option("markdown", text("Also write Markdown to this file"))
     .option("html", text("Also write an HTML page to this file"))
-    .option("github", flag("Annotate the budgets' lines [default: in GitHub Actions]"));
+    .option(
+      "github",
+      flag("Print GitHub annotations for the lines of the budgets [default: on in GitHub Actions]"),
+    );
 }
 
 /** Which verdicts fail the command, according to its options. */

@@ -84,7 +84,9 @@ export function experimentOf(
     broken: { ...run, scenario: { ...scenario, budgets: withoutBrokenReplicas(budgets, scenario) } },
     baseline: { ...run, scenario: { ...scenario, budgets, faults: [] } },
     unused: gaps.includes(undefined) ? undefined : gaps[0]?.why,
-    tooLarge: isTooLarge ? `it needs --scale ${scale.print(k)}, which takes long` : undefined,
+    tooLarge: isTooLarge
+      ? `it needs the finer scale ${scale.print(k)}, which takes long; to run it anyway, add --scale ${scale.print(k)}`
+      : undefined,
   };
 }
 

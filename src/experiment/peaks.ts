@@ -162,4 +162,4 @@ export class Peaks {
 export const tooEarlyText = ({ tooEarly }: Starts): string | undefined =>
   tooEarly.length === 0
     ? undefined
-    : `the peak of ${tooEarly.join(", ")} is over before a spare can be judged; begin the run earlier`;
+    : `the peak of ${tooEarly.join(", ")} is over before redundancy can take over; begin the run earlier`;

@@ -2,8 +2,8 @@
 import { greatest, max, mean } from "d3-array";
 import { budgetIdOf } from "../answer/first/goal-words.ts";
 import { GOAL_STATES, NOTABLE_LOSS } from "../result/ask/failures.ts";
+import { budgetsAreText, undecidedBudgetsText } from "../result/failure-text.ts";
 import type { Figure } from "../result/figures/figure.ts";
-import { listText } from "../result/listed.ts";
 import { durationText, wholeText } from "../result/number-text.ts";
 import { stuckQueues } from "../result/parts/headroom.ts";
 import type { Result } from "../result/result.ts";
@@ -191,9 +191,8 @@ function survivalOf(
   ];
   const goals = [...new Set((missed.length > 0 ? missed : open).map(({ id }) => id))];
   const judgement = (): Pick<Survival, "state" | "why"> => {
-    const ifBroken = `if the part stays broken for ${durationText(timing.forMs)}`;
-    if (missed.length > 0)
-      return { state: "missed", why: `goals missed ${ifBroken}: ${listText(goals, 12)}` };
+    const ifBroken = `if the failure lasts ${durationText(timing.forMs)}`;
+    if (missed.length > 0) return { state: "missed", why: `${budgetsAreText(goals)} missed ${ifBroken}` };
     if (lost > 0) return { state: "missed", why: `${wholeText(lost)} messages are lost ${ifBroken}` };
     const overload =
       overloadIn(experiment) ?? open.find(({ isUnsettled, goesOn }) => isUnsettled && goesOn)?.doubt;
@@ -259,9 +258,7 @@ function readingOf(lasting: LastingGoal, figure: Figure, endMs: number) {
   const seen =
     value === null ? { ...figure, samplesMin: 1, ...(figure.take !== "mean" && { take: 1 }) } : figure;
   const isClose = !isByTrend(goal) && isBeyondLimit(seen, goal);
-  const doubt =
-    (reachesEnd ? unsettled : undefined) ??
-    (isClose ? `${id} is close to its limit, or has too few samples` : undefined);
+  const doubt = (reachesEnd ? unsettled : undefined) ?? (isClose ? undecidedBudgetsText([id]) : undefined);
   return {
     ...{ ...lasting, id, figure, value },
     isMissed:

@@ -1,11 +1,9 @@
 import { z } from "zod";
 import { FAILURE_VERDICTS } from "./ask/failure-verdicts.ts";
-import { figureText } from "./figure-text.ts";
+import { REACTIONS } from "./ask/failures.ts";
 import { listText } from "./listed.ts";
-import { wholeText } from "./number-text.ts";
-import type { ReportTable } from "./report-table.ts";
-import { assumesSchema, assumptionLines } from "./verdict-assumption.ts";
-import { LOOKS, VERDICTS } from "./verdict-table.ts";
+import { assumesSchema } from "./verdict-assumption.ts";
+import { VERDICTS } from "./verdict-table.ts";
 
 /** The verdict of the failure gate on a single failure. */
 export const gateVerdictSchema = z.strictObject({
@@ -13,6 +11,8 @@ export const gateVerdictSchema = z.strictObject({
   id: z.string(),
   text: z.string(),
   rule: z.enum(["survive", "contain"]),
+  /** For `survive`: the time after which budgets must be met again [ms]. Absent in older checks. */
+  withinMs: z.number().optional(),
   /** A risk passes while it stays as it was accepted. */
   verdict: z.enum(VERDICTS),
   /** Why the failure has not passed. */
@@ -25,6 +25,9 @@ export const gateVerdictSchema = z.strictObject({
   loss: z.number().nullable(),
   /** The most writes and messages that a run lost, or left stuck in a queue. */
   lostRecords: z.number().nullable(),
+  /** Of the worst run: how the system reacted, and the keys that govern the failure but that the file does not set. Absent if there are none. */
+  reactions: z.array(z.strictObject({ kind: z.enum(REACTIONS), afterMs: z.number() })).optional(),
+  omitted: z.array(z.string()).optional(),
   /** The file's entry in `accept`. It is not needed if all runs meet the rule. */
   accepted: z
     .strictObject({
@@ -63,60 +66,3 @@ export function notJudgedText(gates: readonly JudgedGate[]): string {
 /** Whether a failure passes only because the file accepts its risk. */
 export const isAccepted = ({ verdict, accepted }: GateVerdict): boolean =>
   verdict === "pass" && accepted?.isNeeded === true;
-
-const recordsText = (records: number | null): string =>
-  records ? ` and ${wholeText(records)} record${records === 1 ? "" : "s"}` : "";
-
-const lossText = ({ loss, lostRecords, accepted }: GateVerdict): string =>
-  loss === null
-    ? "-"
-    : `${figureText(loss, "share", accepted?.upTo ?? null, null)}${recordsText(lostRecords)}`;
-
-/** "spare fails, loss 97 %, missed in 3 of 3 runs" */
-export function gateSummary(judged: GateVerdict): string {
-  const { outcome, misses, runs } = judged;
-  if (outcome === null) return "not judged";
-  return `${outcome}, loss ${lossText(judged)}, ${misses === 0 ? "no miss in" : `missed in ${misses} of`} ${runs} run${runs === 1 ? "" : "s"}`;
-}
-
-/** What failed, why that has not passed, what the file accepts, and the command that repeats it. */
-export function gateDetails(judged: GateVerdict): string[] {
-  const { text, verdict, why, replay } = judged;
-  const lines =
-    verdict === "pass"
-      ? [acceptedText(judged), ...assumptionLines(judged)]
-      : [text, why, acceptedText(judged), replay];
-  return lines.filter((line) => line !== null);
-}
-
-function acceptedText({ accepted, misses }: GateVerdict): string | null {
-  if (accepted === undefined) return null;
-  if (!accepted.isNeeded) return "no longer needed in failures.accept";
-  return `${misses > 0 ? "worse than " : ""}accepted: ${accepted.as}, loss up to ${figureText(accepted.upTo, "share")}${recordsText(accepted.lostRecords)} (${accepted.why})`;
-}
-
-/** A row for each failure, the worst first. */
-export function gateTable(caption: string, { verdicts, notes }: JudgedGate): ReportTable {
-  const order = Object.keys(LOOKS);
-  const sorted = verdicts.toSorted(
-    (a, b) =>
-      order.indexOf(a.verdict) - order.indexOf(b.verdict) || Number(isAccepted(b)) - Number(isAccepted(a)),
-  );
-  return {
-    caption,
-    columns: ["verdict", "failure", "must", "outcome", "loss", "runs missed"],
-    rows: sorted.map((judged) => [
-      isAccepted(judged) ? "! accepted" : `${LOOKS[judged.verdict].sign} ${judged.verdict}`,
-      judged.id,
-      judged.rule,
-      judged.outcome ?? "-",
-      lossText(judged),
-      judged.runs === 0 ? "-" : `${judged.misses} of ${judged.runs}`,
-    ]),
-    marks: sorted.map((judged) => ({
-      tone: isAccepted(judged) ? "warn" : LOOKS[judged.verdict].tone,
-      more: gateDetails(judged),
-    })),
-    notes,
-  };
-}

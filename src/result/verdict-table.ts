@@ -7,6 +7,7 @@ import type { MetricNotes } from "./figures/metric-notes.ts";
 import { listText } from "./listed.ts";
 import { countText, durationText, percentText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
+import { seedText } from "./seed-text.ts";
 import { assumptionLines, type WithAssumptions } from "./verdict-assumption.ts";
 
 export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
@@ -84,15 +85,17 @@ export function budgetWords(judged: BudgetVerdict) {
   return { state, name: nameOf(judged), estimate, needs, range: range === "-" ? undefined : range };
 }
 
-/** Names the interval of an estimate. Single runs often lie outside of it. */
-export const intervalLabel = ({ confidence, replications }: BudgetVerdict): string =>
-  `${percentText(confidence)} confidence interval from ${replications} seeds`;
-
 const nameOf = ({ id, change }: BudgetVerdict): string => (change === undefined ? id : `${id}: ${change}`);
+
+export const ONLY_WARNS = "This budget is only a warning (severity: warn).";
+
+/** The sentence on why a budget is neither met nor missed, or on what its verdict leaves out. */
+export const reasonTexts = ({ verdict, why }: BudgetVerdict): string[] =>
+  why === null ? [] : [`${verdict === "pass" || verdict === "fail" ? "Note" : "Reason"}: ${why}.`];
 
 /** The lines beside a met budget: what the pass does not cover, and what it assumes. */
 export const passDetails = (judged: BudgetVerdict): string[] => [
-  ...(judged.why === null ? [] : [judged.why]),
+  ...reasonTexts(judged),
   ...assumptionLines(judged),
 ];
 
@@ -107,12 +110,22 @@ export function verdictTable<Of extends BudgetVerdict>(
   return {
     caption,
     notes: [
-      `Each interval holds the true figure with a confidence of ${listText(confidences)}. A limit outside of it decides the verdict.`,
+      `The intervals are ${listText(confidences)} confidence intervals. A budget is undecided while its limit is inside its interval.`,
     ],
-    columns: ["verdict", "budget", "estimate", "interval", "limit", "margin", "seeds", "samples", "figure"],
+    columns: [
+      "verdict",
+      "budget",
+      "result",
+      "confidence interval",
+      "limit",
+      "margin",
+      "runs",
+      "samples",
+      "metric",
+    ],
     terminalColumns: 6,
     rows: sorted.map((judged) => [
-      `${LOOKS[judged.verdict].sign} ${judged.verdict}`,
+      `${LOOKS[judged.verdict].sign} ${STATES[judged.verdict]}`,
       nameOf(judged),
       ...figureCells(judged),
       String(judged.replications),
@@ -125,7 +138,7 @@ export function verdictTable<Of extends BudgetVerdict>(
         const more = passDetails(judged);
         return more.length === 0 ? { tone } : { tone, more };
       }
-      const warning = judged.severity === "warn" ? ["a warning: it ends no build"] : [];
+      const warning = judged.severity === "warn" ? [ONLY_WARNS] : [];
       return {
         tone,
         more: [...detailsOf(judged), ...warning, ...(judged.replay === null ? [] : [judged.replay])],
@@ -154,16 +167,27 @@ function figureCells(judged: BudgetVerdict): string[] {
   return [figure, intervalText(low, high, unit), limit, margin];
 }
 
-/** Why there is no verdict, and the worst seed: "worst run: 2.6 s at sz, 22:33:31 to 22:33:32 (--seed=gala/3)". */
+/** The sentence on the worst run of a budget. @param start of the scenario's clock; null to leave out the period */
+export function worstRunText(
+  { seed, part, fromMs, toMs }: NonNullable<BudgetVerdict["worst"]>,
+  value: string,
+  start: string | null,
+): string {
+  const when = start === null ? "" : `, ${periodText(start, fromMs, toMs)}`;
+  return `Worst run: ${value}${part === "" ? "" : ` at ${part}`}${when} (${seedText(seed)}).`;
+}
+
+export const periodText = (start: string, fromMs: number, toMs: number): string =>
+  toMs > fromMs
+    ? `from ${timeOfDay(start, fromMs)} to ${timeOfDay(start, toMs)}`
+    : `at ${timeOfDay(start, fromMs)}`;
+
+/** The reason of a verdict, and its worst run. */
 export const verdictDetails =
   (start: string | null) =>
-  ({ why, worst, unit, max, min }: BudgetVerdict): string[] => {
-    if (worst === null) return why === null ? [] : [why];
-    const { seed, value, part, fromMs, toMs } = worst;
-    const when = start === null ? "" : `, ${timeOfDay(start, fromMs)} to ${timeOfDay(start, toMs)}`;
-    const place = part === "" ? "" : ` at ${part}`;
-    return [
-      ...(why === null ? [] : [why]),
-      `worst run: ${figureText(value, unit, max, min)}${place}${when} (--seed=${seed})`,
-    ];
+  (judged: BudgetVerdict): string[] => {
+    const { worst, unit, max, min } = judged;
+    const worstRun =
+      worst === null ? [] : [worstRunText(worst, figureText(worst.value, unit, max, min), start)];
+    return [...reasonTexts(judged), ...worstRun];
   };

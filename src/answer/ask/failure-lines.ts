@@ -1,90 +1,57 @@
-import { type FailureSurvey, isHarmedBystander, verdictCommand } from "../../result/ask/failures.ts";
+import type { FailureVerdict } from "../../result/ask/failure-verdicts.ts";
+import { type FailureRow, type FailureSurvey, verdictCommand } from "../../result/ask/failures.ts";
+import { failureLine } from "../../result/failure-line.ts";
+import { indentedLines } from "../../result/indented-lines.ts";
 import { firstRows } from "../../result/report-table.ts";
-import { fittedTable, terminalTable } from "../../result/terminal-table.ts";
+import { fittedTable } from "../../result/terminal-table.ts";
 import { plainLine, wrapped } from "../../result/terminal-text.ts";
+import { dataText, errorRatesText, errorsText, findingsOf, responsesText } from "./failure-findings.ts";
 import {
-  CELL_NAMES,
-  cellsOf,
   databaseTable,
   failureGroups,
   failuresHeadline,
-  lostText,
   notRunTable,
   type ShownRow,
-  shownSteps,
   surveyNotes,
 } from "./failure-tables.ts";
 
-const DETAILS = [
-  "data",
-  "answers",
-  "reaction",
-  "goals",
-  "undecided",
-  "lasting",
-  "omitted",
-  "alike",
-  "unused",
-] as const;
 const NOT_RUN_MAX = 10;
 
-/** A survey for a terminal. A folded verdict only lists its failures. @param isUnfolded whether all rows have figures and commands */
+/** A survey for a terminal. Failures that need no attention get one sentence at most. @param isUnfolded whether all failures have details and commands */
 export function failureLines(survey: FailureSurvey, isUnfolded: boolean): string[] {
-  const steps = shownSteps(survey);
   const groups = failureGroups(survey);
-  const open = groups.flatMap(({ rows, isFolded }) => (isFolded && !isUnfolded ? [] : rows));
-  const [head = "", ...lines] = terminalTable({
-    caption: "",
-    columns: ["% lost during the failure", ...steps, CELL_NAMES.requests, CELL_NAMES.end],
-    rows: open.map((row) => figuresOf(row, steps)),
-  });
+  const detailed = groups.flatMap(({ rows, isFolded }) => (isFolded && !isUnfolded ? [] : rows));
+  const example = groups.find(({ isFolded }) => isFolded && !isUnfolded)?.rows[0];
   const blocks = [
-    [
-      failuresHeadline(survey).headline,
-      ...surveyNotes(survey).flatMap((note) => wrapped(plainLine(note), 80, "")),
-    ],
-    ...groups.map(({ verdict, count, meaning, rows }) => [
-      `${verdict.toUpperCase()}: ${count} (${meaning})`,
-      ...indented(
-        rows.some((row) => open.includes(row))
-          ? [head, ...rows.flatMap((row) => [lines[open.indexOf(row)] ?? "", ...indented(detailsOf(row))])]
-          : wrapped(
-              plainLine(rows.flatMap((row) => [row, ...row.equals].map(({ id }) => id)).join(", ")),
-              78,
-              "",
-            ),
-      ),
+    [failuresHeadline(survey).headline, ...surveyNotes(survey).flatMap((note) => wrapped(note, 80, ""))],
+    ...groups.map(({ heading, meaning, advice, rows }) => [
+      `${heading.toUpperCase()}: ${meaning}`,
+      ...rows.flatMap((row) => (detailed.includes(row) ? detailLines(row) : briefLines(row))),
+      ...(advice === undefined ? [] : indentedLines(advice, 2)),
     ]),
     fittedTable(databaseTable(survey, ({ id }) => id)),
     fittedTable(firstRows(notRunTable(survey), NOT_RUN_MAX, "failures.json")),
-    [
-      ...(open.some((row) => row.steps.some(isHarmedBystander))
-        ? ["! marks requests that do not use the part."]
-        : []),
-      ...(isUnfolded ? [] : ["--only GROUP[/PART[/MODE]] shows folded rows, too."]),
-    ],
-    open.flatMap((row, i) => [
-      ...(i === 0 ? ["To repeat a row, and to find fixes:"] : []),
-      ...indented([`# ${plainLine(row.id)}`, verdictCommand(row)]),
+    example === undefined ? [] : wrapped(`For the details of any failure, add its id: --only ${example.id}`),
+    detailed.flatMap((row) => [
+      `Reproduce ${plainLine(row.id)}, and search for fixes:`,
+      `  ${verdictCommand(row)}`,
     ]),
   ];
   return blocks.filter((block) => block.length > 0).flatMap((block, i) => (i === 0 ? block : ["", ...block]));
 }
 
-const indented = (lines: readonly string[]): string[] => lines.map((line) => `  ${line}`);
+const rowLines = ({ label, id }: FailureRow, sentences: readonly string[]): string[] => [
+  `  ${failureLine(label, id, 2)}`,
+  ...sentences.flatMap((sentence) => (sentence === "" ? [] : indentedLines(sentence, 4))),
+];
 
-function figuresOf(row: ShownRow, steps: readonly string[]): string[] {
-  const { requests, end } = cellsOf(row);
-  const shares = steps.map((name) => {
-    const step = row.steps.find((one) => one.step === name);
-    return `${lostText(step?.during)}${step && isHarmedBystander(step) ? "!" : ""}`;
-  });
-  return [row.id, ...shares, requests, end].map((text) => text || "-");
-}
+const detailLines = (row: ShownRow): string[] => rowLines(row, [errorRatesText(row), ...findingsOf(row)]);
 
-function detailsOf(row: ShownRow): string[] {
-  const cells = cellsOf(row);
-  return DETAILS.flatMap((key) =>
-    cells[key] === "" ? [] : wrapped(plainLine(`${CELL_NAMES[key]}: ${cells[key]}`), 76, "  "),
-  );
-}
+/** The size of the impact, for the outcomes whose heading leaves it open. */
+const SUMMARIES: Readonly<Partial<Record<FailureVerdict, (row: FailureRow) => string>>> = {
+  "short gap": errorsText,
+  degrades: (row) => responsesText(row) || dataText(row) || errorsText(row),
+};
+
+const briefLines = (shown: ShownRow): string[] =>
+  [shown, ...shown.equals].flatMap((row) => rowLines(row, [SUMMARIES[row.verdict]?.(row) ?? ""]));

@@ -1,22 +1,15 @@
 import { groups, max, sort } from "d3-array";
-import { type FailureVerdict, needsAttention } from "../../result/ask/failure-verdicts.ts";
+import { needsAttention } from "../../result/ask/failure-verdicts.ts";
 import { type FailureRow, type FailureSurvey, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
+import { OUTCOMES } from "../../result/failure-outcomes.ts";
+import { secondsRangeText, roundedSecondsText as secondsText } from "../../result/failure-text.ts";
 import { listText } from "../../result/listed.ts";
 import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import type { ReportTable, Tone } from "../../result/report-table.ts";
 
-const MEANINGS: Readonly<Record<FailureVerdict, string>> = {
-  "stays down": "the harm goes on after the repair",
-  "loses data": "accepted writes or messages are never recorded",
-  spreads: "requests fail that do not need the part",
-  "spare fails": "other parts should take over, but the harm goes on",
-  "short gap": "requests fail until the system has reacted",
-  "no spare": "only requests that need the part suffer",
-  degrades: "slow, reduced or late",
-  "no harm": "nothing that users notice",
-  "not in use": "the fault acts on nothing, so nothing was tested",
-};
+const REQUIRE_REDUNDANCY =
+  "These errors are expected without redundancy, so they need no attention. To require redundancy in a check, list the id under failures.survive.";
 
 /** A row of a table for people, with the rows that are merged into it. */
 export interface ShownRow extends FailureRow {
@@ -27,7 +20,8 @@ export interface ShownRow extends FailureRow {
 export const failureGroups = ({ rows }: FailureSurvey) =>
   groups(rows, ({ verdict }) => verdict).map(([verdict, all]) => ({
     verdict,
-    meaning: MEANINGS[verdict],
+    ...OUTCOMES[verdict],
+    advice: verdict === "no spare" ? REQUIRE_REDUNDANCY : undefined,
     count: all.length,
     isFolded: !needsAttention(verdict),
     rows: all
@@ -51,39 +45,43 @@ export function failuresHeadline({ rows, notRun, missedAnyway }: FailureSurvey):
     rows.every(({ untested }) => untested === undefined) &&
     openRows(rows).length === 0;
   return {
-    headline: `Single failures: ${count} of ${rows.length} need${count === 1 ? "s" : ""} attention${notRun.length > 0 ? `, ${notRun.length} not run` : ""}`,
+    headline: `${count} of ${rows.length} single failure${rows.length === 1 ? "" : "s"} need${count === 1 ? "s" : ""} attention${notRun.length > 0 ? `; ${notRun.length} more could not be run` : ""}.`,
     tone: count > 0 ? "bad" : notRun.length + missedAnyway.length > 0 || !isTested ? "warn" : "good",
   };
 }
-
-const secondsText = (ms: number): string =>
-  `${ms < 10_000 ? Number((ms / 1000).toPrecision(2)) : Math.round(ms / 1000)} s`;
-
-/** "60 s", or "60 s to 90 s". */
-const rangeText = (values: readonly number[], text: (value: number) => string): string =>
-  [...new Set([Math.min(...values), Math.max(...values)])].map(text).join(" to ");
-
-/** The duration of the failures, the time for spares, and the scale. */
-const termsOf = (rows: readonly FailureRow[]): string => {
-  const of = (key: "forMs" | "withinMs" | "k") => rows.map((row) => row[key]);
-  return `${rangeText(of("forMs"), secondsText)}. Goals count after ${rangeText(of("withinMs"), secondsText)}. Scale ${rangeText(of("k"), (k) => `1/${k}`)}`;
-};
 
 /** The rows that are not from the busiest minute, each with its start. */
 export const otherStarts = ({ start, atMs, rows }: FailureSurvey): string[] =>
   rows.flatMap((row) => (row.atMs === atMs ? [] : `${row.id} (${timeOfDay(start, row.atMs)})`));
 
-/** The conditions of a survey, and the goals about which its rows say nothing. */
-export function surveyNotes(survey: FailureSurvey): string[] {
-  const { start, atMs, seed, rows, missedAnyway, notJudged } = survey;
-  const [others, open] = [otherStarts(survey), openRows(rows)];
+/** When the failures began, how long they lasted, and when budgets had to be met again. */
+function termsOf({ start, atMs, seed, rows }: FailureSurvey): string[] {
+  if (rows.length === 0) return [];
+  const coarsest = max(rows, ({ k }) => k) ?? 1;
+  const isOneScale = rows.every(({ k }) => k === coarsest);
+  const lengths = secondsRangeText(rows.map(({ forMs }) => forMs));
+  const delays = secondsRangeText(rows.map(({ withinMs }) => withinMs));
   return [
-    ...(rows.length === 0
+    `Each failure was simulated alone for ${lengths}, from the busiest time (${timeOfDay(start, atMs)}, seed ${seed}). Budgets ignore the first ${delays} of a failure.`,
+    ...(coarsest === 1
       ? []
       : [
-          `Each begins at ${timeOfDay(start, atMs)}, the busiest time, and lasts ${termsOf(rows)}, seed ${seed}.`,
+          `Counts are estimates: ${isOneScale ? "" : "at least "}1 in ${wholeText(coarsest)} requests was simulated.`,
         ]),
-    ...(others.length === 0 ? [] : [`Worse at another peak: ${listText(others, 5)}`]),
+  ];
+}
+
+export const OTHER_PEAK = "Shown at another peak of the traffic, where the impact is larger";
+export const MISSED_ANYWAY = "Budgets that are missed even without a failure";
+
+/** The conditions of a survey, and the budgets about which its rows say nothing. */
+export function surveyNotes(survey: FailureSurvey): string[] {
+  const { rows, missedAnyway, notJudged } = survey;
+  const others = otherStarts(survey);
+  const open = openRows(rows);
+  return [
+    ...termsOf(survey),
+    ...(others.length === 0 ? [] : [`${OTHER_PEAK}: ${listText(others, 5)}`]),
     ...groups(rows, ({ untested }) => untested).flatMap(([why, some]) =>
       why === undefined
         ? []
@@ -92,8 +90,8 @@ export function surveyNotes(survey: FailureSurvey): string[] {
             5,
           )} (${why})`,
     ),
-    ...(open.length === 0 ? [] : [`Undecided if the part stays broken: ${listText(open, 5)}`]),
-    ...(missedAnyway.length === 0 ? [] : [`Missed without any failure: ${missedAnyway.join(", ")}`]),
+    ...(open.length === 0 ? [] : [`Undecided if the component is not repaired: ${listText(open, 5)}`]),
+    ...(missedAnyway.length === 0 ? [] : [`${MISSED_ANYWAY}: ${missedAnyway.join(", ")}`]),
     ...(notJudged.length === 0 ? [] : [`Budgets that are not judged: ${notJudged.join(", ")}`]),
   ];
 }
@@ -101,7 +99,7 @@ export function surveyNotes(survey: FailureSurvey): string[] {
 const STEPS_MAX = 6;
 
 /** The kinds of requests that get a column: those with the largest unexpected losses, in the order of the file. */
-export function shownSteps({ steps, rows }: FailureSurvey): string[] {
+export function shownSteps({ steps, rows }: Pick<FailureSurvey, "steps" | "rows">): string[] {
   const all = rows.flatMap((row) => row.steps);
   const excessOf = (name: string) =>
     max(all, ({ step, during, expected }) => (step === name ? during - expected : 0)) ?? 0;
@@ -113,7 +111,9 @@ export function shownSteps({ steps, rows }: FailureSurvey): string[] {
 export const lostText = (share = 0): string =>
   share === 0 ? "" : share < 0.001 ? "<0.1" : (100 * share).toFixed(share < 0.0995 ? 1 : 0);
 
-const amountText = (count: number): string =>
+export const errorRateText = (share: number): string => `${lostText(share)} %`;
+
+export const amountText = (count: number): string =>
   count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
 
 function endText({ lossesEndMs: endMs, forMs, recovery }: FailureRow): string {
@@ -153,7 +153,6 @@ export function cellsOf(row: ShownRow) {
     omitted: row.omitted.join(", "),
     alike: listText(alike, 5),
     unused: row.unused ?? "",
-    terms: termsOf([row]),
   };
 }
 
@@ -170,7 +169,6 @@ export const CELL_NAMES: Readonly<Record<keyof ReturnType<typeof cellsOf>, strin
   omitted: "Not set",
   alike: "Same for",
   unused: "Not in use",
-  terms: "Lasts",
 };
 
 /** RTO and lost writes for the loss of each primary, campus and region; no rows without a named database. */
@@ -186,18 +184,18 @@ export function databaseTable(
   );
   return {
     caption: "Databases",
-    columns: ["Failure", "RTO", "Lost writes", "Verdict"],
+    columns: ["Failure", "Writes stop for (RTO)", "Lost writes", "Outcome"],
     rows: losses.flatMap((row) => {
       if (row.rtoMs === null) return [];
       const rto =
         row.rtoMs >= row.forMs ? `${secondsText(row.rtoMs)} (until repair)` : durationText(row.rtoMs);
-      return [[nameOf(row), rto, amountText(row.lostWrites), row.verdict]];
+      return [[nameOf(row), rto, amountText(row.lostWrites), OUTCOMES[row.verdict].heading]];
     }),
   };
 }
 
 export const notRunTable = ({ notRun }: FailureSurvey): ReportTable<string> => ({
   caption: "Not run",
-  columns: ["Failure", "Why"],
+  columns: ["Failure", "Reason"],
   rows: notRun.map(({ id, why }) => [id, why]),
 });

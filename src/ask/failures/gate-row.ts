@@ -1,9 +1,10 @@
-import { otherStarts } from "../../answer/ask/failure-tables.ts";
+import { MISSED_ANYWAY, OTHER_PEAK, otherStarts } from "../../answer/ask/failure-tables.ts";
 import type { GateRun, MissingRun } from "../../check/judge-failure.ts";
 import type { Survival } from "../../experiment/survival.ts";
 import { SHIFTS_MS } from "../../experiment/timing.ts";
 import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
+import { secondsRangeText } from "../../result/failure-text.ts";
 import { listText } from "../../result/listed.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { RequiredFailure } from "../../scenario/failures/required.ts";
@@ -49,43 +50,39 @@ export function gateNotes(
   if (first === undefined) return [];
   const toSurvive = rows.flatMap(({ entry, seen }) => (entry.rule === "survive" ? seen : []));
   const survived = toSurvive.filter(isSurvived);
-  const within = [...new Set(toSurvive.map(({ withinMs }) => withinMs))].sort((a, b) => a - b);
+  const lengthsMs = rows.flatMap(({ seen }) => seen.map(({ forMs }) => forMs));
   const hasSingleRuns = rows.some(({ isLikeEarlier, runs }) => isLikeEarlier && runs.length === 1);
   return [
-    `Each failure is the only fault, from about ${timeOfDay(first.start, first.atMs)}. A pass means no miss in ${SHIFTS_MS.length} runs${hasSingleRuns ? ", or in one for a part that is like an earlier one" : ""}.`,
-    labelled("Worse at another peak", otherStarts(first)),
-    `The loss is that of the worst kind of request${rows.some(({ entry }) => entry.rule === "contain") ? "; for contain, beyond the share that needs the part" : ""}.`,
+    `Each failure was simulated alone${lengthsMs.length === 0 ? "" : ` for ${secondsRangeText(lengthsMs)}`}, from about ${timeOfDay(first.start, first.atMs)}, in ${SHIFTS_MS.length} runs with different seeds. It passes only if all runs pass.${hasSingleRuns ? " One run is enough if an equivalent component was tested before." : ""}`,
+    labelled(OTHER_PEAK, otherStarts(first)),
+    `Error rates are those of the worst request type${rows.some(({ entry }) => entry.rule === "contain") ? ", without the errors that a contained failure may cause" : ""}.`,
     labelled(
-      "Time to meet the goals again (failures.within)",
-      within.map((ms) => durationText(ms)),
-    ),
-    labelled(
-      `No failures.within limits these outages, which last over ${durationText(OUTAGE_MAX_MS)}`,
+      `These failures pass although their errors last over ${durationText(OUTAGE_MAX_MS)}, because the file does not set failures.within`,
       survived.flatMap(({ id, lossesEndMs }) =>
         failures?.within === undefined && (lossesEndMs ?? 0) > OUTAGE_MAX_MS ? id : [],
       ),
     ),
     labelled("Budgets that the gate does not judge", unjudgedIn(rows, surveys)),
     labelled(
-      "Missed without any failure",
+      MISSED_ANYWAY,
       surveys.flatMap(({ missedAnyway }) => missedAnyway),
     ),
     labelled(
-      "The goals allow requests to fail until the repair of",
+      "These failures cause errors until the component is back, but the budgets allow that",
       survived.flatMap((row) => (worstLoss(row, "settled") >= NOTABLE_LOSS ? row.id : [])),
     ),
     labelled(
-      "Queues without a goal that fall behind while a part stays broken",
+      "These queues fall behind while a failure lasts, but have no budget",
       rows.flatMap(({ survivals }) =>
         survivals.flatMap(({ state, lagging }) => (state === "met" ? lagging : [])),
       ),
     ),
     labelled(
-      "Assumes the promotion of a replica that is not synchronous or far behind, because the file does not set",
+      "The gate assumes that even an asynchronous or lagging replica is promoted, because the file does not set",
       rows.flatMap(({ seen }) => seen).flatMap(({ assumed = [] }) => assumed),
     ),
     labelled(
-      "Parts that only defaults describe",
+      "The file does not describe these components, so they have default settings",
       rows.flatMap(({ entry: { failure } }) => (failure.isAssumed ? `${failure.group}/${failure.part}` : [])),
     ),
   ].filter((note) => note !== undefined);

@@ -96,7 +96,7 @@ export function withProvoked<Of extends Verdict>(
     verdict: {
       ...written,
       verdict: (["pass", "undecided", "fail"] as const)[rank],
-      why: `judged by the failure gate, at worst in ${row.id}${isUntilRepair ? ", where no failover ends the outage" : ""}`,
+      why: `this value is from the failure gate, whose worst failure is ${row.id}${isUntilRepair ? ", where no failover ends the outage" : ""}`,
       ...{ estimate: value, low: Math.min(...values), high: Math.max(...values), margin, worst: null },
       ...{ samples: values.length, replications: values.length },
     },

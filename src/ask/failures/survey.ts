@@ -115,7 +115,7 @@ export async function repairedSurvey(trials: Trials, options: SurveyOptions): Pr
   };
 }
 
-const TOO_FEW = "too few requests use the part; raise their rate";
+const TOO_FEW = "too few requests use the component; raise their rate";
 
 /**
  * A part without a spare should cost no more requests when it hangs or is slow than when it is down. Returns the id of the failure

@@ -1,13 +1,26 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import { defaultLines } from "../../result/deciding-defaults.ts";
-import { gateTable, notJudgedText } from "../../result/gate-verdict.ts";
+import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
+import { type JudgedGate, notJudgedText } from "../../result/gate-verdict.ts";
+import { capitalised } from "../../result/message.ts";
 import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
-import { budgetWords, intervalLabel, LOOKS, worstFirst } from "../../result/verdict-table.ts";
+import { budgetWords, LOOKS, worstFirst } from "../../result/verdict-table.ts";
+import { verdictClause } from "../../result/verdict-text.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
-import { countsText, detailsOf, leftOutText, notesOf, runText, sameRowsText, seenRuns } from "./facts.ts";
-import { markdownRows, markdownTable, paragraphs, withinBytes } from "./markdown-document.ts";
+import { commandsOf } from "./commands.ts";
+import {
+  countsText,
+  detailsOf,
+  errorText,
+  leftOutText,
+  notesOf,
+  observedText,
+  runText,
+  sameRowsText,
+} from "./facts.ts";
+import { markdownRows, paragraphs, withinBytes } from "./markdown-document.ts";
 import { BYTES_MAX, bytes, codeFence, markdownCode, markdownSafe } from "./safe-text.ts";
 
 /** A check as GitHub's Markdown. If it is longer than `bytesMax`, it loses what passes, then its last lines. */
@@ -27,25 +40,27 @@ const budgets = (count: number): string => `${count} budget${count === 1 ? "" : 
 function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
   const { file, name, failures } = scenario;
   const verdicts = worstFirst(scenario.verdicts);
-  const runs = seenRuns(scenario).flatMap(({ text, replay, ask }) => {
-    const commands = [`${plainLine(replay)}   # full report`, `${plainLine(ask)}   # prove causes`];
-    const fence = codeFence(commands.join(), 3);
-    return [...paragraphs([text]), `${fence}sh`, ...commands, fence, ""];
+  const commands = commandsOf(scenario).flatMap(({ label, command }) => {
+    const fence = codeFence(command, 3);
+    return [...paragraphs([`${label}:`]), `${fence}sh`, plainLine(command), fence, ""];
   });
+  const error = errorText(scenario);
   return [
     ...[`## ${headingOf(scenario)} in ${markdownCode(file)}`, ""],
     ...paragraphs([`${name} (${runText(scenario)})`]),
     ...verdicts.flatMap((judged) => (judged.verdict === "pass" ? [] : budgetLines(judged, scenario))),
-    ...runs,
     ...metLines(
       verdicts.filter(({ verdict }) => verdict === "pass"),
       hasGood,
     ),
     ...paragraphs(
-      verdicts.flatMap((judged) => assumptionLines(judged).map((line) => `“${judged.id}” is met. ${line}`)),
+      verdicts.flatMap((judged) =>
+        assumptionLines(judged).map((line) => `Budget “${judged.id}” is met. ${line}`),
+      ),
     ),
-    ...paragraphs(notesOf(scenario)),
-    ...(failures === undefined ? [] : markdownTable(gateTable(`${file}: failure gate`, failures), hasGood)),
+    ...paragraphs([...notesOf(scenario), ...(error === undefined ? [] : [error])]),
+    ...(failures === undefined ? [] : gateLines(failures, hasGood)),
+    ...commands,
   ];
 }
 
@@ -65,24 +80,45 @@ function headingOf(scenario: CheckedScenario): string {
   return `${LOOKS.pass.sign} Every budget is met${failures?.notJudged ? `. ${gate}` : ""}`;
 }
 
+const STATE_PREDICATES = {
+  fail: "is missed",
+  undecided: "is undecided",
+  "no data": "has no data",
+  pass: "is met",
+};
+
 function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
-  const { verdict, seen, replay } = judged;
-  const { name, estimate, needs, range } = budgetWords(judged);
-  const [story = "", ...details] = detailsOf(judged, scenario);
+  const { id, verdict, seen } = judged;
   const same = sameRowsText(judged, scenario);
-  const rows = same === undefined ? seen?.rows.map(rowItem) : [markdownSafe(same)];
-  const items = [
-    ...details.map(markdownSafe),
-    ...(rows ?? (replay === null ? [] : [markdownCode(replay)])),
-    ...defaultLines(judged).map(markdownSafe),
-  ];
-  const figure =
-    verdict === "fail" ? estimate : judged.estimate === null ? verdict : `${verdict}, ${estimate}`;
+  const observed = observedText(judged);
+  const rows =
+    observed === undefined
+      ? []
+      : [...paragraphs([`${observed}:`]), ...(seen?.rows ?? []).map((row) => `- ${rowItem(row)}`), ""];
   return [
-    ...[`### ${markdownSafe(`${name}: ${figure}, needs ${needs}`)}`, ""],
-    ...paragraphs([range === undefined ? story : `${story}; ${intervalLabel(judged)}: ${range}`]),
-    ...(items.length === 0 ? [] : [...items.map((item) => `- ${item}`), ""]),
+    ...[`### ${markdownSafe(`Budget “${id}” ${STATE_PREDICATES[verdict]}`)}`, ""],
+    ...paragraphs([[`${capitalised(verdictClause(judged))}.`, ...detailsOf(judged, scenario)].join(" ")]),
+    ...(same === undefined ? rows : paragraphs([same])),
+    ...paragraphs(defaultLines(judged)),
   ];
+}
+
+function gateLines({ verdicts, notes }: JudgedGate, hasGood: boolean): string[] {
+  const shown = verdicts.filter((judged) => hasGood || gateState(judged).tone !== "good");
+  const tables = failuresByRule(shown).flatMap((rule) => {
+    const rows = rule.verdicts.map((judged) => {
+      const { sign, word } = gateState(judged);
+      return [`${sign} ${word}`, judged.text, judged.id, gateDetails(judged).join(" ")];
+    });
+    return [
+      ...paragraphs([`${rule.title}.`]),
+      ...markdownRows({ columns: ["verdict", "failure", "id", "outcome"], rows }),
+    ];
+  });
+  const leftOut = verdicts.length - shown.length;
+  const tooLong =
+    leftOut === 0 ? [] : [`Left out, because the table is too long for this page: ${leftOut} passed.`];
+  return ["### Failure gate", "", ...tables, ...paragraphs([...tooLong, ...notes])];
 }
 
 function rowItem({ kind, what, detail }: MissRow): string {
@@ -101,8 +137,8 @@ function metLines(met: readonly Judged[], hasGood: boolean): string[] {
   });
   return [
     ...[`<details><summary>${summary}</summary>`, ""],
-    ...markdownRows({ columns: ["budget", "estimate", "needs", "figure"], rows }),
+    ...markdownRows({ columns: ["budget", "result", "limit", "metric"], rows }),
     ...["</details>", ""],
-    ...paragraphs(met.flatMap(({ id, why }) => (why === null ? [] : `“${id}” is met, but ${why}.`))),
+    ...paragraphs(met.flatMap(({ id, why }) => (why === null ? [] : `Budget “${id}” is met, but ${why}.`))),
   ];
 }

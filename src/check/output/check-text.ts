@@ -1,19 +1,36 @@
+import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import { defaultLines } from "../../result/deciding-defaults.ts";
-import { gateTable } from "../../result/gate-verdict.ts";
-import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
-import { terminalTable } from "../../result/terminal-table.ts";
-import { columnsOf, plainLine } from "../../result/terminal-text.ts";
+import { failureLine } from "../../result/failure-line.ts";
+import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
+import type { JudgedGate } from "../../result/gate-verdict.ts";
+import { indentedLines } from "../../result/indented-lines.ts";
+import { MISS_LABELS, type MissRow, rowText } from "../../result/miss.ts";
+import type { Tone } from "../../result/report-table.ts";
+import { COLOURS, terminalTable } from "../../result/terminal-table.ts";
+import { columnsOf, plainLine, wrapped } from "../../result/terminal-text.ts";
 import { budgetWords, LOOKS, worstFirst } from "../../result/verdict-table.ts";
-import type { CheckedScenario, CheckReport } from "../check-report.ts";
-import { countsText, detailsOf, leftOutText, notesOf, runText, sameRowsText, seenRuns } from "./facts.ts";
+import { verdictClause } from "../../result/verdict-text.ts";
+import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
+import { commandsOf } from "./commands.ts";
+import {
+  countsText,
+  detailsOf,
+  errorText,
+  leftOutText,
+  notesOf,
+  observedText,
+  runText,
+  sameRowsText,
+} from "./facts.ts";
 
 type Paint = NonNullable<Parameters<typeof terminalTable>[1]>;
 
-/** The details of a row begin in one column, unless the row's subject is wider than this. */
-const SUBJECT_MAX = 32;
+const COLUMNS_MAX = 80;
+/** In the table of met budgets, the last column has at least this width. */
+const METRIC_COLUMNS_MIN = 28;
 
 /**
- * A check for a terminal: each missed budget with its rows, then the other budgets, a line each.
+ * A check for a terminal: each budget that is not met with its rows, a table of the others, the failure gate, and the commands.
  *
  * @param told sentences that stand beside this text, which it does not repeat
  */
@@ -28,50 +45,101 @@ export function checkText(report: CheckReport, paint: Paint, told: readonly stri
 
 function scenarioBlocks(scenario: CheckedScenario, paint: Paint, told: readonly string[]): string[][] {
   const { file, name, failures } = scenario;
-  const gate = failures && gateTable(`${file}: failure gate`, failures);
-  const runs = seenRuns(scenario).flatMap(({ text, replay, ask }) => [
-    text,
-    `Full report   ${replay}`,
-    `Prove causes  ${ask}`,
-  ]);
+  const verdicts = worstFirst(scenario.verdicts);
+  const unmet = verdicts.filter(({ verdict }) => verdict !== "pass");
+  const met = verdicts.filter(({ verdict }) => verdict === "pass");
+  const indent = 2 + Math.max(0, ...new Set(unmet.map((judged) => budgetWords(judged).state.length)));
+  const error = errorText(scenario);
   return [
     [plainLine(`${file}: ${name} (${runText(scenario)})`)],
-    ...budgetBlocks(scenario, paint),
-    [...notesOf(scenario).filter((note) => !told.includes(note)), ...runs].map(plainLine),
-    gate ? [plainLine(gate.caption), ...terminalTable(gate, paint).map((line) => `  ${line}`)] : [],
+    ...unmet.map((judged) => unmetLines(judged, scenario, indent, paint)),
+    metLines(met, scenario, paint),
+    [
+      ...notesOf(scenario).flatMap((note) => (told.includes(note) ? [] : indentedLines(note, 0))),
+      ...(error === undefined ? [] : [plainLine(error)]),
+    ],
+    ...(failures === undefined ? [] : gateBlocks(failures, paint)),
+    commandsOf(scenario).flatMap(({ label, command }) => [plainLine(`${label}:`), `  ${plainLine(command)}`]),
   ];
 }
 
-/** A block for each budget that does not pass, and one for all others. */
-function budgetBlocks(scenario: CheckedScenario, paint: Paint): string[][] {
-  const verdicts = worstFirst(scenario.verdicts);
-  const cells = verdicts.map((judged) => {
-    const { state, name, estimate, needs, range } = budgetWords(judged);
-    return [state, name, estimate, `needs ${needs}`, range && judged.verdict !== "pass" ? `(${range})` : ""];
-  });
-  const marks = verdicts.map(({ verdict }) => ({ tone: LOOKS[verdict].tone }));
-  const heads = terminalTable({ caption: "", columns: [], rows: cells, marks }, paint);
-  const indent = " ".repeat(2 + Math.max(0, ...new Set(cells.map(([state = ""]) => state.length))));
-  const blocks = verdicts.map((judged, i) => {
-    const { seen, replay, verdict } = judged;
-    const same = sameRowsText(judged, scenario);
-    const rows = same === undefined ? seen && rowLines(seen.rows) : [same];
-    const below = rows ?? (verdict !== "pass" && replay !== null ? [replay] : []);
-    const lines = [...detailsOf(judged, scenario), ...below, ...defaultLines(judged)].map(
-      (line) => `${indent}${plainLine(line)}`,
-    );
-    return { isMet: verdict === "pass", lines: [heads[i] ?? "", ...lines] };
-  });
+/** A verdict's word in its colour, followed by spaces up to `width`. */
+function stateCell(word: string, tone: Tone, width: number, { colour }: Paint): string {
+  return `${colour ? `\u001b[${COLOURS[tone]}m${word}\u001b[0m` : word}${" ".repeat(width - word.length)}`;
+}
+
+function unmetLines(judged: Judged, scenario: CheckedScenario, indent: number, paint: Paint): string[] {
+  const { id, verdict, seen } = judged;
+  const [first = "", ...rest] = indentedLines(`Budget “${id}”: ${verdictClause(judged)}.`, indent);
+  const sentences = (texts: readonly string[]) => texts.flatMap((text) => indentedLines(text, indent));
+  const same = sameRowsText(judged, scenario);
+  const observed = observedText(judged);
+  const rows =
+    observed === undefined ? [] : [...sentences([`${observed}:`]), ...rowLines(seen?.rows ?? [], indent + 2)];
   return [
-    ...blocks.flatMap(({ isMet, lines }) => (isMet ? [] : [lines])),
-    blocks.flatMap(({ isMet, lines }) => (isMet ? lines : [])),
+    `${stateCell(budgetWords(judged).state, LOOKS[verdict].tone, indent, paint)}${first.trimStart()}`,
+    ...rest,
+    ...sentences(detailsOf(judged, scenario)),
+    ...(same === undefined ? rows : sentences([same])),
+    ...sentences(defaultLines(judged)),
   ];
 }
 
-function rowLines(rows: readonly MissRow[]): string[] {
-  const width = Math.max(0, ...rows.map(({ what }) => columnsOf(what)).filter((one) => one <= SUBJECT_MAX));
-  return rows.map(({ kind, what, detail }) => {
-    const blank = " ".repeat(Math.max(0, width - columnsOf(what)));
-    return `${MISS_LABELS[kind].padEnd("Behind".length)}  ${what}${blank}  ${detail}`.trimEnd();
+function rowLines(rows: readonly MissRow[], indent: number): string[] {
+  const textColumn = indent + 2 + Math.max(0, ...rows.map(({ kind }) => MISS_LABELS[kind].length));
+  return rows.flatMap((row) => {
+    const [first = "", ...rest] = indentedLines(rowText(row), textColumn);
+    return [
+      `${`${" ".repeat(indent)}${MISS_LABELS[row.kind]}`.padEnd(textColumn)}${first.trimStart()}`,
+      ...rest,
+    ];
   });
+}
+
+function metLines(met: readonly Judged[], scenario: CheckedScenario, paint: Paint): string[] {
+  if (met.length === 0) return [];
+  const rows = met.map((judged) => {
+    const { state, name, estimate, needs } = budgetWords(judged);
+    return [state, name, estimate, needs];
+  });
+  const table = { caption: "", columns: ["", "budget", "result", "limit"], rows };
+  const [head = "", ...starts] = terminalTable(table);
+  const [, ...painted] = terminalTable(
+    { ...table, marks: met.map(() => ({ tone: LOOKS.pass.tone })) },
+    paint,
+  );
+  const metricColumn = 2 + starts.reduce((most, line) => Math.max(most, columnsOf(line)), 0);
+  const gapAfter = (start: string) => " ".repeat(metricColumn - columnsOf(start));
+  const metricWidth = Math.max(METRIC_COLUMNS_MIN, COLUMNS_MAX - metricColumn);
+  return [
+    `${head}${gapAfter(head)}metric`,
+    ...met.flatMap((judged, i) => [
+      ...wrapped(inPlainWords(judged.text), metricWidth, "").map((text, line) =>
+        line === 0 ? `${painted[i]}${gapAfter(starts[i] ?? "")}${text}` : `${gapAfter("")}${text}`,
+      ),
+      ...[...detailsOf(judged, scenario), ...defaultLines(judged)].flatMap((text) =>
+        indentedLines(text, "met  ".length),
+      ),
+    ]),
+  ];
+}
+
+function gateBlocks({ verdicts, notes }: JudgedGate, paint: Paint): string[][] {
+  const width = 2 + Math.max(0, ...new Set(verdicts.map((judged) => gateState(judged).word.length)));
+  const indent = 2 + width;
+  const rules = failuresByRule(verdicts).map((rule) => [
+    ...indentedLines(`${rule.title}.`, 0),
+    ...rule.verdicts.flatMap((judged) => {
+      const { word, tone } = gateState(judged);
+      return [
+        `  ${stateCell(word, tone, width, paint)}${failureLine(judged.text, judged.id, indent)}`,
+        ...gateDetails(judged).flatMap((text) => indentedLines(text, indent)),
+      ];
+    }),
+  ]);
+  return [
+    ["FAILURE GATE", ...(rules[0] ?? [])],
+    ...rules.slice(1),
+    notes.flatMap((note) => indentedLines(note, 0)),
+  ];
 }

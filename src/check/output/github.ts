@@ -1,10 +1,18 @@
 import { defaultLines } from "../../result/deciding-defaults.ts";
-import { figureText, intervalText, limitText } from "../../result/figure-text.ts";
-import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
+import { gateMessageLines } from "../../result/gate-text.ts";
+import { capitalised } from "../../result/message.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
-import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
-import { seenLines, troubles, worstText } from "./facts.ts";
+import { reasonTexts } from "../../result/verdict-table.ts";
+import { verdictClause } from "../../result/verdict-text.ts";
+import {
+  allVerdicts,
+  type CheckedScenario,
+  type CheckReport,
+  type Judged,
+  type JudgedFailure,
+} from "../check-report.ts";
+import { seenLines, troubles, worstTexts } from "./facts.ts";
 
 /** In each step, GitHub shows the first ten annotations of a level and silently drops the rest. */
 const SHOWN_MAX = 10;
@@ -32,11 +40,8 @@ export function checkAnnotations(
     const more = ofLevel.length - SHOWN_MAX;
     return ofLevel.slice(0, SHOWN_MAX).map(({ scenario, judged }, i) => {
       const path = judged.place.line === null ? undefined : repositoryPath(judged.place.file);
-      const title = `${judged.verdict}: ${judged.id} (${scenario.name})`;
-      const message =
-        "rule" in judged
-          ? [`must ${judged.rule}: ${gateSummary(judged)}`, ...gateDetails(judged)]
-          : messageLines(judged, scenario, path);
+      const title = `${stateOf(judged)}: ${judged.id} (${scenario.name})`;
+      const message = "rule" in judged ? gateMessageLines(judged) : messageLines(judged, scenario, path);
       if (more <= 0 || i < SHOWN_MAX - 1) return command(judged, path, title, message);
       const rest = `${more} more ${level}${more === 1 ? "" : "s"}`;
       return command(judged, path, `${title}, and ${rest}`, [...message, `${rest}: see ${allIn}`]);
@@ -45,19 +50,28 @@ export function checkAnnotations(
   return [...lines, ...notices(report, repositoryPath)].join("");
 }
 
+const stateOf = (judged: Judged | JudgedFailure): string =>
+  judged.verdict !== "fail" ? judged.verdict : "rule" in judged ? "failed" : "missed";
+
 /** A notice for each pass with assumptions, and for the conditions of a whole scenario, each at its line. */
 function notices({ scenarios }: CheckReport, repositoryPath: (file: string) => string | undefined): string[] {
   const all = scenarios.flatMap((scenario) => {
     const { name, onlyIf } = scenario;
     const ofPasses = allVerdicts(scenario).map((judged) => ({
       place: judged.place,
-      title: `pass with an assumption: ${judged.id} (${name})`,
+      title: `${"rule" in judged ? "passed" : "met"} under an assumption: ${judged.id} (${name})`,
       lines: assumptionLines(judged),
     }));
     return [
       ...ofPasses.filter(({ lines }) => lines.length > 0),
       ...(onlyIf
-        ? [{ place: onlyIf.place, title: `passes on a condition (${name})`, lines: [onlyIf.text] }]
+        ? [
+            {
+              place: onlyIf.place,
+              title: `budgets are met under a condition (${name})`,
+              lines: [onlyIf.text],
+            },
+          ]
         : []),
     ];
   });
@@ -81,15 +95,13 @@ function command(
 
 /** @param path the budget's file in the repository; without it, the message names the file */
 function messageLines(judged: Judged, scenario: CheckedScenario, path: string | undefined): string[] {
-  const { text, estimate, low, high, max, min, unit, why, replay, place } = judged;
-  const found = estimate === null ? "no estimate" : figureText(estimate, unit, max, min);
-  const worst = worstText(judged, scenario);
+  const { replay, place } = judged;
   return [
-    `${text}: ${found} (${intervalText(low, high, unit)}), expected ${limitText(max, min, unit)}`,
-    ...(why === null ? [] : [why]),
+    `${capitalised(verdictClause(judged))}.`,
+    ...reasonTexts(judged),
+    ...worstTexts(judged, scenario),
     ...seenLines(judged),
     ...defaultLines(judged),
-    ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
     ...(path === undefined && place.line !== null ? [`${place.file}:${place.line}:${place.column}`] : []),
     ...(replay === null ? [] : [replay]),
   ];

@@ -1,9 +1,12 @@
+import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import { defaultLines } from "../../result/deciding-defaults.ts";
 import { escaped } from "../../result/escaped.ts";
 import { marginText } from "../../result/figure-text.ts";
 import type { FigureUnit } from "../../result/figures/figure.ts";
-import { gateDetails, gateSummary } from "../../result/gate-verdict.ts";
+import { gateMessageLines, outcomeTexts } from "../../result/gate-text.ts";
+import { percentText } from "../../result/number-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
+import { reasonTexts } from "../../result/verdict-table.ts";
 import {
   allVerdicts,
   type CheckedScenario,
@@ -11,7 +14,7 @@ import {
   type Judged,
   type JudgedFailure,
 } from "../check-report.ts";
-import { seenLines, storyText, worstText } from "./facts.ts";
+import { scopeTexts, seenLines, worstTexts } from "./facts.ts";
 
 /** The time is left out: readers show NaN for a missing one, but a real one would give the same check other bytes. */
 const TIME = 'time="0"';
@@ -79,7 +82,7 @@ function isSkipped({ verdict, level }: Judged | JudgedFailure): boolean {
 }
 
 function summaryOf(judged: Judged | JudgedFailure): string {
-  if ("rule" in judged) return `${judged.verdict}: ${gateSummary(judged)}`;
+  if ("rule" in judged) return `${judged.verdict}: ${outcomeTexts(judged).join(" ")}`;
   const { verdict, estimate, unit, max, min } = judged;
   const found = estimate === null ? "no estimate" : junitFigure(estimate, unit);
   return `${verdict}: ${found}, expected ${junitLimit(max, min, unit)} (${marginText(judged)})`;
@@ -89,18 +92,18 @@ function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): strin
   const { file, line, column } = judged.place;
   const place = line === null ? file : `${file}:${line}:${column}`;
   if ("rule" in judged)
-    return [summaryOf(judged), ...gateDetails(judged), ...(scenario.failures?.notes ?? []), place].join("\n");
-  const worst = worstText(judged, scenario, junitFigure);
+    return [...gateMessageLines(judged), ...(scenario.failures?.notes ?? []), place].join("\n");
   return [
-    storyText(judged, scenario),
+    `Budget “${judged.id}”: ${inPlainWords(judged.text)}`,
     summaryOf(judged),
-    `interval ${junitInterval(judged.low, judged.high, judged.unit)}, ${judged.samples} samples of ${judged.replications} seeds`,
-    ...(judged.why === null ? [] : [judged.why]),
+    ...scopeTexts(judged, scenario),
+    `${percentText(judged.confidence)} confidence interval: ${junitInterval(judged.low, judged.high, judged.unit)} (${judged.samples} samples in ${judged.replications} runs)`,
+    ...reasonTexts(judged),
     ...assumptionLines(judged),
     ...(judged.verdict === "pass" && scenario.onlyIf !== undefined ? [scenario.onlyIf.text] : []),
+    ...worstTexts(judged, scenario, junitFigure),
     ...seenLines(judged),
     ...defaultLines(judged),
-    ...(worst === undefined ? [] : [`worst seed: ${worst}`]),
     ...(judged.replay === null ? [] : [judged.replay]),
     place,
   ].join("\n");

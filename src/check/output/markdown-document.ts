@@ -26,7 +26,9 @@ function withoutGoodRows({ rows, marks = [], notes = [], ...table }: ReportTable
   const kept = rows.filter(isKept);
   const left = rows.length - kept.length;
   const note =
-    left === 0 ? [] : [`${left} good rows are left out: the whole table is too long for this page.`];
+    left === 0
+      ? []
+      : [`${left} rows without a problem are left out: the whole table is too long for this page.`];
   return { ...table, rows: kept, marks: marks.filter(isKept), notes: [...note, ...notes] };
 }
 
@@ -36,7 +38,7 @@ const inline = (text: string): string => (isCommand(text) ? markdownCode(text) :
 export const paragraphs = (texts: readonly string[]): string[] => texts.flatMap((text) => [inline(text), ""]);
 
 /** A table with its caption, the details of its rows, and its notes. */
-export function markdownTable(table: ReportTable, hasGoodRows: boolean): string[] {
+function markdownTable(table: ReportTable, hasGoodRows: boolean): string[] {
   const { caption, columns, rows, marks = [], notes = [] } = hasGoodRows ? table : withoutGoodRows(table);
   const items = marks.flatMap(({ more = [] }, i) =>
     more.length === 0 ? [] : [`- ${[cellText(rows[i]?.[1] ?? ""), ...more].map(inline).join("; ")}`],

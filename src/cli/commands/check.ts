@@ -26,7 +26,8 @@ import { prepareTargets, targetsOf } from "../written-outputs.ts";
 
 export const checkCommand: Command = {
   usage: "check <files..>",
-  describe: "Check scenarios against their budgets and failure gates, with as many seeds as a verdict needs",
+  describe:
+    "Check that scenarios meet their budgets (SLOs) and tolerate the failures that they list, for example in CI",
   readsInput: true,
   declare: (parser) =>
     declareVerdicts(
@@ -37,24 +38,29 @@ export const checkCommand: Command = {
         .option(
           "seeds",
           oneValue(
-            "Evaluate after this many seeds; stop when every budget has a verdict [default: 5,10,20, and up to 640 for short runs]",
+            "Numbers of runs, each with another seed, after which the budgets are evaluated. The check stops when each is clearly met or missed [default: 5,10,20, and up to 640 for short runs]",
           ),
         )
         .options(WHERE_OPTIONS)
         .option(
           "store",
-          oneValue("Keep the runs of the failure gate in this folder, so that a repeated check continues"),
+          oneValue(
+            "Keep the runs of the failure gate in this folder, so that a repeated check can reuse them",
+          ),
         ),
     )
       .option("no-why", {
         type: "boolean",
-        describe: "Do not rerun a missed budget with lifted defaults, to find the defaults that decide it",
+        describe: "Skip the extra runs that test whether a default setting causes a missed budget",
       })
       .option("quiet", QUIET)
-      .example("$0 check line-cut.yaml", "one scenario")
-      .example("$0 check scenarios/*.yaml --junit check.xml", "the gallery, for a CI server")
-      .example("$0 check gala.yaml --set access.servers=500", "are fewer servers enough?")
-      .example("$0 check gala.yaml --seeds 5 --on-undecided warn", "a quick look"),
+      .example("$0 check scenarios/line-cut.yaml", "one scenario")
+      .example("$0 check scenarios/*.yaml --junit check.xml", "all examples, with JUnit XML for a CI server")
+      .example("$0 check scenarios/night.yaml --set access.servers=500", "are fewer servers enough?")
+      .example(
+        "$0 check scenarios/night.yaml --seeds 5 --on-undecided warn",
+        "a quick check, which an undecided budget does not fail",
+      ),
   execute,
 };
 
@@ -111,7 +117,7 @@ async function loadAll(files: readonly string[], args: Arguments, context: Conte
     try {
       const runnable = await loadRunnable(file, args, context);
       if (runnable.limits.some(isJudged) || runnable.gate !== undefined) scenarios.push(runnable);
-      else problems.push(`${file}: it has no budgets: add at least one`);
+      else problems.push(`${file} has no budgets: add at least one`);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       problems.push(error.message);
@@ -127,7 +133,7 @@ async function openStore(
 ): Promise<FolderStore | undefined> {
   if (folder === undefined) return undefined;
   if (scenarios.every(({ gate }) => gate === undefined))
-    throw new InputError("--store: only for the failure gate, but no scenario has the key failures");
+    throw new InputError("--store keeps the runs of the failure gate, but no scenario has the key failures");
   const store = new FolderStore(folder);
   await store.prepare();
   return store;

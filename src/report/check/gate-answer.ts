@@ -12,17 +12,23 @@ export function gateAnswer(gates: readonly JudgedGate[]): Answer {
   const named = (label: string, some: readonly GateVerdict[]) =>
     some.length === 0 ? [] : [`${label}: ${listText([...new Set(some.map(({ id }) => shorten(id, 80)))])}.`];
   const details = [
-    ...named("Failed", failed),
+    ...named("Not tolerated", failed),
     ...named("Without a verdict", open),
     ...named(
       "No longer needed in failures.accept",
       all.filter((judged) => judged.accepted?.isNeeded === false),
     ),
   ];
-  const ofAll = ({ length }: readonly GateVerdict[]) => `${length} of ${counted(all.length, "failure")}`;
-  if (failed.length > 0) return { tone: "bad", headline: `The gate fails for ${ofAll(failed)}.`, details };
+  const ofAll = ({ length }: readonly GateVerdict[]) =>
+    `${length} of ${counted(all.length, "single failure")}`;
+  if (failed.length > 0)
+    return {
+      tone: "bad",
+      headline: `The failure gate fails: ${ofAll(failed)} ${failed.length === 1 ? "is" : "are"} not tolerated.`,
+      details,
+    };
   if (open.length > 0)
-    return { tone: "warn", headline: `The gate has no verdict on ${ofAll(open)}.`, details };
+    return { tone: "warn", headline: `The failure gate has no verdict on ${ofAll(open)}.`, details };
   const risks = accepted.length === 0 ? "" : `, with ${counted(accepted.length, "accepted risk")}`;
   return { tone: "good", headline: `The failure gate passes${risks}${notJudgedText(gates)}.`, details };
 }

@@ -1,13 +1,16 @@
 import { DEFAULT_LABEL, defaultTexts } from "../../result/deciding-defaults.ts";
 import { NO_PROOF, type Seen } from "../../result/miss.ts";
 import type { Result } from "../../result/result.ts";
-import { type BudgetVerdict, budgetWords, intervalLabel } from "../../result/verdict-table.ts";
+import { seedText } from "../../result/seed-text.ts";
+import { type BudgetVerdict, budgetWords } from "../../result/verdict-table.ts";
+import { confidenceIntervalText } from "../../result/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { goalStrip } from "../missed/goal-strip.ts";
 import { shorten } from "../safe-text.ts";
 import { stripsOf } from "../strips/choose.ts";
 import { stripsMarkup } from "../strips/strips-markup.ts";
 import { viewOf } from "../view.ts";
+import { commandMarkup } from "./verdict-rows.ts";
 
 /** A missed budget, with the run that shows it. */
 export interface DrawnBudget {
@@ -29,22 +32,23 @@ export function drawnRun(
   const run = stripsOf(recorded);
   const strips = budgets.flatMap(({ judged }) => {
     const goal = recorded.goals?.find(({ id }) => id === judged.id);
-    const { estimate, range } = budgetWords(judged);
+    const { estimate } = budgetWords(judged);
+    const interval = confidenceIntervalText(judged);
     const about = judged.why === null ? judged.text : `${judged.text}; ${judged.why}`;
     const remark = [
-      ...(range === undefined ? [] : [`${intervalLabel(judged)}: ${range}`]),
-      ...(judged.severity === "warn" ? ["only warns"] : []),
+      ...(interval === undefined ? [] : [interval]),
+      ...(judged.severity === "warn" ? ["only a warning"] : []),
     ].join("; ");
     return goal === undefined ? [] : goalStrip(recorded, goal, run, { estimate, about, remark });
   });
   const defaults = budgets
     .flatMap(({ judged }) => defaultTexts(judged))
     .map((text) => namedRow(DEFAULT_LABEL, html`<bdi>${text}</bdi>`));
-  const command = (text: string) => html`<code>${text}</code>`;
+  const runName = html`<bdi>${seedText(shorten(seen.seed, 60))}</bdi>`;
   return {
-    missed: html`<p class="stand">Charts and rows show one run, seed <bdi>${shorten(seen.seed, 60)}</bdi>, the worst for “<bdi>${shorten(worst.id, 60)}</bdi>”. ${NO_PROOF}</p>
+    missed: html`<p class="stand">The large numbers are from all runs. The charts, and the lines below them, show the worst run for “<bdi>${shorten(worst.id, 60)}</bdi>” (${runName}). ${NO_PROOF}</p>
 <div class="missed">${stripsMarkup({ ...run, strips }, clock)}</div>${defaults}`,
-    run: html`${namedRow("The same run", html`<span class="muted">seed <bdi>${seen.seed}</bdi>, scale 1/${result.scale.k}</span>`)}${stripsMarkup(run, clock)}
-${namedRow("Full report", command(seen.replay))}${namedRow("Prove causes", command(seen.ask))}`,
+    run: html`<h3 class="check-heading">Traffic and faults in ${runName}</h3>${stripsMarkup(run, clock)}
+${namedRow("Reproduce this run", commandMarkup(seen.replay))}${namedRow("Find the cause", commandMarkup(seen.ask))}`,
   };
 }

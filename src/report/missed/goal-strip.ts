@@ -16,7 +16,7 @@ const LANE_PX = 56;
 /** Room below the lowest value of a curve that hangs from its limit, as a share of its range. */
 const FOOT = 0.15;
 
-const STAND_INS = { availability: "share answered", queueAge: "age of the oldest message" } as const;
+const STAND_INS = { availability: "availability", queueAge: "age of the oldest message" } as const;
 
 const words = (text: string): Sentence => [{ name: withNbsp(text) }];
 
@@ -42,10 +42,10 @@ export function goalStrip(result: Result, goal: Goal, run: RunStrips, shown: Sho
       faults: numbered(fault),
     }),
   );
-  const needs = words(`needs ${limitText(max, min, unit)}`);
+  const needs = words(`must be ${limitText(max, min, unit)}`);
   return {
     kind: "goal",
-    title: id,
+    title: `Budget “${id}”`,
     about: words(about),
     lanes: miss?.curve === undefined ? [] : [laneOf(miss.curve, run.axis)],
     figure: {

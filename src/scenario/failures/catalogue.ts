@@ -15,7 +15,9 @@ export interface Failure extends PartFacts {
   readonly mode: string;
   /** The mode in words: "10 × slower". */
   readonly modeLabel: string;
-  /** "One of 3 servers of fraud-check: hangs" */
+  /** The end of the label: "is 10 times slower". */
+  readonly predicate: string;
+  /** "One of 3 servers of fraud-check hangs" */
   readonly label: string;
   /** The parts of its group that are like this part, which is among them. */
   readonly like: readonly string[];
@@ -36,13 +38,14 @@ export function allFailures(scenario: Scenario): Failure[] {
   return groups(parts, ({ group, part, likeness = `=${part}` }) => `${group} ${likeness}`).flatMap(
     ([, alike]) => {
       const like = [...new Set(alike.map(({ part }) => part))];
-      return alike.flatMap(({ modes, targets, likeness: _, ...facts }) =>
-        Object.entries(modes).map(([mode, { label, fault }]) => ({
+      return alike.flatMap(({ modes, targets, likeness: _, subject, ...facts }) =>
+        Object.entries(modes).map(([mode, { label, predicate, fault }]) => ({
           ...facts,
           id: `${facts.group}/${facts.part}/${mode}`,
           mode,
           modeLabel: label,
-          label: `${facts.title}: ${label}`,
+          predicate,
+          label: `${subject ?? facts.title} ${predicate}`,
           like,
           hasSpare: facts.share === 0,
           faults: targets.map((target) => ({ kind: "", ...target, ...fault })),

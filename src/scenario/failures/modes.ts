@@ -3,24 +3,31 @@ export type WrittenFault = Readonly<Record<string, string | number | boolean | r
 
 /** A way in which a part can fail. */
 export interface Mode {
+  /** For a button: "10 × slower". */
   readonly label: string;
+  /** Follows the name of the component in a sentence: "is 10 times slower". */
+  readonly predicate: string;
   /** The fault, without its time and without the keys that name the part. */
   readonly fault: WrittenFault;
 }
 
-const mode = (label: string, kind: string, keys: WrittenFault = {}): Mode => ({
+const mode = (label: string, predicate: string, kind: string, keys: WrittenFault = {}): Mode => ({
   label,
+  predicate,
   fault: { kind, ...keys },
 });
 
 const SLOWER = 10;
-const SLOW = `${SLOWER} × slower`;
-const ERRORS = "half the answers are errors";
+const down = (kind: string, keys?: WrittenFault): Mode => mode("down", "is down", kind, keys);
+const hangs = (kind: string, keys: WrittenFault): Mode => mode("hangs", "hangs", kind, keys);
+const slow = (kind: string, keys: WrittenFault): Mode =>
+  mode(`${SLOWER} × slower`, `is ${SLOWER} times slower`, kind, keys);
+const errors = (kind: string): Mode => mode("50 % errors", "fails 50 % of calls", kind, { failures: "50%" });
 
 const OF_SERVERS = {
-  down: mode("down", "loseServers"),
-  hangs: mode("hangs", "grayService", { frozen: true }),
-  slow: mode(SLOW, "grayService", { slower: SLOWER }),
+  down: down("loseServers"),
+  hangs: hangs("grayService", { frozen: true }),
+  slow: slow("grayService", { slower: SLOWER }),
 };
 
 /** The modes of each kind of part. The first mode is the plain loss. */
@@ -28,48 +35,53 @@ export const MODES = {
   servers: OF_SERVERS,
   service: {
     ...OF_SERVERS,
-    errors: mode(ERRORS, "grayService", { failures: "50%" }),
-    silent: mode("never answers", "grayService", { silent: "100%" }),
+    errors: errors("grayService"),
+    silent: mode("never responds", "never responds", "grayService", { silent: "100%" }),
   },
   partner: {
-    down: mode("down", "grayPartner", { failures: "100%" }),
-    hangs: mode("hangs", "grayPartner", { silent: "100%" }),
-    slow: mode(SLOW, "grayPartner", { slower: SLOWER }),
-    delayed: mode("20 s slower", "grayPartner", { delay: "20s" }),
-    errors: mode(ERRORS, "grayPartner", { failures: "50%" }),
+    down: down("grayPartner", { failures: "100%" }),
+    hangs: hangs("grayPartner", { silent: "100%" }),
+    slow: slow("grayPartner", { slower: SLOWER }),
+    delayed: mode("20 s slower", "responds 20 s later", "grayPartner", { delay: "20s" }),
+    errors: errors("grayPartner"),
   },
   call: {
-    cut: mode("cut off", "degradeCalls", { loss: "100%" }),
-    drops: mode("10 % get lost", "degradeCalls", { loss: "10%" }),
-    delayed: mode("200 ms slower", "degradeCalls", { delay: "200ms" }),
+    cut: mode("cut off", "are cut off", "degradeCalls", { loss: "100%" }),
+    drops: mode("10 % are dropped", "are dropped 10 % of the time", "degradeCalls", { loss: "10%" }),
+    delayed: mode("200 ms slower", "take 200 ms longer", "degradeCalls", { delay: "200ms" }),
   },
-  callCache: { down: mode("down", "loseCallCache") },
+  callCache: { down: down("loseCallCache") },
   set: {
-    down: mode("down", "setDatabaseDown"),
-    hangs: mode("hangs", "setDatabaseDown", { hangs: true }),
-    slow: mode(SLOW, "slowDatabase", { factor: SLOWER }),
+    down: down("setDatabaseDown"),
+    hangs: hangs("setDatabaseDown", { hangs: true }),
+    slow: slow("slowDatabase", { factor: SLOWER }),
   },
-  leader: { down: mode("down", "crashReplica", { replica: 0, disk: "lost" }) },
-  lostReplica: { down: mode("down", "crashReplica") },
-  laggingReplica: { slow: mode("lags", "slowReplicas", { factor: 1000 }) },
-  setCache: { down: mode("down", "loseCache") },
+  leader: { down: down("crashReplica", { replica: 0, disk: "lost" }) },
+  lostReplica: { down: down("crashReplica") },
+  laggingReplica: { slow: mode("lags", "replicates 1,000 times slower", "slowReplicas", { factor: 1000 }) },
+  setCache: { down: down("loseCache") },
   queue: {
-    down: mode("consumers stop", "stopConsumers"),
-    drops: mode("loses 5 % of its messages", "loseMessages", { share: "5%" }),
-    duplicates: mode("delivers 5 % twice", "duplicateMessages", { share: "5%" }),
+    down: mode("consumers stop", "has no working consumer", "stopConsumers"),
+    drops: mode("loses 5 % of its messages", "loses 5 % of its messages", "loseMessages", { share: "5%" }),
+    duplicates: mode("delivers 5 % twice", "delivers 5 % of its messages twice", "duplicateMessages", {
+      share: "5%",
+    }),
   },
   consumer: {
-    down: mode("down", "stopConsumers"),
-    hangs: mode("hangs", "stopConsumers", { frozen: true }),
-    slow: mode(SLOW, "stopConsumers", { slower: SLOWER }),
+    down: down("stopConsumers"),
+    hangs: hangs("stopConsumers", { frozen: true }),
+    slow: slow("stopConsumers", { slower: SLOWER }),
   },
-  broker: { down: mode("down", "loseBroker", { broker: 0 }) },
-  campus: { down: mode("lost", "loseIdc"), isolated: mode("isolated", "isolateCampus") },
-  region: { down: mode("lost", "loseRegion") },
-  line: { down: mode("cut", "cutLine"), lossy: mode("loses 5 %", "degradeLine", { loss: "5%" }) },
+  broker: { down: down("loseBroker", { broker: 0 }) },
+  campus: { down: down("loseIdc"), isolated: mode("isolated", "is isolated", "isolateCampus") },
+  region: { down: down("loseRegion") },
+  line: {
+    down: mode("cut", "is cut", "cutLine"),
+    lossy: mode("loses 5 %", "has 5 % packet loss", "degradeLine", { loss: "5%" }),
+  },
   carrier: {
-    down: mode("down", "loseEntry"),
-    slow: mode("half bandwidth", "congestCarrier", { capacity: "50%" }),
+    down: down("loseEntry"),
+    slow: mode("half bandwidth", "has half its bandwidth", "congestCarrier", { capacity: "50%" }),
   },
 } as const satisfies Readonly<Record<string, Readonly<Record<string, Mode>>>>;
 

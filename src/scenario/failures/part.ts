@@ -24,6 +24,8 @@ export interface PartFacts {
 }
 
 export interface Part extends PartFacts {
+  /** Begins the label of a failure, if the title would be ambiguous there: "Every server of web". */
+  readonly subject?: string;
   readonly modes: Readonly<Record<string, Mode>>;
   /** The keys that name it in a fault. A cell needs a fault for each of its services. */
   readonly targets: readonly WrittenFault[];

@@ -1,0 +1,87 @@
+import { groups } from "d3-array";
+import { defaultLines } from "../../result/deciding-defaults.ts";
+import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
+import type { JudgedGate } from "../../result/gate-verdict.ts";
+import { capitalised } from "../../result/message.ts";
+import { MISS_LABELS, rowText, type Seen } from "../../result/miss.ts";
+import type { Tone } from "../../result/report-table.ts";
+import { assumptionLines } from "../../result/verdict-assumption.ts";
+import {
+  type BudgetVerdict,
+  budgetWords,
+  LOOKS,
+  ONLY_WARNS,
+  verdictDetails,
+  worstFirst,
+} from "../../result/verdict-table.ts";
+import { verdictClause } from "../../result/verdict-text.ts";
+import { html, type Markup } from "../markup.ts";
+import { shorten } from "../safe-text.ts";
+import { withNbsp } from "../words.ts";
+
+export type PageVerdict = BudgetVerdict & { readonly seen?: Seen | undefined };
+
+const SENTENCE_MAX = 600;
+
+const sentenceMarkup = (text: string): Markup => html`<bdi>${withNbsp(shorten(text, SENTENCE_MAX))}</bdi>`;
+
+/** A command on one line, which scrolls if the page is too narrow. */
+export const commandMarkup = (command: string): Markup =>
+  html`<code class="command" tabindex="0">${command}</code>`;
+
+/** A verdict beside its subject, its sentences, and the command that reproduces it. */
+function verdictRow(
+  state: { word: string; sign: string; tone: Tone },
+  subject: Markup,
+  sentences: readonly string[],
+  command: string | null,
+): Markup {
+  const paragraphs = sentences.map((text) => html`<p>${sentenceMarkup(text)}</p>`);
+  const reproduce =
+    command !== null && html`<p class="muted">To reproduce the worst run:</p>${commandMarkup(command)}`;
+  return html`<div class="check-row"><b class="state ${state.tone}">${state.sign} ${state.word}</b><div><p>${subject}</p>${paragraphs}${reproduce}</div></div>\n`;
+}
+
+const HEADINGS = {
+  fail: "Missed budgets",
+  "no data": "Budgets without data",
+  undecided: "Undecided budgets",
+  pass: "Budgets that are met with a caveat",
+} as const;
+
+/** The budgets that need words, and have no chart, by verdict. */
+export function budgetRows(verdicts: readonly PageVerdict[], start: string | null): Markup[] {
+  const rowOf = (judged: PageVerdict) =>
+    verdictRow(
+      { word: budgetWords(judged).state, ...LOOKS[judged.verdict] },
+      html`<b>Budget “<bdi>${shorten(judged.id, 80)}</bdi>”</b>`,
+      [
+        `${capitalised(verdictClause(judged))}.`,
+        ...assumptionLines(judged),
+        ...verdictDetails(start)(judged),
+        ...(judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`),
+        ...defaultLines(judged),
+        ...(judged.severity === "warn" ? [ONLY_WARNS] : []),
+      ],
+      judged.verdict === "pass" ? null : judged.replay,
+    );
+  return groups(worstFirst(verdicts), ({ verdict }) => verdict).map(
+    ([verdict, some]) => html`<h3 class="check-heading">${HEADINGS[verdict]}</h3>${some.map(rowOf)}`,
+  );
+}
+
+/** The failures of a gate by rule, and the gate's notes. */
+export function gateRows({ verdicts, notes }: JudgedGate): Markup {
+  const rules = failuresByRule(verdicts).map((rule) => {
+    const rows = rule.verdicts.map((judged) =>
+      verdictRow(
+        gateState(judged),
+        html`<b><bdi>${judged.text}</bdi></b> <small>id: <bdi>${judged.id}</bdi></small>`,
+        gateDetails(judged),
+        judged.verdict === "pass" ? null : judged.replay,
+      ),
+    );
+    return html`<h3 class="check-heading">${withNbsp(rule.title)}</h3>${rows}`;
+  });
+  return html`${rules}${notes.map((note) => html`<p class="note">${sentenceMarkup(note)}</p>`)}`;
+}

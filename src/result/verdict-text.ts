@@ -1,0 +1,25 @@
+import { inPlainWords } from "../lab/result/lab-figures.ts";
+import { percentText } from "./number-text.ts";
+import { type BudgetVerdict, budgetWords, isOfLostMessages, isOfStoppedQueue } from "./verdict-table.ts";
+
+/** "99 % confidence interval: 82.8 % to 83.6 %"; undefined if the verdict has no interval. */
+export function confidenceIntervalText(judged: BudgetVerdict): string | undefined {
+  const { range } = budgetWords(judged);
+  return range && `${percentText(judged.confidence)} confidence interval: ${range}`;
+}
+
+/** The metric of a budget against its limit: "availability of browse requests is 83.2 %; it must be at least 99.9 %". */
+export function metricClause(judged: BudgetVerdict): string {
+  const { estimate, needs } = budgetWords(judged);
+  const metric = inPlainWords(judged.text);
+  if (judged.verdict === "fail" && isOfLostMessages(judged))
+    return `${metric} must be ${needs}, but messages were lost`;
+  if (isOfStoppedQueue(judged)) return `${metric} must be ${needs}, but the queue has stopped permanently`;
+  return `${metric} ${judged.estimate === null ? "could not be measured" : `is ${estimate}`}; it must be ${needs}`;
+}
+
+/** `metricClause` with the confidence interval. */
+export function verdictClause(judged: BudgetVerdict): string {
+  const interval = confidenceIntervalText(judged);
+  return interval === undefined ? metricClause(judged) : `${metricClause(judged)} (${interval})`;
+}
