@@ -81,11 +81,11 @@ export async function fitAndPredict(
   const least = Math.min(...dashboard.rows.map(({ load }) => load));
   if (rush.load < RUSH * (found?.quiet.load ?? least))
     throw new MissingMeasurementError(
-      `the busiest stretch has only ${(rush.load / (found?.quiet.load ?? least)).toFixed(1)} times the load of the quietest. A forecast of the same proves nothing: export a day with a rush`,
+      `the busiest period has only ${(rush.load / (found?.quiet.load ?? least)).toFixed(1)} times the load of the quietest. That is too little to test a prediction: export a day with a traffic peak`,
     );
   if (found === undefined)
     throw new MissingMeasurementError(
-      "no two quiet rows one after another have all latencies: export a longer time",
+      "no two consecutive rows at low load have all latencies: export a longer period",
     );
   const { quiet } = found;
   const calm = withoutRush(dashboard, rush);
@@ -152,7 +152,7 @@ function latenciesIn({ gauges, rows, leftOut }: Dashboard, [first = "shake"]: re
   const why = leftOut.slice(0, 3).map((reason) => `\n  ${reason}`);
   if (rows.length === 0)
     throw new MissingColumnsError(
-      `found no requests a second, expected a column such as "${first} rate [/s]"${why.join("")}`,
+      `found no request rate, expected a column such as "${first} rate [/s]"${why.join("")}`,
     );
   const requests = [...new Set(rows.flatMap(({ rates }) => [...rates.keys()]))];
   const latencies = requests.flatMap((request): Latency[] => {
@@ -180,11 +180,11 @@ function checkQuiet(dashboard: Dashboard, quiet: Stretch, latencies: readonly La
     const percent = `${Math.round(100 * value)} %`;
     if (isShareLost(gauge) && value > QUIET.lost)
       throw new MissingMeasurementError(
-        `requests fail even in the quietest stretch: ${gauge.name} ${percent}`,
+        `requests fail even in the quietest period: ${gauge.name} ${percent}`,
       );
     if (gauge.what === "coresUtilisation" && value > QUIET.busy)
       throw new MissingMeasurementError(
-        `the processors of ${gauge.whose} are ${percent} busy even in the quietest stretch. It shows queues, not work: export quieter hours, too`,
+        `the cores of ${gauge.whose} are ${percent} busy even in the quietest period. Its latencies include queueing, so they do not show service times: export quieter hours, too`,
       );
   }
   for (const { request, middle, slow } of latencies) {
@@ -194,7 +194,7 @@ function checkQuiet(dashboard: Dashboard, quiet: Stretch, latencies: readonly La
     const isSure = countIn(quiet.rows, request) / quiet.rows.length > 100;
     if (isSure && (max(values) ?? 0) > QUIET.varies * (min(values) ?? 0))
       throw new MissingMeasurementError(
-        `${middle.name} varies between ${Math.round(min(values) ?? 0)} and ${Math.round(max(values) ?? 0)} ms in the quietest stretch. It shows queues, not work: export quieter hours, too`,
+        `${middle.name} varies between ${Math.round(min(values) ?? 0)} and ${Math.round(max(values) ?? 0)} ms in the quietest period. Its latencies include queueing, so they do not show service times: export quieter hours, too`,
       );
   }
 }

@@ -14,13 +14,17 @@ export function fitLines(fit: Fit, file: string, start: string): string[] {
   const during = (stretch: Stretch) =>
     `${dayOf(quiet) === dayOf(rush) ? "" : `${dayOf(stretch)} `}${spanText(stretch, start)}, ${rateText(stretch.load, 3).replace("/s", " requests/s")}`;
   const asItStood =
-    before === undefined ? [] : [`As it stands, ${file} predicts ${during(rush)}:`, ...forecastLines(before)];
+    before === undefined
+      ? []
+      : [`Before fitting, ${file} predicts for the peak (${during(rush)}):`, ...forecastLines(before)];
   if (learned === undefined) return asItStood;
-  const cold = isAfterSlower ? " Before that, all took longer, as after a start." : "";
+  const cold = isAfterSlower
+    ? " Earlier rows were left out: all requests were slower then, as during a warm-up."
+    : "";
   return [
     ...asItStood,
-    `Fitted to ${during(quiet)}.${cold}`,
-    `Predicted ${during(rush)}, not used for fitting:`,
+    `Fitted to the quietest period (${during(quiet)}).${cold}`,
+    `Prediction for the peak (${during(rush)}), which was not used for fitting:`,
     ...("verdict" in learned.outcome ? forecastLines(learned.outcome) : rangeLines(learned.outcome)),
     ...spreadText(fit),
     ...crowdingText(fit),
@@ -34,7 +38,7 @@ function crowdingText({ learned }: Fit): string[] {
   const isWritten = "verdict" in outcome && isTrusted(outcome);
   const found = crowding.flatMap(({ service, share }) => {
     if (share === undefined) return [];
-    const text = `Each time the requests on the cores of ${service} double, its work takes ${shareText(share)} longer.`;
+    const text = `Each time the number of concurrent requests on the cores of ${service} doubles, a request takes ${shareText(share)} more CPU time.`;
     return [
       isWritten
         ? text
@@ -45,7 +49,7 @@ function crowdingText({ learned }: Fit): string[] {
   if (unknown.length === 0) return found;
   return [
     ...found,
-    `Not learned: \`crowding\` of ${listText(unknown, 4, "and")}. It shows while all cores are busy and no requests fail.`,
+    `Not fitted: \`crowding\` of ${listText(unknown, 4, "and")}. Fitting it needs a period in which all cores are busy and no requests fail.`,
   ];
 }
 
@@ -57,7 +61,7 @@ export function spreadText({ latencies, learned }: Fit): string[] {
   );
   return names.length === 0
     ? []
-    : [`How much times vary is a guess, too. To measure it, export ${names.join(" and ")}.`];
+    : [`The variation of the service times is only assumed. To measure it, export ${names.join(" and ")}.`];
 }
 
 /** "20:00:00 to 20:01:20" */
@@ -98,7 +102,7 @@ function notesOnWrongLatencies(figures: readonly PredictedFigure[]): string[] {
   );
   if (off.length === 0) return [];
   return [
-    `Do not use its ${off.map(({ name }) => name).join(" and ")}, which ${off.length === 1 ? "is" : "are"} more than 30 % off.`,
+    `Do not rely on the predicted ${off.map(({ name }) => name).join(" and ")}, which ${off.length === 1 ? "is" : "are"} more than 30 % off.`,
   ];
 }
 
@@ -116,14 +120,14 @@ const valueText = (value: number, { unit }: Pick<PredictedFigure, "unit">): stri
 
 function verdictText(verdict: Verdict): string {
   if (verdict.kind === "untested")
-    return "Nothing was slower during the rush, as predicted, so no limit was tested.";
+    return "As predicted, requests were no slower at the peak, so the data does not test any capacity limit.";
   if (verdict.kind === "limit missing")
-    return "Not reliable yet: the file lacks a limit. Even twice the traffic would not make the model this slow. Look for a connection pool, a lock or a database.";
+    return "Not reliable yet: the scenario lacks a bottleneck that your system has. Even at twice the traffic, the model would be faster than measured. Look for a connection pool, a lock or a database.";
   if (verdict.kind === "limit too low")
-    return "Not reliable yet: the file has a limit that your system does not have. Even half the traffic would make the model slower.";
+    return "Not reliable yet: the scenario has a bottleneck that your system does not have. Even at half the traffic, the model would be slower than measured.";
   const by = Math.round(100 * Math.abs(verdict.traffic - 1));
-  if (by === 0) return "The file is reliable up to this load.";
-  const fills = `the model is full at ${by} % ${verdict.traffic > 1 ? "more" : "less"} traffic than your system.`;
+  if (by === 0) return "The scenario is reliable up to this load.";
+  const fills = `the model saturates at ${by} % ${verdict.traffic > 1 ? "more" : "less"} traffic than your system.`;
   return Math.abs(verdict.traffic - 1) > TRUSTED
     ? `Not reliable yet: ${fills}`
     : `Reliable up to this load: ${fills}`;

@@ -222,12 +222,12 @@ export async function learn(
     for (const { middle, request } of latencies) {
       const lost = simulatedOver(results, { ...middle, name: `${request} errors`, unit: "0..1" }, span) ?? 0;
       if (lost > LOST_MAX)
-        return "with times that explain the latency, the simulated system loses requests even in the quietest stretch. Either the system is nearly full then, or requests spend a part of the latency waiting. Export the CPU use of the services as well: it tells work from waiting";
+        return "with service times that explain the latency, the simulated system has errors even in the quietest period. Either the system is nearly saturated then, or part of the latency is waiting time. Export the CPU use of the services as well, to separate CPU time from waiting time";
       const [wanted, found] = measuredAndSimulated(middle, results);
       if (found > wanted * (1 + FAR))
-        return `${middle.name} is ${ms(wanted)} in the quietest stretch, but the file needs ${ms(found)} without any of the times that it learns${middle.what.startsWith("client") ? `. If it was measured inside your servers, and not at the users' devices, its name is "${middle.name.replace(request, `${request} service`)}"` : ""}`;
+        return `${middle.name} is ${ms(wanted)} in the quietest period, but the scenario already takes ${ms(found)} without the times to be fitted${middle.what.startsWith("client") ? `. If it was measured inside your servers, and not at the users' devices, name the column "${middle.name.replace(request, `${request} service`)}"` : ""}`;
     }
-    return "no times explain both the latency and the processor use of the quietest stretch";
+    return "no service times explain both the latency and the CPU use of the quietest period";
   }
 }
 

@@ -18,14 +18,14 @@ export function predictionOf(
   const isRange = !("verdict" in outcome);
   const had =
     learned === undefined
-      ? "was tested as it stands"
-      : `was fitted to the quiet time alone, at ${countText(quiet.load)} requests/s`;
+      ? "was tested without fitting"
+      : `was fitted only to the quietest period, at ${countText(quiet.load)} requests/s`;
   return {
     ...about,
     answer: {
       ...forecastAnswer(outcome),
       details: [
-        `The model ${had}. The rush, at ${countText(rush.load)} requests/s, was not used for fitting.`,
+        `The model ${had}. The peak, at ${countText(rush.load)} requests/s, was not used for fitting.`,
         ...(isRange ? [wantedText(outcome)] : [...worthText(outcome), ...spreadText(fit)]),
       ],
     },
@@ -49,26 +49,29 @@ const CLOSE = 0.2;
 
 function forecastAnswer(forecast: Forecast | Range): Pick<Answer, "tone" | "headline"> {
   if (!("verdict" in forecast))
-    return { tone: "warn", headline: `The data does not determine the ${forecast.name} of the rush` };
+    return { tone: "warn", headline: `The data does not determine the ${forecast.name} at the peak` };
   const { figures, verdict } = forecast;
   if (verdict.kind === "untested")
-    return { tone: "plain", headline: "Nothing was slower during the rush, so no limit was tested" };
+    return {
+      tone: "plain",
+      headline: "Requests were no slower at the peak, so no capacity limit was tested",
+    };
   if (verdict.kind === "limit missing")
-    return { tone: "bad", headline: "The file lacks a limit that your system has" };
+    return { tone: "bad", headline: "The scenario lacks a bottleneck that your system has" };
   if (verdict.kind === "limit too low")
-    return { tone: "bad", headline: "The file has a limit that your system lacks" };
+    return { tone: "bad", headline: "The scenario has a bottleneck that your system lacks" };
   const tone = isTrusted(forecast) ? "good" : "bad";
   const waits = figures.filter(({ unit }) => unit === "ms");
   const worst = Math.max(...waits.map(({ predicted, measured }) => Math.abs(predicted / measured - 1)));
   if (tone === "good" && worst <= CLOSE)
     return {
       tone,
-      headline: `The predicted latencies of the rush are within ${Math.max(1, Math.ceil(100 * worst))} %`,
+      headline: `The predicted latencies at the peak are within ${Math.max(1, Math.ceil(100 * worst))} % of the measured ones`,
     };
   const by = Math.round(100 * (verdict.traffic - 1));
-  if (by === 0) return { tone, headline: "The model is full at the same load as the real system" };
+  if (by === 0) return { tone, headline: "The model saturates at the same load as the real system" };
   return {
     tone,
-    headline: `The model is full at ${Math.abs(by)} % ${by > 0 ? "more" : "less"} traffic than the real system`,
+    headline: `The model saturates at ${Math.abs(by)} % ${by > 0 ? "more" : "less"} traffic than the real system`,
   };
 }

@@ -60,7 +60,7 @@ test("fit learns `crowding` from a load test, and writes it into the file.", asy
   const { code, stdout, text } = await fitted(await loadTest("2%", [1, 2, 20, 60]));
   expect([code, stdout]).toEqual([
     0,
-    expect.stringContaining("Each time the requests on the cores of app double"),
+    expect.stringContaining("concurrent requests on the cores of app doubles"),
   ]);
   expect(crowdingIn(text)).toBeCloseTo(2, 0);
 });
@@ -79,7 +79,7 @@ test("fit says that no row shows `crowding` if the cores are never all busy.", a
   const { code, stdout, text } = await fitted(await loadTest("5%", [1, 2]));
   expect([code, stdout]).toEqual([
     0,
-    expect.stringContaining("Not learned: `crowding` of app. It shows while"),
+    expect.stringContaining("Not fitted: `crowding` of app. Fitting it needs"),
   ]);
   expect(text).not.toContain("crowding");
 });

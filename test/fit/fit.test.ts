@@ -44,7 +44,7 @@ test("fit finds hidden times in quiet minutes, predicts the rush, and then write
   expect(measured).toBeGreaterThan(200);
   expect(Math.abs(Math.log(predicted / measured))).toBeLessThan(0.35);
   expect(first.stdout).toMatch(
-    /(?:Reliable up to this load: the model is full at \d+ % (?:more|less) traffic than your system|is reliable up to this load)\.\n/,
+    /(?:Reliable up to this load: the model saturates at \d+ % (?:more|less) traffic than your system|is reliable up to this load)\.\n/,
   );
   const [, median = 0, p99 = 0] = /median: ([\d.]+)ms, p99: ([\d.]+)ms/.exec(first.written) ?? [];
   expect(Number(median) / 165).toBeCloseTo(1, 1);
@@ -60,7 +60,7 @@ test("fit finds hidden times in quiet minutes, predicts the rush, and then write
   const nextMonth = await dashboardOf(shop({ does: TRUE }), [], "2026-10-09");
   const second = await fitted(first.written, nextMonth);
   expect([second.code, second.written]).toEqual([0, first.written]);
-  expect(second.stdout).toMatch(/^As it stands, .* predicts 17:0/);
+  expect(second.stdout).toMatch(/^Before fitting, .* predicts for the peak \(17:0/);
   expect(second.stdout).not.toContain("Fitted to");
   expect(readFileSync(join(folder, "fit.html"), "utf8")).not.toMatch(/>used for fitting/);
 });
@@ -82,7 +82,7 @@ test("fit reads panels that were saved one by one, and writes nothing into a fil
     return write(text);
   };
   const { code, stderr, written } = await fitOn(terminal, latencies);
-  expect(terminal.printed.stdout).toContain("Nothing was slower during the rush");
+  expect(terminal.printed.stdout).toContain("requests were no slower at the peak");
   expect(stderr).toContain("has changed during the fit, so nothing was written");
   expect([code, written]).toEqual([2, `${shop()}# meanwhile\n`]);
 });
@@ -99,7 +99,7 @@ test("fit says that a limit is missing in the file where even twice the traffic 
     shop().replace("threads: 4", "threads: 400"),
     await dashboardOf(truth),
   );
-  expect(stdout).toContain("the file lacks a limit");
+  expect(stdout).toContain("the scenario lacks a bottleneck");
   expect([code, written]).toEqual([3, shop().replace("threads: 4", "threads: 400")]);
 });
 
@@ -113,7 +113,7 @@ test("fit claims no reliable prediction if the rush slowed no request, and learn
   expect(predicted / measured).toBeCloseTo(1, 1);
   const [, median = 0] = /median: ([\d.]+)ms/.exec(stdout) ?? [];
   expect(Number(median) / 60).toBeCloseTo(1, 1);
-  expect(stdout).toContain("so no limit was tested.");
+  expect(stdout).toContain("does not test any capacity limit.");
   expect(stdout).not.toContain("eliable");
   expect([code, readFileSync(file, "utf8")]).toEqual([0, shop()]);
 });
@@ -129,7 +129,13 @@ test("fit gives a range and the column to export where only the sum of work and 
 
 const EVEN = [20, 20, 21, 20];
 const refusals: [string, string, readonly string[], number, RegExp][] = [
-  ["a day without a rush", shop({ rates: EVEN }), [], 3, /^No prediction: .*export a day with a rush\.\n$/],
+  [
+    "a day without a rush",
+    shop({ rates: EVEN }),
+    [],
+    3,
+    /^No prediction: .*export a day with a traffic peak\.\n$/,
+  ],
   [
     "no latency",
     shop({ rates: EVEN }),

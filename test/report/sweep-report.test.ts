@@ -84,7 +84,7 @@ test("a figure that changes no more than by chance has no chart, but is counted"
   }));
   const page = renderSweep({ ...unsure, points });
   expect(page.match(/<figure /g)).toHaveLength(1);
-  expect(page).toMatch(/2.figures more are in points\.csv/);
+  expect(page).toMatch(/2.more metrics are in points\.csv/);
 });
 
 test("if a figure is the same at all points, the page says how many points have it", () => {
@@ -92,7 +92,7 @@ test("if a figure is the same at all points, the page says how many points have 
   const [first] = single.points;
   const missing = { ...single.points[1], figures: [null, null, null], runs: [] };
   const page = renderSweep({ ...single, points: [first, missing] } as SweepResult);
-  expect(page).toContain("5\u00a0s at 1 of 2 points; the rest have none.");
+  expect(page).toContain("5\u00a0s at 1 of 2 points; the rest have no data.");
 });
 
 test("a grid has a line for each value of the second axis, and random points have no lines, but a chart for each axis", () => {

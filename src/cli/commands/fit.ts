@@ -47,7 +47,10 @@ export const fitCommand: Command = {
       .options(HOW_MEASURED)
       .options(WHERE_OPTIONS)
       .option("quiet", QUIET)
-      .example("$0 fit shop.yaml dashboard.csv", "how far can the model be trusted?"),
+      .example(
+        "$0 fit shop.yaml dashboard.csv",
+        "fit the service times, and test the prediction for the peak",
+      ),
   execute,
 };
 
@@ -110,7 +113,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       const ofGallery = changed.find((other) => read.galleryFiles?.includes(other.file));
       if (ofGallery !== undefined && !flag(args, "dry-run"))
         throw new InputError(
-          `${ofGallery.file} belongs to the gallery, so nothing was written: copy it into your folder, and extend the copy`,
+          `${ofGallery.file} is a built-in example, so nothing was written: copy it into your folder, and extend the copy`,
         );
       if (changed.length > 0) await write(file, changed, args, terminal);
       const changes = changed.flatMap((file) => file.changes);

@@ -19,7 +19,7 @@ export const mergeCommand: Command = {
         describe: "Folders written by hongbao sweep --shard",
       })
       .option("out", oneValue("Folder for the whole sweep [default: the first]"))
-      .example("$0 merge part-1 part-2 --out whole", "two halves"),
+      .example("$0 merge part-1 part-2 --out whole", "merge a sweep that ran in two parts"),
   execute,
 };
 

@@ -50,10 +50,13 @@ export const sweepCommand: Command = {
         type: "boolean",
         describe: "Combine the n-th values of all --vary options, instead of all values with each other",
       })
-      .option("random", oneValue("Try this many random points in the ranges"))
-      .option("seeds", oneValue(`Number of seeds at each point [default: ${SEEDS}]`))
+      .option("random", oneValue("Try this many random combinations of values in the ranges"))
+      .option(
+        "seeds",
+        oneValue(`Number of runs (different seeds) for each combination of values [default: ${SEEDS}]`),
+      )
       .option("seed", oneValue("First seed; the others derive from it"))
-      .option("set", setOption("all points"))
+      .option("set", setOption("all runs"))
       .options(WINDOW_OPTIONS)
       .option(
         "out",
@@ -65,10 +68,13 @@ export const sweepCommand: Command = {
       .options(WHERE_OPTIONS)
       .option("results", { type: "boolean", describe: "Also keep the result.json of each run" })
       .option("quiet", QUIET)
-      .example("$0 sweep gala.yaml --vary sets.count=30..60:6", "six sizes, with five seeds each")
+      .example(
+        "$0 sweep scenarios/gala-peak.yaml --vary sets.count=30..60:6",
+        "six sizes, with five seeds each",
+      )
       .example("$0 sweep lab.yaml --vary stations.desk.servers=8,10,12 --seeds 20", "a lab")
       .example(
-        "$0 sweep gala.yaml --vary sets.count=30..60 --shard 2/8 --out part-2",
+        "$0 sweep scenarios/gala-peak.yaml --vary sets.count=30..60 --shard 2/8 --out part-2",
         "the second of eight parts",
       ),
   execute,

@@ -82,7 +82,7 @@ function searchedOption(text: string): VariedKey {
     const fixedKey = FIXED.find(([path]) => path.test(axis.path));
     if (fixedKey !== undefined)
       throw new RangeError(
-        `found ${axis.path}, expected a load or a part such as sets.count: ${fixedKey[1]}`,
+        `found ${axis.path}, expected a load or a size such as sets.count: ${fixedKey[1]}`,
       );
     return { path: axis.path, range, axis, ends: [range.text(range.low), range.text(range.high)] };
   } catch (error) {

@@ -13,13 +13,13 @@ export function renderPrediction(found: Prediction): string {
   return staticPage({
     ...{ kind: "test of the model", name, description, about, answer },
     sections: [
-      { id: "waits", title: `How long requests take: ${test.figure}`, body: waitsPicture(test) },
+      { id: "waits", title: `Predicted and measured latency: ${test.figure}`, body: waitsPicture(test) },
       {
         id: "rush",
-        title: "In the rush",
+        title: "At the peak",
         body: tableMarkup({
-          caption: "Each figure",
-          columns: ["figure", "predicted", "measured"],
+          caption: "Each metric",
+          columns: ["metric", "predicted", "measured"],
           rows: figures.map((cells) => cells.map(withNbsp)),
         }),
       },

@@ -79,7 +79,7 @@ function drawPicture(
   return `<svg class="plot ${name}" viewBox="0 0 ${width} ${ground + CLOCK}" width="${width}" height="${ground + CLOCK}" role="img" aria-label="${html`${figure}: ${answer.headline}`.text}" font-size="13">
 ${drawnParts.map(({ under }) => under).join("")}${grid}
 ${drawnParts.map(({ over }) => over).join("\n")}${labels}
-<line x1="0" x2="${width}" y1="${bottom}" y2="${bottom}" stroke="var(--ink)"/><text x="4" y="${bottom + 17}" fill="var(--ink)" font-weight="700">requests a second</text>
+<line x1="0" x2="${width}" y1="${bottom}" y2="${bottom}" stroke="var(--ink)"/><text x="4" y="${bottom + 17}" fill="var(--ink)" font-weight="700">requests/s</text>
 <line x1="0" x2="${width}" y1="${ground}" y2="${ground}" stroke="var(--ink)"/>
 </svg>`;
 }

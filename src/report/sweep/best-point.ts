@@ -88,7 +88,7 @@ export function bestOfSweep(result: SweepResult): Answer {
   const all = rankedPoints(result);
   const [best, worst] = [all[0], all.at(-1)];
   if (best === undefined || worst === undefined)
-    return { tone: "warn", headline: "No point has a figure.", details: [] };
+    return { tone: "warn", headline: "No point has data.", details: [] };
   const values = (at: number): string =>
     listText(
       (plan.points[at]?.values ?? []).map((value, i) =>
@@ -109,10 +109,10 @@ export function bestOfSweep(result: SweepResult): Answer {
   const isBad = budgets > 0 && keep === 0;
   const tone = isBad ? "bad" : "plain";
   if (best === worst)
-    return { tone, headline: `Only one point has figures: ${values(best.at)}.`, details: kept };
+    return { tone, headline: `Only one point has data: ${values(best.at)}.`, details: kept };
   const [first] = differingFigures(result, worst.at, best.at);
-  if (first === undefined) return { tone, headline: "All points are alike.", details: kept };
-  const against = `${nameText(first.text)}: ${figureText(first.b, first.unit, first.a)}; ${values(worst.at)}, the worst point, ${figureText(first.a, first.unit, first.b)}.`;
+  if (first === undefined) return { tone, headline: "All points give the same results.", details: kept };
+  const against = `${nameText(first.text)}: ${figureText(first.b, first.unit, first.a)}, compared with ${figureText(first.a, first.unit, first.b)} at the worst point (${values(worst.at)}).`;
   const sure = isSure(result, all);
   return {
     tone: isBad ? "bad" : sure ? "good" : "warn",

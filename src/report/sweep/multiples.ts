@@ -35,7 +35,7 @@ export function multiples(
     escapeControls(isTwice ? `${inPlainWords(figure.text)} (${figure.id})` : inPlainWords(figure.text)),
     90,
   );
-  if (placed.length === 0) return [{ title, drawing: "No run has this figure." }];
+  if (placed.length === 0) return [{ title, drawing: "No run has data for this metric." }];
   const counts = plan.axes.map((_, axis) => new Set(plan.points.map(({ values }) => values[axis])).size);
   const main = counts.indexOf(Math.max(...counts));
   const lines = groups(placed, main, plan.axes);
@@ -108,7 +108,7 @@ function leadOf(placed: readonly PointEstimate[], all: number, { unit }: SweepFi
   if (least === undefined || most === undefined) return "";
   if (least.estimate === most.estimate) {
     const where =
-      placed.length < all ? `${placed.length} of ${all} points; the rest have none` : "every point";
+      placed.length < all ? `${placed.length} of ${all} points; the rest have no data` : "every point";
     return `${figureWords(least.estimate, unit)} at ${where}.`;
   }
   const pointText = ({ values }: PointEstimate) =>

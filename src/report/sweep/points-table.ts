@@ -11,7 +11,7 @@ export function pointsTable(result: SweepResult, shown: readonly number[]): Repo
   const { plan, figures, points } = result;
   const best = bestPoint(result);
   return {
-    caption: "Each point, all of its seeds together",
+    caption: "Each combination of values (point), over all of its runs",
     columns: [...plan.axes, "runs", ...shown.map((at) => figures[at]?.id ?? "")],
     rows: points.map(({ figures: of, runs }, i) => [
       ...(plan.points[i]?.values ?? []).map((value) => clip(value, VALUE_MAX)),

@@ -32,7 +32,7 @@ export function renderSweep(result: SweepResult): string {
   const left = figures.length - shown.length;
   const more =
     left > 0
-      ? html`<p class="note">${counted(left, "figure")} more ${left === 1 ? "is" : "are"} in points.csv: ${left === 1 ? "it changes" : "they change"} less, or may have changed by chance.</p>`
+      ? html`<p class="note">${counted(left, "more metric")} ${left === 1 ? "is" : "are"} in points.csv: ${left === 1 ? "it changes" : "they change"} less, or may have changed by chance.</p>`
       : null;
   return staticPage({
     kind: "sweep",
@@ -43,8 +43,8 @@ export function renderSweep(result: SweepResult): string {
     sections: [
       {
         id: "figures",
-        title: "How the figures change with the varied values",
-        body: html`<p class="lead">Whiskers are 95 % intervals over the seeds. A quantile is that of all seeds' requests together.</p>
+        title: "How the metrics change with the varied values",
+        body: html`<p class="lead">Whiskers are 95 % confidence intervals over runs with different seeds. Percentiles are over the requests of all runs.</p>
 <div class="figures">${charts}</div>${more}`,
       },
       { id: "points", title: "The points", body: tableMarkup(pointsTable(result, shown)) },
@@ -68,7 +68,7 @@ function incompleteRuns({ plan, points }: SweepResult): StaticPage["sections"] {
   );
   if (rows.length === 0) return [];
   const table = {
-    caption: "No figure is taken from these runs",
+    caption: "The metrics leave out these runs",
     columns: ["point", "seed", "status", "reason"],
     rows,
   };
