@@ -84,14 +84,14 @@ export class FailureJudge {
     if (isOfLasting) return found;
     const isUntested = verdict === "no data" || seen?.untested !== undefined;
     const goals = seen ? judgedGoals(misses > 0 ? seen.missed : seen.undecided) : [];
-    const omitted = seen?.omitted.length ? `; not set: ${listText(seen.omitted)}` : "";
+    const omitted = seen?.omitted.length ? ` (the scenario does not set ${listText(seen.omitted)})` : "";
     return {
       ...found,
       state: misses > 0 ? "missed" : isUntested ? "untested" : "undecided",
       goals,
       why:
         why === null || (misses > 0 && goals.length === 0)
-          ? `the gate’s outcome is “${outcome}”${omitted}`
+          ? `the failure gate does not pass, with the outcome “${outcome}”${omitted}`
           : why,
       command: () => replay ?? found.command(),
     };

@@ -20,7 +20,7 @@ export function connectionsAssumed(scenario: Scenario): string | undefined {
   if (demands.length === 0) return scalingAssumed(scenario);
   const accepted = demands.map(({ to, open }) => `${to} accepts ${countText(open)} connections`);
   const keys = demands.map(({ to }) => `services.${to}.maxConnections`);
-  return `${listText(accepted)}, which the file does not say (${keys.join(", ")})`;
+  return `${listText(accepted)} (the scenario does not set ${keys.join(", ")})`;
 }
 
 /** Larger servers may hide that a scaling rule can start more of them than a database takes. */

@@ -60,7 +60,7 @@ function largestCampuses(scenario: Scenario, all: readonly Failure[]): Failure[]
 
 const caseOf = (failure: Failure, required?: readonly RequiredFailure[]): FailureCase => ({
   id: failure.id,
-  label: `${failure.title} ${failure.modeLabel}${required && required.length > 1 ? ", or a like part" : ""}`,
+  label: `${failure.label}${required && required.length > 1 ? " (or a similar component)" : ""}`,
   failure,
   ...(failure.group === "campus" && { campus: failure.part }),
   isRequired: required !== undefined,

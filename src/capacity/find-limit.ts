@@ -1,8 +1,7 @@
 import { sort } from "d3-array";
 import { sharesOfLimit } from "../answer/capacity/budget-used.ts";
-import { atText } from "../answer/capacity/search-words.ts";
+import { atText, budgetsText } from "../answer/capacity/search-words.ts";
 import { nounAt } from "../answer/capacity/size-words.ts";
-import { goalsText } from "../answer/findings/verdict-text.ts";
 import type { Bracket } from "../ask/limit/bracket.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
@@ -141,7 +140,7 @@ export async function findLimit(
         withUnit(note, axis, system),
       ),
       ...(broken.length > 0
-        ? [`warnings do not limit the search. Missed before the limit: ${goalsText(broken)}`]
+        ? [`the search ignores budgets that only warn. Missed before the limit: ${budgetsText(broken)}`]
         : []),
     ],
     ...(system && { system }),

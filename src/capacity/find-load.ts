@@ -64,7 +64,10 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
     const most = factorText((found.proven?.at ?? found.limit?.low ?? found.to).number);
     return {
       ...whole,
-      notes: [`without its faults, all goals are met up to about ${most} times its traffic`, ...whole.notes],
+      notes: [
+        `without its faults, all budgets are met up to about ${most} times its traffic`,
+        ...whole.notes,
+      ],
     };
   }
   const missed = brokenThroughout(whole).map(({ id }) => id);
@@ -73,7 +76,7 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
   return {
     ...found,
     notes: [
-      ...(harm ? [`with the faults, ${larger.sets.join(" and ")} is no help (${harm})`] : []),
+      ...(harm ? [`with the faults, ${larger.sets.join(" and ")} does not help (${harm})`] : []),
       ...found.notes,
     ],
     system: {

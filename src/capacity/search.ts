@@ -75,14 +75,14 @@ export async function search(
         ? [
             {
               at: tested.span.text(collapse.x),
-              text: `chance decides: a goal is missed by far in ${collapse.runs} of ${collapse.of} runs`,
+              text: `results vary widely: a budget is missed by far in ${collapse.runs} of ${collapse.of} runs`,
             },
           ]
         : []),
       ...(isTight ? [] : [{ text: "a larger --runs would come closer to the limit" }]),
       ...again
         .slice(0, collapse ? 0 : 1)
-        .map((x) => ({ at: tested.span.text(x), text: "all goals are met again, beyond the limit" })),
+        .map((x) => ({ at: tested.span.text(x), text: "all budgets are met again, beyond the limit" })),
     ],
   };
 }
@@ -173,7 +173,7 @@ function noLimit(tested: SearchRuns, status: NoLimit): Found {
     return [
       {
         at: span.text(x),
-        text: `too little was seen of ${ids}, or a run was cut short: try longer runs, or another range (--vary)`,
+        text: `there is too little data for ${ids}, or a run was cut short: try longer runs, or another range (--vary)`,
       },
     ];
   });

@@ -45,8 +45,8 @@ export function tellKnown({ trials }: SearchContext, axis: string, tested: Searc
   const at = (all: readonly number[], isLeast: boolean) =>
     `${axis}=${span.text(isLeast ? Math.min(...all) : Math.max(...all))}`;
   const texts = [
-    ...(met.length > 0 ? [`all goals are met at ${at(met, isMoreBetter && missed.length > 0)}`] : []),
-    ...(missed.length > 0 ? [`a goal is missed at ${at(missed, !isMoreBetter)}`] : []),
+    ...(met.length > 0 ? [`all budgets are met at ${at(met, isMoreBetter && missed.length > 0)}`] : []),
+    ...(missed.length > 0 ? [`a budget is missed at ${at(missed, !isMoreBetter)}`] : []),
   ];
   if (texts.length > 0) trials.options.onFinding?.(texts.join(", "));
 }

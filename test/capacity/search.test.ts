@@ -21,7 +21,7 @@ test("the limit of M/M/40 is found within 2 % with fewer than 40 runs, and what 
   const found = await searched(RATE, "20/s..39/s", many, { onFinding: (finding) => findings.push(finding) });
   const exact = exactRate();
   // What it tells meanwhile is right, too.
-  const soFar = /^all goals are met at .*poisson=([\d.]+)\/s, a goal is missed at .*poisson=([\d.]+)\/s$/;
+  const soFar = /^all budgets are met at .*poisson=([\d.]+)\/s, a budget is missed at .*poisson=([\d.]+)\/s$/;
   const [, met, missed] = soFar.exec(findings.at(-1) ?? "") ?? [];
   expect(Math.abs(Number(met) / exact - 1)).toBeLessThan(0.05);
   expect(Number(missed)).toBeGreaterThan(Number(met));
@@ -48,7 +48,7 @@ test("the fewest servers are found where more of something is better, and they a
     },
   );
   expect(soFar).toMatch(
-    /^all goals are met at stations\.desk\.servers=4\d, a goal is missed at .*=(39|4\d)$/,
+    /^all budgets are met at stations\.desk\.servers=4\d, a budget is missed at .*=(39|4\d)$/,
   );
   expect(found).toMatchObject({ status: "found", find: "smallest", first: "wait" });
   const { number, text } = found.limit?.at ?? { number: 0, text: "" };
@@ -148,7 +148,7 @@ budgets:
   );
   expect(found).toMatchObject({ status: "found", first: "full", next: "late" });
   expect(found.notes).toContain(
-    "warnings do not limit the search. Missed before the limit: the goals “always” and “early”",
+    "the search ignores budgets that only warn. Missed before the limit: budgets “always” and “early”",
   );
 });
 

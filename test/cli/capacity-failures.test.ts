@@ -53,7 +53,7 @@ test("Each failure that must be survived has its limit, which overloads no serve
   expect(80 * (server?.met?.load ?? 0)).toBeLessThan(75);
   expect(service).toMatchObject({ met: null, missed: { load: 0.5 } });
   expect([code, capacityAnswer(found).tone]).toEqual([0, "warn"]);
-  expect(/<header.*<\/header>/s.exec(page)?.[0]).toContain(server?.label);
+  expect(/<header.*<\/header>/s.exec(page)?.[0]).toContain(server?.label.slice(1));
   for (const { command, met } of found.afterFailures ?? []) {
     const words = [
       ...setsOf(command).flatMap((set) => ["--set", set]),
@@ -120,7 +120,7 @@ test("An order does not draw today's limit above a plan that overloads a queue w
   );
   expect(found.limit?.low.number).toBeGreaterThan(2);
   expect(found.order?.choices[0]?.cells[0]?.verdict).toBe("overloaded");
-  expect(page).not.toMatch(/system (probably )?carries|Do nothing: \d/);
+  expect(page).not.toMatch(/system (probably )?handles|\(no change\): \d/);
 });
 
 test("A plan between the proven load and the missed one is checked, too.", async () => {
@@ -177,7 +177,7 @@ test("A slightly too coarse --scale is refined. A far too coarse one proves and 
   expect(code).toBe(3);
   expect(found).toMatchObject({ status: "found", proven: null, tooCoarse: { k: 5, decidingK: 1 } });
   expect(found).not.toHaveProperty("order");
-  expect(/<h1.*<\/h1>/s.exec(page)?.[0]).toContain("No order");
+  expect(/<h1.*<\/h1>/s.exec(page)?.[0]).toContain("No capacity plan");
 });
 
 test("With long runs, only the proof has many seeds, and it lies just below the known limit.", async () => {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
-/** One server is busy for half of the time: 50 requests a second, of 10 ms each. */
+/** One server is busy for half of the time: 50 requests\/s, of 10 ms each. */
 const SHOP = `
 version: 1
 name: own
@@ -34,13 +34,13 @@ async function searched(range: string) {
 
 test("one server is the answer if it is enough, because no system has fewer", async () => {
   const { exitCode, stdout, page } = await searched("1..3");
-  expect(stdout).toMatch(
-    /^1 server of shop is enough for 5\d requests a second\.\nThat is 2 fewer than today/,
-  );
+  expect(stdout).toMatch(/^1 server of shop is enough for 5\d requests\/s\.\nThat is 2 fewer than today/);
   expect(exitCode).toBe(0);
   // Each size has its cost, and how busy its servers are. The map shows the smallest.
   const busy = [
-    ...page.matchAll(/<b>(\d) servers? of shop<\/b> (\d+) EUR\/month.*?Busiest: service shop \((\d+) %\)/gs),
+    ...page.matchAll(
+      /<b>(\d) servers? of shop<\/b> (\d+) EUR\/month.*?Highest utilisation: service shop \((\d+) %\)/gs,
+    ),
   ];
   expect(busy.map(([, servers, cost]) => [servers, cost])).toEqual([
     ["1", "10"],
@@ -57,7 +57,7 @@ test("one server is the answer if it is enough, because no system has fewer", as
 test("the smallest size of a range is no answer if fewer servers are possible", async () => {
   const { exitCode, stdout } = await searched("2..3");
   expect(stdout).toMatch(
-    /^2 servers of shop are enough for [\d.]+ requests a second\.\nNo tested value misses a goal\./,
+    /^2 servers of shop are enough for [\d.]+ requests\/s\.\nNo tested value misses a budget\./,
   );
   expect(exitCode).toBe(3);
 });

@@ -92,7 +92,7 @@ test.each(SYSTEMS)(
     ).toBeCloseTo(1, 2);
     expect(said).toMatch(
       new RegExp(
-        ` The ${first} is (?:full first|the bottleneck(?:, at \\d+ % busy near the limit)?)\\. One simulation carried \\d+ requests/s with [^:]*${next}`,
+        ` The ${first} is (?:saturated first|the bottleneck(?:, \\d+ % busy near the limit)?)\\. One run met all budgets at \\d+ requests/s with [^:]*${next}`,
       ),
     );
     const page = readFileSync(join(out, "report.html"), "utf8").replace(/<[^>]*>/g, " ");
@@ -126,6 +126,6 @@ budgets: [{id: fast, figure: latency, step: job, quantile: 90%, max: 200ms}]
   );
   const terminal = fakeTerminal();
   await main(["capacity", file, "--quiet", "--workers", "1", "--out", join(folder, "closed")], terminal);
-  expect(terminal.printed.stdout).toMatch(/All goals are met up to [\d.]+ times the scenario’s traffic\./);
+  expect(terminal.printed.stdout).toMatch(/All budgets are met up to [\d.]+ times the scenario’s traffic\./);
   expect(terminal.printed.stdout).not.toContain("requests/s");
 });

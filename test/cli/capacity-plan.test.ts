@@ -64,7 +64,7 @@ test("If the system cannot handle the planned load, the answer names a size that
   expect(system.lost).toMatchObject({ campus: "eu-1", load: 2, holds: false });
   const { items: [item] = [], cells = [], sets: sizes = [] } = order?.choices[order.recommended ?? -1] ?? {};
   expect(item?.to).toBeGreaterThan(count);
-  for (const text of [stdout, page]) expect(text).toContain(`${Number(item?.to) - 10} more web servers`);
+  for (const text of [stdout, page]) expect(text).toContain(`${Number(item?.to) - 10} servers to web`);
   expect(page.match(/value="(.)" checked/g)).toEqual(['value="C" checked']);
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
@@ -79,9 +79,9 @@ test("If the system cannot handle the planned load, the answer names a size that
 
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
-  expect(stdout).toMatch(/^The goals may be met up to \d+ requests\/s\./);
+  expect(stdout).toMatch(/^The budgets are probably met up to \d+ requests\/s\./);
   expect(stdout.replaceAll("\n  ", " ")).toMatch(
-    /\nWeb servers are full first\. One simulation carried \d+ requests\/s with \d more web servers\./,
+    /\nWeb servers are saturated first\. One run met all budgets at \d+ requests\/s with \d more web servers\./,
   );
   expect(system).toMatchObject({ plan: null, bill: null, larger: { holds: true } });
   // Half of the servers are in each data centre.

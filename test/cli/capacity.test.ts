@@ -48,16 +48,18 @@ function documents(name: string): Record<string, string> {
 test("capacity prints the limit up to which all budgets hold, and writes it as JSON, tables and a report", async () => {
   const { code, stdout } = whole;
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^All goals are met if sources\.users\.arrivals\.poisson is at most [\d.]+\/s\.\n/);
-  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, “wait” is missed\.\n/);
-  expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s, but a check needs a margin\.\n/);
-  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, the goal was met in 10\s+simulations,/);
+  expect(stdout).toMatch(
+    /^All budgets are met if sources\.users\.arrivals\.poisson is at most [\d.]+\/s\.\n/,
+  );
+  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, budget “wait” is missed\.\n/);
+  expect(stdout).toMatch(/\nThe limit lies between [\d.]+\/s and [\d.]+\/s\. Results that close/);
+  expect(stdout).toMatch(/\nWith \S+poisson=[\d.]+\/s, the budget was met in 10\s+runs\s/);
   const found = documents("here");
   expect(Object.keys(found).sort()).toEqual(["capacity.json", "points.csv", "report.html", "runs.csv"]);
   expect(capacityResultSchema.parse(JSON.parse(found["capacity.json"] ?? ""))).toMatchObject({
     status: "found",
   });
-  expect(found["report.html"]).toContain("Which values meet all goals");
+  expect(found["report.html"]).toContain("Which values meet all budgets");
   expect(found["report.html"]).not.toMatch(/<script/);
 });
 
@@ -80,12 +82,12 @@ test("An answer from more runs is kept, and named; an answer to another question
   cpSync(out("here"), out("finer"), { recursive: true });
   const fewer = await here(...RATE, "--runs", "12", "--out", out("finer"));
   expect(fewer.stdout).toMatch(
-    /Wrote nothing: .*capacity\.json already has a better answer, from \d+ runs\n$/,
+    /Wrote nothing: .*capacity\.json already has a more precise result, from \d+ runs\n$/,
   );
   expect(documents("finer")).toEqual(documents("here"));
   const other = RATE.map((word) => word.replace("12/s", "11/s"));
   const { stdout } = await here(...other, "--runs", "12", "--out", out("finer"));
-  expect(stdout).toContain("Wrote capacity.json");
+  expect(stdout).toContain("\nReport: ");
 });
 
 /** The estimated limit [requests/s]. */
@@ -114,13 +116,13 @@ test("if the limit is outside the range, capacity exits with 3 when all budgets 
   expect(all).toMatchObject({
     code: 3,
     stdout: expect.stringMatching(
-      /^20 servers of desk are enough .*\.\nNo tested value misses a goal[\s\S]*--vary\s+\S+=LOWEST\.\.HIGHEST/,
+      /^20 servers of desk are enough .*\.\nNo tested value misses a budget[\s\S]*--vary\s+\S+=LOWEST\.\.HIGHEST/,
     ),
   });
   const none = await here("--vary", "stations.desk.servers=2..3", "--out", out("none"));
   expect(none).toMatchObject({
     code: 1,
-    stdout: expect.stringMatching(/^Not even 3 servers of desk are enough .*\n“wait” is missed/),
+    stdout: expect.stringMatching(/^Not even 3 servers of desk are enough .*\nBudget “wait” is missed/),
   });
 });
 
@@ -138,7 +140,7 @@ services: {web: {threads: 30, queue: 0, does: [wait: 300ms]}}
   const terminal = fakeTerminal();
   const words = [join(folder, "shop.yaml"), "--vary", "traffic.load=0.1..2", "--runs", "10", "--quiet"];
   await main(["capacity", ...words, "--workers", "1", "--out", out("asks-nothing")], terminal);
-  expect(terminal.printed.stdout).toMatch(/\nThe first goal to break: “answered” \([^.]*\)\./);
+  expect(terminal.printed.stdout).toMatch(/\nBeyond the limit, budget “answered” is missed first \(/);
 });
 
 test.each<[words: string[], complaint: RegExp]>([
@@ -190,10 +192,10 @@ test("Given several ranges, capacity finds the cheapest mix that meets all budge
   expect(code).toBe(0);
   // Erlang C: with 11 and 6 servers requests wait 82 and 71 ms on average; with 10 and 5 servers 205 and 277 ms.
   expect(stdout).toMatch(/^\d+ EUR\/h is enough: \d+ servers of front and \d+ servers of back\.\n/);
-  expect(stdout).toMatch(
-    /\nWith one server fewer of front, “front-wait” is missed: \d+ ms, at most 150 ms\.\n/,
+  expect(stdout.replaceAll("\n  ", " ")).toMatch(
+    /\nWith one fewer server of front, budget “front-wait” is missed: .* is \d+ ms; it must be at most 150 ms\.\n/,
   );
-  expect(stdout).toMatch(/\nWith one server fewer of back, “back-wait” is missed: /);
+  expect(stdout).toMatch(/\nWith one fewer server of back, budget “back-wait” is missed: /);
   const found = documents("mix");
   expect(Object.keys(found).sort()).toEqual(["mix.json", "points.csv", "report.html", "runs.csv"]);
   const { mixes, cheapest, runs } = mixResultSchema.parse(JSON.parse(found["mix.json"] ?? ""));

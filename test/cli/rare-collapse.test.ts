@@ -67,7 +67,7 @@ test("A load that capacity calls proven passes a check with twenty seeds.", asyn
   expect((await command("check", "--seeds", "20", "--set", `traffic.load=${proven.at.text}`)).exitCode).toBe(
     0,
   );
-  expect(notes[0]).toMatch(/chance decides: a goal is missed by far in \d+ of \d+ runs$/);
+  expect(notes[0]).toMatch(/results vary widely: a budget is missed by far in \d+ of \d+ runs$/);
 });
 
 test("A comparison tells of a collapse in some runs, although its interval contains no change.", async () => {

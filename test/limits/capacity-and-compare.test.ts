@@ -44,8 +44,8 @@ test("A limit that is too high, and a size that is too small, are found.", async
   expect(await refuted(doubled(/(?<=met up to )\d+/))).toEqual([
     expect.stringMatching(/ met up to .*\(\w+ is missed with traffic\.load=/),
   ]);
-  expect(await refuted(doubled(/(?<=One simulation carried )\d+/))).toEqual([
-    expect.stringMatching(/^One simulation .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
+  expect(await refuted(doubled(/(?<=One run met all budgets at )\d+/))).toEqual([
+    expect.stringMatching(/^One run .*\(\w+ is missed with .*services\.web\.servers=3\)$/),
   ]);
 });
 
@@ -98,7 +98,7 @@ faults: [{kind: grayPartner, partner: cards, failures: 100%, at: 1s}]
 budgets: [{id: up, figure: availability, min: 97%}]
 `)
   ).capacity();
-  expect(lines.join(" ")).toMatch(/A warning from the runs at [^:]+: (no|only .+ of the) pay request/);
+  expect(lines.join(" ")).toMatch(/Warning: at .+ the budgets were met, but (no|only .+ of the) pay request/);
 });
 
 test("A change that is better says which goals it still misses, and a harmful one which goals it breaks.", async () => {
@@ -114,7 +114,7 @@ test("A change that is better says which goals it still misses, and a harmful on
 
 test("If today's traffic does not fit, the limit is still a load that meets the goals.", async () => {
   const { lines, refuted } = await (await searched(SHOP.replace("50/s", "150/s"))).capacity();
-  expect(lines[0]).toMatch(/^Today’s traffic does not fit: .+ met up to [\d.]+ requests\/s/);
+  expect(lines[0]).toMatch(/^Today’s traffic is too high: .+ met up to [\d.]+ requests\/s/);
   expect(await refuted()).toEqual([]);
 });
 
@@ -141,7 +141,7 @@ faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 40s}]
 budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]
 `);
   const text = (await capacity()).lines.join(" ");
-  expect(text).toMatch(/with the faults, queues\.mails\.consumers=.* is no help \(loses/);
+  expect(text).toMatch(/with the faults, queues\.mails\.consumers=.* does not help \(loses/);
   expect(text).not.toContain("more consumer");
 });
 
@@ -152,7 +152,7 @@ test("A number of servers is searched for the planned traffic.", async () => {
     "--vary",
     "services.web.servers=1..6",
   );
-  expect(lines[0]).toBe("4 servers of web are enough for 150 requests a second.");
+  expect(lines[0]).toBe("4 servers of web are enough for 150 requests/s.");
 });
 
 test("If a fault misses a goal with any number of servers, the answer does not ask for more servers.", async () => {
@@ -161,8 +161,8 @@ test("If a fault misses a goal with any number of servers, the answer does not a
     "--vary",
     "services.web.servers=2..9",
   );
-  expect(lines[0]).toMatch(/^More servers of web are no fix: /);
-  expect(lines).toContain("Without the faults, the unchanged system met all goals in one simulation.");
+  expect(lines[0]).toMatch(/^More servers of web do not help: /);
+  expect(lines).toContain("Without the faults, the unchanged system met all budgets in one run.");
   expect(await refuted()).toEqual([]);
 });
 
@@ -172,7 +172,7 @@ test("A value is found between two ends that both miss a goal.", async () => {
     .replace("95%", "72%")
     .replace("90%", "50%");
   const { lines, refuted } = await (await searched(text)).capacity("--vary", "services.web.queue=0..200");
-  expect(lines[0]).toMatch(/^All goals are met with .+, but not with 0 or 200\.$/);
+  expect(lines[0]).toMatch(/^All budgets are met with .+, but not with 0 or 200\.$/);
   expect(await refuted()).toEqual([]);
 });
 
@@ -180,7 +180,7 @@ test("More servers are not ruled out while they are still full.", async () => {
   const text = SHOP.replace("50/s", "400/s").replace("threads: 20", "threads: 20, queue: 20");
   const { lines } = await (await searched(text)).capacity("--vary", "services.web.servers=2..3");
   expect(lines[0]).toMatch(/^Not even 3 servers of web are enough/);
-  expect(lines).toContain("Full at every tested value: service web.");
+  expect(lines).toContain("Saturated at every tested value: service web.");
 });
 
 const MAIL = system(`
@@ -192,7 +192,7 @@ budgets: [{id: answered, figure: availability, min: 95%}]`);
 
 test("The fewest consumers keep up with their queue, even if no budget covers it.", async () => {
   const { lines } = await (await searched(MAIL)).capacity("--vary", "queues.mail.consumers=1..8");
-  expect(lines[0]).toBe("3 consumers of mail are enough for 10 requests a second.");
+  expect(lines[0]).toBe("3 consumers of mail are enough for 10 requests/s.");
   expect(lines.join(" ")).toContain(
     "mail receives 10/s and can serve 10/s, so its queue grows without limit",
   );

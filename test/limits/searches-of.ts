@@ -41,10 +41,10 @@ async function printed(text: string, command: string, words: readonly string[], 
     if (exitCode === 2) return undefined;
     // The table of limits has no sentences. `cli/capacity-failures` repeats its rows.
     const all = terminal.printed.stdout
-      .replace(/\nLIMIT .*?\n\n/s, "")
+      .replace(/\nCASE .*?\n\n/s, "")
       .replace(/\n {2}/g, " ")
       .split("\n");
-    const end = all.findIndex((line) => /^(A: |Simulate the larger|\d+ runs, )/.test(line));
+    const end = all.findIndex((line) => /^(A: |Tested in \d+ runs: )/.test(line));
     return { lines: all.slice(0, end), json: written && readFileSync(join(folder, written), "utf8") };
   } finally {
     rmSync(folder, { recursive: true, force: true });

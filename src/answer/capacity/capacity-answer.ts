@@ -9,8 +9,8 @@ import { faultsText, loadAnswer, proofCommand } from "./load-words.ts";
 import { orderLines } from "./order-lines.ts";
 import {
   atText,
+  budgetsText,
   coarseAnswer,
-  goalText,
   numbersOf,
   type SearchAnswer,
   sureText,
@@ -23,7 +23,7 @@ import { valueAnswer } from "./value-words.ts";
 export function capacityAnswer(result: CapacityResult): SearchAnswer {
   const { axis, system, gap, limit, find, proven } = result;
   if (result.tooCoarse !== undefined)
-    return coarseAnswer(result.tooCoarse, axis === LOAD && !system?.plan ? "limit" : "order");
+    return coarseAnswer(result.tooCoarse, axis === LOAD && !system?.plan ? "limit" : "capacity plan");
   const found = withUntestedSurvival(
     result,
     withFailures(
@@ -39,7 +39,7 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
           tone: found.tone === "good" ? "warn" : found.tone,
           details: [
             ...found.details,
-            `A warning from the runs ${proven ? atText(result, proven.at) : "that met all goals"}: ${system.caveat}.`,
+            `Warning: ${proven ? atText(result, proven.at) : "in some runs"} the budgets were met, but ${system.caveat}.`,
           ],
         };
   if (gap === undefined || limit === null) return answer;
@@ -48,7 +48,7 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
   const opening = system?.withoutFaults === undefined ? "No" : "Without the faults, no";
   return {
     ...{ ...answer, figure, more: [], tone: answer.tone === "bad" ? "bad" : "warn" },
-    headline: `${opening} clear limit: a goal is missed ${atText(result, gap)}, but not ${atText(result, met)}`,
+    headline: `${opening} clear limit: a budget is missed ${atText(result, gap)}, but not ${atText(result, met)}`,
     details: [
       `Plan for ${find === "largest" ? "less" : "more"} than ${missed}.`,
       ...(system && axis === LOAD ? faultsText(system) : []),
@@ -65,7 +65,7 @@ export function capacityLines(result: CapacityResult): string[] {
   const inLines = (sentences: readonly string[]) => sentences.flatMap((sentence) => wrapped(sentence));
   const lead = inLines([`${headline}.`, ...details, ...(but === undefined ? [] : [but])]);
   const about = clip(
-    `${runs} runs, ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`,
+    `Tested in ${runs} runs: ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`,
     300,
   );
   if (result.tooCoarse !== undefined) return [...lead, ...hints, about];
@@ -77,22 +77,17 @@ export function capacityLines(result: CapacityResult): string[] {
     ...inLines([
       ...more,
       ...hints,
-      ...firstText(result, (id) =>
-        system?.goals[id] === undefined ? `“${id}”` : `“${id}” (${goalText(result, id)})`,
-      ),
+      ...firstText(result),
       ...sureText(result),
       ...notes.map((note) => `Note: ${note}.`),
     ]),
-    ...(prove === undefined ? [] : [`Simulate the larger system: ${plainLine(prove)}`]),
     about,
+    ...(prove === undefined ? [] : [`Find the limit of the larger system: ${plainLine(prove)}`]),
   ];
 }
 
 /** The first goal to break, and the next goal whose figure a run has seen beyond its limit. */
-export function firstText(
-  result: CapacityResult,
-  named = (id: string) => `“${goalText(result, id)}”`,
-): string[] {
+export function firstText(result: CapacityResult): string[] {
   const { first, next, budgets, tested, limit, find, isGrowing } = result;
   if (first === null || limit === null) return [];
   const places = numbersOf(result).map((number, i) => ({
@@ -107,21 +102,24 @@ export function firstText(
     const shares = budgets.flatMap((budget) => (budget.id === id ? sharesOfLimit(tested, budget) : []));
     return beyond.find((place) => shares.some(({ text, value }) => text === place.text && value > 1));
   };
+  const words = result.system?.goals[first];
   const isRequired = budgets.some(({ id, severity }) => id === next && severity === "error");
   // Further loads would read as further limits.
   const [firstAt, nextAt] =
     result.axis === LOAD ? [] : [seenAt(first), next !== null && isRequired ? seenAt(next) : undefined];
   if (next !== null && nextAt !== undefined && nextAt === beyond[0] && firstAt === nextAt)
-    return [`${capitalised(atText(result, nextAt))}, both ${named(first)} and ${named(next)} are missed.`];
+    return [`${capitalised(atText(result, nextAt))}, ${budgetsText([first, next])} are missed.`];
   return [
     [
       firstAt !== undefined && firstAt === beyond[0]
-        ? `${capitalised(atText(result, firstAt))}, ${named(first)} is missed.`
-        : `The first goal to break: ${named(first)}.`,
+        ? `${capitalised(atText(result, firstAt))}, ${budgetsText([first])} is missed.`
+        : `Beyond the limit, ${budgetsText([first])} is missed first${words ? ` (${words})` : ""}.`,
       ...(isGrowing
-        ? ["Just beyond the limit, waits keep growing, so only a longer run misses that goal."]
+        ? ["Just beyond the limit, queues keep growing, so only a longer run misses that budget."]
         : []),
-      ...(next && nextAt ? [`${capitalised(atText(result, nextAt))}, ${named(next)} is missed, too.`] : []),
+      ...(next && nextAt
+        ? [`${capitalised(atText(result, nextAt))}, ${budgetsText([next])} is missed, too.`]
+        : []),
     ].join(" "),
   ];
 }

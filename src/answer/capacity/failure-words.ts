@@ -3,17 +3,17 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
 import { listText } from "../../result/listed.ts";
+import { capitalised } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { ReportTable } from "../../result/report-table.ts";
-import { goalsText } from "../findings/verdict-text.ts";
-import { answeredText } from "./load-words.ts";
-import { type SearchAnswer, valueTexts } from "./search-words.ts";
+import { errorRateText } from "./load-words.ts";
+import { budgetsText, ifText, type SearchAnswer, valueTexts } from "./search-words.ts";
 
-const TONES = { fits: "good", "too much": "bad", undecided: "warn" } as const;
+const TONES = { met: "good", missed: "bad", undecided: "warn" } as const;
 
 /** The verdict on today's traffic, given a load that meets all goals and a load that does not. */
 const verdictOn = (today: number, met = 0, missed = Number.POSITIVE_INFINITY): keyof typeof TONES =>
-  today <= met ? "fits" : today >= missed ? "too much" : "undecided";
+  today <= met ? "met" : today >= missed ? "missed" : "undecided";
 
 const verdictAfter = ({ today, met, missed }: FailureLimit) => verdictOn(today, met?.load, missed?.load);
 
@@ -24,7 +24,7 @@ export function limitsTable(result: CapacityResult): ReportTable | undefined {
   const loadText = (load: number) => valueTexts(result, { number: load, text: String(load) })[0];
   const limit = theLimit(result);
   const whole = {
-    name: system?.hasFaults ? "With the scenario’s faults" : "Nothing fails",
+    name: system?.hasFaults ? "With the scenario’s faults" : "Without a failure",
     limit: limit === undefined ? `over ${loadText(to.number)}` : loadText(limit.number),
     verdict: verdictOn(afterFailures[0].today, (limit ?? to).number, result.limit?.high.number),
     avoided: "",
@@ -33,7 +33,7 @@ export function limitsTable(result: CapacityResult): ReportTable | undefined {
     const { label, met, missed, unknown = "" } = after;
     const ms = met?.avoidedAfterMs ?? null;
     return {
-      name: label,
+      name: capitalised(label),
       limit: met ? loadText(met.load) : missed ? `under ${loadText(missed.load)}` : unknown,
       verdict: verdictAfter(after),
       avoided: ms === null ? "" : `after ${durationText(ms, 2)}`,
@@ -42,14 +42,14 @@ export function limitsTable(result: CapacityResult): ReportTable | undefined {
   const within = new Set(extent(afterFailures, ({ withinMs }) => withinMs).map((ms = 0) => durationText(ms)));
   const unjudged = [...new Set(afterFailures.flatMap((after) => after.unjudged))];
   return {
-    caption: "Limit",
-    columns: ["Case", system === undefined ? "Load" : "Requests/s", "Today’s peak", "Taken out"],
+    caption: "Case",
+    columns: ["Case", system === undefined ? "Max. load" : "Max. requests/s", "Budgets today", "Out of use"],
     rows: [whole, ...rows].map(({ name, limit, verdict, avoided }) => [name, limit, verdict, avoided]),
     marks: [whole, ...rows].map(({ verdict }) => ({ tone: TONES[verdict] })),
     notes: [
-      `Requests may be lost until the failed part is taken out. Goals count at the peak, from ${[...within].join(" to ")} after the failure.`,
+      `Each failure is tested at peak traffic. Requests may fail until the failed component is out of use, so budgets do not count the first ${[...within].join(" to ")}.`,
       ...afterFailures.flatMap(({ label, why }) => (why === undefined ? [] : `${label}: ${why}.`)),
-      ...(unjudged.length === 0 ? [] : [`Not judged after a failure: ${goalsText(unjudged)}.`]),
+      ...(unjudged.length === 0 ? [] : [`Not evaluated after a failure: ${budgetsText(unjudged)}.`]),
     ],
   };
 }
@@ -57,18 +57,19 @@ export function limitsTable(result: CapacityResult): ReportTable | undefined {
 /** Adds the failures that today's traffic does not survive. An answer is good only if all required failures are survived. */
 export function withFailures(result: CapacityResult, answer: SearchAnswer): SearchAnswer {
   const { afterFailures = [], system } = result;
-  const fatal = afterFailures.filter((after) => verdictAfter(after) === "too much");
-  const isOpen = afterFailures.some((after) => after.isRequired && verdictAfter(after) !== "fits");
+  const fatal = afterFailures.filter((after) => verdictAfter(after) === "missed");
+  const isOpen = afterFailures.some((after) => after.isRequired && verdictAfter(after) !== "met");
   const lost = afterFailures.length === 0 && system?.lost?.holds === false ? system.lost : undefined;
   return {
     ...answer,
     tone: isOpen && answer.tone === "good" ? "warn" : answer.tone,
     but:
       fatal.length > 0
-        ? `Today’s peak misses a goal after ${listText(
-            fatal.map(({ label }) => `“${label}”`),
+        ? `At today’s peak, a budget is missed ${listText(
+            fatal.map(({ label }) => ifText(label)),
             3,
+            "or",
           )}.`
-        : lost && `If the data centre ${lost.campus} is lost, ${answeredText(lost.answered)}.`,
+        : lost && `If data centre ${lost.campus} is down, ${errorRateText(lost.answered)}.`,
   };
 }

@@ -9,19 +9,15 @@ import { capitalised, plainText } from "../../result/message.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { conditionsOf, keysSentence, needsSentence, rareNeeds } from "../../result/parts/needs.ts";
-import { fractionText } from "../../result/people-text.ts";
-import { missedText, perSecondText, type SearchAnswer } from "./search-words.ts";
+import {
+  budgetsText,
+  comparisonText,
+  missedText,
+  perSecondText,
+  type SearchAnswer,
+  uncapitalised,
+} from "./search-words.ts";
 import { moreText } from "./size-words.ts";
-
-const small = (words: string): string => words.charAt(0).toLowerCase() + words.slice(1);
-
-/** "12 % more than", "twice", "2.5 times" */
-function timesWords(factor: number): string {
-  const text = countText(factor, 2);
-  if (factor === 1) return "as much as";
-  if (text === "2") return "twice";
-  return factor > 1 && factor < 2 ? `${percentText(factor - 1, 2)} more than` : `${text} times`;
-}
 
 /** The largest load, whether it is enough, the part that is full first, and the cost of more capacity. */
 export function loadAnswer(result: CapacityResult, system: System): SearchAnswer {
@@ -30,7 +26,7 @@ export function loadAnswer(result: CapacityResult, system: System): SearchAnswer
   const { headline, tone } = answer;
   return {
     ...answer,
-    headline: `Without the faults, ${small(headline)}`,
+    headline: `Without the faults, ${uncapitalised(headline)}`,
     tone: tone === "good" ? "warn" : tone,
   };
 }
@@ -54,7 +50,8 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     ],
   });
   if (status === "all hold" && (unlimited.length > 0 || rare.length === 0)) {
-    const open = unlimited.length === 0 ? "" : `: the file limits ${listText(unlimited.map(limitsText), 3)}`;
+    const open =
+      unlimited.length === 0 ? "" : `: the scenario limits ${listText(unlimited.map(limitsText), 3)}`;
     return answer(
       load <= most && open === "" ? "good" : "warn",
       `No limit found up to ${figure} requests/s${open}`,
@@ -63,41 +60,42 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   if (rare.length > 0 && (status === "all hold" || limit !== null))
     return answer(
       "warn",
-      `It is undecided whether ${figure} requests/s meet all goals`,
+      `It is undecided whether the budgets are met at ${figure} requests/s`,
       `${capitalised(plainText(needsSentence(rare, "would")))}.`,
     );
   if (status === "none holds")
     return answer(
       "bad",
-      `Not even ${figure} requests/s meet all goals`,
+      `A budget is missed even at ${figure} requests/s`,
       `${missedText(result)} at every tested load.`,
     );
   if (limit === null)
     return answer(
       "warn",
       "The limit is not known",
-      "At an end of the tested range, a goal has too few requests for a figure.",
+      "At one end of the tested range, there are too few requests to evaluate a budget.",
     );
-  const whose = plan === null ? "today’s traffic" : "the plan";
+  const whose = plan === null ? "today’s traffic" : "the planned traffic";
   const peak = `${perSecondText(system, load)} requests/s`;
-  const reach = `${proven === null ? "the goals may be" : "all goals are"} met up to ${figure} requests/s`;
+  const reach = `${proven === null ? "the budgets are probably" : "all budgets are"} met up to ${figure} requests/s`;
   const opening = `${capitalised(whose)} peaks at ${peak}.`;
   const isTooMuch =
     load > limit.high.number || ROUNDED * load >= (result.missed?.number ?? Number.POSITIVE_INFINITY);
-  if (isTooMuch) return answer("bad", `${capitalised(whose)} does not fit: ${reach}`, opening);
-  if (load > ROUNDED * most) return answer("warn", `${capitalised(whose)} may not fit: ${reach}`, opening);
+  if (isTooMuch) return answer("bad", `${capitalised(whose)} is too high: ${reach}`, opening);
+  if (load > ROUNDED * most)
+    return answer("warn", `${capitalised(whose)} may be too high: ${reach}`, opening);
   const [first] = system.parts;
   if (proven !== null && system.caveat !== undefined && first?.full && first.full.load < load)
     return answer(
       "warn",
-      `${capitalised(whose)} meets all goals, but ${partIs(first)} full`,
+      `All budgets are met at ${whose}, but ${partIs(first)} saturated`,
       opening,
       `${capitalised(reach)}.`,
     );
   return answer(
     proven === null ? "warn" : "good",
     capitalised(reach),
-    `That is ${timesWords(most / load)} ${whose}, which peaks at ${peak}.`,
+    `That is ${comparisonText(most / load)} ${whose}, which peaks at ${peak}.`,
   );
 }
 
@@ -113,7 +111,7 @@ export function bottleneckText(result: CapacityResult, system: System): string[]
     ...stepText(system, limit),
     ...(next?.full && next.full.load < DISTANT * limit
       ? [
-          `The next bottleneck: ${partIs(next)} full at about ${perSecondText(system, next.full.load)} requests/s.`,
+          `Next bottleneck: ${partIs(next)} saturated at about ${perSecondText(system, next.full.load)} requests/s.`,
         ]
       : []),
   ];
@@ -150,12 +148,12 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const isQueue = first.size?.key.startsWith("queues.");
   const state =
     busy >= NEARLY
-      ? "full first"
-      : `the ${busy < BUSY_MIN ? "busiest part" : "bottleneck"}${isQueue ? "" : `, at ${used}`}`;
+      ? "saturated first"
+      : `the ${busy < BUSY_MIN ? "busiest component" : "bottleneck"}${isQueue ? "" : `, ${used}`}`;
   // A part that is full long before any goal is missed may have nothing to do with the limit.
   const full =
     first.full.load < EARLY * limit && next?.full != null && EARLY * next.full.load < limit
-      ? `${is(first)} full from ${perSecondText(system, first.full.load)} requests/s on, which no goal notices. ${is(next)} next`
+      ? `${is(first)} saturated at or above ${perSecondText(system, first.full.load)} requests/s, but no budget is missed because of that. ${is(next)} saturated next`
       : `${is(first)} ${state}`;
   if (larger === null) {
     const { most, count = 0, what } = first.size ?? {};
@@ -163,21 +161,21 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
     // A scaling rule may exceed the limit already, so that no number of servers is known to fit.
     return most.count > count
       ? [
-          `${full}. There is room for at most ${countText(most.count)} ${what} (now ${countText(count)}). Beyond that, ${most.why}.`,
+          `${full}. You can use at most ${countText(most.count)} ${what} (now ${countText(count)}). Beyond that, ${most.why}.`,
         ]
-      : [`${full}. Its growth is limited: ${most.why}.`];
+      : [`${full}. Adding more has a limit: ${most.why}.`];
   }
   const added = addedText({ parts, larger, bill, ...system }, larger.to);
   const load = perSecondText(system, larger.load);
   if (larger.holds === false)
     return [`${full}. With ${added}, the limit was still below ${load} requests/s.`];
-  const cost = larger.cost === null || bill === null ? "" : `: ${costText(larger.cost, bill.unit)} more`;
+  const cost = larger.cost === null || bill === null ? "" : `, for ${costText(larger.cost, bill.unit)} more`;
   const isScaled = larger.sets.some((set) => set.includes(".scaling.min="));
   const what = `${added}${isScaled ? " and higher limits in the scaling rule" : ""}`;
   // At that load the next part is full, so goals may be missed before it.
   return larger.holds === null
-    ? [`${full}. To move the limit towards ${load} requests/s, try ${what}${cost} (not simulated).`]
-    : [`${full}. One simulation carried ${load} requests/s with ${what}${cost}.`];
+    ? [`${full}. To raise the limit towards ${load} requests/s, try ${what}${cost} (not simulated).`]
+    : [`${full}. One run met all budgets at ${load} requests/s with ${what}${cost}.`];
 }
 
 /** "access servers are", "the service shop is" */
@@ -197,12 +195,10 @@ const isMany = (name: string): boolean =>
 export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, own }: System): string[] {
   if (withoutFaults === undefined)
     return (hasFaults ?? parts[0]?.full?.when) ? ["These runs include the scenario’s faults."] : [];
-  const goals = listText(
-    withoutFaults.map((id) => `“${id}”`),
-    3,
-  );
   const subject =
-    withoutFaults.length > 1 ? `the goals ${goals} are` : goals === "" ? "a goal is" : `the goal ${goals} is`;
+    withoutFaults.length === 0
+      ? "a budget is"
+      : `${budgetsText(withoutFaults)} ${withoutFaults.length > 1 ? "are" : "is"}`;
   const at =
     lowestWithFaults === undefined
       ? "at every tested load"
@@ -210,18 +206,16 @@ export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, 
   return [`With the faults, ${subject} missed ${at}.`];
 }
 
-/** "all requests are answered", "only 2 of 3 requests are answered" */
-export const answeredText = (share: number): string =>
-  `${share === 1 ? "all" : share > NEARLY ? `${percentText(share)} of the` : `only ${fractionText(share)}`} requests are answered`;
+/** "there are no errors", "the error rate is 33 %" */
+export const errorRateText = (availability: number): string =>
+  availability === 1 ? "there are no errors" : `the error rate is ${percentText(1 - availability, 2)}`;
 
-/** "This answer assumes that each of 12 databases does 29 k reads a second." */
+/** "This assumes that each of 12 databases does 29 k reads a second." */
 export function assumedText({ system, assumes }: CapacityResult): string[] {
   const conditions = conditionsOf(system?.needs ?? []);
   return [
     ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
-    ...(conditions.length === 0
-      ? []
-      : [`This answer assumes that ${plainText(needsSentence(conditions, "has"))}.`]),
+    ...(conditions.length === 0 ? [] : [`This assumes that ${plainText(needsSentence(conditions, "has"))}.`]),
   ];
 }
 

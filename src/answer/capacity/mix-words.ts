@@ -3,8 +3,9 @@ import type { MixResult, TriedMix } from "../../result/capacity/mix-result.ts";
 import { capitalised } from "../../result/message.ts";
 import type { ReportTable } from "../../result/report-table.ts";
 import { terminalTable } from "../../result/terminal-table.ts";
-import { clip } from "../../result/terminal-text.ts";
+import { clip, wrapped } from "../../result/terminal-text.ts";
 import {
+  budgetsText,
   coarseAnswer,
   fullestText,
   missAt,
@@ -19,15 +20,15 @@ export function mixText({ axes }: MixResult, { values }: TriedMix): string {
   return [parts.slice(0, -1).join(", "), ...parts.slice(-1)].filter((text) => text !== "").join(" and ");
 }
 
-/** The result of a mix: "meets all budgets, but costs more; sets 80 % busy", "reserve-fast is missed: 2.4 s, at most 2 s; and 1 more" */
+/** The result of a mix: "meets all budgets, but costs more; sets 80 % busy", or its missed budgets. */
 export function fateText(result: MixResult, mix: TriedMix): string {
   const { verdict, fullest } = mix;
   if (verdict === "holds")
     return `${mix === cheapestOf(result) ? "the cheapest that meets all budgets" : "meets all budgets, but costs more"}${fullestText(fullest === undefined ? [] : [fullest])}`;
-  if (verdict === "no data") return "too little was seen to say";
+  if (verdict === "no data") return "too few requests to evaluate a budget";
   const [first, ...others] = errorsOf(result, mix);
-  if (first === undefined) return verdict;
-  return `${missAt(result, result.goals, result.mixes.indexOf(mix), first)}${others.length > 0 ? `; and ${others.length} more` : ""}`;
+  if (first === undefined) return "misses a budget";
+  return `${missAt(result, result.mixes.indexOf(mix), first)}${others.length > 0 ? `. Also missed: ${budgetsText(others)}` : ""}`;
 }
 
 /** Missed budgets that are required. */
@@ -43,7 +44,7 @@ function cheapestOf({ cheapest, mixes }: MixResult): TriedMix | undefined {
 const NEARLY = 0.989;
 
 export function mixAnswer(result: MixResult): SearchAnswer {
-  if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "order");
+  if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "capacity plan");
   return withUntestedSurvival(result, cheapestAnswer(result));
 }
 
@@ -58,7 +59,7 @@ function cheapestAnswer(result: MixResult): SearchAnswer {
         : [`${capitalised(mixText(result, dearest))}: ${fateText(result, dearest)}.`];
     const headline =
       status === "no data"
-        ? "Undecided: even with the largest mix, a budget has too few requests for a figure"
+        ? "Undecided: even with the largest mix, there are too few requests to evaluate a budget"
         : "No mix in these ranges meets all budgets, not even the largest";
     return { tone: status === "no data" ? "warn" : "bad", headline, figure: "", details: why, more: [] };
   }
@@ -75,20 +76,18 @@ function cheapestAnswer(result: MixResult): SearchAnswer {
     ...{ tone: sure === undefined ? "warn" : "good", headline, figure },
     details: fewerSentences(result, cheapest),
     more: [
-      (result.atLeast ?? 0) < NEARLY * cheapest.cost
-        ? "This is the cheapest mix found that meets all budgets. A cheaper mix may exist."
-        : "This is the cheapest mix that meets all budgets.",
       sure === undefined
-        ? "It meets all budgets by estimate. A proof needs more runs (--runs)."
+        ? "This result is only an estimate. To confirm it, allow more runs (--runs)."
         : sure === cheapest
-          ? `This is proven: all budgets pass with their confidence, over ${seeds} seeds.`
-          : `A larger mix is proven, ${mixText(result, sure)} for ${amountText(sure.cost)}: all its budgets pass with their confidence, over ${seeds} seeds.`,
+          ? `This mix met all budgets in ${seeds} runs with different seeds.`
+          : `This result is only an estimate. A larger mix was confirmed in ${seeds} runs with different seeds: ${mixText(result, sure)}, for ${costText(sure.cost, unit)}.`,
       boundSentence(result, cheapest, runs),
+      ...((result.atLeast ?? 0) < NEARLY * cheapest.cost ? ["A cheaper mix than this one may exist."] : []),
     ],
   };
 }
 
-/** "With one access server fewer, “99 of 100 reservations answered within 2 s” is missed: 2.4 s." */
+/** "With one fewer access server, budget “fast” is missed: p99 latency is 2.4 s; it must be at most 2 s." */
 function fewerSentences(result: MixResult, cheapest: TriedMix): string[] {
   return result.fewer.flatMap(({ axis, mix }) => {
     const less = result.mixes[mix];
@@ -98,16 +97,16 @@ function fewerSentences(result: MixResult, cheapest: TriedMix): string[] {
     if (less === undefined || first === undefined) return [];
     const thing = nounAt(path);
     const isOne = thing !== undefined && Number(cheapest.values[axis]) - Number(value) === 1;
-    const what = isOne ? `one ${thing.one} fewer${thing.where}` : `only ${partText(path, value)}`;
-    return [`With ${what}, ${missAt(result, result.goals, mix, first)}.`];
+    const what = isOne ? `one fewer ${thing.one}${thing.where}` : `only ${partText(path, value)}`;
+    return [`With ${what}, ${missAt(result, mix, first)}.`];
   });
 }
 
 function boundSentence({ atLeast, unit, mixes }: MixResult, { cost }: TriedMix, runs: number): string {
   const tried = `${runs} runs of ${mixes.length} mixes`;
   return atLeast === null || atLeast >= cost
-    ? `No cheaper mix in these ranges meets all budgets, if more capacity never does harm (${tried}).`
-    : `No mix below ${costText(atLeast, unit)} meets all budgets, if more capacity never does harm (${tried}).`;
+    ? `No cheaper mix in these ranges meets all budgets, assuming that more capacity never makes results worse (${tried}).`
+    : `No mix below ${costText(atLeast, unit)} meets all budgets, assuming that more capacity never makes results worse (${tried}).`;
 }
 
 /** Maximum number of mixes in the terminal. The CSV tables have all. */
@@ -119,24 +118,35 @@ export function mixLines(result: MixResult): string[] {
   if (result.tooCoarse !== undefined) return [`${headline}.`, ...details, ...hints];
   const { notes, tested } = result;
   const flags = tested.plan.flags.length === 0 ? "" : `, ${tested.plan.flags.join(" ")}`;
-  return [
+  const sentences = [
     `${headline}.`,
     ...details,
     ...(but === undefined ? [] : [but]),
     ...more,
     ...hints,
     ...notes.map((note) => `Note: ${note}.`),
+  ];
+  return [
+    ...sentences.flatMap((sentence) => wrapped(sentence)),
     "",
     clip(`${tested.plan.scenario.name}${flags}`, 300),
     ...terminalTable(mixTable(result, shownMixes(result))),
   ];
 }
 
+/** The verdict on a mix in a few words. */
+function resultText(result: MixResult, mix: TriedMix): string {
+  const missed = errorsOf(result, mix);
+  return mix.verdict === "breaks" && missed.length > 0
+    ? `misses ${budgetsText(missed)}`
+    : fateText(result, mix);
+}
+
 /** Every mix with its cost and verdict, cheapest first; in a terminal, only the mixes around the answer. */
 export const mixTable = (result: MixResult, mixes: readonly TriedMix[] = result.mixes): ReportTable => ({
   caption: "All tested mixes, cheapest first",
-  columns: [`cost [${result.unit}]`, ...result.axes.map(({ path }) => path), "seeds", "result"],
-  rows: mixes.map((mix) => [amountText(mix.cost), ...mix.values, String(mix.seeds), fateText(result, mix)]),
+  columns: [`cost [${result.unit}]`, ...result.axes.map(({ path }) => path), "runs", "result"],
+  rows: mixes.map((mix) => [amountText(mix.cost), ...mix.values, String(mix.seeds), resultText(result, mix)]),
 });
 
 /** The mixes around the answer: far cheaper and far dearer mixes say little. */

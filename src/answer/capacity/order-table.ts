@@ -1,11 +1,8 @@
 import { sum } from "d3-array";
 import { amountText } from "../../result/bill.ts";
 import {
-  CASES,
   type Choice,
-  cellOf,
   costOf,
-  judgedLoss,
   missesGate,
   type Order,
   type OrderCell,
@@ -17,31 +14,12 @@ import { capitalised } from "../../result/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { ReportTable, Tone } from "../../result/report-table.ts";
 
-/** A cell or a head of the table of choices: a text, and smaller lines below it. */
-export interface Entry {
-  readonly text: string;
-  readonly below: readonly string[];
-  readonly tone?: Tone;
-  /** The goals that are not met, if no lost requests explain it. */
-  readonly goals?: string;
-  /** A utilisation, for a bar. */
-  readonly busy?: number;
-}
-
-export interface ChoiceColumn {
-  readonly head: Entry;
-  readonly isAmount?: boolean;
-  /** The words after the shares below each entry: "lost". */
-  readonly shares?: readonly string[];
-  entryOf(choice: Choice): Entry;
-}
-
 export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
-  nothing: "Do nothing",
-  minimum: "Minimum",
-  reserve: "With reserve",
-  survives: "Survives a failure",
-  fullAnswers: "Full answers",
+  nothing: "no change",
+  minimum: "just enough",
+  reserve: "with headroom",
+  survives: "survives a failure",
+  fullAnswers: "no degradation",
 };
 
 export const letterOf = ({ choices }: Order, choice: Choice): string =>
@@ -51,9 +29,9 @@ export const letterOf = ({ choices }: Order, choice: Choice): string =>
 export const purposeOf = ({ purposes }: Choice): Purpose =>
   purposes.find((purpose) => purpose !== "minimum") ?? "minimum";
 
-/** "C With reserve" */
+/** "C (with headroom)" */
 export const choiceName = (order: Order, choice: Choice): string =>
-  `${letterOf(order, choice)} ${PURPOSE_NAMES[purposeOf(choice)]}`;
+  `${letterOf(order, choice)} (${PURPOSE_NAMES[purposeOf(choice)]})`;
 
 export const recommendedOf = ({ choices, recommended }: Order): Choice | undefined =>
   choices[recommended ?? -1];
@@ -62,14 +40,14 @@ export const recommendedOf = ({ choices, recommended }: Order): Choice | undefin
 export const markOf = (order: Order): { text: string; tone: Tone } =>
   missesGate(order) ? { text: "Gate not passed", tone: "bad" } : { text: "Recommended", tone: "good" };
 
-/** "20 % more work" */
+/** "with 20 % more traffic" */
 export function caseName({ reserve, assumption }: Order, kind: OrderCell["case"]): string {
-  const margin = (way: string) => `${percentText(reserve)} ${way} ${assumption ? "work" : "traffic"}`;
+  const margin = percentText(reserve);
   return {
-    planned: "As planned",
-    moreWork: margin("more"),
-    lessWork: margin("less"),
-    failure: "After a failure",
+    planned: "at the planned traffic",
+    moreWork: assumption ? `if processing takes ${margin} longer` : `with ${margin} more traffic`,
+    lessWork: assumption ? `if processing takes ${margin} less time` : `with ${margin} less traffic`,
+    failure: "after a failure",
   }[kind];
 }
 
@@ -87,49 +65,6 @@ export function extraCostText(choice: Pick<Choice, "items">): string {
 export const isPartlyPriced = ({ items }: Choice): boolean =>
   items.some(({ from, to, cost }) => to > from && cost === null);
 
-/** The table of choices, for the page and the terminal, without the names of the choices. */
-export function choiceColumns(order: Order): ChoiceColumn[] {
-  const { choices, bill, failures } = order;
-  const costs: ChoiceColumn[] =
-    bill === null
-      ? []
-      : [
-          {
-            head: { text: bill.unit, below: ["whole system"] },
-            isAmount: true,
-            entryOf: (choice) => ({
-              text: extraCostText(choice),
-              below: [
-                `${isPartlyPriced(choice) ? "≥ " : ""}${amountText(bill.total + (costOf(choice) ?? 0))}`,
-              ],
-            }),
-          },
-        ];
-  const failure =
-    failures.count > 1 ? `the worst of ${failures.count}` : cellOf(choices[0], "failure")?.failure?.label;
-  const hasDegraded = choices.some(({ cells }) => cells.some(({ degraded = 0 }) => degraded >= SHARE_MIN));
-  return [
-    ...sizeColumns(order),
-    ...costs,
-    {
-      head: { text: "Busy at peak", below: [] },
-      entryOf: ({ busy }) => ({ text: busy >= 1 ? "full" : percentText(busy, 2), below: [], busy }),
-    },
-    ...CASES.filter((kind) => cellOf(choices[0], kind)).map((kind): ChoiceColumn => {
-      const shares: Share[] = ["lost"];
-      if (choices.every((choice) => cellOf(choice, kind)?.failure?.lost)) shares.push("lost at first");
-      if (hasDegraded) shares.push("degraded");
-      return {
-        head: { text: caseName(order, kind), below: kind === "failure" && failure ? [failure] : [] },
-        shares,
-        entryOf: (choice) => cellEntry(cellOf(choice, kind) as OrderCell, shares),
-      };
-    }),
-  ];
-}
-
-const SIZE_COLUMNS_MAX = 2;
-
 /** The rows by which an option is larger than today's system. */
 export const grownItems = ({ items }: Choice): OrderItem[] =>
   items.filter(({ from, to, isImplied }) => to > from && !isImplied);
@@ -140,63 +75,11 @@ export const addedBy = (items: readonly OrderItem[]): number => sum(items, ({ fr
 export const growthText = (items: readonly OrderItem[]): string =>
   percentText(addedBy(items) / (sum(items, ({ from }) => from) || 1), 2);
 
-/** A column for each size that is bought. Of many sizes, the servers are added up, and the others only counted. */
-function sizeColumns({ choices }: Order): ChoiceColumn[] {
-  const all = [...new Map(choices.flatMap(grownItems).map((item) => [item.what, item])).values()];
-  const rowsIn = (choice: Choice, size: OrderItem) =>
-    grownItems(choice).filter(({ what }) => what === size.what);
-  const total = (text: string, sizes: readonly OrderItem[]): ChoiceColumn => ({
-    head: { text: capitalised(text), below: [sizes.some(({ copies }) => copies) ? "then" : "in all"] },
-    isAmount: true,
-    entryOf: (choice) => {
-      const added = sum(sizes, (size) => addedBy(rowsIn(choice, size)));
-      return { text: signedText(added), below: [amountText(added + sum(sizes, (size) => size.total))] };
-    },
-  });
-  const grown = (size: OrderItem): ChoiceColumn => ({
-    head: { text: capitalised(size.what), below: ["then"] },
-    isAmount: true,
-    entryOf: (choice) => {
-      const own = rowsIn(choice, size);
-      const ofOthers = choices.map((other) => rowsIn(other, size)).find(({ length }) => length > 0) ?? [];
-      const values =
-        own.length > 0 ? own.map(({ texts }) => texts?.[1]) : ofOthers.map(({ texts }) => texts?.[0]);
-      return { text: `+${growthText(own)}`, below: [values.join(" / ")] };
-    },
-  });
-  if (all.length <= SIZE_COLUMNS_MAX)
-    return all.map((size) => (size.texts ? grown(size) : total(size.what, [size])));
-  const servers = all.filter(({ key }) => /^(?:access|services\..+)\.servers$/.test(key));
-  const others = all.filter((size) => !servers.includes(size));
-  const counted: ChoiceColumn = {
-    head: { text: servers.length > 0 ? "Other sizes" : "Sizes", below: [] },
-    isAmount: true,
-    entryOf: (choice) => ({
-      text: `${others.filter((size) => rowsIn(choice, size).length > 0).length} raised`,
-      below: [],
-    }),
-  };
-  const [first] = servers;
-  return [
-    ...(first
-      ? [total(servers.length > 1 ? `Servers of ${servers.length} parts` : first.what, servers)]
-      : []),
-    ...(others.length > 0 ? [counted] : []),
-  ];
-}
-
-const VERDICTS: Readonly<Record<OrderCell["verdict"], { text: string; tone: Tone }>> = {
-  met: { text: "Goals met", tone: "good" },
-  undecided: { text: "Undecided", tone: "warn" },
-  overloaded: { text: "Overloaded", tone: "bad" },
-  missed: { text: "Missed", tone: "bad" },
-};
-
 /** A smaller share is a handful of simulated requests. */
-const SHARE_MIN = 1e-4;
+export const SHARE_MIN = 1e-4;
 
 export const shareText = (share: number): string =>
-  share === 0 ? "none" : share < SHARE_MIN ? `<${percentText(SHARE_MIN)}` : percentText(share, 2);
+  share === 0 ? "0 %" : share < SHARE_MIN ? `<${percentText(SHARE_MIN)}` : percentText(share, 2);
 
 export const goalIds = (goals: readonly string[]): string =>
   listText(
@@ -204,22 +87,9 @@ export const goalIds = (goals: readonly string[]): string =>
     2,
   );
 
-const SHARES = {
-  lost: judgedLoss,
-  "lost at first": ({ failure }: OrderCell) => failure?.lost?.atFirst ?? 0,
-  degraded: ({ degraded = 0 }: OrderCell) => degraded,
-};
-type Share = keyof typeof SHARES;
-
-const cellEntry = (cell: OrderCell, shares: readonly Share[]): Entry => ({
-  ...VERDICTS[cell.verdict],
-  ...(judgedLoss(cell) < SHARE_MIN && cell.goals.length > 0 && { goals: goalIds(cell.goals) }),
-  below: shares.map((name) => shareText(SHARES[name](cell))),
-});
-
 /** "Servers of shop in Europe" */
 function itemName({ what, label = what, region, campus }: OrderItem): string {
-  const place = campus ?? region;
+  const place = campus === undefined ? region : `data centre ${campus}`;
   return `${capitalised(label)}${place === undefined ? "" : ` in ${place}`}`;
 }
 
@@ -246,12 +116,26 @@ function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
   ];
 }
 
-/** Each value that an option changes, by component and place. With prices, the last row is the total. */
-export function itemsTable({ bill }: Order, choice: Choice): ReportTable {
+export const hasTotalRow = ({ bill }: Order, { items }: Choice): boolean => bill !== null && items.length > 1;
+
+/** Each value that an option changes, by component and place. */
+export function itemsTable(order: Order, choice: Choice): ReportTable {
+  const { bill } = order;
   const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
   return {
     caption: "",
-    columns: ["Part", "Today → then", "Order", ...(bill ? ["Each", bill.unit] : [])],
-    rows: bill && rows.length > 0 ? [...rows, ["Total", "", "", "", extraCostText(choice)]] : rows,
+    columns: ["Resource", "Today → new", "Added", ...(bill ? ["Price", bill.unit] : [])],
+    rows: hasTotalRow(order, choice)
+      ? [
+          ...rows,
+          [
+            "Total",
+            "",
+            "",
+            "",
+            `${isPartlyPriced(choice) && costOf(choice) ? "≥ " : ""}${extraCostText(choice)}`,
+          ],
+        ]
+      : rows,
   };
 }

@@ -4,7 +4,7 @@ import type { CapacityResult, Place } from "../../result/capacity/capacity-resul
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
-import { figureText, limitText } from "../../result/figure-text.ts";
+import { budgetText } from "../../result/figure-text.ts";
 import { listText } from "../../result/listed.ts";
 import { capitalised } from "../../result/message.ts";
 import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
@@ -26,12 +26,15 @@ export interface SearchAnswer extends Answer {
 }
 
 /** The answer of any search whose scale is too coarse. It names no figure that a reader could buy by. */
-export const coarseAnswer = ({ k, decidingK }: TooCoarse, wanted: "order" | "limit"): SearchAnswer => ({
+export const coarseAnswer = (
+  { k, decidingK }: TooCoarse,
+  wanted: "capacity plan" | "limit",
+): SearchAnswer => ({
   tone: "warn",
   figure: "",
   headline: `No ${wanted}: the simulation was too coarse`,
   details: [
-    `It ran at scale 1/${k}, at which chance decides which part is full.`,
+    `At scale 1/${k}, too few requests are simulated to tell which component saturates.`,
     `Scale 1/${decidingK} is fine enough, and takes ${countText(k / decidingK, 2)} times as long.`,
   ],
   more: [],
@@ -49,7 +52,7 @@ export function withUntestedSurvival(
     ...answer,
     tone: answer.tone === "good" ? "warn" : answer.tone,
     but: [answer.but ?? [], warning].flat().join(" "),
-    hints: [...(answer.hints ?? []), "For sizes that survive, give a plan and no --vary."],
+    hints: [...(answer.hints ?? []), "To find sizes that survive them, use --plan instead of --vary."],
   };
 }
 
@@ -59,15 +62,35 @@ export function perSecondText({ own }: Pick<System, "own">, load: number): strin
   return perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
 }
 
-/** "160,000 requests a second" */
-export const requestsText = (figure: string): string =>
-  `${figure} ${figure === "1" ? "request" : "requests"} a second`;
+/** "160,000 requests/s" */
+export const requestsText = (figure: string): string => `${figure} requests/s`;
+
+/** A factor before the noun that it is compared with: "12 % more than", "twice", "2.5 times". */
+export function comparisonText(factor: number): string {
+  const text = countText(factor, 2);
+  if (factor === 1) return "the same as";
+  if (text === "2") return "twice";
+  if (factor > 2) return `${text} times`;
+  return `${percentText(Math.abs(factor - 1), 2)} ${factor > 1 ? "more" : "less"} than`;
+}
+
+export const uncapitalised = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
+
+/** The label of a failure as a condition: "if one server of shop is down". */
+export const ifText = (label: string): string => `if ${uncapitalised(label)}`;
+
+/** "budget “up”", "budgets “up” and “fast”" */
+export const budgetsText = (ids: readonly string[]): string =>
+  `${ids.length === 1 ? "budget" : "budgets"} ${listText(
+    ids.map((id) => `“${id}”`),
+    4,
+  )}`;
 
 /** Most scenarios have one set, and do not know the word. */
 export const inScenarioWords = (system: System | undefined, text: string): string =>
   system?.hasOneSet ? inOwnWords(text, true) : text;
 
-/** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests a second". */
+/** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests/s". */
 export function valueTexts(
   { axis, system }: Pick<CapacityResult, "axis" | "system">,
   { number, text }: Place,
@@ -81,7 +104,7 @@ export function valueTexts(
   return [figure, requestsText(figure)];
 }
 
-/** "at 140 requests a second", "with 3 servers of web", "with client.retries=2" */
+/** "at 140 requests/s", "with 3 servers of web", "with client.retries=2" */
 export function atText(result: Pick<CapacityResult, "axis" | "system">, place: Place): string {
   const { axis } = result;
   if (axis !== LOAD && nounAt(axis) === undefined) return `with ${axis}=${place.text}`;
@@ -92,43 +115,31 @@ export function atText(result: Pick<CapacityResult, "axis" | "system">, place: P
 export const numbersOf = ({ values, tested }: CapacityResult): readonly number[] =>
   values ?? tested.plan.points.map((point) => Number.parseFloat(point.values[0] ?? ""));
 
-export const goalText = ({ system }: CapacityResult, id: string): string => system?.goals[id] ?? id;
-
-/** "“99 of 100 reservations answered within 2 s” is missed"; several goals go by their ids. */
+/** "Budget “fast” is missed" */
 export function missedText(result: CapacityResult): string {
-  const [first, ...others] = brokenThroughout(result);
-  if (first === undefined) return "A goal is missed";
-  return others.length === 0
-    ? `“${goalText(result, first.id)}” is missed`
-    : `The goals ${listText([first, ...others].map(({ id }) => `“${id}”`))} are missed`;
+  const ids = brokenThroughout(result).map(({ id }) => id);
+  if (ids.length === 0) return "A budget is missed";
+  return `${capitalised(budgetsText(ids))} ${ids.length === 1 ? "is" : "are"} missed`;
 }
 
-/**
- * A missed goal with its figure at a tested value: "“99 of 100 payments answered within 2 s” is missed: 2.4 s".
- *
- * @param goals in words, by the ids of their budgets
- */
+/** A missed budget with its metric at a tested value: "budget “fast” is missed: p99 latency is 2.4 s; it must be at most 2 s". */
 export function missAt(
   { budgets, tested }: Pick<MixResult, "budgets" | "tested">,
-  goals: System["goals"] | undefined,
   place: number,
   id: string,
 ): string {
-  const words = goals?.[id];
   const budget = budgets.find((budget) => budget.id === id);
   const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
   const estimate = tested.points[place]?.figures[at]?.estimate;
-  const missed = `“${words ?? id}” is missed`;
-  if (budget === undefined) return missed;
-  const { max, min, unit } = budget;
-  const limit = words === undefined ? `, ${limitText(max, min, unit)}` : "";
+  const name = budgetsText([id]);
+  if (budget === undefined) return `${name} is missed`;
+  const { text, max, min } = budget;
   const isWithin = estimate !== undefined && estimate <= (max ?? estimate) && estimate >= (min ?? estimate);
-  // A goal can be missed although its figure is within the limit, because the figure would grow in a longer run.
-  if (isWithin) return `${missed} in a longer run`;
-  if (estimate === undefined) return `${missed}: it has no end in sight${limit}`;
-  // The words of a goal count the unanswered requests, and its figure the answered ones.
-  const isOfAnswers = words !== undefined && unit === "share" && min !== null;
-  return `${missed}: ${figureText(estimate, unit, max, min)}${isOfAnswers ? " are answered" : limit}`;
+  // A budget can be missed although its metric is within the limit, because the metric would grow in a longer run.
+  if (isWithin) return `${name} would be missed in a longer run`;
+  return estimate === undefined
+    ? `${name} is missed: ${text} is too large to measure`
+    : `${name} is missed: ${budgetText(budget, estimate)}`;
 }
 
 /** The part with the highest utilisation, for the end of a sentence: "; web servers 97 % busy". */
@@ -137,7 +148,7 @@ export function fullestText(
 ): string {
   const [most] = [...parts].sort((a, b) => (b.busy ?? 0) - (a.busy ?? 0));
   if (most === undefined || most.busy === null || most.busy === 0) return "";
-  return `; ${most.name} ${most.busy >= 1 ? "full" : `${busyText(most.busy)} busy`}`;
+  return `; ${most.name} ${most.busy >= 1 ? "saturated" : `${busyText(most.busy)} busy`}`;
 }
 
 /** How well the limit is known, in sentences. */
@@ -153,16 +164,19 @@ export function sureText(result: CapacityResult): string[] {
       : `lies between ${low} and ${most}`;
   if (proven === null)
     return [
-      `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is an estimate. No value near it has passed a check, which may take longer runs.`,
+      `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so.`,
     ];
-  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the goal was" : count === 2 ? "both goals were" : `all ${count} goals were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", apart from its failure gate" : ""}.`;
-  if (result.missed) return [passed, `${capitalised(atText(result, result.missed))}, a goal was missed.`];
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}.`;
+  if (result.missed) return [passed, `${capitalised(atText(result, result.missed))}, a budget was missed.`];
   // A second limit would compete with the proven one.
   if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
   if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];
   const nearest = result.find === "smallest" ? limit.high : limit.low;
   const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
-  return [`The ${what} ${where}${isApart ? ", but a check needs a margin" : ""}.`, passed];
+  return [
+    `The ${what} ${where}${isApart ? ". Results that close to it vary from run to run, so the value above keeps a safety margin" : ""}.`,
+    passed,
+  ];
 }
 
 /** Whether a failure that must be survived has not passed the gate at a proven value. */
@@ -172,12 +186,12 @@ const isGateOpen = ({ afterFailures = [], isSurvivalUntested }: CapacityResult, 
 
 const simulationsText = ({ seeds, firstMs }: NonNullable<CapacityResult["proven"]>): string =>
   firstMs === undefined
-    ? `${seeds} simulations, so a check passes there`
-    : `one whole simulation, and in ${seeds} of its first ${durationText(firstMs)}, which pass a check`;
+    ? `${seeds} runs with different seeds`
+    : `one whole run, and in ${seeds} runs of its first ${durationText(firstMs)} (different seeds)`;
 
 /** A proven value that is further from the limit needs a reason. */
 const APART = 0.02;
 
-/** "97 %", "full" */
+/** "97 %", "saturated" */
 export const busyText = (busy: number | null): string =>
-  busy === null ? "-" : busy >= 1 ? "full" : percentText(busy, 2);
+  busy === null ? "-" : busy >= 1 ? "saturated" : percentText(busy, 2);

@@ -1,6 +1,6 @@
 import { amountText } from "../../result/bill.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
-import { countText, wholeText } from "../../result/number-text.ts";
+import { countText, percentText, wholeText } from "../../result/number-text.ts";
 import { sizeAt, withName } from "../../result/parts/kinds.ts";
 
 /** Finds the counted noun in the words of a size: "connections to provider". */
@@ -30,13 +30,19 @@ export function partText(path: string, value: string): string {
   return `${groupedText(value)} ${thing.one}${value === "1" ? "" : "s"}${thing.where}`;
 }
 
-/** "2 more access servers", "1 more set", "1.2 times the bandwidth of atlantic" */
+/** "2 more access servers", "1 more set", "20 % more bandwidth of atlantic" */
 export function moreText({ what, isCounted, count }: NonNullable<SystemPart["size"]>, to: number): string {
-  return isCounted ? moreUnitsText(what, to - count) : `${countText(to / count, 2)} times the ${what}`;
+  if (isCounted) return `${amountText(to - count)} more ${nounFor(what, to - count)}`;
+  return to < 2 * count
+    ? `${percentText(to / count - 1, 2)} more ${what}`
+    : `${countText(to / count, 2)} times the ${what}`;
 }
 
-/** "2 more access servers", "1 more set" */
-export function moreUnitsText(what: string, added: number): string {
+/** "2 access servers", "1 set" */
+export const unitsText = (what: string, count: number): string =>
+  `${amountText(count)} ${nounFor(what, count)}`;
+
+function nounFor(what: string, count: number): string {
   const [, one = what, rest = ""] = COUNTED.exec(what) ?? [];
-  return `${amountText(added)} more ${added === 1 ? `${one}${rest}` : what}`;
+  return count === 1 ? `${one}${rest}` : what;
 }

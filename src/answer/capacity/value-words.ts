@@ -4,6 +4,7 @@ import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
 import { listText } from "../../result/listed.ts";
+import { percentText } from "../../result/number-text.ts";
 import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
 import {
   atText,
@@ -24,8 +25,8 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     budget.severity === "error" ? sharesOfLimit(result.tested, budget).filter(({ value }) => value > 1) : [],
   );
   const elsewhere = odd
-    ? `But a goal was missed with ${axis}=${odd.text}.`
-    : "No tested value misses a goal.";
+    ? `But a budget was missed with ${axis}=${odd.text}.`
+    : "No tested value misses a budget.";
   const answer = (
     tone: Answer["tone"],
     place: Place,
@@ -46,7 +47,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   const enough = (place: Place) =>
     system?.caveat === undefined
       ? `${enoughText(valueWords(place), place)}${forLoad}`
-      : `With ${valueWords(place)}, the goals are met, but the runs have a warning`;
+      : `With ${valueWords(place)}, the budgets are met, but with a warning`;
   if (result.isLeast === true)
     return answer("good", from, enough(from), ...differenceFromToday(result, from));
   if (status === "all hold")
@@ -56,15 +57,15 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
           "good",
           to,
           axis === LOAD
-            ? `All goals are met from ${from.text} to ${valueWords(to)}`
-            : `All goals are met if ${axis} is ${from.text}, and if it is ${to.text}`,
+            ? `All budgets are met from ${from.text} to ${valueWords(to)}`
+            : `All budgets are met if ${axis} is ${from.text}, and if it is ${to.text}`,
           elsewhere,
         );
   if (inside !== undefined)
     return answer(
       "warn",
       inside,
-      `All goals are met ${atText(result, inside)}, but not with ${from.text} or ${to.text}`,
+      `All budgets are met ${atText(result, inside)}, but not with ${from.text} or ${to.text}`,
     );
   if (status === "none holds") {
     const noun = nounAt(axis);
@@ -72,11 +73,11 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       "bad",
       axis === LOAD ? from : to,
       axis === LOAD
-        ? `Not even ${valueWords(from)} meets all goals`
+        ? `Not even ${valueWords(from)} meets all budgets`
         : noun === undefined
-          ? `No tested value of ${axis} from ${from.text} to ${to.text} meets all goals`
+          ? `No tested value of ${axis} from ${from.text} to ${to.text} meets all budgets`
           : isHopeless(result)
-            ? `More ${noun.one}s${inScenarioWords(system, noun.where)} are no fix: no tested number up to ${to.text} meets all goals`
+            ? `More ${noun.one}s${inScenarioWords(system, noun.where)} do not help: no tested number up to ${to.text} meets all budgets`
             : `Not even ${enoughText(valueWords(to), to)}${forLoad}`,
       `${missedText(result)} at every tested value.`,
       ...obstacleText(result),
@@ -87,18 +88,20 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       "warn",
       to,
       "The limit is not known",
-      `A goal has no figure at an end of ${axis} from ${from.text} to ${to.text}.`,
+      `A budget has no data at ${axis}=${from.text} or ${axis}=${to.text}.`,
     );
   const { at, high } = limit;
   // At an estimate, about half of the runs miss a goal.
   const sure = theLimit(result) ?? at;
   const [tone, met] =
-    proven === null ? (["warn", "The goals may be met"] as const) : (["good", "All goals are met"] as const);
+    proven === null
+      ? (["warn", "The budgets are probably met"] as const)
+      : (["good", "All budgets are met"] as const);
   if (axis === LOAD && find === "largest" && high.number < 1)
     return answer(
       "bad",
       at,
-      `The scenario’s traffic does not fit: the first goal breaks at about ${valueWords(at).replace("the scenario’s", "that")}`,
+      `The scenario’s traffic is too high: a budget is missed above about ${percentText(at.number, 2)} of it`,
     );
   if (!isCounted && axis !== LOAD)
     return answer(
@@ -106,18 +109,18 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
       sure,
       `${met} if ${axis} is at ${find === "largest" ? "most" : "least"} ${sure.text}`,
       ...(system && !/^(traffic|sources)\./.test(axis)
-        ? [`That is for ${requestsText(perSecondText(system, system.own.load))}.`]
+        ? [`This applies to a peak of ${requestsText(perSecondText(system, system.own.load))}.`]
         : []),
     );
   if (find === "largest") return answer(tone, sure, `${met} up to ${valueWords(sure)}`);
-  if (!isCounted) return answer(tone, sure, `${met} from ${valueWords(sure)} on`);
+  if (!isCounted) return answer(tone, sure, `${met} at or above ${valueWords(sure)}`);
   return answer(
     tone,
     sure,
     proven === null ? `${valueWords(sure)} may be enough${forLoad}` : enough(sure),
     ...differenceFromToday(result, sure),
     ...(proven !== null && at.number < sure.number
-      ? [`With ${at.text}, the goals are met on average, but the margin is too small to be sure.`]
+      ? [`With ${valueWords(at)}, the budgets are met on average, but the margin is too small to be sure.`]
       : []),
   );
 }
@@ -133,7 +136,9 @@ function hintsOf(result: CapacityResult): string[] {
   if (status === "all hold" && !isLeast) return [`To search further: ${vary}`];
   if (status !== "none holds") return [];
   const isLastRange = isHopeless(result) || system?.isMetWithoutFaults || bound !== undefined;
-  return [`Ask “why” for the cause${isLastRange ? "." : `, or search another range: ${vary}`}`];
+  return [
+    `To find the cause, run \`hongbao ask FILE why\`.${isLastRange ? "" : ` To search another range: ${vary}`}`,
+  ];
 }
 
 /** Whether larger values would not help. While the varied part is still full, timeouts may keep a figure from getting better. */
@@ -162,9 +167,9 @@ const alwaysFull = ({ system }: CapacityResult): string[] =>
 /** What the runs show about the reason why no value meets all goals. */
 function obstacleText(result: CapacityResult): string[] {
   if (result.system?.isMetWithoutFaults)
-    return ["Without the faults, the unchanged system met all goals in one simulation."];
+    return ["Without the faults, the unchanged system met all budgets in one run."];
   const full = alwaysFull(result);
-  return full.length === 0 ? [] : [`Full at every tested value: ${listText(full)}.`];
+  return full.length === 0 ? [] : [`Saturated at every tested value: ${listText(full)}.`];
 }
 
 const enoughText = (what: string, { text }: Place): string => `${what} ${text === "1" ? "is" : "are"} enough`;

@@ -66,10 +66,10 @@ export async function findMix(
         ? notesOnSmallestValues(grid, found.cheapest, (set) => trials.isValid([set]))
         : []),
       ...grid.coarse.map(
-        ({ path, step }) => `${path} was tried in steps of ${step}: a narrower range has finer ones`,
+        ({ path, step }) => `${path} was tested in steps of ${step}: for finer steps, give a narrower range`,
       ),
       ...(found.status === "none holds"
-        ? overloads(tested, [grid.top]).map(({ at, text }) => `at ${at} ${text}`)
+        ? overloads(tested, [grid.top]).map(({ at, text }) => `even with the largest mix (${at}), ${text}`)
         : []),
     ],
     tested: await tableOf(searching, axes, tested, all),
@@ -123,7 +123,7 @@ function notesOnSmallestValues(
   const places = grid.placesOf(cheapest);
   return grid.axes.flatMap(({ path, texts }, axis) =>
     places[axis] === 0 && (texts[0] !== "1" || canBe(`${path}=0`))
-      ? [`${path} is at the low end of its range, ${texts[0]}: less may do`]
+      ? [`${path} is at the low end of its range, ${texts[0]}: a smaller value may be enough`]
       : [],
   );
 }

@@ -61,7 +61,7 @@ export async function searchMix(tested: SearchRuns<Grid>, costs: Float64Array): 
       cheapest,
       atLeast,
       ...(proven === undefined ? {} : { proven }),
-      notes: isEnough ? [] : ["the runs allowed were too few to rule out all cheaper mixes: try more --runs"],
+      notes: isEnough ? [] : ["there were too few runs to rule out all cheaper mixes: raise --runs"],
     };
   }
 }

@@ -49,7 +49,7 @@ export class TooCoarse extends Error {
   readonly scales: { k: number; decidingK: number };
 
   constructor(k: number, decidingK: number) {
-    super("the scale is too coarse for an order");
+    super("the scale is too coarse for a capacity plan");
     this.scales = { k, decidingK };
   }
 }
@@ -281,5 +281,5 @@ function partsIn(result: Result, sinceMs: number): Pick<Reading, "rooms" | "bott
 /** The catalogue's label of a server has the number of servers, which differs from row to row. */
 export const labelOf = ({ label, failure: { group, part, modeLabel }, rows }: FailureCase): string =>
   group === "server"
-    ? `A server of ${part}: ${modeLabel}${rows.length > 1 ? ", or a like part" : ""}`
+    ? `A server of ${part}: ${modeLabel}${rows.length > 1 ? " (or a similar component)" : ""}`
     : label;

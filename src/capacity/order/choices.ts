@@ -116,6 +116,7 @@ export function choiceOf(
     items: layouts.itemsOf(layout),
     sets: [...sets],
     busy: roundFigure(busy, "share"),
+    ...(busiest && { busiest: partName(planned.result, busiest) }),
     fullAtPerSecond:
       demand && busy > 0 && busy < 1 && !isRegulated
         ? roundFigure(demand.simulated.peakPerSecond / busy, "rate")

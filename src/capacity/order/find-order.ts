@@ -1,4 +1,5 @@
 import { sort } from "d3-array";
+import { PURPOSE_NAMES } from "../../answer/capacity/order-table.ts";
 import type { Trials } from "../../ask/trials.ts";
 import type { Window } from "../../execute/task.ts";
 import { isDegraded, NEXT_COMMANDS, type Order, PURCHASE_FACTOR_MAX } from "../../result/capacity/order.ts";
@@ -51,7 +52,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     const last = found().at(-1);
     if (last === undefined) break;
     trials.options.onFinding?.(
-      `the ${last.purpose} needs ${layouts.overridesOf(last.layout).join(", ") || "no purchase"}`,
+      `the option “${PURPOSE_NAMES[last.purpose]}” needs ${layouts.overridesOf(last.layout).join(", ") || "no added capacity"}`,
     );
     tried.push(await purchases.find(column === more ? "reserve" : "survives", column, last.layout, ceiling));
   }

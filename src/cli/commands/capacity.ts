@@ -66,14 +66,14 @@ export const capacityCommand: Command = {
       .option(
         "plan",
         oneValue(
-          "Planned traffic to order for: 1.5 (times today's), or 120k/s (in the busiest second) [default: the scenario's plan]",
+          "Traffic to make a capacity plan for: 1.5 (times today's), or 120k/s (in the busiest second) [default: the scenario's plan]",
         ),
       )
       .options(WINDOW_OPTIONS)
       .option(
         "runs",
         oneValue(
-          `Maximum number of runs, at least 10, not counting those of an order [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
+          `Maximum number of runs, at least 10, not counting those for a capacity plan [default: ${RUNS}, more for a load or if runs are short; for a mix ${MIX_RUNS}]`,
         ),
       )
       .option("seed", oneValue("First seed; the others derive from it"))
@@ -84,14 +84,17 @@ export const capacityCommand: Command = {
         ),
       )
       .options(WHERE_OPTIONS)
-      .option("json", { type: "boolean", describe: "Print the answer as JSON instead of text" })
+      .option("json", { type: "boolean", describe: "Print the result as JSON instead of text" })
       .option("quiet", QUIET)
-      .example("$0 capacity gala.yaml", "what is the largest peak that it handles?")
-      .example("$0 capacity gala.yaml --from 22:30 --to 22:31", "judged by one minute")
-      .example("$0 capacity campus-loss.yaml --vary sets.count=30..90", "how many sets does it need?")
+      .example("$0 capacity scenarios/gala-peak.yaml", "what is the largest peak that it handles?")
+      .example("$0 capacity scenarios/gala-peak.yaml --from 22:30 --to 22:31", "simulate only one minute")
       .example(
-        "$0 capacity sale.yaml --vary access.servers=20..80 --vary sets.count=6..24",
-        "which mix is the cheapest?",
+        "$0 capacity scenarios/campus-loss.yaml --vary sets.count=30..90",
+        "how many sets does it need?",
+      )
+      .example(
+        "$0 capacity scenarios/ticket-sale.yaml --vary access.servers=20..80 --vary sets.count=6..24",
+        "which mix of sizes is the cheapest?",
       ),
   execute,
 };
@@ -151,13 +154,13 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   await noteUnjudgedGoals(scenario, terminal);
   if (!flag(args, "quiet"))
     await terminal.stderr.write(
-      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}${plan && architecture ? ", then those of the order" : ""}\n`,
+      `Up to ${runsMax} runs${hasSpareRuns ? ", and more if they are short or test a failure" : ""}${plan && architecture ? ", then further runs for the capacity plan" : ""}\n`,
     );
   const { notesOn } = await import("../../scenario/notes/notes.ts");
   await printDoubts([{ file, doubts: notesOn(first, undefined, "check") }], terminal);
   for (const { id, max = 0 } of added)
     await terminal.stderr.write(
-      `No budget covers the varied queue, so “${id}” was added: no message waits over ${durationText(max)}\n`,
+      `No budget covers the varied queue, so budget “${id}” was added: no message may wait longer than ${durationText(max)}\n`,
     );
 
   return withSearch(file, args, context, where, async (runs) => {
@@ -263,7 +266,7 @@ async function rangesOf(args: Arguments, scenario: AnyScenario, plan: Plan): Pro
   const { searchedOptions } = await import("../sweep/vary-option.ts");
   const vary = listOption(args, "vary");
   if (vary.length === 0 && listOption(args, "set").some((set) => set.startsWith(`${LOAD}=`)))
-    throw new InputError(`--set: this command varies ${LOAD} itself. To ask whether a load fits, use --plan`);
+    throw new InputError(`--set: this command varies ${LOAD} itself. To test one load, use --plan`);
   const ranges = searchedOptions(vary.length > 0 ? vary : [await usualRange(scenario, plan)]);
   for (const { path } of ranges) refuseSetByOption(path, args);
   return ranges;
@@ -305,7 +308,7 @@ async function endsOf(
   const first = withRequired(low.scenario);
   if (!isRequired(first))
     throw new InputError(
-      `${file}: it has no budget to search by: add one with max or min, of severity error`,
+      `${file}: it has no budget to search by: add one with max or min, and severity error`,
     );
   return { ends: [first, ...higher.map(({ scenario }) => withRequired(scenario))], files: low.files };
 }
@@ -332,7 +335,8 @@ async function pricedMixes(
     throw new InputError(
       free
         .map(
-          ({ path }) => `--vary: ${path} has no price in the scenario: add one, or vary a part that has one`,
+          ({ path }) =>
+            `--vary: ${path} has no price in the scenario: add one, or vary a component that has one`,
         )
         .join("\n"),
     );

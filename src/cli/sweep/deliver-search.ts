@@ -95,8 +95,8 @@ async function deliver(
   if (betterRuns === undefined) await writeFiles(folder, files);
   const wrote =
     betterRuns === undefined
-      ? `Wrote ${files.map(({ name }) => name).join(", ")} to ${folder}\n`
-      : `Wrote nothing: ${join(folder, file)} already has a better answer, from ${betterRuns} runs\n`;
+      ? `Report: ${join(folder, "report.html")}, data in ${file}\n`
+      : `Wrote nothing: ${join(folder, file)} already has a more precise result, from ${betterRuns} runs\n`;
   if (asJson) {
     await stdout.write(document, "data");
     await stderr.write(wrote);

@@ -1,7 +1,7 @@
 import { least, range } from "d3-array";
 import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
 import { firstText } from "../../answer/capacity/capacity-answer.ts";
-import { answeredText } from "../../answer/capacity/load-words.ts";
+import { errorRateText } from "../../answer/capacity/load-words.ts";
 import { numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
@@ -23,7 +23,7 @@ export function overloadSentence(result: CapacityResult): Markup | null {
   const budget = budgets.find(({ id }) => id === first);
   if (limit === null || budget === undefined) return null;
   const { title, text } = beyondLoad(result, limit.at.number) ?? {
-    title: "Where the goals break",
+    title: "Where budgets are missed",
     text: "",
   };
   return html`<section><h2>${title}</h2>
@@ -53,18 +53,18 @@ function beyondLoad(result: CapacityResult, limit: number): { title: string; tex
   const value =
     figure == null || budget?.unit !== "ms" || figure.estimate <= (budget.max ?? 0)
       ? ""
-      : `; “${first}” is at ${figureText(figure.estimate, budget.unit, budget.max, budget.min)}`;
+      : `, and ${budget.text} is ${figureText(figure.estimate, budget.unit, budget.max, budget.min)}`;
   return {
     title: isCliff
-      ? "Beyond the limit, it collapses"
+      ? "Beyond the limit, the system collapses"
       : unanswered > WAITING
-        ? "Just beyond the limit, only the excess is lost"
+        ? "Just beyond the limit, only the excess requests fail"
         : budget?.unit === "ms" && (figure?.estimate ?? 0) > SLOW * (budget.max ?? 0)
-          ? "Beyond the limit, waits grow fast"
+          ? "Beyond the limit, latency rises fast"
           : unanswered > FEW
-            ? "Beyond the limit, some go unanswered"
-            : "Just beyond the limit, it gets slower",
-    text: `At ${valueTexts(result, { number: load, text: String(load) })[1]}, ${answeredText(answered)}${value}.`,
+            ? "Beyond the limit, some requests fail"
+            : "Just beyond the limit, responses get slower",
+    text: `At ${valueTexts(result, { number: load, text: String(load) })[1]}, ${errorRateText(answered)}${value}.`,
   };
 }
 
@@ -98,8 +98,8 @@ function curve(result: CapacityResult, limit: number): Markup | null {
   const isClear = Math.min(limit - lowest, most - limit) > CLEAR * (most - lowest);
   const valueText = (at: number, text = texts[numbers.indexOf(at)] ?? result.limit?.at.text ?? "") =>
     escapeControls(valueTexts(result, { number: at, text })[0]);
-  return html`<svg class="sheet" width="100%" height="${HIGH_PX + 22}" role="img" aria-label="How much of what the first goal allows is used">
-<line x1="0" x2="100%" y1="${y(1)}" y2="${y(1)}" class="plan"/><text x="0" y="${Number(y(1)) - 6}">The goal: ${budget && limitText(budget.max, budget.min, budget.unit)}</text>
+  return html`<svg class="sheet" width="100%" height="${HIGH_PX + 22}" role="img" aria-label="How close the first missed budget is to its limit at each tested value">
+<line x1="0" x2="100%" y1="${y(1)}" y2="${y(1)}" class="plan"/><text x="0" y="${Number(y(1)) - 6}">Budget: ${budget && limitText(budget.max, budget.min, budget.unit)}</text>
 <line x1="${x(limit)}" x2="${x(limit)}" y1="0" y2="${HIGH_PX}" class="stop"/>
 ${points.slice(1).map(({ at, value }, i) => {
   const from = points[i] ?? { at, value };

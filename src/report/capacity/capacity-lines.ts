@@ -82,7 +82,7 @@ function lineOf(order: Order, { choices, perSecond, isProven = false, part }: Le
   const isChosen = choices.some((choice) => choice === recommendedOf(order));
   const name = choices.length > 1 ? short : choiceName(order, first);
   return {
-    label: part === undefined ? name : `${short} (${part} full)`,
+    label: part === undefined ? name : `${short} (limit: ${part})`,
     short,
     perSecond,
     isProven,

@@ -32,7 +32,7 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
   const page = (picture: Markup | null, below: readonly (Markup | null)[], folded: Markup | null) =>
     searchPage(tested, capacityAnswer(result), {
       about: `${counted(runs, "run")} at ${counted(tested.points.length, "value")} of ${axis}`,
-      all: "commands, and every value that was tried",
+      all: "commands, and all tested values",
       table: html`${folded}${valueTable(result)}`,
       ...{ picture, below, notes },
     });
@@ -53,13 +53,13 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
 
 /** How full each part is when the system carries as much as it can. */
 const mapOf = (found: CapacityResult, { at, result }: LimitRun): Markup =>
-  html`<section class="limit-map"><h2>How busy each part is ${escapeControls(atText(found, at))}</h2>${busiestMap(result)}</section>`;
+  html`<section class="limit-map"><h2>Utilisation of each component ${escapeControls(atText(found, at))}</h2>${busiestMap(result)}</section>`;
 
 function certaintyOf(result: CapacityResult): Markup | null {
   const all = [...sureText(result), ...keysText(result.system?.needs ?? [])];
   return all.length === 0
     ? null
-    : html`<section><h2>How sure this is</h2><p>${withKeys(all.join(" "))}</p></section>`;
+    : html`<section><h2>How certain this is</h2><p>${withKeys(all.join(" "))}</p></section>`;
 }
 
 function commandsOf({ system, afterFailures = [] }: CapacityResult): Markup {
@@ -67,7 +67,7 @@ function commandsOf({ system, afterFailures = [] }: CapacityResult): Markup {
     command === undefined
       ? null
       : html`<p>${escapeControls(title)}</p><pre><code>${escapeControls(command)}</code></pre>`;
-  return html`${block("The limit of the larger system", system && proofCommand(system))}${afterFailures.map(({ label, command }) => block(label, command))}`;
+  return html`${block("Find the limit of the larger system", system && proofCommand(system))}${afterFailures.map(({ label, command }) => block(label, command))}`;
 }
 
 function valueTable({ tested, budgets, proven, system, axis }: CapacityResult): Markup {
@@ -78,20 +78,20 @@ function valueTable({ tested, budgets, proven, system, axis }: CapacityResult): 
   const parts = (system?.parts ?? []).slice(0, PARTS_MAX);
   const ofLoad = axis === LOAD ? system : undefined;
   return tableMarkup({
-    caption: "Each value that was tried, all of its runs together",
+    caption: "Each tested value, over all of its runs",
     columns: [
       escapeControls(axis),
-      ...(ofLoad === undefined ? [] : ["requests a second"]),
+      ...(ofLoad === undefined ? [] : ["requests/s"]),
       "runs",
       ...goals.map(({ id }) => escapeControls(id)),
-      ...(system === undefined ? [] : ["all requests answered"]),
-      ...parts.map(({ name }) => `${escapeControls(name)} busy`),
+      ...(system === undefined ? [] : ["availability of all requests"]),
+      ...parts.map(({ name }) => `utilisation of ${escapeControls(name)}`),
     ],
     rows: tested.points.map(({ figures, runs }, i) => {
       const text = tested.plan.points[i]?.values[0] ?? "";
       const { answered = null, busy = [] } = system?.loads[i] ?? {};
       return [
-        `${escapeControls(text)}${text === proven?.at.text ? ", proven" : ""}`,
+        `${escapeControls(text)}${text === proven?.at.text ? ", confirmed" : ""}`,
         ...(ofLoad === undefined ? [] : [perSecondText(ofLoad, Number(text))]),
         String(runs.length),
         ...goals.map(({ at, unit }) => figureWords(figures[at]?.estimate ?? null, unit)),

@@ -36,14 +36,6 @@ const SCREENS = { wide: { px: 660, letters: 36 }, phone: { px: 366, letters: 16 
 /** A line above this multiple of the peak would flatten the curve, so it has only its label. */
 const HIGHEST = 5;
 
-/** A curve, and the part of the chart's width that it takes, from 0 to 1. */
-interface Panel {
-  readonly curve: DemandCurve;
-  readonly left: number;
-  readonly right: number;
-  readonly title: string;
-}
-
 const X = { field: "x", type: "quantitative" };
 const Y = { field: "y", type: "quantitative" };
 
@@ -52,20 +44,20 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
   const peak = peakOf(demand);
   const rates = lines.map(({ perSecond }) => perSecond).filter((rate) => rate <= HIGHEST * peak);
   const top = 1.08 * Math.max(peak, ...rates) || 1;
-  const panels = panelsOf(demand);
+  const curve = demand.rush ?? demand.whole;
   const textOf = (line: CapacityLine, screen: Frame["name"]) =>
     `${shortenMiddle(escapeControls(screen === "wide" ? line.label : line.short), SCREENS[screen].letters)}: ${line.isProven ? "" : "≈ "}${countText(line.perSecond)}${line.perSecond > top ? " ↑" : ""}`;
   const frameOf = (name: Frame["name"]): Frame => {
     const right = 8 + Math.max(16, ...lines.map((line) => textWidth(textOf(line, name), TEXT_PX, true)));
     const width = SCREENS[name].px - LEFT_PX - right;
-    return { name, width, height: HEIGHT_PX, left: LEFT_PX, right, top: 10, bottom: demand.rush ? 40 : 22 };
+    return { name, width, height: HEIGHT_PX, left: LEFT_PX, right, top: 10, bottom: 22 };
   };
   const [wide, phone] = [frameOf("wide"), frameOf("phone")];
-  const timesIn = (frame: Frame) => panels.flatMap((panel) => timeTicks(demand, panel, frame));
+  const timesIn = (frame: Frame) => timeTicks(demand.start, curve, frame);
   const limit = lines.find(({ look }) => look === "today")?.perSecond ?? peak;
   const layer = [
     axes(top, [wide, phone].flatMap(timesIn)),
-    ...panels.flatMap((panel) => areas(panel, limit)),
+    ...areas(curve, limit),
     ...placed(lines, top).flatMap(({ line, yPx }) => [
       {
         data: { values: line.perSecond > top ? [] : [{ y: line.perSecond }] },
@@ -89,37 +81,24 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
   const svgs = drawSvgs(
     { spec: () => ({ layer }), ticks: (frame) => timesIn(frame).map(([x]) => x) },
     [wide, phone],
-    [
-      `Demand peaks at ${countText(peak)} requests a second`,
-      ...lines.map((line) => textOf(line, "wide")),
-    ].join(". "),
+    [`Traffic peaks at ${countText(peak)} requests/s`, ...lines.map((line) => textOf(line, "wide"))].join(
+      ". ",
+    ),
   );
   return html`<div class="demand">${svgs.map(raw)}</div>`;
 }
 
-const panelsOf = ({ whole, rush }: Demand): Panel[] =>
-  rush === undefined
-    ? [{ curve: whole, left: 0, right: 1, title: "" }]
-    : [
-        { curve: whole, left: 0, right: 0.4, title: "All traffic" },
-        { curve: rush, left: 0.47, right: 1, title: "Its largest rush" },
-      ];
+/** The period that the chart shows, if that is not the whole scenario. */
+export const periodText = ({ rush }: Demand): string => (rush ? " during its largest spike" : "");
 
 /** Least distance between two times on the axis [px]. */
 const TICK_PX = 56;
 
-function timeTicks({ start }: Demand, { curve: { fromMs, toMs }, left, right }: Panel, { width }: Frame) {
+function timeTicks(start: string, { fromMs, toMs }: DemandCurve, { width }: Frame): [number, string][] {
   const clock = new Clock(start);
-  return (
-    clock
-      .ticks(fromMs, toMs, ((right - left) * width) / TICK_PX)
-      .map((ms): [number, string] => [
-        left + ((right - left) * (ms - fromMs)) / (toMs - fromMs),
-        clock.time(ms),
-      ])
-      // The next panel begins with a time of its own.
-      .filter(([x]) => right === 1 || (right - x) * width > TICK_PX / 2)
-  );
+  return clock
+    .ticks(fromMs, toMs, width / TICK_PX)
+    .map((ms) => [(ms - fromMs) / (toMs - fromMs), clock.time(ms)]);
 }
 
 function axes(top: number, times: readonly (readonly [number, string])[]): Spec {
@@ -144,11 +123,11 @@ function axes(top: number, times: readonly (readonly [number, string])[]): Spec 
   };
 }
 
-function areas({ curve: { perSecond }, left, right, title }: Panel, limit: number): Spec[] {
+function areas({ perSecond }: DemandCurve, limit: number): Spec[] {
   const area = (color: string, low: number, high: number): Spec => ({
     data: {
       values: perSecond.map((rate, i) => ({
-        x: left + ((right - left) * i) / (perSecond.length - 1),
+        x: i / (perSecond.length - 1),
         y: Math.max(low, Math.min(high, rate)),
         low,
       })),
@@ -157,13 +136,7 @@ function areas({ curve: { perSecond }, left, right, title }: Panel, limit: numbe
     encoding: { x: X, y: Y, y2: { field: "low" } },
   });
   const peak = Math.max(...perSecond);
-  return [
-    area("var(--l4)", 0, limit),
-    ...(peak > limit ? [area("var(--lost)", limit, peak)] : []),
-    ...(title === ""
-      ? []
-      : [label({ x: (left + right) / 2 }, { text: title, y: HEIGHT_PX + 30, color: "var(--ink)" })]),
-  ];
+  return [area("var(--l4)", 0, limit), ...(peak > limit ? [area("var(--lost)", limit, peak)] : [])];
 }
 
 const label = (datum: Spec, look: Spec): Spec => ({

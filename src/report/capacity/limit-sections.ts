@@ -9,10 +9,10 @@ import { theLimit } from "../../result/capacity/the-limit.ts";
 import { capitalised } from "../../result/message.ts";
 import { Clock } from "../clock.ts";
 import { html, type Markup } from "../markup.ts";
-import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { withNbsp } from "../words.ts";
-import { type CapacityLine, demandChart } from "./demand-chart.ts";
+import { type CapacityLine, demandChart, periodText } from "./demand-chart.ts";
+import { withKeys } from "./search-page.ts";
 
 /** Maximum number of failures with a line in the chart, and of parts in the table of bottlenecks. */
 const [LINES_MAX, PARTS_MAX] = [4, 4];
@@ -22,23 +22,23 @@ export function limitSections(result: CapacityResult, system: System): Markup {
   const bottleneck = result.gap === undefined ? bottleneckText(result, system) : [];
   return html`${limitsMarkup(result)}<div class="two">${[
     demandSection(result, system),
-    section("What is full first", bottleneck, partsTable(result, system)),
-    section("How sure this is", [...sureText(result), ...periodText(system), ...firstText(result)]),
-    section("What it assumes", assumedText(result)),
+    section("What saturates first", bottleneck, partsTable(result, system)),
+    section("How certain this is", [...sureText(result), ...simulatedText(system), ...firstText(result)]),
+    section("Assumptions", assumedText(result)),
   ]}</div>`;
 }
 
 const section = (title: string, sentences: readonly string[], figure?: Markup | null): Markup | null =>
   sentences.length === 0
     ? null
-    : html`<section><h2>${title}</h2>${figure}${sentences.map((text) => html`<p>${withNbsp(escapeControls(text))}</p>`)}</section>`;
+    : html`<section><h2>${title}</h2>${figure}${sentences.map((text) => html`<p>${withKeys(withNbsp(text))}</p>`)}</section>`;
 
 /** The chart has all traffic, of which the runs may cover only a part. */
-function periodText({ demand }: System): string[] {
+function simulatedText({ demand }: System): string[] {
   if (demand === undefined) return [];
   const clock = new Clock(demand.start);
   return [
-    `The simulations cover ${clock.second(demand.simulated.fromMs)} to ${clock.second(demand.simulated.toMs)}.`,
+    `The runs cover ${clock.second(demand.simulated.fromMs)} to ${clock.second(demand.simulated.toMs)}.`,
   ];
 }
 
@@ -78,7 +78,7 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
         ]),
     ...sort(failures, ({ perSecond }) => perSecond).slice(0, LINES_MAX),
   ];
-  return html`<section><h2>Demand and capacity</h2><p class="note">Today’s traffic and what the system can carry, in requests a second</p>${demandChart(demand, lines)}</section>`;
+  return html`<section><h2>Traffic and capacity</h2><p class="note">Area: today’s traffic${periodText(demand)}. Lines: the most that the system handles. Both in requests/s.</p>${demandChart(demand, lines)}</section>`;
 }
 
 /** The utilisation of the parts that are full first: today, if that load was tested, and at the limit. */
@@ -86,7 +86,7 @@ function partsTable(result: CapacityResult, { parts, loads, own }: System): Mark
   const limit = theLimit(result)?.number ?? 0;
   const numbers = numbersOf(result);
   const columns = [
-    { name: "Busy today", run: loads[numbers.indexOf(own.load)] },
+    { name: "Utilisation today", run: loads[numbers.indexOf(own.load)] },
     { name: "At the limit", run: loads[numbers.findLastIndex((load) => load <= limit)] },
   ].filter(({ run }) => run !== undefined);
   const rows = parts.flatMap(({ name, full }, part) =>
@@ -97,7 +97,7 @@ function partsTable(result: CapacityResult, { parts, loads, own }: System): Mark
   if (rows.length === 0) return null;
   return tableMarkup({
     caption: "",
-    columns: ["Part", ...columns.map(({ name }) => name)],
+    columns: ["Component", ...columns.map(({ name }) => name)],
     rows: rows.slice(0, PARTS_MAX),
     look: "list numbers",
   });

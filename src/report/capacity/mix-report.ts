@@ -20,9 +20,9 @@ export function renderMix(result: MixResult): string {
       result.tooCoarse ? null : money(result),
       answer.more.length === 0
         ? null
-        : html`<section><h2>How sure this is</h2><p>${escapeControls(answer.more.join(" "))}</p></section>`,
+        : html`<section><h2>How certain this is</h2><p>${escapeControls(answer.more.join(" "))}</p></section>`,
     ],
-    all: "all mixes that were tried",
+    all: "all tested mixes",
     table: tableMarkup(mixTable(result)),
     notes,
   });
@@ -36,7 +36,7 @@ function bars(result: MixResult): Markup | null {
   const places = [...new Set([...fewer.map(({ mix }) => mix), cheapest, ...(dearer < 0 ? [] : [dearer])])];
   const shown = places.sort((a, b) => a - b).flatMap((i) => mixes[i] ?? []);
   return rungs(
-    "What each mix costs, and why not less",
+    "The cheapest mix, and the mixes next to it",
     shown.map((mix) => ({
       strong: costText(mix.cost, unit),
       text: mixText(result, mix),
@@ -56,8 +56,8 @@ function money({ axes, mixes, cheapest, unit }: MixResult): Markup | null {
     partText(path, mix.values[i] ?? ""),
     amountText(mix.parts?.[i] ?? 0),
   ]);
-  const others = rest > 0.001 * mix.cost ? [["all else", amountText(rest)]] : [];
-  const rows = [...items, ...others, [unit, amountText(mix.cost)]];
+  const others = rest > 0.001 * mix.cost ? [["everything else", amountText(rest)]] : [];
+  const rows = [...items, ...others, [`Total, ${unit}`, amountText(mix.cost)]];
   const marks = rows.map((_, i) => (i === rows.length - 1 ? { tone: "whole" as const } : {}));
-  return html`<section><h2>What the money buys</h2>${tableMarkup({ caption: "", columns: [], rows, marks })}</section>`;
+  return html`<section><h2>Cost of each component</h2>${tableMarkup({ caption: "", columns: [], rows, marks })}</section>`;
 }

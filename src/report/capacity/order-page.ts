@@ -1,11 +1,9 @@
-import { sum } from "d3-array";
+import { type OptionCell, type OptionRow, optionRows } from "../../answer/capacity/option-rows.ts";
 import {
-  type ChoiceColumn,
   caseName,
-  choiceColumns,
   choiceName,
-  type Entry,
   extraCostText,
+  hasTotalRow,
   itemsTable,
   letterOf,
   markOf,
@@ -13,47 +11,49 @@ import {
   purposeOf,
   recommendedOf,
 } from "../../answer/capacity/order-table.ts";
+import { orderAnswer } from "../../answer/capacity/order-words.ts";
 import {
-  assumedText,
-  assumptionText,
+  assumptionNotes,
   commonChoice,
   limitToday,
-  methodOf,
-  metText,
-  nextText,
-  orderAnswer,
-  risksOf,
-  risksTitle,
+  methodNotes,
+  NEXT_STEPS,
+  optionNotes,
+  type PlanNote,
+  timeNoun,
+  UNMET,
   unmetText,
   workCases,
   workText,
-} from "../../answer/capacity/order-words.ts";
+} from "../../answer/capacity/plan-notes.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { type Demand, peakOf } from "../../result/capacity/demand.ts";
 import type { Choice, Order } from "../../result/capacity/order.ts";
+import { capitalised } from "../../result/message.ts";
 import { bar, html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
 import { capacityLines } from "./capacity-lines.ts";
-import { demandChart } from "./demand-chart.ts";
+import { demandChart, periodText } from "./demand-chart.ts";
 import { searchPage, withKeys } from "./search-page.ts";
 
 /**
- * The order form. Choosing a row shows its order, without a script.
+ * The page of a capacity plan. Selecting an option shows what it adds, without a script.
  *
  * @param tried the table of the search for today's limit
  */
 export function orderPage(result: CapacityResult, order: Order, tried: Markup): string {
-  const isSignable = order.recommended !== null;
+  const hasRecommendation = order.recommended !== null;
   return searchPage(result.tested, orderAnswer(result, order), {
     about: counted(result.runs + order.runs, "run"),
-    picture: html`${choicesTable(order)}
-<p class="note">${text(methodOf(result, order).join(" "))}</p>
-<div class="two">${order.demand && demandSection(result, order, order.demand)}${isSignable && assumptionSection(order)}</div>
-${isSignable && order.choices.map((choice) => orderForm(order, choice))}`,
+    picture: html`${optionsTable(order)}
+${order.unmet.map((unmet) => html`<p class="unmet">${text(unmetText(order, unmet))}</p>`)}
+${hasRecommendation && order.choices.map((choice) => optionSection(order, choice))}
+<div class="two">${order.demand && demandSection(result, order, order.demand)}${hasRecommendation && assumptionSection(order)}</div>
+<section class="method"><h2>What was tested</h2>${notesMarkup(methodNotes(result, order))}</section>`,
     below: [],
-    all: "repeat any cell",
+    all: "the command for each result",
     table: html`${commands(order)}<h3>The limit of today’s system</h3>${tried}`,
     notes: result.notes,
   });
@@ -61,53 +61,45 @@ ${isSignable && order.choices.map((choice) => orderForm(order, choice))}`,
 
 const text = (words: string): string => withNbsp(escapeControls(words));
 
+const notesMarkup = (notes: readonly PlanNote[]): Markup =>
+  html`<dl class="plan-notes">${notes.map(
+    ({ label, texts }) =>
+      html`<dt>${label}</dt>${texts.map((line) => html`<dd>${withKeys(withNbsp(line))}</dd>`)}`,
+  )}</dl>`;
+
 const SIGNS = { good: "✓", warn: "?", bad: "✕" };
 
-function entryMarkup(
-  { text: words, below, tone, busy, goals }: Entry,
-  { isAmount, shares = [] }: Partial<ChoiceColumn>,
-): Markup {
-  if (busy !== undefined) return html`${text(words)}${bar(busy, busy >= 1 ? "var(--lost)" : "var(--l5)")}`;
-  const main = tone
-    ? html`<b class="tone ${tone}">${SIGNS[tone]} ${words}</b>`
-    : html`<b${isAmount && html` class="amount"`}>${text(words)}</b>`;
-  const lines = [
-    ...(goals ? [goals] : []),
-    ...below.map((line, i) => [line, shares[i] ?? []].flat().join(" ")),
-  ];
-  return html`${main}${lines.map((line) => html` <small>${text(line)}</small>`)}`;
+const small = (line: string | undefined): Markup | null =>
+  line === undefined ? null : html` <small>${text(line)}</small>`;
+
+function cellMarkup({ text: words, change, tone, errorRate, subject, busy }: OptionCell): Markup {
+  if (tone !== undefined)
+    return html`<b class="tone ${tone}">${SIGNS[tone]} ${words}</b>${small(subject ?? `${errorRate} errors`)}`;
+  const gauge = busy !== undefined && bar(busy, busy >= 1 ? "var(--lost)" : "var(--l5)");
+  return html`<b>${text(words)}</b>${gauge}${small(change ?? subject)}`;
 }
 
-function choicesTable(order: Order): Markup {
-  const columns = choiceColumns(order);
+const rowHead = ({ kind, name, remarks = [] }: OptionRow): Markup =>
+  html`${text(kind === "verdict" ? `Budgets ${name}` : name)}${remarks.length > 0 && small(remarks.join("; "))}`;
+
+function optionsTable(order: Order): Markup {
   return tableMarkup({
     caption: "",
     look: "choices",
-    columns: ["Choose one", ...columns.map(({ head }) => escapeControls(head.text))],
+    columns: ["Option", ...order.choices.map((choice) => letterOf(order, choice))],
     heads: [
-      html`Choose one`,
-      ...columns.map(({ head, isAmount = false }) => entryMarkup(head, { isAmount })),
+      html`Option <small>Select one to see what it adds.</small>`,
+      ...order.choices.map((choice) => optionLabel(order, choice)),
     ],
-    rows: [
-      ...order.choices.map((choice) => [
-        choiceLabel(order, choice),
-        ...columns.map((column) => entryMarkup(column.entryOf(choice), column)),
-      ]),
-      ...order.unmet.map((unmet) => [
-        html`<label><input type="radio" disabled><b>${PURPOSE_NAMES[unmet.purpose]}</b></label>`,
-        html`${withKeys(withNbsp(unmetText(order, unmet)))}`,
-      ]),
-    ],
+    rows: optionRows(order).map((row) => [rowHead(row), ...row.cells.map(cellMarkup)]),
   });
 }
 
-function choiceLabel(order: Order, choice: Choice): Markup {
+function optionLabel(order: Order, choice: Choice): Markup {
   const isRecommended = choice === recommendedOf(order);
+  const letter = letterOf(order, choice);
   const mark = markOf(order);
-  const merged = choice.purposes
-    .filter((purpose) => purpose !== purposeOf(choice))
-    .map((purpose) => PURPOSE_NAMES[purpose].toLowerCase());
-  return html`<label><input type="radio" name="choice" value="${letterOf(order, choice)}"${isRecommended && html` checked`}><span><b>${choiceName(order, choice).replace(" ", "\u2002")}</b>${isRecommended && html` <small><b class="${mark.tone}">${mark.text}</b></small>`}${merged.length > 0 && html` <small>also: ${merged.join(", ")}</small>`}</span></label>`;
+  return html`<label><input type="radio" name="choice" value="${letter}"${isRecommended && html` checked`}><b>${letter}:</b> <span>${PURPOSE_NAMES[purposeOf(choice)]}</span>${isRecommended && html` <small><b class="${mark.tone}">${mark.text}</b></small>`}</label>`;
 }
 
 function demandSection(result: CapacityResult, order: Order, demand: Demand): Markup {
@@ -117,46 +109,52 @@ function demandSection(result: CapacityResult, order: Order, demand: Demand): Ma
     limit && { perSecond: (peakOf(demand) * limit.number) / order.load, isProven: Boolean(result.proven) },
   );
   const legend = [
-    "Planned requests a second.",
-    ...(lines.some(({ isProven }) => isProven) ? ["Solid line: proven by a check."] : []),
-    ...(lines.some(({ isProven }) => !isProven) ? ["Dashed: estimated, not simulated."] : []),
+    `Area: the planned traffic${periodText(demand)}, in requests/s.`,
+    ...(lines.some(({ look, perSecond }) => look === "today" && perSecond < peakOf(demand))
+      ? ["Red: more than today’s system is known to handle."]
+      : []),
+    ...(lines.some(({ isProven }) => isProven) ? ["Solid line: capacity confirmed by simulation."] : []),
+    ...(lines.some(({ isProven }) => !isProven)
+      ? ["Dashed lines: capacity estimated from utilisation."]
+      : []),
   ];
-  return html`<section><h2>Demand and capacity</h2>
+  return html`<section><h2>Traffic and capacity</h2>
 <p class="note">${legend.join(" ")}</p>${demandChart(demand, lines)}</section>`;
 }
 
-function assumptionSection(order: Order): Markup {
-  const { assumption, bill } = order;
-  const [title, origin] = assumptionText(order);
-  const next = nextText(order);
-  const cases = workCases(order);
-  const rows = cases.map(({ kind, factor, enough, isMet }) => [
-    `${caseName(order, kind)}${assumption ? `: ${workText(assumption.meanMs * factor)}` : ""}`,
-    enough ? `${isMet ? "" : "perhaps "}${letterOf(order, enough)}` : "none",
-    ...(bill ? [enough ? extraCostText(enough) : ""] : []),
-  ]);
-  return html`<section><h2>${text(title)}</h2><p>${withKeys(origin)}</p>
-${commonChoice(cases) ? null : tableMarkup({ caption: "", look: "list", columns: ["Case", "Enough", ...(bill ? [bill.unit] : [])], rows })}
-${next && paragraph(...next)}</section>`;
+function assumptionSection(order: Order): Markup | null {
+  const notes = assumptionNotes(order);
+  const table = sensitivityTable(order);
+  if (table === null && notes.length === 0) return null;
+  return html`<section><h2>Assumptions and limits</h2>${notesMarkup(notes)}${table}</section>`;
 }
 
-const paragraph = (opening: string, rest: string): Markup | null =>
-  rest === "" ? null : html`<p><b>${text(opening)}</b> ${text(rest)}</p>`;
+/** The smallest option for each value of the key assumption; null if the table of options says the same. */
+function sensitivityTable(order: Order): Markup | null {
+  const { assumption, bill } = order;
+  const cases = workCases(order);
+  if (commonChoice(cases) || cases.every(({ kind }) => kind !== "lessWork")) return null;
+  const rows = cases.map(({ kind, factor, enough, isMet }) => [
+    assumption
+      ? `${workText(assumption.meanMs * factor)}${kind === "planned" ? ", as assumed" : ""}`
+      : capitalised(caseName(order, kind)),
+    enough ? `${isMet ? "" : "probably "}${letterOf(order, enough)}` : "none",
+    ...(bill ? [enough ? extraCostText(enough) : ""] : []),
+  ]);
+  const varied = assumption ? capitalised(timeNoun(assumption.key)) : "Traffic";
+  const columns = [varied, "Option needed", ...(bill ? [bill.unit] : [])];
+  return tableMarkup({ caption: "", look: "list", columns, rows });
+}
 
-function orderForm(order: Order, choice: Choice): Markup {
+function optionSection(order: Order, choice: Choice): Markup {
   const letter = letterOf(order, choice);
   const table = itemsTable(order, choice);
   const marks = table.rows.map((_, i) =>
-    order.bill && i === table.rows.length - 1 ? { tone: "whole" as const } : {},
+    hasTotalRow(order, choice) && i === table.rows.length - 1 ? { tone: "whole" as const } : {},
   );
-  const [met, assumed] = [metText(order, choice), assumedText(choice)];
-  const runs = sum(choice.cells, (cell) =>
-    cell.verdict === "met" && cell.case !== "lessWork" ? cell.seeds : 0,
-  );
-  return html`<section class="order" id="order-${letter}"><div><h2>Order ${letter}: ${PURPOSE_NAMES[purposeOf(choice)].toLowerCase()}</h2>
-${choice.items.length === 0 ? html`<p>Nothing is bought.</p>` : tableMarkup({ ...table, marks, look: "list" })}</div>
-<div>${paragraph("Meets the goals", met && `${met} (${counted(runs, "simulation")}).`)}${paragraph(`${risksTitle(order, choice)}.`, risksOf(order, choice).join(" "))}${paragraph("Assumes", assumed && `that ${assumed}.`)}
-<div class="signature note"><span>Approved by</span><span>Date</span></div></div></section>`;
+  return html`<section class="order" id="order-${letter}"><div><h2>What option ${letter} adds</h2>
+${choice.items.length === 0 ? html`<p>Nothing: this is today’s system.</p>` : tableMarkup({ ...table, marks, look: "list" })}</div>
+${notesMarkup(optionNotes(order, choice))}</section>`;
 }
 
 function commands(order: Order): Markup {
@@ -164,11 +162,11 @@ function commands(order: Order): Markup {
     html`<p>${text(title)}</p><pre><code>${escapeControls(command)}</code></pre>`;
   const ofChoices = order.choices.map(
     (choice) =>
-      html`<h3>${choiceName(order, choice)}</h3>${choice.cells.map((cell) => block(`${cell.failure?.label ?? caseName(order, cell.case)} (${cell.verdict}, ${counted(cell.seeds, "seed")})`, cell.command))}`,
+      html`<h3>Option ${choiceName(order, choice)}</h3>${choice.cells.map((cell) => block(`${capitalised(cell.failure?.label ?? caseName(order, cell.case))} (${cell.verdict}, ${counted(cell.seeds, "run")})`, cell.command))}`,
   );
   const ofUnmet = order.unmet.map(
     ({ purpose, cell, command }) =>
-      html`<h3>${PURPOSE_NAMES[purpose]}</h3>${block("The largest purchase that was tried", cell.command)}${block("The next question", command)}`,
+      html`<h3>${UNMET[purpose]}</h3>${block("The largest system that was tested", cell.command)}${block(NEXT_STEPS[purpose], command)}`,
   );
-  return html`<p>With <code>run</code> in place of <code>check</code>, a command writes the report of the first seed.</p>${ofChoices}${ofUnmet}`;
+  return html`<p>To get the report of a single run, replace <code>check</code> with <code>run</code>.</p>${ofChoices}${ofUnmet}`;
 }

@@ -26,7 +26,7 @@ export function searchPage(
 ): string {
   const { about, picture, below, all, table, notes } = shown;
   return staticPage({
-    kind: "capacity search",
+    kind: "capacity",
     name: scenario.name,
     description: scenario.description,
     about: `${about}${flags.length === 0 ? "" : `, ${flags.join(" ")}`}; hongbao ${engine.version}`,
@@ -34,7 +34,7 @@ export function searchPage(
     sections: [],
     body: html`${picture}
 ${below.length === 0 ? null : html`<div class="below">${below}</div>`}
-<details id="engineers"><summary>For engineers <span>${all}</span></summary>${answer.hints?.map((hint) => html`<p>${withKeys(hint)}</p>`)}${table}${notes.map((note) => html`<p class="note">Note: ${escapeControls(note)}.</p>`)}</details>`,
+<details id="engineers"><summary>Details <span>${all}</span></summary>${answer.hints?.map((hint) => html`<p>${withKeys(hint)}</p>`)}${table}${notes.map((note) => html`<p class="note">Note: ${escapeControls(note)}.</p>`)}</details>`,
   });
 }
 
@@ -43,9 +43,9 @@ function top(name: string, answer: SearchAnswer): Markup {
   const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
   const [before, after] = [headline.slice(0, at), withNbsp(headline.slice(at + figure.length))];
-  return html`<header class="top"><p class="kicker"><b>A simulation:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
+  return html`<header class="top"><p class="kicker"><b>Simulated capacity:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
 <h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${escapeControls(figure)}</em>${escapeControls(after)}</bdi></h1>
-<p class="stand"><bdi>${withNbsp(escapeControls(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p></header>`;
+<p class="stand"><bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p></header>`;
 }
 
 /** Keys of the scenario stand between backticks. */

@@ -1,8 +1,8 @@
 import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
-import { busyText, missAt, numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
-import { goalsText } from "../../answer/findings/verdict-text.ts";
+import { budgetsText, busyText, missAt, numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
 import { costText } from "../../result/bill.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { capitalised } from "../../result/message.ts";
 import type { Markup } from "../markup.ts";
 import { share } from "../words.ts";
 import { type Rung, rungs } from "./rungs.ts";
@@ -16,7 +16,7 @@ const ALL_MAX = 6;
 export function valueRungs(result: CapacityResult): Markup {
   const numbers = numbersOf(result);
   const all = numbers.map((number, place) => ({ number, place, missed: missedAt(result, place) }));
-  const { parts = [], loads = [], goals } = result.system ?? {};
+  const { parts = [], loads = [] } = result.system ?? {};
   const busyAt = (place: number) =>
     parts.map(({ name }, part) => ({ name, busy: loads[place]?.busy[part] ?? null }));
   const limit =
@@ -30,14 +30,16 @@ export function valueRungs(result: CapacityResult): Markup {
   const shown = [...few].sort((a, b) => a.number - b.number);
   const isMeasured = shown.every(({ place }) => fullest(busyAt(place)) !== undefined);
   return rungs(
-    "Which values meet all goals",
+    "Which values meet all budgets",
     shown.map((value): Rung => {
       const [first, ...others] = value.missed;
-      const more = others.length === 0 ? "" : `. Also missed: ${goalsText(others)}`;
+      const more = others.length === 0 ? "" : `. Also missed: ${budgetsText(others)}`;
       const text = result.tested.plan.points[value.place]?.values[0] ?? "";
       const most = fullest(busyAt(value.place));
       const fate =
-        first === undefined ? "All goals are met" : `${missAt(result, goals, value.place, first)}${more}`;
+        first === undefined
+          ? "All budgets are met"
+          : `${capitalised(missAt(result, value.place, first))}${more}`;
       const answered = loads[value.place]?.answered;
       return {
         strong: valueTexts(result, { number: value.number, text })[1],
@@ -46,10 +48,8 @@ export function valueRungs(result: CapacityResult): Markup {
         look: first !== undefined ? "short" : value === good[0] ? "first" : "seen",
         fate: [
           fate,
-          ...(most === undefined ? [] : [`Busiest: ${most.name} (${busyText(most.busy)})`]),
-          ...(answered === undefined || fate.includes("are answered")
-            ? []
-            : [`Answered: ${share(answered)} of all requests`]),
+          ...(most === undefined ? [] : [`Highest utilisation: ${most.name} (${busyText(most.busy)})`]),
+          ...(answered === undefined ? [] : [`Availability of all requests: ${share(answered)}`]),
         ].join(". "),
       };
     }),

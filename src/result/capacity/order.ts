@@ -80,6 +80,8 @@ const choice = z.strictObject({
   sets: z.array(z.string()),
   /** Utilisation at the planned peak, of the busiest part that the order is about; 1 if it is saturated. */
   busy: amount,
+  /** The name of that component. Older plans lack it. */
+  busiest: z.string().optional(),
   /** The rate at which that part would be full; null if its utilisation does not tell. */
   fullAtPerSecond: amount.nullable(),
   /** The busiest of the other parts, which may be full sooner. */

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
-import { choiceColumns, markOf, shareText } from "../../../src/answer/capacity/order-table.ts";
-import { commonChoice, risksOf, risksTitle, workCases } from "../../../src/answer/capacity/order-words.ts";
+import { optionRows } from "../../../src/answer/capacity/option-rows.ts";
+import { markOf, shareText } from "../../../src/answer/capacity/order-table.ts";
+import { commonChoice, risksOf, risksTitle, workCases } from "../../../src/answer/capacity/plan-notes.ts";
 import { TooCoarse } from "../../../src/capacity/order/cells.ts";
 import { CASES, cellOf, costOf, missesGate } from "../../../src/result/capacity/order.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
@@ -29,6 +30,7 @@ test("Each purchase is the smallest for its case, and a queue that only a longer
   });
   expect(cellOf(order.choices[2], "moreWork")?.seeds).toBeGreaterThanOrEqual(5);
   expect(commonChoice(workCases(order))).toBeUndefined();
+  expect(optionRows(order).find(({ kind }) => kind === "utilisation")?.name).toContain("web");
 });
 
 test("A system that is large enough has a single choice, until the file asks for a larger reserve.", async () => {
@@ -52,10 +54,13 @@ test("The spare of a single server is recommended only if the file demands it.",
     expect(order.choices[1]).toMatchObject({ purposes: ["survives"], sets: ["services.web.servers=2"] });
   expect([free.recommended, required.recommended]).toEqual([0, 1]);
   expect(markOf(required).tone).toBe("good");
-  expect(free.choices.map((choice) => risksTitle(free, choice))).toEqual(["Accepted risk", "Accepted risk"]);
+  expect(free.choices.map((choice) => risksTitle(free, choice))).toEqual([
+    "Remaining risk",
+    "Remaining risk",
+  ]);
   expect(required.choices.map((choice) => risksTitle(required, choice))).toEqual([
     "Open risk",
-    "Accepted risk",
+    "Remaining risk",
   ]);
 });
 
@@ -81,9 +86,11 @@ test("A cell shows the losses of the time that was judged, and apart from them t
   expect(lost).toBeGreaterThan(0);
   // The first 30 s have all losses of a run of 160 s.
   expect((failure?.lost?.atFirst ?? 0) / (lost ?? 1)).toBeCloseTo(160 / 30, 0);
-  expect(today && choiceColumns(order).at(-1)?.entryOf(today).below).toEqual(
-    [0, failure?.lost?.atFirst ?? 0].map(shareText),
-  );
+  expect(optionRows(order).at(-1)).toMatchObject({
+    remarks: [expect.stringContaining("30 s")],
+    cells: [{ text: "met", errorRate: shareText(0) }],
+  });
+  expect(today && risksOf(order, today)[0]).toContain(shareText(failure?.lost?.atFirst ?? 0));
 });
 
 test("Only the region that lacks servers gets more, and no purchase saves users who cannot leave a lost campus.", async () => {
@@ -199,12 +206,13 @@ const LADDER = [
   'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
 ];
 
-test("If the recommended choice degrades answers, the signature accepts it, and the smallest purchase that ends it is a choice.", async () => {
+test("If the recommended choice degrades answers, that is a risk, and the smallest purchase that ends it is a choice.", async () => {
   const order = await orderOf(...LADDER);
   const [today] = order.choices;
   const share = shareText(cellOf(today, "planned")?.degraded ?? Number.NaN);
   expect(today && risksOf(order, today)[0]).toContain(share);
   for (const kind of CASES) expect(cellOf(today, kind)?.degraded).toBeGreaterThan(0.5);
+  expect(optionRows(order).find(({ kind }) => kind === "degradation")?.cells[0]?.text).toBe(share);
   expect(cellOf(today, "planned")?.verdict).toBe("met");
   expect({ recommended: order.recommended, rungs: today?.rungs }).toEqual({
     recommended: 0,

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
-import { choiceColumns, itemsTable } from "../../../src/answer/capacity/order-table.ts";
+import { optionRows } from "../../../src/answer/capacity/option-rows.ts";
+import { itemsTable } from "../../../src/answer/capacity/order-table.ts";
 import { orderAnswer } from "../../../src/answer/capacity/order-words.ts";
 import { type Layout, Layouts, TODAY, withCounts } from "../../../src/capacity/order/layout.ts";
 import { type Size, sizesOf } from "../../../src/capacity/order/sizes.ts";
@@ -51,7 +52,7 @@ const KEYS: readonly [name: RegExp, key: string][] = [
   [/^Consumers of (\w+)$/, "queues.$1.consumers.all"],
   [/^Partitions of (\w+)$/, "queues.$1.partitions"],
   [/^Servers of (\w+)(?: \(at the start\))?$/, "services.$1.servers"],
-  [/^Servers of (\w+) in (\w+)$/, "services.$1.servers.$2"],
+  [/^Servers of (\w+) in (?:data centre )?(\w+)$/, "services.$1.servers.$2"],
   [/^Servers of (\w+) \(scaling (min|max)imum\)$/, "services.$1.scaling.$2"],
   [/^Cores in each server of db$/, "databases.db.cores"],
   [/^Connections from each server of (\w+) to (\w+)$/, "services.$1.calls.$2.pool"],
@@ -94,7 +95,7 @@ function overridesIn(lines: readonly string[]): string[] {
   const rows = lines.flatMap((line) => {
     const [, name = "", value = ""] = /^(.+?)\s{2,}\S+\s→\s(\S+)/.exec(line) ?? [];
     const [pattern, key = ""] = KEYS.find(([words]) => words.test(name)) ?? [];
-    return value === "" || value === "then"
+    return value === "" || value === "new"
       ? []
       : `${name.replace(pattern ?? "", key)}=${value.replaceAll(",", "")}`;
   });
@@ -131,7 +132,7 @@ test("Carrier bandwidth is bought in both directions for each entry, and the hea
   const { rows } = itemsTable(order, option);
   expect(rows.join()).toMatch(/all 6.*7\.2Gbps.*all 6.*3\.6Gbps/);
   const { headline } = orderAnswer({} as CapacityResult, order);
-  for (const text of [headline, rows.join(), choiceColumns(order)[0]?.entryOf(option).text])
+  for (const text of [headline, rows.join(), optionRows(order)[0]?.cells[1]?.text])
     expect(text).toContain("7.1 %");
 });
 
@@ -157,7 +158,7 @@ test("A plan of an older version, whose rows have no counts, still has its table
   };
   const older = { ...option, items: [{ ...item, texts: ["8Gbps", "9Gbps"], cost: null }] };
   const opened = orderSchema.parse({ ...order, choices: [order.choices[0], older] });
-  expect(itemsTable(opened, opened.choices[1] ?? option).rows).toHaveLength(2);
+  expect(itemsTable(opened, opened.choices[1] ?? option).rows).toHaveLength(1);
   expect(orderAnswer({} as CapacityResult, opened).headline).toContain("13 %");
 });
 

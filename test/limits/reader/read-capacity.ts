@@ -9,16 +9,7 @@ import {
   verdictOn,
   withoutFaults,
 } from "./answer-runs.ts";
-import {
-  answeredOf,
-  COUNT,
-  checked,
-  type Form,
-  numberIn,
-  offeredOf,
-  shareIn,
-  type Verdict,
-} from "./figures.ts";
+import { answeredOf, COUNT, checked, type Form, numberIn, offeredOf, type Verdict } from "./figures.ts";
 
 /** The members of `capacity.json` that are read. */
 export interface Search {
@@ -91,9 +82,7 @@ const isMetUpTo = (searched: Searched, about: string, rate: string): Promise<Ver
 
 /** Beyond the limit, no other goal is always missed while these are always met. */
 async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
-  const quoted = [...named.matchAll(/“(.+?)”/g)].map(([, id = ""]) => id);
-  // Without a system's words for its goals, only their ids are listed.
-  const ids = quoted.length > 0 ? quoted : named.split(/,? and |, /);
+  const ids = [...named.matchAll(/“(.+?)”/g)].map(([, id = ""]) => id);
   const high = searched.search.limit?.high.number;
   if (searched.search.axis !== "traffic.load" || high === undefined) return true;
   const set = atLoad(searched, ABOUT * high);
@@ -101,18 +90,18 @@ async function breakFirst(searched: Searched, named: string): Promise<Verdict> {
   return !areMet || isCarried(searched, set);
 }
 
-async function losesCampus(searched: Searched, campus: string, share: string): Promise<Verdict> {
+async function losesCampus(searched: Searched, campus: string, percent: string): Promise<Verdict> {
   const faults = (searched.own.scenario.resolved.faults ?? []).length;
   const set = [...withoutFaults(searched), `faults.${faults}={kind: loseIdc, idc: ${campus}, at: 0s}`];
   const run = await searched.simulate(
     searched.isValid(set) ? set : [`faults=[{kind: loseIdc, idc: ${campus}, at: 0s}]`],
   );
   const answered = answeredOf(run) / offeredOf(run);
-  return Math.abs(answered - shareIn(share)) < 0.07 || `${answered} are answered`;
+  return Math.abs(1 - answered - Number(percent) / 100) < 0.07 || `${answered} are answered`;
 }
 
-const RATE = `${COUNT} requests(?:/s| a second)`;
-const REACH = `(?:[Aa]ll goals are|[Tt]he goals (may) be) met up to ${RATE}`;
+const RATE = `${COUNT} requests/s`;
+const REACH = `(?:[Aa]ll budgets are|[Tt]he budgets are (probably)) met up to ${RATE}`;
 const SIZE = String.raw`(\d+) [^,]+?`;
 
 const FORMS: readonly Form<Searched>[] = [
@@ -126,59 +115,59 @@ const FORMS: readonly Form<Searched>[] = [
     },
   ],
   [
-    `Today’s traffic does not fit: ${REACH}`,
+    `Today’s traffic is too high: ${REACH}`,
     (searched, about, rate) =>
       allOf(
         () => isMetUpTo(searched, about, rate),
         () => isTooMuch(searched, searched.base),
       ),
   ],
-  [`(?:The plan|Today’s traffic) (?:may not fit|does not fit): ${REACH}`, isMetUpTo],
+  [`(?:The planned|Today’s) traffic (?:may be|is) too high: ${REACH}`, isMetUpTo],
   [
-    "(?:All goals are|The goals may be) met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
+    "(?:All budgets are|The budgets are probably) met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
     (searched, value) => isCarried(searched, [`${searched.search.axis}=${value}`]),
   ],
   [
-    "The unchanged system met all goals in one simulation",
+    "The unchanged system met all budgets in one run",
     (searched) => isCarried(searched, withoutFaults(searched)),
   ],
   [REACH, isMetUpTo],
   [`No limit found up to ${RATE}.*`, (searched, rate) => isMetUpTo(searched, "", rate)],
   [
-    "Not even ([\\d.]+) times the scenario’s traffic meets all goals",
+    "Not even ([\\d.]+) times the scenario’s traffic meets all budgets",
     (searched, load) => isTooMuch(searched, atLoad(searched, Number(load))),
   ],
   [
-    "(?:Note: without its faults, all|All|The) goals (?:are|may be) met up to (?:about )?([\\d.]+) times the scenario’s traffic",
+    "(?:Note: without its faults, all|All|The) budgets are (?:probably )?met up to (?:about )?([\\d.]+) times the scenario’s traffic",
     (searched, load) =>
       isCarried(searched, [
         ...withoutFaults(searched),
         ...atLoad({ ...searched, base: [] }, Number(load) / ABOUT),
       ]),
   ],
-  ["The scenario’s traffic does not fit: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
-  [`Not even ${RATE} meet all goals`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
+  ["The scenario’s traffic is too high: .+", (searched) => isTooMuch(searched, atLoad(searched, 1))],
+  [`A budget is missed even at ${RATE}`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
-    `At ${RATE}, .+ met in (?:\\d+ simulations, so a check passes there(?:, apart from its failure gate)?|one whole simulation, .+)`,
+    `At ${RATE}, .+ met in (?:\\d+ runs with different seeds(?:, but the failure gate .+)?|one whole run, .+)`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
-  [`At ${RATE}, a goal was missed`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
+  [`At ${RATE}, a budget was missed`, (searched, rate) => isTooMuch(searched, atRate(searched, rate))],
   [
-    `One simulation carried ${RATE} with .+`,
+    `One run met all budgets at ${RATE} with .+`,
     (searched, rate) =>
       isCarried(searched, [...atRate(searched, rate), ...(searched.search.system?.larger?.sets ?? [])]),
   ],
   [
-    `.+ full from ${RATE} on, which no goal notices`,
+    `.+ saturated at or above ${RATE}, but no budget is missed because of that`,
     (searched, rate) => isCarried(searched, atRate(searched, rate)),
   ],
   [
-    String.raw`With (?:\S+=)?([^, ]+)[^“]*, (?:both )?“.+ (?:is|are) missed(?:, too)?`,
+    String.raw`With (?:\S+=)?([^, ]+)[^“]*, budgets? “.+ (?:is|are) missed(?:, too)?`,
     (searched, value) => isTooMuch(searched, [`${searched.search.axis}=${value}`]),
   ],
-  ["The first goal to break: (.+)", breakFirst],
+  ["Beyond the limit, budget (“.+?”) is missed first.*", breakFirst],
   [
-    "With the faults, (?:the goals? (.+)|a goal) (?:is|are) missed even at .+",
+    "With the faults, (?:budgets? (.+)|a budget) (?:is|are) missed even at .+",
     (searched, goals) =>
       haveVerdict(
         searched,
@@ -187,31 +176,31 @@ const FORMS: readonly Form<Searched>[] = [
         false,
       ),
   ],
-  ["If the data centre (\\S+) is lost, (?:only )?(.+?)(?: of the)? requests are answered", losesCampus],
+  ["If data centre (\\S+) is down, (?:the error rate is ([\\d.]+) %|there are no errors)", losesCampus],
   [
     `Not even ${SIZE} (?:is|are) enough.*`,
     (searched, count) => isTooMuch(searched, withSize(searched, Number(count))),
   ],
   [
-    "More .+ are no fix: no tested number up to (\\d+) meets all goals",
+    "More .+ do not help: no tested number up to (\\d+) meets all budgets",
     (searched, count) => isTooMuch(searched, withSize(searched, Number(count))),
   ],
   [
-    `(?:All goals are met with|With) (\\d+)(?: .+, but not with .+|, the goals are met on average, .+)`,
+    `(?:All budgets are met with|With) (\\d+)(?: .+, but not with .+| .+, the budgets are met on average, .+)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   [
-    `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ so a check passes there.*|, the goals are met, but the runs have a warning)`,
+    `(?:With )?${SIZE}(?: (?:is|are|may be) enough.*|, .+ runs with different seeds.*|, the budgets are met, but with a warning)`,
     (searched, count) => isCarried(searched, withSize(searched, Number(count))),
   ],
   // These sentences say what was tried or how sure the answer is, or repeat figures that others are checked by.
   [
     [
-      ".+ peaks at .+|The next bottleneck: .+|Today’s peak misses a goal after .+|But a goal was missed with .+|Just beyond the limit, waits .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All goals are met from .+|At [\\d.]+ times .+|That is .+|Full at every tested value: .+|Ask .+",
-      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:full first|next|the (?:bottleneck|busiest part)(?:, at .+)?)",
-      "A warning from the runs .+|Also, .+|No value near it .+|To (?:test|search) .+|The goals may be met from .+|.+ meets all goals, but .+ full|Values above .+",
-      "This (?:answer )?assumes .+|Not set in the file: .+|Its growth is limited: .+|There is room for at most .+|Beyond that, .+|These runs include the scenario’s faults|With .+, the limit was still below .+|Note: .+",
-      "No tested value .+|To find the limits: .+|The limit is not known|At an end .+|A goal has no figure .+",
+      ".+ peaks at .+|Next bottleneck: .+|At today’s peak, a budget is missed if .+|But a budget was missed with .+|Just beyond the limit, queues .+|Results that close to it .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All budgets are met from .+|At [\\d.]+ times .+|That is .+|Saturated at every tested value: .+|To find the cause, .+",
+      ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:saturated first|saturated next|the (?:bottleneck|busiest component)(?:, .+)?)",
+      "Warning: .+|Also, .+|Longer runs may do so|To (?:test|search) .+|The budgets are probably met at or above .+|All budgets are met at .+, but .+ saturated|Values above .+",
+      "This (?:assumes|applies to) .+|Not set in the file: .+|Adding more has a limit: .+|You can use at most .+|Beyond that, .+|These runs include the scenario’s faults|With .+, the limit was still below .+|Note: .+",
+      "No tested value .+|To find the limits: .+|The limit is not known|At one end .+|A budget has no data .+",
     ].join("|"),
     () => true,
   ],
