@@ -17,7 +17,7 @@ const MEANINGS: Readonly<Record<string, string>> = {
   EFBIG: "files of this size are not allowed here",
   EMFILE: "too many files are open",
   ENAMETOOLONG: "the name is too long",
-  ELOOP: "its symbolic links run in a circle",
+  ELOOP: "its symbolic links form a loop",
 };
 
 /** A file system error in plain words; undefined for any other error, which is a bug. */

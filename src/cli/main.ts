@@ -102,7 +102,7 @@ function explainFailure(error: unknown, version: string, debug: boolean): string
   const stack = debug && error instanceof Error && error.stack !== undefined ? `${error.stack}\n` : "";
   const next = debug ? "" : " and the output of the same command with --debug";
   return [
-    `This is a bug of hongbao, not of your input: ${message}`,
+    `This is a bug in hongbao, not a mistake in your input: ${message}`,
     `Please report it with the command, the scenario file${next}`,
     `(hongbao ${version}, Node.js ${process.versions.node}, ${process.platform} ${process.arch}).`,
     stack,

@@ -153,8 +153,8 @@ function combined(
   if (/\bcpu\b|utili[sz]ation|threads/i.test(name))
     return { unit, readings: readings(combineSeries(distinct, (values) => sumOf(values) / values.length)) };
   return unit === "0..1"
-    ? `shares of ${distinct.length} series cannot be combined: query one for all, as sum(rate(errors)) / sum(rate(requests))`
-    : `percentiles of ${distinct.length} series cannot be combined: query one for all, as histogram_quantile(0.99, sum by (le) (rate(..._bucket[4m])))`;
+    ? `ratios of ${distinct.length} series cannot be combined: query a single series, such as sum(rate(errors)) / sum(rate(requests))`
+    : `percentiles of ${distinct.length} series cannot be combined: query a single series, such as histogram_quantile(0.99, sum by (le) (rate(..._bucket[4m])))`;
 }
 
 const sumOf = (values: readonly number[]) => sum(values);

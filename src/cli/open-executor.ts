@@ -14,7 +14,7 @@ export type ExecutionPlace = number | QueueAddress;
 export const WHERE_OPTIONS = {
   workers: WORKERS,
   queue: oneValue(
-    "Address of a queue, redis:// or rediss://, whose runs hongbao worker executes on any machine",
+    "Send the runs to this queue (redis:// or rediss://), for hongbao worker to execute on any machine",
   ),
 };
 
@@ -78,7 +78,7 @@ export async function openQueue(
 /** The error for a refusal by the server, for example because it is full or read-only; undefined for any other error. */
 function refusedBy({ shown }: QueueAddress, error: unknown): InputError | undefined {
   const isRefusal = error instanceof Error && error.name === "ReplyError";
-  return isRefusal ? new InputError(`--queue: ${shown} refuses: ${refusalOf(error)}`) : undefined;
+  return isRefusal ? new InputError(`--queue: ${shown} returned an error: ${refusalOf(error)}`) : undefined;
 }
 
 export function awayText({ shown }: QueueAddress): string {

@@ -42,7 +42,7 @@ export async function parse(
     .alias("help", "h")
     .wrap(Math.min(100, columns))
     .epilogue("Manual: docs/README.md in the folder of hongbao, such as node_modules/hongbao")
-    .epilogue("Exit codes: 0 ok, 1 budget failed, 2 wrong input, 3 undecided, 4 bug, 130 interrupted")
+    .epilogue("Exit codes: 0 ok, 1 budget missed, 2 wrong input, 3 undecided, 4 bug, 130 interrupted")
     .demandCommand(1, "")
     .strict()
     .group([...COMMON], "Options of all commands:")
@@ -207,20 +207,20 @@ export const OVERVIEW = `Usage: hongbao COMMAND ...   Everyday commands (FILE: a
   run FILE                 simulate; write the result, tables and a report
   check FILE...            check budgets, with as many seeds as needed
   capacity FILE            find the largest load at which all budgets are met
-  ask FILE failures        break each part in turn; also ask why, cure, room ...
+  ask FILE failures        break each component in turn; ask has more questions
   validate FILE...         check scenario files, and report all problems
   keys [PLACE]             explain the keys of scenario files
 Other commands (all have options and examples under --help; see also --version):
   import NAME FILES        write a scenario from saved metrics and manifests
   fit FILE DASHBOARD       estimate unknown times from measurements
   trace FILE               follow single requests hop by hop
-  report RESULT...         write the report of a result again, or compare two
+  report RESULT...         regenerate the report of a result, or compare two
   compare A B              show changes between two scenarios or results
-  baseline write|check F   store figures in a file, and later judge changes
+  baseline write|check F   store metrics in a file, and later check changes
   results diff A B         show where two results first differ
   sweep FILE               run with varied values, each with several seeds
   merge FOLDER...          merge the parts of a sweep
   worker                   execute runs from a queue, on any machine
   schema [OF]              print the JSON Schema of scenarios or results
   selftest                 compare simulations with known exact answers
-Exit codes: 0 ok, 1 budget failed, 2 wrong input, 3 undecided, 4 bug, 130 Ctrl-C`;
+Exit codes: 0 ok, 1 budget missed, 2 wrong input, 3 undecided, 4 bug, 130 Ctrl-C`;

@@ -53,7 +53,7 @@ export const PUBLISHED_SCHEMAS = {
     );
     return [MEASURED_SCALE_VERSION, measuredScaleSchema];
   }),
-  answer: document("the answers of ask", "answer", async () => {
+  answer: document("the results of ask", "answer", async () => {
     const { ASKED_VERSION, askedSchema } = await import("../result/ask/asked.ts");
     return [ASKED_VERSION, askedSchema];
   }),

@@ -16,7 +16,7 @@ export const MEASURED_OPTIONS = {
     "Measurements over time to compare with the simulation: CSV, a Prometheus response or a log",
   ),
   "measured-as": manyValues(
-    "Figure of each column, if its name does not say it: 'p99 [s]' for all, 'shake rate [/s]=http_requests' for one",
+    "The metric in each column, if its name does not say it: 'p99 [s]' for all, 'shake rate [/s]=http_requests' for one",
   ),
   "measured-set": manyValues(
     "How to read the file, with the keys of a traffic file: covers=before, zone=+02:00, at=22:30, rows=/pay, time=start",

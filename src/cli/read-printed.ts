@@ -41,7 +41,7 @@ export async function readScaleError(
   const { name, sha256, k } = measured;
   if (!isOfScenario(measured, scenario) || k !== scale.k)
     throw new InputError(
-      `${source} is of "${name}" (SHA-256 ${sha256.slice(0, 12)}) at 1/${k}, expected the scenario and the scale of the result, "${scenario.name}" (${scenario.sha256.slice(0, 12)}) at 1/${scale.k}`,
+      `${source} was measured for "${name}" (SHA-256 ${sha256.slice(0, 12)}) at 1/${k}, expected the scenario and the scale of the result, "${scenario.name}" (${scenario.sha256.slice(0, 12)}) at 1/${scale.k}`,
     );
   return measured;
 }

@@ -12,9 +12,9 @@ function simulationOf({ scenario }: AnyResult): string {
 /** The first difference between two results other than their seeds, such as "another scale"; undefined if there is none. */
 export function otherThanSeed(result: AnyResult, other: AnyResult): string | undefined {
   const facts: readonly (readonly [string, unknown, unknown])[] = [
-    ["another scenario", simulationOf(result), simulationOf(other)],
+    ["different scenarios", simulationOf(result), simulationOf(other)],
     ...(result.kind === "architecture" && other.kind === "architecture" ? windowFacts(result, other) : []),
-    ["another version of hongbao", result.engine.version, other.engine.version],
+    ["different versions of hongbao", result.engine.version, other.engine.version],
   ];
   return firstDifference(facts);
 }
@@ -42,8 +42,8 @@ function firstDifference(facts: readonly (readonly [string, unknown, unknown])[]
 
 function windowFacts(result: Result, other: Result): (readonly [string, unknown, unknown])[] {
   return [
-    ["another scale", result.scale.k, other.scale.k],
-    ["other windows", result.series.fromMs, other.series.fromMs],
-    ["another end", result.clock.toMs, other.clock.toMs],
+    ["different scales", result.scale.k, other.scale.k],
+    ["different time windows", result.series.fromMs, other.series.fromMs],
+    ["different end times", result.clock.toMs, other.clock.toMs],
   ];
 }

@@ -14,7 +14,7 @@ export const WINDOW_NAMES = ["scale", "from", "to"] as const;
 
 /** `--scale`, `--from` and `--to`, for yargs: the options of every command that runs scenarios. */
 export const WINDOW_OPTIONS = {
-  scale: oneValue("Simulate one request for k real ones: 1/k"),
+  scale: oneValue("1/k: simulate one in k requests"),
   from: oneValue("Start at this time of the scenario's clock"),
   to: oneValue("Stop at this time of the scenario's clock"),
 } as const;

@@ -95,7 +95,7 @@ export function autoscalingOf(
     const names = listed([active, ...further].map((one) => one.name));
     return {
       ...none,
-      unused: [`does nothing, because Kubernetes stops autoscalers of the same pods: ${names}`],
+      unused: [`does nothing, because Kubernetes disables autoscalers that target the same pods: ${names}`],
     };
   }
   return { ...none, ...scalingOf(active, containers, limit) };
@@ -147,7 +147,7 @@ function scalingFor(
       scaling: undefined,
       unused: [
         others.length === metrics.length
-          ? `follows ${others.join(" and ")}, which the model lacks`
+          ? `scales on ${others.join(" and ")}, which is not simulated`
           : "does nothing, because not all containers request CPU",
       ],
     };
@@ -159,7 +159,7 @@ function scalingFor(
     };
   return {
     scaling: { min, max: Math.max(min, max), target: used / requested, request: requested, ...behaviors },
-    unused: others.length === 0 ? [] : [`also follows ${others.join(" and ")}, which the model lacks`],
+    unused: others.length === 0 ? [] : [`also scales on ${others.join(" and ")}, which is not simulated`],
   };
 }
 

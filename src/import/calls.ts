@@ -106,7 +106,7 @@ export function callsIn(
     notes: [
       ...(isReversed
         ? [
-            "The Collector mixed up the times of callers and called services, as its versions before 0.109 do. They were exchanged",
+            "The OpenTelemetry Collector swapped client and server latencies, as versions before 0.109 do. The import swapped them back",
           ]
         : []),
     ],
@@ -121,7 +121,7 @@ function callsOf(parts: readonly Part[], period: Period): MeasuredCalls {
   const clusters = [...new Set(parts.flatMap(({ counter }) => counter.labels.cluster ?? []))];
   if (clusters.length > 1)
     throw new InputError(
-      `The calls of ${from ?? "users"} to ${to} were measured in the clusters ${clusters.join(" and ")}: save the metrics of one, with {cluster="${clusters[0]}"}`,
+      `The calls of ${from ?? "users"} to ${to} were measured in the clusters ${clusters.join(" and ")}: save the metrics of one cluster, with {cluster="${clusters[0]}"}`,
     );
   // Some users save only the durations. Their counts are the numbers of calls.
   const count = total("calls") || total("answers") || total("waits");

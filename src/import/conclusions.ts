@@ -56,19 +56,19 @@ export function openQuestions(
     ...traffic.notes,
     ...(isOdd
       ? [
-          `most services take ${durationText(usualMs)} or longer for a request. Is it ${durationText(usualMs / 1000)}? Collectors before 0.89 wrote milliseconds as seconds: then import again with --milliseconds`,
+          `most services take ${durationText(usualMs)} or longer for a request. OpenTelemetry Collectors before 0.89 wrote milliseconds as seconds. If it is really ${durationText(usualMs / 1000)}, import again with --milliseconds`,
         ]
       : []),
     ...settingsLeftOut(services),
     ...(assumed.length === 0
       ? []
       : [
-          `no metrics show the requests of ${listed(assumed)}, so as many are assumed as of the most frequent call there. The latency is unknown`,
+          `no metrics show the requests of ${listed(assumed)}, so the request rate is assumed to equal that of the most frequent outgoing call. The latency is unknown`,
         ]),
     ...(parallel.length === 0
       ? []
       : [
-          `${listed(parallel)} waited longer for calls than it took to answer: the calls were parallel, or the measured time was too short`,
+          `${listed(parallel)} spent more time in calls than in the whole request: either the calls were parallel, or the measured period was too short`,
         ]),
     ...(untimed.length === 0
       ? []
@@ -82,7 +82,7 @@ export function openQuestions(
     ...(unknown.length === 0
       ? []
       : [
-          `the processor use of ${unknown.length === services.length ? "the services" : listed(unknown)} was not measured, so the model does not show when servers there are full: save container_cpu_usage_seconds_total`,
+          `the CPU usage of ${unknown.length === services.length ? "the services" : listed(unknown)} was not measured, so the model does not show when those servers are saturated: save container_cpu_usage_seconds_total`,
         ]),
     ...(release !== undefined
       ? [
@@ -91,12 +91,12 @@ export function openQuestions(
       : withoutPods.length === 0
         ? []
         : [
-            `no pod matches ${listed(withoutPods.map(podText))}, so the model does not show when servers there are full. To match a pod, set its label app.kubernetes.io/name in the manifest to the name of the service`,
+            `no pod matches ${listed(withoutPods.map(podText))}, so the model does not show when those servers are saturated. To match a pod, set its label app.kubernetes.io/name in the manifest to the name of the service`,
           ]),
     ...(sampled.length === 0
       ? []
       : [
-          `${listed(sampled.map(({ name }) => name))}: more processor time than its requests take. If only some traces are recorded, correct the counts, in Tempo with span_multiplier_key${sampled.some(({ idleCores }) => idleCores !== undefined) ? ". Otherwise it does other work, too, which stays the same in the model" : ""}`,
+          `${listed(sampled.map(({ name }) => name))}: the CPU time per request is longer than the latency. If only some traces are recorded, correct the counts, in Tempo with span_multiplier_key${sampled.some(({ idleCores }) => idleCores !== undefined) ? ". Otherwise the rest is background work, which the model keeps constant" : ""}`,
         ]),
     ...(above.length === 0
       ? []
@@ -127,7 +127,7 @@ function withoutLimits(services: System["services"]): string[] {
   if (!open.some(({ usedCores }) => usedCores)) return [what];
   return cores.includes(undefined)
     ? [
-        `${what}. So there is no verdict above the measured load: set services.${first.name}.cores, or save the manifests with those of the nodes, which hongbao import --help shows`,
+        `${what}. So there is no verdict above the measured load: set services.${first.name}.cores, or save the nodes' manifests, too (see hongbao import --help)`,
       ]
     : [`${what}. Each server there gets the ${max(cores, Number)} cores of a node`];
 }

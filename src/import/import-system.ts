@@ -58,7 +58,7 @@ export async function importSystem(
     );
   if (system.services.length === 0)
     throw new InputError(
-      "No service had requests in the measured time: save a period with traffic. hongbao import --help shows how",
+      "No service had requests in the measured period: save a period with traffic. hongbao import --help shows how",
     );
   const measured = await withoutQueues(modelOf(system, traffic), traffic?.peak ?? 1);
   const model = earlier === undefined ? measured : keepEarlier(measured, earlier);
@@ -67,7 +67,7 @@ export async function importSystem(
     `${OWN_MARK}, and will overwrite it. Put your changes into ${name}.yaml.`,
     `Again: ${command}`,
     ...(traffic === undefined ? [] : [`${PERIOD}${periodText(traffic.period)}.`]),
-    ...notes.map((note) => `Open: ${note.replace(/[^?]$/, "$&.")}`),
+    ...notes.map((note) => `Note: ${note.replace(/[^?]$/, "$&.")}`),
     ...(system.unmeasured.length === 0 ? [] : [`Not measured: ${system.unmeasured.join(", ")}.`]),
     ...notUsedText([...system.unused, ...system.minor]),
     "",
@@ -97,11 +97,11 @@ const withoutPeriod = (text: string): string => text.replace(new RegExp(`^# ${PE
 function countsText(system: System, model: readonly ModelService[], traffic: Traffic | undefined): string {
   const services = counted(model.length, "service");
   if (traffic === undefined)
-    return `${services}. No calls were measured, so it is unknown who calls whom, how often, and how long it takes.`;
+    return `${services}. No calls were measured, so the call graph, the request rates and the latencies are unknown.`;
   const kinds = counted(
     sum(model, ({ calls }) => calls.length),
-    "kind of calls",
-    "kinds of calls",
+    "dependency",
+    "dependencies",
   );
   const messages = sum(model, ({ entering, from: { measured } }) =>
     measured?.entering ? (entering * measured.messages) / measured.entering : 0,
@@ -123,18 +123,18 @@ const counted = (count: number, singular: string, many = `${singular}s`): string
 /** Why it is unknown which service is full first. */
 function unknownText({ services, withoutPods }: System): string {
   if (!services.some(({ measured }) => measured !== undefined))
-    return "No service had requests in the measured time: save a period with traffic.";
+    return "No service had requests in the measured period: save a period with traffic.";
   if (!services.some(({ usedCores }) => usedCores))
-    return `${withoutPods.length > 0 ? "No pod matches a service" : "Processor use was not measured"}, so it is unknown which service is full first.`;
+    return `${withoutPods.length > 0 ? "No pod matches a service" : "CPU usage was not measured"}, so it is unknown which service saturates first.`;
   return services.some(({ workload }) => workload?.cores !== undefined)
-    ? "No service has a CPU limit and measured processor use, so it is unknown which is full first."
-    : "No CPU limits are known, so none is full first.";
+    ? "No service has both a CPU limit and measured CPU usage, so it is unknown which service saturates first."
+    : "No CPU limits are known, so no service saturates in the model.";
 }
 
 function fullText({ name, load }: FullPart): string {
   return load > 1
-    ? `${name} is full first, at ${factorText(load, 2)} times the load.`
-    : `${name} is full: it uses ${percentText(1 / load, 2)} of its CPU limit.`;
+    ? `${name} saturates first, at ${factorText(load, 2)} times the measured load.`
+    : `${name} is saturated: it uses ${percentText(1 / load, 2)} of its CPU limit.`;
 }
 
 function assumptionsText({ unmeasured }: System, model: readonly ModelService[]): string {
@@ -142,7 +142,7 @@ function assumptionsText({ unmeasured }: System, model: readonly ModelService[])
   const limits = model.flatMap(({ from }) => from.limits ?? []);
   const isLimited = limits.some(({ timeoutMs }) => timeoutMs !== undefined);
   const threadsWord =
-    threads === THREADS ? `${THREADS} threads a server` : `${THREADS} to ${threads} threads a server`;
+    threads === THREADS ? `${THREADS} threads per server` : `${THREADS} to ${threads} threads per server`;
   const left = unmeasured.length === 0 ? "" : ` Not measured: ${unmeasured.join(", ")}.`;
   const sidecars = [...new Set(model.flatMap(({ from }) => from.workload?.sidecars ?? []))];
   const without = sidecars.length === 0 ? "" : ` CPU of other containers left out: ${sidecars.join(", ")}.`;

@@ -112,7 +112,7 @@ function limitsOf(route: Fields): Omit<CallLimits, "host" | "file"> {
   const timeoutMs = min([whole, policy.read("perTryTimeout", durationIn)], (ms) => ms);
   const timeout = timeoutMs === undefined ? {} : { timeoutMs };
   if (!SERVER_ERRORS.test(retryOn))
-    return { ...timeout, unused: [`${attempts} retries, which follow only ${retryOn}`] };
+    return { ...timeout, unused: [`${attempts} retries, which apply only to ${retryOn}`] };
   // The model also retries after a timeout. Envoy does so only until the timeout of all tries has passed.
   const inTime = whole === undefined ? attempts : Math.ceil(whole / (timeoutMs ?? whole)) - 1;
   const retries = Math.min(attempts, inTime);
@@ -125,7 +125,7 @@ function limitsOf(route: Fields): Omit<CallLimits, "host" | "file"> {
             `${attempts - retries} of ${attempts} retries, which fit into the timeout of ${whole} ms only after quick errors`,
           ]
         : []),
-      ...(isCutShort ? [`the timeout of ${whole} ms for all tries together`] : []),
+      ...(isCutShort ? [`the timeout of ${whole} ms for all attempts together`] : []),
       ...(retryOn.includes("5xx") ? [] : [`the restriction of retries to ${retryOn}`]),
     ],
   };

@@ -10,7 +10,7 @@ const SPARE = 2;
 
 /** The text of NAME.yaml, which import creates once: it extends the measured file, and has goals. */
 export function ownFileText(name: string, { main }: Pick<Imported, "main">): string {
-  return `# Yours: hongbao import created this file once, and never changes it. Values here replace those of ${inComment(name)}.measured.yaml.
+  return `# Edit this file: hongbao import created it once, and never changes it. Its values override those in ${inComment(name)}.measured.yaml.
 version: 1
 extends: ${yamlWord(`${name}.measured.yaml`)}
 ${main === undefined ? "" : goalsText(main)}`;

@@ -43,7 +43,7 @@ export function processorUse(
   );
   if (calls !== undefined && !isShared && secondsOf(shared) < LEAST_SHARED * secondsOf(calls))
     throw new InputError(
-      `The processor use was measured from ${periodText(whole)}, and the calls from ${periodText(calls)}: save both for the same period`,
+      `CPU usage was measured from ${periodText(whole)}, and the calls from ${periodText(calls)}: save both for the same period`,
     );
   const period = isShared ? shared : whole;
   const pods = group(own, podOf);

@@ -33,7 +33,7 @@ export function readFiles(paths: readonly string[]): FilesRead {
       .flatMap((file) => manifestsIn(textOf(file), file));
     if (manifests.length === 0)
       throw new InputError(
-        `${path} holds no Kubernetes manifests. Save them with: kubectl get deploy,sts,ds,svc,hpa -o yaml`,
+        `${path} contains no Kubernetes manifests. Save them with: kubectl get deploy,sts,ds,svc,hpa -o yaml`,
       );
     return { counters: [], manifests };
   });
@@ -50,7 +50,7 @@ function readFile(file: string): FilesRead {
   const manifests = manifestsIn(text, file);
   if (manifests.length === 0)
     throw new InputError(
-      `${file} holds no Kubernetes manifests, such as Deployments with their apiVersion, kind and metadata`,
+      `${file} contains no Kubernetes manifests, such as Deployments with their apiVersion, kind and metadata`,
     );
   return { counters: [], manifests };
 }
@@ -69,7 +69,7 @@ const USED = /^(?:traces_service_graph_request|istio_request|container_cpu_usage
 function usedCounters(counters: readonly Counter[], file: string): readonly Counter[] {
   if (counters.some(({ name }) => USED.test(name))) return counters;
   throw new InputError(
-    `${file} holds ${counters[0]?.name}, expected metrics of a service graph, of Istio or of containers. hongbao import --help shows how to save them`,
+    `${file} contains ${counters[0]?.name}, expected metrics of a service graph, of Istio or of containers. hongbao import --help shows how to save them`,
   );
 }
 
@@ -95,7 +95,7 @@ function filesIn(folder: string): string[] {
       if (entry.isDirectory()) return filesIn(path);
       if (entry.isFile() && isMetrics(path))
         throw new InputError(
-          `${path} holds metrics: name it on its own, because a folder is searched for manifests only`,
+          `${path} contains metrics: pass it as a separate argument, because a folder is searched for manifests only`,
         );
       const isYaml = isSource(path) || YAML.includes(extname(entry.name).toLowerCase());
       return entry.isFile() && isYaml ? [path] : [];

@@ -33,11 +33,11 @@ export function countersIn(text: string, file: string): Counter[] {
   const json = jsonIn(text);
   if (/"(?:resourceSpans|traceI[dD]|spans)"\s*:/.test(text.slice(0, START)))
     throw new InputError(
-      `${file} holds traces. Import reads the metrics that Tempo or the Collector computes from them. ${SAVE}`,
+      `${file} contains traces. Import reads the metrics that Tempo or the Collector computes from them. ${SAVE}`,
     );
   const found = json === undefined ? seriesInTable(text, file) : seriesInJson(json, file);
   const isUsable = ({ labels }: Series) => labels.__name__ !== undefined;
-  if (found.length === 0) throw new InputError(`${file} holds no values over time. ${SAVE}`);
+  if (found.length === 0) throw new InputError(`${file} contains no values over time. ${SAVE}`);
   if (!found.some(isUsable))
     throw new InputError(
       `${file} has series without a name, as sum() and rate() return them: save the counters themselves. ${SAVE}`,
@@ -49,7 +49,7 @@ export function countersIn(text: string, file: string): Counter[] {
 
 /** Part of a file that shows what it holds [characters]. */
 const START = 10_000;
-const SAVE = "hongbao import --help shows the commands that save the right answers";
+const SAVE = "hongbao import --help shows the commands that save the right data";
 
 interface Series {
   readonly labels: Labels;
@@ -78,7 +78,7 @@ function seriesInJson(json: unknown, file: string): Series[] {
     const node = left.pop();
     if (!isObject(node)) continue;
     if (typeof node.error === "string" && node.status === "error")
-      throw new InputError(`${file}: Prometheus answered: ${node.error}`);
+      throw new InputError(`${file}: Prometheus returned an error: ${node.error}`);
     if (Array.isArray(node.warnings) && node.warnings.length > 0)
       throw new InputError(
         `${file} may lack series, because Prometheus warned: ${JSON.stringify(node.warnings[0])}. Save it again. If it is complete, delete its "warnings"`,
@@ -96,7 +96,9 @@ function prometheusSeries(
 ): Series[] | undefined {
   if (!isObject(metric)) return undefined;
   if (Array.isArray(value ?? histogram))
-    throw new InputError(`${file} answers an instant query, which holds no changes over time. ${SAVE}`);
+    throw new InputError(
+      `${file} is the response to an instant query, which has no values over time. ${SAVE}`,
+    );
   if (Array.isArray(histograms)) return nativeHistogram(metric, histograms);
   if (!Array.isArray(values)) return undefined;
   return [
@@ -183,7 +185,7 @@ function seriesInTable(text: string, file: string): Series[] {
       );
     if (read.quantities.some(({ unit }) => unit !== undefined))
       throw new InputError(
-        `${file} has units in its cells, and so rounded values: in Grafana, switch "Formatted data" off`,
+        `${file} has units in its values, which means that they are rounded: in Grafana, switch "Formatted data" off`,
       );
     const byRow = new Map(read.quantities.map(({ row, number }) => [row, number]));
     return [

@@ -70,11 +70,14 @@ function linesOf(service: ModelService): Line[] {
     [`  ${name}:`, from.measured === undefined ? "not measured" : seen],
     [`    servers: ${servers}`, countedBy === undefined ? file : `${countedBy}: pods`],
     ...(scaling === undefined ? [] : [[`    scaling: ${scalingText(scaling, service)}`, file] as const]),
-    ...coresOf(service, whyUnlimited === undefined ? limitOf : `${file}: a node; there is no CPU limit`),
+    ...coresOf(
+      service,
+      whyUnlimited === undefined ? limitOf : `${file}: the cores of a node, as there is no CPU limit`,
+    ),
     ...(from.workload === undefined ? [] : [healthOf(from.workload)]),
     ...(startS === 0
       ? []
-      : [[`    start: {takes: ${startS}s}`, `${file}: at least, by its probes`] as const]),
+      : [[`    start: {takes: ${startS}s}`, `${file}: a lower bound, from its probes`] as const]),
     [`    threads: ${threads ?? "none"}`, "assumed"],
     ["    does:"],
     ...fittedOrMeasured("logic", [logic]),
@@ -90,9 +93,9 @@ function linesOf(service: ModelService): Line[] {
 }
 
 const WORK = {
-  processor: "measured: processor time of a request",
+  processor: "measured: CPU time per request",
   idle: "measured: latency without calls",
-  unmeasured: "unknown: processor use was not measured",
+  unmeasured: "unknown: CPU usage was not measured",
   none: "unknown",
 };
 
@@ -181,7 +184,7 @@ function termsOf({ to, networkMs, limits }: ModelCall): Line[] {
   if (network.length + set.length === 0) return [];
   const isLong = networkMs > NETWORK_MAX_MS;
   const sources = [
-    ...(network.length === 0 ? [] : [isLong ? "measured, perhaps a queue" : "measured"]),
+    ...(network.length === 0 ? [] : [isLong ? "measured, may include queueing" : "measured"]),
     ...(set.length === 0 ? [] : [file]),
   ];
   return [[`      ${to}: {${[...network, ...set].join(", ")}}`, sources.join("; ")]];

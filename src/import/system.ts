@@ -87,7 +87,8 @@ export function systemOf(
         (name) => `${name}: no metrics show calls to it, so it is outside the system`,
       ),
       ...cut.map(
-        ({ from, to }) => `calls of ${from} to ${to} close a circle, so they are requests from outside`,
+        ({ from, to }) =>
+          `calls of ${from} to ${to} would form a cycle, so they are modelled as requests from outside`,
       ),
       ...workloads
         .filter(
@@ -115,7 +116,7 @@ export function systemOf(
         (name) => `autoscaler of ${name}: no servers here have this name`,
       ),
       ...(left.length > 0
-        ? [`processor use of ${listed(workloadNames(left))}: no service here has pods of this name`]
+        ? [`CPU usage of ${listed(workloadNames(left))}: no service here has pods of this name`]
         : []),
     ],
     minor: [
@@ -126,7 +127,7 @@ export function systemOf(
 }
 
 const DEFAULT_RETRIES =
-  "Istio's 2 retries by default, which follow only connection errors, unavailable and cancelled, and 503 before Istio 1.24";
+  "Istio's 2 default retries, which apply only to connection errors, unavailable and cancelled, and 503 before Istio 1.24";
 
 /**
  * The workload of each measured service: by its name, or by a label that no other workload shares. Of several namespaces, the one counts
@@ -194,12 +195,12 @@ function usedCores(
     const clusters = [...new Set(own.map(({ pod }) => pod.cluster))];
     if (clusters.length > 1)
       throw new InputError(
-        `${name} runs in the clusters ${clusters.join(" and ")}: save the metrics of one, with {cluster="${clusters[0]}"}`,
+        `${name} runs in the clusters ${clusters.join(" and ")}: save the metrics of one cluster, with {cluster="${clusters[0]}"}`,
       );
     const spaces = [...new Set(own.map(({ pod }) => pod.namespace))];
     if (spaces.length > 1)
       throw new InputError(
-        `${name} runs in the namespaces ${spaces.join(" and ")}, and the calls do not say which they measured: save the processor use of one, with {namespace="${spaces[0]}"}`,
+        `${name} runs in the namespaces ${spaces.join(" and ")}, and the call metrics name no namespace: save the CPU usage of one namespace, with {namespace="${spaces[0]}"}`,
       );
     return [[name, sum(own, ({ cores }) => cores)]];
   });

@@ -150,7 +150,7 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
         ? undefined
         : unclear === undefined
           ? `none in ${file}`
-          : `"${unclear}" in ${file} is no CPU quantity`,
+          : `"${unclear}" in ${file} is not a CPU quantity`,
     unused: [
       ...unused.map((what) => `the autoscaler of ${name} ${what}`),
       ...(!isTarget && replicas && measured !== undefined && measured !== replicas

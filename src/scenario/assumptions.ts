@@ -110,7 +110,7 @@ function ofNamedPart(path: string): string | undefined {
   return deeper.length === 0 ? all[family]?.[key] : undefined;
 }
 
-const NEUTRAL_SOURCE = "assumed: defaults: neutral, a system of today";
+const NEUTRAL_SOURCE = "assumed: typical of a modern system (defaults: neutral)";
 
 function valuesOf(scenario: Scenario): ReadonlyMap<string, string> {
   return new Map(leaves(scenario).map(({ path, value }) => [path, value]));

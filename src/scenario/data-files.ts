@@ -66,7 +66,7 @@ export function withDataFiles(
   );
   if (clock.aheadMs === undefined && withZone !== undefined && withoutZone !== undefined)
     notes.push(
-      `${withZone} has times in UTC, but ${withoutZone} names no zone: if its times are not in UTC, set "run.zone"`,
+      `${withZone} has times in UTC, but ${withoutZone} names no time zone: if its times are not in UTC, set "run.zone"`,
     );
   return { node, ...reader.found };
 }

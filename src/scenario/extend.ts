@@ -104,7 +104,7 @@ function readBase(node: LocatedMap, name: string, chain: string[], reading: Read
       ...placeOf(node, ["extends"]),
       path: "extends",
       found: foundText(value),
-      expected: "a scenario file, relative to this one or to the gallery",
+      expected: "a scenario file, relative to this one or to hongbao's examples",
       why,
       suggestion,
     };

@@ -45,7 +45,7 @@ export function notesOnFlushed({ faults }: Scenario): string[] {
 function notesOnKept(scenario: Scenario): string[] {
   return cachesThatOutlive(scenario).map(
     ({ service, key }) =>
-      `${key}: ${service} loses or restarts servers, but keeps its whole cache. If that is in the servers' memory, set ${key}=server, else apart`,
+      `${key}: ${service} loses or restarts servers, but keeps its whole cache. If the cache is in the servers' memory, set ${key}=server; otherwise set it to apart`,
   );
 }
 

@@ -204,7 +204,7 @@ function notesOnPoolMin({ services = {} }: Scenario): string[] {
 function notesOnCallTimeout(scenario: Scenario, tree: SourceNode): string[] {
   if (!isWritten(nodeAt(tree, ["network", "callTimeout"])) || partsInUse(scenario).visitsSets) return [];
   return [
-    "network.callTimeout: no effect on calls to services, databases or partners: set services.NAME.calls.NAME.timeout or requests.NAME.timeout",
+    "network.callTimeout: no effect on calls to services, databases or external services: set services.NAME.calls.NAME.timeout or requests.NAME.timeout",
   ];
 }
 

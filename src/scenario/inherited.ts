@@ -14,8 +14,8 @@ interface Influence {
 }
 
 const INCLUDED = {
-  latency: "Latency at the users depends on defaults for their networks",
-  money: "The money depends on defaults for packets",
+  latency: "The latency that users see depends on defaults for their networks",
+  money: "The amounts of money depend on defaults for packets",
 };
 
 /**

@@ -54,7 +54,7 @@ function membersOfKind(schema: z.ZodType): Schema {
 export const EXTENDS = {
   type: "string",
   description:
-    "A scenario file whose values apply unless this file overrides them. Its path is relative to this file; a name that is not found there is looked up in hongbao's gallery. Maps are merged, and so are lists whose elements have an id. Other lists are replaced. null removes a key.",
+    "A scenario file whose values apply unless this file overrides them. Its path is relative to this file; a name that is not found there is looked up in hongbao's examples. Maps are merged, and so are lists whose elements have an id. Other lists are replaced. null removes a key.",
 };
 
 export const REPLACE = {

@@ -111,7 +111,7 @@ function describedText(word: string, keys: readonly Key[]): string[] {
   });
   if (described.length === 0) return [];
   return [
-    `# Keys whose description or source has "${word}"`,
+    `# Keys whose description or source contains "${word}"`,
     ...described.flatMap((key) => keyText(keyName(key.path), key)),
   ];
 }
@@ -169,7 +169,7 @@ function keyText(name: string, key: Key): string[] {
 function defaultText({ gala, neutral }: Key): string {
   if (gala === undefined) return "Required";
   return plain(
-    neutral === undefined ? `Default: ${gala}` : `Default under gala: ${gala}. Under neutral: ${neutral}`,
+    neutral === undefined ? `Default: ${gala}` : `Default: ${gala}. With "defaults: neutral": ${neutral}`,
   );
 }
 

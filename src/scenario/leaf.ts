@@ -81,6 +81,22 @@ export type LabTarget =
   | "source, station, replica group, link or packets";
 export type Target = ArchitectureTarget | LabTarget;
 
+/** The targets that messages call by another name. */
+const TARGET_NOUNS: Partial<Record<Target, string>> = {
+  campus: "data centre",
+  copy: "replica",
+  partner: "external service",
+  "service or partner": "service or external service",
+  "service or access": "service, or `access`",
+  record: "item or queue",
+  step: "request type",
+  book: "queue",
+  rung: "degradation rule",
+  round: "spike",
+};
+
+export const targetNoun = (to: Target): string => TARGET_NOUNS[to] ?? to;
+
 interface Limits {
   /** Smallest and largest canonical number allowed. */
   min?: number;
@@ -132,7 +148,7 @@ function whyOutside<T extends number>(
   { min, max, positive }: Limits,
 ): Refusal | undefined {
   if (value === NO_LIMIT) return undefined;
-  if (positive && value === 0) return { why: "it may not be zero" };
+  if (positive && value === 0) return { why: "it must not be zero" };
   if (min !== undefined && value < min) return { expected: `at least ${unit.print(min as T)}` };
   if (max === undefined || value <= max) return undefined;
   return { expected: `at most ${unit.print(max as T)}${isQuantity(unit.parse("none")) ? ", or none" : ""}` };
@@ -220,10 +236,11 @@ const IDENTIFIER = /^[\p{L}\p{N}][\p{L}\p{M}\p{N}_-]{0,63}$/u;
 /** The id of an object elsewhere in the file. Editors offer the ids in `offered`, which always exist. */
 export function reference(to: Target, meta: Meta, offered: readonly string[] = []) {
   const more = offered.length === 0 ? {} : { examples: offered };
+  const noun = targetNoun(to);
   const schema = leaf(z.string(), meta, {
     unit: "text",
     example: "a",
-    expected: `the id of a ${to}`,
+    expected: `the id of ${/^[aeiou]/.test(noun) ? "an" : "a"} ${noun}`,
     ...more,
   });
   return refersTo(to, schema);

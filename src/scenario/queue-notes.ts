@@ -24,7 +24,7 @@ export function notesOnQueues(scenario: Scenario): KindOfNote[] {
     const set = (queues as unknown as Readonly<Record<string, { consumers: number | { all: number } }>>)[name]
       ?.consumers;
     const written = typeof set === "object" ? set.all : (set ?? consumers);
-    const text = `queues.${name}: only ${countText(consumers)} of ${countText(written)} consumers work, one for each partition: queues.${name}.partitions=${written} lets all work`;
+    const text = `queues.${name}: only ${countText(consumers)} of ${countText(written)} consumers work, one for each partition. To use them all, set queues.${name}.partitions=${written}`;
     return written === NO_LIMIT || written <= consumers ? [] : [{ text, weight: written / consumers }];
   });
   const longBatches = own.flatMap(([name, spec]): WeighedNote[] => {

@@ -11,7 +11,7 @@ description: A shake round at 22:30 while the main line is cut
 run:
   from: 2015-02-18 22:29
   to: "22:34"
-  scale: 1/1000           # simulates one shake for 1,000 real ones
+  scale: 1/1000           # simulates 1 in 1,000 requests
   seed: first try
 traffic:
   shake:                  # how often users shake their phones
@@ -24,9 +24,9 @@ traffic:
       - {from: "22:29", to: "22:34", rate: 2k/s}
 faults:
   - {kind: cutLine, line: sz-sh-main, at: "22:31", for: 1min}
-budgets:                  # limits that "hongbao check" checks
+budgets:                  # SLOs, which "hongbao check" checks
   - {id: shake-smooth, figure: latency, step: shake, quantile: 99%, max: 5s}
-  - {id: core, figure: availability, min: 99%}      # of shake, open, share
+  - {id: core, figure: availability, min: 99%}      # of shake, open and share requests
   - {id: back-soon, figure: recovery, fault: cutLine, steps: whole, max: 15s}
 `;
 
@@ -35,20 +35,20 @@ export function ownTemplate(): string {
   return OWN_TEMPLATE;
 }
 
-const OWN_TEMPLATE = `# Your own system: its requests, the work for each request, and its servers.
+const OWN_TEMPLATE = `# Your own system: its request types, the work for each request, and its servers.
 # Change a line, then: hongbao run FILE. Omitted keys have defaults; "hongbao validate FILE" names the important ones.
 version: 1
 name: Our shop
 defaults: neutral             # omitted keys have the values of a modern system
 run: {from: 2026-01-01 09:00, to: 10min}
 
-regions:                      # users, and data centres of the region
+regions:                      # each region's share of users, and its data centres (\`campuses\`)
   - {id: east, users: 60%, campuses: [east-1, east-2]}
   - {id: west, users: 40%, campuses: [west-1]}
 carriers:
   mix: {wifi: 60%, 4g: 40%}
-access: {servers: {east: 4, west: 2}}        # gateways, behind a load balancer in each region
-services:                     # called by gateways and each other; a request holds a thread until it is answered
+access: {servers: {east: 4, west: 2}}        # access servers (API gateways), behind a load balancer in each region
+services:                     # called by access servers and each other; a request occupies a thread until its response
   shop:
     servers: {east: 4, west: 2}
     threads: 100
@@ -62,12 +62,12 @@ databases:
   db:
     primary: east-1
     replicas: [{in: east-2, sync: true}, {in: west-1}]
-    failover: 20s             # until a replica has taken over
-    ackTimeout: 10s           # until the primary goes on without its synchronous replica
+    failover: 20s             # time until a replica has taken over
+    ackTimeout: 10s           # how long a commit waits for the synchronous replica
     reads: {product: [wait: 2ms]}
     writes: {order: [wait: 5ms]}
 queues: {mails: {consumers: {all: 4}, serviceTime: 50ms}}     # four workers send mails
-partners: {provider: {serviceTime: {lognormal: {median: 300ms, p99: 1s}}}}       # external systems
+partners: {provider: {serviceTime: {lognormal: {median: 300ms, p99: 1s}}}}       # external services
 
 traffic:                      # requests over time; from a dashboard: {file: traffic.csv, unit: /s}
   browse: {background: [{rate: 500/s}]}
@@ -81,8 +81,8 @@ requests:
 
 faults:
   - {kind: loseServers, service: db, in: east-1, at: 5min, for: 1min}
-budgets:                      # limits that "hongbao check FILE" checks
-  - {id: order-fast, figure: latency, step: order, quantile: 90%, max: 1s}     # measured at the user; use "clock: service" for the latency on your dashboard
+budgets:                      # SLOs, which "hongbao check FILE" checks
+  - {id: order-fast, figure: latency, step: order, quantile: 90%, max: 1s}     # measured at the client; use "clock: service" for the latency on your dashboard
   - {id: core, figure: availability, min: 98%}
   - {id: writes-back, figure: rto, of: db, max: 30s}
 `;

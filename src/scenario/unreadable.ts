@@ -11,7 +11,7 @@ export function whyUnreadable(error: unknown): string {
       return "does not exist";
     case "EACCES":
     case "EPERM":
-      return "may not be read: permission denied";
+      return "cannot be read: permission denied";
     case "ENAMETOOLONG":
       return "has too long a name";
     default:

@@ -57,10 +57,10 @@ export function refuseIncomparable(
   const build = engine.version === version ? ", an earlier build" : "";
   if (!isSameEngine || scenario.simulation === undefined)
     throw new InputError(
-      `${source} is not comparable: hongbao ${engine.version}${build} wrote it, and this is ${version}. To write it again:\n${renew}`,
+      `${source} is not comparable: hongbao ${engine.version}${build} wrote it, and this is ${version}. To regenerate it:\n${renew}`,
     );
   throw new InputError(
-    `${source} is not comparable: ${file} has changed since. To write it again:\n${renew}\nTo judge the change itself, use hongbao compare`,
+    `${source} is not comparable: ${file} has changed since. To regenerate it:\n${renew}\nTo judge the change itself, use hongbao compare`,
   );
 }
 

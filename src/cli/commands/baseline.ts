@@ -43,7 +43,7 @@ const ACTION_OPTIONS: Readonly<Record<(typeof ACTIONS)[number], readonly string[
 
 export const baselineCommand: Command = {
   usage: "baseline <action> <file>",
-  describe: "Store a scenario's figures in a file, and later judge how they changed",
+  describe: "Store a scenario's metrics in a file, and later check how they changed",
   readsInput: true,
   declare: (parser) =>
     declareVerdicts(
@@ -61,7 +61,7 @@ export const baselineCommand: Command = {
       .option("quiet", QUIET)
       .example(
         "$0 baseline write shop.yaml --out shop.baseline.json",
-        "store the figures, and commit the file",
+        "store the metrics; then commit the file",
       )
       .example("$0 baseline check shop.yaml --baseline shop.baseline.json", "in CI"),
   execute,
@@ -118,7 +118,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
   });
   await writeUserFiles([{ path: target, text }], ({ text: written }) => decodeBaseline(written));
   await printOverloads(scenario, terminal.stderr);
-  await terminal.stderr.write(`Wrote ${target}: ${figures.length} figures of ${names.length} seeds\n`);
+  await terminal.stderr.write(`Wrote ${target}: ${figures.length} metrics from ${names.length} runs\n`);
   return EXIT.ok;
 }
 
@@ -143,7 +143,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const { hasIncrease, judgeIncreases } = await import("../../check/baseline/judge-increases.ts");
   if (!scenario.limits.some(hasIncrease))
     throw new InputError(
-      `${file}: no budget has a maxIncrease or maxDecrease, expected at least one to judge`,
+      `${file}: no budget has a maxIncrease or maxDecrease, so there is nothing to check: add one`,
     );
   await prepareTargets(targets, [...scenario.files, source], terminal);
   const ran = await runSeeds(scenario, baseline.seeds, args, context);
@@ -167,8 +167,8 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
 
 /** Scenario, seeds and minor version are equal here, so any difference comes from changed code. */
 function identityText(differing: number, figures: number, source: string): string {
-  if (differing === 0) return `All ${figures} figures are identical to those in ${source}`;
-  return `${differing} of ${figures} figures differ from ${source}, although scenario, seeds and minor version are the same: hongbao's code has changed`;
+  if (differing === 0) return `All ${figures} metrics are identical to those in ${source}`;
+  return `${differing} of ${figures} metrics differ from ${source}, although scenario, seeds and minor version are the same: hongbao's code has changed`;
 }
 
 /** Runs a scenario once under each seed. */

@@ -16,7 +16,7 @@ const HOW_TO_SAVE = `Save the last hour of your Prometheus, and the settings of 
   range '{__name__=~"traces_service_graph_.*(total|sum|count)"}' > calls.json
   range 'container_cpu_usage_seconds_total{namespace="default"}' > cpu.json
   kubectl get deploy,sts,ds,svc,hpa,limits,nodes -o yaml > k8s.yaml
-With Istio, these instead of the service graph of Tempo or OpenTelemetry:
+With Istio, save these instead of the service graph of Tempo or OpenTelemetry:
   range '{__name__=~"istio_request.*(total|sum|count)"}' > calls.json
   kubectl get virtualservices,destinationrules -o yaml > istio.yaml`;
 
@@ -32,11 +32,12 @@ export const importCommand: Command = {
       .positional("files", {
         type: "string",
         array: true,
-        describe: "Saved answers of Prometheus, and manifests or folders of them",
+        describe: "Saved Prometheus responses, and manifests or folders of them",
       })
       .option("milliseconds", {
         type: "boolean",
-        describe: "Read durations that metrics call seconds as milliseconds, as Collectors before 0.89 wrote",
+        describe:
+          "Read durations as milliseconds, although their metrics say seconds (OpenTelemetry Collector before 0.89)",
       })
       .example("$0 import shop calls.json cpu.json k8s.yaml", "")
       .epilogue(HOW_TO_SAVE),
@@ -55,7 +56,7 @@ async function execute(args: Arguments, { terminal, inputOf }: Context): Promise
   const input = files.find((file) => [own, measured].some((output) => resolve(output) === resolve(file)));
   if (input !== undefined)
     throw new InputError(
-      `import: ${input} is an input, and would be the scenario, too. Choose another name than ${given}`,
+      `import: ${input} is an input, and the scenario would have the same file name. Choose a name other than ${given}`,
     );
   const { readFiles } = await import("../../import/read-files.ts");
   const { importSystem, OWN_MARK } = await import("../../import/import-system.ts");

@@ -78,7 +78,11 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const workflows = [check];
   if (flag(args, "weekly")) {
     const text = await githubRenewal(file, await importedText(file), folder, source);
-    workflows.push({ path: inRepository(GITHUB_RENEWAL), text, what: "renews the model, and compares" });
+    workflows.push({
+      path: inRepository(GITHUB_RENEWAL),
+      text,
+      what: "regenerates the model every week, and compares",
+    });
     // The check may have been written long ago, and changed since.
     if (existsSync(check.path) && !force) workflows.shift();
   }
@@ -100,7 +104,7 @@ function importedText(file: string): Promise<string> {
   const measured = file.replace(/(?:\.ya?ml)?$/i, ".measured.yaml");
   return readText(
     measured,
-    `--weekly renews what this command writes: hongbao import ${basename(file, ".yaml")} FILES`,
+    `--weekly needs an imported scenario. Create it with: hongbao import ${basename(file, ".yaml")} FILES`,
   );
 }
 

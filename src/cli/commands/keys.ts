@@ -13,7 +13,7 @@ export const keysCommand: Command = {
       })
       .example("$0 keys services.calls", "how a service can call another")
       .example("$0 keys retries", "where retries can be set")
-      .example("$0 keys kafka", "keys whose description has this word")
+      .example("$0 keys kafka", "keys whose description contains this word")
       .example("$0 keys faults", "what each kind of fault does")
       .example("$0 keys lab.stations", "keys of labs"),
   execute,

@@ -22,8 +22,7 @@ export const openCommand: Command = {
     parser
       .positional("file", {
         type: "string",
-        describe:
-          "Scenario file (YAML) that the page changes; without it, the page keeps systems in the browser",
+        describe: "Scenario file (YAML) to edit; without it, your work is stored in the browser",
       })
       .option("no-browser", { type: "boolean", describe: "Only print the page's address" })
       .option(
@@ -32,14 +31,15 @@ export const openCommand: Command = {
       )
       .option("rehearse", {
         type: "boolean",
-        describe: "Begin with a rehearsal: something breaks, and you are not told what",
+        describe: "Begin with an incident rehearsal: a component fails, and you have to find out which",
       })
       .option("alerts", {
         type: "array",
-        describe: "Your alerting rules, with --rehearse: files of Prometheus. The page shows which fire",
+        describe:
+          "With --rehearse: files with your Prometheus alerting rules. The page shows which alerts fire",
       })
-      .example("$0 open", "begins with a web shop, a ticket sale, a chat …")
-      .example("$0 open shop.yaml", "changes this file"),
+      .example("$0 open", "choose an example to start from")
+      .example("$0 open shop.yaml", "edit this file"),
   execute,
 };
 
@@ -72,8 +72,8 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
     address,
     opens && "If no page opens, copy this address into your browser.",
     server.port !== (port ?? USUAL_PORT) &&
-      `Port ${USUAL_PORT} is in use. To find the work that the browser keeps for this page again, add --port ${server.port}.`,
-    `The page ${name === undefined ? "keeps systems in the browser" : `changes ${name}`}. Ctrl-C ends it.`,
+      `Port ${USUAL_PORT} is in use. The browser stores your work by port: to find it next time, add --port ${server.port}.`,
+    `The page ${name === undefined ? "stores your work in the browser" : `edits ${name}`}. Press Ctrl-C to stop.`,
   ];
   try {
     await terminal.stdout.write(`${lines.filter(Boolean).join("\n")}\n`);

@@ -23,13 +23,13 @@ import { otherThanSeed } from "../same-run.ts";
 
 export const reportCommand: Command = {
   usage: "report [result..]",
-  describe: "Write the report of a result again, of several seeds, or of two runs to compare",
+  describe: "Regenerate a report: of one run, of several seeds, or of two runs to compare",
   declare: (parser) =>
     parser
       .positional("result", {
         type: "string",
         describe:
-          "A result.json or its folder; several if they are runs of one scenario with different seeds: the first is drawn in full",
+          "A result.json or its folder; several if they are runs of one scenario with different seeds: the charts show the first",
       })
       .option("compare", {
         type: "string",
@@ -52,7 +52,7 @@ export const reportCommand: Command = {
       .example("$0 report seed-*/result.json --out seeds.html", "with the worst of all seeds")
       .example("$0 report a/result.json --check check.json", "with verdicts on its budgets")
       .example("$0 report a/result.json --scale-error scale.json", "with the error of its scale")
-      .example("$0 report a/result.json --measured metrics.csv", "compared with measured figures")
+      .example("$0 report a/result.json --measured metrics.csv", "compared with your measurements")
       .example("$0 report --compare a/result.json b/result.json --out change.html", "what changed"),
   execute,
 };
@@ -163,6 +163,6 @@ function refuseOtherScenario(first: string, result: Result, source: string, seed
   const difference = otherThanSeed(result, seed);
   if (difference !== undefined)
     throw new InputError(
-      `${source} is of ${difference} than ${first}: expected one scenario with several seeds. To compare two runs, use --compare`,
+      `${source} and ${first} have ${difference}: expected one scenario with several seeds. To compare two runs, use --compare`,
     );
 }

@@ -33,7 +33,7 @@ export const traceCommand: Command = {
       .option(
         "step",
         oneValue(
-          "Kind of request: shake, send, grab, open, share, or one that the scenario defines [default: grab, or the first defined]",
+          "Request type: shake, send, grab, open, share, or one that the scenario defines [default: grab, or the first defined]",
         ),
       )
       .option(
@@ -58,10 +58,16 @@ export const traceCommand: Command = {
       .option("set", setOption("the scenario"))
       .options(WINDOW_OPTIONS)
       .option("quiet", QUIET)
-      .example("$0 trace line-cut.yaml --at 22:31:05 --ended failed", "the first failed grab after that time")
-      .example("$0 trace gala.yaml --step open --where set=3 --count 5", "five open requests in one set")
       .example(
-        "$0 trace gala.yaml --step shake --ended won --perfetto won.json",
+        "$0 trace scenarios/line-cut.yaml --at 22:31:05 --ended failed",
+        "the first failed grab after that time",
+      )
+      .example(
+        "$0 trace scenarios/night.yaml --step open --where set=3 --count 5",
+        "five “open” requests in one set",
+      )
+      .example(
+        "$0 trace scenarios/night.yaml --step shake --ended won --perfetto won.json",
         "a winner, for a trace viewer",
       ),
   execute,
@@ -76,7 +82,7 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
     architecture: (architecture) => architecture,
     lab: () => {
       throw new InputError(
-        `${file} is a lab, and trace follows requests of an architecture only. For a lab, use hongbao run --requests`,
+        `${file} is a lab, but trace needs a scenario of kind architecture. For a lab, use hongbao run --requests`,
       );
     },
   });
@@ -133,7 +139,7 @@ function missingStoriesText(
   span: string,
 ): string {
   const endings = Object.entries(ended).map(([how, requests]) => `${requests} ${how}`);
-  return `${stories.length} of ${count} found among the ${step} requests from ${span}: ${endings.join(", ")}\n`;
+  return `Found ${stories.length} of ${count} matching requests. The ${step} requests from ${span} ended like this: ${endings.join(", ")}\n`;
 }
 
 /** The values of `--where`, each a known place and one of its names. */

@@ -14,7 +14,7 @@ export const validateCommand: Command = {
       .positional("files", { type: "string", array: true, describe: "Scenario files (YAML)" })
       .option("set", setOption("the scenario before the check"))
       .example("$0 validate scenarios/*.yaml", "all scenarios of a folder")
-      .example("$0 validate gala.yaml --set sets.count=36", "with one value changed"),
+      .example("$0 validate scenarios/night.yaml --set sets.count=36", "with one value changed"),
   execute,
 };
 

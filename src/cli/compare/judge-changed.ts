@@ -30,7 +30,7 @@ function judgeSides(
   return reportOf([checkedScenario(side, ran, verdicts, policy)], [b.length]);
 }
 
-const NOT_HELD = "a result does not contain this figure: compare the scenarios instead";
+const NOT_HELD = "a result does not contain this metric: compare the scenarios instead";
 
 /**
  * Checks the change against the budgets stored in the results of B, as far as results contain their figures. Returns undefined if no

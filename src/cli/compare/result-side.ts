@@ -41,7 +41,7 @@ export async function resultSide(path: string): Promise<Side> {
     const difference = otherThanSeed(first, result);
     if (difference !== undefined)
       throw new InputError(
-        `${file} is of ${difference} than ${files[0]}: expected results of one scenario on each side`,
+        `${file} and ${files[0]} have ${difference}: expected results of one scenario on each side`,
       );
     if (replications.some(({ seed }) => seed === result.seed))
       throw new InputError(`${file} has the same seed as another result of ${path}: ${result.seed}`);
@@ -109,7 +109,7 @@ export function pairedBySeed(a: Side, b: Side): { a: Replication[]; b: Replicati
   const difference = a.result && b.result && windowDifference(b.result, a.result);
   if (difference !== undefined)
     throw new InputError(
-      `${b.about.file} is of ${difference} than ${a.about.file}: expected runs with the same --scale, --from and --to`,
+      `${b.about.file} and ${a.about.file} have ${difference}: expected runs with the same --scale, --from and --to`,
     );
   const common = a.about.seeds.filter((seed) => b.about.seeds.includes(seed));
   if (common.length > 0) {

@@ -51,7 +51,7 @@ export async function queueWorker(options: QueueWorkerOptions): Promise<number> 
   try {
     const needed = await neededInstead(redis, version);
     if (needed !== undefined)
-      throw new Error(`hongbao ${needed} is needed at ${address.shown}, and this is ${version}`);
+      throw new Error(`the runs at ${address.shown} need hongbao ${needed}, but this worker has ${version}`);
     const ran = worker.run().catch(() => {});
     await untilOver(
       options,
@@ -63,7 +63,8 @@ export async function queueWorker(options: QueueWorkerOptions): Promise<number> 
     const isAway = redis.status !== "ready";
     await worker.close(isAway);
     if (!isAway) await ran;
-    if (refusals.forGood !== undefined) throw new Error(`${address.shown} refuses: ${refusals.forGood}`);
+    if (refusals.forGood !== undefined)
+      throw new Error(`${address.shown} returned an error: ${refusals.forGood}`);
     return work.done;
   } finally {
     await worker.close(true).catch(() => {});

@@ -73,7 +73,7 @@ export class QueuedRuns {
       names.map(async (_, i) => {
         const reply = replies[i]?.[1];
         const [returned, lost] = Array.isArray(reply) ? (reply as (string | null)[]) : [];
-        if (lost != null) return { kind: "failed", message: `its worker was lost: ${lost}` };
+        if (lost != null) return { kind: "failed", message: `its worker stopped responding: ${lost}` };
         if (returned == null) return undefined;
         return (
           (await readOutcome(returned)) ?? {

@@ -58,7 +58,7 @@ function checkSetting(set: Action["set"], path: Finding["path"], scenario: Scena
     return [
       contradiction(
         [...path, "set"],
-        "a request with home: new that uses a set, too: a mask moves no other requests",
+        "a request type that has `home: new` and uses a set, because masking moves no other requests",
         [["requests"], ["services"]],
       ),
     ];

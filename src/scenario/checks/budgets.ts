@@ -60,7 +60,7 @@ function checkLists(budget: Budget, at: KeyPath): Finding[] {
 
 function checkReaders(budget: Budget, at: KeyPath): Finding[] {
   if (budget.figure !== "staleReads" || budget.steps === undefined || budget.of !== undefined) return [];
-  const expected = "`of` with one of `databases`, because sets do not count their reads by request";
+  const expected = "`of` with one of `databases`, because sets do not count their reads by request type";
   return [contradiction([...at, "steps"], expected, [[...at, "of"]], "`steps` without `of`")];
 }
 
@@ -72,7 +72,7 @@ function checkParts(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] 
     names.includes(name)
       ? repeated(parts, i, [...at, "parts"])
       : [
-          badReference([...at, "parts", i], name, `name of a part of the ${budget.of}`, names, [
+          badReference([...at, "parts", i], name, `name of a component in \`${budget.of}\``, names, [
             [...at, "of"],
           ]),
         ],
@@ -84,7 +84,7 @@ function checkCountedQueue(budget: Budget, at: KeyPath, scenario: Scenario): Fin
   const queue = budget.figure === "count" ? queueOfCount(budget.of) : undefined;
   if (queue === undefined || [...QUEUES, ...queuesByName(scenario.queues).keys()].includes(queue)) return [];
   return [
-    badReference([...at, "of"], queue, "name of a queue after books", listedQueues(scenario), [["queues"]]),
+    badReference([...at, "of"], queue, "name of a queue after `books`", listedQueues(scenario), [["queues"]]),
   ];
 }
 
@@ -116,7 +116,7 @@ function checkFault(budget: Budget, at: KeyPath, scenario: Scenario): Finding[] 
   if (isMisfit(found)) return [within(at, found)];
   const uses: KeyPath[] = [["run"], ["faults"], ["traffic"]];
   const key = budget.fault === undefined ? "phase" : "fault";
-  const begins = key === "fault" ? "a fault that begins" : "a round that ends";
+  const begins = key === "fault" ? "a fault that begins" : "a spike that ends";
   if (found < whole.fromMs) return [contradiction([...at, key], `${begins} after run.begin`, uses)];
   const leftMs =
     (budget.figure === "recovery" || budget.figure === "timeToMask" ? run.to : whole.toMs) - found;
@@ -190,7 +190,7 @@ function checkSlices(
   if (count > SLICES_MAX)
     return [contradiction([...path, "each"], `a length that makes at most ${SLICES_MAX} slices`, uses)];
   if (bad < count) return [];
-  const expected = `fewer than the ${count} slices: if all may be bad, the budget cannot fail`;
+  const expected = `fewer than the ${count} slices: if all may be bad, the budget can never be missed`;
   return [contradiction([...path, "bad"], expected, [...uses, [...path, "each"]])];
 }
 
@@ -198,7 +198,7 @@ function checkSamples(budget: Budget, at: KeyPath): Finding[] {
   if (!("quantile" in budget) || budget.samples === undefined) return [];
   const needed = samplesForQuantile(budget.quantile);
   if (budget.samples >= needed) return [];
-  const expected = `at least ${countUnit.print(needed)}: ten of them must lie beyond the quantile`;
+  const expected = `at least ${countUnit.print(needed)}: ten samples must lie beyond the quantile`;
   return [contradiction([...at, "samples"], expected, [[...at, "quantile"]])];
 }
 

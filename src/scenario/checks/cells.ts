@@ -25,7 +25,7 @@ export function checkCells(scenario: Scenario): Finding[] {
       ...checkCallsToAll(name, service, scenario),
     ]),
     ...Object.entries(chain.calls ?? {}).flatMap(([step, call]) =>
-      withoutSet(call, ["chain", "calls", step], "because the step chooses its set afterwards"),
+      withoutSet(call, ["chain", "calls", step], "because this request type chooses its set after the call"),
     ),
     ...[...queuesByName(queues)].flatMap(([name, { isShared, calls }]) =>
       isShared
@@ -79,6 +79,6 @@ const checkCallsToAll = (name: string, service: ServiceSpec, { services = {} }: 
         ["services", name, "does"],
         "shards: one, because a request stays in its set",
         [["services"]],
-        `a call to all cells of ${call}`,
+        `a call to ${call} in all sets`,
       ),
     );

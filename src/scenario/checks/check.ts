@@ -150,7 +150,7 @@ function checkEntries({ regions, carriers }: Scenario): Finding[] {
     carriers.entries.flatMap(({ id, wifi, cellular }, i) => {
       if (wifi * mix.wifi + cellular * (mix["4g"] + mix["3g"] + mix["2g"]) > 0) return [];
       const uses = ["wifi", "cellular"].map((key) => ["carriers", "entries", i, key]);
-      return [contradiction(path, `users who enter through ${id}`, uses)];
+      return [contradiction(path, `a mix that gives the carrier ${id} some users`, uses)];
     }),
   );
 }
@@ -210,7 +210,9 @@ function checkOrders({ regions }: Scenario): Finding[] {
       const path: KeyPath = ["regions", i, "orders"];
       if (orders === undefined) return [];
       if (orders === id)
-        return [contradiction(path, "another region; without this key, its own sets take them")];
+        return [
+          contradiction(path, "another region; without this key, the region's own sets take its orders"),
+        ];
       const at = regions.findIndex((region) => region.id === orders);
       if (regions[at]?.orders === undefined) return [];
       return [contradiction(path, "a region with sets of its own", [["regions", at, "orders"]])];
@@ -223,13 +225,17 @@ function checkHomes(regions: Scenario["regions"]): Finding[] {
   const homes = regions.flatMap(({ orders }, i) => (orders === undefined ? [i] : []));
   if (homes.length === 0 || homes.some((i) => (regions[i]?.users ?? 0) > 0)) return [];
   const uses = homes.map((i) => ["regions", i, "users"]);
-  return [contradiction(["regions"], "users who enter in a region with sets of its own", uses)];
+  return [contradiction(["regions"], "some users in a region that has its own sets", uses)];
 }
 
 /** `chain.idle` only affects connections that are kept open. */
 function checkChain({ chain }: Scenario): Finding[] {
   if (chain.connections === "kept" || chain.idle.kind === "open") return [];
-  return [contradiction(["chain", "idle"], "connections: kept", [["chain", "connections"]])];
+  return [
+    contradiction(["chain", "idle"], "`connections: kept`, because only those connections can be idle", [
+      ["chain", "connections"],
+    ]),
+  ];
 }
 
 /** Circuit breakers per region need a second region. */

@@ -59,7 +59,7 @@ function checkQueries({ reads = {}, writes = {} }: DatabaseSpec, at: KeyPath): F
 
 /** The keys of a database that other keys need. */
 const NEEDED = {
-  replicas: { example: "[{in: CAMPUS, sync: true}]", noun: "a replica" },
+  replicas: { example: "[{in: DATA_CENTRE, sync: true}]", noun: "a replica" },
   failover: { example: "30s", noun: "a failover" },
 };
 
@@ -105,9 +105,10 @@ function checkSources(scenario: Scenario): Finding[] {
         found,
       );
     const database = scenario.databases?.[name];
-    if (database === undefined) return wrong("a call to one of the databases", `from with a call to ${name}`);
+    if (database === undefined)
+      return wrong("a call to one of the databases", `\`from\` with a call to ${name}`);
     if (from !== "primary" && queryKind(scenario, call) === "writes")
-      return wrong(`primary, because ${call} is a write, which no replica takes`);
+      return wrong(`primary, because ${call} is a write, which only the primary accepts`);
     return from === "replica" && !database.replicas.some(({ reads }) => reads)
       ? wrong(`primary or nearest, because ${name} has no replica that serves reads`)
       : [];
@@ -140,16 +141,16 @@ function checkFault(fault: Fault, at: KeyPath, scenario: Scenario): Finding[] {
       : [
           contradiction(
             [...at, "in"],
-            "a database in service, or the fault loseIdc; for a service without shards, also servers, region, and a campus that has some of its servers",
+            "a database in `service`. To take a whole data centre down, use the fault `loseIdc`. For a service without shards, also set `servers` and `region`, and name a data centre that has some of its servers",
             uses,
-            "in with a service",
+            "`in` with a service",
           ),
         ];
   if (fault.kind === "restartServers")
     return [
       contradiction(
         [...at, "service"],
-        "a service; to restart an instance of a database, use loseServers with in and for",
+        "a service; to restart an instance of a database, use `loseServers` with `in` and `for`",
         uses,
       ),
     ];

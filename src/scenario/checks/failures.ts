@@ -36,7 +36,7 @@ function unknownFailure(all: readonly Failure[], pattern: string, path: KeyPath)
     ofGroup.length === 0
       ? [0, "name of a group that this system has", all.map((failure) => failure.group)]
       : ofPart.length === 0
-        ? [1, `name of a part after ${group}/`, ofGroup.map((failure) => failure.part)]
+        ? [1, `name of a component after ${group}/`, ofGroup.map((failure) => failure.part)]
         : [2, `name of a mode after ${group}/${part}/`, ofPart.map(({ mode }) => mode)];
   const finding = badReference(path, segments[at] ?? "", what, [...new Set(names)], []);
   // A group that the system lacks is no misspelling of another group.

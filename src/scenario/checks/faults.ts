@@ -46,12 +46,14 @@ function checkNeeds(fault: Fault, path: KeyPath): Finding[] {
 function checkUpdate(fault: Fault, path: KeyPath): Finding[] {
   if (fault.kind !== "restartServers") return [];
   if (fault.batches === undefined) {
-    if (fault.for !== undefined) return [contradiction([...path, "for"], "batches, too")];
+    if (fault.for !== undefined) return [contradiction([...path, "for"], "`batches` to be set, too")];
     const isStuck = fault.maxSurge === 0 && fault.maxUnavailable === 0;
     return isStuck ? [contradiction([...path, "maxUnavailable"], "at least 1", [[...path, "maxSurge"]])] : [];
   }
   return (["maxSurge", "maxUnavailable"] as const).flatMap((key) =>
-    fault[key] === undefined ? [] : [contradiction([...path, key], "no batches", [[...path, "batches"]])],
+    fault[key] === undefined
+      ? []
+      : [contradiction([...path, key], "either this key or `batches`", [[...path, "batches"]])],
   );
 }
 
@@ -64,7 +66,11 @@ function checkLock(fault: Fault, path: KeyPath, { services = {} }: Scenario): Fi
   const uses: KeyPath = ["services", service, "does"];
   if (services[service] === undefined || kinds.includes(work)) return [];
   return kinds.length === 0
-    ? [contradiction([...path, "work"], `no work, as ${service} has a single kind of it`, [uses])]
+    ? [
+        contradiction([...path, "work"], `no \`work\` key, because ${service} has only one kind of work`, [
+          uses,
+        ]),
+      ]
     : [badReference([...path, "work"], work, `kind of work of ${service}`, kinds, [uses])];
 }
 
@@ -80,14 +86,18 @@ function checkConsumers(fault: Fault, path: KeyPath, { queues, actions }: Scenar
   if (fault.kind !== "stopConsumers") return [];
   if (fault.frozen === true && fault.slower !== undefined)
     return [
-      contradiction([...path, "slower"], "no factor, as frozen consumers do no work", [[...path, "frozen"]]),
+      contradiction([...path, "slower"], "no `slower` key, because frozen consumers do no work", [
+        [...path, "frozen"],
+      ]),
     ];
   const spec = queuesByName(queues).get(fault.queue);
   const uses: KeyPath = ["queues", fault.queue, "consumers"];
   if (spec === undefined || actions.some(({ set }) => set === uses.join("."))) return [];
   const all = spec.consumers + (spec.spareConsumers ?? 0);
   if ((fault.consumers ?? 0) <= all) return [];
-  return [contradiction([...path, "consumers"], `at most the ${all} of the queue`, [uses])];
+  return [
+    contradiction([...path, "consumers"], `at most ${all}, the number of the queue's consumers`, [uses]),
+  ];
 }
 
 function checkCallCache(fault: Fault, path: KeyPath, { services = {} }: Scenario): Finding[] {
@@ -96,7 +106,7 @@ function checkCallCache(fault: Fault, path: KeyPath, { services = {} }: Scenario
   const calls = services[service]?.calls ?? {};
   if (Object.values(calls).some((terms) => terms?.cache !== undefined)) return [];
   const caller = Object.keys(services).find((name) => services[name]?.calls?.[service]?.cache !== undefined);
-  const expected = `a service with a cache${caller === undefined ? "" : `, such as ${caller}, which caches the answers of ${service}`}`;
+  const expected = `a service with a cache${caller === undefined ? "" : `, such as ${caller}, which caches the responses of ${service}`}`;
   return [contradiction([...path, "service"], expected, [["services", service, "calls"]])];
 }
 
@@ -111,7 +121,7 @@ function checkPart(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] {
     .map((name) => name.slice(prefix.length));
   if (!parts.includes(part))
     return [
-      badReference([...path, "part"], part, `name of a part of ${service}'s work`, parts, [
+      badReference([...path, "part"], part, `name of a feature (\`part\`) of ${service}`, parts, [
         ["services", service, "does"],
       ]),
     ];
@@ -122,13 +132,13 @@ function checkPart(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] {
     return [
       contradiction(
         [...path, "part"],
-        "a part with logic or wait: the services that it calls do not get slower",
+        "a feature with `logic` or `wait`, because this fault does not slow the services that it calls",
         [["services", service, "does"]],
       ),
     ];
   const other = (["delay", "failures", "silent"] as const).find((key) => fault[key] !== undefined);
   if (other === undefined) return [];
-  return [contradiction([...path, other], "only slower together with part", [], other)];
+  return [contradiction([...path, other], "only `slower` in a fault with `part`", [], other)];
 }
 
 /** Calls can only be degraded between a service and the services that it calls. */
@@ -144,7 +154,7 @@ function checkCalls(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] 
   const expected =
     called.length === 0
       ? `a service that ${from} calls, but it calls none`
-      : `a service or partner that ${from} calls: ${called.join(", ")}`;
+      : `a service or external service that ${from} calls: ${called.join(", ")}`;
   const uses = isAccess ? [["requests"], ["chain", "calls"]] : [["services", from, "does"]];
   return [contradiction([...path, "to"], expected, uses)];
 }
@@ -154,7 +164,7 @@ function checkCampuses(fault: Fault, path: KeyPath, { regions }: Scenario): Find
   if (fault.kind !== "cutCampuses") return [];
   const [a, b] = fault.between.map((id) => regions.findIndex(({ campuses }) => campuses.includes(id)));
   if (a === b || a === -1 || b === -1) return [];
-  return [contradiction([...path, "between"], "two different campuses of one region", [["regions"]])];
+  return [contradiction([...path, "between"], "two different data centres of one region", [["regions"]])];
 }
 
 /** A partition of named replicas must not overlap another partition of their set, because a replica group has at most two sides. */

@@ -44,7 +44,7 @@ function checkSize(scenario: Scenario): Finding[] {
   if (run.to > RUN_MAX_MS) return [];
   const all = setCount({ sets });
   if ((all * (run.to + drainMs(scenario) - run.begin)) / HOUR_MS <= SET_HOURS_MAX) return [];
-  const expected = `at most ${SET_HOURS_MAX} sets times hours: a larger result cannot be stored`;
+  const expected = `at most ${SET_HOURS_MAX} set-hours (sets x hours of the run), because a larger result cannot be stored`;
   return [contradiction(["sets", "count"], expected, [["run", "to"]])];
 }
 
@@ -54,7 +54,7 @@ export function checkPlaces({ regions }: Scenario): Finding[] {
   return [
     contradiction(
       ["regions"],
-      `at most ${PLACES_MAX} regions and campuses together`,
+      `at most ${PLACES_MAX} regions and data centres together`,
       [],
       `${places} of them`,
     ),
@@ -157,7 +157,7 @@ function checkRungs(rungs: Rungs, path: KeyPath, orders: readonly (string | unde
       previous === undefined || previous.on <= rung.on
         ? []
         : [
-            contradiction([...at, "on"], "at least the level of the previous rung", [
+            contradiction([...at, "on"], "at least the level of the previous degradation rule", [
               [...path, before, "on"],
             ]),
           ];
@@ -170,11 +170,11 @@ function checkRungs(rungs: Rungs, path: KeyPath, orders: readonly (string | unde
   const saved = rungs.reduce((sum, { saves }) => sum + saves, 0);
   if (saved < 1) return findings;
   const uses = rungs.map((_, i) => [...path, i, "saves"]);
-  return [...findings, contradiction(path, "rungs that save less than 100% together", uses)];
+  return [...findings, contradiction(path, "degradation rules that save less than 100% together", uses)];
 }
 
 function hysteresis({ on, off }: { on: number; off: number }, at: KeyPath): Finding[] {
-  return off < on ? [] : [contradiction([...at, "off"], "a level below on", [[...at, "on"]])];
+  return off < on ? [] : [contradiction([...at, "off"], "a level below that of `on`", [[...at, "on"]])];
 }
 
 /** The initial value of an adaptive limit must be between its bounds. */

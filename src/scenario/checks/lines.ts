@@ -61,7 +61,7 @@ function checkQuality(index: number, { routes }: Scenario): Finding[] {
       contradiction([...at, "window"], "at least the time between two probes", [[...at, "every"]]),
     );
   if (quality.clear >= quality.brown)
-    findings.push(contradiction([...at, "clear"], "a share below brown", [[...at, "brown"]]));
+    findings.push(contradiction([...at, "clear"], "a share below that of `brown`", [[...at, "brown"]]));
   return findings;
 }
 

@@ -15,9 +15,12 @@ export const checkNamedShards = (scenario: Scenario): Finding[] =>
     if (shards !== undefined)
       return wrong("shards", `either shards or ${cell === undefined ? "shard" : "cell"}`);
     if (isInCells(service) && shard !== undefined)
-      return wrong("shard", `cell in place of shard, such as cell: set-00, because ${name} runs in cells`);
+      return wrong(
+        "shard",
+        `\`cell\` instead of \`shard\`, such as \`cell: set-00\`, because ${name} runs in sets`,
+      );
     if (!isInCells(service) && cell !== undefined)
-      return wrong("cell", `a service with shards: sets; ${name} has no cells`);
+      return wrong("cell", `a service with shards: sets; ${name} does not run in sets`);
     if (typeof service.shards === "number")
       return service.shards > 1 && (shard ?? 0) <= service.shards
         ? []

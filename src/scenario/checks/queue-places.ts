@@ -12,10 +12,10 @@ export function checkQueuePlaces(scenario: Scenario): Finding[] {
     if (regions.includes(-1)) return [];
     return campuses.flatMap((campus, i) => {
       const path = ["queues", name, "in", i];
-      if (campuses.indexOf(campus) < i) return [contradiction(path, "each campus once")];
+      if (campuses.indexOf(campus) < i) return [contradiction(path, "each data centre once")];
       return regions[i] === regions[0]
         ? []
-        : [contradiction(path, `a campus in the region of ${campuses[0]}`, [["regions"]])];
+        : [contradiction(path, `a data centre in the region of ${campuses[0]}`, [["regions"]])];
     });
   });
 }

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { type LabScenario, packetsOf } from "../../lab/scenario/lab-scenario.ts";
 import { architectureOf, byKind } from "../by-kind.ts";
-import type { ArchitectureTarget, LabTarget, Target } from "../leaf.ts";
+import { type ArchitectureTarget, type LabTarget, type Target, targetNoun } from "../leaf.ts";
 import { quoted } from "../located.ts";
 import { faultNames, idcIds, setNames } from "../names.ts";
 import { BANK } from "../parts/bank.ts";
@@ -85,7 +85,7 @@ function checkName(name: string | number, at: KeyPath, { target, names: valid }:
 function checkPair(value: readonly unknown[], schema: Schema, at: KeyPath): Finding[] {
   const to = isPair(schema) ? leafOf(elementOf(schema))?.to : undefined;
   if (to === undefined || value[0] !== value[1]) return [];
-  return [contradiction(at, `two different ${to}${to.endsWith("s") ? "es" : "s"}`)];
+  return [contradiction(at, `two different ${targetNoun(to)}s`)];
 }
 
 /** The valid names of a kind of reference. */
@@ -103,7 +103,7 @@ interface TargetNames {
 
 const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => TargetNames>> = {
   region: ({ regions }) => ({ what: "id of a region", ...idsOf(regions, ["regions"]) }),
-  campus: (scenario) => ({ what: "id of a campus", names: idcIds(scenario), uses: [["regions"]] }),
+  campus: (scenario) => ({ what: "id of a data centre", names: idcIds(scenario), uses: [["regions"]] }),
   line: ({ lines }) => ({ what: "id of a line", ...idsOf(lines, ["lines"]) }),
   carrier: ({ carriers }) => ({
     what: "id of a carrier",
@@ -122,9 +122,9 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
     whyNot: () => "sets.cache.backup is not set",
   }),
   queue: (scenario) => queueNames("name of a queue", scenario),
-  book: (scenario) => queueNames("name of a book", scenario),
+  book: (scenario) => queueNames("name of a queue", scenario),
   partner: (scenario) => ({
-    what: "name of a partner",
+    what: "name of an external service",
     names: Object.keys({ [BANK]: 1, ...scenario.partners }),
     ...(hasOnlyCustomRequests(scenario) ? { listed: Object.keys(scenario.partners ?? {}) } : {}),
     uses: [["partners"]],
@@ -135,7 +135,7 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
     uses: [["services"]],
   }),
   "service or partner": ({ services = {}, partners = {} }) => ({
-    what: "name of a service or partner",
+    what: "name of a service or external service",
     names: [...Object.keys(services), ...Object.keys(partners)],
     uses: [["services"], ["partners"]],
   }),
@@ -157,12 +157,12 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
     uses: [["items"], ["queues"]],
   }),
   step: (scenario) => ({
-    what: "name of a step",
+    what: "name of a request type",
     names: reportedSteps(scenario).map(({ name }) => name),
     uses: [["requests"], ["traffic"]],
   }),
   rung: ({ ladder }) => ({
-    what: "name of a rung",
+    what: "name of a degradation rule",
     names: [...ladder.rungs, ...ladder.access.rungs].map(({ name }) => name),
     uses: [
       ["ladder", "rungs"],
@@ -178,7 +178,7 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
   }),
   budget: ({ budgets }) => ({ what: "id of a budget", ...idsOf(budgets, ["budgets"]) }),
   round: ({ traffic }) => ({
-    what: "name of a round",
+    what: "name of a spike (`rounds`)",
     names: [...new Set(curvesOf(traffic).flatMap(([, { rounds }]) => rounds.map(({ name }) => name)))],
     uses: [["traffic"]],
   }),
@@ -193,7 +193,7 @@ const LAB: Readonly<Record<LabTarget, (lab: LabScenario) => TargetNames>> = {
   "source, station, replica group, link or packets": (lab) => {
     const [sources, others] = [idsOf(lab.sources, ["sources"]), stops(lab)];
     return {
-      what: "id of a part",
+      what: "id of a component",
       names: [...sources.names, ...others.names],
       uses: [...sources.uses, ...others.uses],
     };

@@ -41,7 +41,7 @@ export function checkRequests(scenario: Scenario): Finding[] {
     ...checkPartners(scenario),
     ...(names.length <= REQUESTS_MAX
       ? []
-      : [contradiction(["requests"], `at most ${REQUESTS_MAX} requests`)]),
+      : [contradiction(["requests"], `at most ${REQUESTS_MAX} request types`)]),
     ...Object.entries(requests).flatMap(([name, request]) => [
       ...request.does.flatMap((work, i) => checkWork(work, ["requests", name, "does", i])),
       ...checkItem(name, request, scenario.services ?? {}),
@@ -57,8 +57,9 @@ function checkPartners({ partners = {} }: Scenario): Finding[] {
   return Object.entries(partners).flatMap(([name, { connections, limit, whenFull, burst }]) => {
     const path = ["partners", name];
     if (whenFull === "refuse" && connections === undefined && limit === undefined)
-      return [contradiction([...path, "whenFull"], "limit or connections, too")];
-    if (burst !== undefined && limit === undefined) return [contradiction([...path, "burst"], "limit, too")];
+      return [contradiction([...path, "whenFull"], "`limit` or `connections` to be set, too")];
+    if (burst !== undefined && limit === undefined)
+      return [contradiction([...path, "burst"], "`limit` to be set, too")];
     return [];
   });
 }
@@ -108,7 +109,14 @@ function checkNames(scenario: Scenario): Finding[] {
           ? RESERVED.includes(name) || (OF_PACKETS.includes(name) && !hasOnlyCustomRequests(scenario))
           : kind === "partners" && isBuiltInBank(name, scenario);
       if (kind === "services" && Object.hasOwn(partners, name))
-        return [contradiction(path, "a unique name", [["partners", name]], `"${name}", which is a partner`)];
+        return [
+          contradiction(
+            path,
+            "a unique name",
+            [["partners", name]],
+            `"${name}", which is an external service`,
+          ),
+        ];
       if (!isReserved) return [];
       return [contradiction(path, "another name", [], `"${name}", which is built in`)];
     }),
@@ -121,7 +129,7 @@ function checkWork(work: Work, path: KeyPath): Finding[] {
   if (work.publish !== undefined) return checkMessages(work, path);
   if (work.part === undefined) return [];
   if (work.does === undefined)
-    return [contradiction(path, "does: [...], the work of the part", [], "a part without does")];
+    return [contradiction(path, "`does: [...]`, the work of the feature", [], "a `part` without `does`")];
   const steps = work.does as readonly Work[];
   return steps.flatMap((step, i) => checkWork(step, [...path, "does", i]));
 }
@@ -141,9 +149,11 @@ function checkItem(name: string, request: RequestSpec, services: ServiceSpecs): 
     ];
   if (items.length === 0 || request.home === "user") return [];
   return [
-    contradiction([...path, "home"], `no home: the set with its row of ${items[0]} serves it`, [
-      [...path, "does"],
-    ]),
+    contradiction(
+      [...path, "home"],
+      `no \`home\` key, because the request goes to the set that has its row of ${items[0]}`,
+      [[...path, "does"]],
+    ),
   ];
 }
 
@@ -182,7 +192,7 @@ function checkFollowers(requests: Readonly<Record<string, RequestSpec>>): Findin
       then.some(({ request }) => followersOf(request) > FOLLOWERS_MAX)
     )
       return [];
-    const found = `${countText(followersOf(name))} following requests`;
+    const found = `${countText(followersOf(name))} follow-up requests`;
     const expected = `at most ${countText(FOLLOWERS_MAX)}, in all levels together`;
     return [contradiction(["requests", name, "then"], expected, thensOf(requests), found)];
   });

@@ -10,7 +10,8 @@ const USES = [["requests"], ["services"], ["queues"]];
 /** A rung must name a single part of the work, and have a load to watch. */
 export function checkOwnRungs(scenario: Scenario): Finding[] {
   const { rungs } = scenario.ladder;
-  if (rungs.length > RUNGS_MAX) return [contradiction(["ladder", "rungs"], `at most ${RUNGS_MAX} rungs`)];
+  if (rungs.length > RUNGS_MAX)
+    return [contradiction(["ladder", "rungs"], `at most ${RUNGS_MAX} degradation rules`)];
   return rungs.flatMap((rung, i) => [
     ...checkPart(rung, rungs.slice(0, i), ["ladder", "rungs", i], scenario),
     ...checkWatched(rung, ["ladder", "rungs", i], scenario),
@@ -28,9 +29,20 @@ function checkPart(rung: Rung, earlier: readonly Rung[], path: KeyPath, scenario
     (other) => other.gives !== gives && planOfRung(other, scenario).parts[0]?.step === parts[0]?.step,
   );
   if (twin !== undefined)
-    return [contradiction([...path, "gives"], `another part than ${twin.gives}, which has a rung`, USES)];
+    return [
+      contradiction(
+        [...path, "gives"],
+        `a feature other than ${twin.gives}, which already has a degradation rule`,
+        USES,
+      ),
+    ];
   return saves > 0
-    ? [contradiction([...path, "saves"], `no saves: the part ${gives} saves its own work`)]
+    ? [
+        contradiction(
+          [...path, "saves"],
+          `no \`saves\` key, because turning off ${gives} saves that feature's own work`,
+        ),
+      ]
     : [];
 }
 
@@ -46,9 +58,9 @@ function checkWatched(rung: Rung, path: KeyPath, scenario: Scenario): Finding[] 
     return [
       contradiction(
         path,
-        "watches, too: a service, a database, a queue or sets",
+        "`watches` to name a service, a database, a queue or `sets`",
         USES,
-        "a part that calls only partners",
+        "a feature that calls only external services",
       ),
     ];
   return rung.also.flatMap(({ trigger }, i) =>

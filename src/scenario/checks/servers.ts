@@ -66,6 +66,6 @@ function checkByRegion(
 }
 
 function minimumText(least: number, campuses: number, entries: number): string {
-  const sites = campuses === 1 ? "1 campus" : `${campuses} campuses`;
+  const sites = campuses === 1 ? "1 data centre" : `${campuses} data centres`;
   return `at least ${least}, one for each of ${sites} x ${entries} carriers`;
 }

@@ -59,7 +59,7 @@ function checkLimitsByPlace(name: string, service: ServiceSpec, scenario: Scenar
         ? []
         : contradiction(
             path(end),
-            `a number for ${id}, or one for each campus with servers of ${name}: ${own.join(", ")}`,
+            `a number for ${id}, or one for each data centre with servers of ${name}: ${own.join(", ")}`,
             uses,
             listed.join(", "),
           );
@@ -80,7 +80,7 @@ function checkLimitsByPlace(name: string, service: ServiceSpec, scenario: Scenar
       .map(({ place, min, max }) =>
         contradiction(
           path("max"),
-          `at least min, which is ${min} there`,
+          `at least \`min\`, which is ${min} there`,
           [path("min")],
           `${max} in ${place}`,
         ),
@@ -107,15 +107,15 @@ function checkServersOf(name: string, service: ServiceSpec, scenario: Scenario, 
   const unknown = Object.keys(servers).filter((id) => !places.includes(id));
   if (unknown.length > 0)
     return unknown.map((id) =>
-      badReference([...path, id], id, "id of a region or a campus", places, [["regions"]]),
+      badReference([...path, id], id, "id of a region or a data centre", places, [["regions"]]),
     );
   const named = namedServers(scenario, service) ?? [];
-  if (sum(named) === 0) return [contradiction(path, "servers in a region or a campus", uses, "none")];
+  if (sum(named) === 0) return [contradiction(path, "servers in a region or a data centre", uses, "none")];
   if (sum(named) > SERVERS_MAX) return [contradiction(path, `at most ${SERVERS_MAX} servers`)];
   return ids.flatMap((id, region) => {
     const here = named[region] ?? 0;
     if (Object.hasOwn(servers, id) && namedCampuses(scenario, region, service).length > 0)
-      return [contradiction([...path, id], `servers either for ${id} or for its campuses`, uses, "both")];
+      return [contradiction([...path, id], `servers either for ${id} or for its data centres`, uses, "both")];
     return here === 0 || here >= shards
       ? []
       : [contradiction(path, `no servers in a region, or at least ${each}`, uses, `${here} in ${id}`)];
@@ -146,7 +146,7 @@ function checkScaling(name: string, service: ServiceSpec, { regions }: Scenario)
   if (request !== undefined && cores !== undefined && request > cores)
     return [contradiction([...path, "request"], "at most the limit in cores", uses("cores"))];
   if (scaling.target > 1 && request === undefined)
-    return [contradiction([...path, "target"], "at most 100%, or request, too")];
+    return [contradiction([...path, "target"], "at most 100%, unless `request` is set")];
   if (scaling.by === "threads" && threads === "none")
     return [contradiction([...path, "by"], "a limit for threads, or by: cores", uses("threads"))];
   const hosts = (namedServers({ regions }, service)?.filter((servers) => servers > 0) ?? regions).length;

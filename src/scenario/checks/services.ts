@@ -71,13 +71,13 @@ function checkHit(
   scenario: Scenario,
 ): Finding[] {
   if (hit && queryKind(scenario, call ?? "") === "writes")
-    return [contradiction([...path, "hit"], `0%, because ${call} is a write, which no cache answers`)];
+    return [contradiction([...path, "hit"], `0%, because ${call} is a write, which a cache cannot serve`)];
   const inside = does.flatMap((step, i) =>
     checkHit(service, step as ServiceWork, [...path, "does", i], scenario),
   );
   if (call === undefined || hit === undefined || service.calls[serviceOf(call)]?.cache !== undefined)
     return inside;
-  return [contradiction([...path, "hit"], `calls.${serviceOf(call)}.cache, too`)];
+  return [contradiction([...path, "hit"], `\`calls.${serviceOf(call)}.cache\` to be set, too`)];
 }
 
 /** `take` needs an item with a stock. */
@@ -114,13 +114,13 @@ function checkCachePlaces(name: string, service: ServiceSpec, scenario: Scenario
     if (cache?.location === "server")
       return contradiction(
         [...path, "in"],
-        "location: apart, because the memory of servers has no other place",
+        "`location: apart`, because a cache in the servers' memory runs wherever they do",
         [[...path, "location"]],
       );
     const isOneEach =
       campuses.length === hosts.length &&
       hosts.every((host) => host.campuses.some((campus) => campuses.includes(campus)));
-    const expected = `one campus in each region with servers of ${name} (${hosts.map(({ id }) => id).join(", ")}), because each has a cache of its own`;
+    const expected = `one data centre in each region with servers of ${name} (${hosts.map(({ id }) => id).join(", ")}), because each has a cache of its own`;
     return isOneEach
       ? []
       : contradiction([...path, "in"], expected, [["regions"], ["services", name, "servers"]]);
@@ -141,7 +141,7 @@ function checkWork(work: ServiceWork, path: KeyPath): Finding[] {
     return [contradiction([...path, "all", split, "times"], "a whole number of parallel calls")];
   if (work.part === undefined) return [];
   if (work.does === undefined)
-    return [contradiction(path, "does: [...], the work of the part", [], "a part without does")];
+    return [contradiction(path, "`does: [...]`, the work of the feature", [], "a `part` without `does`")];
   return work.does.flatMap((step, i) => checkWork(step as ServiceWork, [...path, "does", i]));
 }
 
@@ -172,15 +172,15 @@ function checkCalls(name: string, service: ServiceSpec): Finding[] {
       return [
         contradiction(
           path,
-          "whenFull, too: wait, as in most pools, or fail, which protects the caller's threads",
+          "`whenFull` to be set, too: `wait`, as in most pools, or `fail`, which protects the caller's threads",
           [],
           "only a pool",
         ),
       ];
     if (pool === undefined && whenFull !== undefined)
-      return [contradiction([...path, "whenFull"], "pool, too")];
+      return [contradiction([...path, "whenFull"], "`pool` to be set, too")];
     if (pool === undefined && poolMin !== undefined)
-      return [contradiction([...path, "poolMin"], "pool, too")];
+      return [contradiction([...path, "poolMin"], "`pool` to be set, too")];
     if (pool !== undefined && poolMin !== undefined && poolMin > pool)
       return [contradiction([...path, "poolMin"], "at most pool", [[...path, "pool"]])];
     return [];

@@ -26,7 +26,7 @@ export function checkVerbs(
   return [
     contradiction(
       [...path, wrongKey],
-      `it together with ${allowed.join(" or ")}, as in ${example}`,
+      `${wrongKey} together with ${allowed.join(" or ")}, as in ${example}`,
       [],
       verb === undefined ? `${wrongKey} alone` : `${wrongKey} with ${verb}`,
     ),

@@ -21,6 +21,14 @@ export function checkWords(scenario: Scenario): Finding[] {
   return Object.keys(scenario.words ?? {}).flatMap((name) =>
     names.includes(name)
       ? []
-      : [badReference(["words", name], name, "name of a part or request of this scenario", names, [])],
+      : [
+          badReference(
+            ["words", name],
+            name,
+            "name of a component or request type of this scenario",
+            names,
+            [],
+          ),
+        ],
   );
 }

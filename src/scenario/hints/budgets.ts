@@ -32,7 +32,7 @@ export const lagOfQueue: Translate = (written) => {
   const named = "queue" in beside ? [] : [set([...here, "queue"], queue), remove([...here, "of"])];
   return {
     edits: [set([...here, "figure"], "queueAge"), ...named],
-    note: "`lag` is that of replicas, and `queueAge` the age of a queue's oldest message",
+    note: "`lag` is the lag of replicas, and `queueAge` the age of a queue's oldest message",
   };
 };
 
@@ -87,6 +87,6 @@ export const cellAsBlastRadius: Translate = ({ path, here, beside, file }) => {
   const budget = defined({ id, figure: "blastRadius", hurt, max: `${Math.ceil(100 / cells)}%`, ...others });
   return {
     edits: [set(here, budget)],
-    note: `the availability of a chosen cell is not simulated. The nearest lets only one of the ${cells} cells fall below ${wordOf(min)}`,
+    note: `a budget cannot limit the availability of one particular set (cell). This budget comes closest: it lets only one of the ${cells} sets fall below ${wordOf(min)}`,
   };
 };

@@ -28,7 +28,7 @@ export const cellCount = (file: JsonRecord): number | undefined =>
 export function setOfNumber(value: unknown, file: JsonRecord): { set: string | undefined; note: string } {
   const [number, cells] = [amountOf(count, value), cellCount(file)];
   const nameOf = (index: number) => setName(index, cells ?? 1);
-  const names = `cells, or sets, are named from ${nameOf(0)} on`;
+  const names = `the names of sets (cells) start at ${nameOf(0)}`;
   if (number === undefined) return { set: undefined, note: names };
   if (number > (cells ?? number))
     return { set: undefined, note: `${names}, and this file has only ${cells}` };
@@ -37,7 +37,7 @@ export function setOfNumber(value: unknown, file: JsonRecord): { set: string | u
 }
 
 const SHARED_DATABASE =
-  "a named database in each cell is not simulated: all cells share it, and only the steps `read: 1` and `write: 1` use a cell's own";
+  "all sets share a named database, and only `read: 1` and `write: 1` use a set's own database";
 
 /** `cells: {count: 4, by: user, services: [api], databases: [orders]}`, with the servers of one cell in each service. */
 export const cellsAsSets: Translate = ({ path, value, file }) => {
@@ -63,8 +63,8 @@ export const cellsAsSets: Translate = ({ path, value, file }) => {
     const inAll = servers === undefined ? [] : [set([...at, "servers"], servers * cells)];
     return [set([...at, "shards"], "sets"), ...inAll];
   });
-  const tenants = by === "tenant" ? "; each user keeps to one cell, and tenants are not simulated" : "";
-  const note = `a cell is called a set, and \`servers\` counts those of all cells${tenants}`;
+  const tenants = by === "tenant" ? "; each user stays in one set, and tenants are not simulated" : "";
+  const note = `a cell is called a set, and \`servers\` is the total for all sets${tenants}`;
   return {
     edits: [set(["sets", "count"], written), remove(path), ...inCells],
     note: databases.length === 0 ? note : `${note}; ${SHARED_DATABASE}`,

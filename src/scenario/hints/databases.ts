@@ -33,7 +33,7 @@ export const replicasAsMaps: Translate = ({ name, file }) => {
   const meaning = lag === undefined ? "" : ". Its `lag` delays reads, and loses no write";
   return {
     edits: [set([...at, "replicas"], maps), ...old],
-    note: `each replica names its campus, and is asynchronous without \`sync: true\`${meaning}`,
+    note: `each replica names its data centre, and is asynchronous without \`sync: true\`${meaning}`,
   };
 };
 
@@ -89,7 +89,7 @@ function stepsAsCalls(steps: readonly Step[], database: string, file: JsonRecord
     }
   }
   const example = examples.length === 0 ? "" : ". The time of a new query is only an example";
-  return { edits: [...edits, ...examples], note: `a step reaches ${database} by calling a query${example}` };
+  return { edits: [...edits, ...examples], note: `to use ${database}, call one of its queries${example}` };
 }
 
 /** `write: orders` */

@@ -123,7 +123,7 @@ export const serviceDown: Translate = (written) => {
   return asEntry(
     written,
     fault,
-    `the consumers of ${queue} would go on calling a lost ${service}, so stop them instead`,
+    `the consumers of ${queue} would keep calling ${service} while it is down, so stop the consumers instead`,
   );
 };
 
@@ -153,7 +153,7 @@ export const cellDown: Translate = (written) => {
   if (cell === undefined)
     return {
       edits: [],
-      note: `${note}. The fault loseServers takes one from a service, with \`service\` and \`cell\``,
+      note: `${note}. To take a service down in one set, use the fault \`loseServers\` with \`service\` and \`cell\``,
     };
   return { edits: [set(written.here, first), ...others.map((fault) => add(["faults"], fault))], note };
 };
@@ -175,7 +175,7 @@ export const setAsCell: Translate = (written) => {
 export const listedShard: Translate = ({ path, here, value, beside, file }) => {
   const number = Array.isArray(value) ? onlyOf<unknown>(value) : undefined;
   if (typeof number !== "number") return undefined;
-  const note = "`shards` is a count, from the first on";
+  const note = "`shards` is a number of shards, starting with the first";
   if (!servicesInCells(file).includes(wordOf(beside.service)))
     return { edits: [set([...here, "shard"], number), remove(path)], note };
   const { set: cell, note: names } = setOfNumber(number, file);

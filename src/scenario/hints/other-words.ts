@@ -78,7 +78,7 @@ const term = (words: RegExp, note: string, place?: string): OtherWord => ({
 });
 
 const ZONES = "(?:availability)?zones?|az|datacent(?:re|er)s?";
-const ZONE = "a zone, or data centre, is called a campus";
+const ZONE = "data centres (availability zones) are listed in a region's `campuses`";
 const STEP = "services.*.does.**";
 const CALL = "services.*.calls.*";
 const CACHE =
@@ -94,20 +94,20 @@ export const OTHER_WORDS: readonly OtherWord[] = [
   key("regions.*", ZONES, "regions.campuses", renamed("campuses"), ZONE),
   missing("regions.*", "campuses", places.firstCampus),
   missing("regions.*", "users", places.allUsers),
-  key("lines.*", "latency", "lines.delay", renamed("delay", "the delay is that of one way")),
+  key("lines.*", "latency", "lines.delay", renamed("delay", "`delay` is the one-way delay")),
   key(
     "lines.*",
     "backup|failover",
     "routes",
     places.linesAsRoutes,
-    "a route lists its lines, and switches them",
+    "a route lists its lines, and fails over between them",
   ),
   key(
     "",
     "cells?",
     "sets",
     cellsAsSets,
-    "a cell is called a set. `sets.count` is their number, and a service with `shards: sets` has servers in each. All cells share a named database",
+    "a cell is called a set. `sets.count` is their number, and a service with `shards: sets` has servers in each. All sets share a named database",
   ),
 
   key("traffic.*", "rate", "traffic.background", traffic.rateAsBackground),
@@ -117,7 +117,7 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     "peaks?",
     "traffic.rounds",
     traffic.peaksAsRounds,
-    "a peak is called a round, and its rate is added to the background",
+    "spikes are listed in `rounds`, and their rate is added to `background`",
   ),
   {
     as: "key",
@@ -149,7 +149,7 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     "ttl",
     "services.calls.cache",
     removed,
-    "the expiry of cached answers is not simulated. The nearest is a lower `hit`",
+    "the expiry of cached responses is not simulated. The closest substitute is a lower `hit`",
   ),
 
   key(
@@ -157,7 +157,7 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     "database",
     "databases",
     databases.databaseInSteps,
-    "a service uses the databases that its steps call, as in `call: db/order`",
+    "a service uses the databases that it calls in `does`, as in `call: db/order`",
   ),
   value(`${STEP}.read|${STEP}.write|requests.**.read|requests.**.write`, databases.stepAsCall),
   value("databases.*.replicas|databases.*.replicas.*", databases.replicasAsMaps),
@@ -237,25 +237,29 @@ export const OTHER_WORDS: readonly OtherWord[] = [
     "a cell is called a set, and a service with `shards: sets` has servers in each",
     "sets",
   ),
-  term(whole("slos?|goals?"), "an SLO, or goal, is written as a budget", "budgets"),
+  term(whole("slos?|goals?"), "an SLO is written as a budget", "budgets"),
   term(whole("mask(?:s|ing)?"), "masking is decided by the health of sets", "sets.health"),
-  term(whole("degradation"), "degradation is described by the ladder", "ladder"),
+  term(whole("degradation"), "degradation rules are listed in `ladder.rungs`", "ladder"),
   term(
     /hedge|speculative|backuprequest/,
-    "a second call while the first has no answer is `hedge` in the terms of the call",
+    "to send a second call while the first is still waiting, set `hedge` in the service's `calls`",
     "services.calls.hedge",
   ),
   term(
     /fallback|otherwise/,
-    "a second call in place of a failed one is `whenFailed: {call: NAME}` in the terms of the first",
+    "to fall back to another call when one fails, set `whenFailed: {call: NAME}` in the service's `calls`",
     "services.calls.whenFailed",
   ),
   term(
     /consecutive|failuresinarow/,
-    "failed calls in a row are `inARow` in `breaker`",
+    "to open a circuit breaker after consecutive failures, set `inARow` in `breaker`",
     "services.calls.breaker.inARow",
   ),
-  term(/leastconn|leastrequest|leastload/, "the least busy server is `choose: leastBusy`", "services.choose"),
+  term(
+    /leastconn|leastrequest|leastload/,
+    "to send each call to the least busy server, set `choose: leastBusy`",
+    "services.choose",
+  ),
   term(
     /replay(?!after)|applyrate|replicationrate/,
     "the writes that a replica can apply in a second are its `applyRate`",
@@ -263,26 +267,26 @@ export const OTHER_WORDS: readonly OtherWord[] = [
   ),
   term(
     /dropoldest|drophead|ringbuffer|overflow/,
-    "only a message queue drops its oldest message (`queues.NAME.whenFull: dropOldest`). A full queue of requests that drops its oldest is not simulated. The nearest is `overload: {kind: codel}`",
+    "only a message queue drops its oldest message (`queues.NAME.whenFull: dropOldest`). A full queue of requests that drops its oldest is not simulated. The closest substitute is `overload: {kind: codel}`",
   ),
   term(
     /handshake|connecttime|connectiontime|connectioncost|newconnection/,
-    "the time for a new connection between services is not simulated. The nearest is `network`, the round trip of each call",
+    "the time for a new connection between services is not simulated. The closest substitute is `network`, the round trip of each call",
   ),
   term(
     /upload|transfertime|slowclient/,
-    "the time of an upload is not simulated. The nearest is `wait` in the work of the service whose threads read it",
+    "the time of an upload is not simulated. The closest substitute is `wait` in the work of the service whose threads read it",
   ),
   term(
     /grpc|http2|multiplex|keepalive|sticky/,
-    "calls that keep to one connection, and so to one server, are not simulated. The nearest is a service with as many `servers` as its callers",
+    "calls that stick to one connection, and so to one server, are not simulated. The closest substitute is a service with as many `servers` as its callers",
   ),
   term(
     /rebuild|resync|reseed/,
-    "replicas that are rebuilt after another one is promoted are not simulated. The nearest is the fault `crashReplica` with `disk: lost`",
+    "replicas that are rebuilt after another one is promoted are not simulated. The closest substitute is the fault `crashReplica` with `disk: lost`",
   ),
   term(
     /saga|compensat|rollback/,
-    "work that undoes earlier work after a failure is not simulated. The nearest is a request that follows another with `then`",
+    "work that undoes earlier work after a failure is not simulated. The closest substitute is a request that follows another with `then`",
   ),
 ];

@@ -27,7 +27,10 @@ export const zonesAsRegion: Translate = (written) =>
 
 export const firstCampus: Translate = ({ path, beside }) =>
   typeof beside.id === "string"
-    ? { edits: [set(path, campusesOf(beside))], note: "a region lists its zones, or data centres" }
+    ? {
+        edits: [set(path, campusesOf(beside))],
+        note: "a region lists its data centres (availability zones) in `campuses`",
+      }
     : undefined;
 
 export const allUsers: Translate = ({ path, file }) =>
@@ -37,7 +40,10 @@ export const regionAsCampus: Translate = ({ path, value, file }) => {
   const campus = campusFor(wordOf(value), file);
   return campus === wordOf(value)
     ? undefined
-    : { edits: [set(path, campus)], note: "this is a region, and a database stands in one of its campuses" };
+    : {
+        edits: [set(path, campus)],
+        note: "this is a region, and a database runs in one of its data centres (`campuses`)",
+      };
 };
 
 /** `zones: [a, b]` of a service, with `servers` in total. */
@@ -88,7 +94,7 @@ export const linesAsRoutes: Translate = ({ file, has }) => {
   const edits = has(["routes"])
     ? changes.flatMap((change, i) => Object.entries(change).map(([key, to]) => set(["routes", i, key], to)))
     : [set(["routes"], routes)];
-  const time = `. Its failover is the time of ${HELLOS} missed hellos, a second apart by default, plus \`switchTime\``;
+  const time = `. A failover takes ${HELLOS} missed hello packets, a second apart by default, plus \`switchTime\``;
   const note = `a route lists the main line first, then its backups${failoversMs.length === 0 ? "" : time}`;
   return { edits: [...edits, ...used.flat()], note };
 };

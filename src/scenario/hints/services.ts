@@ -54,7 +54,7 @@ export const circuitBreakerAsBreaker: Translate = (written) =>
   moved(written, "breaker", withNames(recordOf(written.value), BREAKER_NAMES));
 
 export const rateLimitAsOverload: Translate = (written) =>
-  moved(written, "overload", { kind: "tokenBucket", rate: written.value }, "the rate is that of each server");
+  moved(written, "overload", { kind: "tokenBucket", rate: written.value }, "the rate is per server");
 
 export const rateLimitOfPartner: Translate = (written) => {
   const hint = moved(written, "limit", written.value);
@@ -62,7 +62,7 @@ export const rateLimitOfPartner: Translate = (written) => {
   if (hint === undefined || written.has(whenFull)) return hint;
   return {
     edits: [...hint.edits, set(whenFull, "refuse")],
-    note: "calls beyond the `limit` wait, unless the partner refuses them",
+    note: "calls beyond the `limit` wait, unless the external service refuses them",
   };
 };
 
@@ -98,7 +98,7 @@ export const termsOfStep: Translate = ({ here, name, beside }) => {
       set(["services", name, "calls", callee, key], beside[key]),
       remove([...here, key]),
     ]),
-    note: `a service has one set of terms for all its calls to ${callee}`,
+    note: `a service uses the same settings for all its calls to ${callee}`,
   };
 };
 
@@ -131,7 +131,7 @@ export const serviceAsConsumer: Translate = ({ path, here, value, file, has }) =
       ...(isSized ? [set([...here, "consumers"], consumers)] : []),
       ...(isSized && isOurKey ? [] : [remove(path)]),
     ],
-    note: "`consumers` is the number of messages in work at a time, and `calls` names the service that does the work",
+    note: "`consumers` is the number of messages processed at a time, and `calls` names the service that does the work",
   };
 };
 
@@ -179,8 +179,8 @@ export const cachesOfCalls: Translate = ({ path, value, file }) => {
   if (uses.length === 0 || uses.some(({ edits }) => edits === undefined)) return undefined;
   const lost = [...new Set(uses.flatMap((use) => Object.keys(use.lost)))];
   const meaning = uses.every(({ isOfSets }) => isOfSets)
-    ? "the cache of the sets answers a share of every `read`"
-    : `a cache answers a share of a service's calls to another part, and ${EXAMPLE_ENTRIES} entries are only an example`;
+    ? "the cache of the sets serves a share of every `read`"
+    : `a cache serves a share of a service's calls to another component, and ${EXAMPLE_ENTRIES} entries are only an example`;
   const note = `${meaning}${leftOutText(lost)}`;
   return { edits: [remove(path), ...uses.flatMap(({ edits = [] }) => edits)], note };
 };

@@ -33,7 +33,7 @@ export function notesOnClosedClients(scenario: Scenario, flow: LoadEstimate): st
       if (!(refused / cycleMs > (servers * threads) / heldMs)) continue;
       const again = rateText((1000 * refused) / cycleMs);
       return [
-        `traffic.${name}.closed.think: ${called} has room for ${countText(servers * (threads + queue))} of ${countText(clients)} clients. The rest are refused and send their next request after ${durationText(pauseMs)}, ${again} in total: set traffic.${name}.closed.think=${PAUSE}`,
+        `traffic.${name}.closed.think: ${called} can serve or queue only ${countText(servers * (threads + queue))} of ${countText(clients)} clients. The rest are refused and send their next request after ${durationText(pauseMs)}, ${again} in total: set traffic.${name}.closed.think=${PAUSE}`,
       ];
     }
     return [];

@@ -10,11 +10,11 @@ export function notesOnFailover({ sets }: Scenario, { storage: { loads } }: Load
   if (failover.decidedBy === "outside")
     return write === 2 && ackTimeout === undefined
       ? [
-          "sets.storage.write: each write needs both replicas, so none succeeds while one is lost, also after a failover. Set sets.storage.ackTimeout, or describe the database in `databases`",
+          "sets.storage.write: each write needs both replicas, so no write succeeds while a replica is down, even after a failover. Set sets.storage.ackTimeout, or describe the database in `databases`",
         ]
       : [];
   return [
-    "sets.storage.replicas: if the primary of two replicas is lost, the other never takes over, because one of two is no majority. " +
-      "For a standby that a separate system lets take over, as with managed databases, set sets.storage.failover.decidedBy=outside",
+    "sets.storage.replicas: if the primary of two replicas goes down, the other never takes over, because one of two is not a majority. " +
+      "If a separate system promotes the standby, as with managed databases, set sets.storage.failover.decidedBy=outside",
   ];
 }

@@ -15,8 +15,8 @@ export function notesOnQuotas({ partners = {} }: Scenario, source: ScenarioSourc
       return [];
     const calls = written.text.replace(/\/.*/, "").trim();
     return [
-      `partners.${name}.limit: whether calls get through depends on how many ${name} takes at once, which the file does not say. ` +
-        `Assumed: those of one second. If it counts the calls of ${NAMES[period]}, set partners.${name}.burst=${calls}`,
+      `partners.${name}.limit: the file does not say how large a burst of calls ${name} accepts, and that decides whether calls get through. ` +
+        `One second's worth is assumed. If ${name} counts calls over ${NAMES[period]}, set partners.${name}.burst=${calls}`,
     ];
   });
 }

@@ -69,7 +69,7 @@ function onSingleServers(scenario: Scenario): string[] {
     return single.length === 0
       ? []
       : [
-          `faults.${place}.idc: only one campus has the server of ${listText(single)}, so the result depends on which campus is lost. Try each: ${campuses.join(", ")}`,
+          `faults.${place}.idc: only one data centre has the server of ${listText(single)}, so the result depends on which data centre goes down. Try each: ${campuses.join(", ")}`,
         ];
   });
 }
@@ -83,7 +83,7 @@ function onQueues({ scenario, queues }: PartsInUse): string[] {
       const here = campuses.filter((campus) => all.includes(campus));
       return here.length === 1
         ? [
-            `queues.${name}.in: all brokers and consumers of this queue stand in ${here[0]}, beside their set. If they are spread, set in: [${campuses.join(", ")}]`,
+            `queues.${name}.in: all brokers and consumers of this queue run in data centre ${here[0]}, with their set. If yours are spread over data centres, set in: [${campuses.join(", ")}]`,
           ]
         : [];
     });
@@ -97,14 +97,14 @@ function onWrapping(scenario: Scenario): string[] {
   return [...new Set(campusesOfSets(scenario))].flatMap((home) =>
     campusesOfReplicas(scenario, home).flatMap((campus, replica) => {
       const { id = "", campuses = [] } = scenario.regions[regionOfCampus(scenario, campus)] ?? {};
-      const effect = `wraps around, so replica ${replica} of the sets in ${home} stands in ${campus}`;
+      const effect = `wraps around, so replica ${replica} of the sets in ${home} runs in ${campus}`;
       if ((regions[replica] ?? 0) >= homes.length)
         return [
           `sets.storage.regions.${replica}: ${regions[replica]} ${effect}. Regions with sets: ${homes.map((region) => region.id).join(", ")}`,
         ];
       return (placement[replica] ?? 0) >= campuses.length
         ? [
-            `sets.storage.placement.${replica}: ${placement[replica]} ${effect}. Campuses of ${id}: ${campuses.join(", ")}`,
+            `sets.storage.placement.${replica}: ${placement[replica]} ${effect}. Data centres of ${id}: ${campuses.join(", ")}`,
           ]
         : [];
     }),
@@ -120,7 +120,7 @@ function onMovedUsers({ scenario, reads, writes, hasPackets }: PartsInUse): stri
   if (access.elsewhere === NO_LIMIT || lost === undefined || regions.length === 1) return [];
   if (hasPackets || Object.keys(requests).some((name) => customTraffic(traffic, name)?.closed !== undefined))
     return [
-      `access.elsewhere: only own requests with a rate move. Closed clients, and users who shake or send packets, stay in ${lost.id}`,
+      `access.elsewhere: only requests that the scenario defines with a rate move to another region. Closed clients, and users who shake or send packets, stay in ${lost.id}`,
     ];
   if (!reads && !writes) return [];
   if (!hasReplicasAbroad(scenario))
@@ -128,7 +128,9 @@ function onMovedUsers({ scenario, reads, writes, hasPackets }: PartsInUse): stri
       `access.elsewhere: this assumes that the other regions have replicas of the data of ${lost.id}, without lag and writable at once. To simulate their failover, place them with sets.storage.regions, and set sets.elsewhere`,
     ];
   return sets.elsewhere === NO_LIMIT
-    ? [`sets.elsewhere: the users of ${lost.id} move, but without this key no other campus serves their sets`]
+    ? [
+        `sets.elsewhere: the users of ${lost.id} move, but without this key no other data centre serves their sets`,
+      ]
     : [];
 }
 
@@ -143,7 +145,7 @@ function onRouting({ services = {}, regions }: Scenario): string[] {
     .slice(-1)
     .map(
       (name) =>
-        `network.campusDelay: calls of services do not take this delay, unless the called service has routing, as in services.${name}.routing=anyZone`,
+        `network.campusDelay: this delay does not apply to calls of services, unless the called service has \`routing\`, as in services.${name}.routing=anyZone`,
     );
 }
 

@@ -18,7 +18,7 @@ export function notesOnRungs(scenario: Scenario, flow: LoadEstimate): string[] {
     if (otherLimit !== undefined || parts.some((part) => part === undefined || utilisationOf(part) > 0))
       return [];
     return [
-      `ladder.rungs.${i}.on: no effect, because the load of ${name} is always 0 without a limit or without work. Set ladder.rungs.${i}.watches to a part that can be saturated`,
+      `ladder.rungs.${i}.on: no effect, because the load of ${name} is always 0: it has no limit, or no work. Set ladder.rungs.${i}.watches to a component that can be saturated`,
     ];
   });
 }

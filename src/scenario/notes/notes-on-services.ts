@@ -43,7 +43,7 @@ export function notesOnUploads({ requests = {}, services = {} }: Scenario): Kind
     if (up < LARGE || service === undefined || waitsFor(up / UPLOAD, service)) return [];
     const takes = durationText(up / UPLOAD, 2);
     const text =
-      `requests.${name}.bytes: an upload fills lines, but holds no thread, although it takes ${takes} at 10 Mbps. ` +
+      `requests.${name}.bytes: an upload uses bandwidth, but occupies no thread, although it takes ${takes} at 10 Mbps. ` +
       `If threads of ${reader} read uploads, add {wait: ${takes.replace(" ", "")}} to services.${reader}.does`;
     return [{ text, weight: up }];
   });
@@ -61,12 +61,12 @@ export function notesOnScalingLimits(scenario: Scenario): string[] {
         );
         return Number(servers) <= Number(max)
           ? []
-          : `services.${name}.scaling.max: ${name} begins with ${servers} servers in ${id}, but its scaling rule keeps at most ${max} there`;
+          : `services.${name}.scaling.max: ${name} begins with ${servers} servers in ${id}, but its scaling rule allows at most ${max} there`;
       });
     const [servers, max = Number.POSITIVE_INFINITY] = [serverCount(service, scenario), limit];
     return servers <= max
       ? []
-      : `services.${name}.scaling.max: ${name} begins with ${servers} servers, but its scaling rule keeps at most ${max}. ` +
+      : `services.${name}.scaling.max: ${name} begins with ${servers} servers, but its scaling rule allows at most ${max}. ` +
           `Set services.${name}.scaling.max=${servers} to keep them`;
   });
 }
@@ -80,8 +80,8 @@ export function notesOnSecondConnections({ services = {} }: Scenario): string[] 
     );
     if (caller === undefined) return [];
     return [
-      `services.${name}.calls.${name}.pool: these are other connections than those of ${caller[0]}. A request that needs two connections of one pool is not simulated. ` +
-        `Such requests block each other for good once all connections are taken, unless the pool has more connections than ${caller[0]} has threads`,
+      `services.${name}.calls.${name}.pool: this pool is separate from the pool of ${caller[0]}. A request that needs two connections of one pool is not simulated. ` +
+        `In a real system, such requests deadlock once all connections are taken, unless the pool has more connections than ${caller[0]} has threads`,
     ];
   });
 }
@@ -124,7 +124,7 @@ export function notesOnFullServers(scenario: Scenario, flow: LoadEstimate): Kind
     const usual = busy / serverCount(service, scenario);
     const most = usual + (service.choose === "twoChoices" ? 1 : 2) * Math.sqrt(usual);
     if (busy > part.places || most <= service.threads + service.queue) return [];
-    const text = `services.${name}.choose: a full server rejects requests, although others have free threads. If your balancer or matchmaker knows the least busy of all servers, set services.${name}.choose=leastBusy`;
+    const text = `services.${name}.choose: a saturated server refuses requests, although others have free threads. If your balancer or matchmaker knows the least busy of all servers, set services.${name}.choose=leastBusy`;
     return [{ text, weight: most / (service.threads + service.queue) }];
   });
   return worstFirst(found);

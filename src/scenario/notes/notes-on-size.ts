@@ -19,8 +19,8 @@ function onRegions({ regions, routes }: Scenario): string[] {
   const idle = regions.filter(({ users }) => users === 0).length;
   const remedy =
     idle > 1
-      ? `Leave out those of the ${countText(idle)} regions without users that you do not need`
-      : "Join regions that you need not tell apart";
+      ? `${countText(idle)} regions have no users: remove any that you do not need`
+      : "Merge regions that you do not need to tell apart";
   return [
     `regions: runs are slow, because the routes between ${countText(regions.length)} regions check their paths ${countText(hellos)} times a second. ${remedy}`,
   ];

@@ -16,7 +16,7 @@ export function notesOnBlockedPools(scenario: Scenario): string[] {
     Object.entries(calls).flatMap(([to, terms]) =>
       terms?.whenFull !== "fail" || hasTimeout(scenario, { to, terms })
         ? []
-        : `if ${to} stops responding, it blocks the pool of ${name} for good, because calls have no timeout: ${advice(scenario, to, `services.${name}.calls.${to}`)}`,
+        : `if ${to} stops responding, it permanently blocks the pool of ${name}, because calls have no timeout: ${advice(scenario, to, `services.${name}.calls.${to}`)}`,
     ),
   );
 }
@@ -31,7 +31,7 @@ export function notesOnBlockedConsumers(scenario: Scenario): string[] {
       .filter((to) => to in partners && silenceOf(to)([{ call: calls }]).waitMs >= NO_LIMIT)
       .map(
         (to) =>
-          `if ${to} stops responding, it blocks all consumers of ${name} for good, because calls have no timeout: ${advice(scenario, to, `partners.${to}`)}`,
+          `if ${to} stops responding, it permanently blocks all consumers of ${name}, because calls have no timeout: ${advice(scenario, to, `partners.${to}`)}`,
       );
   });
 }

@@ -91,7 +91,7 @@ function onLostWorkers(scenario: Scenario): string[] {
     if (worker === undefined || isCalled(worker)) return [];
     return [...queuesByName(queues)].flatMap(([name, { calls = "" }]) =>
       serviceOf(calls) === worker
-        ? `faults.${place}: the consumers of ${name} go on calling ${worker} while it is lost, so messages fail instead of waiting. If ${worker} is the consumer, write {kind: stopConsumers, queue: ${name}} with the same times instead`
+        ? `faults.${place}: the consumers of ${name} keep calling ${worker} while it is down, so messages fail instead of waiting. If ${worker} is the consumer, write {kind: stopConsumers, queue: ${name}} with the same times instead`
         : [],
     );
   });

@@ -11,7 +11,7 @@ export function notesOnGivenUp({ services = {} }: Scenario, changes: readonly (A
       callsOf(work).some((call) => serviceOf(call.to) === lost) &&
       (services[service]?.calls[lost]?.whenFailed ?? "fail") === "fail"
         ? [
-            `when all calls to ${lost} are switched off, ${service} fails: if its answers are right without ${lost}, set services.${service}.calls.${lost}.whenFailed=goOn`,
+            `when all calls to ${lost} are turned off, ${service} fails: if it can respond correctly without ${lost}, set services.${service}.calls.${lost}.whenFailed=goOn`,
           ]
         : [],
     );

@@ -28,8 +28,8 @@ export function notesOnConnections(scenario: Scenario, flow: LoadEstimate): stri
       const servers = isOther || most === 0 ? [] : [`run at most ${serversText(most)}`];
       const cures = curesOf(demand, scenario);
       const isUpdated = demand.pools.some(({ from }) => updatedServices(scenario).includes(from));
-      const updates =
-        isUpdated || !cures.some(isPool) ? "" : "; with rolling updates, lower these numbers by a fifth";
+      const hasPools = sufficientPools(demand, scenario).length > 0;
+      const updates = isUpdated || !hasPools ? "" : "; with rolling updates, lower these numbers by 20 %";
       return `${demandText(demand)}: ${listText([...servers, ...cures], 4, "or")}${updates}`;
     });
 }
@@ -40,7 +40,7 @@ export function notesOnGrowingPools(scenario: Scenario, flow: LoadEstimate): str
     .filter((demand) => !exceedsLimit(demand) && openIfFull(demand) > demand.limit)
     .map((demand) => {
       const callers = listText(demand.pools.map(({ from }) => from));
-      return `if ${demand.to} gets slow, the pools of ${callers} grow to ${countText(openIfFull(demand))} connections, ${takesText(demand)}: ${listText(curesOf(demand, scenario), 4, "or")}`;
+      return `if ${demand.to} gets slow, the pools of ${callers} grow to ${countText(openIfFull(demand))} connections, but ${takesText(demand)}: ${listText(curesOf(demand, scenario), 4, "or")}`;
     });
 }
 
@@ -74,7 +74,7 @@ export function notesOnUpdates(scenario: Scenario, flow: LoadEstimate): string[]
     .map((demand) => {
       const { pools, open } = demand;
       const callers = listText(pools.map(({ from }) => from));
-      return `a rolling update of ${callers}, with a quarter more servers for a while, would open ${countText(open)} connections, ${takesText(demand)}: ${listText(curesOf(demand, scenario), 4, "or")}`;
+      return `a rolling update of ${callers}, with 25 % more servers for a while, would open ${countText(open)} connections, but ${takesText(demand)}: ${listText(curesOf(demand, scenario), 4, "or")}`;
     });
 }
 
@@ -96,21 +96,24 @@ export function notesOnThreadsAsConnections(scenario: Scenario, flow: LoadEstima
 
 const serversText = (servers: number): string => (servers === 1 ? "server" : `${countText(servers)} servers`);
 
-const takesText = ({ to, limit }: ConnectionDemand): string => `${to} takes ${countText(limit)}`;
+const takesText = ({ to, limit }: ConnectionDemand): string => `${to} accepts only ${countText(limit)}`;
 
 /** Above this share of connections in use, many calls wait for one. */
 const BUSY_MAX = 0.8;
 
+/** Overrides for pools that fit the limit and carry the load; empty if there are none. */
+function sufficientPools(demand: ConnectionDemand, scenario: Scenario): string[] {
+  const used = sum(demand.pools, (pool) => pool.used);
+  return used > BUSY_MAX * demand.limit ? [] : fittingPools(demand, scenario);
+}
+
 /** The pools that are enough; if none are, what else helps. */
 function curesOf(demand: ConnectionDemand, scenario: Scenario): string[] {
-  const sets = fittingPools(demand, scenario);
-  const used = sum(demand.pools, (pool) => pool.used);
-  return sets.length === 0 || used > BUSY_MAX * demand.limit
+  const sets = sufficientPools(demand, scenario);
+  return sets.length === 0
     ? [
         "let servers share connections, as through PgBouncer",
         `raise ${serviceKey(demand.to, scenario.services?.[demand.to])}.maxConnections`,
       ]
     : [`set ${listText(sets)}`];
 }
-
-const isPool = (cure: string): boolean => cure.startsWith("set ");

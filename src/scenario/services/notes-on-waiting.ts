@@ -125,7 +125,7 @@ function ofAccess(context: Context): string[] {
     ];
     return (
       `${blockedText(to, "workers of the access servers", workers, blocked)}. ` +
-      `To limit the harm, set ${cures.join(" or ")}, or access.blocking=false if waiting requests take no worker`
+      `To limit the impact, set ${cures.join(" or ")}, or access.blocking=false if waiting requests take no worker`
     );
   });
 }
@@ -343,8 +343,8 @@ function blocksAllThreads({ name, service, to, loads, context }: Dependency): We
   ];
   const prevention =
     cures.length === 0
-      ? `To limit the harm, limit the calls to ${to} with pool${poolTerms}. For ordinary days, ${name} then needs more threads`
-      : `To limit the harm, set ${cures.join(", or ")}, in services.${name}.calls.${next}`;
+      ? `To contain this, limit the calls to ${to} with a pool${poolTerms}. ${name} then needs more threads for its normal load`
+      : `To limit the impact, set ${cures.join(", or ")}, in services.${name}.calls.${next}`;
   return {
     text: `${blockedText(to, `threads of ${name}`, count, blocked)}. ${prevention}`,
     weight: 1 / blockedAfterMs(count, blocked),

@@ -41,7 +41,7 @@ export function workRangeOf(scenario: Scenario): WorkRange | undefined {
   );
   return {
     ends: [end("least"), end("most")],
-    why: `the verdict depends on how long ${listText(times, 4)} compute. The measurements do not tell. Fit these times to measurements of this mix of requests`,
+    why: `the verdict depends on the CPU time of ${listText(times, 4)}, which the measurements do not determine. Fit these times to measurements of this mix of requests`,
   };
 }
 

@@ -218,7 +218,9 @@ export function selectMetric(
   const users = rowsOf("vus").reduce((most, row) => Math.max(most, Number(row.cells[valueIndex])), 0);
   const isDropping = rowsOf("dropped_iterations").length > 0;
   const droppedNotes = isDropping
-    ? [`${file}: k6 dropped iterations, as it had too few users: more requests were planned than sent`]
+    ? [
+        `${file}: k6 dropped iterations, as it had too few virtual users: more requests were planned than sent`,
+      ]
     : [];
   return {
     table: {

@@ -116,7 +116,7 @@ function distributionIn(
     return refused(
       table,
       "values over time",
-      "the answer to an instant query (/api/v1/query), such as sum by (le) (increase(http_request_duration_seconds_bucket[1h]))",
+      "the response to an instant query (/api/v1/query), such as sum by (le) (increase(http_request_duration_seconds_bucket[1h]))",
     );
   const columns = tableColumns(table);
   const ends = columns.find(({ plainName }) => plainName.toLowerCase() === "le");

@@ -216,7 +216,7 @@ function rushNotes({ file }: TimedTable, rates: readonly MeasuredRate[]): string
   );
   if (rates.length < RUSH.rowsMin || !isRush) return [];
   return [
-    `${file}: its traffic doubles quickly. If requests waited then, more may have come: most servers count a request when they answer it. An access log with durations shows when it began`,
+    `${file}: its traffic doubles quickly. If requests queued at that time, the real peak may have been higher, because most servers count a request when they respond. An access log with durations shows when each request began`,
   ];
 }
 
@@ -337,7 +337,7 @@ function notesOnRequests(log: RequestLog<CountedTraffic>, counts: CountedTraffic
   if (from === "load test") return closedNotes(log, counts, name);
   if (failed < FAILED_MIN * count) return [];
   return [
-    `${file}: ${Math.round((100 * failed) / count)} % of the requests for ${name} failed. If callers tried them again, each retry counts as a request: a log does not tell them apart`,
+    `${file}: ${Math.round((100 * failed) / count)} % of the requests for ${name} failed. If callers retried them, each retry counts as a request: a log does not tell them apart`,
   ];
 }
 
@@ -372,7 +372,7 @@ function closedNote({ file, name, users, clients, spanMs, count, meanMs }: Close
   const thinkMs = (clients * spanMs) / count - meanMs;
   const think = thinkMs < THINK_MIN * meanMs ? "0s" : `${Math.round(thinkMs)}ms`;
   return [
-    `${file}: a fixed number of users (${users}) waited for each answer before the next request, so slow answers slowed them down. To simulate such users, write "${name}: {closed: {clients: ${clients}, think: ${think}}}" instead`,
+    `${file}: a fixed number of users (${users}) waited for each response before the next request, so slow responses slowed them down. To simulate such users, write "${name}: {closed: {clients: ${clients}, think: ${think}}}" instead`,
   ];
 }
 
@@ -499,7 +499,7 @@ function duplicateTime(table: TimedTable): TableError | undefined {
   if (row === undefined) return undefined;
   const found = quoted(row.cells[timeColumn.index] ?? "");
   const expected =
-    'one row for each time ("rows" next to "file" selects some; when summer time ends, add zones to the times)';
+    'one row for each time ("rows" next to "file" selects some; when summer time ends, add time zones to the times)';
   const at = cellPlace(table, row, timeColumn.index);
   return { problems: [{ kind: "duplicate", ...at, path: "", found, expected }] };
 }

@@ -58,13 +58,13 @@ export function prometheusTable(
   if (parts.some(({ isMoment }) => isMoment))
     return parts.length === 1
       ? { ...momentTable(series, file), notes, isMoment: true }
-      : refuse("it has several answers, and some are to instant queries");
+      : refuse("it contains several responses, and some are to instant queries");
   const labels = series.map(({ metric = {} }) => JSON.stringify(Object.entries(metric).sort()));
   const again = labels.findIndex((label, i) => labels.indexOf(label) < i);
   if (again >= 0)
     return refuse(
-      `several answers have the series ${seriesText(series[again]?.metric)}`,
-      'the name of a figure before each answer: {"rate": ..., "p99": ...}',
+      `several responses contain the series ${seriesText(series[again]?.metric)}`,
+      'the name of a metric before each response: {"rate": ..., "p99": ...}',
     );
   return { ...seriesTable(series, file), notes, isMoment: false };
 }
@@ -98,9 +98,9 @@ function seriesOf(
   hasUnit: boolean,
 ): { series: readonly PrometheusSeries[]; notes: string[]; isMoment: boolean } | Wrong {
   const { resultType, result } = answer.data ?? answer;
-  if (typeof answer.error === "string") return { why: `Prometheus answered: ${answer.error}` };
+  if (typeof answer.error === "string") return { why: `Prometheus returned an error: ${answer.error}` };
   if (!["matrix", "vector"].includes(resultType ?? "") || !Array.isArray(result))
-    return { why: `it holds a ${resultType}, not values over time` };
+    return { why: `it contains a ${resultType}, not values over time` };
   const { figure } = answer;
   const series = (result as readonly PrometheusSeries[]).map((entry) =>
     figure === undefined ? entry : { ...entry, metric: { ...entry.metric, figure } },
@@ -108,7 +108,7 @@ function seriesOf(
   if (series.length === 0 && resultType === "matrix")
     return { why: "the query found nothing", expected: NOT_EMPTY };
   if (series.some((entry) => entry.histograms ?? entry.histogram))
-    return { why: "it holds native histograms", expected: NO_HISTOGRAMS };
+    return { why: "it contains native histograms", expected: NO_HISTOGRAMS };
   const notes = (answer.warnings ?? []).map(
     (warning) => `${file}: Prometheus warned: ${quoted(String(warning))}`,
   );
@@ -146,11 +146,11 @@ function seriesOf(
   if (counter !== undefined) notes.push(`${file}: ${counter} is a counter: its rate is used`);
   const isHistogram = series.every(({ metric }) => metric?.le !== undefined);
   const computed = quantile === undefined ? "the number of requests" : `p${+(100 * quantile).toFixed(3)}`;
-  if (isHistogram) notes.push(`${file}: it holds histograms: ${computed} is computed from their buckets`);
+  if (isHistogram) notes.push(`${file}: it contains histograms: ${computed} is computed from their buckets`);
   return { series: isHistogram ? fromBuckets(rates, quantile) : rates, notes, isMoment: false };
 }
 
-const EXPECTED = "a table, or the JSON answer to a Prometheus range query (/api/v1/query_range)";
+const EXPECTED = "a table, or the JSON response to a Prometheus range query (/api/v1/query_range)";
 const NOT_EMPTY =
   "at least one series: make the window of rate() four scrapes long, as [1m] for a scrape every 15 s";
 const NO_HISTOGRAMS =

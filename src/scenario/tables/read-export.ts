@@ -94,7 +94,8 @@ function sourceOf(text: string, file: string, options: JsonOptions): ExportedTab
   const test = loadTest(names);
   if (table.header !== undefined && test !== undefined) {
     const { onlyAnswers: tool } = test;
-    const toolNotes = tool === undefined ? [] : [`${file}: ${tool} saves no requests without an answer`];
+    const toolNotes =
+      tool === undefined ? [] : [`${file}: ${tool} does not save requests that got no response`];
     const notes = [...(table.notes ?? []), ...toolNotes];
     return { ...table, header: { ...table.header, cells: names }, from: "load test", notes };
   }
@@ -118,13 +119,13 @@ function jsonTable(
       : "this JSON has no values over time";
     return tableError(file, 1, {
       why: series === undefined ? "it looks like JSON, but is invalid" : why,
-      expected: "a table, or the answer of a monitoring system to a range query",
+      expected: "a table, or the response of a monitoring system to a range query",
     });
   }
   if (series.length > SERIES_MAX)
     return tableError(file, 1, {
-      why: `it holds over ${SERIES_MAX} series`,
-      expected: "a few: one for each kind of request",
+      why: `it contains over ${SERIES_MAX} series`,
+      expected: "a few: one for each request type",
     });
   // Grafana exports answers of Prometheus in this form.
   const isOfPrometheus = /"resultType":\s*"matrix"/.test(text);

@@ -140,7 +140,7 @@ function readRows(source: Source): TableRow[] | TableError {
     if (!(error instanceof CsvError)) throw error;
     const isOpen = error.code === "CSV_QUOTE_NOT_CLOSED";
     return tableError(file, isOpen ? lastLine + 1 : linesBefore + Number(error.lines), {
-      why: isOpen ? "a quote opens in this row and is never closed" : "a quote stands inside a cell",
+      why: isOpen ? "a quote opens in this row and is never closed" : "there is a quote inside a cell",
       expected: 'cells such as "a ""quoted"" word"',
     });
   }

@@ -64,15 +64,15 @@ export function startNotes(
     const { cells } = example;
     return isLoggedAtEnd(example)
       ? [
-          `${file}: assumed that requests were logged after their answer, as nginx does, and took times such as ${inSeconds(cells[TOOK])}. If they were logged when they began, set "covers" to after`,
+          `${file}: assumed that requests were logged after their response, as nginx does, and took times such as ${inSeconds(cells[TOOK])}. If they were logged when they began, set "covers" to after`,
         ]
       : [
-          `${file}: assumed that requests were logged when they began, as Apache does. If they were logged after their answer, set "covers" to before`,
+          `${file}: assumed that requests were logged when they began, as Apache does. If they were logged after their response, set "covers" to before`,
         ];
   }
   if (rows.length === 0 || 2 * timed.length > rows.length) return [];
   return [
-    `${file}: it does not show how long requests took, so they count when they were logged. nginx logs them after their answer: add $request_time to its log_format, or a rush at a slow server looks lower than it was`,
+    `${file}: it does not show how long requests took, so they count when they were logged. nginx logs them after their response: add $request_time to its log_format, or a spike at a slow server looks lower than it was`,
   ];
 }
 

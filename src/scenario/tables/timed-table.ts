@@ -66,8 +66,8 @@ export function readTimed(
   if (!("from" in read)) return read;
   if (read.isMoment)
     return tableError(file, 1, {
-      why: "it holds a vector, the answer to an instant query",
-      expected: "the answer to a range query (/api/v1/query_range)",
+      why: "it contains a vector, the response to an instant query",
+      expected: "the response to a range query (/api/v1/query_range)",
     });
   const table = withoutRowNumbers(withDays(read));
   const columns = tableColumns(table);
@@ -162,7 +162,7 @@ function timesIn(table: DataTable, columns: readonly TableColumn[]): TableColumn
   const fromStart = columns.find((column) => FROM_START.test(column.plainName) && isNumber(column));
   const column = fromStart ?? (isNumber(first) ? first : (candidates[0] ?? first));
   if (table.rows.length === 0 || !TOOK.test(column.name)) return column;
-  return noTimesError(`no column has times, and ${quoted(column.name)} holds durations`);
+  return noTimesError(`no column has times, and ${quoted(column.name)} contains durations`);
 }
 
 export const noTimesError = (why: string): WrongMember => wrongFile("a table with a column of times", why);

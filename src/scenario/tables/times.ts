@@ -135,13 +135,13 @@ function numbers(cells: readonly string[], clock: Clock, options: TimeOptions): 
   }
   const unitMs = duration.parse(`1${options.unit ?? "s"}`);
   if (!isQuantity(unitMs))
-    return noTime(cells[0] as string, `${quoted(options.unit ?? "")} is no unit of time`);
+    return noTime(cells[0] as string, `${quoted(options.unit ?? "")} is not a unit of time`);
   return { atMs: values.map((value) => value * unitMs), zone: "none" };
 }
 
 function hasZone(cell: string, why: string): NoTime {
   const expected =
-    'a time without a zone, because "zone" next to "file" sets it; to set that of the run\'s clock, use "run.zone"';
+    'a time without a time zone, because "zone" next to "file" sets it; to set the time zone of the run, use "run.zone"';
   return { ...noTime(cell, why), expected };
 }
 
@@ -185,7 +185,7 @@ function dates(cells: readonly string[], clock: Clock, options: TimeOptions): re
     return noTime(cell, isShort ? "a spreadsheet has cut its digits off" : undefined);
   }
   const zoned = cells[times.findIndex(({ aheadMs }) => aheadMs !== undefined)];
-  if (options.aheadMs !== undefined && zoned !== undefined) return hasZone(zoned, "it has its own zone");
+  if (options.aheadMs !== undefined && zoned !== undefined) return hasZone(zoned, "it has its own time zone");
   if (others.length === 0 || (options.isShifted && others.every((other) => isShiftOf(other, times))))
     return onClock(times, clock, options);
   // 09/12 may be in September or in December. The date of the run decides.

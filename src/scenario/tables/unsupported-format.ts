@@ -31,7 +31,7 @@ const OTHERS: readonly (readonly [start: RegExp, why: string, expected: string])
   [
     /^\s*[[{][\s\S]{0,200}"resource_?(?:spans|metrics|logs)"/i,
     "this is OpenTelemetry's JSON, as its collector exports it",
-    "the answer of a monitoring system to a range query, such as Prometheus (/api/v1/query_range), or an access log",
+    "the response of a monitoring system to a range query, such as Prometheus (/api/v1/query_range), or an access log",
   ],
   [/^Requests\s+\[total, rate/, ...summaryOf("Vegeta", "vegeta encode")],
   [
@@ -51,7 +51,7 @@ const OTHERS: readonly (readonly [start: RegExp, why: string, expected: string])
   [
     /^# (?:HELP|TYPE) /,
     "these are Prometheus' metrics of one moment",
-    "the answer to a range query (/api/v1/query_range)",
+    "the response to a range query (/api/v1/query_range)",
   ],
   [
     /^[\w:]*\{[^{}\n]{0,1000}\} =>/,

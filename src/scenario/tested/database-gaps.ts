@@ -42,7 +42,7 @@ export const withoutRereadsOf = (name: string, use: PartsInUse, steps?: readonly
   gapUnless(
     rereadsInUse(use, accessToDatabase(use.scenario, name), steps).length > 0,
     `no user reads ${name}${steps ? ` in ${steps.join(" or ")} requests` : ""} after writing to it, and only such reads count as stale`,
-    "a request that reads in the `then` of one that writes",
+    "a request that reads, in the `then` of a request that writes",
   );
 
 /** Stale reads are counted from a write's commit. A user misses a write that waits in a queue before that, even at the primary. */
@@ -60,7 +60,7 @@ export function withQueuedWrites(use: PartsInUse, only?: string, steps?: readonl
         return {
           isPartial: true,
           why: `users read ${name} while their write may still wait in the queue ${queue}, and such reads do not count as stale`,
-          key: "that write in the request itself; for a write in a queue the figures are `queueAge` and `lag`",
+          key: "a write in the request itself. For a write through a queue, use the metrics `queueAge` and `lag`",
         };
   return undefined;
 }

@@ -117,7 +117,7 @@ function onBandwidth({ line, loss = 0, extraDelay = 0 }: FaultOf<"degradeLine">,
   const isFelt = loss + extraDelay > 0 || joins([...calls, ...messages], endsOf(line, use), use);
   return gapUnless(
     isFelt,
-    `only calls, logs and messages feel the bandwidth of a line, and none crosses ${line}`,
+    `the bandwidth of a line affects only calls, replication logs and messages, and none crosses ${line}`,
     KEYS_OF_CALLS_ABROAD,
   );
 }
@@ -125,8 +125,8 @@ function onBandwidth({ line, loss = 0, extraDelay = 0 }: FaultOf<"degradeLine">,
 const inCampus = (isThere: boolean, campuses: readonly string[]) =>
   gapUnless(
     isThere,
-    `nothing that requests call stands in ${campuses.join(" or ")}`,
-    "that campus in `services.NAME.servers` or `queues.NAME.in`, or a set there (`sets.count`)",
+    `no component that requests use runs in ${campuses.join(" or ")}`,
+    "that data centre in `services.NAME.servers` or `queues.NAME.in`, or a set there (`sets.count`)",
   );
 
 function onCalledCampus(campuses: readonly string[], use: PartsInUse) {
@@ -171,7 +171,7 @@ function onSets(fault: Fault, use: PartsInUse) {
 function onCells({ scenario, visitsSets }: PartsInUse) {
   return gapUnless(
     visitsSets || !hasCells(scenario),
-    "no request reads or writes the data of a set, and this fault does not reach the services of its cell",
+    "no request reads or writes the data of a set, and this fault does not affect the services in that set",
     "`loseServers` or `grayService` with `cell`",
   );
 }
@@ -242,7 +242,7 @@ function onCarrier(
   return (
     gapUnless(
       entered.includes(number),
-      `no user enters in ${region}`,
+      `no user connects to ${region}`,
       "users there, or `access.elsewhere`",
     ) ??
     gapUnless(

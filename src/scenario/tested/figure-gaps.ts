@@ -72,7 +72,7 @@ export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
       return gapUnless(
         use.hasPackets,
         "no packet moves any money",
-        "`traffic.send` or `traffic.shake`; for own records the figure is `wrongRecords`",
+        "`traffic.send` or `traffic.shake`; for your own records, use the metric `wrongRecords`",
       );
     case "timeToMask":
       return withoutMask(budget.fault, use);
@@ -147,7 +147,7 @@ function withoutMask(name: string, { scenario }: PartsInUse): Gap | undefined {
     gapUnless(
       hitsSet,
       "its fault hits no set",
-      "a fault of a set, of its campus, or of a service with `shards: sets`",
+      "a fault of a set, of its data centre, or of a service with `shards: sets`",
     ) ?? gapUnless(hasNewOrders(scenario), "no request can avoid a masked set", "`home: new` in a request")
   );
 }
@@ -158,8 +158,8 @@ function withoutRequestsToCells({ scenario }: PartsInUse): Gap | undefined {
   const isCalled = [...partsMet(callsOfAccess(scenario), services)].some((name) => isInCells(services[name]));
   return gapUnless(
     isCalled,
-    "only the consumers of queues call the cells",
-    "a request that calls them; for consumers the figure is `queueAge`",
+    "only the consumers of queues call the services in sets",
+    "a request that calls them; for consumers, use the metric `queueAge`",
   );
 }
 
