@@ -266,7 +266,7 @@ class Reader<T extends number> {
       this.complain(input, path, { kind: "bad-value", expected, ...(why ? { why } : {}) });
     else if (!isQuantity(value)) this.complain(input, path, { kind: "bad-value", expected, why: value.why });
     else if (positive && value === 0)
-      this.complain(input, path, { kind: "bad-value", expected, why: "it must not be zero" });
+      this.complain(input, path, { kind: "bad-value", expected, why: "it may not be zero" });
     else return value;
     return undefined;
   }

@@ -104,7 +104,7 @@ function readBase(node: LocatedMap, name: string, chain: string[], reading: Read
       ...placeOf(node, ["extends"]),
       path: "extends",
       found: foundText(value),
-      expected: "a scenario file, relative to this one or to hongbao's examples",
+      expected: "a scenario file, relative to this one or to the shipped examples",
       why,
       suggestion,
     };

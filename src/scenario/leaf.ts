@@ -148,7 +148,7 @@ function whyOutside<T extends number>(
   { min, max, positive }: Limits,
 ): Refusal | undefined {
   if (value === NO_LIMIT) return undefined;
-  if (positive && value === 0) return { why: "it must not be zero" };
+  if (positive && value === 0) return { why: "it may not be zero" };
   if (min !== undefined && value < min) return { expected: `at least ${unit.print(min as T)}` };
   if (max === undefined || value <= max) return undefined;
   return { expected: `at most ${unit.print(max as T)}${isQuantity(unit.parse("none")) ? ", or none" : ""}` };

@@ -73,7 +73,7 @@ test("--beside refuses a lab, other hours, and a missing file", async () => {
   });
   expect(await runs("--beside", late ?? "")).toMatchObject({
     code: 2,
-    stderr: expect.stringMatching(/simulates .*10:00:00 to 10:02:00, expected the same hours: .*10:01:00/),
+    stderr: expect.stringMatching(/simulates .*10:00:00 to 10:02:00, expected the same period: .*10:01:00/),
   });
   expect((await runs("--beside", join(folder, "none.yaml"))).code).toBe(2);
 });

@@ -68,9 +68,9 @@ test("Prometheus responses to several queries give the same measurements as a ta
 
 test("Responses that do not name their figures are refused, and the message shows how to name them.", async () => {
   const both = [answer(series(browse, "browse rate [/s]")), answer(series(browse, "browse p99 [s]"))];
-  await expect(read("list.json", both)).rejects.toThrow(/name of a figure before each answer/);
+  await expect(read("list.json", both)).rejects.toThrow(/name of a metric before each response/);
   const lines = both.map((measured) => JSON.stringify(measured)).join("\n");
-  await expect(read("lines.json", lines)).rejects.toThrow(/name of a figure before each answer/);
+  await expect(read("lines.json", lines)).rejects.toThrow(/name of a metric before each response/);
 });
 
 test("Series of one request with different figures are not added up.", async () => {

@@ -188,7 +188,7 @@ test("the report opens in the browser only with --open", async () => {
 test.each([
   [["report"], /a file is missing, expected: hongbao report RESULT, or --compare A B/],
   [["report", "a.json", "again.json"], /again\.json and .*a\.json have the same seed: a/],
-  [["report", "a.json", "finer.json"], /finer\.json is of another scale than .*a\.json: .*--compare/],
+  [["report", "a.json", "finer.json"], /finer\.json and .*a\.json have different scales: .*--compare/],
   [["report", "a.json", "changed.json"], /changed\.json is of another scenario than/],
   [["report", "--compare", "a.json", "b.json", "c.json"], /given 3 results|unexpected file/],
   [

@@ -121,7 +121,7 @@ test("A check uses the baseline as it was when the check began, even if the file
   const check = COMMANDS["baseline check"];
   await outcomeOf(["baseline", "write", shop, "--out", baseline], () => {});
   const undisturbed = await outcomeOf(check, () => {});
-  expect(undisturbed).toMatchObject({ code: 0, stderr: expect.stringContaining("figures are identical") });
+  expect(undisturbed).toMatchObject({ code: 0, stderr: expect.stringContaining("metrics are identical") });
   expect(await outcomeOf(check, () => rmSync(baseline))).toEqual(undisturbed);
   expect(await outcomeOf(check, () => {})).toMatchObject({ code: 2 });
 });
@@ -131,6 +131,8 @@ test("After an error in the search for causes, the result is still written, and 
   const terminal = fakeTerminal();
   expect(await main(["run", shop, "--quiet", ...out], terminal, broken)).toBe(4);
   expect(terminal.printed.stdout).toContain("Wrote result.json, report.html");
-  expect(terminal.printed.stderr).toContain("This is a bug of hongbao, not of your input: no cause");
+  expect(terminal.printed.stderr).toContain(
+    "This is a bug in hongbao, not a mistake in your input: no cause",
+  );
   expect(readdirSync(join(folder, "out"))).toContain("result.json");
 });

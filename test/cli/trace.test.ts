@@ -90,7 +90,7 @@ test("if no request matches, the message names the searched requests, and the ex
     code: 3,
     stdout: "",
     stderr:
-      "0 of 2 found among the grab requests from 20:00:00 to 20:01:00: 3 full, 0 degraded, 1 refused, 0 failed\n",
+      "Found 0 of 2 matching requests. The grab requests from 20:00:00 to 20:01:00 ended like this: 3 full, 0 degraded, 1 refused, 0 failed\n",
   });
 });
 

@@ -69,7 +69,7 @@ test("A baseline stores its --scale, --from and --to: a check against it uses th
   const check = ["baseline", "check", night, "--baseline", kept, ...QUIET];
   const same = await hongbao(...check);
   expect(same.code).toBe(0);
-  expect(same.stderr).toMatch(/^All \d+ figures are identical/);
+  expect(same.stderr).toMatch(/^All \d+ metrics are identical/);
   const other = await hongbao(...check, "--from", "20:00:11");
   expect(other.code).toBe(2);
   expect(other.stderr).toMatch(/^--from: found "20:00:11", but .* was written with --from 20:00:10/);
@@ -88,7 +88,7 @@ describe("If a scale is too coarse for a verdict,", () => {
     `${night}: 1/5000 is too coarse for a verdict, so it runs at ${decisive}\n`;
 
   const kept = (decisive = "1/1060") =>
-    `${night}: scale 1/5000 is too coarse for a verdict, because chance dominates its figures: use ${decisive}\n`;
+    `${night}: scale 1/5000 is too coarse for a verdict, because random noise dominates its metrics: use ${decisive}\n`;
   const SHORT = [...PART, "--seeds", "5", "--json", ...QUIET];
 
   test("check replaces the scenario's own with the coarsest one that is fine enough, and says so.", async () => {
@@ -125,7 +125,7 @@ describe("If a scale is too coarse for a verdict,", () => {
     for (const words of [coarse, QUIET]) {
       const { stderr } = await hongbao("baseline", "check", night, "--baseline", kept, ...words);
       expect(stderr).toContain(said());
-      expect(stderr).toMatch(/^All \d+ figures are identical/m);
+      expect(stderr).toMatch(/^All \d+ metrics are identical/m);
     }
   });
 
@@ -151,7 +151,7 @@ describe("If a scale is too coarse for a verdict,", () => {
     const out = join(folder, "sweep");
     const { stderr } = await hongbao("sweep", night, ...vary, "--out", out, ...QUIET);
     expect(stderr.split("\n").filter((line) => line.includes("too coarse"))).toEqual([
-      `${night}: scale 1/5000 is too coarse for a verdict, because chance dominates its figures: use 1/530`,
+      `${night}: scale 1/5000 is too coarse for a verdict, because random noise dominates its metrics: use 1/530`,
     ]);
     expect(readFileSync(join(out, "plan.json"), "utf8")).toContain('"1/5000"');
   });

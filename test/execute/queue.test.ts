@@ -173,7 +173,7 @@ describe("runs that go through a queue", () => {
     await redis.del("hongbao:needed-version");
     await executor.execute([{ scenario: desk, seed: "b" }]);
     await expect(startWorker({ version: "9.9.9" })).rejects.toThrow(
-      `hongbao ${VERSION} is needed at ${server.address}, and this is 9.9.9`,
+      `the runs at ${server.address} need hongbao ${VERSION}, but this worker has 9.9.9`,
     );
     // The name under which workers of 0.1.0 look.
     expect(await redis.get("hongbao:needed-version")).toBe(VERSION);

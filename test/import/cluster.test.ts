@@ -102,14 +102,14 @@ spec: {replicas: 2, workloadRef: {kind: Deployment, name: api-template}}`,
     const { code, api, stdout } = await withApi(manifest, podsOfApi(pods));
     expect(code).toBe(0);
     expect(api).toMatch(/^ {4}servers: 2\n {4}cores: 0\.5\n/);
-    expect(stdout).toContain("api is full first, at 3.1 times the load");
+    expect(stdout).toContain("api saturates first, at 3.1 times the measured load");
   });
 
   test("a canary beside an autoscaled service adds its servers", async () => {
     const both = [started("Deployment", "api"), started("Deployment", "api-canary", { spec: "replicas: 1" })];
     const { api, stdout } = await withApi(`${both.join("\n---\n")}\n---\n${autoscaler("v2", CPU_70)}`);
     expect(api).toContain("servers: 3\n    scaling: {min: 2, max: 21,");
-    expect(stdout).toContain("web is full first, at 6.3 times");
+    expect(stdout).toContain("web saturates first, at 6.3 times");
   });
 });
 
@@ -201,7 +201,7 @@ spec: {scaleTargetRef: {name: api}, maxReplicaCount: 20, triggers: [{type: cpu, 
     });
     const { api: lines, stderr } = await withApi(api + annotated);
     expect(lines).not.toContain("scaling");
-    expect(stderr).toContain("the autoscaler of api follows memory, which the model lacks");
+    expect(stderr).toContain("the autoscaler of api scales on memory, which is not simulated");
   });
 });
 
@@ -232,7 +232,7 @@ spec:
     const unclear = started("Deployment", "api", {
       containers: '{name: api, resources: {limits: {cpu: "$CPU"}}}',
     });
-    expect((await withApi(unclear)).stderr).toContain('api ("$CPU" in k8s.yaml is no CPU quantity)');
+    expect((await withApi(unclear)).stderr).toContain('api ("$CPU" in k8s.yaml is not a CPU quantity)');
   });
 
   test("that is missing gives the cores of the smallest node", async () => {

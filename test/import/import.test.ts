@@ -69,7 +69,7 @@ describe("hongbao import", () => {
     expect(code).toBe(0);
     // Prices uses 100 of 300 millicores.
     expect(stdout).toMatch(
-      /^3 services, 3 kinds of calls, 10 requests\/s\. prices is full first, at 3 times/,
+      /^3 services, 3 dependencies, 10 requests\/s\. prices saturates first, at 3 times/,
     );
     expect(stdout).toMatch(/Assumed: 100 threads.*Not measured: redis\./);
   });
@@ -144,7 +144,7 @@ describe("a database", () => {
     "is full first if it uses most of its CPU limit: %s",
     async (name) => {
       const { stdout } = await imported({ calls: withStore(name), cores: { ...SHOP_CORES, redis: 0.8 } });
-      expect(stdout).toContain("redis is full first, at 1.3 times");
+      expect(stdout).toContain("redis saturates first, at 1.3 times");
     },
   );
 
@@ -168,7 +168,7 @@ test("messages are no requests, and their receiver is part of the system", async
 test("a service whose own requests nobody measured is part of the system if it has a Service", async () => {
   const calls = SHOP_CALLS.filter(({ from }) => from !== "user");
   const { stdout, stderr } = await imported({ calls, cores: { ...SHOP_CORES, web: 0.18 } });
-  expect(stdout).toMatch(/^3 services, 3 kinds of calls.* web is full first, at 1\.1 times/);
+  expect(stdout).toMatch(/^3 services, 3 dependencies.* web saturates first, at 1\.1 times/);
   expect(stderr).toContain("no metrics show the requests of web");
   expect(read("shop.measured.yaml")).toMatch(/web: {background: .*20\/s}\]} +# assumed/);
 });
@@ -189,7 +189,7 @@ apiVersion: autoscaling/v2
 metadata: {name: prices}
 spec: {scaleTargetRef: {name: prices}, minReplicas: 1, maxReplicas: 4}`;
   const { stdout } = await imported({ manifests: [...MANIFESTS, scaler] });
-  expect(stdout).toMatch(/web is full first, at 5 times/);
+  expect(stdout).toMatch(/web saturates first, at 5 times/);
   expect(read("shop.measured.yaml")).toContain("scaling: {min: 1, max: 4, target: 80%, request: 0.3}");
 });
 
@@ -202,7 +202,7 @@ test("if services exist in two namespaces, only the namespace with saved process
     code: 2,
     stderr: expect.stringContaining('{namespace="default"}'),
   });
-  expect((await imported({ manifests })).stdout).toContain("prices is full first, at 3 times");
+  expect((await imported({ manifests })).stdout).toContain("prices saturates first, at 3 times");
 });
 
 test("the CPU limit and the CPU use of a sidecar do not count", async () => {
@@ -212,7 +212,7 @@ test("the CPU limit and the CPU use of a sidecar do not count", async () => {
     manifests: [...MANIFESTS.filter((text) => !text.includes("name: prices")), prices],
     more: processorSeries({ prices: 0.15 }, { container: "istio-proxy" }),
   });
-  expect(stdout).toMatch(/prices is full first, at 3 times.*left out: istio-proxy\./s);
+  expect(stdout).toMatch(/prices saturates first, at 3 times.*left out: istio-proxy\./s);
   expect(read("shop.measured.yaml")).toMatch(/cores: 0\.3 +# k8s\.yaml, container server/);
 });
 
@@ -234,7 +234,7 @@ test("settings without an effect in Kubernetes have none here", async () => {
 metadata: {name: web}
 spec: {scaleTargetRef: {name: web}, maxReplicas: 5, targetCPUUtilizationPercentage: 300}`;
   expect(await imported({ manifests: [off, scaler] })).toMatchObject({ code: 0 });
-  expect(read("shop.measured.yaml")).toMatch(/# Open: the autoscaler of web does nothing/);
+  expect(read("shop.measured.yaml")).toMatch(/# Note: the autoscaler of web does nothing/);
   expect(read("shop.measured.yaml")).not.toMatch(/scaling:|cores:|servers: 0/);
 });
 
@@ -299,7 +299,7 @@ describe("with less data", () => {
     writeFileSync(path("k8s.yaml"), MANIFESTS.join("").replaceAll("300m", "200m"));
     const terminal = fakeTerminal();
     await main(["import", path("shop"), path("calls.json"), path("k8s.yaml")], terminal);
-    expect(terminal.printed.stdout).toContain("it is unknown which service is full first");
+    expect(terminal.printed.stdout).toContain("it is unknown which service saturates first");
     expect(terminal.printed.stderr).toContain("save container_cpu_usage_seconds_total");
     expect(read("shop.measured.yaml")).not.toMatch(/logic: [1-9{]/);
   });

@@ -110,7 +110,7 @@ describe("metrics", () => {
     });
     // 120 ms for each request, which takes 18 ms without its calls.
     expect(serviceIn(text, "web")).toContain("logic: {exponential: 18ms}");
-    expect(stderr).toContain("web: more processor time than its requests take");
+    expect(stderr).toContain("web: the CPU time per request is longer than the latency");
   });
 });
 

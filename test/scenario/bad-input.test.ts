@@ -117,7 +117,7 @@ const CASES: [string, string, string][] = [
   [
     "a fault between services that do not call each other",
     "services: {web: {threads: 9, does: [call: db]}, db: {threads: 9, does: [wait: 1ms]}}\nfaults: [{kind: degradeCalls, from: web, to: web, loss: 5%, at: 20:10}]",
-    'f.yaml:7:46: faults.0.to: found "web", expected a service or partner that web calls: db',
+    'f.yaml:7:46: faults.0.to: found "web", expected a service or external service that web calls: db',
   ],
   [
     "a fault of a set that is not there",
@@ -167,7 +167,7 @@ const CASES: [string, string, string][] = [
   [
     "a rung that is given back above the load that takes it",
     "ladder: {rungs: [{name: a, gives: avatars, on: 80%, off: 90%, saves: 1%}]}",
-    'f.yaml:6:58: ladder.rungs.0.off: found "90%", expected a level below on',
+    'f.yaml:6:58: ladder.rungs.0.off: found "90%", expected a level below that of `on`',
   ],
   [
     "weights of packets that are no whole",

@@ -19,7 +19,7 @@ const thinkNotes = (...set: string[]) =>
   notesOn(scenarioOf(LOAD_TEST, set)).filter((note) => note.startsWith("traffic.search.closed.think"));
 
 test("A note names `think` if a service refuses most requests of closed clients.", () => {
-  expect(thinkNotes()).toEqual([expect.stringContaining("index has room for 60 of 300 clients")]);
+  expect(thinkNotes()).toEqual([expect.stringContaining("index can serve or queue only 60 of 300 clients")]);
   expect(thinkNotes("traffic.search.closed.think=10s")).toEqual([]);
   expect(thinkNotes("services.index.queue=300")).toEqual([]);
 });

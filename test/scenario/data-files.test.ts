@@ -141,7 +141,7 @@ test.each([
   ["no names above 12,5 ms", "12,5 ms\n", 1, '"12,5 ms" may be one number or two'],
   ["two separators that both fit", "latency [ms];a,b\n1;2,3\n", 1, "separator may be a semicolon or a comma"],
   ["a quote without an end", 'latency [ms],host\n1,a\n2,"b\n3,c\n', 3, "a quote opens in this row"],
-  ["a quote inside a cell", 'latency [ms],host\n1,a\n2,b"c"\n', 3, "a quote stands inside a cell"],
+  ["a quote inside a cell", 'latency [ms],host\n1,a\n2,b"c"\n', 3, "there is a quote inside a cell"],
   ["rows of values", "1ms,2ms\n3ms,4ms\n", 1, "found several values in a row"],
   ["counts beside values", "latency [ms],count\n10,98\n", 1, 'found "count", expected "le" instead of'],
   ["JSON", '{"data": [1, 2]}', 1, "JSON has no values over time, expected a table"],

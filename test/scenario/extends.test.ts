@@ -134,17 +134,17 @@ test("references between the files are checked", () => {
 
 test("files that extend each other in a cycle are refused", () => {
   expect(failures("version: 1\nextends: own.yaml\n", "version: 1\nextends: base.yaml\n")).toEqual([
-    'base.yaml:2:10: extends: found "own.yaml", expected a scenario file, relative to this one or to the gallery: it extends this file in turn',
+    'base.yaml:2:10: extends: found "own.yaml", expected a scenario file, relative to this one or to the shipped examples: it extends this file in turn',
   ]);
   expect(failures("", "version: 1\nextends: own.yaml\n")).toHaveLength(1);
 });
 
 test("a missing base file is reported at its line, with the most similar name", () => {
   expect(failures(SMALL, "version: 1\nextends: bsae.yaml\n")).toEqual([
-    'own.yaml:2:10: extends: found "bsae.yaml", expected a scenario file, relative to this one or to the gallery: it does not exist (did you mean "base.yaml"?)',
+    'own.yaml:2:10: extends: found "bsae.yaml", expected a scenario file, relative to this one or to the shipped examples: it does not exist (did you mean "base.yaml"?)',
   ]);
   expect(failures(SMALL, "version: 1\nextends: [base.yaml]\n")).toEqual([
-    "own.yaml:2:10: extends: found a list, expected a scenario file, relative to this one or to the gallery",
+    "own.yaml:2:10: extends: found a list, expected a scenario file, relative to this one or to the shipped examples",
   ]);
 });
 

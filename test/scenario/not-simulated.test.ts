@@ -13,13 +13,15 @@ services: {shop: {does: [call: stock], calls: {stock: {${terms}}}}, stock: {does
 `;
 
 test.each([
-  ["grpc: true", "calls that keep to one connection"],
+  ["grpc: true", "calls that stick to one connection"],
   ["whenFull: dropOldest", "drops its oldest"],
   ["connectTime: 5ms", "the time for a new connection"],
 ])(
   "A message says that hongbao does not simulate this, and names the nearest that it does: %s.",
   (terms, why) => {
-    expect(() => scenarioOf(shop(terms))).toThrow(new RegExp(`${why}.* not simulated.*The nearest is`));
+    expect(() => scenarioOf(shop(terms))).toThrow(
+      new RegExp(`${why}.* not simulated.*The closest substitute is`),
+    );
   },
 );
 

@@ -32,7 +32,7 @@ test("a file with its own requests must set `defaults`, which is its only error"
 
 test.each([
   ["burst: 5", "burst", "limit, too"],
-  ["whenFull: refuse", "whenFull", "limit or connections, too"],
+  ["whenFull: refuse", "whenFull", "`limit` or `connections` to be set, too"],
 ])("a partner with %s lacks a key", (terms, key, expected) => {
   const partners = `partners: {card: {serviceTime: 1s, ${terms}}}\nbudgets:`;
   expect(problems("budgets:", partners)).toEqual([expect.stringContaining(`partners.card.${key}: `)]);
@@ -40,7 +40,7 @@ test.each([
 });
 
 test.each([
-  ["step: buy", "step: xx", "the name of a step: buy, pay"],
+  ["step: buy", "step: xx", "the name of a request type: buy, pay"],
   ["  buy: {background", "  look: {background", "one of buy, pay"],
   [
     "budgets:",

@@ -102,7 +102,9 @@ test("an answer of Prometheus has a column for each series, named by the label t
 
 test("an answer of Prometheus to an instant query, or with an error, is refused", () => {
   expect(seconds('{"status":"success","data":{"resultType":"vector","result":[]}}')).toMatch(/instant query/);
-  expect(seconds('{"status":"error","error":"parse error"}')).toMatch(/Prometheus answered: parse error/);
+  expect(seconds('{"status":"error","error":"parse error"}')).toMatch(
+    /Prometheus returned an error: parse error/,
+  );
   expect(seconds('{"a": 1}')).toMatch(/no values over time/);
 });
 

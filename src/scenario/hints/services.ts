@@ -36,7 +36,7 @@ function withoutMetric(rule: JsonRecord): { scaling: JsonRecord; note?: string }
   if (metric !== "queueDepth") return { scaling: rule };
   return {
     scaling: { ...others, by: "threads" },
-    note: "scaling by the depth of a queue is not simulated. The nearest is the utilisation of the threads that work for its consumers",
+    note: "scaling by the depth of a queue is not simulated. The closest substitute is the utilisation of the threads that work for its consumers",
   };
 }
 

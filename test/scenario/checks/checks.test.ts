@@ -40,7 +40,7 @@ const CASES: [string, string, string][] = [
   [
     "each carrier has users",
     "carriers: {mix: {wifi: 100%, 4g: 0%, 3g: 0%, 2g: 0%}, entries: [{id: a, wifi: 100%, cellular: 50%}, {id: b, wifi: 0%, cellular: 50%}]}",
-    "6:17: carriers.mix: found a map, expected users who enter through b",
+    "6:17: carriers.mix: found a map, expected a mix that gives the carrier b some users",
   ],
   [
     "separated regions are different",
@@ -120,7 +120,7 @@ const CASES: [string, string, string][] = [
   [
     "a path recovers at a lower share of bad probes than it is avoided",
     `lines: [${LINE}]\nroutes: [{id: r, between: [sz, sh], lines: [a], quality: {kind: probes, brown: 5%, clear: 5%}}]`,
-    '7:91: routes.r.quality.clear: found "5%", expected a share below brown',
+    '7:91: routes.r.quality.clear: found "5%", expected a share below that of `brown`',
   ],
   [
     "every campus has an access server for each carrier",
@@ -145,7 +145,7 @@ const CASES: [string, string, string][] = [
   [
     "a region with sets has users",
     "regions: [{id: sz, users: 0%, campuses: [a]}, {id: sh, users: 100%, campuses: [b], orders: sz}]",
-    "6:10: regions: found a list, expected users who enter in a region with sets of its own",
+    "6:10: regions: found a list, expected some users in a region that has its own sets",
   ],
   [
     "only kept connections are kept alive",
@@ -160,7 +160,7 @@ const CASES: [string, string, string][] = [
   [
     "the levels of rungs rise",
     "ladder: {rungs: [{name: a, gives: avatars, on: 90%, off: 70%, saves: 1%}, {name: b, gives: details, on: 80%, off: 70%, saves: 1%}]}",
-    '6:105: ladder.rungs.1.on: found "80%", expected at least the level of the previous rung',
+    '6:105: ladder.rungs.1.on: found "80%", expected at least the level of the previous degradation rule',
   ],
   [
     "rungs disable different features",
@@ -205,7 +205,7 @@ const CASES: [string, string, string][] = [
   [
     "a lost campus exists",
     "faults: [{kind: loseIdc, idc: sz-9, at: 1min}]",
-    '6:31: faults.0.idc: found "sz-9", expected the id of a campus: sz-1, sz-2, sz-3, sh-1, sh-2, sh-3 (did you mean "sz-1"?)',
+    '6:31: faults.0.idc: found "sz-9", expected the id of a data centre: sz-1, sz-2, sz-3, sh-1, sh-2, sh-3 (did you mean "sz-1"?)',
   ],
   [
     "a stopped queue exists",
@@ -225,7 +225,7 @@ const CASES: [string, string, string][] = [
   [
     "a rung that operators apply exists",
     "ladder: {byHand: [{rung: avatar, at: 1min, regions: [sz]}]}",
-    '6:26: ladder.byHand.0.rung: found "avatar", expected the name of a rung: avatars, detail pages, balance credit (did you mean "avatars"?)',
+    '6:26: ladder.byHand.0.rung: found "avatar", expected the name of a degradation rule: avatars, detail pages, balance credit (did you mean "avatars"?)',
   ],
   [
     "slowed sets exist",
@@ -260,7 +260,7 @@ const CASES: [string, string, string][] = [
   [
     "separated campuses are in the same region",
     "faults: [{kind: cutCampuses, between: [sz-1, sh-1], at: 1min}]",
-    "6:39: faults.0.between: found a list, expected two different campuses of one region",
+    "6:39: faults.0.between: found a list, expected two different data centres of one region",
   ],
   [
     "a partition between campuses does not overlap another partition of a set",

@@ -33,20 +33,20 @@ test.each([
   [
     "[call: front]",
     "[call: frnt]",
-    'expected the name of a partner or service: front, cards/visa, cards/other, store (did you mean "front"?)',
+    'expected the name of an external service or service: front, cards/visa, cards/other, store (did you mean "front"?)',
   ],
   [
     "call: cards/visa",
     "call: cards",
-    "expected the name of a service or partner: front, cards/visa, cards/other, store",
+    "expected the name of a service or external service: front, cards/visa, cards/other, store",
   ],
   ["calls: {cards", "calls: {store", 'found "store", expected the name of a service that front calls: cards'],
   [
     ", whenFull: fail",
     "",
-    "calls.cards: found only a pool, expected whenFull, too: wait, as in most pools, or fail, which protects the caller's threads",
+    "calls.cards: found only a pool, expected `whenFull` to be set, too: `wait`, as in most pools, or `fail`, which protects the caller's threads",
   ],
-  ["pool: 5, ", "", 'calls.cards.whenFull: found "fail", expected pool, too'],
+  ["pool: 5, ", "", 'calls.cards.whenFull: found "fail", expected `pool` to be set, too'],
   [
     "[call: store]",
     "[call: front]",
@@ -55,7 +55,7 @@ test.each([
   [
     "threads: 50,",
     "threads: 50, cores: 1, scaling: {min: 1, max: 9, target: 150%},",
-    'services.cards.scaling.target: found "150%", expected at most 100%, or request, too',
+    'services.cards.scaling.target: found "150%", expected at most 100%, unless `request` is set',
   ],
   [
     "threads: 50,",
@@ -86,23 +86,23 @@ test.each([
   [
     "[call: store]",
     "[{call: store, share: 30%}]",
-    "found share with call, expected it together with part, as in {part: NAME, share: 30%, does: [call: ...]}",
+    "found share with call, expected share together with part, as in {part: NAME, share: 30%, does: [call: ...]}",
   ],
   [
     "[call: store]",
     "[read: 1, hit: 0%]",
-    "does.visa.1.hit: found hit alone, expected it together with read or call, as in {read: ..., hit: ...}",
+    "does.visa.1.hit: found hit alone, expected hit together with read or call, as in {read: ..., hit: ...}",
   ],
   [
     "[call: store]",
     "[{call: store, hit: 0%}]",
-    'does.visa.0.hit: found "0%", expected calls.store.cache, too',
+    'does.visa.0.hit: found "0%", expected `calls.store.cache` to be set, too',
   ],
-  ["wait: 1s", "{wait: 1s, times: 2}", "found times with wait, expected it together with call or publish"],
+  ["wait: 1s", "{wait: 1s, times: 2}", "found times with wait, expected times together with call or publish"],
   [
     "does: [call: front]",
     "does: [read: 1, hit: 0%]",
-    "does.1.hit: found hit alone, expected it together with read",
+    "does.1.hit: found hit alone, expected hit together with read",
   ],
   ["  store:", "  shake!:", "a name of letters, digits, - and _, a letter first"],
 ])("changing %s to %s is reported with the place and the reason", (from, to, expected) => {

@@ -41,7 +41,7 @@ test("scenarios that are too large to simulate or to store are refused", () => {
   const many = small(`regions: [{id: sz, users: 100%, campuses: [${campuses}]}]\nlines: []\nroutes: []`);
   expect(messages(many, ["access.servers=2k", "sets.count=511"])).toEqual([]);
   expect(messages(many.replace("c0", "c0, more"), ["access.servers=2k", "sets.count=512"])).toEqual([
-    expect.stringMatching(/regions: found .*, expected at most 512 regions and campuses together/),
+    expect.stringMatching(/regions: found .*, expected at most 512 regions and data centres together/),
   ]);
   expect(messages(SMALL, ["sets.count=1000", "run.to=9h"])).toEqual([
     expect.stringMatching(/sets\.count: found 1000, expected at most 8000 sets times hours/),

@@ -68,6 +68,6 @@ test("the number of regions and campuses is limited to 512", () => {
   expect(errors(60, 1)).toEqual([]);
   expect(errors(2, 255)).toEqual([]);
   expect(errors(2, 256)).toEqual([
-    "f.yaml:6:10: regions: found 514 of them, expected at most 512 regions and campuses together",
+    "f.yaml:6:10: regions: found 514 of them, expected at most 512 regions and data centres together",
   ]);
 });

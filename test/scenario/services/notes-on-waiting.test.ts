@@ -209,7 +209,7 @@ rules: {threads: none, does: [logic: 2ms]}
     );
   expect(givenUp("retries: 0")).toEqual([
     expect.stringMatching(
-      / rules are switched off, front fails: .*services.front.calls.rules.whenFailed=goOn$/,
+      / rules are turned off, front fails: .*services.front.calls.rules.whenFailed=goOn$/,
     ),
   ]);
   expect(givenUp("whenFailed: goOn")).toEqual([]);

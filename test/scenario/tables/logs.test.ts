@@ -248,7 +248,9 @@ test.each([
 });
 
 test("a table with latencies but no times is refused", () => {
-  expect(read("latency,size\n12,5\n13,5\n", ", unit: row").messages[0]).toMatch(/"latency" holds durations/);
+  expect(read("latency,size\n12,5\n13,5\n", ", unit: row").messages[0]).toMatch(
+    /"latency" contains durations/,
+  );
 });
 
 test("a note warns of another column's name, of numbers that never fall, and of rows of a day", () => {

@@ -14,7 +14,7 @@ export type Outcome = "exact" | "a note" | "wrong";
 const SLACK_S = 1.5;
 /** Notes that say what a file does not show. */
 const NOTES =
-  /does not show how long|If requests waited then|waited for each answer|read as requests per second/;
+  /does not show how long|If requests queued at that time|waited for each response|read as requests per second/;
 
 /** Compares the traffic in a written file with the requests that really began. */
 export function trafficBack({ write, side, beside }: Writer, played: Played): Outcome {
