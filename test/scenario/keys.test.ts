@@ -8,7 +8,7 @@ const text = (place: string): string => keysText(place).lines.join("\n");
 test("a place lists its keys with their defaults and meanings, and only the names of deeper keys", () => {
   const calls = text("services.calls");
   expect(calls).toMatch(/^# services\.NAME\.calls\.NAME\n/);
-  expect(calls).toMatch(/^retries \(count.*\)\n {4}Retries after an attempt/m);
+  expect(calls).toMatch(/^retries \(count.*\)\n {4}Maximum number of retries/m);
   expect(calls).toContain("Default: without a limit. Example: 1s");
   expect(calls).toMatch(/^cache: \{hit, entries, location, in, lostByErrors\}$/m);
 });

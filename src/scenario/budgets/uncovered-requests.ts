@@ -24,6 +24,6 @@ export function notesOnUncoveredRequests({
   );
   if (uncovered.length === 0) return [];
   return [
-    `no budget is missed if all ${listedNames(uncovered)} requests fail: set core: true, or add a budget that lists ${uncovered.length === 1 ? "it" : "them"} in steps`,
+    `no budget is missed even if all ${listedNames(uncovered)} requests fail: set core: true, or add a budget with these request types in steps`,
   ];
 }

@@ -16,7 +16,7 @@ budgets: [${budgets.join(", ")}]
 test("a note names each request that could fail without breaking a budget", () => {
   const core = "{id: core, figure: availability, min: 99%}";
   const fast = "{id: fast, figure: latency, step: browse, max: 1s}";
-  const note = expect.stringMatching(/^no budget fails if browse gets no answers/);
+  const note = expect.stringMatching(/^no budget is missed even if all browse requests fail/);
   expect(notes(core)).toEqual([note]);
   expect(notes(core, fast.replace("max: 1s", "min: 1ms"))).toEqual([note]);
   expect(notes(core, fast)).toEqual([]);

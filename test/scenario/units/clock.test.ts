@@ -30,7 +30,7 @@ test.each<[string, Clock, string, number]>([
 test.each([
   ["24:00", "the day has no such time"],
   ["22:60", "the day has no such time"],
-  ["22:3", "it is no time of day"],
+  ["22:3", "it is not a time of day"],
   ["2015-02-30 20:00", "the calendar has no such day"],
   ["noon", "it is neither a time nor a duration"],
   ["90", "it has no unit (us, ms, s, min, h)"],

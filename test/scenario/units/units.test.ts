@@ -146,11 +146,11 @@ test.each(
     [money, "0.001 CNY", "it is not a whole number of fen"],
     [money, "5  CNY", "there is a space before the unit"],
     [count, "2.5", "it is not a whole number"],
-    [scale, "106", "it is no fraction"],
-    [scale, "2/1", "it would simulate more than the whole world"],
-    [scale, "1/0", "it would simulate more than the whole world"],
+    [scale, "106", "it is not a fraction"],
+    [scale, "2/1", "it would simulate more requests than there are"],
+    [scale, "1/0", "it would simulate more requests than there are"],
     [scale, "0/1", "it would leave nothing to simulate"],
-    [scale, "0/0", "it would simulate more than the whole world"],
+    [scale, "0/0", "it would simulate more requests than there are"],
   ]),
 )("a %s: %j is refused because %s", (_, text, why, unit) => {
   expect(unit.parse(text)).toEqual({ why });
