@@ -34,7 +34,7 @@ export const isFact = (line: Line): boolean => Object.hasOwn(FACT_LABELS, line.k
 /** A label stands only before the first of several lines. */
 export const linesTable = (lines: readonly Line[]): ReportTable =>
   labelled(
-    "Answer",
+    "Result",
     lines.map((line, i) => [
       line.label === lines[i - 1]?.label ? "" : `${isFact(line) ? INDENT : ""}${line.label}`,
       line.text,
@@ -54,7 +54,7 @@ export function whatIfTable({ columns, rows }: Explanation): ReportTable {
     ]),
     notes: present([
       cells.some(({ seeds }) => seeds) &&
-        "Each column shows the worst verdict of its runs, and its first run's numbers.",
+        "Each column was simulated separately; its numbers are from its first seed.",
       cells.some(({ isMore }) => isMore) && "▲ higher than in this run",
       columns.some(({ k }) => k !== columns[0]?.k) && "~ estimated from a run at a coarser scale",
     ]),

@@ -9,6 +9,7 @@ import { hasPackets, stepsOf, usedSteps } from "../../result/steps.ts";
 import type { GoalEvidence } from "../../result/trials.ts";
 import { type Account, ownAccount, sumOf } from "../findings/accounts.ts";
 import { isMetByDefinition } from "../findings/causes/tried.ts";
+import { budgetOf } from "../first/goal-words.ts";
 import { typeName } from "../first/words.ts";
 import { countIn, present } from "./cells.ts";
 import { slowLabel, WAITED_LABEL } from "./harm.ts";
@@ -51,8 +52,12 @@ export function verdictInRuns(cell: Cell): string {
   return runs === undefined ? verdict : `${verdict} in ${runs} runs`;
 }
 
-/** The metrics whose names are short enough for a row. */
-const METRIC_LABELS: Readonly<Record<string, string>> = { availability: "availability", latency: "latency" };
+/** The name of a budget's metric, if it is short enough for a row. */
+function metricLabel(result: Result, goal: Goal): string {
+  const { figure, quantile } = budgetOf(result, goal) ?? {};
+  if (figure === "latency" && typeof quantile === "number") return `p${Number((100 * quantile).toFixed(6))} latency`;
+  return figure === "availability" ? figure : "metric";
+}
 
 const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
   (result.goals ?? []).flatMap((goal) => {
@@ -72,7 +77,7 @@ const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
       values.some((value) => value !== null) && {
         kind: "figure",
         about,
-        label: `${METRIC_LABELS[goal.figure ?? ""] ?? "metric"}, must be ${needsText(goal)}`,
+        label: `${metricLabel(result, goal)}, must be ${needsText(goal)}`,
         cells: [goal.value, ...values].map((value) => ({
           text: goalFigure(goal, value),
           ...(value !== null && { value }),

@@ -9,6 +9,7 @@ import {
 import {
   constant,
   dividedBy,
+  type FormattedNumber,
   msg,
   plainText,
   type SourcedNumber,
@@ -17,11 +18,12 @@ import {
 } from "../../../result/message.ts";
 import { factorText } from "../../../result/number-text.ts";
 import { scenarioList, scenarioValue, textMember } from "../../../result/resolved.ts";
-import type { Result } from "../../../result/result.ts";
+import type { Result, Step } from "../../../result/result.ts";
 import { isSignificant } from "../../../result/significance.ts";
 import { hasPackets, stepsOf } from "../../../result/steps.ts";
 import { requestNoun } from "../../first/words.ts";
 import { hasClosedClients } from "../closed-clients.ts";
+import { perSecond } from "../count-text.ts";
 import type { Moment } from "../finding.ts";
 import { endOfRound } from "../outlasted.ts";
 import type { Trouble } from "./losses.ts";
@@ -81,7 +83,7 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
       name === "" ? startOf(result, "stepWindowMs", first ?? now.span[0]) : constant(Number(rush?.at));
     const unnamed = isNew
       ? msg`${many} ${hasBegun ? "begin to arrive again" : "begin to arrive"}`
-      : msg`the rate of ${many} rises sharply`;
+      : msg`${many} rise from ${rateIn(result, step, before)} to ${rateIn(result, step, now)} a second`;
     const text =
       name === "" ? unnamed : msg`the spike ${name === "rush" ? [] : msg`“${{ name }}” `}of ${many} begins`;
     const until = endOfSurge(result, step, [before.atMs, now.toMs]);
@@ -90,6 +92,11 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
   // Requests that follow others only repeat their surge.
   const own = all.filter(({ step }) => !isFollowing(result, step));
   return (own.length > 0 ? own : all).map(({ surge }) => surge);
+}
+
+function rateIn(result: Result, step: Step, { span }: Window): FormattedNumber {
+  const seconds = ((span[1] - span[0]) * result.series.stepWindowMs) / 1000;
+  return perSecond(dividedBy(sumAt(result, "series", "steps", step, "offered", span), constant(seconds)));
 }
 
 /** The end of the rounds and bursts of a step that begin within a time; undefined if none does. */
