@@ -60,9 +60,9 @@ function callsClause({ loss, delay }: JsonRecord): string {
 
 /** What each kind of fault does, with a star for the component, and verbs in braces. */
 export const FAULT_CLAUSES: Readonly<Record<string, (keys: JsonRecord) => string>> = {
-  cutLine: () => "the network line * {is} cut",
-  flapLine: () => "the network line * {goes} down repeatedly",
-  degradeLine: () => "the network line * {is} degraded",
+  cutLine: () => "the inter-region line * {is} cut",
+  flapLine: () => "the inter-region line * {goes} down repeatedly",
+  degradeLine: () => "the inter-region line * {is} degraded",
   partitionRegions: () => "* {cannot} reach each other",
   cutOffCampus: () => "data centre * {is} cut off from the access servers",
   cutCampuses: () => "data centres * {cannot} reach each other",
@@ -88,7 +88,8 @@ export const FAULT_CLAUSES: Readonly<Record<string, (keys: JsonRecord) => string
     tier === "both"
       ? "both caches of * {are} down"
       : `the ${tier === "backup" ? "backup " : ""}cache of * {is} down`,
-  slowReplicas: () => "replicas in * {are} slow",
+  slowReplicas: ({ replica }) =>
+    typeof replica === "number" ? "one replica in * {is} slow" : "replicas in * {are} slow",
   partitionReplicas: () => "replicas in * {cannot} reach each other",
   congestCarrier: () => "the users' network (carrier *) {is} congested",
   loseEntry: () => "the users' network (carrier *) {is} cut off",

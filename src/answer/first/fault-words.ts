@@ -224,7 +224,7 @@ export function faultStatement(result: Result, incident: Incident): FaultStateme
   };
 }
 
-/** What happened, after the fault's own name: "Fibre broken: the network line sz-sh-main is cut". */
+/** What happened, after the fault's own name: "Fibre broken: the inter-region line sz-sh-main is cut". */
 export function faultSentence(result: Result, incident: Incident): string {
   const { what } = faultStatement(result, incident);
   const name = ownFaultName(result, incident);
