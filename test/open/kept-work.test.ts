@@ -74,7 +74,7 @@ const keptNames = (page: Page) => page.locator("[data-kept] b").allTextContents(
 test("the browser keeps a ninth system beside the first, until the user deletes one", async () => {
   const page = await openWithoutEngine(PAGE);
   for (let i = 1; i <= 9; i++) {
-    await press(page.getByText("Empty page"));
+    await press(page.getByText("Start from scratch"));
     await append(page, `# edit ${i}`);
     await press(page.locator(i < 9 ? "#new" : "#open"));
   }
@@ -103,7 +103,7 @@ test("a full storage costs no other work, and the page says so and asks before t
   await page.evaluate(
     "for (let size = 2 ** 22; size > 1; size /= 2) try { localStorage.setItem(size, 'x'.repeat(size)) } catch {}",
   );
-  await press(page.getByText("Empty page"));
+  await press(page.getByText("Start from scratch"));
   await append(page, "# second");
   await page.locator("#trouble [data-topic=storage]").waitFor();
   await pressButton(page, "Open");
@@ -116,7 +116,7 @@ test("a full storage costs no other work, and the page says so and asks before t
 
 test("the saved night is valid and opens, and a saved file has the bytes of the opened one", async () => {
   const page = await openWithoutEngine(PAGE);
-  await press(page.locator("h3:text('A night on television') + .cards button"));
+  await press(page.locator("#start .featured button").first());
   const night = await savedFile(page);
   expect(readFileSync(night, "utf8")).toBe(await fileIn(page));
   expect(await main(["validate", night], fakeTerminal())).toBe(0);

@@ -37,7 +37,7 @@ test("a newcomer builds a shop, breaks its payments, and loses nothing with a re
   const page = await pageWith(SMALL);
   const frame = await page.locator("#frame").boundingBox();
   await pressButton(page, "Cache");
-  for (const [kind, name] of Object.entries({ Partner: "payments", Queue: "mails" })) {
+  for (const [kind, name] of Object.entries({ "External service": "payments", Queue: "mails" })) {
     await pressButton(page, kind);
     await page.keyboard.type(name);
   }
@@ -62,9 +62,9 @@ test("a newcomer builds a shop, breaks its payments, and loses nothing with a re
   expect(await fileIn(page)).toBe(SMALL);
 });
 
-test("removing a fault of the night removes its goal, and no other fault, even with a double click", async () => {
+test("removing a fault of the night removes its budget, and no other fault, even with a double click", async () => {
   const page = await open();
-  await pressButton(page, /^A night that holds/);
+  await pressButton(page, /^WeChat Red Packets/);
   const { faults, budgets } = await valuesIn(page);
   await pressButton(page, "System");
   const remove = page.getByRole("button", { name: /^Remove set-07/ });
@@ -101,7 +101,7 @@ test("a click after typing counts, also if the text renames the part or is refus
   expect(await field(page, "Name").inputValue()).toBe("api");
 });
 
-test("a zone offers only its own failures, and a second region does not copy the database", async () => {
+test("a data centre offers only its own failures, and a second region does not copy the database", async () => {
   const page = await pageWith(
     `${SMALL.replace("10ms]", "10ms, call: tripdb]")}  tripdb: {threads: none, cores: 8, maxConnections: 97, does: [logic: 5ms]}\n`,
   );
@@ -149,7 +149,7 @@ test("with the mouse alone, people lose one of two regions, and shorten the RTO"
   await choose(page, "databases/database/replicas/0");
   await pressButton(page, "Failover after: less");
   expect(await rto()).toBeCloseTo(20, -1);
-  for (const name of ["Goals", "RTO", "At most: less"]) await pressButton(page, name);
+  for (const name of ["Budgets", "RTO", "At most: less"]) await pressButton(page, name);
   expect((await valuesIn(page)).budgets).toEqual([{ id: "rto", figure: "rto", of: "database", max: "45s" }]);
 });
 
@@ -174,19 +174,19 @@ test("on a phone, people read and break with the width of the screen, also by ke
   expect(await violations(page)).toEqual([]);
 });
 
-test("players of a shared evening see no fault in the file, act, and learn what it was", async () => {
+test("players of a shared exercise see no fault in the file, act, and learn what it was", async () => {
   const text = readFileSync(join(ROOT, "scenarios/start/web-shop.yaml"), "utf8")
     .replace(/rate: (\d+)0\/s/g, "rate: $1/s")
     .replace(', "off": true', "");
   const code = deflateRawSync(JSON.stringify({ text })).toString("base64url");
   const page = await open({ viewport: { width: 1280, height: 800 } }, `${PAGE}#rehearse/${code}`);
-  const screen = page.getByRole("dialog", { name: "Rehearsal" });
+  const screen = page.getByRole("dialog", { name: "Exercise" });
   await screen.getByText("Watch, and act").waitFor();
   expect(await fileIn(page)).not.toContain("slow payments");
   await screen.getByRole("button", { name: "6 servers", exact: true }).click();
   await screen.getByRole("listitem").getByText("shop: 6 servers").waitFor();
   expect(await violations(page)).toEqual([]);
   await screen.getByRole("button", { name: "End" }).click();
-  await screen.getByText("payments: answers 20 s later").waitFor();
+  await screen.getByText("payments: responds 20 s later").waitFor();
   expect(await violations(page)).toEqual([]);
 });

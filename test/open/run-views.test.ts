@@ -78,7 +78,7 @@ test("the verdict stands once, above the latency, RTO and lost writes of the run
   expect(await figure(page, "lostWrites")).toBe(String(lostWrites));
   expect(Number.parseFloat(await figure(page, "rto"))).toBeCloseTo((rtoMs ?? 0) / 1000, 0);
   expect(await figure(page, "p99")).toBe(keyFigures(result).at(-1)?.text);
-  expect(await page.getByText(/goals? (?:met|missed|undecided)/i).count()).toBe(1);
+  expect(await page.getByText(/budgets? (?:met|missed|undecided)/i).count()).toBe(1);
   await eventually(() => page.locator("#strips .strip").count()).toBeGreaterThan(2);
 });
 

@@ -85,19 +85,19 @@ const FIGURES: Record<keyof typeof PAGES, (result: Result) => Record<string, unk
     "Backup routes": avoidedMs(result, 0),
     "Set masking": avoidedMs(result, 1),
   }),
-  shop: (result) => ({ Answers: allLost(result), "Circuit breaker": "never" }),
+  shop: (result) => ({ Requests: allLost(result), "Circuit breaker": "never" }),
   regions: (result) => ({
-    Answers: allLost(result),
+    Requests: allLost(result),
     "Backup routes": "never",
     "Eventual-consistency lag": result.databases?.db?.lagMaxMs,
     Failover: result.databases?.db?.rtoMs,
   }),
   cells: (result) => ({
-    Answers: allLost(result),
+    Requests: allLost(result),
     "Set masking": result.goals?.find(({ figure }) => figure === "timeToMask")?.value,
   }),
   healthy: ({ totals }) => ({
-    Answers: Object.values(totals).reduce((sum, { offered }) => sum + offered, 0),
+    Requests: Object.values(totals).reduce((sum, { offered }) => sum + offered, 0),
   }),
 };
 

@@ -76,7 +76,7 @@ describe("a report that is asked in a real Chromium without a network", () => {
 
   test("a report becomes the page on which its system can be changed", async () => {
     const page = await open();
-    await page.getByRole("button", { name: "Change this system" }).click();
+    await page.getByRole("button", { name: "Open in the editor" }).click();
     await page.locator("#headline").waitFor();
     expect(new URL(page.url()).hash).toBe("#change");
     const own = await page.locator("meta[name=hongbao-own]").getAttribute("content");
@@ -91,7 +91,7 @@ describe("a report that is asked in a real Chromium without a network", () => {
     const page = await open();
     const drawnByNode = await sectionsOf(page);
     expect(drawnByNode.length).toBeGreaterThan(7);
-    const line = page.getByLabel("The line sz-sh-main is cut for");
+    const line = page.getByLabel("Duration of fault 1 (cut line)");
     await line.focus();
     await line.press("Home");
     await line.press("ArrowRight");
@@ -121,7 +121,7 @@ describe("a report that is asked in a real Chromium without a network", () => {
       .then(({ violations }) => violations)`),
     ).toEqual([]);
 
-    await page.getByText("Any other value, by name").click();
+    await page.getByText("Change any other parameter").click();
     await page.getByLabel("Parameter", { exact: true }).fill("sets.count");
     await page.getByLabel("Value", { exact: true }).fill("many");
     await page.getByRole("button", { name: "Simulate" }).click();
@@ -129,11 +129,11 @@ describe("a report that is asked in a real Chromium without a network", () => {
     await page.getByLabel("Value", { exact: true }).fill("4");
     await page.getByRole("button", { name: "Simulate" }).click();
     await page
-      .getByRole("button", { name: "Drop: The line sz-sh-main is cut for 0.1s, sets.count = 4" })
+      .getByRole("button", { name: "Remove: Duration of fault 1 (cut line) 0.1s, sets.count = 4" })
       .waitFor();
     expect(await page.locator("#what-if-answers thead th").count()).toBe(3);
     await page
-      .getByRole("button", { name: "Drop: The line sz-sh-main is cut for 0.1s", exact: true })
+      .getByRole("button", { name: "Remove: Duration of fault 1 (cut line) 0.1s", exact: true })
       .click();
     expect(await page.locator("#what-if-answers thead th").count()).toBe(2);
     expect(wrongs).toEqual([]);
@@ -142,9 +142,9 @@ describe("a report that is asked in a real Chromium without a network", () => {
   test("a switch that a team has prepared has a slider for the moment at which it is thrown", async () => {
     const page = await open("#switches.0.at=1s");
     await waitForText(page, "The page shows both runs");
-    const slider = page.getByRole("slider", { name: 'Set "fewer let in" at' });
+    const slider = page.getByRole("slider", { name: 'Turn on the switch “fewer let in” at' });
     expect(await slider.getAttribute("aria-valuetext")).toBe("23:59:59");
-    expect(await page.getByText('Set "fewer let in" at 23:59:59').count()).toBeGreaterThan(0);
+    expect(await page.getByText('Turn on the switch “fewer let in” at 23:59:59').count()).toBeGreaterThan(0);
     const [inNode, asItWas] = [await run(tinyNight(PREPARED, "switches.0.at=1s")), await run(tinyNight())];
     expect(inNode.totals.shake).not.toEqual(asItWas.totals.shake);
     const totals = await totalsIn(page);
@@ -179,8 +179,8 @@ describe("a report that is asked in a real Chromium without a network", () => {
     // Long enough to be still under way.
     const page = await onPhone();
     await page.evaluate("location.hash = '#traffic.load=1000&population.users=100G'");
-    await page.getByRole("button", { name: "Cancel: Traffic × 1000, population.users = 100G" }).click();
-    await waitForText(page, "population.users = 100G was dropped");
+    await page.getByRole("button", { name: "Cancel: Traffic multiplier 1000, population.users = 100G" }).click();
+    await waitForText(page, "population.users = 100G was removed");
     expect(await page.locator("#what-if-answers").innerText()).toBe("");
     const beyond = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
     expect(await page.evaluate(beyond)).toBe(0);

@@ -1,7 +1,6 @@
 import { budgetIdOf } from "../../answer/first/goal-words.ts";
 import { brief, type Form } from "../../answer/form/form.ts";
 import { isFact } from "../../answer/form/tables.ts";
-import { EVENT_LABELS } from "../../answer/form/timeline.ts";
 import { goalFigure, needsText } from "../../answer/form/what-if.ts";
 import { explanationMarkup, notesMarkup } from "../../report/form-markup.ts";
 import { withCode } from "../../report/markup.ts";
@@ -74,7 +73,7 @@ function goals({ result, findings }: Answer, { chooseGoal }: AnswerActs): Templa
     const isDecided = findings.form.verdict !== "noVerdict" && isKept !== null && !(isKept && isByChance);
     const state = isDecided ? (isKept ? "met" : "missed") : "undecided";
     const row = html`<button type="button" class="goal ${state}" data-goal=${goal.id} title=${goal.text} @click=${() => chooseGoal(budgetIdOf(goal))}>
-      <span role="img" aria-label=${state}>${MARKS[state]}</span> <span>${goal.id}</span> <b>${goalFigure(goal, goal.value)}</b> <span class="meaning">needs ${needsText(goal)}</span>
+      <span role="img" aria-label=${state}>${MARKS[state]}</span> <span>${goal.id}</span> <b>${goalFigure(goal, goal.value)}</b> <span class="meaning">must be ${needsText(goal)}</span>
     </button>`;
     return { isMet: state === "met", row };
   });
@@ -129,8 +128,8 @@ function buttons(
 const moments = ({ timeline }: Form, { seek }: AnswerActs): TemplateResult =>
   html`<h2 ?hidden=${timeline.length === 0}>Timeline</h2>
     <ol id="moments">${timeline.map(
-      ({ at, atMs, event, text }) =>
-        html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${EVENT_LABELS[event]}</b> ${withNbsp(plainText(text))}</span></li>`,
+      ({ at, atMs, label, text }) =>
+        html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${label}</b> ${withNbsp(plainText(text))}</span></li>`,
     )}</ol>`;
 
 function latencies(result: Result): TemplateResult {

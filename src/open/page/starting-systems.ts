@@ -35,7 +35,7 @@ services:
   web: {servers: 2, cores: 2, threads: 100, does: [logic: 10ms]}
 
 budgets:
-  - {id: answered, figure: availability, min: 99.9%}
+  - {id: availability, figure: availability, min: 99.9%}
 `,
   };
 }

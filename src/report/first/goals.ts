@@ -11,7 +11,6 @@ import {
 } from "../../answer/first/goal-words.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import {
-  capitaliseSentence,
   constant,
   countAt,
   joined,
@@ -33,6 +32,7 @@ import { gauge } from "./bars.ts";
 /** Number of met goals that are shown unfolded: the goals closest to their limits. */
 const NEAREST = 4;
 const ID_MAX = 40;
+const TEXT_MAX = 300;
 
 interface JudgedGoal extends GoalWords {
   readonly goal: Goal;
@@ -129,7 +129,7 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><span>${sentence(capitaliseSentence(text), 160)} <code>${shorten(goal.id, ID_MAX)}</code>${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}${assumptions(goal)}</span><b>${sentence(value)}</b>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><strong><bdi>${shorten(goal.id, ID_MAX)}</bdi></strong><b>${sentence(value, TEXT_MAX)}</b><span>${sentence(text, TEXT_MAX)}${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}${assumptions(goal)}</span>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
 }
 

@@ -66,7 +66,7 @@ function textsOf(result: Result, { kind, count, of, what }: Harm): { value: Sent
   const isErrors = kind === "unanswered" || kind === "answered";
   const total = countIn(result, of);
   const rest = isErrors
-    ? msg`${count.value === 1 ? "error" : "errors"} in ${total} requests`
+    ? msg`${what} in ${total} requests`
     : msg`of ${total} ${what}`;
   return count.value === 0 || isFew(result, count)
     ? { value: counted, caption: rest }

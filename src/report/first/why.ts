@@ -1,8 +1,9 @@
 import { commandOn } from "../../answer/first/next-question.ts";
 import { isFact } from "../../answer/form/tables.ts";
 import type { Explanation, Line, Note } from "../../result/form.ts";
-import { explanationMarkup } from "../form-markup.ts";
+import { explanationMarkup, linesMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
+import { folded } from "../table-markup.ts";
 import type { View } from "../view.ts";
 import { tryIt } from "./try-it.ts";
 
@@ -14,8 +15,11 @@ export function why({ result, answers }: View, form: Explanation): Markup | null
   const open = (["why", "cure"] as const).filter(
     (question) => !answers.some((of) => of.question === question),
   );
+  const tried = lines.filter(({ kind, isDetail }) => kind === "tried" && isDetail);
+  const main = lines.filter((line) => !tried.includes(line));
+  const link = (line: Line) => tryLink(form, line);
   return html`<section id="why" aria-labelledby="why-title"><h2 id="why-title">Causes and fixes</h2>
-${explanationMarkup({ ...form, lines, notes }, (line) => tryLink(form, line))}
+${explanationMarkup({ ...form, lines: main, notes }, link)}${folded("Other changes that were tested", linesMarkup({ ...form, lines: tried }, link))}
 ${open.map((question) => html`<p class="note">${question === "why" ? "To test more causes" : "To test more fixes"}, with more seeds: <code>${commandOn(result, "ask", question)}</code></p>`)}</section>`;
 }
 

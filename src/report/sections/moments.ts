@@ -1,6 +1,6 @@
 import { momentsOf } from "../../answer/findings/findings.ts";
 import { brokeFirst } from "../../answer/findings/moments/broke-first.ts";
-import { EVENT_LABELS, timelineOf } from "../../answer/form/timeline.ts";
+import { timelineOf } from "../../answer/form/timeline.ts";
 import { lostAtWorst, worstMinute } from "../../answer/worst-minute.ts";
 import { msg, type Sentence, withTimeText } from "../../result/message.ts";
 import { html, type Markup } from "../markup.ts";
@@ -28,11 +28,11 @@ export function moments(view: View): Markup | null {
     );
   const events = timeline.filter(({ at }) => at !== undefined);
   const links = events.flatMap((entry, i) => {
-    const { atMs, at, event, text, isDetail } = entry;
+    const { atMs, at, label, text, isDetail } = entry;
     if (at === undefined || (isDetail && i >= LINKS_MAX)) return [];
     const next = events[i + 1];
     const effects = timeline.slice(timeline.indexOf(entry) + 1, next && timeline.indexOf(next));
-    return html`<li><a href="#at=${at.text}" data-at="${Math.round(atMs)}"><time>${sentence([at])}</time></a><span><b>${EVENT_LABELS[event]}</b> ${sentence(text, 200)}${entry === marked ? html` <b class="mark">failed first</b>` : null}${effects.map((effect) => html`<small><b>${EVENT_LABELS[effect.event]}</b> ${sentence(effect.text, 200)}</small>`)}</span></li>`;
+    return html`<li><a href="#at=${at.text}" data-at="${Math.round(atMs)}"><time>${sentence([at])}</time></a><span><b>${label}</b> ${sentence(text, 200)}${entry === marked ? html` <b class="mark">failed first</b>` : null}${effects.map((effect) => html`<small><b>${effect.label}</b> ${sentence(effect.text, 200)}</small>`)}</span></li>`;
   });
   const more =
     links.length === events.length
