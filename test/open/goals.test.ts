@@ -40,5 +40,5 @@ budgets: [{id: up, figure: availability, min: 90%}]`);
 
 test("The headline does not give good news alone beside an undecided goal.", async () => {
   const { first } = await findingsOf(busy("750ms"));
-  expect(first?.headline).toMatch(/^1 of 1 goal undecided/);
+  expect(first?.headline).toMatch(/^1 of 1 budget undecided/);
 });

@@ -143,7 +143,7 @@ test("with the mouse alone, people lose one of two regions, and shorten the RTO"
   for (const name of ["Database", "Region", "Replica"]) await pressButton(page, name);
   await simulated(page);
   await choose(page, "regions/main");
-  await pressButton(page, /: lost$/);
+  await pressButton(page, /: down$/);
   expect(await rto()).toBeCloseTo(30, -1);
   expect(await page.isVisible("[data-figure=lostWrites]")).toBe(true);
   await choose(page, "databases/database/replicas/0");

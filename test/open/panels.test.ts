@@ -81,7 +81,7 @@ describe("parts", () => {
 
   test("the gate follows a new name, and forgets a removed part", () => {
     const gated = new Draft(
-      `${changed(shop, add("Partner")).text}failures: {survive: [server/shop], contain: [partner/partner]}\n`,
+      `${changed(shop, add("External service")).text}failures: {survive: [server/shop], contain: [partner/partner]}\n`,
     );
     const renamed = changed(gated, rename("partners/partner", "bank (EU)"));
     expect(renamed.scenario).toMatchObject({
@@ -144,8 +144,8 @@ describe("places and databases", () => {
       add("Service"),
       enter("services/shop", "shards", "2"),
       add("Service"),
-      add("Zone"),
-      enter("system", "Factor for all traffic", "0.01"),
+      add("Data centre"),
+      enter("system", "Traffic multiplier", "0.01"),
     );
     const { parts } = systemOfResult(await run(draft.scenario));
     for (const name of ["shop", "service", "service2"]) {
@@ -170,7 +170,7 @@ describe("places and databases", () => {
     ["in another region", twoRegions],
     ["beside its primary", () => changed(shop, add("Database"), add("Replica"))],
   ])("a replica %s is ticked as serving reads only while reads go there", async (_, system) => {
-    const idle = changed(system(), enter("system", "Factor for all traffic", "0.01"));
+    const idle = changed(system(), enter("system", "Traffic multiplier", "0.01"));
     const serving = changed(idle, serve(0, true));
     for (const [draft, isServing] of [
       [idle, false],
@@ -210,7 +210,7 @@ describe("the night, which extends another file", () => {
     const { scenario } = changed(
       night,
       add("Set"),
-      enter("sets/set-07", "Logic servers of each set", "60"),
+      enter("sets/set-07", "Logic servers per set", "60"),
       enter("access/sz", "Access servers in all regions", "800"),
       enter("lines/sz-sh-backup", "Bandwidth", "900Mbps"),
       enter("carriers/sh/mobile", "Bandwidth to users", "20"),
@@ -259,7 +259,7 @@ test("in every system of the gallery with its own parts, a new service, a new zo
     const [id = ""] = [...draft.system.parts.keys()].slice(-1);
     const fault = panelIn(draft, id).sections.find(({ look }) => look === "break")?.buttons?.[0];
     const outcome = draft.after((file) => {
-      for (const action of [add("Service")(draft), add("Zone")(draft), fault]) action?.edit?.(file);
+      for (const action of [add("Service")(draft), add("Data centre")(draft), fault]) action?.edit?.(file);
     });
     return "refusal" in outcome ? `${draft.scenario.name}: ${outcome.refusal}` : [];
   });

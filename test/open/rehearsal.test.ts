@@ -120,7 +120,7 @@ test("The alerts of a team fire in a rehearsal while requests fail.", async () =
 
 test("A slow payment provider is found on the dashboards, and the debriefing tells a good evening from a bad one.", async () => {
   const evening = await Evening.prepare({ text: SHOP, files: {}, hasSecret: true }, simulate, () => 0);
-  expect(evening.secrets.map(({ text }) => text)).toEqual(["payments: answers 20 s later (slow payments)"]);
+  expect(evening.secrets.map(({ text }) => text)).toEqual(["payments: responds 20 s later (slow payments)"]);
 
   const bad = (ms: number) =>
     dashboardsAt(evening.result, ms).flatMap(({ name, curves }) =>
@@ -128,11 +128,7 @@ test("A slow payment provider is found on the dashboards, and the debriefing tel
     );
   expect(bad(119_000)).toEqual([]);
   expect(bad(150_000)).toEqual(
-    expect.arrayContaining([
-      "buy: errors",
-      "shop: threads in use",
-      "shop > payments: threads that wait for it",
-    ]),
+    expect.arrayContaining(["buy: errors", "shop: threads in use", "shop > payments: threads waiting"]),
   );
 
   const choose = (part: string, text: string) =>

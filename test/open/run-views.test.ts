@@ -108,7 +108,7 @@ test("the survey plays a row with its figures, and the user's own fault stays", 
   await press(page.locator("#survey details", { has: row }).locator("summary"));
   await press(row);
   await simulated(page);
-  expect(await row.innerText()).toContain(`Requests lost: ${await figure(page, "unanswered")}\n`);
+  expect(await row.innerText()).toContain(` ${await figure(page, "unanswered")} errors`);
   expect(await page.innerText("#faults")).not.toContain("mine");
   expect(await fileIn(page)).toBe(WITH_FAULT);
   expect(await violations(page)).toEqual([]);

@@ -40,7 +40,7 @@ function table(...tries: Tried[]) {
 
 test("the table of runs leaves out columns of zeros, but always has the missed goals", () => {
   expect(table(tried("as it was", 5), tried("without the cut line", 0))).toEqual({
-    columns: ["run", "seeds", "no answer", "goals missed"],
+    columns: ["variant", "runs", "errors", "budgets missed"],
     bars: 2,
   });
   expect(table(tried("as it was", 5), tried("without the cut line", 0, 7)).columns).toContain(
@@ -73,9 +73,9 @@ test("A plan lists the switches to set, with their times, then those to leave al
     .replace(/.*<body>/s, "")
     .replace(/<[^>]+>/g, " ")
     .replace(/\s+/g, " ");
-  expect(text).toContain("Set one switch, and avoid one");
+  expect(text).toContain("Turn on one switch, and avoid one");
   expect(text).toMatch(
-    /✓ Set a longer pause from 23:59:30 on core is kept Set it by 00:00:30 to meet the goals, by 00:01:00 for half of the effect .*✗ Do not use shut the door from \S+ on all are lost .*No clear effect: a tea\./,
+    /✓ Turn on a longer pause at 23:59:30 core is kept Turn it on by 00:00:30 to meet the budgets, by 00:01:00 for at least half of the effect .*✗ Avoid shut the door at \S+ all are lost .*without a clear effect: a tea\./,
   );
   // Half of the two minutes that are left, and three quarters, over midnight.
   expect(

@@ -9,6 +9,6 @@ test("without load the report names no bottleneck and no spare capacity", () => 
       for (const [metric, values] of Object.entries(metrics))
         if (/tilisation$/.test(metric)) metrics[metric] = values.map(() => 0);
   const page = renderReport(result).replaceAll(/<script[\s\S]*?<\/script>/g, "");
-  expect(page).toContain("no part had any load");
+  expect(page).toContain("no component had any load");
   expect(page).not.toMatch(/\b(?:NaN|Infinity|undefined)\b/);
 });

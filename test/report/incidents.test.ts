@@ -33,12 +33,12 @@ test("each fault has a row with the times until it was detected and avoided", ()
     began: "21:36:00",
     lasted: "4 min",
     "detected after": "3 s",
-    "avoided after": "4 s",
+    "mitigated after": "4 s",
   });
   expect(line).toMatchObject({
     began: "22:01:30",
     "detected after": "1.2 s",
-    "avoided after": "never",
+    "mitigated after": "never",
   });
 });
 
@@ -46,7 +46,7 @@ test("a row says how the requests fared that a fault affected", () => {
   const [set] = rowsOf(result);
   expect(set).toMatchObject({
     "affected requests": "0.51 %",
-    "of them answered": "80.2 %",
+    "their availability": "80.2 %",
   });
 });
 

@@ -34,7 +34,7 @@ test("the page of a lab shows its known values with their verdicts, every part, 
 test("terminal and page of a lab begin with the same answer, without a tick if nothing was judged", async () => {
   const whole = await result({ exact: [] });
   const { headline } = labAnswer(whole);
-  expect(headline).toMatch(/^users: .* on average, 1 in 100 longer than /);
+  expect(headline).toMatch(/^users: .* on average, and its p99 is /);
   expect(labSummary(whole).split("\n")[2]).toBe(headline);
   const answer = /<header.*?<\/header>/s.exec(renderLab(whole))?.[0] ?? "";
   expect(answer.replaceAll("\u00a0", " ")).toContain(headline);

@@ -38,7 +38,7 @@ budgets:
 costs: {accessServer: 100 EUR/month, set: 1k EUR/month}
 `;
 
-const OF_PACKETS = /packet|\bshak(?:e|ing)|grab|yuan|\bfen\b|CNY|gala|credit|wallet/gi;
+const OF_PACKETS = /packet(?! loss)|\bshak(?:e|ing)|grab|yuan|\bfen\b|CNY|gala|credit|wallet/gi;
 
 /** What a reader sees of a page, or hears of its pictures. */
 function seen(page: string): string {

@@ -78,7 +78,7 @@ describe("availability", () => {
   test("has the share of the requests that ended without an answer, in the ten seconds in which they did", () => {
     const { peak, curves } = losing(({ failed }) => failed.fill(100 * night.scale.k, 600, 610));
     expect(peak).toMatchObject({ value: 0.5, fromMs: 600_000, toMs: 610_000 });
-    expect(sum(named(curves, "unanswered").values)).toBe(0.5);
+    expect(sum(named(curves, "error rate").values)).toBe(0.5);
     expect(losing(() => {}).peak).toBeUndefined();
   });
 
@@ -196,8 +196,8 @@ faults: [{kind: loseServers, service: db, in: a, at: 5s, for: 5s}]`),
     expect(rowsOf("load", shop).map(({ family, name, outages }) => [family, name, outages?.length])).toEqual([
       ["Services", "web", 0],
       ["Pools", "web → db", 0],
-      ["Databases", "db in a", 1],
-      [undefined, "db in b", 0],
+      ["Databases", "db in data centre a", 1],
+      [undefined, "db in data centre b", 0],
     ]);
   });
 });

@@ -142,9 +142,9 @@ describe("a report that is asked in a real Chromium without a network", () => {
   test("a switch that a team has prepared has a slider for the moment at which it is thrown", async () => {
     const page = await open("#switches.0.at=1s");
     await waitForText(page, "The page shows both runs");
-    const slider = page.getByRole("slider", { name: 'Turn on the switch “fewer let in” at' });
+    const slider = page.getByRole("slider", { name: "Turn on the switch “fewer let in” at" });
     expect(await slider.getAttribute("aria-valuetext")).toBe("23:59:59");
-    expect(await page.getByText('Turn on the switch “fewer let in” at 23:59:59').count()).toBeGreaterThan(0);
+    expect(await page.getByText("Turn on the switch “fewer let in” at 23:59:59").count()).toBeGreaterThan(0);
     const [inNode, asItWas] = [await run(tinyNight(PREPARED, "switches.0.at=1s")), await run(tinyNight())];
     expect(inNode.totals.shake).not.toEqual(asItWas.totals.shake);
     const totals = await totalsIn(page);
@@ -179,7 +179,9 @@ describe("a report that is asked in a real Chromium without a network", () => {
     // Long enough to be still under way.
     const page = await onPhone();
     await page.evaluate("location.hash = '#traffic.load=1000&population.users=100G'");
-    await page.getByRole("button", { name: "Cancel: Traffic multiplier 1000, population.users = 100G" }).click();
+    await page
+      .getByRole("button", { name: "Cancel: Traffic multiplier 1000, population.users = 100G" })
+      .click();
     await waitForText(page, "population.users = 100G was removed");
     expect(await page.locator("#what-if-answers").innerText()).toBe("");
     const beyond = "document.documentElement.scrollWidth - document.documentElement.clientWidth";
@@ -213,7 +215,7 @@ describe("a report that is asked in a real Chromium without a network", () => {
     // A click on the button leaves the field, which shows the explanation of the parameter. This must not move the button away.
     await page.getByRole("button", { name: "Simulate" }).hover();
     await page.mouse.down();
-    await waitForText(page, "Number of sets.");
+    await waitForText(page, "Number of sets (cells).");
     await page.mouse.up();
     await waitForText(page, 'sets.count: found "many"');
     expect(await parameter.inputValue()).toBe("sets.count");

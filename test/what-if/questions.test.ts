@@ -116,7 +116,7 @@ test("databases that fail together have one slider, which moves them all, and de
     expect.objectContaining({
       path: "faults.1.for",
       also: ["faults.2.for"],
-      name: "2 slow databases for",
+      name: "Duration of fault 1 (slow databases)",
       value: 2,
     }),
   ]);

@@ -1,21 +1,17 @@
+import { errorRatesText, findingsOf } from "../../answer/ask/failure-findings.ts";
 import {
-  CELL_NAMES,
-  cellsOf,
   failureGroups,
   failuresHeadline,
-  lostText,
   type ShownRow,
   surveyNotes,
 } from "../../answer/ask/failure-tables.ts";
-import { type FailureRow, type FailureSurvey, isHarmedBystander } from "../../result/ask/failures.ts";
+import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
 import { OUTAGE_MIN_MS } from "../../result/loss-windows.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { AnswerPart } from "../messages.ts";
-import { byId, html, nothing, render, repeat, type TemplateResult } from "./dom.ts";
+import { byId, html, render, repeat, type TemplateResult } from "./dom.ts";
 import type { Draft } from "./draft.ts";
 import { Engine } from "./engine.ts";
-
-const SHOWN_CELLS = ["requests", "end", "data", "answers", "goals", "undecided", "alike", "unused"] as const;
 
 /** The tab "Failures": the survey of `hongbao ask FILE failures`, with a button for each row. */
 export class SurveyView {
@@ -86,36 +82,28 @@ export class SurveyView {
     const { headline, tone } = failuresHeadline(survey);
     const button = (row: ShownRow) =>
       html`<button type="button" class="failure" data-failure=${row.id} ?disabled=${isOutdated} aria-pressed=${row.id === this.playedId} @click=${() => this.play(row)}>
-        <b>${row.label}</b> ${facts(row)}
+        <b>${row.label}</b> <span>${findingsText(row)}</span>
       </button>`;
     return html`<h2 class=${tone}>${headline}</h2>
-      <p class="meaning">Click a failure to replay it. <mark>Marked</mark> requests had errors although they do not use the failed component.</p>
+      <p class="meaning">Click a failure to replay it.</p>
       ${repeat(
         failureGroups(survey),
         ({ verdict }) => verdict,
-        ({ verdict, count, meaning, isFolded, rows }) => html`<details ?open=${!isFolded}>
-          <summary><b class=${isFolded ? "" : "bad"}>${verdict}: ${count}</b> <span class="meaning">${meaning}</span></summary>
+        ({ heading, count, meaning, isFolded, rows }) => html`<details ?open=${!isFolded}>
+          <summary><b class=${isFolded ? "" : "bad"}>${heading}: ${count}</b> <span class="meaning">${meaning}</span></summary>
           ${rows.map(button)}
         </details>`,
       )}
       <details id="not-run" ?hidden=${survey.notRun.length === 0}>
-        <summary><b>not run: ${survey.notRun.length}</b></summary>
+        <summary><b>Not tested: ${survey.notRun.length}</b></summary>
         ${survey.notRun.map(({ label, why }) => html`<p>${label} <span class="meaning">(${why})</span></p>`)}
       </details>
       ${surveyNotes(survey).map((note) => html`<p class="meaning">${note}</p>`)}`;
   }
 }
 
-function facts(row: ShownRow): TemplateResult {
-  const cells = cellsOf(row);
-  const fact = (name: string, value: unknown) =>
-    value === "" ? nothing : html`<span><span class="meaning">${name}:</span> ${value}</span> `;
-  const losses = row.steps
-    .filter(({ during }) => during > 0)
-    .map((step) => {
-      const text = `${lostText(step.during)} % errors`;
-      return fact(step.step, isHarmedBystander(step) ? html`<mark>${text}</mark>` : text);
-    });
-  const rto = row.rtoMs !== null && row.rtoMs >= OUTAGE_MIN_MS ? durationText(row.rtoMs) : "";
-  return html`${losses}${fact("RTO", rto)}${SHOWN_CELLS.map((key) => fact(CELL_NAMES[key], cells[key]))}`;
+function findingsText(row: ShownRow): string {
+  const rtoMs = row.rtoMs ?? 0;
+  const rto = rtoMs < OUTAGE_MIN_MS ? "" : `No writes for ${durationText(rtoMs)} (RTO).`;
+  return [errorRatesText(row), rto, ...findingsOf(row)].filter(Boolean).join(" ");
 }

@@ -10,14 +10,7 @@ import {
   isClaim,
 } from "../../answer/first/goal-words.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import {
-  constant,
-  countAt,
-  joined,
-  msg,
-  type Sentence,
-  withText,
-} from "../../result/message.ts";
+import { constant, countAt, joined, msg, type Sentence, withText } from "../../result/message.ts";
 import { countText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";

@@ -65,9 +65,7 @@ function textsOf(result: Result, { kind, count, of, what }: Harm): { value: Sent
   if (!of?.value || (count.value > 0 && isFew(result, of))) return { value: counted, caption: what };
   const isErrors = kind === "unanswered" || kind === "answered";
   const total = countIn(result, of);
-  const rest = isErrors
-    ? msg`${what} in ${total} requests`
-    : msg`of ${total} ${what}`;
+  const rest = isErrors ? msg`${what} in ${total} requests` : msg`of ${total} ${what}`;
   return count.value === 0 || isFew(result, count)
     ? { value: counted, caption: rest }
     : { value: [percent(dividedBy(count, of))], caption: msg`${counted} ${rest}` };

@@ -32,7 +32,7 @@ export function moments(view: View): Markup | null {
     if (at === undefined || (isDetail && i >= LINKS_MAX)) return [];
     const next = events[i + 1];
     const effects = timeline.slice(timeline.indexOf(entry) + 1, next && timeline.indexOf(next));
-    return html`<li><a href="#at=${at.text}" data-at="${Math.round(atMs)}"><time>${sentence([at])}</time></a><span><b>${label}</b> ${sentence(text, 200)}${entry === marked ? html` <b class="mark">failed first</b>` : null}${effects.map((effect) => html`<small><b>${effect.label}</b> ${sentence(effect.text, 200)}</small>`)}</span></li>`;
+    return html`<li><a href="#at=${at.text}" data-at="${Math.round(atMs)}"><time>${sentence([at])}</time></a><span><b><bdi>${label}</bdi></b> ${sentence(text, 200)}${entry === marked ? html` <b class="mark">failed first</b>` : null}${effects.map((effect) => html`<small><b>${effect.label}</b> ${sentence(effect.text, 200)}</small>`)}</span></li>`;
   });
   const more =
     links.length === events.length

@@ -12,14 +12,14 @@ const pageOf = async (text: string): Promise<string> =>
     .replace(/<[^>]*>/g, "")
     .replace(/\s+/g, " ");
 
-test("A part that is full for part of some windows also says for how long it lost attempts.", async () => {
+test("A part that is full for part of some windows also says for how long it was overloaded.", async () => {
   const page = await pageOf(`traffic: {get: ${steady(50)}}
 requests: {get: {does: [call: web]}}
 services:
   web: {threads: 10, queue: 5, does: [call: db]}
   db: {threads: none, does: [wait: 5ms]}
 faults: [{kind: grayService, service: db, frozen: true, at: 12s, for: 26s}]`);
-  expect(page).toMatch(/web service, threads 100 % busy for at least 10 s; lost attempts for up to 30 s/);
+  expect(page).toMatch(/web service, threads 100 % busy for at least 10 s; overloaded for up to 30 s/);
 });
 
 test("A queue with lost messages shows how busy its consumers were at most, and no headroom.", async () => {

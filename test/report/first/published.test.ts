@@ -56,6 +56,6 @@ test("only what was published of the outage is a fact that the simulation agrees
   };
   expect(headingOf(true, "core")).toBe("The simulation agrees with what was published");
   expect(headingOf(false, "core")).toBe("The simulation does not agree with what was published");
-  expect(headingOf(false)).toBe("Goal missed: core");
-  expect(headingOf(null, "core")).toBe("No verdict on the goal");
+  expect(headingOf(false)).toBe("Budget missed: core");
+  expect(headingOf(null, "core")).toBe("The budget is undecided");
 });

@@ -53,7 +53,7 @@ test("a cut line, a lost region and a failover show at their places and times, w
   expect(result.topology.servers?.web).toEqual(["b", "c"]);
   expect(notes("services/web", 0)).toEqual([["3 servers"], ["1 server"]]);
   expect([12, 13].flatMap((second) => notes("lines/sea", second))).toEqual([[], ["(1) cut"]]);
-  expect(notes("regions/us", 23)).toEqual([["(2) region lost"]]);
+  expect(notes("regions/us", 23)).toEqual([["(2) region down"]]);
   expect(having("down", "services/web", 22)).toEqual([false, false]);
   expect(having("down", "services/web", 23)).toEqual([true, false]);
   const replica = "databases/db/replicas/0";
