@@ -62,7 +62,7 @@ test("--no-report leaves the report out", async () => {
 test("Files left by an earlier run are reported.", async () => {
   await hongbao(["run", "a.yaml", "--out", out]);
   const { stderr } = await hongbao(["run", "a.yaml", "--out", out, "--no-report"]);
-  expect(stderr).toBe("Left from an earlier run: report.html\n");
+  expect(stderr).toBe("These files are left over from an earlier run: report.html\n");
 });
 
 test("report draws from result.json the same bytes that run wrote", async () => {
@@ -144,7 +144,7 @@ const refused: [words: string[], message: string][] = [
   [["run", ""], "FILE: the name is empty"],
   [
     ["run", "a.yaml", "--scale", "35"],
-    '--scale: found "35", expected a scale such as 1/106, or 1/1 for the whole world: it is no fraction',
+    '--scale: found "35", expected a scale such as 1/106, or 1/1 to simulate every request: it is not a fraction',
   ],
   [["run", "a.yaml", "--from", "23:00", "--to", "22:00"], "--from 23:00 is not before --to 22:00"],
   [["schema", "reslt"], 'schema: "reslt" is unknown, did you mean result?'],
@@ -233,7 +233,7 @@ test("A bug exits with 4 and a message how to report it, and shows the stack wit
   const { code, stderr } = await hongbao(["run", "a.yaml", "--out", out], engine);
   expect(code).toBe(4);
   expect(stderr).toContain(
-    "a bug of hongbao, not of your input: set-03/db at 1234 ms: the queue is negative (seed s)",
+    "a bug in hongbao, not a mistake in your input: set-03/db at 1234 ms: the queue is negative (seed s)",
   );
   expect(stderr).toMatch(/Please report it/);
   expect(stderr).not.toMatch(/\n {4}at /);

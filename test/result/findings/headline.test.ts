@@ -49,7 +49,7 @@ test("Two faults that are each enough alone are one cause, and neither is called
 test("A part that was silent for a minute did not “never answer”.", async () => {
   const silent = await run(scenarioOf(SHOP.replace('delay: 20s, at: "20:01"', 'silent: 100%, at: "20:01"')));
   const { lines } = formOf({ ...silent, reruns: [await without([0], 0.1)] });
-  expect(lines.map(({ text }) => cellText(text))).toContain("provider stopped answering");
+  expect(lines.map(({ text }) => cellText(text))).toContain("provider stopped responding");
 });
 
 test("Runs at a coarser scale are compared with the run's own count.", async () => {

@@ -48,10 +48,10 @@ test("an overload is described step by step: saturated servers, retries, no answ
   const part = { utilisation: windows };
   result.series.parts = { clusters: { "sh-1/mobile": part, "sh-2/mobile": part } };
   expect(eventsIn(result)).toEqual([
-    "30 Both access clusters are saturated; sh-1/mobile first, nearly all of its servers busy",
-    "90 Phones retry; up to 4 times as many attempts as new requests",
-    "120 Fewer than 1 in 100 requests are answered; 0 answers to 10 M requests in ten seconds",
-    "300 The traffic ends while requests still fail",
+    "30 both access clusters are saturated; the first is sh-1/mobile: nearly all of its servers are busy",
+    "90 clients retry; up to 4 attempts per new request",
+    "120 fewer than 1 % of requests get a response; 0 responses to 10 M requests in ten seconds",
+    "300 requests are still failing when the traffic ends",
   ]);
 });
 
@@ -59,7 +59,7 @@ test("A single late loss after an outage does not mean that requests still fail.
   const result = night((second) => (second >= 280 && second < 290 ? 0.4 : second === 295 ? 0.9 : 1));
   // Ten simulated requests a second.
   expect(eventsIn({ ...result, scale: { ...result.scale, k: 1e5 } }).at(-1)).toBe(
-    "296 Requests are answered again",
+    "296 requests succeed again",
   );
 });
 
@@ -67,7 +67,7 @@ test("Failures that stop shortly before the traffic does have an end.", () => {
   // 27 simulated requests fail in ten seconds, and none in the last two.
   const result = night((second) => (second >= 288 && second < 298 ? 0.99 : 1));
   expect(eventsIn({ ...result, scale: { ...result.scale, k: 3700 } }).at(-1)).toBe(
-    "298 Nearly all requests are answered",
+    "298 nearly all requests succeed again",
   );
 });
 
@@ -85,8 +85,8 @@ test("An overload has no end while a rare kind of request goes on failing.", () 
     };
     return eventsIn({ ...result, scale: { ...result.scale, k: 2e4 } }).at(-1);
   };
-  expect(endOf(0)).toBe("50 Nearly all requests are answered");
-  expect(endOf(5)).not.toContain("answered");
+  expect(endOf(0)).toBe("50 nearly all requests succeed again");
+  expect(endOf(5)).not.toContain("succeed");
 });
 
 test("a run that ends with unanswered requests counts them", () => {
@@ -95,7 +95,7 @@ test("a run that ends with unanswered requests counts them", () => {
   const { shake } = result.series.steps;
   shake.inFlight = shake.inFlight.map((_, second) => (second === SECONDS - 1 ? 5e6 : 0));
   result.totals.shake.inFlight = 5e6;
-  const end = "300 The run ends while 5 M requests still wait for an answer";
+  const end = "300 the run ends while 5 M requests are still waiting for a response";
   expect(eventsIn(result)).toContain(end);
   // Nothing has failed when the traffic ends in the last ten seconds.
   expect(eventsIn({ ...result, clock: { ...result.clock, toMs: 295_000 } })).toContain(end);
@@ -105,8 +105,8 @@ test("An action does not explain requests that were lost before it.", () => {
   const result = night(() => 0.9);
   const action = { kind: "action", part: "web", text: "6 servers", atMs: 6000 } as const;
   const events = (atMs: number) => eventsIn({ ...result, timeline: [{ ...action, atMs }] });
-  expect(events(6000)[0]).toMatch(/^0 .* of the requests were lost/);
-  expect(events(0)[0]).toBe("0 web, 6 servers");
+  expect(events(6000)[0]).toMatch(/^0 .* of requests were errors/);
+  expect(events(0)[0]).toBe("0 web: 6 servers");
 });
 
 test("a fault is listed with the users it hurt and the time until it was avoided", () => {
@@ -126,8 +126,8 @@ test("a fault is listed with the users it hurt and the time until it was avoided
   };
   const result = { ...night((second) => (second >= 60 && second < 66 ? 0.9 : 1)), incidents: [line] };
   expect(eventsIn(result)).toEqual([
-    "60 main: line cut for 1 min 30 s; calls of 1.1 M requests failed; rerouted within 5 s",
-    "66 Nearly all requests are answered",
+    "60 the inter-region line main is cut for 1 min 30 s; calls of 1.1 M requests failed; rerouted within 5 s",
+    "66 nearly all requests succeed again",
   ]);
   const later = { ...line, atMs: 200_000, untilMs: 210_000 };
   expect(eventsIn({ ...result, incidents: [line, later] }).map((text) => text.split(" ")[0])).toEqual([
@@ -138,10 +138,10 @@ test("a fault is listed with the users it hurt and the time until it was avoided
 });
 
 test("simultaneous faults of a part share a line if they have the same end and effect", () => {
-  const figureOf = (text: string, creditsLate: number, untilMs = 90_000): Incident => ({
-    kind: "stopConsumers",
+  const figureOf = (kind: string, creditsLate: number, untilMs = 90_000): Incident => ({
+    kind,
     part: "wallet",
-    text,
+    text: kind,
     atMs: 60_000,
     untilMs,
     foundAfterMs: null,
@@ -153,13 +153,11 @@ test("simultaneous faults of a part share a line if they have the same end and e
     survivors: null,
   });
   const lines = (...incidents: Incident[]) => eventsIn({ ...night(() => 1), incidents });
-  expect(
-    lines(figureOf("consumers stopped (restart)", 5e6), figureOf("messages lost (restart)", 5e6)),
-  ).toEqual([
-    "60 wallet: consumers stopped and messages lost (restart) for 30 s; about 5 million credits came late",
+  expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 5e6))).toEqual([
+    "60 queue wallet stops processing and loses messages for 30 s; about 5 million payments were late",
   ]);
-  expect(lines(figureOf("consumers stopped", 5e6), figureOf("messages lost", 4e6))).toHaveLength(2);
-  expect(lines(figureOf("consumers stopped", 5e6), figureOf("messages lost", 5e6, 80_000))).toHaveLength(2);
+  expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 4e6))).toHaveLength(2);
+  expect(lines(figureOf("stopConsumers", 5e6), figureOf("loseMessages", 5e6, 80_000))).toHaveLength(2);
 });
 
 test("events include late messages of a custom queue, and the time from which none was late", () => {
@@ -170,7 +168,7 @@ test("events include late messages of a custom queue, and the time from which no
   const { k } = result.scale;
   expect(eventsIn({ ...result, books: books(19 * k) })).toEqual([]);
   expect(eventsIn({ ...result, books: books(20 * k) })).toEqual([
-    "120 No message in the queue wages is late any more; ~200 came late",
+    "120 the queue wages is on time again; ~200 messages were late",
   ]);
 });
 
@@ -182,5 +180,8 @@ test("events include late credits if at least 20 were simulated, and the time fr
     return eventsIn(result);
   };
   expect(late(19)).toEqual([]);
-  expect(late(20)).toEqual(["90 Payments fall behind; ~200 payments late", "120 All payments have arrived"]);
+  expect(late(20)).toEqual([
+    "90 payments begin to lag; ~200 payments late",
+    "120 all payments have reached the users' wallets",
+  ]);
 });
