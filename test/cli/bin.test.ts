@@ -259,6 +259,6 @@ test("An installed hongbao that was never built says how to install it.", () => 
 
 function expectRefusal({ status, stdout, stderr }: Ended, message: RegExp): void {
   expect(stderr).toMatch(message);
-  expect(stderr).not.toMatch(/\n {4}at |bug of hongbao|node:internal/);
+  expect(stderr).not.toMatch(/\n {4}at |bug in hongbao|node:internal/);
   expect({ status, stdout }).toEqual({ status: 2, stdout: "" });
 }

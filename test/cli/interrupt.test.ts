@@ -149,7 +149,7 @@ test
   'Ctrl-C in the middle of "%s" is no bug of hongbao, and leaves each scenario whole',
   async (_, words, cpuMs) => {
     const { code, stderr, isWhole } = await interrupted(words, cpuMs);
-    expect([stderr, isWhole]).toEqual([expect.not.stringContaining("bug of hongbao"), true]);
+    expect([stderr, isWhole]).toEqual([expect.not.stringContaining("bug in hongbao"), true]);
     // On a fast machine the command may have ended; before it listens, the signal itself ends it.
     expect([0, 1, 3, 130, null]).toContain(code);
   },

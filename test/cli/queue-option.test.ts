@@ -19,7 +19,7 @@ describe("a Redis queue", () => {
     const redis = connect(address);
     await redis.config("SET", "maxmemory", "1");
     await expect(queue.execute([{ scenario: smallNight(), seed: "a" }])).rejects.toThrow(
-      /^--queue: redis:\/\/127\.0\.0\.1:\d+ refuses: OOM .*: free memory on the server, or raise maxmemory$/,
+      /^--queue: redis:\/\/127\.0\.0\.1:\d+ returned an error: OOM .*: free memory on the server, or raise maxmemory$/,
     );
     redis.disconnect();
     await queue.close();

@@ -172,7 +172,7 @@ test("--scale-error is accepted only with a result of the same scenario and scal
   for (const { code, stderr } of others) {
     expect(code).toBe(2);
     expect(stderr).toMatch(
-      /scale\.json is of ".+" \(SHA-256 .{12}\) at 1\/\d+, expected the scenario and the scale of the result/,
+      /scale\.json was measured for ".+" \(SHA-256 .{12}\) at 1\/\d+, expected the scenario and the scale of the result/,
     );
   }
   const wrong = await hongbao("report", file, "--scale-error", file);
@@ -189,7 +189,7 @@ test.each([
   [["report"], /a file is missing, expected: hongbao report RESULT, or --compare A B/],
   [["report", "a.json", "again.json"], /again\.json and .*a\.json have the same seed: a/],
   [["report", "a.json", "finer.json"], /finer\.json and .*a\.json have different scales: .*--compare/],
-  [["report", "a.json", "changed.json"], /changed\.json is of another scenario than/],
+  [["report", "a.json", "changed.json"], /changed\.json and .* have different scenarios/],
   [["report", "--compare", "a.json", "b.json", "c.json"], /given 3 results|unexpected file/],
   [
     ["report", "--compare", "a.json", "b.json", "--compare", "a.json", "c.json"],

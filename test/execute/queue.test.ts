@@ -202,7 +202,7 @@ describe("runs that go through a queue", () => {
     const wanted = `hongbao:${version}:${jobKey(refused, version)}:wanted-by`;
     await vi.waitFor(async () => expect(await redis.scard(wanted)).toBe(1), HANG_MS);
     await redis.call("ACL", "SETUSER", "hongbao", "-evalsha");
-    await expect(startWorker({ address, version })).rejects.toThrow(/refuses: NOPERM .*evalsha/);
+    await expect(startWorker({ address, version })).rejects.toThrow(/returned an error: NOPERM .*evalsha/);
     end.abort();
     await left;
     await alone.close();

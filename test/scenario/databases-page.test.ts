@@ -29,7 +29,7 @@ async function withPools(set: readonly string[]) {
 test("Large idle pools get a note, but harm nobody while every server has the connections that it needs.", async () => {
   const { isAnswered, notes } = await withPools(["services.web.calls.db.pool=30"]);
   expect(isAnswered).toBe(true);
-  expect(notes).toEqual([expect.stringContaining("open up to 120 connections, but db takes 97")]);
+  expect(notes).toEqual([expect.stringContaining("open up to 120 connections, but db accepts only 97")]);
 });
 
 test("Through the PgBouncer on the page, 40 servers share 20 connections, without a note.", async () => {

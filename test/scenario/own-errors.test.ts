@@ -31,7 +31,7 @@ test("a file with its own requests must set `defaults`, which is its only error"
 });
 
 test.each([
-  ["burst: 5", "burst", "limit, too"],
+  ["burst: 5", "burst", "`limit` to be set, too"],
   ["whenFull: refuse", "whenFull", "`limit` or `connections` to be set, too"],
 ])("a partner with %s lacks a key", (terms, key, expected) => {
   const partners = `partners: {card: {serviceTime: 1s, ${terms}}}\nbudgets:`;

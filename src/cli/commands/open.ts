@@ -31,7 +31,7 @@ export const openCommand: Command = {
       )
       .option("rehearse", {
         type: "boolean",
-        describe: "Begin with an incident rehearsal: a component fails, and you have to find out which",
+        describe: "Begin with an exercise: a component fails, and you have to find out which",
       })
       .option("alerts", {
         type: "array",

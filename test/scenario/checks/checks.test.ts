@@ -125,7 +125,7 @@ const CASES: [string, string, string][] = [
   [
     "every campus has an access server for each carrier",
     "access: {servers: 17}",
-    "6:19: access.servers: found 17, expected at least 18, one for each of 6 campuses x 3 carriers",
+    "6:19: access.servers: found 17, expected at least 18, one for each of 6 data centres x 3 carriers",
   ],
   [
     "access servers are in existing regions",
@@ -135,12 +135,12 @@ const CASES: [string, string, string][] = [
   [
     "each region has access servers",
     "access: {servers: {sz: 638}}",
-    "6:19: access.servers: found none for sh, expected at least 9, one for each of 3 campuses x 3 carriers",
+    "6:19: access.servers: found none for sh, expected at least 9, one for each of 3 data centres x 3 carriers",
   ],
   [
     "each region has an access server for each campus and carrier",
     "access: {servers: {sz: 630, sh: 8}}",
-    "6:33: access.servers.sh: found 8, expected at least 9, one for each of 3 campuses x 3 carriers",
+    "6:33: access.servers.sh: found 8, expected at least 9, one for each of 3 data centres x 3 carriers",
   ],
   [
     "a region with sets has users",
@@ -150,7 +150,7 @@ const CASES: [string, string, string][] = [
   [
     "only kept connections are kept alive",
     "chain: {connections: new, idle: {kind: keepAlive}}",
-    "6:33: chain.idle: found a map, expected connections: kept",
+    "6:33: chain.idle: found a map, expected `connections: kept`, because only those connections can be idle",
   ],
   [
     "a sender keeps at most all shares of a packet",

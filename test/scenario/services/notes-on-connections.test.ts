@@ -25,7 +25,7 @@ test("Pools that fit, also during a rolling update, get no note.", () => {
 
 test("Servers times pool is compared with the connections that the database takes, and the largest pool that fits is named.", () => {
   expect(notes("services.web.servers=9")).toEqual([
-    "web's 9 servers open up to 72 connections, but db takes 60: run at most 7 servers or set services.web.calls.db.pool=6; with rolling updates, lower these numbers by 20 %",
+    "web's 9 servers open up to 72 connections, but db accepts only 60: run at most 7 servers or set services.web.calls.db.pool=6; with rolling updates, lower these numbers by 20 %",
   ]);
   expect(notes("services.web.servers=9", "services.db.maxConnections=72")).toEqual([
     expect.stringMatching(/^a rolling update of web/),
@@ -40,14 +40,14 @@ test("Servers that operators add count.", () => {
 
 test("The autoscaler's maximum counts.", () => {
   expect(notes("services.web.scaling={min: 2, max: 12}")).toEqual([
-    "web's 12 servers open up to 96 connections, but db takes 60: run at most 7 servers or set services.web.calls.db.pool=5; with rolling updates, lower these numbers by 20 %",
+    "web's 12 servers open up to 96 connections, but db accepts only 60: run at most 7 servers or set services.web.calls.db.pool=5; with rolling updates, lower these numbers by 20 %",
   ]);
 });
 
 test("Kubernetes' rolling update starts a quarter more servers, unless the scenario has an update of its own.", () => {
   const set = "services.web.calls.db.pool=9";
   expect(notes(set)).toEqual([
-    "a rolling update of web, with 25 % more servers for a while, would open 72 connections, db takes 60: set services.web.calls.db.pool=7",
+    "a rolling update of web, with 25 % more servers for a while, would open 72 connections, but db accepts only 60: set services.web.calls.db.pool=7",
   ]);
   expect(notes(set, "faults=[{kind: restartServers, service: web, batches: 6, at: 10s, for: 30s}]")).toEqual(
     [],
@@ -70,7 +70,7 @@ test("In a rolling update of the scenario, new servers and those that are ending
 
 test("If only a rolling update opens too many connections, the note says so, and names a smaller pool instead of fewer servers.", () => {
   expect(notes("faults=[{kind: restartServers, service: web, at: 10s, maxSurge: 100%}]")).toEqual([
-    "during a rolling update, web's 12 servers (old and new) open up to 96 connections, but db takes 60: set services.web.calls.db.pool=5",
+    "during a rolling update, web's 12 servers (old and new) open up to 96 connections, but db accepts only 60: set services.web.calls.db.pool=5",
   ]);
 });
 
@@ -78,7 +78,7 @@ test("All callers count together, and their pools shrink alike.", () => {
   const jobs =
     "services.jobs={servers: 4, threads: 5, does: [call: db], calls: {db: {pool: 10, whenFull: wait}}}";
   expect(notes(jobs)).toEqual([
-    "web's 6 servers and jobs' 4 servers open up to 88 connections, but db takes 60: set services.web.calls.db.pool=5 and services.jobs.calls.db.pool=6; with rolling updates, lower these numbers by 20 %",
+    "web's 6 servers and jobs' 4 servers open up to 88 connections, but db accepts only 60: set services.web.calls.db.pool=5 and services.jobs.calls.db.pool=6; with rolling updates, lower these numbers by 20 %",
   ]);
 });
 
