@@ -51,7 +51,7 @@ export function sizeParametersOf(written: Scenario): SizeParameter[] {
     return [...names].map((name): SizeParameter => {
       const places = placesAt(scenario, key, name);
       const hasStock = typeof scenario.items?.[name ?? ""]?.stock === "number";
-      const words = hasStock ? size.what : size.what.replace(" that share the stock", "");
+      const words = key === "items.*.count" && !hasStock ? "rows of *" : size.what;
       return {
         key: writtenKey(scenario, withName(key, name)),
         what: withName(

@@ -63,7 +63,7 @@ test.each([
     "a second connection comes from another pool",
     "services.db.calls.db.pool",
     TWO_CONNECTIONS,
-    /those of web\./,
+    /the pool of web\./,
   ],
   [
     "calls reach servers without a connection",

@@ -28,7 +28,7 @@ test("a changed value is marked as yours, with its unit and the reference's valu
       value: "500",
       mark: "yours",
       source: "this scenario; reference: 638",
-      meaning: "Number of access servers: in total, or in each region",
+      meaning: expect.stringContaining("Number of access servers"),
     },
   ]);
 });

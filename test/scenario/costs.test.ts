@@ -21,7 +21,7 @@ test("The cost of a layout is that of its parts, including sets that join later.
     [96, 4800],
     [10, 2000],
   ]);
-  expect(billLines(bill)).toEqual(["Costs 90,800 €/month, of that 48,000 for 12 sets"]);
+  expect(billLines(bill)).toEqual(["Costs 90,800 €/month, including 48,000 for 12 sets"]);
   expect(billOf(load(small(LAYOUT)))).toBeUndefined();
 });
 
@@ -44,12 +44,12 @@ test.each([
     "costs.set: found 4000, expected a price such as 900 EUR/month or 4k EUR/month: it has no unit",
   ],
   ["set: 4k/month", "it has no currency"],
-  ["set: 4k EUR", "it does not say for how long"],
+  ["set: 4k EUR", "it has no period"],
   ["set: '4,000 EUR/month'", "digits may not be grouped"],
   ["set: $4/month", "it does not start with a number"],
   [
     "bandwidth: 5 EUR/month",
-    "expected a price of bandwidth such as 50 EUR/Gbps/month: it does not say of how much",
+    "expected a price of bandwidth such as 50 EUR/Gbps/month: it does not say how much bandwidth the price is for",
   ],
   ["sets: 5 EUR/month", 'unknown key "sets" (did you mean "set"?)'],
   [

@@ -21,15 +21,15 @@ const NEUTRAL = small(
 
 test("a note names the default that affects latency most, and the default that affects money most", () => {
   expect(rulers(SMALL)).toEqual([
-    "Latency <- carriers.mix.2g 10 %",
-    expect.stringMatching(/^money <- packets.release.rate /),
+    "latency <- carriers.mix.2g 10 %",
+    expect.stringMatching(/^amounts <- packets.release.rate /),
   ]);
-  expect(rulers(NEUTRAL)).toEqual(["Latency <- carriers.access.4g.loss 1 %"]);
+  expect(rulers(NEUTRAL)).toEqual(["latency <- carriers.access.4g.loss 1 %"]);
 });
 
 test("no note names a value that the file, its base or a flag sets, even to the default", () => {
   const set = ["carriers.access.4g.loss=1%", "access.serviceTime={exponential: 1ms}", "access.workers=4"];
-  expect(rulers(NEUTRAL, set)).toEqual(["Latency <- carriers.access.wifi.loss 0.5 %"]);
+  expect(rulers(NEUTRAL, set)).toEqual(["latency <- carriers.access.wifi.loss 0.5 %"]);
   expect(rulers("version: 1\nextends: spring-festival-2015.yaml\nname: a night")).toEqual([]);
 });
 

@@ -72,7 +72,7 @@ test.each([
   ],
   [
     "run.scale=106",
-    "--set run.scale=106: run.scale: found 106, expected a scale such as 1/106, or 1/1 for the whole world: it has no unit",
+    "--set run.scale=106: run.scale: found 106, expected a scale such as 1/106, or 1/1 to simulate every request: it has no unit",
   ],
   ["access", '--set access: found "access", expected path=value'],
   ["=5", '--set =5: found "=5", expected path=value'],

@@ -178,7 +178,7 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
   }),
   budget: ({ budgets }) => ({ what: "id of a budget", ...idsOf(budgets, ["budgets"]) }),
   round: ({ traffic }) => ({
-    what: "name of a spike (`rounds`)",
+    what: "name of a spike in `rounds`",
     names: [...new Set(curvesOf(traffic).flatMap(([, { rounds }]) => rounds.map(({ name }) => name)))],
     uses: [["traffic"]],
   }),

@@ -33,7 +33,7 @@ test.each([
   [
     "[call: front]",
     "[call: frnt]",
-    'expected the name of an external service or service: front, cards/visa, cards/other, store (did you mean "front"?)',
+    'expected the name of a service or external service: front, cards/visa, cards/other, store (did you mean "front"?)',
   ],
   [
     "call: cards/visa",

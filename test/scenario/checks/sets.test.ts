@@ -44,7 +44,7 @@ test("scenarios that are too large to simulate or to store are refused", () => {
     expect.stringMatching(/regions: found .*, expected at most 512 regions and data centres together/),
   ]);
   expect(messages(SMALL, ["sets.count=1000", "run.to=9h"])).toEqual([
-    expect.stringMatching(/sets\.count: found 1000, expected at most 8000 sets times hours/),
+    expect.stringMatching(/sets\.count: found 1000, expected at most 8000 set-hours/),
   ]);
 });
 

@@ -47,7 +47,7 @@ test("the number of requests that follow a request is limited over all levels", 
   };
   expect(levels(9, 2)).toEqual([]);
   expect(levels(13, 10)).toEqual([
-    "requests.a9.then: found 1.11 k following requests, expected at most 1 k, in all levels together",
+    "requests.a9.then: found 1.11 k follow-up requests, expected at most 1 k, in all levels together",
   ]);
 });
 

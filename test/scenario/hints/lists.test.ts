@@ -18,7 +18,7 @@ test.each([
   ["budgets: [{id: a, figure: xxxxx}]", "moneyRight", "queueAge"],
   ["budgets: [{id: a, figure: count, of: xxxxx, max: 1}]", "headline.shakes", "books.NAME.depthPeak"],
   ["faults: [{kind: stopConsumers, queue: xxxxx, at: 1s}]", "wallet", "queue"],
-  ["faults: [{kind: grayPartner, partner: xxxxx, delay: 1s, at: 1s}]", "bank", "partner"],
+  ["faults: [{kind: grayPartner, partner: xxxxx, delay: 1s, at: 1s}]", "bank", "external service"],
 ])("Only the gala's files get the gala's words in the list for %s", (wrong, ofGala, ofAll) => {
   expect(expectedFor(small(wrong))).toEqual([expect.stringContaining(ofGala)]);
   expect(expectedFor(shop(wrong))).toEqual([expect.stringContaining(ofAll)]);

@@ -68,7 +68,7 @@ test.each([
 ])("a request counts when it began, also if %s saves its end", (_, text) => {
   const { atS, notes } = read(`${text}\n`);
   expect(atS).toEqual([expect.closeTo(10, 2)]);
-  expect(notes.filter((note) => !note.includes("without an answer"))).toEqual([]);
+  expect(notes.filter((note) => !note.includes("got no response"))).toEqual([]);
 });
 
 test("a note says what was assumed of a line that nginx or Apache may have written, and `covers` changes it", () => {
