@@ -45,7 +45,7 @@ test.each([
   [
     "budgets:",
     'ladder: {rungs: [{name: a, gives: xx, "on": 80%, "off": 60%}]}\nbudgets:',
-    "a part of a request or a service, but there is none",
+    "a feature \\(`part`\\) of a request type or a service, but there is none",
   ],
 ])("only names that the scenario defines are valid in place of %s", (from, to, expected) => {
   const [first, ...others] = problems(from, to);
