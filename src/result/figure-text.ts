@@ -89,16 +89,20 @@ export function limitText(
 
 /** A budget with a value: "availability of browse requests is 83.2 %; it must be at least 99.9 %". */
 export function budgetText(
-  {
-    text,
-    unit,
-    max,
-    min,
-  }: Readonly<{ text: string; unit: FigureUnit; max: number | null; min: number | null }>,
+  { text, unit, max, min, isUnrecovered }: NamedLimit,
   value: number | null,
 ): string {
-  const measured = value === null ? "has no data" : `is ${figureText(value, unit, max, min)}`;
+  const measured =
+    value === null ? "has no data" : `is ${isUnrecovered ? "over " : ""}${figureText(value, unit, max, min)}`;
   return `${text} ${measured}; it must be ${limitText(max, min, unit)}`;
+}
+
+interface NamedLimit {
+  readonly text: string;
+  readonly unit: FigureUnit;
+  readonly max: number | null;
+  readonly min: number | null;
+  readonly isUnrecovered?: true | undefined;
 }
 
 /** The margin in JUnit messages, as a share of the limit: "17 % within", "226 % beyond". A limit of 0 has no shares. */

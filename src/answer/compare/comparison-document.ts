@@ -75,7 +75,7 @@ export function figuresTable(comparison: Comparison): ReportTable {
     );
   const interval = `${Math.round(100 * confidence)} % confidence interval`;
   return {
-    caption: "Metrics that differ",
+    caption: "Metrics of A and B",
     columns: ["result", "metric", "A", "B", "change", "relative", interval, "meaning"],
     terminalColumns: 7,
     rows: figures.map((figure) => [

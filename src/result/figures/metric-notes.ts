@@ -38,6 +38,6 @@ export function metricNoteTexts(notes: Readonly<MetricNotes>): string[] {
     ...countAs("lost messages", notes.lostCountAsMs),
     ...countAs("messages in the stopped queue", notes.stoppedCountAsMs),
     ...(notes.ignoresLaterFault ? ["ignoring a later fault"] : []),
-    ...(notes.isUnrecovered ? ["counted until the run ended, without a recovery"] : []),
+    ...(notes.isUnrecovered ? ["not reached before the run ended"] : []),
   ];
 }
