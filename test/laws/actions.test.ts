@@ -97,8 +97,8 @@ test("an action is listed in the timeline and the summary, with its duration", (
     [10_000, 20_000, "access servers", "60% of the shakes admitted"],
     [20_000, 50_000, "routes", "sz-sh-backup preferred (away from the main line)"],
     [20_000, 40_000, "wallet", "2 consumers per set"],
-    [26_000, 46_000, "handsets", "pause of 16s between shakes"],
-    [30_000, 40_000, "ladder", "avatars given up"],
+    [26_000, 46_000, "clients", "pause of 16s between shakes"],
+    [30_000, 40_000, "degradation", "avatars turned off"],
     [60_000, 90_000, "packets", "40/s released"],
     [90_000, 110_000, "set-08", "masked by hand"],
   ]);

@@ -86,6 +86,6 @@ test("a trace lists each operation of a request, and the partner that it waits f
   const { stories } = await trace(scenario, wanted);
   const text = stories.flatMap(({ hops }) => hops.map(({ where, what }) => `${where} ${what}`)).join("\n");
   expect(text).toMatch(
-    /provider answers\n[\s\S]*set-\d+ is asked to keep the unit\n[\s\S]*commits[\s\S]*set-\d+ leaves messages\n[\s\S]*reads the answer: done/,
+    /provider responds\n[\s\S]*set-\d+ is asked to keep the unit\n[\s\S]*commits[\s\S]*set-\d+ publishes messages\n[\s\S]*reads the response: done/,
   );
 });

@@ -151,8 +151,10 @@ test("the story of a request names the breaker that stopped its call, and the an
   runWorld(parted, {}, (world) => recordTraces(world, book));
   expect(book.stories).toHaveLength(20);
   for (const story of book.stories) {
-    expect(says(story, /^access server$/, /^does not call set-\d\d: its breaker is open$/)).toBe(true);
-    expect(says(story, /^handset$/, /^is asked to come back later$/)).toBe(true);
+    expect(says(story, /^access server$/, /^does not call set-\d\d: its circuit breaker is open$/)).toBe(
+      true,
+    );
+    expect(says(story, /^client$/, /^is asked to come back later$/)).toBe(true);
     expect(story.sets).toEqual([]);
   }
 });
@@ -202,7 +204,7 @@ test("a story lists each remote operation, with its way over the line and back",
     expect([
       count(/^opens a connection$/),
       count(/^asks for an operation/),
-      count(/^queue and distance$/),
+      count(/^queueing and propagation delay$/),
     ]).toEqual([1, 2, 8]);
     // A story has no gap: each hop begins where the one before ends.
     for (const [i, { fromMs }] of hops.slice(1).entries())

@@ -83,8 +83,8 @@ services: {office: {servers: 1, threads: 2, cores: 2, queue: 2, does: [logic: 10
     expect(await verdictsOf(OFFICE, budgets(fast))).toEqual({ fast: "fail" });
     const result = await run(scenarioOf(OFFICE, [budgets(fast)]));
     const { text, value } = goalWords(result, 0);
-    expect(plainText(text)).toBe("99 in 100 visit requests answered within 1 s");
-    expect(plainText(value)).toMatch(/^[34]\d in 100 in time$/);
+    expect(plainText(text)).toBe("p99 latency of visit requests (errors count as 15 s) must be at most 1 s");
+    expect(plainText(value)).toMatch(/^15 s \([34]\d(\.\d)? % of the requests were fast enough\)$/);
   });
 
   test("on the mean is missed, too, if most requests are rejected", async () => {

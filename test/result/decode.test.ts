@@ -7,9 +7,9 @@ const cases: [title: string, text: string, message: RegExp][] = [
   ["an empty text", " \n", /^is empty/],
   ["text that is no JSON", "hello", /^is not JSON/],
   ["cut JSON", encodeResult(sampleResult()).slice(0, 500), /^is not JSON( at \d+:\d+)?$/],
-  ["a list", "[]", /^is no hongbao result/],
-  ["null", "null", /^is no hongbao result/],
-  ["another document", '{"format":"other"}', /^is no hongbao result/],
+  ["a list", "[]", /^is not a hongbao result/],
+  ["null", "null", /^is not a hongbao result/],
+  ["another document", '{"format":"other"}', /^is not a hongbao result/],
 ];
 
 for (const [title, text, message] of cases)

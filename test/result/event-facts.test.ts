@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { withFacts } from "../../src/result/event-facts.ts";
+import { OTHER_LEADER, SAME_LEADER, withFacts } from "../../src/result/event-facts.ts";
 import type { TimelineEvent } from "../../src/result/result.ts";
 
 const event = (kind: TimelineEvent["kind"], text: string): TimelineEvent => ({
@@ -21,8 +21,8 @@ describe("an event of an earlier version", () => {
     ["rung", "lists given back by hand", { what: "lists given back by hand", rung: "lists", state: "back" }],
     ["switch", "from a to b (seen from sz)", { what: "from a to b", observer: "sz", to: "b" }],
     ["switch", "from a to no line", { what: "from a to no line", to: null }],
-    ["failover", "set-1/1 leads instead of set-1/0 (held dead after 700 ms)", { what: "another leader" }],
-    ["failover", "set-1/0 leads again", { what: "the same leader again" }],
+    ["failover", "set-1/1 leads instead of set-1/0 (held dead after 700 ms)", { what: OTHER_LEADER }],
+    ["failover", "set-1/0 leads again", { what: SAME_LEADER }],
     ["moneyRight", "money right again", { what: "money right again" }],
   ] as const)("has its facts read from its text: %s, %s", (kind, text, facts) => {
     expect(withFacts(event(kind, text))).toEqual({ ...event(kind, text), ...facts });

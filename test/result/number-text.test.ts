@@ -79,7 +79,7 @@ test("A figure that misses its limit has enough digits to differ from it.", () =
 test("A limit is printed with all digits of the scenario.", () => {
   expect(limitText(65_430, null, "ms")).toBe("at most 1 min 5.43 s");
   expect(limitText(null, 0.999995, "share")).toBe("at least 99.9995 %");
-  expect(limitText(12_345, 1.005, "1/s")).toBe("at least 1.005/s, at most 12.345 k/s");
+  expect(limitText(12_345, 1.005, "1/s")).toBe("at least 1.005/s and at most 12.345 k/s");
 });
 
 test("A change is printed in per cent, and from twice the figure on as a factor.", () => {

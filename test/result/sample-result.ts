@@ -118,7 +118,7 @@ export function sampleResult(changes: Partial<Result> = {}): Result {
     goals: [
       {
         id: "fast",
-        text: "p99 of the client latency of shake",
+        text: "p99 latency of shake requests",
         unit: "ms",
         value: 2100,
         max: 4000,

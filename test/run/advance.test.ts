@@ -64,7 +64,7 @@ test("a run with too many requests under way ends at the next whole second and i
   const { requests } = world.edges[1] as World["edges"][number];
   Object.defineProperty(requests, "isCrowded", { get: () => world.nowMs > 4500 });
   const why = await advance(world, {});
-  expect([why, world.nowMs]).toEqual([[expect.stringContaining("cap on requests")], 5000]);
+  expect([why, world.nowMs]).toEqual([[expect.stringContaining("too many requests were in flight")], 5000]);
   const result = collect(world.snapshot, why, "0.0.0");
   expect(result.complete).toBe(false);
   expect(brokenLaws(world.snapshot, result)).toEqual([]);
@@ -82,7 +82,7 @@ test("A run that ends when a goal is certainly missed ends at the same simulated
   expect(whole.complete).toBe(true);
   expect(early).toMatchObject({
     complete: false,
-    incompleteBecause: ["core is missed, whatever comes after"],
+    incompleteBecause: ["it ended early, because budget “core” was certain to be missed"],
   });
   expect(early.clock.endedMs % 5000).toBe(0);
   expect(early.events).toBeLessThan(whole.events);

@@ -31,7 +31,7 @@ test("a budget on a share of requests has a verdict only if another seed would p
     null,
     false,
   ]);
-  expect(answered(950)?.text).toContain("too close to its limit for one run to tell");
+  expect(answered(950)?.isTooClose).toBe(true);
 });
 
 test("a budget on a quantile has a verdict if the number of slow requests, not the quantile, is far from its limit", () => {

@@ -8,8 +8,8 @@ test("a replica that is elected again after a failure is reported as leading aga
   const world = { idcs: [{ cells: [{ parts: { name: "set-00", replicas } }] }] };
   const failovers = collectFailovers(world as unknown as WorldSnapshot);
   expect(failoverEvents(failovers).map(({ untilMs, text }) => [untilMs, text])).toEqual([
-    [3000, "set-00/0 leads again"],
-    [3000, "set-00/1 leads instead of set-00/0 (held dead after 700 ms)"],
+    [3000, "set-00/0 is the primary again"],
+    [3000, "set-00/1 replaces set-00/0 as the primary (failure detected after 700 ms)"],
   ]);
   expect(changesOfLeaders(failovers).map(({ to }) => to)).toEqual(["set-00/1"]);
 });

@@ -24,6 +24,6 @@ test("a goal has no verdict if only a few requests were simulated", async () => 
   expect(few.offered).toBeGreaterThan(0);
   expect(few.offered).toBeLessThan(20);
   expect(few.sent).toMatchObject({ isKept: null, value: 1 });
-  expect(few.sent?.text).toContain(`of ${few.offered} simulated: too few to tell`);
+  expect(few.sent?.fewSamples).toBe(few.offered);
   expect((await goals("500/s")).sent?.isKept).toBe(true);
 });

@@ -24,7 +24,7 @@ test("if users retry for ever without any delay, the run fails and names the pau
     name: "ScenarioFault",
     path: ["client", "again", "pause"],
     message: expect.stringMatching(
-      /^simulated time stands still at 22:30:00\.\d+: .*"retry".*, with 0 for client\.again\.pause, client\.retryPause, carriers\.cityRtt; expected client\.again\.pause above 0$/,
+      /^simulated time does not advance at 22:30:00\.\d+: .*"retry".*, with 0 for client\.again\.pause, client\.retryPause, carriers\.cityRtt; set client\.again\.pause above 0$/,
     ),
   };
   await expect(run(NO_DELAYS)).rejects.toMatchObject(fault);

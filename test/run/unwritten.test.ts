@@ -105,7 +105,7 @@ test("A goal has no verdict if only default retries meet it.", async () => {
   expect([open.isKept, open.says]).toEqual([
     null,
     expect.stringMatching(
-      /^UNDECIDED.* “answered” is met if users retry, and missed if they do not \(9[23](\.\d)? %\)\. The file does not set `client\.retries`, so retries were assumed/,
+      /^UNDECIDED.* “answered” is met if clients retry, and missed if they do not \(9[23](\.\d)? %\)\. The scenario does not set `client\.retries`, so retries were assumed/,
     ),
   ]);
   expect((await judged(flaky, "client.retries=0")).isKept).toBe(false);
@@ -177,7 +177,7 @@ test("A goal that is only met if users wait longer than usual says so.", async (
   const { isKept, says } = await judged(model);
   expect([isKept, says]).toEqual([
     true,
-    expect.stringMatching(/note\[assumed\] users wait up to 56 s .*client\.timeout/),
+    expect.stringMatching(/note\[assumed\] clients wait up to 56 s .*client\.timeout/),
   ]);
   expect((await judged(model, "client.timeout={wifi: 12s, cellular: 12s}", "client.retries=0")).isKept).toBe(
     false,

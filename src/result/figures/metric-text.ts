@@ -13,8 +13,8 @@ export const withNotes = (name: string, notes: readonly string[]): string =>
 
 function sliceNotes({ fromMs, toMs, sliceMs, badSlices }: Figure): string[] {
   if (sliceMs >= toMs - fromMs) return [];
-  const allowed = badSlices === 1 ? "1 exception" : `${badSlices} exceptions`;
-  return [`worst ${sliceText(sliceMs)}${badSlices > 0 ? `, after ${allowed}` : ""}`];
+  const allowed = badSlices === 1 ? "1 allowed exception" : `${badSlices} allowed exceptions`;
+  return [`worst ${sliceText(sliceMs)}${badSlices > 0 ? `, apart from ${allowed}` : ""}`];
 }
 
 /** Metrics of a group of requests, such as "browse requests". */

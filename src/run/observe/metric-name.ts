@@ -16,7 +16,7 @@ import {
 import { listText } from "../../result/listed.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
-import { GROUP_TEXTS } from "../../result/steps.ts";
+import { coreStepsOf, GROUP_TEXTS, isAllCore } from "../../result/steps.ts";
 import { quantileText } from "../../scenario/budgets/quantile-text.ts";
 import { faultInWords } from "../../scenario/names.ts";
 import { ownTimeout } from "../../scenario/patience.ts";
@@ -45,8 +45,16 @@ function narrowedTo(budget: Budget, part: string): Budget {
   return { ...budget, regions: [region], carriers: carrier && [carrier] } as Budget;
 }
 
-const requestsText = (steps: Steps): string =>
-  typeof steps === "string" ? GROUP_TEXTS[steps] : `${listText(steps)} requests`;
+/** Maximum number of core request types that are named instead of their group. */
+const NAMED_MAX = 2;
+
+function requestsText(steps: Steps, result: Result): string {
+  if (typeof steps !== "string") return `${listText(steps)} requests`;
+  if (steps !== "core") return GROUP_TEXTS[steps];
+  const core = coreStepsOf(result);
+  if (isAllCore(result) && core.length > 1) return GROUP_TEXTS.whole;
+  return core.length > 0 && core.length <= NAMED_MAX ? requestsText(core, result) : GROUP_TEXTS.core;
+}
 
 function subjectText(budget: Budget, scenario: Scenario, result: Result): string {
   const after = (fault: string | undefined) =>
@@ -57,12 +65,14 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "meanLatency":
       return latencyMetric("mean", budget.clock, budget.step);
     case "availability":
-      return REQUEST_METRICS[budget.answers === "full" ? "full" : "availability"](requestsText(budget.steps));
+      return REQUEST_METRICS[budget.answers === "full" ? "full" : "availability"](
+        requestsText(budget.steps, result),
+      );
     case "refused":
     case "failed":
     case "goodput":
     case "amplification":
-      return REQUEST_METRICS[budget.figure](requestsText(budget.steps));
+      return REQUEST_METRICS[budget.figure](requestsText(budget.steps, result));
     case "utilisation":
       return utilisationMetric(budget.parts ? listText(budget.parts, 3) : familyText(budget.of));
     case "lag":
@@ -80,7 +90,7 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "lostWrites":
       return `number of acknowledged writes that ${budget.of} lost`;
     case "staleReads":
-      return `${STALE_READS_METRIC}${budget.of ? ` of ${budget.of}` : ""}${budget.steps ? ` by ${requestsText(budget.steps)}` : ""}`;
+      return `${STALE_READS_METRIC}${budget.of ? ` of ${budget.of}` : ""}${budget.steps ? ` by ${requestsText(budget.steps, result)}` : ""}`;
     case "staleAge":
       return `${quantileText(budget.quantile)} age of the data in stale reads`;
     case "ledgerError":
@@ -109,19 +119,19 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "recovery": {
       const level = `${percentText(budget.good)} ${budget.answers === "full" ? "complete responses" : "availability"}`;
       const since = budget.fault === undefined ? ` after the end of “${budget.phase}”` : after(budget.fault);
-      return `time until ${requestsText(budget.steps)} were back at ${level}${since}`;
+      return `time until ${requestsText(budget.steps, result)} were back at ${level}${since}`;
     }
   }
 }
 
-/** " from mobile users in Shanghai", " in the worst region", " in set-03". */
+/** " by mobile users in Shanghai", " in the worst region", " in set-03". */
 function placeText(budget: Budget, scenario: Scenario): string {
   if (budget.figure === "queueAge" || budget.figure === "lag")
     return budget.sets === undefined ? "" : ` in ${listText(budget.sets, 3)}`;
   if (budget.figure === "recovery" || budget.figure === "utilisation" || !("judge" in budget)) return "";
   const { regions, carriers, judge } = budget;
   const names = regions?.map((id) => scenario.regions.find((region) => region.id === id)?.name || id);
-  const users = carriers ? ` from ${listText(carriers)} users` : "";
+  const users = carriers ? ` by ${listText(carriers)} users` : "";
   if (judge !== "worst") return `${users}${names ? ` in ${listText(names)}` : ""}`;
   const among = names ? ` of ${listText(names)}` : "";
   return carriers

@@ -77,10 +77,10 @@ test("a figure is compared only if both sides have it, with the same meaning and
   const { figures, leftOut } = compareFigures(a, b, true);
   expect(figures.map(({ id }) => id)).toEqual(["both"]);
   expect(leftOut.map(({ id, why }) => `${id}: ${why}`)).toEqual([
-    "mine: only A has it",
-    "other: A measures “p99 of grab”, but B “p99 of open”",
+    "mine: only A has this metric",
+    "other: A measures “p99 of grab”, but B measures “p99 of open”",
     "few: too few samples in B, 2 needed",
-    "its: only B has it",
+    "its: only B has this metric",
   ]);
 });
 

@@ -38,7 +38,9 @@ test("to bring the mean's relative error down to 1 %, the advised run length gro
   const precision = ((mean?.high ?? 0) - (mean?.low ?? 0)) / 2 / (mean?.estimate ?? 1);
   expect(advice.precision).toBeCloseTo(precision, 5);
   expect(advice.longer).toBeCloseTo((precision / 0.01) ** 2, 3);
-  expect(text).toMatch(/^run length +warm-up ends after +left out +mean within +for 1 %\nusers /);
+  expect(text).toMatch(
+    /^source +warm-up ends after +requests left out +precision of the mean +needed for 1 %\nusers /,
+  );
   expect(text).not.toContain("users: ");
 });
 
@@ -47,13 +49,13 @@ test("there is no advice on the warm-up if a run is too short for it to end", as
   expect(advice).toMatchObject({ warmup: null, change: null });
   expect(text).toMatch(/^users +too short to tell /m);
   expect(text).toContain(
-    "users: the run is too short for advice on its warm-up: the warm-up takes more than half of it",
+    "users: the run is too short for advice on its warm-up: the warm-up takes more than half of the run",
   );
 });
 
 test("there is no advice on the warm-up of runs with fewer than 100 answers", async () => {
   const { advice } = await advised("requests: 80, warmup: 0, replications: 20", "0.5/s");
-  expect(advice.tooShort).toBe("it has 80 blocks of answers, and 100 are needed");
+  expect(advice.tooShort).toBe("it has 80 blocks of responses, and 100 are needed");
 });
 
 test("there is no advice on run length with fewer than five replications", async () => {

@@ -59,9 +59,9 @@ test("a request ends after its start, takes at least as long as its wait, and na
     "all stations masked",
     "gave up waiting at desk",
     "lost on air",
-    "no answer in time",
+    "no response in time",
     "queue of desk full",
-    "rejected by the overload control of guarded",
+    "refused by the overload control of guarded",
   ]);
 });
 

@@ -314,10 +314,10 @@ exact:
       const within = bounds != null && bounds.low <= value && value <= bounds.high;
       expect(within).toBe(verdict !== "fails");
     }
-    expect(knownValuesTable([result]).columns).toContain("99.99 % interval");
+    expect(knownValuesTable([result]).columns).toContain("99.99 % confidence interval");
     // Results of older versions have only the interval of the mean.
     const old = { ...result, exact: exact.map(({ bounds: _, ...of }) => of) };
-    expect(knownValuesTable([old]).columns).toContain("95 % interval");
+    expect(knownValuesTable([old]).columns).toContain("95 % confidence interval");
   });
 });
 

@@ -86,8 +86,8 @@ describe("Ladder", () => {
     steps.update(5, 0.87);
     steps.update(20_000, 0.1);
     expect(events.map(({ atMs, kind, text, rung, state }) => [atMs, kind, text, rung, state])).toEqual([
-      [5, "rung", "avatars given up", "avatars", "up"],
-      [20_000, "rung", "avatars given back", "avatars", "back"],
+      [5, "rung", "avatars turned off", "avatars", "up"],
+      [20_000, "rung", "avatars turned on again", "avatars", "back"],
     ]);
   });
 
@@ -150,12 +150,12 @@ describe("Ladder", () => {
     expect(steps.mask).toBe(0);
     expect([steps.taken[1], steps.heldMs(1, 99_000), steps.heldMs(0, 99_000)]).toEqual([1, 20_000, 29_000]);
     expect(events.map(({ atMs, text }) => [atMs, text])).toEqual([
-      [0, "detail pages given up by hand"],
-      [1000, "avatars given up"],
-      [1000, "balance credit given up"],
-      [20_000, "balance credit given back"],
-      [20_000, "detail pages given back"],
-      [30_000, "avatars given back by hand"],
+      [0, "detail pages turned off by hand"],
+      [1000, "avatars turned off"],
+      [1000, "balance credit turned off"],
+      [20_000, "balance credit turned on again"],
+      [20_000, "detail pages turned on again"],
+      [30_000, "avatars turned on again by hand"],
     ]);
   });
 });

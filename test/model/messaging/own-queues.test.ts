@@ -235,7 +235,7 @@ test("Notes distinguish the service time of a batch from that of a message.", ()
 
 test("A note says how many consumers work if there are fewer partitions.", () => {
   expect(notesOnQueues(scenarioOf(PARCELS, ["queues.labels.partitions=5"])).flat()).toEqual([
-    "queues.labels: only 5 of 20 consumers work, one for each partition: queues.labels.partitions=20 lets all work",
+    "queues.labels: only 5 of 20 consumers work, one for each partition. To use them all, set queues.labels.partitions=20",
   ]);
   expect(notesOnQueues(scenarioOf(PARCELS, ["queues.labels.partitions=20"])).flat()).toEqual([]);
 });

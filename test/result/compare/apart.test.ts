@@ -7,7 +7,7 @@ const before = scenario({ name: "A", sets: { count: 4 }, client: { retries: 2 } 
 test("the difference of a scenario is its own description, not an inherited one", () => {
   const resolved = { name: "B", sets: { count: 6 }, client: { retries: 2 } };
   expect(apart(before, scenario(resolved, "A shop with room."))).toBe("A shop with room.");
-  expect(apart(before, scenario(resolved, "A shop."))).toBe("The same with 6 sets.");
+  expect(apart(before, scenario(resolved, "A shop."))).toBe("The same scenario with 6 sets.");
 });
 
 test("if several settings differ, the text names each of their top-level keys once", () => {

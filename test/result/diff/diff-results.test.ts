@@ -49,7 +49,7 @@ test("an event that only one has is a difference at its moment", () => {
     changed(({ timeline }) => timeline.splice(0)),
     other,
   );
-  expect(first).toMatchObject({ path: "timeline[0]", a: "not there", fromMs: 250, toMs: 250 });
+  expect(first).toMatchObject({ path: "timeline[0]", a: "absent", fromMs: 250, toMs: 250 });
 });
 
 test("if two events differ only in their ends, the difference is at the earlier end, unless there is one before", () => {
@@ -70,7 +70,7 @@ test("a series that one side lacks, or that is longer, differs at the missing wi
   const longer = changed(({ series }) => series.steps.shake.offered.push(5));
   expect(diffResults(sampleResult(), longer).first).toMatchObject({
     path: "series.steps.shake.offered[2]",
-    a: "not there",
+    a: "absent",
     b: "5",
   });
   const more = changed(({ series }) => {
@@ -93,7 +93,7 @@ test("differences of the scenario are listed value by value, apart from those of
     "scenario",
     "seed",
     "scale",
-    "end of the arrivals [ms]",
+    "end of the traffic [ms]",
     "version of hongbao",
   ]);
   expect(diff.changes).toEqual([{ path: "third", before: String(1 / 3), after: "0.5" }]);
@@ -123,7 +123,7 @@ test("changed names and limits are marked as not simulated", () => {
 test("an empty list does not count as a difference if the other side has members or no list", () => {
   const figureOf = (resolved: object) => ({ resolved, assumptions: [] });
   const [none, some] = [figureOf({ budgets: [] }), figureOf({ budgets: [{ id: "b" }] })];
-  const change = { path: "budgets.b.id", before: '"b"', after: "not there" };
+  const change = { path: "budgets.b.id", before: '"b"', after: "not set" };
   expect(scenarioChanges(some, none)).toEqual([change]);
   expect(scenarioChanges(none, some)).toEqual([{ ...change, before: change.after, after: change.before }]);
   expect(scenarioChanges(figureOf({}), none)).toEqual([]);
@@ -158,7 +158,7 @@ test("names that mean something to JavaScript, or to a terminal, are names", () 
   expect(valueDiff(a, b)).toEqual({
     values: 2,
     differing: 1,
-    first: { path: "x.toString", a: "2", b: "not there" },
+    first: { path: "x.toString", a: "2", b: "absent" },
   });
   const other = changed(({ series }) => {
     series.parts["\u001b[2J</script>"] = { x: { y: [1] } };
@@ -169,6 +169,6 @@ test("names that mean something to JavaScript, or to a terminal, are names", () 
 
 test("nothing and null are not the same, and 0 is 0", () => {
   expect(valueDiff({ a: null }, {}).differing).toBe(1);
-  expect(valueDiff({ a: [1, 2] }, { a: [1] }).first).toEqual({ path: "a[1]", a: "2", b: "not there" });
+  expect(valueDiff({ a: [1, 2] }, { a: [1] }).first).toEqual({ path: "a[1]", a: "2", b: "absent" });
   expect(valueDiff({ a: 0 }, { a: -0 }).differing).toBe(0);
 });

@@ -44,13 +44,13 @@ test("a part that only answers later is called slow, not failing", () => {
   expect(called("grayPartner", { delay: 10_000 })).toBe("slow partner");
   expect(called("grayService", { slower: 4 })).toBe("slow service");
   expect(called("grayService", { silent: 1 })).toBe("silent service");
-  expect(called("grayPartner", { failures: 1 })).toBe("failing partner");
+  expect(called("grayPartner", { failures: 1 })).toBe("failing external service");
 });
 
 test("the text of a goal has words for a fault, even if the scenario refers to the fault by its kind", () => {
   const result = fixtureResult();
   expect([calledFault(result, "loseIdc"), calledFault(result, "duct dug up")]).toEqual([
-    "lost data centre",
+    "data centre outage",
     "duct dug up",
   ]);
 });

@@ -93,12 +93,18 @@ test("Each key that changes what a goal measures changes the words of the goal."
       `budgets=[${budgets.map((budget, i) => `{id: b${i}, ${budget}}`)}]`,
     ),
   );
-  const byWords = group(result.goals ?? [], (_, place) => plainText(goalWords(result, place).text));
+  const texts = (result.goals ?? []).map((goal, place) => ({
+    id: budgetIdOf(goal),
+    text: plainText(goalWords(result, place).text),
+  }));
+  // A budget that judges each region by itself has a text for each.
+  const byWords = group(
+    group(texts, ({ id }) => id),
+    ([, own]) => own.map(({ text }) => text).join("; "),
+  );
   const alike = [...byWords].flatMap(([words, goals]) =>
-    goals.length > 1
-      ? [[words, ...goals.map((goal) => budgets[Number(budgetIdOf(goal).slice(1))])].join(" | ")]
-      : [],
+    goals.length > 1 ? [[words, ...goals.map(([id]) => budgets[Number(id.slice(1))])].join(" | ")] : [],
   );
   expect(alike).toEqual([]);
-  expect(byWords.size).toBeGreaterThan(200);
+  expect(byWords.size).toBe(budgets.length);
 });

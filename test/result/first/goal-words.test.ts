@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { goalWords } from "../../../src/answer/first/goal-words.ts";
 import { titleOf } from "../../../src/answer/form/title.ts";
 import { plainText } from "../../../src/result/message.ts";
+import { percentText } from "../../../src/result/number-text.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../laws/small-night.ts";
 
@@ -30,15 +31,15 @@ test("the text of a goal has the kind of request, the period, and whether the li
     offered: result.totals.order?.offered ?? 1,
   };
   expect(texts[0]).toMatch(
-    /^at most 60 in 100 order requests answered from 09:00:20 to 09:00:50: (none|[\d.]+ in 100)$/,
+    /^availability of order requests from 09:00:20 to 09:00:50 must be at most 60 %: [\d.]+ %$/,
   );
   expect(texts[1]).toBe(
-    `at most 1 in 100 order requests unanswered: ${Math.round(100 * (1 - answered / offered))} in 100`,
+    `availability of order requests must be at least 99 %: ${percentText(answered / offered)}`,
   );
-  expect(texts[2]).toMatch(/^provider at most 90 % busy: 100 %$/);
+  expect(texts[2]).toBe("peak utilisation of provider must be at most 90 %: 100 %");
 });
 
-test("Budgets with a minimum read “at least 10 in 100 refused”, or “at most 99 in 100 answered within 900 ms”.", async () => {
+test("A budget with a minimum says “at least”, also if lower values are better.", async () => {
   const budgets = `budgets:
   - {id: slow, figure: latency, step: order, quantile: 99%, min: 900ms}
   - {id: mean, figure: meanLatency, step: order, min: 900ms}
@@ -47,10 +48,10 @@ test("Budgets with a minimum read “at least 10 in 100 refused”, or “at mos
 `;
   const result = await run(scenarioOf(SHOP.slice(0, SHOP.indexOf("budgets:")) + budgets));
   expect((result.goals ?? []).map((_, place) => plainText(goalWords(result, place).text))).toEqual([
-    "at most 99 in 100 order requests answered within 900 ms",
-    "order requests answered after 900 ms or more on average",
-    "at least 10 in 100 order requests refused",
-    "provider at least 10 % busy",
+    "p99 latency of order requests must be at least 900 ms",
+    "mean latency of order requests must be at least 900 ms",
+    "share of order requests that were refused must be at least 10 %",
+    "peak utilisation of provider must be at least 10 %",
   ]);
   // Nobody wishes for it, so that it was not so bad is no bad news.
   expect(plainText(titleOf(result))).not.toMatch(/wait/);

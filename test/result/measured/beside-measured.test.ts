@@ -107,7 +107,7 @@ test("The CPU of a service is the mean of its regions, or that of one of them", 
 
 test("A column that cannot be compared has the reason", () => {
   const readings = eachMinute(() => 1, "mean");
-  expect(compared({ name: "cpu temperature", unit: "C", readings })).toMatch(/no figure of that name/);
+  expect(compared({ name: "cpu temperature", unit: "C", readings })).toMatch(/no metric of that name/);
   expect(compared({ name: "grab p99", unit: undefined, readings })).toMatch(
     /no unit, expected .*\[ms\] or \[s\]/,
   );
@@ -156,7 +156,7 @@ test.each([
   const readings = eachMinute(() => 1, "mean");
   expect(compared({ name: written, unit: "1/s", readings })).toContain(`(did you mean "${meant}"?)`);
   expect(compared({ name: meant, unit: "1/s", readings })).not.toEqual(
-    expect.stringContaining("no figure of that name"),
+    expect.stringContaining("no metric of that name"),
   );
 });
 

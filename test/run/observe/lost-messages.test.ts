@@ -22,7 +22,7 @@ test("A message that is given up misses a limit on the age, in the period in whi
     `{${FRESH}}, {id: later, figure: queueAge, queue: mails, max: 3s, when: {from: 40s}}`,
   );
   expect(result.goals).toMatchObject([{ isKept: false }, { isKept: true }]);
-  expect(plainText(goalWords(result, 0).value)).toMatch(/^\d+ were lost$/);
+  expect(plainText(goalWords(result, 0).value)).toMatch(/ \(\d+ lost messages\)$/);
 });
 
 test("A message that a full queue drops misses a limit on the age.", async () => {
@@ -44,5 +44,5 @@ test("A dead letter that is put back counts with its age.", async () => {
 test("Lost messages have no age if another budget limits them.", async () => {
   const result = await shop(GIVING_UP, `{${FRESH}}, {id: most, figure: lateRecords, of: mails, max: 50%}`);
   expect(result.goals).toMatchObject([{ isKept: true }, { isKept: true }]);
-  expect(plainText(goalWords(result, 0).value)).toMatch(/apart from \d+ that were lost$/);
+  expect(plainText(goalWords(result, 0).value)).toMatch(/\(not counting \d+ lost messages\)$/);
 });

@@ -1,7 +1,5 @@
 import { expect, test } from "vitest";
-import { goalWords } from "../../../src/answer/first/goal-words.ts";
 import type { Figure } from "../../../src/result/figures/figure.ts";
-import { plainText } from "../../../src/result/message.ts";
 import { runObserved } from "../../../src/run/run.ts";
 import { resultOf } from "../../cases/small-result.ts";
 import { smallNight } from "../../laws/small-night.ts";
@@ -59,17 +57,17 @@ budgets: [{id: back, figure: recovery, fault: first, max: 10s}]
 ${more}`,
     "to: 120s, drain: 10s",
   );
-  return { ...result.goals?.[0], words: plainText(goalWords(result, 0).value) };
+  return { ...result.goals?.[0] };
 }
 /** An outage without a fault. */
 const RELAPSE = "actions: [{set: requests.pay.admit, to: 0%, at: 80s, for: 5s}]";
 const cardFails = (at: string) => `{kind: grayPartner, partner: card, failures: 100%, at: ${at}, for: 5s}`;
 
 test("a recovery leaves out the outage of a fault that begins after the system has recovered", async () => {
-  const { value, isKept, words } = await recoveryBefore(cardFails("60s"));
+  const { value, isKept, ignoresLaterFault } = await recoveryBefore(cardFails("60s"));
   expect(value).toBeLessThan(7000);
   expect(isKept).toBe(true);
-  expect(words).toMatch(/apart from a later fault/);
+  expect(ignoresLaterFault).toBe(true);
 });
 
 test("a recovery includes the outage of a fault that begins before the system has recovered", async () => {

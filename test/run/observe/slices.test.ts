@@ -38,8 +38,8 @@ test("a request that begins during an outage counts in that slice, even if its a
 
 test("the text of a goal contains the length of its slices", () => {
   const textOf = (id: string) => result.goals?.find((goal) => goal.id === id)?.text;
-  expect(textOf("tens")).toMatch(/, in every 10 s$/);
-  expect(textOf("seconds")).toMatch(/, in each second$/);
+  expect(textOf("tens")).toMatch(/ \(worst 10 s\)$/);
+  expect(textOf("seconds")).toMatch(/ \(worst second\)$/);
 });
 
 test("the rate of answers is 0, not unknown, in a slice in which no request is answered", () => {

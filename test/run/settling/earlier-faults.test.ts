@@ -33,7 +33,7 @@ test("A run of a short period includes the effects of an earlier fault that keep
 test("A run of a short period has a note on a fault that was too long before it to be simulated.", async () => {
   const late = { fromMs: 30 * 60_000, toMs: 30 * 60_000 + 10_000 };
   expect((await run(shop(3), late)).scale.notes).toEqual([
-    '"stands still" (db) struck 29 min before this part of the run begins: queues that it left are missing',
+    "the fault “frozen” (db) began 29 min before the simulated period, so the backlog that it left is missing",
   ]);
   expect((await run(shop(3, "20min"), late)).scale.notes).toEqual([]);
 });
