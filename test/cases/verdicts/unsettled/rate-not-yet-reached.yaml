@@ -3,7 +3,7 @@ x-expect:
   - ask: run
     search: none
     verdict: undecided
-    notes: {code: unsettled, text: "*once all requests are answered*"}
+    notes: {code: unsettled, text: "*once all requests succeed*"}
 
 version: 1
 name: small

@@ -4,7 +4,7 @@ x-expect:
   - ask: run
     search: none
     verdict: met
-    notes: {code: untested, text: "*scaling*"}
+    notes: {code: untested, text: "*autoscaler*"}
 
 version: 1
 name: small
