@@ -55,7 +55,7 @@ test("A fault is stated with its size, also in a result that did not store the s
     "67 % of its bandwidth left, 120 ms of extra round-trip time, 5 % packet loss",
     "",
     "",
-    "600 times slower",
+    "600 times slower than normal",
     "",
     "2 % of messages lost",
   ]);

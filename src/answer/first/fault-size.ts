@@ -1,7 +1,7 @@
 import { durationText, factorText, percentText } from "../../result/number-text.ts";
 import type { JsonRecord } from "../../result/resolved.ts";
 
-const timesSlower = (factor: number): string => `${factorText(factor)} times slower`;
+const timesSlower = (factor: number): string => `${factorText(factor)} times slower than normal`;
 const bandwidthLeft = (share: number): string => `${percentText(share)} of its bandwidth left`;
 
 /** What the key `share` of a fault is a share of. */
