@@ -141,7 +141,7 @@ test("Goals with the same rows share them, and one slow consumer is no stopped q
   );
   expect(lines.filter(({ kind }) => kind === "miss")).toHaveLength(2);
   expect(lines.filter(({ kind }) => kind === "when")).toMatchObject([{ goals: ["up", "lax"] }]);
-  expect(lines.find(({ kind }) => kind === "broken")?.text).toMatch(/consumer of mails is slow/);
+  expect(lines.find(({ kind }) => kind === "broken")?.text).toMatch(/consumer of queue mails is slow/);
 });
 
 test("A goal on a queue gets only its time, the worst part and the faults.", async () => {
