@@ -1,11 +1,12 @@
 import { asSentence } from "../answer/form/cells.ts";
 import { noteText } from "../answer/form/note-codes.ts";
 import { isFact, linesTable, whatIfTable } from "../answer/form/tables.ts";
-import type { Explanation, Line } from "../result/form.ts";
+import type { Column, Explanation, Line } from "../result/form.ts";
 import type { ReportCell } from "../result/report-table.ts";
 import { html, type Markup } from "./markup.ts";
 import { sentence } from "./sentence.ts";
 import { tableMarkup } from "./table-markup.ts";
+import { withNbsp } from "./words.ts";
 
 /** Warnings and joint fixes are long, and none may be cut. */
 const TEXT_MAX = 1000;
@@ -33,18 +34,28 @@ export function linesMarkup(
   return lines.length === 0 ? null : html`<dl class="form-lines">${items}</dl>`;
 }
 
-function whatIfMarkup(form: Explanation): Markup | null {
+/** The title of a column, above the change that it tests if one of `lines` names it. */
+function columnHead({ id, title }: Column, lines: readonly Line[]): Markup {
+  const change = lines.find((line) => line.column === id && !isFact(line));
+  return html`<bdi>${withNbsp(title)}</bdi>${change && html`<small>${text(change.text)}</small>`}`;
+}
+
+/** @param distant lines that the page shows far from the table */
+function whatIfMarkup(form: Explanation, distant: readonly Line[]): Markup | null {
   const table = whatIfTable(form);
   const rows = table.rows.map((row, r) =>
     row.map((cell, i) => {
       const { state, isMore } = form.rows[r]?.cells[i - 1] ?? {};
-      return html`<span class="cell-${state ?? (isMore ? "more" : "plain")}">${text(cell)}</span>`;
+      return html`<span class="cell-${state ?? (isMore ? "more" : "plain")}">${text(i === 0 && typeof cell === "string" ? withNbsp(cell) : cell)}</span>`;
     }),
   );
   const shown = {
     ...table,
     caption: "This run, compared with runs in which something was changed",
     columns: ["Metric", ...table.columns.slice(1)],
+    ...(distant.length > 0 && {
+      heads: [html`Metric`, ...form.columns.map((one) => columnHead(one, distant))],
+    }),
     rows,
     look: "numbers",
   };
@@ -65,5 +76,8 @@ export function notesMarkup({ notes, columns }: Pick<Explanation, "notes" | "col
 }
 
 /** The labelled lines, the table "What if" and the notes. */
-export const explanationMarkup = (form: Explanation, extra?: (line: Line) => Markup | null): Markup =>
-  html`${linesMarkup(form, extra)}${whatIfMarkup(form)}${notesMarkup(form)}`;
+export const explanationMarkup = (
+  form: Explanation,
+  extra?: (line: Line) => Markup | null,
+  distant: readonly Line[] = [],
+): Markup => html`${linesMarkup(form, extra)}${whatIfMarkup(form, distant)}${notesMarkup(form)}`;

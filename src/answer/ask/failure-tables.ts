@@ -1,11 +1,11 @@
 import { groups, max, sort } from "d3-array";
 import { needsAttention } from "../../result/ask/failure-verdicts.ts";
-import { type FailureRow, type FailureSurvey, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { OUTCOMES } from "../../result/failure-outcomes.ts";
 import { secondsRangeText, roundedSecondsText as secondsText } from "../../result/failure-text.ts";
 import { listText } from "../../result/listed.ts";
-import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
+import { countText, durationText, wholeText } from "../../result/number-text.ts";
 import type { ReportTable, Tone } from "../../result/report-table.ts";
 
 const REQUIRE_REDUNDANCY =
@@ -115,61 +115,6 @@ export const errorRateText = (share: number): string => `${lostText(share)} %`;
 
 export const amountText = (count: number): string =>
   count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
-
-function endText({ lossesEndMs: endMs, forMs, recovery }: FailureRow): string {
-  if (recovery?.how === "down") return `never (watched ${secondsText(recovery.afterMs)})`;
-  if (recovery?.how === "unknown") return `not in ${secondsText(recovery.afterMs)}`;
-  if (recovery !== undefined && !endMs) return `repair + ${secondsText(recovery.afterMs)}`;
-  if (endMs === null) return "not in the run";
-  if (endMs === 0) return "";
-  if (endMs > forMs) return `repair + ${secondsText(endMs - forMs)}`;
-  return endMs === forMs ? "on repair" : `at ${secondsText(endMs)}`;
-}
-
-/** The texts of a row, each empty if there is nothing to say. */
-export function cellsOf(row: ShownRow) {
-  const { steps, data, lostOutside } = row;
-  const [degraded = 0, p99Ms] = [
-    max(steps, (step) => step.degraded),
-    max(steps, (step) => step.slowP99Ms ?? undefined),
-  ];
-  const equals = row.equals.flatMap((other) => (other.group === row.group ? other.like : other.id));
-  const alike = [...row.like.filter((part) => part !== row.part), ...equals];
-  return {
-    requests: row.lostRequests === 0 ? "" : amountText(row.lostRequests),
-    end: endText(row),
-    reaction: row.reactions.map(({ kind, afterMs }) => `${kind} ${secondsText(afterMs)}`).join(", "),
-    data: (["lost", "missing", "late", "stale"] as const)
-      .flatMap((kind) => (data[kind] > 0 ? `${amountText(data[kind])} ${kind}` : []))
-      .join(", "),
-    answers: [
-      ...(p99Ms === undefined ? [] : [`p99 ${durationText(p99Ms, 2)}`]),
-      ...(degraded < NOTABLE_LOSS ? [] : [`${percentText(degraded, 2)} degraded`]),
-      ...(lostOutside < NOTABLE_LOSS ? [] : [`${percentText(lostOutside, 2)} lost in other sets`]),
-    ].join(", "),
-    goals: judgedGoals(row.missed).join(", "),
-    undecided: judgedGoals(row.undecided).join(", "),
-    lasting: row.lasting?.state === "untested" ? "" : (row.lasting?.why ?? ""),
-    omitted: row.omitted.join(", "),
-    alike: listText(alike, 5),
-    unused: row.unused ?? "",
-  };
-}
-
-/** The names of the cells. */
-export const CELL_NAMES: Readonly<Record<keyof ReturnType<typeof cellsOf>, string>> = {
-  requests: "Requests lost",
-  end: "Losses end",
-  reaction: "Reaction",
-  data: "Data",
-  answers: "Answers",
-  goals: "Goals missed",
-  undecided: "Undecided",
-  lasting: "Without a repair",
-  omitted: "Not set",
-  alike: "Same for",
-  unused: "Not in use",
-};
 
 /** RTO and lost writes for the loss of each primary, campus and region; no rows without a named database. */
 export function databaseTable(

@@ -47,6 +47,6 @@ export function first(view: View, map?: Markup): Markup {
         );
   return html`${top}
 ${stripsMarkup(before === undefined ? withGoalStrips(view.recorded, run) : run, view.clock, map && { ...PLAYER, map })}
-${impact(result, rest)}${why(view, rest)}${next(view)}
+${impact(result, rest)}${why(view, rest, onTop)}${next(view)}
 <div class="below">${goals(view, run.faults, findingsOf(result, ["why"]))}${requests(view)}${parts(view)}</div>`;
 }

@@ -48,6 +48,7 @@ export function goals(
   const kept = met.filter((one) => !lucky.includes(one));
   const near = missed.length + open.length + lucky.length === 0 ? kept.splice(0, NEAREST) : [];
   return html`<section id="goals" aria-labelledby="goals-title"><h2 id="goals-title">${sentence(heading(result, missed.length, all.length))}</h2>
+<p class="note">A budget (SLO) is a limit on a metric. Its bar shows the share of the budget that this run used.</p>
 ${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "Undecided after one run" : "Undecided"}</h3>${list(result, open)}`}${lucky.length === 0 ? null : html`<h3>Met in this run, but missed with other seeds</h3>${list(result, lucky)}`}${list(result, near)}${rest(result, kept, near.length + lucky.length > 0)}${switchedOff(result)}</section>`;
 }
 
@@ -77,7 +78,9 @@ function heading(result: Result, missed: number, all: number): Sentence {
   if (kept.value < all)
     return msg`${withText(kept, countText)} of ${count} budgets met, the other${all - kept.value === 1 ? "" : "s"} undecided`;
   // The verdict above already says that all goals were met.
-  return [all === 1 ? "How much of the budget was used" : "How much of each budget was used"];
+  return [
+    all === 1 ? "How close the budget came to its limit" : "How close the budgets came to their limits",
+  ];
 }
 
 /** Whether a goal is a published fact about an outage, which the simulation has to reproduce. */

@@ -8,7 +8,7 @@ import type { View } from "../view.ts";
 import { tryIt } from "./try-it.ts";
 
 /** The causes and fixes that are not on the first screen, the table that compares all runs, and the notes on these runs. */
-export function why({ result, answers }: View, form: Explanation): Markup | null {
+export function why({ result, answers }: View, form: Explanation, onTop: readonly Line[]): Markup | null {
   const lines = form.lines.filter(({ question }) => question === "why" || question === "help");
   const notes = form.notes.filter((one) => !isOnRun(one));
   if (lines.length + notes.length === 0 && form.columns.length < 2) return null;
@@ -19,7 +19,7 @@ export function why({ result, answers }: View, form: Explanation): Markup | null
   const main = lines.filter((line) => !tried.includes(line));
   const link = (line: Line) => tryLink(form, line);
   return html`<section id="why" aria-labelledby="why-title"><h2 id="why-title">Causes and fixes</h2>
-${explanationMarkup({ ...form, lines: main, notes }, link)}${folded("Other changes that were tested", linesMarkup({ ...form, lines: tried }, link))}
+${explanationMarkup({ ...form, lines: main, notes }, link, onTop)}${folded("Other changes that were tested", linesMarkup({ ...form, lines: tried }, link))}
 ${open.map((question) => html`<p class="note">${question === "why" ? "To test more causes" : "To test more fixes"}, with more seeds: <code>${commandOn(result, "ask", question)}</code></p>`)}</section>`;
 }
 

@@ -141,7 +141,10 @@ export class LaneLabels {
     for (const areaPx of tone === undefined ? [0] : [...AREAS_PX, 0])
       for (const text of texts) {
         const isInside = areaPx > 0;
-        const places = this.sidesNear(label, this.widthOf(plainText(text), tone !== undefined));
+        const near = this.sidesNear(label, this.widthOf(plainText(text), tone !== undefined));
+        // The next bar in the lane has the same colour, but another meaning.
+        const places =
+          isInside && this.shape.lane.isBar ? near.filter((sides) => this.isWithin(sides, label)) : near;
         const box = this.take(places, (sides) =>
           isInside ? this.boxInside(sides, tone, areaPx) : this.boxAbove(sides, tone),
         );
@@ -150,6 +153,10 @@ export class LaneLabels {
         return;
       }
     this.margin.push({ label });
+  }
+
+  private isWithin({ left, right }: Pick<Box, "left" | "right">, { fromMs, toMs }: Span): boolean {
+    return left > shareOf(this.axis, fromMs) - EPSILON && right < shareOf(this.axis, toMs) + EPSILON;
   }
 
   /** In the middle of an area, if that is high enough over the whole width. */

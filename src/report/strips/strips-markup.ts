@@ -46,7 +46,8 @@ function stripMarkup(run: RunStrips, strip: Strip): Markup {
   const fact = ({ value, tone, what, faults = [] }: Fact, isLarge: boolean) => {
     const number = html`<b class="tone-${tone}">${sentence([typeof value === "string" ? { name: value } : value])}</b> `;
     const causes = badges(run.faults, faults);
-    return html`${isLarge ? [number, causes] : [causes, number]}${sentence(what, TEXT_MAX)}`;
+    // A value in the tone "context" is the label of a row, and keeps its own column.
+    return html`${isLarge || tone === "context" ? [number, causes] : [causes, number]}${sentence(what, TEXT_MAX)}`;
   };
   return html`<section class="strip" data-strip="${kind}"><div class="strip-name"><h2>${sentence([{ name: title }], TEXT_MAX)}</h2><p>${sentence(about, TEXT_MAX)}</p></div>
 <p class="strip-figure">${fact(figure, true)}</p>${plotMarkup(run, strip)}

@@ -40,6 +40,6 @@ budgets: [{id: up, figure: availability, min: 99%}]`;
 
 test("A replica that takes over at once says when it got requests.", async () => {
   expect(pageOf(await resultOf(lostCampus, "to: 3min"))).toMatch(
-    /a replica took over, after 1.s, but got requests only after 40.s/,
+    /a replica takes over after 1.s, but gets requests only after 40.s/,
   );
 });

@@ -246,7 +246,11 @@ function rungBars(result: Result): Bars[] {
     return {
       spans,
       tone: "degraded",
-      texts: [spans.length > 1 ? msg`${text}, ${total} in total` : msg`${text} for ${total}`, text],
+      texts: [
+        spans.length > 1 ? msg`${text}, ${total} in total` : msg`${text} for ${total}`,
+        text,
+        msg`“${{ name: rung }}” off`,
+      ],
     };
   });
 }
