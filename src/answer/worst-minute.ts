@@ -14,8 +14,8 @@ import {
 import { percentText } from "../result/number-text.ts";
 import type { Result, Step } from "../result/result.ts";
 import { stepsOf } from "../result/steps.ts";
+import { typeName } from "../result/type-name.ts";
 import { lostIn, unansweredByWindow } from "../result/unanswered.ts";
-import { typeName } from "./first/words.ts";
 
 const MINUTE_MS = 60_000;
 

@@ -104,7 +104,7 @@ test("an action is listed in the timeline and the summary, with its duration", (
   ]);
   const [first] = momentsOf(busy);
   expect(first?.atMs).toBe(10_000);
-  expect(plainText(first?.text ?? [])).toBe("access servers, 60% of the shakes admitted for 10 s");
+  expect(plainText(first?.text ?? [])).toBe("access servers: 60% of the shakes admitted for 10 s");
 });
 
 test("an action lasts until the next action on the same setting; after a temporary action, the previous value returns", () => {

@@ -27,6 +27,6 @@ test.each([
   ["small pools", SMALL_POOLS, 10],
 ])("at a scale too coarse for %s there is no verdict, but a hint at the scale to use", async (_, text, k) => {
   const { doubt } = judgementOf(await run(scenarioOf(text), { k }));
-  expect(plainText(doubt?.why ?? [])).toBe(`scale 1/${k} is too coarse, use --scale 1/1`);
+  expect(plainText(doubt?.why ?? [])).toBe(`scale 1/${k} is too coarse; use --scale 1/1`);
   expect(judgementOf(await run(scenarioOf(text))).doubt).toBeUndefined();
 });

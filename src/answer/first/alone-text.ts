@@ -3,8 +3,8 @@ import { msg, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import { typeName } from "../../result/type-name.ts";
 import { budgetOf, figureOfGoal } from "./goal-words.ts";
-import { typeName } from "./words.ts";
 
 /** The requests of one kind that miss a goal alone: "only 78 % of “open” requests got a response in their worst 10 s"; empty if none do. */
 export function aloneText(result: Result, goal: Goal): Sentence {

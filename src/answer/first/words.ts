@@ -2,15 +2,7 @@ import type { Sentence } from "../../result/message.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-
-/** Names of request types that would read as part of the sentence, as in "open requests". */
-const AMBIGUOUS = new Set([
-  ...["send", "share", "grab", "open", "ask", "get", "close"],
-  ...["all", "other", "new", "old", "slow", "fast", "late", "pending"],
-]);
-
-/** The name of a request type before a noun, in quotes if it would be misread without them. */
-export const typeName = (step: string): string => (AMBIGUOUS.has(step) ? `“${step}”` : step);
+import { typeName } from "../../result/type-name.ts";
 
 /** The scenario's own word for a step, part or group of users, or "". */
 function ownWord(result: Result, name: string): string {

@@ -1,5 +1,7 @@
 /** Names of metrics. Each is a noun phrase that fits "METRIC is 83.2 %; it must be at least 99.9 %". */
+
 import { sliceText } from "../figure-text.ts";
+import { typeName } from "../type-name.ts";
 import type { Figure } from "./figure.ts";
 import { metricNoteTexts } from "./metric-notes.ts";
 
@@ -29,7 +31,7 @@ export const REQUEST_METRICS = {
 
 /** @param statistic "p99" or "mean" */
 export const latencyMetric = (statistic: string, clock: "client" | "service", step: string): string =>
-  `${statistic} ${clock === "service" ? "service " : ""}latency of ${step} requests`;
+  `${statistic} ${clock === "service" ? "service " : ""}latency of ${typeName(step)} requests`;
 
 /** The messages of the gala's queues. */
 const MESSAGES: Readonly<Partial<Record<string, string>>> = {

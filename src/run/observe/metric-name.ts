@@ -17,6 +17,7 @@ import { listText } from "../../result/listed.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { coreStepsOf, GROUP_TEXTS, isAllCore } from "../../result/steps.ts";
+import { typeName } from "../../result/type-name.ts";
 import { quantileText } from "../../scenario/budgets/quantile-text.ts";
 import { faultInWords } from "../../scenario/names.ts";
 import { ownTimeout } from "../../scenario/patience.ts";
@@ -46,10 +47,10 @@ function narrowedTo(budget: Budget, part: string): Budget {
 }
 
 /** Maximum number of core request types that are named instead of their group. */
-const NAMED_MAX = 2;
+const NAMED_MAX = 3;
 
 function requestsText(steps: Steps, result: Result): string {
-  if (typeof steps !== "string") return `${listText(steps)} requests`;
+  if (typeof steps !== "string") return `${listText(steps.map(typeName))} requests`;
   if (steps !== "core") return GROUP_TEXTS[steps];
   const core = coreStepsOf(result);
   if (isAllCore(result) && core.length > 1) return GROUP_TEXTS.whole;
@@ -115,7 +116,7 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "soldOut":
       return `time until ${budget.of} sold out`;
     case "lapsed":
-      return `share of ${budget.step} requests whose reservation had expired`;
+      return `share of ${typeName(budget.step)} requests whose reservation had expired`;
     case "recovery": {
       const level = `${percentText(budget.good)} ${budget.answers === "full" ? "complete responses" : "availability"}`;
       const since = budget.fault === undefined ? ` after the end of “${budget.phase}”` : after(budget.fault);

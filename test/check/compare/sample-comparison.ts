@@ -49,7 +49,7 @@ export function sampleComparison(changes: Partial<Comparison> = {}): Comparison 
       sampleCompared(),
       sampleCompared({
         id: "grab.refused",
-        text: "grabs refused",
+        text: "share of grab requests that were refused",
         unit: "share",
         a: 0.02,
         b: 0.01,

@@ -110,6 +110,6 @@ exact: [{ of: packet, figure: waited, is: 1 }]
   const problems = loaded.ok ? [] : loaded.problems.map(formatProblem);
   expect(problems.join("\n")).toMatch(/did you mean "packet"/);
   expect(problems.join("\n")).toMatch(/found 3, expected at most the 2 replicas/);
-  expect(problems.join("\n")).toMatch(/a name that no other part has/);
-  expect(problems.join("\n")).toMatch(/name of a figure of packet/);
+  expect(problems.join("\n")).toMatch(/a name that no other component has/);
+  expect(problems.join("\n")).toMatch(/name of a metric of packet/);
 });

@@ -73,7 +73,7 @@ test.each<[budget: string, complaint: RegExp]>([
 test("two budgets with the same name are rejected", () => {
   const single = "{id: b, of: desk, figure: utilisation, max: 0.9}";
   expect(problems({ budgets: `[${single}, ${single}]` }).join()).toMatch(
-    /budgets\.b\.id: .*a name that no other part has/,
+    /budgets\.b\.id: .*a name that no other component has/,
   );
 });
 
@@ -165,7 +165,7 @@ test.each<[Parameters<typeof text>[0], RegExp]>([
   [{ replicaGroups: group("write: 4, read: 1") }, /store\.write: found 4, expected at most the 3 replicas/],
   [
     { replicaGroups: group("write: 1, read: 1"), exact: "[{of: store, figure: fresh, is: 1}]" },
-    /exact\.0\.figure: found "fresh", expected at, the time of the figure/,
+    /exact\.0\.figure: found "fresh", expected at, the time at which the metric is measured/,
   ],
   [
     { replicaGroups: group("write: 1, read: 1"), exact: "[{of: store, figure: fresh, is: 1, at: 5s}]" },
@@ -181,12 +181,12 @@ test.each<[Parameters<typeof text>[0], RegExp]>([
   ],
   [
     { exact: "[{of: desk, figure: queue, is: 1, at: 1s}]" },
-    /exact\.0\.at: .*the figure covers the whole run/,
+    /exact\.0\.at: .*the metric covers the whole run/,
   ],
   [{ exact: "[{of: dsk, figure: queue, is: 1}]" }, /exact\.0\.of: found "dsk"/],
   [
     { exact: "[{of: users, figure: queue, is: 1}]" },
-    /exact\.0\.figure: found "queue", expected the name of a figure/,
+    /exact\.0\.figure: found "queue", expected the name of a metric/,
   ],
   [
     { exact: "[{of: desk, figure: queue, is: 1s}]" },

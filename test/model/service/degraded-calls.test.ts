@@ -56,7 +56,7 @@ faults: [{kind: degradeCalls, from: web, to: db, loss: 100%, region: east, at: 1
   expect(failing("east")).toEqual([0, 1, expect.closeTo(0.02, 1), 0]);
   expect(failing("west")).toEqual([0, 0, 0, 0]);
   expect(timeline).toContainEqual(
-    expect.objectContaining({ atMs: 10_000, part: "web > db", text: "100% of the calls lost" }),
+    expect.objectContaining({ atMs: 10_000, part: "web > db", text: "all calls dropped" }),
   );
 });
 

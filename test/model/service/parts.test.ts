@@ -95,7 +95,7 @@ test("An override can set a part's share by its name for the whole run.", () => 
 });
 
 test.each([
-  ["part: firewall", "part: firewal", 'found "firewal", expected the name of a part of proxy'],
+  ["part: firewall", "part: firewal", 'found "firewal", expected the name of a feature (`part`) of proxy'],
   ["slower: 1000", "failures: 10%", "found failures, expected only `slower` in a fault with `part`"],
   ["part: firewall", "part: lookup", "expected a feature with `logic` or `wait`"],
   ["does.firewall.share", "does.firewal.share", '(did you mean "services.proxy.does.firewall.share"?)'],

@@ -32,13 +32,15 @@ test("the difference shown is in the window that ends first", () => {
   });
   expect(diffResults(sampleResult(), other).first).toEqual({
     path: "series.steps.shake.offered[1]",
-    words: "shakes offered",
+    words: "shake requests offered",
     a: String(sampleResult().series.steps.shake.offered[1]),
     b: "12345",
     fromMs: 1000,
     toMs: 2000,
   });
-  expect(said(other)).toContain("The runs diverge in the window 20:00:01 to 20:00:02: shakes offered");
+  expect(said(other)).toContain(
+    "The runs diverge in the window 20:00:01 to 20:00:02: shake requests offered",
+  );
 });
 
 test("an event that only one has is a difference at its moment", () => {

@@ -35,13 +35,13 @@ test("a partner that only answers later is called slow, not failing", () => {
     );
   expect(sentenceOf({ delay: 10_000 })).toBe("Clearing is slow");
   expect(sentenceOf({ failures: 0.5 })).toBe("Clearing often fails");
-  expect(sentenceOf({ silent: 1 })).toBe("Clearing never answers");
+  expect(sentenceOf({ silent: 1 })).toBe("Clearing stops responding");
   expect(sentenceOf({ delay: 10_000, failures: 0.5 })).toBe("Clearing is slow, and often fails");
 });
 
 test("a part that only answers later is called slow, not failing", () => {
   const called = (kind: string, keys: Record<string, number>) => faultWords({ kind, text: "" }, keys).one;
-  expect(called("grayPartner", { delay: 10_000 })).toBe("slow partner");
+  expect(called("grayPartner", { delay: 10_000 })).toBe("slow external service");
   expect(called("grayService", { slower: 4 })).toBe("slow service");
   expect(called("grayService", { silent: 1 })).toBe("silent service");
   expect(called("grayPartner", { failures: 1 })).toBe("failing external service");

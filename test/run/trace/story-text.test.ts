@@ -18,9 +18,9 @@ const story: RequestTrace = {
   ending: "full",
   because: "granted",
   hops: [
-    { fromMs: 9_005_012, toMs: 9_005_012, where: "handset", what: "sends attempt 1" },
+    { fromMs: 9_005_012, toMs: 9_005_012, where: "client", what: "sends attempt 1" },
     { fromMs: 9_005_012, toMs: 9_005_037, where: "air", what: "4g" },
-    { fromMs: 9_005_050.5, toMs: 9_005_050.5, where: "handset", what: "reads the answer: granted" },
+    { fromMs: 9_005_050.5, toMs: 9_005_050.5, where: "client", what: "reads the response: granted" },
     { fromMs: 9_005_037, toMs: 9_005_050.5, where: "set-03 packet", what: "grab: granted" },
   ],
 };
@@ -28,12 +28,12 @@ const story: RequestTrace = {
 test("the text of a traced request has a headline, a line about the user, and a line for each hop in order of time", () => {
   expect(storiesText([story], START)).toBe(
     [
-      "grab 1 of 1: full (granted) after 38.5 ms and one attempt",
+      "grab request 1 of 1: complete response (granted) after 38.5 ms and one attempt",
       "a user in region sz, over 4g of carrier mobile, packet 59 of set-03",
-      "  22:30:05.012               handset        sends attempt 1",
+      "  22:30:05.012               client         sends attempt 1",
       "  22:30:05.012       +25 ms  air            4g",
       "  22:30:05.037     +13.5 ms  set-03 packet  grab: granted",
-      "  22:30:05.051               handset        reads the answer: granted",
+      "  22:30:05.051               client         reads the response: granted",
       "",
     ].join("\n"),
   );
