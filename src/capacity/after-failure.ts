@@ -9,6 +9,7 @@ import { plannedFlags, type Survival, survival } from "../experiment/survival.ts
 import { SHIFTS_MS } from "../experiment/timing.ts";
 import { judgedGoals } from "../result/ask/failures.ts";
 import { aboutFile, commandText } from "../result/command-text.ts";
+import { OUTCOMES } from "../result/failure-outcomes.ts";
 import { listText } from "../result/listed.ts";
 import { seedsOf } from "../result/seeds.ts";
 import type { RequiredFailure } from "../scenario/failures/required.ts";
@@ -91,7 +92,7 @@ export class FailureJudge {
       goals,
       why:
         why === null || (misses > 0 && goals.length === 0)
-          ? `the failure gate does not pass, with the outcome “${outcome}”${omitted}`
+          ? `the failure gate does not pass${outcome === null ? "" : `: ${OUTCOMES[outcome].meaning}`}${omitted}`
           : why,
       command: () => replay ?? found.command(),
     };

@@ -1,7 +1,8 @@
 import { sort } from "d3-array";
 import { sharesOfLimit } from "../answer/capacity/budget-used.ts";
-import { atText, budgetsText } from "../answer/capacity/search-words.ts";
+import { atText } from "../answer/capacity/search-words.ts";
 import { nounAt } from "../answer/capacity/size-words.ts";
+import { goalsText } from "../answer/findings/verdict-text.ts";
 import type { Bracket } from "../ask/limit/bracket.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
@@ -140,7 +141,7 @@ export async function findLimit(
         withUnit(note, axis, system),
       ),
       ...(broken.length > 0
-        ? [`the search ignores budgets that only warn. Missed before the limit: ${budgetsText(broken)}`]
+        ? [`the search ignores budgets that only warn. Missed before the limit: ${goalsText(broken)}`]
         : []),
     ],
     ...(system && { system }),

@@ -11,7 +11,7 @@ import { fakeTerminal } from "./fake-terminal.ts";
 const SYSTEMS: readonly [first: string, perSecond: number, next: string, text: string][] = [
   // 50 of 250 requests call cards, which takes 100 calls a second.
   [
-    "partner cards",
+    "external service cards",
     500,
     "the rate limit of cards",
     `

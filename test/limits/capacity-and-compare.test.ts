@@ -98,7 +98,7 @@ faults: [{kind: grayPartner, partner: cards, failures: 100%, at: 1s}]
 budgets: [{id: up, figure: availability, min: 97%}]
 `)
   ).capacity();
-  expect(lines.join(" ")).toMatch(/Warning: at .+ the budgets were met, but (no|only .+ of the) pay request/);
+  expect(lines.join(" ")).toMatch(/Warning: at .+ the budgets were met, but (no|only .+ of) pay request/);
 });
 
 test("A change that is better says which goals it still misses, and a harmful one which goals it breaks.", async () => {

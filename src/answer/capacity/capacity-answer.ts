@@ -3,13 +3,13 @@ import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { capitalised } from "../../result/message.ts";
 import { fittedTable } from "../../result/terminal-table.ts";
 import { clip, plainLine, wrapped } from "../../result/terminal-text.ts";
+import { goalsText } from "../findings/verdict-text.ts";
 import { sharesOfLimit } from "./budget-used.ts";
 import { limitsTable, withFailures } from "./failure-words.ts";
 import { faultsText, loadAnswer, proofCommand } from "./load-words.ts";
 import { orderLines } from "./order-lines.ts";
 import {
   atText,
-  budgetsText,
   coarseAnswer,
   numbersOf,
   type SearchAnswer,
@@ -108,17 +108,17 @@ export function firstText(result: CapacityResult): string[] {
   const [firstAt, nextAt] =
     result.axis === LOAD ? [] : [seenAt(first), next !== null && isRequired ? seenAt(next) : undefined];
   if (next !== null && nextAt !== undefined && nextAt === beyond[0] && firstAt === nextAt)
-    return [`${capitalised(atText(result, nextAt))}, ${budgetsText([first, next])} are missed.`];
+    return [`${capitalised(atText(result, nextAt))}, ${goalsText([first, next])} are missed.`];
   return [
     [
       firstAt !== undefined && firstAt === beyond[0]
-        ? `${capitalised(atText(result, firstAt))}, ${budgetsText([first])} is missed.`
-        : `Beyond the limit, ${budgetsText([first])} is missed first${words ? ` (${words})` : ""}.`,
+        ? `${capitalised(atText(result, firstAt))}, ${goalsText([first])} is missed.`
+        : `Beyond the limit, ${goalsText([first])} is missed first${words ? ` (${words})` : ""}.`,
       ...(isGrowing
         ? ["Just beyond the limit, queues keep growing, so only a longer run misses that budget."]
         : []),
       ...(next && nextAt
-        ? [`${capitalised(atText(result, nextAt))}, ${budgetsText([next])} is missed, too.`]
+        ? [`${capitalised(atText(result, nextAt))}, ${goalsText([next])} is missed, too.`]
         : []),
     ].join(" "),
   ];

@@ -6,8 +6,9 @@ import { listText } from "../../result/listed.ts";
 import { capitalised } from "../../result/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { ReportTable } from "../../result/report-table.ts";
-import { errorRateText } from "./load-words.ts";
-import { budgetsText, ifText, type SearchAnswer, valueTexts } from "./search-words.ts";
+import { goalsText } from "../findings/verdict-text.ts";
+import { errorsClause } from "./load-words.ts";
+import { ifText, type SearchAnswer, valueTexts } from "./search-words.ts";
 
 const TONES = { met: "good", missed: "bad", undecided: "warn" } as const;
 
@@ -49,7 +50,7 @@ export function limitsTable(result: CapacityResult): ReportTable | undefined {
     notes: [
       `Each failure is tested at peak traffic. Requests may fail until the failed component is out of use, so budgets do not count the first ${[...within].join(" to ")}.`,
       ...afterFailures.flatMap(({ label, why }) => (why === undefined ? [] : `${label}: ${why}.`)),
-      ...(unjudged.length === 0 ? [] : [`Not evaluated after a failure: ${budgetsText(unjudged)}.`]),
+      ...(unjudged.length === 0 ? [] : [`Not evaluated after a failure: ${goalsText(unjudged)}.`]),
     ],
   };
 }
@@ -70,6 +71,6 @@ export function withFailures(result: CapacityResult, answer: SearchAnswer): Sear
             3,
             "or",
           )}.`
-        : lost && `If data centre ${lost.campus} is down, ${errorRateText(lost.answered)}.`,
+        : lost && `If data centre ${lost.campus} is down, ${errorsClause(lost.answered)}.`,
   };
 }

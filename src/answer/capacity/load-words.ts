@@ -9,8 +9,8 @@ import { capitalised, plainText } from "../../result/message.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { conditionsOf, keysSentence, needsSentence, rareNeeds } from "../../result/parts/needs.ts";
+import { goalsText } from "../findings/verdict-text.ts";
 import {
-  budgetsText,
   comparisonText,
   missedText,
   perSecondText,
@@ -198,7 +198,7 @@ export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, 
   const subject =
     withoutFaults.length === 0
       ? "a budget is"
-      : `${budgetsText(withoutFaults)} ${withoutFaults.length > 1 ? "are" : "is"}`;
+      : `${goalsText(withoutFaults)} ${withoutFaults.length > 1 ? "are" : "is"}`;
   const at =
     lowestWithFaults === undefined
       ? "at every tested load"
@@ -207,7 +207,7 @@ export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, 
 }
 
 /** "there are no errors", "the error rate is 33 %" */
-export const errorRateText = (availability: number): string =>
+export const errorsClause = (availability: number): string =>
   availability === 1 ? "there are no errors" : `the error rate is ${percentText(1 - availability, 2)}`;
 
 /** "This assumes that each of 12 databases does 29 k reads a second." */

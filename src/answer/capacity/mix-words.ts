@@ -4,8 +4,8 @@ import { capitalised } from "../../result/message.ts";
 import type { ReportTable } from "../../result/report-table.ts";
 import { terminalTable } from "../../result/terminal-table.ts";
 import { clip, wrapped } from "../../result/terminal-text.ts";
+import { goalsText } from "../findings/verdict-text.ts";
 import {
-  budgetsText,
   coarseAnswer,
   fullestText,
   missAt,
@@ -28,7 +28,7 @@ export function fateText(result: MixResult, mix: TriedMix): string {
   if (verdict === "no data") return "too few requests to evaluate a budget";
   const [first, ...others] = errorsOf(result, mix);
   if (first === undefined) return "misses a budget";
-  return `${missAt(result, result.mixes.indexOf(mix), first)}${others.length > 0 ? `. Also missed: ${budgetsText(others)}` : ""}`;
+  return `${missAt(result, result.mixes.indexOf(mix), first)}${others.length > 0 ? `. Also missed: ${goalsText(others)}` : ""}`;
 }
 
 /** Missed budgets that are required. */
@@ -138,7 +138,7 @@ export function mixLines(result: MixResult): string[] {
 function resultText(result: MixResult, mix: TriedMix): string {
   const missed = errorsOf(result, mix);
   return mix.verdict === "breaks" && missed.length > 0
-    ? `misses ${budgetsText(missed)}`
+    ? `misses ${goalsText(missed)}`
     : fateText(result, mix);
 }
 

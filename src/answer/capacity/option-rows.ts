@@ -21,9 +21,9 @@ import {
   grownItems,
   growthText,
   isPartlyPriced,
-  SHARE_MIN,
   shareText,
   signedText,
+  VISIBLE_SHARE_MIN,
 } from "./order-table.ts";
 import { busyText, ifText } from "./search-words.ts";
 
@@ -141,7 +141,7 @@ function utilisationRow({ choices }: Order): OptionRow {
 
 function degradationRow(order: Order): OptionRow[] {
   const shares = order.choices.map((choice) => cellOf(choice, "planned")?.degraded ?? 0);
-  if (shares.every((share) => share < SHARE_MIN)) return [];
+  if (shares.every((share) => share < VISIBLE_SHARE_MIN)) return [];
   const cells = shares.map((share) => ({ text: shareText(share) }));
   return [{ kind: "degradation", name: "Degraded responses", remarks: [caseName(order, "planned")], cells }];
 }
@@ -185,5 +185,5 @@ const VERDICTS: Readonly<Record<OrderCell["verdict"], { text: string; tone: Tone
 const verdictCell = (cell: OrderCell): OptionCell => ({
   ...VERDICTS[cell.verdict],
   errorRate: shareText(judgedLoss(cell)),
-  ...(judgedLoss(cell) < SHARE_MIN && cell.goals.length > 0 && { subject: goalIds(cell.goals) }),
+  ...(judgedLoss(cell) < VISIBLE_SHARE_MIN && cell.goals.length > 0 && { subject: goalIds(cell.goals) }),
 });

@@ -76,10 +76,14 @@ export const growthText = (items: readonly OrderItem[]): string =>
   percentText(addedBy(items) / (sum(items, ({ from }) => from) || 1), 2);
 
 /** A smaller share is a handful of simulated requests. */
-export const SHARE_MIN = 1e-4;
+export const VISIBLE_SHARE_MIN = 1e-4;
 
 export const shareText = (share: number): string =>
-  share === 0 ? "0 %" : share < SHARE_MIN ? `<${percentText(SHARE_MIN)}` : percentText(share, 2);
+  share === 0
+    ? "0 %"
+    : share < VISIBLE_SHARE_MIN
+      ? `<${percentText(VISIBLE_SHARE_MIN)}`
+      : percentText(share, 2);
 
 export const goalIds = (goals: readonly string[]): string =>
   listText(

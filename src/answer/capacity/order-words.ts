@@ -13,6 +13,7 @@ import {
 } from "../../result/capacity/order.ts";
 import { listText } from "../../result/listed.ts";
 import { percentText } from "../../result/number-text.ts";
+import { goalsText } from "../findings/verdict-text.ts";
 import {
   addedBy,
   grownItems,
@@ -22,9 +23,8 @@ import {
   recommendedOf,
   shareText,
 } from "./order-table.ts";
-import { gapsOf, limitToday, UNMET } from "./plan-notes.ts";
+import { limitToday, UNMET, untestedTexts } from "./plan-notes.ts";
 import {
-  budgetsText,
   comparisonText,
   perSecondText,
   requestsText,
@@ -161,7 +161,7 @@ function warningsOf(order: Order): string[] {
         ? `${UNMET[purpose]}.`
         : [],
     ),
-    ...(verdict === "undecided" ? [`The runs have too little data to decide ${budgetsText(goals)}.`] : []),
-    ...gapsOf(order),
+    ...(verdict === "undecided" ? [`The runs have too little data to decide ${goalsText(goals)}.`] : []),
+    ...untestedTexts(order),
   ];
 }

@@ -19,9 +19,10 @@ import { capitalised, plainText } from "../../result/message.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { needsSentence } from "../../result/parts/needs.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
+import { goalsText } from "../findings/verdict-text.ts";
 import { graceText } from "./option-rows.ts";
 import { caseName, letterOf, recommendedOf, shareText } from "./order-table.ts";
-import { atText, budgetsText, ifText } from "./search-words.ts";
+import { atText, ifText } from "./search-words.ts";
 
 /** A labelled remark on a capacity plan. Each text begins a line. */
 export interface PlanNote {
@@ -52,7 +53,7 @@ const whenText = (order: Order, { case: kind, failure }: OrderCell): string =>
 function missText(order: Order, cell: OrderCell, system: string): string {
   const { verdict, goals, why } = cell;
   const errorRate = judgedLoss(cell);
-  const budgets = budgetsText(goals);
+  const budgets = goalsText(goals);
   const miss =
     verdict === "overloaded"
       ? `${system} is overloaded, so a longer run would be worse`
@@ -67,7 +68,7 @@ function missText(order: Order, cell: OrderCell, system: string): string {
 const PEAK_MIN = 0.99;
 
 /** What the table leaves out, for all options. */
-export function gapsOf(order: Order): string[] {
+export function untestedTexts(order: Order): string[] {
   const { withoutFaults, demand, failures, gate } = order;
   const choice = recommendedOf(order);
   const covered = demand ? demand.simulated.peakPerSecond / peakOf(demand) : 1;
@@ -133,7 +134,7 @@ export function risksOf(order: Order, choice: Choice): string[] {
       cell.verdict === "met" ? earlyErrorsText(cell, name) : `${capitalised(missText(order, cell, name))}.`,
     ),
     ...(choice.caveat ? [`${capitalised(choice.caveat)}.`] : []),
-    ...gapsOf(order),
+    ...untestedTexts(order),
     untestedText(order, choice),
   ];
 }
@@ -191,7 +192,7 @@ function failuresText(order: Order): string[] {
           `For the failure gate, option ${letterOf(order, choice)} was also tested with ${listText(gate.others, Number.POSITIVE_INFINITY)}.`,
         ]
       : []),
-    ...(unjudged.length > 0 ? [`Not evaluated after a failure: ${budgetsText(unjudged)}.`] : []),
+    ...(unjudged.length > 0 ? [`Not evaluated after a failure: ${goalsText(unjudged)}.`] : []),
   ];
 }
 
@@ -205,7 +206,10 @@ export function methodNotes(result: CapacityResult, order: Order): PlanNote[] {
   const time = (ms: number) => timeOfDay(start, ms);
   const budgets = goals.slice(0, BUDGETS_MAX).map(({ id, text }) => `“${id}”: ${text}`);
   if (goals.length > BUDGETS_MAX) budgets.push(`and ${goals.length - BUDGETS_MAX} more`);
-  const failure = failures.count > 0 ? " Failures were tested at its peak." : "";
+  const failure =
+    failures.count === 0
+      ? ""
+      : ` ${failures.count === 1 ? "The" : "Each"} failure was tested at peak traffic.`;
   return [
     ...note(
       "Warning",
@@ -215,7 +219,7 @@ export function methodNotes(result: CapacityResult, order: Order): PlanNote[] {
     ...note(
       "Simulated",
       demand
-        ? [`The traffic from ${time(demand.simulated.fromMs)} to ${time(demand.simulated.toMs)}.${failure}`]
+        ? [`The period from ${time(demand.simulated.fromMs)} to ${time(demand.simulated.toMs)}.${failure}`]
         : [],
     ),
     ...note("Failures", failuresText(order)),

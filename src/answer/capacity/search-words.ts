@@ -5,11 +5,11 @@ import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
 import { budgetText } from "../../result/figure-text.ts";
-import { listText } from "../../result/listed.ts";
 import { capitalised } from "../../result/message.ts";
 import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
 import { inOwnWords } from "../../result/parts/kinds.ts";
 import { countWithDigits } from "../../result/people-text.ts";
+import { goalsText } from "../findings/verdict-text.ts";
 import { brokenThroughout } from "./budget-used.ts";
 import { groupedText, nounAt, partText } from "./size-words.ts";
 
@@ -79,13 +79,6 @@ export const uncapitalised = (text: string): string => text.charAt(0).toLowerCas
 /** The label of a failure as a condition: "if one server of shop is down". */
 export const ifText = (label: string): string => `if ${uncapitalised(label)}`;
 
-/** "budget “up”", "budgets “up” and “fast”" */
-export const budgetsText = (ids: readonly string[]): string =>
-  `${ids.length === 1 ? "budget" : "budgets"} ${listText(
-    ids.map((id) => `“${id}”`),
-    4,
-  )}`;
-
 /** Most scenarios have one set, and do not know the word. */
 export const inScenarioWords = (system: System | undefined, text: string): string =>
   system?.hasOneSet ? inOwnWords(text, true) : text;
@@ -119,7 +112,7 @@ export const numbersOf = ({ values, tested }: CapacityResult): readonly number[]
 export function missedText(result: CapacityResult): string {
   const ids = brokenThroughout(result).map(({ id }) => id);
   if (ids.length === 0) return "A budget is missed";
-  return `${capitalised(budgetsText(ids))} ${ids.length === 1 ? "is" : "are"} missed`;
+  return `${capitalised(goalsText(ids))} ${ids.length === 1 ? "is" : "are"} missed`;
 }
 
 /** A missed budget with its metric at a tested value: "budget “fast” is missed: p99 latency is 2.4 s; it must be at most 2 s". */
@@ -131,7 +124,7 @@ export function missAt(
   const budget = budgets.find((budget) => budget.id === id);
   const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
   const estimate = tested.points[place]?.figures[at]?.estimate;
-  const name = budgetsText([id]);
+  const name = goalsText([id]);
   if (budget === undefined) return `${name} is missed`;
   const { text, max, min } = budget;
   const isWithin = estimate !== undefined && estimate <= (max ?? estimate) && estimate >= (min ?? estimate);

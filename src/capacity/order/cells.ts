@@ -279,7 +279,7 @@ function partsIn(result: Result, sinceMs: number): Pick<Reading, "rooms" | "bott
 }
 
 /** The catalogue's label of a server has the number of servers, which differs from row to row. */
-export const labelOf = ({ label, failure: { group, part, modeLabel }, rows }: FailureCase): string =>
+export const labelOf = ({ label, failure: { group, part, predicate }, rows }: FailureCase): string =>
   group === "server"
-    ? `A server of ${part}: ${modeLabel}${rows.length > 1 ? " (or a similar component)" : ""}`
+    ? `One server of ${part} ${predicate}${rows.length > 1 ? " (or a similar component)" : ""}`
     : label;

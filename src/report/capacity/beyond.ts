@@ -1,7 +1,7 @@
 import { least, range } from "d3-array";
 import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
 import { firstText } from "../../answer/capacity/capacity-answer.ts";
-import { errorRateText } from "../../answer/capacity/load-words.ts";
+import { errorsClause } from "../../answer/capacity/load-words.ts";
 import { numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
@@ -64,7 +64,7 @@ function beyondLoad(result: CapacityResult, limit: number): { title: string; tex
           : unanswered > FEW
             ? "Beyond the limit, some requests fail"
             : "Just beyond the limit, responses get slower",
-    text: `At ${valueTexts(result, { number: load, text: String(load) })[1]}, ${errorRateText(answered)}${value}.`,
+    text: `At ${valueTexts(result, { number: load, text: String(load) })[1]}, ${errorsClause(answered)}${value}.`,
   };
 }
 

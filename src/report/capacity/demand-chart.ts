@@ -89,7 +89,7 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
 }
 
 /** The period that the chart shows, if that is not the whole scenario. */
-export const periodText = ({ rush }: Demand): string => (rush ? " during its largest spike" : "");
+export const chartPeriodText = ({ rush }: Demand): string => (rush ? " during its largest spike" : "");
 
 /** Least distance between two times on the axis [px]. */
 const TICK_PX = 56;

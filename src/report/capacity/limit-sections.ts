@@ -11,7 +11,7 @@ import { Clock } from "../clock.ts";
 import { html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { withNbsp } from "../words.ts";
-import { type CapacityLine, demandChart, periodText } from "./demand-chart.ts";
+import { type CapacityLine, chartPeriodText, demandChart } from "./demand-chart.ts";
 import { withKeys } from "./search-page.ts";
 
 /** Maximum number of failures with a line in the chart, and of parts in the table of bottlenecks. */
@@ -78,7 +78,7 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
         ]),
     ...sort(failures, ({ perSecond }) => perSecond).slice(0, LINES_MAX),
   ];
-  return html`<section><h2>Traffic and capacity</h2><p class="note">Area: today’s traffic${periodText(demand)}. Lines: the most that the system handles. Both in requests/s.</p>${demandChart(demand, lines)}</section>`;
+  return html`<section><h2>Traffic and capacity</h2><p class="note">Area: today’s traffic${chartPeriodText(demand)}. Lines: the most that the system handles. Both in requests/s.</p>${demandChart(demand, lines)}</section>`;
 }
 
 /** The utilisation of the parts that are full first: today, if that load was tested, and at the limit. */

@@ -35,7 +35,7 @@ import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
 import { capacityLines } from "./capacity-lines.ts";
-import { demandChart, periodText } from "./demand-chart.ts";
+import { chartPeriodText, demandChart } from "./demand-chart.ts";
 import { searchPage, withKeys } from "./search-page.ts";
 
 /**
@@ -109,7 +109,7 @@ function demandSection(result: CapacityResult, order: Order, demand: Demand): Ma
     limit && { perSecond: (peakOf(demand) * limit.number) / order.load, isProven: Boolean(result.proven) },
   );
   const legend = [
-    `Area: the planned traffic${periodText(demand)}, in requests/s.`,
+    `Area: the planned traffic${chartPeriodText(demand)}, in requests/s.`,
     ...(lines.some(({ look, perSecond }) => look === "today" && perSecond < peakOf(demand))
       ? ["Red: more than today’s system is known to handle."]
       : []),

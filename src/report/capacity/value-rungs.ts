@@ -1,5 +1,6 @@
 import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
-import { budgetsText, busyText, missAt, numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
+import { busyText, missAt, numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
+import { goalsText } from "../../answer/findings/verdict-text.ts";
 import { costText } from "../../result/bill.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { capitalised } from "../../result/message.ts";
@@ -33,7 +34,7 @@ export function valueRungs(result: CapacityResult): Markup {
     "Which values meet all budgets",
     shown.map((value): Rung => {
       const [first, ...others] = value.missed;
-      const more = others.length === 0 ? "" : `. Also missed: ${budgetsText(others)}`;
+      const more = others.length === 0 ? "" : `. Also missed: ${goalsText(others)}`;
       const text = result.tested.plan.points[value.place]?.values[0] ?? "";
       const most = fullest(busyAt(value.place));
       const fate =

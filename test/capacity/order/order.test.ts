@@ -168,7 +168,7 @@ test("Nothing is ordered if a partner is full.", async () => {
   expect(order).toMatchObject({
     recommended: null,
     choices: [{ items: [] }],
-    unmet: [{ purpose: "minimum", full: "partner bank" }],
+    unmet: [{ purpose: "minimum", full: "external service bank" }],
   });
 });
 
