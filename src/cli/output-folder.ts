@@ -136,6 +136,9 @@ export async function staleFiles(folder: string, written: readonly string[]): Pr
   return names.filter((name) => TABLE_OR_PAGE.test(name) && !written.includes(name)).sort();
 }
 
+export const staleFilesText = (names: readonly string[]): string =>
+  `These files are left over from an earlier run: ${names.join(", ")}\n`;
+
 /**
  * Creates a folder and its parents. `mkdir` with `recursive` would never return if a file system such as /proc reports "no such file"
  * although the parent exists.

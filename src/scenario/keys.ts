@@ -32,7 +32,7 @@ export function keysText(place: string): KeysText {
   const ours = [...group(rows, (row) => row.place)].flatMap(([at, same]) => {
     if (at === undefined) return [];
     const note = same.findLast((row) => row.note !== undefined)?.note ?? `for "${place}", see these keys`;
-    const heading = wrapped(`${note.charAt(0).toUpperCase()}${plain(note).slice(1)}.`, 78);
+    const heading = wrapped(`${note.charAt(0).toUpperCase()}${note.slice(1)}.`, 78);
     return [[...heading.map((line) => `# ${line.trim()}`), ...placeText(at, keys).lines]];
   });
   if (ours.length === 0 && named.lines.length === 0)

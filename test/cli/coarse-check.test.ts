@@ -28,15 +28,14 @@ budgets: [{id: answered, figure: availability, min: 99%}]
   );
   const terminal = fakeTerminal();
   const code = await main(["check", file, "--scale", "1/10", "--workers", "1", "--quiet"], terminal);
-  const answer = terminal.printed.stdout.split("\n\n").at(-1) ?? "";
-  return { code, answer: answer.replaceAll("\n ", "") };
+  return { code, answer: terminal.printed.stdout.replace(/\n +/g, " ") };
 }
 
 test("At a scale that is too coarse, a budget fails only if a run at the deciding scale misses it, too.", async () => {
   const enough = await checked(4);
   expect(enough.code).toBe(3);
   expect(enough.answer).toMatch(
-    /undecided.* answered: [89]\d(\.\d)? % \(goal: at least 99 %\).* 1\/1 has 99\.\d+ %/,
+    /undecided .*“answered”.* is [89]\d(\.\d)? %; it must be at least 99 %.* 1\/1 gives 99\.\d+ %/,
   );
   const few = await checked(2);
   expect(few.code).toBe(1);

@@ -24,13 +24,15 @@ test.each(["UTF-8 with a byte-order mark", "UTF-16"])(
   "a JSON file that was saved again on Windows, as %s, is read like the original",
   async (encoding) => {
     const text = encodeResult(sampleResult());
+    const original = join(folder, "original.json");
+    writeFileSync(original, text);
     const file = saved(text, encoding);
-    expect(await readResult(file)).toEqual(JSON.parse(text));
+    expect(await readResult(file)).toEqual(await readResult(original));
     expect(await isResult(file)).toBe(true);
     expect(await readJson(saved('{"name": "红包"}', encoding))).toEqual({ name: "红包" });
     // The error shows that the file was read as JSON.
     await expect(readBaseline(saved('{"format": "another"}', encoding))).rejects.toThrow(
-      'saved.json is no baseline: "format" should be',
+      'saved.json is not a baseline: "format" should be',
     );
   },
 );

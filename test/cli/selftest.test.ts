@@ -39,7 +39,7 @@ test.each<[Verdict, number]>([
 ])("if the verdict on all its cases is %s, selftest exits with %d", async (verdict, code) => {
   const output = await selftest(verdict);
   expect(output.code).toBe(code);
-  expect(output.text).toMatch(/^case +figure +exact +estimate +99.99 % interval +verdict\n/);
+  expect(output.text).toMatch(/^case +metric +exact +estimate +99.99 % confidence interval +verdict\n/);
   expect(output.text).toMatch(/^sample +desk: mean number waiting +4 +4 +3.6 .. 4.4 /m);
 });
 

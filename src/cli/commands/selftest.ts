@@ -61,7 +61,7 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
   if (interrupted) return EXIT.interrupted;
   const count = (word: string) =>
     results.flatMap(({ exact }) => exact).filter(({ verdict }) => verdict === word).length;
-  const counts = `${count("holds")} passed, ${count("fails")} failed, ${count("undecided")} undecided`;
+  const counts = `${count("holds")} hold, ${count("fails")} fail, ${count("undecided")} undecided`;
   await terminal.stdout.write(`${terminalTable(knownValuesTable(results)).join("\n")}\n\n${counts}\n`);
   if (count("fails") > 0) return EXIT.bug;
   return count("undecided") > 0 ? EXIT.undecided : EXIT.ok;

@@ -3,7 +3,7 @@ import { type Arguments, type Context, flag, listOption, textOption } from "../.
 import type { LoadedLab } from "../../cli/engine.ts";
 import { EXIT, type ExitCode } from "../../cli/exit-code.ts";
 import { InputError } from "../../cli/input-error.ts";
-import { type OutputFile, prepareFolder, staleFiles, writeRun } from "../../cli/output-folder.ts";
+import { type OutputFile, prepareFolder, staleFiles, staleFilesText, writeRun } from "../../cli/output-folder.ts";
 import { withProgress } from "../../cli/progress-line.ts";
 import { repeatCommand } from "../../cli/repeat-command.ts";
 import { nameOf } from "../../cli/standard-input.ts";
@@ -104,7 +104,7 @@ async function deliver(
   if (requests !== undefined && resolve(dirname(requests.path)) === resolve(folder))
     names.push(basename(requests.path));
   const staleNames = await staleFiles(folder, names);
-  if (staleNames.length > 0) await stderr.write(`Left from an earlier run: ${staleNames.join(", ")}\n`);
+  if (staleNames.length > 0) await stderr.write(staleFilesText(staleNames));
 }
 
 /** The exit code: a missed exact value fails the run, like a failed budget. A run that is too short for a verdict is undecided. */
