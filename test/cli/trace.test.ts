@@ -57,7 +57,9 @@ test("trace follows --count requests of the given --step from the time --at on, 
   );
   expect([asked?.step, asked?.fromMs, asked?.count]).toEqual([3, 5000, 1]);
   expect([code, stderr]).toEqual([0, ""]);
-  expect(stdout.split("\n")[0]).toBe("open request 1 of 1: complete response (opened) after 100 ms and one attempt");
+  expect(stdout.split("\n")[0]).toBe(
+    "open request 1 of 1: complete response (opened) after 100 ms and one attempt",
+  );
 });
 
 test("trace simulates at the scale that run would choose, unless --scale is given", async () => {

@@ -32,7 +32,7 @@ test("keys that all kinds share are explained once", () => {
 });
 
 test("a default is shown with its value under `defaults: neutral`, if that differs", () => {
-  expect(text("access")).toContain("Default under gala: 4. Under neutral: 200.");
+  expect(text("access")).toContain('Default: 4. With "defaults: neutral": 200.');
 });
 
 test.each(["grayService", "cutline", "loseMessages"])(

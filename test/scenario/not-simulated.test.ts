@@ -31,6 +31,6 @@ test("A message names the key for a second call in place of a failed one.", () =
 
 test("The search for keys says it, too, if a word stands for something that is not simulated.", () => {
   expect(keysText("handshake")).toMatchObject({ lines: [], why: expect.stringContaining("not simulated") });
-  expect(keysText("fallback").lines.join(" ")).toMatch(/To fall back .* whenFailed.*readFallback/);
+  expect(keysText("fallback").lines.join(" ")).toMatch(/To fall back .* `whenFailed.*readFallback/);
   expect(keysText("applyRate").lines.join(" ")).not.toContain("not simulated");
 });

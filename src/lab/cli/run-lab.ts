@@ -3,7 +3,13 @@ import { type Arguments, type Context, flag, listOption, textOption } from "../.
 import type { LoadedLab } from "../../cli/engine.ts";
 import { EXIT, type ExitCode } from "../../cli/exit-code.ts";
 import { InputError } from "../../cli/input-error.ts";
-import { type OutputFile, prepareFolder, staleFiles, staleFilesText, writeRun } from "../../cli/output-folder.ts";
+import {
+  type OutputFile,
+  prepareFolder,
+  staleFiles,
+  staleFilesText,
+  writeRun,
+} from "../../cli/output-folder.ts";
 import { withProgress } from "../../cli/progress-line.ts";
 import { repeatCommand } from "../../cli/repeat-command.ts";
 import { nameOf } from "../../cli/standard-input.ts";

@@ -90,7 +90,7 @@ const CASES: [string, string, RegExp][] = [
   [
     "an unknown round",
     "id: a, figure: availability, min: 99%, when: {phase: the round}",
-    /^f\.yaml:9:59: budgets\.a\.when\.phase: found "the round", expected the name of a round, but there is none$/,
+    /^f\.yaml:9:59: budgets\.a\.when\.phase: found "the round", expected the name of a spike in `rounds`, but there is none$/,
   ],
   [
     "an unknown region",
@@ -115,7 +115,7 @@ const CASES: [string, string, RegExp][] = [
   [
     "a quantile with too few samples",
     "id: a, figure: latency, step: grab, quantile: 99.99%, samples: 50, max: 1s",
-    /^f\.yaml:9:69: budgets\.a\.samples: found 50, expected at least 100k: ten of them must lie beyond the quantile$/,
+    /^f\.yaml:9:69: budgets\.a\.samples: found 50, expected at least 100k: ten samples must lie beyond the quantile$/,
   ],
   [
     "a quantile for which the traffic is too low",
@@ -150,7 +150,7 @@ const CASES: [string, string, RegExp][] = [
   [
     "a recovery from an unknown round",
     "id: a, figure: recovery, phase: rond, max: 1min",
-    /^f\.yaml:9:\d+: budgets\.a\.phase: found "rond", expected the name of a round/,
+    /^f\.yaml:9:\d+: budgets\.a\.phase: found "rond", expected the name of a spike in `rounds`/,
   ],
   [
     "a recovery from an unknown fault",
@@ -188,7 +188,7 @@ test("a budget's id must be unique", () => {
 test("a recovery starts at either a fault or a round", () => {
   expect(messages(withBudgets("id: a, figure: recovery, fault: dug up, phase: round, max: 1min"))).toEqual([
     "f.yaml:9:5: budgets.a: found both, expected either fault or phase",
-    'f.yaml:9:53: budgets.a.phase: found "round", expected the name of a round, but there is none',
+    'f.yaml:9:53: budgets.a.phase: found "round", expected the name of a spike in `rounds`, but there is none',
   ]);
 });
 
