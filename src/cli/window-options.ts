@@ -65,7 +65,7 @@ export async function judgedWindow(
       finer: `${file}: ${tooCoarseText(k, finest)}`,
       tooCoarse: {
         decidingK: finest,
-        why: `scale ${scale.print(k)} is too coarse, use --scale ${scale.print(finest)}`,
+        why: `scale ${scale.print(k)} is too coarse; use --scale ${scale.print(finest)}`,
       },
     };
   const finer = `${file}: ${finerText(k, finest)}`;

@@ -114,7 +114,7 @@ describe("If a scale is too coarse for a verdict,", () => {
     const [{ k, verdicts }] = JSON.parse(stdout).scenarios;
     expect(k).toBe(5000);
     for (const { verdict, why } of verdicts)
-      expect([verdict, why]).toEqual(["undecided", "scale 1/5000 is too coarse, use --scale 1/1060"]);
+      expect([verdict, why]).toEqual(["undecided", "scale 1/5000 is too coarse; use --scale 1/1060"]);
   });
 
   test("baseline write and baseline check use the coarsest one that is fine enough, and say so.", async () => {
