@@ -299,7 +299,10 @@ export function decided(
   }
   if (estimate === undefined) {
     const seed = seedWithoutLevel(id, replications);
-    const few = `the metric needs at least ${wholeText(samplesMin)} sample${samplesMin === 1 ? "" : "s"}`;
+    const few =
+      samplesMin === 1
+        ? "the metric has no samples"
+        : `the metric needs at least ${wholeText(samplesMin)} samples`;
     const why =
       seed === undefined
         ? few

@@ -22,7 +22,7 @@ function ruleText(rule: GateVerdict["rule"], verdicts: readonly GateVerdict[]): 
     return "Must be contained: only requests that need the component may fail, and only until it is back";
   const delaysMs = verdicts.flatMap(({ withinMs }) => withinMs ?? []);
   const within = delaysMs.length === 0 ? "" : ` within ${secondsRangeText(delaysMs)}`;
-  return `Must be survived: all budgets must be met again${within}, without a repair`;
+  return `Must be survived: all budgets must be met again${within}, even if the component is not repaired`;
 }
 
 /** The failures of each rule. The worst verdicts come first. */

@@ -1,4 +1,6 @@
 import { inPlainWords } from "../lab/result/lab-figures.ts";
+import { budgetText } from "./figure-text.ts";
+import { STOPPED_QUEUE } from "./figures/metric-notes.ts";
 import { percentText } from "./number-text.ts";
 import { type BudgetVerdict, budgetWords, isOfLostMessages, isOfStoppedQueue } from "./verdict-table.ts";
 
@@ -14,8 +16,10 @@ export function metricClause(judged: BudgetVerdict): string {
   const metric = inPlainWords(judged.text);
   if (judged.verdict === "fail" && isOfLostMessages(judged))
     return `${metric} must be ${needs}, but messages were lost`;
-  if (isOfStoppedQueue(judged)) return `${metric} must be ${needs}, but the queue has stopped permanently`;
-  return `${metric} ${judged.estimate === null ? "could not be measured" : `is ${estimate}`}; it must be ${needs}`;
+  if (isOfStoppedQueue(judged)) return `${metric} must be ${needs}, but ${STOPPED_QUEUE}`;
+  if (judged.verdict === "fail" && judged.isUnrecovered)
+    return `${metric} must be ${needs}, but is ${estimate}`;
+  return budgetText({ ...judged, text: metric }, judged.estimate);
 }
 
 /** `metricClause` with the confidence interval. */

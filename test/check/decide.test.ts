@@ -107,7 +107,7 @@ describe("a budget", () => {
     expect(verdictOf({ max: 10 }, false, { samplesMin: 1000 })).toEqual([
       1,
       "no data",
-      `fewer than 1000 samples; ${why}`,
+      `the metric needs at least 1,000 samples; ${why}`,
     ]);
   });
 
@@ -145,13 +145,13 @@ describe("a budget", () => {
     expect(verdicts[0]?.margin).toBeCloseTo(-0.255, 9);
   });
 
-  test("is judged again while the limit lies within the interval, and undecided after the last look", () => {
+  test("is judged again while the limit is inside the confidence interval, and undecided after the last look", () => {
     const { seen, verdicts } = decide([budget("a", { max: 5.001 })], runs(5, 1));
     expect(seen).toEqual([5, 10, 20]);
     expect(verdicts).toMatchObject([
       {
         verdict: "undecided",
-        why: "the limit lies within the interval, and more seeds would hardly help",
+        why: "the limit is inside the confidence interval, and more seeds would hardly help",
         replications: 20,
       },
     ]);
@@ -160,7 +160,7 @@ describe("a budget", () => {
   test("names the seeds that would show whether that is chance, and is decided by them", () => {
     const limits = [budget("a", { min: 0.999 })];
     const [open] = decide(limits, answered(3600)).verdicts;
-    const enough = Number(/: --seeds (\d+) would likely decide it$/.exec(open?.why ?? "")?.[1]);
+    const enough = Number(/; --seeds (\d+) would probably give a verdict$/.exec(open?.why ?? "")?.[1]);
     expect(enough).toBeGreaterThan(20);
     expect(decide(limits, answered(3600), [enough]).verdicts[0]?.verdict).toBe("pass");
     expect(decide(limits, answered(3600), [Math.round(enough / 2)]).verdicts[0]?.verdict).toBe("undecided");
@@ -280,7 +280,12 @@ describe("no data", () => {
   test("never passes", () => {
     const { seen, verdicts } = decide([budget("a", { max: 0.5 })], counted(40));
     expect(seen).toEqual([5, 10, 20]);
-    const nothing = { verdict: "no data", why: "fewer than 1000 samples", estimate: null, samples: 800 };
+    const nothing = {
+      verdict: "no data",
+      why: "the metric needs at least 1,000 samples",
+      estimate: null,
+      samples: 800,
+    };
     expect(verdicts).toMatchObject([nothing]);
   });
 
@@ -296,7 +301,10 @@ describe("no data", () => {
     const { seen, verdicts } = decide([budget("a", { max: 10 })], without);
     expect(seen).toEqual([5]);
     expect(verdicts).toMatchObject([
-      { verdict: "no data", why: "seed s/3 has no value, so all together have none" },
+      {
+        verdict: "no data",
+        why: "the metric has no value in run 3 of seed s, so there is no mean of all runs",
+      },
     ]);
   });
 
@@ -322,7 +330,7 @@ test("if one replication was cut short, every budget is undecided and no more re
   const { seen, verdicts } = decide([budget("a", { max: 10 })], cut);
   expect(seen).toEqual([5]);
   expect(verdicts).toMatchObject([
-    { verdict: "undecided", why: "seed s/3 was not run to its end: the cap on events was hit" },
+    { verdict: "undecided", why: "run 3 of seed s ended early: the cap on events was hit" },
   ]);
 });
 

@@ -50,7 +50,9 @@ test("2,400 requests without a failure show that under 1 % fail only if a troubl
 
 test("A check without enough requests says how long a run would show whether that is chance.", () => {
   // Groups of 20 take 17,100 requests: 142 runs of a second, or 20 runs of 7.1 s.
-  expect(checked()?.why).toMatch(/: a run of 7\.[12] s would likely decide it, if any faults grow with it$/);
+  expect(checked()?.why).toMatch(
+    /; a run of 7\.[12] s, with any faults longer in proportion, would probably/,
+  );
 });
 
 test("A figure beyond its limit does not pass, even if there are few requests and all troubles are short.", () => {

@@ -78,7 +78,11 @@ test("card-payments fails the gate although it meets its budgets, and a mended c
 
 test("a gate needs no budgets, and a spare has to take over within the file's time", async () => {
   const slowChecks = [SHOP, ...set("services.shop.health.every=20s", "client.retries=0")];
-  expect(await check(slowChecks)).toMatchObject({ code: 0, tone: "good", rows: [{ runs: 3, misses: 0 }] });
+  expect(await check(slowChecks)).toMatchObject({
+    code: 0,
+    tone: "good",
+    rows: [{ runs: 3, misses: 0, reactions: [{ kind: "masked" }] }],
+  });
   expect(await check([...slowChecks, ...set("failures.within=5s")])).toMatchObject({ code: 1, tone: "bad" });
 });
 
@@ -115,7 +119,7 @@ test("every format has a risk that has grown, with its reason as text", async ()
     expect(readFileSync(file, "utf8")).toMatch(/server\/shop\/down.*&lt;i&gt;cheap/s);
   const terminal = fakeTerminal();
   expect(await main(["check", ...words, "--workers", "1", "--fail-on", "never"], terminal)).toBe(0);
-  expect(terminal.printed.stdout).toMatch(/✗ fail +server\/shop\/down/);
+  expect(terminal.printed.stdout).toMatch(/FAILED +The only server of shop is down +id: server\/shop\/down/);
 });
 
 test("lost messages are accepted only up to their number", async () => {

@@ -2,7 +2,6 @@ import { inPlainWords } from "../../lab/result/lab-figures.ts";
 import { defaultLines } from "../../result/deciding-defaults.ts";
 import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
 import { type JudgedGate, notJudgedText } from "../../result/gate-verdict.ts";
-import { capitalised } from "../../result/message.ts";
 import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
@@ -97,7 +96,7 @@ function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
       : [...paragraphs([`${observed}:`]), ...(seen?.rows ?? []).map((row) => `- ${rowItem(row)}`), ""];
   return [
     ...[`### ${markdownSafe(`Budget “${id}” ${STATE_PREDICATES[verdict]}`)}`, ""],
-    ...paragraphs([[`${capitalised(verdictClause(judged))}.`, ...detailsOf(judged, scenario)].join(" ")]),
+    ...paragraphs([[`The ${verdictClause(judged)}.`, ...detailsOf(judged, scenario)].join(" ")]),
     ...(same === undefined ? rows : paragraphs([same])),
     ...paragraphs(defaultLines(judged)),
   ];

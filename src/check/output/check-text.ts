@@ -87,12 +87,10 @@ function unmetLines(judged: Judged, scenario: CheckedScenario, indent: number, p
 
 function rowLines(rows: readonly MissRow[], indent: number): string[] {
   const textColumn = indent + 2 + Math.max(0, ...rows.map(({ kind }) => MISS_LABELS[kind].length));
-  return rows.flatMap((row) => {
+  return rows.flatMap((row, i) => {
+    const label = row.kind === rows[i - 1]?.kind ? "" : MISS_LABELS[row.kind];
     const [first = "", ...rest] = indentedLines(rowText(row), textColumn);
-    return [
-      `${`${" ".repeat(indent)}${MISS_LABELS[row.kind]}`.padEnd(textColumn)}${first.trimStart()}`,
-      ...rest,
-    ];
+    return [`${`${" ".repeat(indent)}${label}`.padEnd(textColumn)}${first.trimStart()}`, ...rest];
   });
 }
 
@@ -138,8 +136,8 @@ function gateBlocks({ verdicts, notes }: JudgedGate, paint: Paint): string[][] {
     }),
   ]);
   return [
-    ["FAILURE GATE", ...(rules[0] ?? [])],
-    ...rules.slice(1),
+    ["FAILURE GATE: the single failures that the file requires the system to tolerate"],
+    ...rules,
     notes.flatMap((note) => indentedLines(note, 0)),
   ];
 }

@@ -1,6 +1,5 @@
 import { defaultLines } from "../../result/deciding-defaults.ts";
 import { gateMessageLines } from "../../result/gate-text.ts";
-import { capitalised } from "../../result/message.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
 import { reasonTexts } from "../../result/verdict-table.ts";
@@ -97,7 +96,7 @@ function command(
 function messageLines(judged: Judged, scenario: CheckedScenario, path: string | undefined): string[] {
   const { replay, place } = judged;
   return [
-    `${capitalised(verdictClause(judged))}.`,
+    `The ${verdictClause(judged)}.`,
     ...reasonTexts(judged),
     ...worstTexts(judged, scenario),
     ...seenLines(judged),

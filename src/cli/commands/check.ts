@@ -117,7 +117,7 @@ async function loadAll(files: readonly string[], args: Arguments, context: Conte
     try {
       const runnable = await loadRunnable(file, args, context);
       if (runnable.limits.some(isJudged) || runnable.gate !== undefined) scenarios.push(runnable);
-      else problems.push(`${file} has no budgets: add at least one`);
+      else problems.push(`${file}: it has no budgets: add at least one`);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       problems.push(error.message);

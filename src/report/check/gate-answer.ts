@@ -3,6 +3,9 @@ import { type GateVerdict, isAccepted, type JudgedGate, notJudgedText } from "..
 import { shorten } from "../safe-text.ts";
 import { counted, listText } from "../words.ts";
 
+/** Maximum number of failures that the answer names. Its headline counts all. */
+const SHOWN_MAX = 3;
+
 /** Whether the failure gate is passed, and which failures keep it from that. */
 export function gateAnswer(gates: readonly JudgedGate[]): Answer {
   const all = gates.flatMap(({ verdicts }) => verdicts);
@@ -12,7 +15,7 @@ export function gateAnswer(gates: readonly JudgedGate[]): Answer {
   const named = (label: string, some: readonly GateVerdict[]) =>
     some.length === 0 ? [] : [`${label}: ${listText([...new Set(some.map(({ id }) => shorten(id, 80)))])}.`];
   const details = [
-    ...named("Not tolerated", failed),
+    ...failed.slice(0, SHOWN_MAX).map(({ text }) => `Not tolerated: ${shorten(text, 120)}.`),
     ...named("Without a verdict", open),
     ...named(
       "No longer needed in failures.accept",
@@ -24,7 +27,7 @@ export function gateAnswer(gates: readonly JudgedGate[]): Answer {
   if (failed.length > 0)
     return {
       tone: "bad",
-      headline: `The failure gate fails: ${ofAll(failed)} ${failed.length === 1 ? "is" : "are"} not tolerated.`,
+      headline: `${ofAll(failed)} ${failed.length === 1 ? "is" : "are"} not tolerated.`,
       details,
     };
   if (open.length > 0)

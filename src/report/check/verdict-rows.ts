@@ -2,7 +2,6 @@ import { groups } from "d3-array";
 import { defaultLines } from "../../result/deciding-defaults.ts";
 import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
 import type { JudgedGate } from "../../result/gate-verdict.ts";
-import { capitalised } from "../../result/message.ts";
 import { MISS_LABELS, rowText, type Seen } from "../../result/miss.ts";
 import type { Tone } from "../../result/report-table.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
@@ -56,7 +55,7 @@ export function budgetRows(verdicts: readonly PageVerdict[], start: string | nul
       { word: budgetWords(judged).state, ...LOOKS[judged.verdict] },
       html`<b>Budget “<bdi>${shorten(judged.id, 80)}</bdi>”</b>`,
       [
-        `${capitalised(verdictClause(judged))}.`,
+        `The ${verdictClause(judged)}.`,
         ...assumptionLines(judged),
         ...verdictDetails(start)(judged),
         ...(judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`),

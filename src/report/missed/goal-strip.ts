@@ -38,7 +38,7 @@ export function goalStrip(result: Result, goal: Goal, run: RunStrips, shown: Sho
     ({ kind, what, detail, fault }): Fact => ({
       value: MISS_LABELS[kind],
       tone: "context",
-      what: [...words(what), " ", ...words(detail)],
+      what: [...words(what), " ", ...words(detail && `(${detail})`)],
       faults: numbered(fault),
     }),
   );

@@ -5,7 +5,7 @@ export function sampleJudged(changes: Partial<Judged> = {}): Judged {
   return {
     id: "grab-fast",
     budget: 0,
-    text: "p99 of the client latency of grab",
+    text: "p99 latency of grab requests",
     unit: "ms",
     severity: "error",
     verdict: "pass",
@@ -37,7 +37,8 @@ export const failing = (changes: Partial<Judged> = {}) =>
     verdict: "fail",
     level: "error",
     unit: "share",
-    text: "core requests answered",
+    text: "availability of core requests",
+    caseName: "core requests answered",
     estimate: 0.9895,
     low: 0.985,
     high: 0.99,
@@ -53,7 +54,7 @@ export const undecided = (changes: Partial<Judged> = {}) =>
     id: "goodput",
     verdict: "undecided",
     level: "error",
-    why: "the limit lies within the interval",
+    why: "the limit is inside the confidence interval",
     ...changes,
   });
 
@@ -62,7 +63,8 @@ export const noData = (changes: Partial<Judged> = {}) =>
     id: "p9999",
     verdict: "no data",
     level: "error",
-    why: "fewer than 100000 samples",
+    why: "the metric needs at least 100,000 samples",
+    samplesMin: 100_000,
     estimate: null,
     low: null,
     high: null,

@@ -1,0 +1,97 @@
+import { expect, test } from "vitest";
+import type { JudgedFailure } from "../../../src/check/check-report.ts";
+import { type GateRun, judgeFailure } from "../../../src/check/judge-failure.ts";
+import { checkMarkdown } from "../../../src/check/output/check-markdown.ts";
+import { checkText } from "../../../src/check/output/check-text.ts";
+import { checkAnnotations } from "../../../src/check/output/github.ts";
+import { checkJunit } from "../../../src/check/output/junit.ts";
+import { checkHtml } from "../../../src/cli/check-html.ts";
+import { omittedKeyTexts } from "../../../src/result/failure-text.ts";
+import { sampleReport, sampleScenario } from "./sample-report.ts";
+
+const HANGS: GateRun = {
+  outcome: "stays down",
+  loss: 1,
+  lostRecords: 0,
+  isMet: false,
+  missed: "budget “up” is missed",
+  omitted: ["partners.bank.timeout"],
+  replay: "npx --no-install hongbao run shop.yaml --seed=1",
+};
+
+const DOWN: GateRun = {
+  outcome: "short gap",
+  loss: 0.03,
+  lostRecords: 0,
+  isMet: true,
+  reactions: [{ kind: "masked", afterMs: 9000 }],
+  replay: "npx --no-install hongbao run shop.yaml --seed=1/2",
+};
+
+const place = { file: "shop.yaml", line: 3, column: 1 };
+
+const verdicts: JudgedFailure[] = [
+  {
+    id: "server/web/down",
+    text: "One of 4 servers of web is down",
+    rule: "survive",
+    withinMs: 30_000,
+    ...judgeFailure([DOWN], undefined),
+    place,
+    level: "none",
+  },
+  {
+    id: "partner/bank/hangs",
+    text: "External service “bank” hangs",
+    rule: "contain",
+    ...judgeFailure([HANGS, HANGS], undefined),
+    place,
+    level: "error",
+  },
+];
+
+const report = sampleReport([
+  sampleScenario({ k: 1, verdicts: [], failures: { seeds: ["1", "1/2"], verdicts, notes: [] } }),
+]);
+
+test("the terminal lists the failures by rule, the worst first, and ends with their commands", () => {
+  expect(checkText(report, { colour: false })).toMatchInlineSnapshot(`
+    "scenarios/night.yaml: A night (5 runs with different seeds)
+
+    FAILURE GATE: the single failures that the file requires the system to tolerate
+
+    Must be contained: only requests that need the component may fail, and only
+    until it is back.
+      FAILED  External service “bank” hangs            id: partner/bank/hangs
+              No recovery: the outage continues after the component is back.
+              Not tolerated in 2 of 2 runs (error rate 100 %).
+              Reason: budget “up” is missed.
+              Calls have no timeout: the file does not set partners.bank.timeout.
+              To accept this risk, list it in failures.accept as "stays down".
+
+    Must be survived: all budgets must be met again within 30 s, even if the
+    component is not repaired.
+      passed  One of 4 servers of web is down          id: server/web/down
+              Brief errors: error rate 3 %; health checks removed the server after
+              9 s.
+
+    Reproduce partner/bank/hangs, and search for fixes:
+      npx --no-install hongbao run shop.yaml --seed=1
+    "
+  `);
+});
+
+test("every format has the id, the value for failures.accept, the unset key and the command of a failure", () => {
+  const markdown = checkMarkdown(report).replaceAll("\\", "");
+  for (const text of [markdown, checkHtml(report), checkJunit(report), checkAnnotations(report)])
+    for (const piece of ["partner/bank/hangs", "stays down", "partners.bank.timeout", HANGS.replay])
+      expect(text).toContain(piece);
+});
+
+test("unset keys of one kind share a sentence", () => {
+  const keys = ["services.a.calls.db.timeout", "databases.db.ackTimeout", "services.b.calls.db.timeout"];
+  expect(omittedKeyTexts(keys)).toEqual([
+    expect.stringContaining(`${keys[0]} or ${keys[2]}`),
+    expect.stringContaining("databases.db.ackTimeout"),
+  ]);
+});
