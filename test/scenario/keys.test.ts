@@ -68,6 +68,13 @@ test.each([
   ["zone", "run.zone"],
   ["cell", "# sets"],
   ["SLO", "# budgets"],
+  ["goal", "# budgets"],
+  ["campus", "regions[].campuses"],
+  ["data centre", "regions[].campuses"],
+  ["rung", "ladder.rungs"],
+  ["degradation rule", "ladder.rungs"],
+  ["spike", "rounds"],
+  ["rush", "rounds"],
   ["lab.stations", "patience"],
   ["replace", "not inherited"],
 ])("%s finds %s", (word, found) => expect(text(word)).toContain(found));

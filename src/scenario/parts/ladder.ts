@@ -123,7 +123,7 @@ function rung<const Gives extends readonly [string, ...string[]]>(
 }
 
 const watches = text(
-  "The service, database or queue whose utilisation triggers the rule, or `sets`. By default the service that runs the feature; for a feature of a request type, the first service that it calls, or else its set",
+  "The service, database or queue whose utilisation triggers the rule, or `sets`. By default the service that runs the feature, or for a feature of a request type, the first service that it calls, or else its set",
 ).optional();
 
 function dwell() {

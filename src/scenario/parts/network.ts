@@ -85,7 +85,7 @@ export const networkSchema = z
     ).prefault(0),
     resend: enumLeaf(["none", "tcp"], {
       description:
-        "What happens to a message that is lost on a line or dropped by a carrier's full buffer. tcp: it is retransmitted until its caller gives up, packet loss slows down large messages, and after a cut, database replication waits for TCP's next retransmission; none: it stays lost",
+        "What happens to a message that is lost on a line or dropped by a carrier's full buffer. tcp: it is retransmitted until its caller gives up, losses slow down large messages, and after a cut, database replication waits for TCP's next retransmission; none: it stays lost",
       assumed: "with a timeout of 1 s, TCP saves hardly any call in a failover",
     }).prefault("none"),
     breakers: breakersSchema.optional(),
@@ -107,11 +107,11 @@ export const bytesSchema = z
       .strictObject({
         up: quantity(
           size,
-          lifted("1B", assumed("Size of a request of any type other than shake", WHY)),
+          lifted("1B", assumed("Size of a request, unless its type has a size of its own", WHY)),
         ).prefault("500B"),
         down: quantity(
           size,
-          lifted("1B", assumed("Size of the response to a request of any type other than shake", WHY)),
+          lifted("1B", assumed("Size of a response, unless its request type has a size of its own", WHY)),
         ).prefault("1kB"),
       })
       .prefault({}),

@@ -58,7 +58,7 @@ export function measuredMembers() {
     zone: zone("Time zone of the file's times, if they name none; by default `run.zone`").optional(),
     covers: enumLeaf(
       ["after", "before"],
-      "Whether a row covers the interval after its time, or the interval before it, as rate() does. By default before for Prometheus results, otherwise after. In a log: whether a request began at its time (after) or ended then (before). For a log, the default follows from its format",
+      "Whether a row covers the interval after its time, or the interval before it, as rate() does. In a log: whether a request began at its time (after) or ended then (before). By default before for Prometheus results, as the format shows for a log, and otherwise after",
     ).optional(),
     measured: leaf(z.array(stretch).min(1), assumed("Measured traffic over time", "none by default"), {
       unit: "measured",

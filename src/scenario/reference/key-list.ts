@@ -3,7 +3,7 @@ import type { z } from "zod";
 import { labSchema } from "../../lab/scenario/lab-scenario.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { EXTENDS, REPLACE } from "../json-schema.ts";
-import { type LeafRecord, NAME } from "../leaf.ts";
+import { type LeafRecord, NAME, targetNoun } from "../leaf.ts";
 import { remember } from "../remember.ts";
 import { architectureSchema, SCENARIO_VERSION } from "../scenario.ts";
 import { defaultOf, discriminatorOf, exampleOf, fallbackOf, leafOf, unwrapped } from "../schema-walk.ts";
@@ -81,7 +81,7 @@ function keysOf(schema: Schema, path: readonly string[], above?: unknown): Key[]
       const members = keysOf(element, [...path, ELEMENT]);
       if (!Array.isArray(preset) || preset.length === 0) return members;
       return [
-        keyWith(plainLeaf("list", "A list in the file replaces the whole default list", preset.slice(0, 1))),
+        keyWith(plainLeaf("list", listDescription(path), preset.slice(0, 1))),
         ...members,
       ];
     }
@@ -94,7 +94,7 @@ function keysOf(schema: Schema, path: readonly string[], above?: unknown): Key[]
       return [
         keyWith({
           ...first,
-          unit: `pair of ${first.to === "campus" ? "data centre" : first.to} ids`,
+          unit: `pair of ${first.to && targetNoun(first.to)} ids`,
           description,
           example,
         }),
@@ -122,6 +122,18 @@ function keysOf(schema: Schema, path: readonly string[], above?: unknown): Key[]
       return [];
   }
 }
+
+/** What the lists with a default contain. */
+const LISTS: Readonly<Record<string, string>> = {
+  regions: "The regions that users connect to, each with its data centres",
+  lines: "The dedicated connections between regions",
+  routes: "For each pair of regions, the order in which traffic uses lines and detours",
+  "carriers.entries": "The carriers: the operators of the users' networks",
+  "ladder.rungs": "The degradation rules, least important feature first. Each turns one feature off under load",
+};
+
+const listDescription = (path: readonly string[]): string =>
+  [LISTS[path.join(".")] ?? [], "A list in the file replaces the whole default list"].flat().join(". ");
 
 /** The keys of one shape of a choice, beginning with the word that chooses the shape. */
 function keysOfKind(
