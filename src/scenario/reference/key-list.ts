@@ -80,10 +80,7 @@ function keysOf(schema: Schema, path: readonly string[], above?: unknown): Key[]
         return [keyWith({ ...item, unit: `list of ${typeOf(item)}`, limits: "", example: [item.example] })];
       const members = keysOf(element, [...path, ELEMENT]);
       if (!Array.isArray(preset) || preset.length === 0) return members;
-      return [
-        keyWith(plainLeaf("list", listDescription(path), preset.slice(0, 1))),
-        ...members,
-      ];
+      return [keyWith(plainLeaf("list", listDescription(path), preset.slice(0, 1))), ...members];
     }
     case "tuple": {
       // All tuples are pairs of names.
@@ -129,7 +126,8 @@ const LISTS: Readonly<Record<string, string>> = {
   lines: "The dedicated connections between regions",
   routes: "For each pair of regions, the order in which traffic uses lines and detours",
   "carriers.entries": "The carriers: the operators of the users' networks",
-  "ladder.rungs": "The degradation rules, least important feature first. Each turns one feature off under load",
+  "ladder.rungs":
+    "The degradation rules, least important feature first. Each turns one feature off under load",
 };
 
 const listDescription = (path: readonly string[]): string =>
