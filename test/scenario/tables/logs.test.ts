@@ -136,7 +136,7 @@ test("a note on a load test says how to simulate users who wait for each answer"
     "timeStamp,elapsed,label,responseCode,responseMessage,threadName,success,bytes,grpThreads,allThreads\n";
   const rows = Array.from({ length: 500 }, (_, i) => row(i % 5, Math.floor(i / 5)));
   expect(read(head + rows.join("")).messages).toEqual([
-    expect.stringContaining("a fixed number of users (5) waited for each answer"),
+    expect.stringContaining("a fixed number of users (5) waited for each response"),
   ]);
   expect(read(head + rows.join("")).messages[0]).toContain('"browse: {closed: {clients: 5, think: 0s}}"');
   // With a pause of 500 ms, there are twice as many users at the same rate.
