@@ -124,7 +124,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       { kind: "close", all: close },
       {
         kind: "fixed",
-        all: ["traffic", "faults", "the numbers of servers or shards", "values from published sources"],
+        all: ["traffic", "faults", "server counts", "shard counts", "values from published sources"],
       },
       { kind: "untried", all: untried === 0 ? [] : [`${untried} more values`] },
       { kind: "unjudged", all: screen.unjudged },
@@ -160,7 +160,7 @@ function keyText(scenario: Scenario, path: string): string {
     value = Reflect.get(Object(value), step);
     const entry = Object(value);
     const key = isEntry && NAMING_KEYS.find((one) => typeof entry[one] === "string");
-    if (key) name = ` (${key}: ${entry[key]})`;
+    if (key) name = ` (${key === "part" ? "feature" : key}: ${entry[key]})`;
   }
   return `${path}${name}`;
 }

@@ -33,8 +33,8 @@ test("ask prints an answer with the commands that reproduce it, and writes it as
   const answer = askedSchema.parse(JSON.parse(readFileSync(join(folder, "whole/why.json"), "utf8")));
   expect(answer.tries.map(({ what, goals }) => [what, goals.answered])).toEqual([
     ["unchanged", "missed"],
-    ["without the failing partner p1", "kept"],
-    ["without the failing partner p0", "missed"],
+    ["without the failing external service p1", "kept"],
+    ["without the failing external service p0", "missed"],
   ]);
   const page = readFileSync(join(folder, "whole/why.html"), "utf8").replaceAll("\u00a0", " ");
   expect(answer.form?.rows[0]?.cells.map(({ state }) => state)).toEqual(["missed", "met", "missed"]);

@@ -7,6 +7,7 @@ import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts"
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { shardsHit } from "../../scenario/services/shards.ts";
 import type { Disturbance } from "./trouble.ts";
+import { mentions } from "../../answer/findings/mentions.ts";
 
 interface FaultPhrases {
   /** A noun: "the slow service db". */
@@ -60,7 +61,7 @@ export function namedFault(first: Fault, all: readonly Fault[] = [first]): Fault
   const isNamed = first.name !== undefined && all.every(({ name }) => name === first.name);
   const words = { ...faultNoun(first), ...(isNamed && { one: `the fault “${first.name}”` }) };
   const parts = [...new Set(all.map((fault) => faultTarget(fault).part))].filter(
-    (part) => !words.one.includes(part),
+    (part) => !mentions(words.one, part),
   );
   return parts.length === 0 ? words : { ...words, one: `${words.one} (${listText(parts)})` };
 }

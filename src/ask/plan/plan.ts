@@ -170,13 +170,13 @@ async function rehearsed({
     ],
     tries: [
       { what: "without any switch", outcome: own },
-      ...rowsThat("helps", "harms").map(({ text, outcome }) => ({ what: text, outcome })),
+      ...rowsThat("helps", "harms").map(({ text, outcome }) => ({ what: `with the switch “${text}”`, outcome })),
       ...(together === undefined || combined.length === 0
         ? []
         : [
             {
-              what: `${listText(
-                thrown.map((one) => switchText(scenario, one.switch)),
+              what: `with the switches ${listText(
+                thrown.map((one) => `“${switchText(scenario, one.switch)}”`),
                 thrown.length,
               )} together`,
               outcome: together,

@@ -92,7 +92,7 @@ test("The answer says from which length on a goal is missed, and from which the 
   expect(tone).toBe("warn");
   expect(runs).toBeLessThanOrEqual(42);
   expect(soFar).toMatch(
-    /^the system recovers from (19|20) s, and does not recover from 2[0-2] s of the slow partner bank$/,
+    /^the system recovers from (19|20) s, and does not recover from 2[0-2] s of the slow external service bank$/,
   );
 });
 

@@ -16,10 +16,10 @@ export const curvesOf = ({ own }: Asked) =>
 /** Words that tell kinds of faults apart. */
 const KINDS: Readonly<Record<string, RegExp>> = {
   grayService: /(slow|silent|failing) (service|server|shard)|stays slow|does not respond|fails/,
-  grayPartner: /partner|stays slow|does not respond|fails/,
-  loseServers: /loss of|are lost/,
+  grayPartner: /external service|stays slow|does not respond|fails/,
+  loseServers: /server outage|are down/,
   restartServers: /deployment/,
-  degradeCalls: /calls/,
+  degradeCalls: /calls|degraded network/,
   loseIdc: /data centre/,
   lockTable: /locked/,
 };

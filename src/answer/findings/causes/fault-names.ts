@@ -5,6 +5,7 @@ import type { Result } from "../../../result/result.ts";
 import type { FaultGroup } from "../../first/fault-groups.ts";
 import { culprit, faultClause, faultWordsIn } from "../../first/fault-words.ts";
 import { partLabel } from "../../first/words.ts";
+import { mentions } from "../mentions.ts";
 
 /** Faults of one kind on one part are counted if there are more than this. */
 const REPEATS_NAMED = 2;
@@ -26,7 +27,7 @@ export function faultNames(result: Result, all: readonly FaultGroup[]): string[]
   );
 }
 
-/** A fault as a noun: "the slow partner provider", "24 slow databases". */
+/** A fault as a noun: "the slow external service provider", "24 slow databases". */
 export function faultName(result: Result, group: FaultGroup): Sentence {
   const { places, called } = group;
   const incident = result.incidents?.[places[0] ?? 0];
@@ -34,7 +35,7 @@ export function faultName(result: Result, group: FaultGroup): Sentence {
   const name = places.length > 1 ? called : culprit(result, incident);
   // Several faults may hit the same part.
   const parts = [...new Set(places.map((place) => partLabel(result, result.incidents?.[place]?.part ?? "")))];
-  const isNamed = parts.length > 2 || parts.every((part) => name.includes(part));
+  const isNamed = parts.length > 2 || parts.every((part) => mentions(name, part));
   return [{ name: `${isNamed ? name : `${name} (${parts.join(" and ")})`}${timeIfRepeated(result, group)}` }];
 }
 

@@ -1,7 +1,7 @@
 # A setting that meets a goal in the fault, but degrades answers on all other days, is no advice.
 x-expect:
   - ask: settings
-    findings: {kind: tried, text: "*outside the fault*"}
+    findings: {kind: tried, text: "*when there is no fault*"}
     fixes: []
 
 version: 1
