@@ -41,7 +41,7 @@ faults:
   expect(texts).toEqual([
     ["1.1 times as slow (before)"],
     ["1.1 times as slow (harmless)"],
-    ["never answers (deadly)"],
+    ["never responds (deadly)"],
   ]);
 });
 

@@ -28,7 +28,7 @@ async function ask(...words: string[]) {
 test("ask prints an answer with the commands that reproduce it, and writes it as JSON and HTML", async () => {
   const { code, stdout } = whole;
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^Cause A +p1 was slow, and often failed$/m);
+  expect(stdout).toMatch(/^Cause +p1 was slow, and often failed$/m);
   expect(stdout).toContain(`hongbao run ${file} --seed=1 --set faults.1.off=true\n`);
   const answer = askedSchema.parse(JSON.parse(readFileSync(join(folder, "whole/why.json"), "utf8")));
   expect(answer.tries.map(({ what, goals }) => [what, goals.answered])).toEqual([

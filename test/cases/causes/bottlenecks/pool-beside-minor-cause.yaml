@@ -5,7 +5,7 @@ x-expect:
     verdict: missed
     causes:
       first: {keys: services.api.calls.ups.pool}
-      has: {keys: services.api.calls.fedex.timeout, facts: {text: "*minor*"}}
+      has: {keys: services.api.calls.fedex.timeout, facts: {kind: role, text: "*small share*"}}
 
 version: 1
 name: small

@@ -4,7 +4,7 @@ x-expect:
     search: causes
     verdict: missed
     causes: {keys: services.app.health.restart}
-    timeline: {event: health, text: Servers *}
+    timeline: {event: health, text: "*ervers of * restarted"}
 
 version: 1
 name: small
