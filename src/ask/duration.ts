@@ -6,7 +6,7 @@ import type { Fault, Scenario } from "../scenario/scenario.ts";
 import { duration as durationUnit } from "../scenario/units/unit.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { SEEDS } from "./base-run.ts";
-import { troubleWords } from "./edge/words.ts";
+import { slowdownText, troubleWords } from "./edge/words.ts";
 import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
 import type { TrialOutcome } from "./outcome.ts";
 import { segmentOf } from "./suspects.ts";
@@ -90,6 +90,16 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         ? []
         : [{ kind: "caveat", run: "a run in which the fault does not end", caveat: endless } as const]),
       ...(longestMs === null ? startTime(fault, scenario, quiet) : wholeRunGoals(missed, scenario)),
+      ...(fault.for === undefined
+        ? []
+        : [
+            {
+              kind: "ownLength",
+              lasts: trouble.lasts,
+              size: slowdownText([fault]),
+              lastsMs: fault.for,
+            } as const,
+          ]),
       { kind: "firstOnly", all: scenario.faults.filter(isTried).length > 1 ? [off] : [] },
     ],
     tries: [

@@ -142,6 +142,7 @@ function findingsOf(room: Room, loadText: LoadText, given?: string): AnswerFindi
           {
             ...held(words.met),
             ...above,
+            hasNoHeadroom: given === undefined && missed.length > 0 && limit.unsafe <= 1,
             estimate: words.estimate,
             isWide: limit.unsafe > WIDE * limit.safe,
             isAroundCurrent: first.length > 0 && limit.safe < 1 && limit.unsafe > 1,

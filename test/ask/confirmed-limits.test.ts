@@ -41,7 +41,7 @@ test("A load is not promised with “up to” if half of it misses a goal.", asy
   const { all } = await madeUp("room", (one) =>
     share(loadOf(one) < 0.2 || Math.abs(loadOf(one) - 0.7) < 0.15),
   );
-  expect(all[0]).toMatch(/^All budgets are met at 8\d % of the current load\./);
+  expect(all[0]).toMatch(/^The system has no headroom\. All budgets are met at 8\d % of the current load\./);
   expect(all[1]).toMatch(/^At 4\d % of the current load, budget “core” is missed\.$/);
 });
 

@@ -52,7 +52,7 @@ test("Headroom is negative if a goal is missed at the current load, and goals mi
     tone: "bad",
     headline: "Even at an eighth of the current load, budget “packets” is missed.",
     told: [
-      "Budget “core” is met at up to 82 % of the current load. At the current load, budget “core” is missed. The limit is reached at about 91 % of the current load.",
+      "The system has no headroom. Budget “core” is met at up to 82 % of the current load. At the current load, budget “core” is missed. The limit is reached at about 91 % of the current load.",
     ],
   });
 });
@@ -128,7 +128,7 @@ test("If seeds disagree about the limit, the answer names a load on each side, a
   });
   const { headline } = await asked("room", { trials, scenario });
   const [, met, missed] =
-    /^All budgets are met at up to (\d+) % of the current load\. At (\d+) % of the current load, budget “core” is missed\. The limit lies in between; .*$/.exec(
+    /^The system has no headroom\. All budgets are met at up to (\d+) % of the current load\. At (\d+) % of the current load, budget “core” is missed\. The limit lies in between; .*$/.exec(
       headline,
     ) ?? [];
   expect([...loads]).toEqual(expect.arrayContaining([Number(met) / 100, Number(missed) / 100]));

@@ -31,6 +31,8 @@ export type LimitFinding = {
   readonly given?: string;
   /** Where the limit lies between the two values: "with about 17 % more load". */
   readonly estimate?: string | undefined;
+  /** Whether the current load, or a lower one, misses a goal. */
+  readonly hasNoHeadroom?: boolean;
   /** Whether the two values are far apart. */
   readonly isWide?: boolean;
   /** Whether the current load lies between two loads. */
@@ -55,7 +57,7 @@ export function limitText(finding: LimitFinding): string {
     ...betweenText(finding),
   ];
   const sentences = [given === undefined ? first : `${given}, ${first}`, ...others].map(capitalised);
-  return `${sentences.join(". ")}.`;
+  return `${finding.hasNoHeadroom ? "The system has no headroom. " : ""}${sentences.join(". ")}.`;
 }
 
 function betweenText({ holds, fails, estimate, isWide, isAroundCurrent }: LimitFinding): string[] {

@@ -46,7 +46,12 @@ export type RecoveryFinding =
   /** The scenario has several faults, and each run has only one of them. */
   | { readonly kind: "oneAtATime" }
   /** The duration of the trouble in the scenario [ms]. */
-  | { readonly kind: "ownLength"; readonly lasts: string; readonly lastsMs: number }
+  | {
+      readonly kind: "ownLength";
+      readonly lasts: string;
+      readonly size: string | undefined;
+      readonly lastsMs: number;
+    }
   /** The scenario has a burst that is no round. */
   | { readonly kind: "fixedBurst" }
   /** A fault that the scenario lacks. */
@@ -73,7 +78,7 @@ export function recoveryText(finding: RecoveryFinding): string {
     case "heldTraffic":
       return `Recovery was tested at a steady ${countText(finding.rps, 2)} requests a second. The scenario itself has between ${finding.between.map((rps) => countText(rps, 2)).join(" and ")} requests a second.`;
     case "ownLength":
-      return `In the scenario, ${finding.lasts} ${durationText(finding.lastsMs)}.`;
+      return `In the scenario, ${finding.lasts} ${durationText(finding.lastsMs)}${finding.size === undefined ? "" : ` (${finding.size})`}.`;
     case "fixedBurst":
       return "The rates of `background` traffic were not varied. To find out how long a spike can last, write it under `rounds`.";
     case "oneAtATime":

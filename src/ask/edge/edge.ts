@@ -20,6 +20,7 @@ import { mayStayDown } from "./recovery-limit.ts";
 import { staysDownMs } from "./stays-down.ts";
 import type { Disturbance } from "./trouble.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
+import { slowdownText } from "./words.ts";
 
 /** Traffic counts as changing if it grows by this factor after the start of a fault. */
 const HIGHER = 1.1;
@@ -171,7 +172,12 @@ function findingsOf(
     { kind: "endless", all: above === null || blocked ? [] : (found.endless ?? []) },
     isAssumed
       ? { kind: "assumedFault", isInstead: activeFaults(scenario).length > 0 }
-      : { kind: "ownLength", lasts, lastsMs: found.disturbance.lastsMs },
+      : {
+          kind: "ownLength",
+          lasts,
+          size: slowdownText(found.disturbance.faults),
+          lastsMs: found.disturbance.lastsMs,
+        },
     ...(goal.kept === undefined && goal.without.goalsThatAre("missed").length > 0
       ? [{ kind: "limit", fails: testedAt(`even without ${without}`, goal.without) } as const]
       : lastingFindings(found.words, goal, given.join(" and ")).filter(

@@ -1,13 +1,14 @@
+import { mentions } from "../../answer/findings/mentions.ts";
 import { faultWords, serverWords } from "../../answer/first/fault-words.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { listText } from "../../result/listed.ts";
 import { percentText } from "../../result/number-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
+import { grayText } from "../../scenario/parts/fault-sizes.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { shardsHit } from "../../scenario/services/shards.ts";
 import type { Disturbance } from "./trouble.ts";
-import { mentions } from "../../answer/findings/mentions.ts";
 
 interface FaultPhrases {
   /** A noun: "the slow service db". */
@@ -64,6 +65,12 @@ export function namedFault(first: Fault, all: readonly Fault[] = [first]): Fault
     (part) => !mentions(words.one, part),
   );
   return parts.length === 0 ? words : { ...words, one: `${words.one} (${listText(parts)})` };
+}
+
+/** How slow a single slow service is: "3 times as slow". Undefined for other faults. */
+export function slowdownText([fault, ...others]: readonly Fault[]): string | undefined {
+  if (others.length > 0 || (fault?.kind !== "grayService" && fault?.kind !== "grayPartner")) return undefined;
+  return fault.slower === undefined && fault.delay === undefined ? undefined : grayText(fault);
 }
 
 export function faultNoun(fault: Fault): FaultPhrases {

@@ -170,7 +170,10 @@ async function rehearsed({
     ],
     tries: [
       { what: "without any switch", outcome: own },
-      ...rowsThat("helps", "harms").map(({ text, outcome }) => ({ what: `with the switch “${text}”`, outcome })),
+      ...rowsThat("helps", "harms").map(({ text, outcome }) => ({
+        what: `with the switch “${text}”`,
+        outcome,
+      })),
       ...(together === undefined || combined.length === 0
         ? []
         : [

@@ -71,7 +71,7 @@ export function triesTable(tries: readonly Tried[]) {
   );
   return tableMarkup({
     caption:
-      "Counts in this table are averages over runs with different seeds. The text above describes the first run.",
+      "Counts in this table are averages over runs with different seeds. Any counts in the text above are those of the first run.",
     columns: shownColumns.map(([name]) => name),
     rows: tries.map((attempt) => shownColumns.map(([, cell]) => cell(attempt))),
   });

@@ -54,7 +54,7 @@ function drawPicture(edge: Edge, { name, width }: (typeof FRAMES)[number], headl
       : `<rect x="${from}" y="${BAR_TOP}" width="${to - from}" height="${BAR}" fill="${colour}"/>`;
   const mark = (ms: number, text: string, y: number) => {
     const isRight = x(ms) > LEFT + 0.6 * (right - LEFT);
-    return `<line x1="${x(ms)}" x2="${x(ms)}" y1="${y - 10}" y2="${BAR_TOP + BAR}" stroke="var(--ink)" stroke-width="2"/><text x="${x(ms) + (isRight ? -6 : 6)}" y="${y}"${isRight ? ' text-anchor="end"' : ""} font-weight="700" fill="var(--ink)">${text}</text>`;
+    return `<line x1="${x(ms)}" x2="${x(ms)}" y1="${y - 10}" y2="${BAR_TOP + BAR}" stroke="var(--ink)" stroke-width="2"/><text x="${x(ms) + (isRight ? -6 : 6)}" y="${y}"${isRight ? ' text-anchor="end"' : ""} font-weight="700" fill="var(--ink)" stroke="var(--page)" stroke-width="4" paint-order="stroke">${text}</text>`;
   };
   const ticks = SECONDS.map((s) => 1000 * s).filter((ms) => ms >= shortestMs && ms <= longestMs);
   const shown = ticks.filter((ms, i) => i === 0 || x(ms) - x(ticks[i - 1] ?? ms) > TICK_PX || i % 2 === 0);
@@ -63,7 +63,7 @@ function drawPicture(edge: Edge, { name, width }: (typeof FRAMES)[number], headl
 ${part(LEFT, safe, "var(--l1)")}${part(safe, lost, "var(--box)")}${part(lost, right, "var(--lost)")}
 ${safe - LEFT > 70 ? `<text x="${LEFT + 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" fill="var(--accent)">recovers</text>` : ""}
 ${right - lost > 125 ? `<text x="${right - 8}" y="${BAR_TOP + BAR - 10}" font-weight="700" text-anchor="end" fill="var(--page)">does not recover</text>` : ""}
-${trouble.isAssumed ? "" : mark(trouble.lastsMs, `scenario: ${durationText(trouble.lastsMs, 2)}`, 20)}
+${trouble.isAssumed ? "" : mark(trouble.lastsMs, `your scenario: ${durationText(trouble.lastsMs, 2)}`, 20)}
 ${goal?.missedMs == null ? "" : mark(goal.missedMs, `budget ${goal.isSure ? "" : "may be "}missed: ${durationText(goal.missedMs, 2)}`, 44)}
 ${shown.map((ms) => `<text x="${x(ms)}" y="${BAR_TOP + BAR + 18}" text-anchor="${ms === shortestMs ? "start" : "middle"}" fill="var(--muted)">${durationText(ms)}</text>`).join("")}
 <text x="${right}" y="${HEIGHT - 6}" text-anchor="end" font-weight="700" fill="var(--ink)">${title}</text>

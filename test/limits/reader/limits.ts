@@ -117,7 +117,8 @@ const HELD =
   /^(?:all budgets(?: except (.+?))? are met|(budgets? .+?) (?:is|are) met|no budget is clearly missed) (.+)$/;
 
 /** "Without the faults, all budgets are met with up to 6 % more load. With 29 % more load, budget “core” is missed." */
-export function isLimit(asked: Asked, text: string): Promise<Verdict> {
+export function isLimit(asked: Asked, finding: string): Promise<Verdict> {
+  const text = finding.replace("The system has no headroom. ", "");
   const [, given, rest = ""] =
     /^(?:Without the (other )?faults(?: and within [^,]+)?, |Within the run of [^,]+, )?(.+)\.$/.exec(text) ??
     [];
