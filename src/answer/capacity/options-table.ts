@@ -47,7 +47,7 @@ function textRows(order: Order): TextRow[] {
   return [
     { name: [], cells: heads },
     ...rows.filter(({ kind }) => kind !== "verdict").map(textRow),
-    { name: ["Budgets and error rate"], cells: [] },
+    { name: ["Budgets, error rate"], cells: [] },
     ...rows.filter(({ kind }) => kind === "verdict").map(textRow),
   ];
 }
