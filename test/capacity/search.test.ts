@@ -93,11 +93,11 @@ test("without a proven limit, the headline has the lower end of the limit's inte
     capacityAnswer({ ...found, limit, proven: null, first: null, budgets: [], ...more } as never);
   expect(answer({})).toMatchObject({
     tone: "warn",
-    headline: "The goals may be met up to 1.25 times the scenario’s traffic",
+    headline: "The budgets are probably met up to 1.25 times the scenario’s traffic",
   });
   expect(answer({ proven: { at: place(1.45), seeds: 10 } })).toMatchObject({
     tone: "good",
-    headline: "All goals are met up to 1.45 times the scenario’s traffic",
+    headline: "All budgets are met up to 1.45 times the scenario’s traffic",
   });
   const servers = { axis: "access.servers", find: "smallest" };
   expect(answer(servers).headline).toBe("1.6 access servers may be enough");

@@ -28,7 +28,8 @@ test("fit learns three real systems at their light load, and predicts their heav
     const worst = waits.reduce((a, b) => (b.off > a.off ? b : a));
     const both = (line: Line | undefined) => line?.texts.join(" / ") ?? "nothing";
     const most = waits.find(({ name }) => /^(?:browse|page|search) p50$/.test(name));
-    const [, traffic = "the same load"] = /the model is full at (.+) than your system\.$/m.exec(stdout) ?? [];
+    const [, traffic = "the same load"] =
+      /the model saturates at (.+) than your system\.$/m.exec(stdout) ?? [];
     const lost = lines.find(({ name }) => name.endsWith("errors"));
     rows.push(
       `| ${[title, `${learnedAt}/s`, `${predictedAt}/s`, both(most), `${both(worst)} (${worst.name})`, both(lost), traffic].join(" | ")} |`,
