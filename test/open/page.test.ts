@@ -181,7 +181,7 @@ test("players of a shared exercise see no fault in the file, act, and learn what
   const code = deflateRawSync(JSON.stringify({ text })).toString("base64url");
   const page = await open({ viewport: { width: 1280, height: 800 } }, `${PAGE}#rehearse/${code}`);
   const screen = page.getByRole("dialog", { name: "Exercise" });
-  await screen.getByText("Watch, and act").waitFor();
+  await screen.getByText("Watch the dashboards").waitFor();
   expect(await fileIn(page)).not.toContain("slow payments");
   await screen.getByRole("button", { name: "6 servers", exact: true }).click();
   await screen.getByRole("listitem").getByText("shop: 6 servers").waitFor();

@@ -193,7 +193,7 @@ describe("places and databases", () => {
   });
 
   test("a removed region takes its lines, replicas and faults with it", () => {
-    const { scenario } = changed(twoRegions(), click("regions/region2", "lost"), remove("regions/region2"));
+    const { scenario } = changed(twoRegions(), click("regions/region2", "down"), remove("regions/region2"));
     expect(scenario).toMatchObject({
       regions: [{ users: 1 }],
       lines: [],

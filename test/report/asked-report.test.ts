@@ -44,7 +44,7 @@ test("the table of runs leaves out columns of zeros, but always has the missed g
     bars: 2,
   });
   expect(table(tried("as it was", 5), tried("without the cut line", 0, 7)).columns).toContain(
-    "late or missing",
+    "late or missing messages",
   );
 });
 
