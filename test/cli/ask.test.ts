@@ -28,7 +28,7 @@ async function ask(...words: string[]) {
 test("ask prints an answer with the commands that reproduce it, and writes it as JSON and HTML", async () => {
   const { code, stdout } = whole;
   expect(code).toBe(0);
-  expect(stdout).toMatch(/^Cause +p1 was slow, and often failed$/m);
+  expect(stdout).toMatch(/^Cause +p1 was slow and often failed$/m);
   expect(stdout).toContain(`hongbao run ${file} --seed=1 --set faults.1.off=true\n`);
   const answer = askedSchema.parse(JSON.parse(readFileSync(join(folder, "whole/why.json"), "utf8")));
   expect(answer.tries.map(({ what, goals }) => [what, goals.answered])).toEqual([
@@ -38,7 +38,7 @@ test("ask prints an answer with the commands that reproduce it, and writes it as
   ]);
   const page = readFileSync(join(folder, "whole/why.html"), "utf8").replaceAll("\u00a0", " ");
   expect(answer.form?.rows[0]?.cells.map(({ state }) => state)).toEqual(["missed", "met", "missed"]);
-  expect(page).toMatch(/data-line="cause".*p1 was slow, and often failed.*class="cell-met"/s);
+  expect(page).toMatch(/data-line="cause".*p1 was slow and often failed.*class="cell-met"/s);
   expect(page).not.toMatch(/<script/);
 });
 
