@@ -214,7 +214,7 @@ test("a story lists each remote operation, with its way over the line and back",
 
 test.each([
   ["in", /calls are lost/],
-  ["out", /answers are lost/],
+  ["out", /responses are lost/],
 ] as const)(
   "the story of a failed call names the campus that was cut off on its way %s",
   (direction, what) => {

@@ -32,7 +32,7 @@ export interface GoalWords {
 /** Puts the goal at this index into words. */
 export function goalWords(result: Result, place: number): GoalWords {
   const goal = result.goals?.[place];
-  if (goal === undefined) throw new Error(`there is no goal ${place}`);
+  if (goal === undefined) throw new Error(`there is no budget ${place}`);
   const context = { result, goal, place, budget: budgetOf(result, goal) ?? {} };
   const metric = [{ name: `${goal.text}${uncountedErrorsText(context)}${unseenText(result, goal)}` }];
   const limit = [

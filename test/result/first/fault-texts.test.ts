@@ -36,7 +36,7 @@ test("a partner that only answers later is called slow, not failing", () => {
   expect(sentenceOf({ delay: 10_000 })).toBe("Clearing is slow");
   expect(sentenceOf({ failures: 0.5 })).toBe("Clearing often fails");
   expect(sentenceOf({ silent: 1 })).toBe("Clearing stops responding");
-  expect(sentenceOf({ delay: 10_000, failures: 0.5 })).toBe("Clearing is slow, and often fails");
+  expect(sentenceOf({ delay: 10_000, failures: 0.5 })).toBe("Clearing is slow and often fails");
 });
 
 test("a part that only answers later is called slow, not failing", () => {
