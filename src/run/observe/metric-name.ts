@@ -54,7 +54,7 @@ function requestsText(steps: Steps, result: Result): string {
   if (steps !== "core") return GROUP_TEXTS[steps];
   const core = coreStepsOf(result);
   if (isAllCore(result) && core.length > 1) return GROUP_TEXTS.whole;
-  return core.length > 0 && core.length <= NAMED_MAX ? requestsText(core, result) : GROUP_TEXTS.core;
+  return core.length > 0 && core.length <= NAMED_MAX ? requestsText([...core], result) : GROUP_TEXTS.core;
 }
 
 function subjectText(budget: Budget, scenario: Scenario, result: Result): string {

@@ -43,5 +43,7 @@ test.each([
   if (incident === undefined) throw new Error("the fault struck nothing");
   expect([culprit(result, incident), faultClause(result, incident)]).toEqual([by, clause]);
   expect(faultSentence(result, incident).toLowerCase()).toBe(`${part} ${verb} slow`);
-  expect(plainText(momentsOf(result)[0]?.text ?? [])).toBe(`${part} ${verb} slow for 5 s: 50 times slower than normal`);
+  expect(plainText(momentsOf(result)[0]?.text ?? [])).toBe(
+    `${part} ${verb} slow for 5 s: 50 times slower than normal`,
+  );
 });
