@@ -33,6 +33,7 @@ const REACTION_CLAUSES: Readonly<Record<Reaction["kind"], string>> = {
 /** For these groups of failures, it is known what health checks remove. */
 const MASKING_CLAUSES: Readonly<Record<string, string>> = {
   server: "health checks removed the server",
+  service: "health checks removed a server",
   set: "the set was masked",
   leader: "the set was masked",
 };

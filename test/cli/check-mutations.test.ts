@@ -78,7 +78,7 @@ test.each([
   [
     "a book that the scenario does not keep",
     "id: a, figure: bookLag, book: orders, max: 1min",
-    /:10:36: .*expected the name of a book: wallet/,
+    /:10:36: .*expected the name of a queue: wallet/,
   ],
   [
     "a step that is named twice",

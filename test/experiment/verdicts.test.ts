@@ -89,7 +89,7 @@ test("The gate is test enough for rto and rpo, and catches a failover that has g
       "traffic.load=0.25",
       ...sets,
     );
-    expect(stderr).not.toContain("cannot move");
+    expect(stderr).not.toContain("tests nothing");
     return budgets
       .slice(2)
       .map(({ verdict, estimate }) => [verdict, Math.round((estimate ?? -1000) / 5000) * 5]);

@@ -3,7 +3,7 @@ import { needsAttention } from "../../result/ask/failure-verdicts.ts";
 import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { OUTCOMES } from "../../result/failure-outcomes.ts";
-import { secondsRangeText, roundedSecondsText as secondsText } from "../../result/failure-text.ts";
+import { roundedSecondsText, secondsRangeText } from "../../result/failure-text.ts";
 import { listText } from "../../result/listed.ts";
 import { countText, durationText, wholeText } from "../../result/number-text.ts";
 import type { ReportTable, Tone } from "../../result/report-table.ts";
@@ -107,11 +107,8 @@ export function shownSteps({ steps, rows }: Pick<FailureSurvey, "steps" | "rows"
   return steps.filter((name) => worst.includes(name));
 }
 
-/** A share in percent, without the unit; empty for 0. */
-export const lostText = (share = 0): string =>
-  share === 0 ? "" : share < 0.001 ? "<0.1" : (100 * share).toFixed(share < 0.0995 ? 1 : 0);
-
-export const errorRateText = (share: number): string => `${lostText(share)} %`;
+export const errorRateText = (share: number): string =>
+  `${share < 0.001 ? "<0.1" : (100 * share).toFixed(share < 0.0995 ? 1 : 0)} %`;
 
 export const amountText = (count: number): string =>
   count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
@@ -133,7 +130,7 @@ export function databaseTable(
     rows: losses.flatMap((row) => {
       if (row.rtoMs === null) return [];
       const rto =
-        row.rtoMs >= row.forMs ? `${secondsText(row.rtoMs)} (until repair)` : durationText(row.rtoMs);
+        row.rtoMs >= row.forMs ? `${roundedSecondsText(row.rtoMs)} (until repair)` : durationText(row.rtoMs);
       return [[nameOf(row), rto, amountText(row.lostWrites), OUTCOMES[row.verdict].heading]];
     }),
   };
