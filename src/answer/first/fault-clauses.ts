@@ -89,7 +89,7 @@ export const FAULT_CLAUSES: Readonly<Record<string, (keys: JsonRecord) => string
       ? "both caches of * {are} down"
       : `the ${tier === "backup" ? "backup " : ""}cache of * {is} down`,
   slowReplicas: ({ replica }) =>
-    typeof replica === "number" ? "one replica in * {is} slow" : "replicas in * {are} slow",
+    typeof replica === "number" ? "in *, one replica {is} slow" : "replicas in * {are} slow",
   partitionReplicas: () => "replicas in * {cannot} reach each other",
   congestCarrier: () => "the users' network (carrier *) {is} congested",
   loseEntry: () => "the users' network (carrier *) {is} cut off",

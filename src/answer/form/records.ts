@@ -5,14 +5,14 @@ import { capitalised, plainText } from "../../result/message.ts";
 import { cellText, type ReportCell } from "../../result/report-table.ts";
 import type { Result } from "../../result/result.ts";
 import type { FindingOf } from "../findings/finding.ts";
-import { present } from "./cells.ts";
+import { asSentence, present } from "./cells.ts";
 import { formOf } from "./form.ts";
 import { mergedNotes, noteLabel, noteText } from "./note-codes.ts";
 import { isFact } from "./tables.ts";
 import { trialLines } from "./trial-lines.ts";
 import { trialNotes } from "./trial-notes.ts";
 import { cureTrial, ownColumn } from "./trials.ts";
-import { isSubRow, rowsOf, verdictInRuns } from "./what-if.ts";
+import { isSubRow, MORE_MARK, rowsOf, verdictInRuns } from "./what-if.ts";
 
 export type FindingRecord = NonNullable<Result["findings"]>[number];
 
@@ -59,7 +59,7 @@ export const noteRecord = (one: Note): FindingRecord => ({
 
 const asFullSentence = (text: ReportCell): string => cellText(text).replace(/\.?$/, ".");
 
-/** "With it, budget “up” met in 3 of 3 runs; errors: 1,220 instead of 11,300." */
+/** "With it, budget “up” is met in 3 of 3 runs; errors: 1,220 instead of 11,300." */
 function columnText(
   { lines, columns, rows, notes }: Omit<Explanation, "verdict" | "tone">,
   column: Column,
@@ -69,11 +69,13 @@ function columnText(
     if (was === undefined || is === undefined || (isSubRow(row) && !is.isMore)) return [];
     if (row.kind === "seeds") return [];
     if (row.kind === "goal")
-      return is.state === "met" && was.state === "met" ? [] : `${row.label} ${verdictInRuns(is)}`;
+      return is.state === "met" && was.state === "met"
+        ? []
+        : `${row.label} ${is.state === "unknown" ? "has" : "is"} ${verdictInRuns(is)}`;
     const label = isSubRow(row) ? `errors ${row.label}` : row.label;
     return is.value === undefined || is.value + (was.value ?? 0) === 0
       ? []
-      : `${label}: ${cellText(is.text)} instead of ${cellText(was.text)}`;
+      : `${label}: ${plainText(asSentence(is.text).filter((part) => part !== MORE_MARK))} instead of ${cellText(was.text)}`;
   });
   const facts = lines.filter((line) => line.column === column.id && isFact(line) && line.goals === undefined);
   return present([

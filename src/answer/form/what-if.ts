@@ -156,6 +156,9 @@ interface Measure extends Pick<Row, "kind" | "about" | "label"> {
 /** Rows that count no harm. They are shown if the runs differ by this factor. */
 const NEUTRAL = { kinds: ["sent", "kept"], apart: 1.05 };
 
+/** Begins a count that is higher than in the run itself. */
+export const MORE_MARK = "▲ ";
+
 function countRows(result: Result, trials: readonly Trial[]): Row[] {
   const own = { ...ownAccount(result), degraded: sumAt(result, "totals", "*", "answered", "degraded") };
   const accounts = [own, ...trials.map(({ account }) => account)];
@@ -169,7 +172,7 @@ function countRows(result: Result, trials: readonly Trial[]): Row[] {
       const isMore = isHarm && (was === 0 ? value > 0 : isClearlyMore(value, was, account.k));
       // A rough count has the mark already.
       const mark = account.k === own.k || isRoughCount(value, account.k) ? "" : ROUGH_MARK;
-      const text = msg`${isMore ? "▲ " : ""}${mark}${countIn({ scale: account }, count)}`;
+      const text = msg`${isMore ? MORE_MARK : ""}${mark}${countIn({ scale: account }, count)}`;
       return { text, value, isMore };
     });
     const [least = 0, most = 0] = extent(cells, ({ value }) => value);

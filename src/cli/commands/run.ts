@@ -23,7 +23,7 @@ import {
 import type { Engine, Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { prepareFolder, staleFiles } from "../output-folder.ts";
+import { prepareFolder, staleFiles, staleFilesText } from "../output-folder.ts";
 import { type ProgressLine, withProgress } from "../progress-line.ts";
 import { MEASURED_OPTIONS, type Measurement, measuredOption } from "../read-measured.ts";
 import { repeatCommand } from "../repeat-command.ts";
@@ -200,10 +200,7 @@ async function runArchitecture(
       await output.write(`${lines.join("\n")}\n`);
     }
     const staleNames = await staleFiles(folder, files);
-    if (staleNames.length > 0)
-      await terminal.stderr.write(
-        `These files are left over from an earlier run: ${staleNames.join(", ")}\n`,
-      );
+    if (staleNames.length > 0) await terminal.stderr.write(staleFilesText(staleNames));
     const hasReport = flag(args, "no-report") || files.includes("report.html");
     if (!hasReport && failure === undefined)
       await terminal.stderr.write(
