@@ -48,7 +48,7 @@ export function goals(
   const kept = met.filter((one) => !lucky.includes(one));
   const near = missed.length + open.length + lucky.length === 0 ? kept.splice(0, NEAREST) : [];
   return html`<section id="goals" aria-labelledby="goals-title"><h2 id="goals-title">${sentence(heading(result, missed.length, all.length))}</h2>
-<p class="note">A budget (SLO) is a limit on a metric. Its bar shows the share of the budget that this run used.</p>
+<p class="note">A budget (SLO) is a limit on a metric. A bar shows how much of it was used.</p>
 ${byCause(faults, findings, missed).map(({ causes, of }) => html`${causes}${list(result, of)}`)}${open.length === 0 ? null : html`<h3>${open.every(({ goal }) => goal.between !== undefined) ? "Undecided after one run" : "Undecided"}</h3>${list(result, open)}`}${lucky.length === 0 ? null : html`<h3>Met in this run, but missed with other seeds</h3>${list(result, lucky)}`}${list(result, near)}${rest(result, kept, near.length + lucky.length > 0)}${switchedOff(result)}</section>`;
 }
 
