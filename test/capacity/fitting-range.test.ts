@@ -26,12 +26,12 @@ function endOf(text: string, key = "services.web.servers") {
 }
 
 test("A range of servers ends at the largest number for which the database has enough connections, and the answer gives this reason.", () => {
-  expect(endOf("2..40")).toEqual([7, "web's 8 servers open up to 64 connections, but db takes 60"]);
-  expect(endOf("2..40:2")).toEqual([6, "web's 8 servers open up to 64 connections, but db takes 60"]);
+  expect(endOf("2..40")).toEqual([7, "web's 8 servers open up to 64 connections, but db accepts only 60"]);
+  expect(endOf("2..40:2")).toEqual([6, "web's 8 servers open up to 64 connections, but db accepts only 60"]);
   expect(endOf("2..7")).toEqual([7, undefined]);
   expect(endOf("5..50", "services.web.calls.db.pool")).toEqual([
     12,
-    "web's 5 servers open up to 65 connections, but db takes 60",
+    "web's 5 servers open up to 65 connections, but db accepts only 60",
   ]);
 });
 

@@ -12,7 +12,7 @@ test.each([
   const codes: (number | null)[] = [];
   for (let i = 0; i < TIMES; i++) {
     const { code, stderr, isWhole } = await interrupted(words, 100 + lastMs * random.uniform());
-    expect([stderr, isWhole]).toEqual([expect.not.stringContaining("bug of hongbao"), true]);
+    expect([stderr, isWhole]).toEqual([expect.not.stringContaining("bug in hongbao"), true]);
     codes.push(code);
   }
   process.stdout.write(`${name}: exit codes ${codes.join(", ")}\n`);
