@@ -22,14 +22,17 @@ const CODE_AND_NAMES = [
   /\b(?:campus(?:es)?|rungs?): (?=[[{…])|(?<=[{,] ?)\w+: /g,
 ];
 
-/** These files read the texts that older versions stored. */
-const OF_OLDER_VERSIONS = /\/older-[\w-]+\.ts$/;
+/** A value of `failures.accept[].as`, and a column of `failures.csv`. */
+const RELEASED = ["no harm", "goals missed"];
+
+/** Files that read the texts of older versions, or write JUnit's case names, which never change. */
+const WITH_OLDER_TEXTS = /\/(?:older-budget-texts|case-name|case-fault-name)\.ts$/;
 
 const hasReplacedWord = (text: string): boolean =>
   REPLACED.test(CODE_AND_NAMES.reduce((rest, code) => rest.replace(code, "X"), text));
 
 /** A single word in lower case is a key or a kind. */
-const isForUsers = (literal: string): boolean => !/^[a-z]\S*$/.test(literal);
+const isForUsers = (literal: string): boolean => !/^[a-z]\S*$/.test(literal) && !RELEASED.includes(literal);
 
 const offending = (texts: readonly Text[]): string[] =>
   texts.flatMap(({ place, text }) => (hasReplacedWord(text) ? `${place}: ${text}` : []));
@@ -57,7 +60,9 @@ test.each([
 ])("code and names may keep a replaced word: %s", (text) => expect(hasReplacedWord(text)).toBe(false));
 
 test("the texts of the program use no word that the glossary replaces", () => {
-  const files = sources("src").filter(({ path, code }) => REPLACED.test(code) && !OF_OLDER_VERSIONS.test(path));
+  const files = sources("src").filter(
+    ({ path, code }) => REPLACED.test(code) && !WITH_OLDER_TEXTS.test(path),
+  );
   expect(offending(files.flatMap(literalsOf).filter(({ text }) => isForUsers(text)))).toEqual([]);
 });
 

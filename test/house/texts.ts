@@ -15,7 +15,8 @@ export function literalsOf({ path, text: source }: Source): Text[] {
   const texts: Text[] = [];
   const inTypes = new Set<number>();
   const add = (start: number, text: string) => {
-    if (!inTypes.has(start)) texts.push({ place: `${path}:${source.slice(0, start).split("\n").length}`, text });
+    if (!inTypes.has(start))
+      texts.push({ place: `${path}:${source.slice(0, start).split("\n").length}`, text });
   };
   new Visitor({
     TSLiteralType: ({ start }) => void inTypes.add(start),

@@ -6,7 +6,8 @@ import { code, linkTo, table } from "./markdown.ts";
 
 const EXIT_MEANINGS: Readonly<Record<ExitCode, string>> = {
   [EXIT.ok]: "Success. `run` also ends with 0 if a goal is missed: use `check` for a verdict",
-  [EXIT.budgetFailed]: "A budget was missed, a lab missed its exact value, or `results diff` found a difference",
+  [EXIT.budgetFailed]:
+    "A budget was missed, a lab missed its exact value, or `results diff` found a difference",
   [EXIT.inputAtFault]: "Wrong input: an option, a file or a folder",
   [EXIT.undecided]:
     "No verdict: a budget is [undecided or has no data](../how-to/ci.md#read-the-verdict), or a run or search was cut short",

@@ -65,7 +65,7 @@ export class SharedQueues {
         sim.now,
         inbox.get(slot, 4),
       );
-    this.handler = federation.onMessage(this.home, receive, "message from another campus");
+    this.handler = federation.onMessage(this.home, receive, "message from another data centre");
     this.streams = new MessageStreams({
       params,
       federation,

@@ -87,7 +87,7 @@ export class Ladder {
   constructor(params: LadderParams, sink?: TimelineSink) {
     for (const rung of params.rungs) {
       for (const { on, off } of [rung, ...(rung.also ?? [])])
-        if (!(off <= on)) throw new RangeError(`rung ${rung.name}: off ${off} is above on ${on}`);
+        if (!(off <= on)) throw new RangeError(`degradation rule ${rung.name}: off ${off} is above on ${on}`);
     }
     const { length } = params.rungs;
     const loadOf = ({ watches, wide = false }: RungParams) => watches ?? wide;

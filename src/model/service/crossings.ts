@@ -59,7 +59,7 @@ export class Crossings {
     this.options = options;
     this.arriveHandler = sim.register(
       (task) => work.arriveAt(task, tasks.server[task], graph.serviceOf[tasks.kind[task]]),
-      "call reaches another campus",
+      "call reaches another data centre",
     );
     this.hosts = services.map(
       ({ hosts, instances }, service) =>
