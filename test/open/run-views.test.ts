@@ -101,6 +101,7 @@ databases: {db: {reads: {get: [logic: 1ms]}, writes: {put: [logic: 1ms]}}}`),
 
 test("the survey plays a row with its figures, and the user's own fault stays", async () => {
   const page = await openLink("system", WITH_FAULT);
+  await page.locator("#moments", { hasText: "“mine”" }).waitFor();
   await pressButton(page, "Failures");
   await press(page.locator("#start-survey"));
   await page.locator("#survey progress").waitFor();

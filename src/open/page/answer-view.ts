@@ -1,6 +1,9 @@
+import { ownFaultName } from "../../answer/first/fault-words.ts";
 import { budgetIdOf } from "../../answer/first/goal-words.ts";
-import { brief, type Form } from "../../answer/form/form.ts";
+import { quotedList } from "../../answer/form/cells.ts";
+import { brief } from "../../answer/form/form.ts";
 import { isFact } from "../../answer/form/tables.ts";
+import type { TimelineEntry } from "../../answer/form/timeline.ts";
 import { goalFigure, needsText } from "../../answer/form/what-if.ts";
 import { explanationMarkup, notesMarkup } from "../../report/form-markup.ts";
 import { withCode } from "../../report/markup.ts";
@@ -61,7 +64,7 @@ export function drawAnswer({ answer, paragraphs, notes }: Shown, acts: AnswerAct
         ${ofRun && fromReport(ofRun)}
         <ul>${notes.map((note) => html`<li>${fromReport(withCode(note))}</li>`)}</ul>
       </div>
-      ${answer && moments(answer.findings.form, acts)}
+      ${answer && moments(answer, acts)}
       ${answer && latencies(answer.result)}`,
     byId("answer"),
   );
@@ -125,12 +128,24 @@ function buttons(
   return html`. <span class="meaning">${meaningOf(set)}</span>${button("Try it", () => acts.tryFix(set))}`;
 }
 
-const moments = ({ timeline }: Form, { seek }: AnswerActs): TemplateResult =>
-  html`<h2 ?hidden=${timeline.length === 0}>Timeline</h2>
-    <ol id="moments">${timeline.map(
-      ({ at, atMs, label, text }) =>
-        html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${label}</b> ${withNbsp(plainText(text))}</span></li>`,
-    )}</ol>`;
+/** The names that the file gives the faults of an entry. People know their own faults by them. */
+function faultNames(result: Result, { event, atMs, part }: TimelineEntry): string {
+  if (event !== "fault") return "";
+  const simultaneous = (result.incidents ?? []).filter((incident) => incident.atMs === atMs);
+  const ofPart = simultaneous.filter((incident) => incident.part === part);
+  const names = (ofPart.length > 0 ? ofPart : simultaneous).map((incident) => ownFaultName(result, incident));
+  return quotedList([...new Set(names.filter(Boolean))]);
+}
+
+function moments({ result, findings }: Answer, { seek }: AnswerActs): TemplateResult {
+  const { timeline } = findings.form;
+  const item = (entry: TimelineEntry) => {
+    const { at, atMs, label, text } = entry;
+    return html`<li>${at ? html`<button type="button" class="text-button" @click=${() => seek(atMs)}>${at.text}</button>` : html`<span></span>`}<span><b>${label} ${faultNames(result, entry)}</b> ${withNbsp(plainText(text))}</span></li>`;
+  };
+  return html`<h2 ?hidden=${timeline.length === 0}>Timeline</h2>
+    <ol id="moments">${timeline.map(item)}</ol>`;
+}
 
 function latencies(result: Result): TemplateResult {
   const rows = usedSteps(result).map((step) => {
