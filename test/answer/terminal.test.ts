@@ -5,6 +5,8 @@ import { openingLines } from "../../src/answer/form/opening-lines.ts";
 import { runTitle, whatIfTable } from "../../src/answer/form/tables.ts";
 import { withoutNeedlessIds } from "../../src/answer/form/without-ids.ts";
 import { defaultTexts } from "../../src/result/deciding-defaults.ts";
+import { type MissRow, rowText } from "../../src/result/miss.ts";
+import { withoutRepeatedRows } from "../../src/result/repeated-rows.ts";
 import type { Result } from "../../src/result/result.ts";
 import { stored } from "./stored.ts";
 
@@ -79,4 +81,19 @@ test("Defaults that decide a budget only together share a line.", () => {
   expect(
     defaultTexts({ id: "up", unit: "share", min: 0.9, max: null, defaults: { keys, value: 1 } }),
   ).toEqual(["“up” is met (100 %) if these defaults are changed together: a from 1 to 9; b from 1 to 9"]);
+});
+
+test("A later budget leaves out its rows on the components and faults that an earlier budget names.", () => {
+  const rowsAt = (time: string, busy: string, fault = "from 20:01:00"): MissRow[] => [
+    { kind: "when", what: time, detail: "" },
+    { kind: "full", what: "db", detail: busy },
+    { kind: "broken", what: "data centre c is down", detail: fault },
+  ];
+  const earlier = [{ id: "fast", rows: rowsAt("20:02:02", "97 % busy") }];
+  expect(withoutRepeatedRows(rowsAt("20:02:26", "100 % busy"), earlier).map(rowText)).toEqual([
+    "20:02:26",
+    "same component and fault as for “fast”",
+  ]);
+  const ofLaterFault = rowsAt("20:04:00", "97 % busy", "from 20:04:00");
+  expect(withoutRepeatedRows(ofLaterFault, earlier)).toEqual(ofLaterFault);
 });

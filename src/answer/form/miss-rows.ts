@@ -14,6 +14,7 @@ import {
 } from "../../result/miss.ts";
 import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
+import { withoutRepeatedRows } from "../../result/repeated-rows.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
@@ -70,7 +71,11 @@ export function missRows(result: Result, goal: Goal): RowWithFault[] {
 export function missLines(result: Result): Line[] {
   const all = goalsWithMiss(result).map((goal) => ({ goal, rows: missRows(result, goal) }));
   const shown = all.filter(({ rows }) => rows.length > 0);
-  return groups(shown, ({ rows }) => rowsKey(rows)).flatMap(([, alike], i): Line[] => {
+  const grouped = groups(shown, ({ rows }) => rowsKey(rows)).map(([, alike]) => alike);
+  return grouped.flatMap((alike, i): Line[] => {
+    const earlier = grouped
+      .slice(0, i)
+      .flatMap((others) => others.map(({ goal, rows }) => ({ id: goal.id, rows })));
     const line = { question: "what" as const, isDetail: i >= GOALS_MAX };
     const goals = alike.map(({ goal }) => goal.id);
     return [
@@ -78,7 +83,7 @@ export function missLines(result: Result): Line[] {
         const text = `“${goal.id}”: ${budgetText(goal, goal.value)}`;
         return { ...line, goals: [goal.id], kind: "miss", label: "Budget", text };
       }),
-      ...(alike[0]?.rows ?? []).map(
+      ...withoutRepeatedRows(alike[0]?.rows ?? [], earlier).map(
         (row): Line => ({ ...line, goals, kind: row.kind, label: MISS_LABELS[row.kind], text: rowText(row) }),
       ),
     ];
@@ -148,7 +153,9 @@ function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
   const { family, metric, parts, of, busy, refused, waitsFor } = full;
   const kind = PART_KINDS.find((one) => one.family === family && one.metric === metric);
   const what = fullName(result, full);
-  const resource = kind?.what === undefined || what.includes(kind.what) ? "" : `${kind.what} `;
+  // The name of access servers already says "servers".
+  const isInName = family === "clusters" && metric === "utilisation";
+  const resource = kind?.what === undefined || isInName ? "" : `${kind.what} `;
   const detail = present([
     parts.length > 1 &&
       parts.length < of &&
