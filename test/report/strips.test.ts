@@ -234,9 +234,23 @@ requests: {buy: {does: [call: web]}}
 services: {web: {servers: 2, threads: 50, does: [call: db/put]}}
 databases: {db: {primary: a, replicas: [{in: b}], failover: 1h, writes: {put: [wait: 1ms]}}}
 faults: [{kind: loseServers, service: db, in: a, at: 20s}, {kind: grayService, service: web, delay: 1ms, at: 20s}]`);
-  const [lane] = stripOf(result, "failover")?.lanes ?? [];
-  expect.soft(lane?.labels.filter(({ tone }) => tone === "served")).toMatchObject([{ toMs: 20_000 }]);
-  expect(lane?.faults).toMatchObject([{ places: [0] }]);
+  const [writes, primaries] = stripOf(result, "failover")?.lanes ?? [];
+  expect.soft(primaries?.columns).toMatchObject([{ toMs: 20_000 }]);
+  expect(writes?.faults).toMatchObject([{ places: [0] }]);
+});
+
+test("the errors of a fault that is in several charts are shown with the traffic", async () => {
+  const result = await resultOf(`client: {retries: 0}
+traffic: {buy: ${steady(20)}}
+regions: [{id: eu, users: 100%, campuses: [a, b]}]
+requests: {buy: {does: [call: web]}}
+services: {web: {servers: 2, threads: 50, does: [call: db/put]}}
+databases: {db: {primary: a, replicas: [{in: b}], failover: 10s, writes: {put: [wait: 1ms]}}}
+faults: [{kind: loseIdc, idc: a, at: 10s}]`);
+  const { strips } = stripsOf(result);
+  const withErrors = strips.filter(({ figure, facts }) => [figure, ...facts].some((one) => one.isErrorCount));
+  expect(strips.filter((strip) => faultsIn(strip).length > 0)).toHaveLength(2);
+  expect(withErrors.map(({ kind }) => kind)).toEqual(["traffic"]);
 });
 
 const cells = async (...faults: string[]) =>

@@ -10,8 +10,8 @@ import {
   isClaim,
 } from "../../answer/first/goal-words.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { constant, countAt, joined, msg, type Sentence, withText } from "../../result/message.ts";
-import { countText } from "../../result/number-text.ts";
+import { constant, countAt, joined, minus, msg, type Sentence, sumAt, withText } from "../../result/message.ts";
+import { countText, percentText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import { passAssumptionText } from "../../result/verdict-assumption.ts";
@@ -125,8 +125,19 @@ function list(result: Result, of: readonly JudgedGoal[]): Markup | null {
   if (of.length === 0) return null;
   return html`<ul class="goals">${of.map(
     ({ goal, text, value, used }) =>
-      html`<li><strong><bdi>${shorten(goal.id, ID_MAX)}</bdi></strong><b>${sentence(value, TEXT_MAX)}</b><span>${sentence(text, TEXT_MAX)}${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}${assumptions(goal)}</span>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
+      html`<li><strong><bdi>${shorten(goal.id, ID_MAX)}</bdi></strong><b>${sentence(value, TEXT_MAX)}</b><span>${sentence(text, TEXT_MAX)}${goal.unsettled === undefined || goal.isKept !== null ? null : html`<small>Undecided: <bdi>${goal.unsettled}</bdi></small>`}${goal.alone === undefined ? null : html`<small>But ${sentence(aloneText(result, goal))}</small>`}${assumptions(goal)}${shortfallNote(result, goal)}</span>${used === undefined || isClaim(result, goal) ? null : gauge(used, isLateness(result, goal) ? "late" : "cost")}</li>\n`,
   )}</ul>`;
+}
+
+/** The bar of a minimum share measures the gap to 100 %, so it is not as long as the value. */
+function shortfallNote(result: Result, goal: Goal): Markup | null {
+  const { unit, value, min, max } = goal;
+  if (unit !== "share" || max !== null || (value ?? 1) >= 1 || (min ?? 1) >= 1 || isClaim(result, goal))
+    return null;
+  const place = result.goals?.indexOf(goal) ?? 0;
+  const gapOf = (member: "value" | "min") =>
+    withText(minus(constant(1), sumAt(result, "goals", place, member)), (gap) => percentText(gap, gap < 0.1 ? 2 : 3));
+  return html`<small>${sentence(msg`The bar shows the other ${gapOf("value")}; up to ${gapOf("min")} is allowed.`)}</small>`;
 }
 
 const assumptions = ({ isKept, assumes = [] }: Goal): Markup[] =>

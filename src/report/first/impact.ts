@@ -1,4 +1,4 @@
-import { countIn, percent } from "../../answer/form/cells.ts";
+import { approximateCountIn, countIn, percent } from "../../answer/form/cells.ts";
 import { brief } from "../../answer/form/form.ts";
 import { type Harm, harmCount, harmsOf, isFew } from "../../answer/form/harm.ts";
 import { isMissRow } from "../../answer/form/miss-rows.ts";
@@ -66,7 +66,8 @@ function textsOf(result: Result, { kind, count, of, what }: Harm): { value: Sent
   const isErrors = kind === "unanswered" || kind === "answered";
   const total = countIn(result, of);
   const rest = isErrors ? msg`${what} in ${total} requests` : msg`of ${total} ${what}`;
-  return count.value === 0 || isFew(result, count)
-    ? { value: counted, caption: rest }
-    : { value: [percent(dividedBy(count, of))], caption: msg`${counted} ${rest}` };
+  if (count.value === 0 || isFew(result, count)) return { value: counted, caption: rest };
+  // A scaled count has so few digits that it may not divide into the share.
+  const amount = result.scale.k > 1 ? [approximateCountIn(result, count)] : counted;
+  return { value: [percent(dividedBy(count, of))], caption: msg`${amount} ${rest}` };
 }

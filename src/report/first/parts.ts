@@ -1,6 +1,7 @@
 import { maxIndex } from "d3-array";
 import { commandOn, nextQuestion } from "../../answer/first/next-question.ts";
-import { familyWord, partLabel } from "../../answer/first/words.ts";
+import { familyWord, partLabel, placeName } from "../../answer/first/words.ts";
+import { queueLagOf } from "../../answer/form/reactions.ts";
 import { lateQueues } from "../../result/late-messages.ts";
 import { listText } from "../../result/listed.ts";
 import {
@@ -15,6 +16,7 @@ import {
 } from "../../result/message.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
+import type { PartKind } from "../../result/parts/kinds.ts";
 import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
 import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
 import { outOfConnections } from "../../result/parts/refused-connections.ts";
@@ -65,7 +67,7 @@ export function parts(view: View): Markup | null {
         .sort((a, b) => Number(a.load.kind.family === "calls") - Number(b.load.kind.family === "calls"))
         .map(
           (room) =>
-            `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room).name}`,
+            `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room)}`,
         ),
     ]),
   ];
@@ -73,15 +75,15 @@ export function parts(view: View): Markup | null {
     first === undefined
       ? ["Resources in use"]
       : fullNames.length === 0
-        ? msg`Busiest component: ${{ name: nameOf(result, first).name }}`
+        ? msg`Busiest component: ${{ name: nameOf(result, first) }}`
         : fullNames.length <= NAMED_MAX
           ? msg`Saturated at times: ${{ name: listText(fullNames) }}`
           : ["Several components were saturated at times"];
   const limits = full.length > 0 ? defaultLimits(result) : [];
   const row = (room: Headroom) => {
-    const { name, more } = nameOf(result, room);
+    const name = nameOf(result, room);
     return [
-      html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${more}</bdi></small>`,
+      html`<bdi>${familyWord(result, room.load.kind.family) === undefined ? name : capitalised(name)}</bdi><small><bdi>${resourceText(result, room)}</bdi></small>`,
       barOf(
         showsPeak(result, room) ? Math.min(1, peakOf(result, room).value) : room.full.value,
         hasNoHeadroom(room) ? "full" : "did",
@@ -119,22 +121,25 @@ const more = ({ result }: View): Markup | null =>
     : null;
 
 /** A payment provider is known by its name, but a set by its kind, because there are many sets. */
-function nameOf(result: Result, room: Headroom): { name: string; more: string } {
+const nameOf = (result: Result, { load }: Headroom): string =>
+  familyWord(result, load.kind.family) ?? partLabel(result, load.name);
+
+/** What a row measures: "threads of the service", "logic servers of set-00". */
+function resourceText(result: Result, room: Headroom): string {
   const { kind, part, name } = room.load;
-  const { family, one, what } = kind;
-  const general = familyWord(result, family);
-  const noun = isDatabase(result, name) ? "database" : one;
-  return general === undefined
-    ? {
-        name: partLabel(result, name),
-        more: [noun, what, sectionOf(result, room)].filter(Boolean).join(", "),
-      }
-    : {
-        name: general,
-        more: [partLabel(result, part).replace(`${general} `, ""), what]
-          .filter((text) => text && text !== general)
-          .join(", "),
-      };
+  const general = familyWord(result, kind.family);
+  if (general === undefined) {
+    const noun = isDatabase(result, name) ? "database" : kind.one;
+    const section = sectionOf(result, room);
+    const resource = kind.family === "partners" && kind.metric === "limitUtilisation" ? "rate limit" : kind.what;
+    return `${resource} of the ${noun}${section === undefined ? "" : `'s ${section}`}`;
+  }
+  const [dataCentre = "", carrier] = part.split("/");
+  if (kind.family === "clusters" && carrier !== undefined)
+    return `${kind.what} for carrier ${partLabel(result, carrier)} in ${placeName(result, dataCentre)}`;
+  const label = partLabel(result, part).replace(`${general} `, "");
+  const owner = kind.family === "carriers" ? `carrier ${label}` : label;
+  return [kind.what, owner].filter((text) => text && text !== general).join(" of ");
 }
 
 const isDatabase = (result: Result, name: string): boolean => result.databases?.[name] !== undefined;
@@ -191,7 +196,7 @@ function busy(result: Result, room: Headroom): Sentence {
   const share = withText(full, (value) => percentText(isFull ? 1 : value, 2));
   if (load.kind.mayLag !== undefined && (!isFull || lost === 0))
     return isFull || isGrowing(result, { load })
-      ? [withText(full, () => "could not keep up")]
+      ? laggingText(result, room)
       : msg`at ${share} of the load at which messages become late${spilled}`;
   // A single server may be full and reject requests.
   const hasServers = serversOf(result, load.name).count > 1;
@@ -205,9 +210,22 @@ function busy(result: Result, room: Headroom): Sentence {
   // A part that is full for half of a window rejects requests in it.
   const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));
   if (isFull && saturated > windows && load.late === undefined)
-    return msg`${share} ${load.kind.how === "full" ? "full" : "busy"} for at least ${timeOf(windows)}; overloaded for up to ${timeOf(saturated)}`;
+    return msg`saturated for ${timeOf(windows)} to ${timeOf(saturated)}`;
   const lasts = timeOf(windows);
-  return msg`${share} ${load.kind.how === "full" ? "full" : "busy"}${isFull ? (load.isPartial || windows <= FEW_WINDOWS ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
+  return msg`${share} ${usedText(load.kind)}${isFull ? (load.isPartial || windows <= FEW_WINDOWS ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
+}
+
+/** Follows a utilisation. A limit on a rate is not "busy". */
+function usedText({ family, metric, how }: PartKind): string {
+  if (family === "bank" || metric === "limitUtilisation") return "of its limit";
+  return how === "full" ? "full" : "busy";
+}
+
+/** "could not keep up: messages waited up to 30 s" */
+function laggingText(result: Result, { full, load }: Headroom): Sentence {
+  const lag = queueLagOf(result, load.name);
+  const text = withText(full, () => "could not keep up");
+  return lag.value > 0 ? msg`${text}: messages waited up to ${lag}` : [text];
 }
 
 /** "13 % rejected"; calls to a partner may also wait until they time out. An overload control rejects requests before the part is busy all the time. */

@@ -7,7 +7,6 @@ import type { Span } from "../../result/span.ts";
 import { usedSteps } from "../../result/steps.ts";
 import { html } from "../markup.ts";
 import type { View } from "../view.ts";
-import { duration } from "../words.ts";
 import { inPartWindows, otherRunKeys, otherRuns, peakOf, topOf } from "./curves.ts";
 import { MEASURED, MEASURED_KEY, measuredLines } from "./measured.ts";
 import { area, type Panel, type Row, type RowGroup } from "./row.ts";
@@ -45,9 +44,8 @@ function groupOf(view: View, side: Side, axis: Span): RowGroup {
   const rows = answeredSteps(view.result, side).map((step) => rowOf(view, step, side, compared, axis));
   const [least = 0, most = 0] = extent(rows, ({ max }) => max || undefined);
   const isShared = rows.length > 1 && most <= SHARED_MAX * least;
-  const windowText = duration(view.result.series.partWindowMs);
   const quantileKeys = QUANTILES.toReversed().map(({ name, colour }) => ({
-    text: name === "p99" ? `p99, where ${windowText} have enough simulated responses` : name,
+    text: name === "p99" ? "p99 (only where enough responses were simulated)" : name,
     colour,
   }));
   const isMeasured = rows.some(({ curves }) => curves.some(({ look }) => look === MEASURED));

@@ -101,7 +101,7 @@ export function load(view: View, axis: Span): Panel {
       }
     : {
         ...panel,
-        groups: [{ about: "Utilisation, from", keys: KEYS, heads, rows }],
+        groups: [{ about: "Utilisation of at least", keys: KEYS, heads, rows }],
         notes: html`${families.map(({ note }) => note)}${headroom(result)}`,
       };
 }

@@ -15,7 +15,7 @@ import type { View } from "../view.ts";
 import { moments } from "./moments.ts";
 
 const ROWS_MAX = 40;
-const TEXT_MAX = 80;
+const TEXT_MAX = 160;
 
 type Path = readonly (string | number)[];
 

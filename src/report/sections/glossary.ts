@@ -14,6 +14,7 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   ["masked", "a failing set that is masked gets no new work"],
   ["degradation rule", "turns one feature off under load, and on again afterwards"],
   ["degraded", "a response without some features, which saves work"],
+  ["postponed", "the response asked the user to come back later"],
   ["budget", "a limit on a metric; also called an SLO"],
   ["error", "a request that was refused, or that got no successful reply in time"],
   ["availability", "the percentage of requests that got a response, complete or degraded"],
@@ -28,7 +29,7 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
 export function glossary({ result }: View): Markup {
   const hasSets = Object.keys(result.series.parts.sets ?? {}).length > 0;
   const others: readonly string[] = [
-    ...(hasPackets(result) ? [] : [...STEPS, "credit"]),
+    ...(hasPackets(result) ? [] : [...STEPS, "credit", "postponed"]),
     ...(hasSets ? [] : ["set", "masked", "degradation rule"]),
   ];
   return html`<dl class="glossary">${WORDS.filter(([word]) => !others.includes(word)).map(([word, meaning]) => html`<div><dt>${word}</dt><dd>${meaning}</dd></div>\n`)}</dl>`;

@@ -20,7 +20,7 @@ export function rungTable({ result }: View): Markup | null {
         "degradation rule": "rung",
         where: ([, place]) => {
           const { parts = 0, where } = result.ladder?.[Number(place)] ?? {};
-          return parts === 0 ? "never" : counted(parts, where === "sets" ? "set" : "region");
+          return parts === 0 ? "nowhere" : counted(parts, where === "sets" ? "set" : "region");
         },
         "turned off for": (rung) =>
           sumAt(result, ...rung, "parts").value === 0 ? "–" : cellAt(result, [...rung, "heldMs"]),

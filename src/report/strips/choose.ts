@@ -86,14 +86,14 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
     lanes: traffic.lanes.map((lane, i) => (i === 0 ? { ...lane, faults: others } : lane)),
   };
 
-  /** Each harm stands once. Late and old data belong to the lag, if their fault is in several strips. */
+  /**
+   * Each harm stands once. If its fault is in several strips, late and old data belong to the lag. Other harms then belong to the traffic,
+   * because no single mechanism explains them.
+   */
   const homeOf = ({ kind, faults: causes }: (typeof harms)[number]): Strip => {
     const own = chosen.filter((strip) => faultsIn(strip).some((fault) => causes.includes(fault)));
-    return (
-      own.find((strip) => (strip.kind === "lag") === (kind === "late" || kind === "stale")) ??
-      own[0] ??
-      annotated
-    );
+    const fitting = own.filter((strip) => (strip.kind === "lag") === (kind === "late" || kind === "stale"));
+    return fitting.length > 1 ? annotated : (fitting[0] ?? own[0] ?? annotated);
   };
   const strips = [annotated, ...twins, ...sort(chosen, ({ fromMs }) => fromMs), ...latency].map(
     (strip): Strip => {

@@ -12,14 +12,14 @@ const pageOf = async (text: string): Promise<string> =>
     .replace(/<[^>]*>/g, "")
     .replace(/\s+/g, " ");
 
-test("A part that is full for part of some windows also says for how long it was overloaded.", async () => {
+test("A part that is full for part of some windows gives a range for how long it was saturated.", async () => {
   const page = await pageOf(`traffic: {get: ${steady(50)}}
 requests: {get: {does: [call: web]}}
 services:
   web: {threads: 10, queue: 5, does: [call: db]}
   db: {threads: none, does: [wait: 5ms]}
 faults: [{kind: grayService, service: db, frozen: true, at: 12s, for: 26s}]`);
-  expect(page).toMatch(/web service, threads 100 % busy for at least 10 s; overloaded for up to 30 s/);
+  expect(page).toMatch(/web threads of the service saturated for 10 s to 30 s/);
 });
 
 test("A queue with lost messages shows how busy its consumers were at most, and no headroom.", async () => {
@@ -28,7 +28,7 @@ requests: {order: {does: [publish: mails]}}
 queues: {mails: {consumers: {all: 4}, calls: smtp, failure: 0%, retries: 1}}
 partners: {smtp: {serviceTime: 100ms}}
 faults: [{kind: grayPartner, partner: smtp, failures: 100%, at: 10s, for: 10s}]`);
-  expect(page).toMatch(/mails queue, consumers up to \d+ % busy; some messages were lost/);
+  expect(page).toMatch(/mails consumers of the queue up to \d+ % busy; some messages were lost/);
 });
 
 test("The map does not show the fault of one server as that of its service.", async () => {

@@ -1,5 +1,5 @@
 import { maxIndex } from "d3-array";
-import { partLabel } from "../../../answer/first/words.ts";
+import { partLabel, placeName } from "../../../answer/first/words.ts";
 import { countIn, lasting, present } from "../../../answer/form/cells.ts";
 import { hits } from "../../../answer/form/reactions.ts";
 import { OUTAGE_MIN_MS } from "../../../result/loss-windows.ts";
@@ -7,7 +7,7 @@ import { msg, sumAt } from "../../../result/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
-import { clippedRates, inTone, levelsOf, overlaps, spanOf, summed, wholeRun } from "../columns.ts";
+import { type Bars, barLanes, clippedRates, inTone, levelsOf, overlaps, spanOf, summed, wholeRun } from "../columns.ts";
 import type { Fact, Lane, StripSource } from "../strip.ts";
 import { faultsAt, faultsNear, faultsWith, isNotable, startsOf } from "./reaction.ts";
 
@@ -31,12 +31,16 @@ export const databaseStrips: StripSource = (result, faults) =>
       scenarioValue(result, "databases", name, "primary"),
       ...failovers.filter(({ untilMs }) => untilMs !== null).map(({ instance }) => instance),
     ];
-    const terms = primaries.map((place, i) => ({
-      ...spanOf(result, { atMs: switches[i - 1]?.toMs ?? 0, untilMs: switches[i]?.fromMs }),
-      tone: "served" as const,
-      texts:
-        typeof place === "string" ? [msg`primary in ${{ name: place }}`, [{ name: place }]] : [["primary"]],
-    }));
+    const terms = primaries.map(
+      (place, i): Bars => ({
+        spans: [spanOf(result, { atMs: switches[i - 1]?.toMs ?? 0, untilMs: switches[i]?.fromMs })],
+        tone: "context",
+        texts:
+          typeof place === "string"
+            ? [placeName(result, place), place].map((name) => msg`primary in ${{ name }}`)
+            : [["primary"]],
+      }),
+    );
     const lane = writesLane(result, summed(result, "databases", [name], "writesRps"), outages);
     const figure = (key: string) => sumAt(result, "databases", name, key);
     return {
@@ -44,7 +48,7 @@ export const databaseStrips: StripSource = (result, faults) =>
       kind: "failover",
       title: "Failover",
       about: msg`Writes a second to ${{ name: partLabel(result, name) }}`,
-      lanes: [{ ...lane, labels: [...lane.labels, ...terms], faults: own }],
+      lanes: [{ ...lane, faults: own }, ...barLanes(terms)],
       figure: isDown
         ? NEVER
         : {

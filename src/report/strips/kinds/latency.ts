@@ -34,24 +34,32 @@ export function latencyStrips(result: Result): EventStrip[] {
   if (figure === undefined) return [];
   const { fromMs } = wholeRun(result);
   const lanes = steps.flatMap((step) => laneOf(result, step) ?? []);
+  const hasLowerQuantile = steps.some((step) => quantileOf(result, step).name !== "p99");
   return [
     {
       fromMs,
       toMs: fromMs,
       kind: "latency",
       title: "Latency",
-      about: ["Time until clients had their response"],
+      about: [
+        `Time until clients had their response${hasLowerQuantile ? ". A chart with too few requests for a p99 shows p90 or p50." : ""}`,
+      ],
       lanes,
-      figure,
+      figure: { ...figure, what: msg`${figure.what}, over the whole run` },
       facts,
     },
   ];
 }
 
-function laneOf(result: Result, step: Step): Lane | undefined {
-  const { answered = [], ...series } = result.series.latency[step];
+function quantileOf(result: Result, step: Step): (typeof QUANTILES)[number] {
+  const { answered = [] } = result.series.latency[step];
   const usualCount = (median(answered.filter(Boolean)) ?? 0) / result.scale.k;
-  const { name, metric } = QUANTILES.find(({ answersMin }) => usualCount >= answersMin) ?? QUANTILES[2];
+  return QUANTILES.find(({ answersMin }) => usualCount >= answersMin) ?? QUANTILES[2];
+}
+
+function laneOf(result: Result, step: Step): Lane | undefined {
+  const series = result.series.latency[step];
+  const { name, metric } = quantileOf(result, step);
   const levels = levelsOf(result, series[metric] ?? []).filter(({ fromMs }) => fromMs < result.clock.toMs);
   const peak = greatest(levels, ({ value }) => value);
   if (peak === undefined) return undefined;

@@ -2,10 +2,11 @@ import { greatest, groups } from "d3-array";
 import { count } from "../../../answer/findings/count-text.ts";
 import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
 import { faultsOf } from "../../../answer/first/fault-words.ts";
+import { regionName } from "../../../answer/first/words.ts";
 import { hits, maskingOf } from "../../../answer/form/reactions.ts";
 import { takesCampuses } from "../../../result/lost-places.ts";
 import { constant, msg, type Sentence } from "../../../result/message.ts";
-import { scenarioValue } from "../../../result/resolved.ts";
+import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
@@ -147,6 +148,8 @@ function failedLane(
 const placeOf = ({ topology }: Result, part: string): string =>
   topology.nodes.find(({ id }) => id === part)?.in ?? "";
 
+const regionOf = (result: Result, set: string): string => placeOf(result, placeOf(result, set));
+
 function setsHit(result: Result, sets: readonly string[], incident: Incident | undefined): string[] {
   if (incident === undefined) return [];
   const { kind, part } = incident;
@@ -161,15 +164,24 @@ function setsHit(result: Result, sets: readonly string[], incident: Incident | u
 
 /** New work goes to the other sets of the region, as long as it has any. */
 function peersOf(result: Result, sets: readonly string[], failed: readonly string[]): string[] {
-  const regionOf = (set: string) => placeOf(result, placeOf(result, set));
-  const regions = new Set(failed.map(regionOf));
+  const regions = new Set(failed.map((set) => regionOf(result, set)));
   const others = sets.filter((set) => !failed.includes(set));
-  const near = others.filter((set) => regions.has(regionOf(set)));
+  const near = others.filter((set) => regions.has(regionOf(result, set)));
   return near.length > 0 ? near : others;
 }
 
 const setsText = (sets: readonly string[], noun: string): Sentence =>
   sets.length === 1 ? [{ name: sets.join() }] : msg`${count(constant(sets.length))} ${noun}`;
+
+/** "5 other sets in Shenzhen". The region explains why they are fewer than all other sets. */
+function peersText(result: Result, peers: readonly string[]): Sentence {
+  const text = setsText(peers, "other sets");
+  const regions = new Set(peers.map((set) => regionOf(result, set)));
+  const [region] = regions;
+  return region && regions.size === 1 && scenarioList(result, "regions").length > 1
+    ? msg`${text} in ${{ name: regionName(result, region) }}`
+    : text;
+}
 
 /** During a mask, the work beyond the peers' even share is the work that they took over. */
 function peersLane(
@@ -195,7 +207,7 @@ function peersLane(
     columns,
     labels: [
       ...(taken === undefined ? [] : [{ ...taken, tone: "served" as const, texts: [["taken over"]] }]),
-      { ...wholeRun(result), tone: "context", texts: [setsText(peers, "other sets")] },
+      { ...wholeRun(result), tone: "context", texts: [peersText(result, peers)] },
     ],
   };
 }

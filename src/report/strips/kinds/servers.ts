@@ -106,11 +106,18 @@ function serversLane(result: Result, name: string, reactions: readonly Reaction[
     },
   );
   const unused = columns.filter(({ degraded }) => degraded > 0);
+  const gaps = gapsOf(reactions);
   return {
     heightPx: LANE_PX,
     columns,
-    gaps: gapsOf(reactions),
+    gaps,
     labels: present<Label>([
+      gaps[0] && {
+        ...gaps[0],
+        prefers: "start",
+        tone: "lost",
+        texts: [["failed servers still get calls"], ["not yet removed"]],
+      },
       unused.length > 0 && { ...extentOf(unused), tone: "degraded", texts: [["removed"]] },
       { ...wholeRun(result), prefers: "start", tone: "served", texts: [["in use"]] },
     ]),

@@ -78,16 +78,14 @@ export function trafficStrips(
   );
   const lane = laneOf(own, highest, lacking);
   const rungs = rungBars(result);
+  const isDegraded = rungs.length > 0 || steps.some((step) => degradedAnswers(result, step).value > 0);
   const [figure, ...facts] = factsOf(result, steps, lacking);
   return {
     axis: { fromMs: grid.fromMs, toMs: grid.toMs },
     traffic: {
       kind: "traffic",
-      title:
-        rungs.length > 0 || steps.some((step) => degradedAnswers(result, step).value > 0)
-          ? "Degradation"
-          : "Requests",
-      about: capitaliseSentence(msg`${noun} a second, by outcome${before ? ". B, after the change" : ""}`),
+      title: isDegraded ? "Degradation" : "Requests",
+      about: capitaliseSentence(msg`${isDegraded ? "the traffic: " : ""}${noun} a second, by outcome${before ? ". B, after the change" : ""}`),
       lanes: [
         {
           ...lane,
@@ -177,7 +175,7 @@ function laneOf(columns: readonly Column[], highest: number, lacking: Sentence):
   const degraded = label("degraded", lacking, ["degraded"]);
   const labels = [
     label("lost", ["errors"]),
-    sum(columns, ({ waiting }) => waiting) > highest && label("waiting", ["waiting"]),
+    sum(columns, ({ waiting }) => waiting) > highest && label("waiting", ["backlog grows"], ["backlog"]),
     degraded,
     degraded ? label("served", ["complete responses"], ["complete"]) : label("served", ["successful"]),
   ];
