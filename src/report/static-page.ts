@@ -44,10 +44,10 @@ ${patterns()}
 ${top ?? (answer === undefined ? html`<header class="top"><p class="kicker">${kind}</p><h1 class="headline said"><bdi>${called}</bdi></h1></header>` : answerHeader(answer, html`${kind.charAt(0).toUpperCase()}${kind.slice(1)}: <bdi>${called}</bdi>`))}
 <main>
 ${body}${sections.map(({ id, title, body }) => html`<section id="${id}" aria-labelledby="${id}-title"><h2 id="${id}-title">${title}</h2>\n${body}</section>\n`)}
-<p class="muted"><bdi>${shorten(escapeControls(description), DESCRIPTION_MAX)}</bdi></p>
-<p class="muted">${escapeControls(about)}</p>
 </main>
-<footer><p>Made by hongbao. This file works offline, and loads or sends nothing.</p></footer>
+<footer><p><bdi>${shorten(escapeControls(description), DESCRIPTION_MAX)}</bdi></p>
+<p>${escapeControls(about)}</p>
+<p>Made by hongbao. This file works offline, and loads or sends nothing.</p></footer>
 </body>
 </html>
 `.text;

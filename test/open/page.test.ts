@@ -187,6 +187,6 @@ test("players of a shared exercise see no fault in the file, act, and learn what
   await screen.getByRole("listitem").getByText("shop: 6 servers").waitFor();
   expect(await violations(page)).toEqual([]);
   await screen.getByRole("button", { name: "End" }).click();
-  await screen.getByText("payments: responds 20 s later").waitFor();
+  await screen.getByText("payments: calls take 20 s longer").waitFor();
   expect(await violations(page)).toEqual([]);
 });

@@ -120,7 +120,9 @@ test("The alerts of a team fire in a rehearsal while requests fail.", async () =
 
 test("A slow payment provider is found on the dashboards, and the debriefing tells a good evening from a bad one.", async () => {
   const evening = await Evening.prepare({ text: SHOP, files: {}, hasSecret: true }, simulate, () => 0);
-  expect(evening.secrets.map(({ text }) => text)).toEqual(["payments: responds 20 s later (slow payments)"]);
+  expect(evening.secrets.map(({ text }) => text)).toEqual([
+    "payments: calls take 20 s longer (slow payments)",
+  ]);
 
   const bad = (ms: number) =>
     dashboardsAt(evening.result, ms).flatMap(({ name, curves }) =>

@@ -10,7 +10,16 @@ import {
   isClaim,
 } from "../../answer/first/goal-words.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { constant, countAt, joined, minus, msg, type Sentence, sumAt, withText } from "../../result/message.ts";
+import {
+  constant,
+  countAt,
+  joined,
+  minus,
+  msg,
+  type Sentence,
+  sumAt,
+  withText,
+} from "../../result/message.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import { scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
@@ -136,7 +145,9 @@ function shortfallNote(result: Result, goal: Goal): Markup | null {
     return null;
   const place = result.goals?.indexOf(goal) ?? 0;
   const gapOf = (member: "value" | "min") =>
-    withText(minus(constant(1), sumAt(result, "goals", place, member)), (gap) => percentText(gap, gap < 0.1 ? 2 : 3));
+    withText(minus(constant(1), sumAt(result, "goals", place, member)), (gap) =>
+      percentText(gap, gap < 0.1 ? 2 : 3),
+    );
   return html`<small>${sentence(msg`The bar shows the other ${gapOf("value")}; up to ${gapOf("min")} is allowed.`)}</small>`;
 }
 

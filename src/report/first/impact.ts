@@ -19,7 +19,9 @@ interface Look {
   readonly tone: "served" | "late" | "lost";
 }
 
-function lookOf(result: Result, kind: Harm["kind"]): Look {
+function lookOf(result: Result, { kind, about }: Harm): Look {
+  // Only postponed requests are a degradation of one request type.
+  if (kind === "reduced" && about !== undefined) return { label: "Postponed requests", tone: "late" };
   const messages = hasPackets(result) ? "payments" : "messages";
   const looks: Partial<Record<Harm["kind"], Look>> = {
     answered: { label: "Errors", tone: "served" },
@@ -54,7 +56,7 @@ const isShownAsText = (line: Line): boolean =>
   !isMissRow(line);
 
 function numberMarkup(result: Result, harm: Harm): Markup {
-  const { label, tone } = lookOf(result, harm.kind);
+  const { label, tone } = lookOf(result, harm);
   const { value, caption } = textsOf(result, harm);
   return html`<div class="${tone}" data-impact="${harm.kind}"><dt>${label}</dt><dd><b>${sentence(value)}</b> ${sentence(caption, TEXT_MAX)}</dd></div>`;
 }

@@ -65,10 +65,7 @@ export function parts(view: View): Markup | null {
         .filter((room) => !isOnlyRejecting(result, room))
         // After "the pool from a to b", another name would read as a third end.
         .sort((a, b) => Number(a.load.kind.family === "calls") - Number(b.load.kind.family === "calls"))
-        .map(
-          (room) =>
-            `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room)}`,
-        ),
+        .map((room) => `${room.load.kind.family === "calls" ? "the pool from " : ""}${nameOf(result, room)}`),
     ]),
   ];
   const heading =
@@ -131,7 +128,8 @@ function resourceText(result: Result, room: Headroom): string {
   if (general === undefined) {
     const noun = isDatabase(result, name) ? "database" : kind.one;
     const section = sectionOf(result, room);
-    const resource = kind.family === "partners" && kind.metric === "limitUtilisation" ? "rate limit" : kind.what;
+    const resource =
+      kind.family === "partners" && kind.metric === "limitUtilisation" ? "rate limit" : kind.what;
     return `${resource} of the ${noun}${section === undefined ? "" : `'s ${section}`}`;
   }
   const [dataCentre = "", carrier] = part.split("/");

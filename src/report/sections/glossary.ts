@@ -14,7 +14,7 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   ["masked", "a failing set that is masked gets no new work"],
   ["degradation rule", "turns one feature off under load, and on again afterwards"],
   ["degraded", "a response without some features, which saves work"],
-  ["postponed", "the response asked the user to come back later"],
+  ["postponed", "the response told the user to try again later"],
   ["budget", "a limit on a metric; also called an SLO"],
   ["error", "a request that was refused, or that got no successful reply in time"],
   ["availability", "the percentage of requests that got a response, complete or degraded"],

@@ -15,7 +15,9 @@ services:
   index: {shards: 4, servers: 8, threads: 8, cores: 2, does: [logic: {exponential: 12ms}]}
 faults: [{kind: grayService, service: index, servers: 1, slower: 10, at: 10s, for: 40s}]`);
   const [section = ""] = /<section id="fullest".+?<\/section>/s.exec(renderReport(result)) ?? [];
-  expect(textOf(section)).toMatch(/indexservice, cores, busiest shard.+ and all its servers.+searchservice/);
+  expect(textOf(section)).toMatch(
+    /indexcores of the service.+s busiest shard.+ and all its servers.+searchthreads of the service/,
+  );
 });
 
 const pageOf = (result: Result) => textOf(renderReport(result));

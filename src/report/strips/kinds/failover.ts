@@ -7,7 +7,17 @@ import { msg, sumAt } from "../../../result/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
-import { type Bars, barLanes, clippedRates, inTone, levelsOf, overlaps, spanOf, summed, wholeRun } from "../columns.ts";
+import {
+  type Bars,
+  barLanes,
+  clippedRates,
+  inTone,
+  levelsOf,
+  overlaps,
+  spanOf,
+  summed,
+  wholeRun,
+} from "../columns.ts";
 import type { Fact, Lane, StripSource } from "../strip.ts";
 import { faultsAt, faultsNear, faultsWith, isNotable, startsOf } from "./reaction.ts";
 

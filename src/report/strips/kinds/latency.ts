@@ -19,6 +19,8 @@ const QUANTILES = [
   { name: "p50", metric: "clientP50Ms", answersMin: 0 },
 ] as const;
 
+const LOWER_QUANTILE_NOTE = msg`. A chart with too few requests for a ${{ name: "p99" }} shows ${{ name: "p90" }} or ${{ name: "p50" }}.`;
+
 /** The latency at the users, for the slowest kinds of requests. */
 export function latencyStrips(result: Result): EventStrip[] {
   const answered = usedSteps(result).filter((step) => result.latencyMs[step].client.count > 0);
@@ -41,9 +43,7 @@ export function latencyStrips(result: Result): EventStrip[] {
       toMs: fromMs,
       kind: "latency",
       title: "Latency",
-      about: [
-        `Time until clients had their response${hasLowerQuantile ? ". A chart with too few requests for a p99 shows p90 or p50." : ""}`,
-      ],
+      about: msg`Time until clients had their response${hasLowerQuantile ? LOWER_QUANTILE_NOTE : []}`,
       lanes,
       figure: { ...figure, what: msg`${figure.what}, over the whole run` },
       facts,

@@ -85,7 +85,9 @@ export function trafficStrips(
     traffic: {
       kind: "traffic",
       title: isDegraded ? "Degradation" : "Requests",
-      about: capitaliseSentence(msg`${isDegraded ? "the traffic: " : ""}${noun} a second, by outcome${before ? ". B, after the change" : ""}`),
+      about: capitaliseSentence(
+        msg`${isDegraded ? "the traffic: " : ""}${noun} a second, by outcome${before ? ". B, after the change" : ""}`,
+      ),
       lanes: [
         {
           ...lane,
