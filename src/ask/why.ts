@@ -5,7 +5,7 @@ import { findingsOf, momentsOf } from "../answer/findings/findings.ts";
 import { brokeFirst } from "../answer/findings/moments/broke-first.ts";
 import { hasLastingOutage } from "../answer/findings/outage.ts";
 import { rerunsOf } from "../result/ask/reruns-of.ts";
-import { listText } from "../result/listed.ts";
+import { suspectsRunText } from "../result/ask/suspects-text.ts";
 import { joined, plainText } from "../result/message.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
@@ -66,7 +66,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     more: {
       search,
       causes: {
-        suspects: suspects.map((suspect, i) => ({ text: wordsOf(suspects, [i]), set: [...suspect.sets] })),
+        suspects: suspects.map((suspect, i) => ({
+          text: suspectsRunText(namesOf(suspects, [i])),
+          set: [...suspect.sets],
+        })),
         goals: causes.map(({ goal, ways }) => ({ goal, ways: ways.map((way) => [...way]) })),
       },
     },
@@ -97,7 +100,7 @@ function firstOverload(result: Result): AnswerFinding[] {
 export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetails["tries"] => [
   { what: "unchanged", outcome: own },
   ...[...without, ...(innocent === undefined ? [] : [innocent])].map((run) => ({
-    what: wordsOf(suspects, run.suspects),
+    what: suspectsRunText(namesOf(suspects, run.suspects)),
     ...namesOf(suspects, run.suspects),
     without: run.suspects.flatMap((i) => suspects[i]?.incidents ?? []),
     outcome: run.outcome,
@@ -158,32 +161,10 @@ const singleChanges = ({ own, without, suspects }: Why, hasNoOtherCause: boolean
       (hasNoOtherCause || !suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
   );
 
-/** Names of more words need a comma between them. */
-const SHORT_NAME = 6;
-/** Maximum number of changes that the words of a run name. */
-const NAMED_MAX = 8;
-
 function namesOf(suspects: readonly Suspect[], group: readonly number[]) {
   const all = group.flatMap((i) => suspects[i] ?? []);
   return {
     leftOut: all.flatMap(({ name, isMore }) => (isMore ? [] : name)),
     enlarged: all.flatMap(({ name, isMore }) => (isMore ? name : [])),
   };
-}
-
-/** "without A and B and with ten times the C" */
-function wordsOf(suspects: readonly Suspect[], group: readonly number[]): string {
-  const { leftOut, enlarged } = namesOf(suspects, group);
-  const named = (words: string, names: readonly string[]) => {
-    const isLong =
-      names.length > 1 &&
-      names.length <= NAMED_MAX &&
-      names.some((name) => name.split(" ").length > SHORT_NAME);
-    return names.length === 0
-      ? []
-      : [
-          `${words} ${isLong ? `${names.slice(0, -1).join(", ")}, and ${names.at(-1)}` : listText(names, NAMED_MAX)}`,
-        ];
-  };
-  return [...named("without", leftOut), ...named("with ten times the", enlarged)].join(" and ");
 }

@@ -102,10 +102,7 @@ const OLDER_NAMES: readonly (readonly [RegExp, string])[] = [
   [/^(\S+) of the service latency of ([\w-]+)/, latencyMetric("$1", "service", "$2")],
   [/^(.+) later than allowed, or missing/, "share of late or missing $1"],
   [/^time until the money was right for good/, correctAgainMetric("wallet")],
-  [
-    /^time from "(.+)" until the money was right for good/,
-    `${correctAgainMetric("wallet")} after the start of “$1”`,
-  ],
+  [/^time from "(.+)" until the money was right for good/, correctAgainMetric("wallet", "“$1”")],
   [/^(\S+) of the lag of credits/, "$1 lag of payments"],
   [/^what the books are off by/, LEDGER_METRIC],
   [/^stale reads(?=$|,| of | by )/, STALE_READS_METRIC],

@@ -1,7 +1,7 @@
 import type { FaultWords } from "./result.ts";
 
 /** For faults that can slow a part down, make it fail, or both. */
-export const GRAY = "* is slow, or fails";
+const GRAY = "* is slow, or fails";
 
 export const kind = (one: string, many: string, happens: string): FaultWords => ({ one, many, happens });
 

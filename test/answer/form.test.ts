@@ -128,6 +128,7 @@ test("The timeline has what the system did about each fault.", () => {
     ["sz-sh-main", "route"],
     ["set-07", "masking"],
     ["all sets", "replicaLag"],
+    ["wallet", "repair"],
     ["wallet", "queueLag"],
   ]);
 });

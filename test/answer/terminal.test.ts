@@ -59,8 +59,10 @@ test("A fault is stated with its size, also in a result that did not store the s
     "",
     "600 times slower than normal",
     "",
-    "2 % of messages lost",
+    "",
   ]);
+  const loss = night.incidents?.at(-1);
+  expect(loss && faultStatement(night, loss).what).toBe("queue wallet loses 2 % of its messages");
 });
 
 test("Two brokers that go down together are told apart.", () => {

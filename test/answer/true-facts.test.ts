@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { momentsOf } from "../../src/answer/findings/findings.ts";
 import { harmAtTimeOf } from "../../src/answer/findings/harm-at-time.ts";
@@ -18,14 +19,16 @@ const withIncident = (kind: string, change: (incident: Incident) => Partial<Inci
   incidents: night.incidents?.map((one) => (one.kind === kind ? { ...one, ...change(one) } : one)),
 });
 const outcomesOf = (result: Result) =>
-  faultGroupsOf(result).map((fault) => harmAtTimeOf(result, fault)?.outcomes);
+  faultGroupsOf(result).map((fault) =>
+    harmAtTimeOf(result, fault)?.parts?.map(({ outcomes }) => outcomes.join(" or ")),
+  );
 
 test("the harm at a broken part has each outcome that its count includes, and other harms have none", () => {
   // Of the 111,300 requests that met the hanging disk, 83,740 were postponed, and 63,600 answered later.
   expect(outcomesOf(night)).toEqual([
     undefined,
     ["unanswered", "unseen"],
-    ["postponed", "unanswered"],
+    ["unanswered", "postponed"],
     undefined,
     undefined,
   ]);
@@ -33,6 +36,19 @@ test("the harm at a broken part has each outcome that its count includes, and ot
     harm: harm && { ...harm, count: blast?.inside.later ?? 0 },
   }));
   expect(outcomesOf(allPostponed)[2]).toEqual(["postponed"]);
+});
+
+test("the counts of a harm's outcomes add up to it", () => {
+  const [, line, disk] = faultGroupsOf(night).map((fault) => harmAtTimeOf(night, fault));
+  expect(disk?.parts?.map(({ count }) => count.value)).toEqual([111_300 - 83_740, 83_740]);
+  expect(sum(line?.parts ?? [], ({ count }) => count.value)).toBe(line?.count.value);
+});
+
+test("a line's harm is not divided if the counts of its outcomes may include a later fault", () => {
+  const later = withIncident("cutLine", ({ touched }) => ({
+    touched: { ...touched, membersUnseen: 10 * touched.membersUnseen },
+  }));
+  expect(outcomesOf(later)[1]).toEqual(["unanswered or unseen"]);
 });
 
 test("a carrier's unanswered requests of several kinds are not called packets", () => {

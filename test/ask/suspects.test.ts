@@ -39,8 +39,8 @@ faults:
   const suspects = faultsUnderSuspicion(scenario, clock.fromMs, clock.toMs, clock.endedMs);
   const texts = suspects.map((suspect) => suspect.incidents.map((place) => incidents[place]?.text));
   expect(texts).toEqual([
-    ["1.1 times as slow (before)"],
-    ["1.1 times as slow (harmless)"],
+    ["1.1 times slower than normal (before)"],
+    ["1.1 times slower than normal (harmless)"],
     ["never responds (deadly)"],
   ]);
 });

@@ -53,7 +53,7 @@ test("ask alerts prints its result, then a chart, and writes it as JSON and as a
   const [sentences = "", chart = ""] = stdout.split("\n\n");
   const paragraphs = sentences.replaceAll("\n  ", " ");
   expect(paragraphs.split("\n").length).toBeLessThanOrEqual(7);
-  expect(paragraphs).toMatch(/^1 of 2 judged alerts.*provider: .*20 s later/);
+  expect(paragraphs).toMatch(/^1 of 2 judged alerts.*provider: .*20 s longer/);
   expect(paragraphs).toMatch(/^The run has [\d,]+ errors/m);
   expect(paragraphs).toMatch(/^Errors fires after .*job="web"/m);
   expect(chart).toMatch(/^·+×+[·×]* errors\n·+█+·* Errors$/m);

@@ -47,11 +47,13 @@ test("each fault shows its own harm, once, although another fault misses a goal"
   const harms = stripsOf(result).strips.flatMap(({ kind, facts }) =>
     facts.flatMap(({ faults, value }) => (faults ? [[kind, value]] : [])),
   );
-  const [cut, down, lag] = (result.incidents ?? []).map(({ harm }) => ({ value: harm?.count }));
+  const [cut, down = 0, lag] = (result.incidents ?? []).map(({ harm }) => harm?.count);
+  const postponed = result.incidents?.[1]?.blast?.inside.later ?? 0;
   expect(harms).toMatchObject([
-    ["lag", lag],
-    ["routes", cut],
-    ["masking", down],
+    ["lag", { value: lag }],
+    ["routes", { value: cut }],
+    ["masking", { value: postponed }],
+    ["masking", { value: down - postponed }],
   ]);
 });
 

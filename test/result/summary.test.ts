@@ -210,7 +210,7 @@ function busyNight(): Result {
     survivors: null,
   }));
   const kinds: TimelineEvent["kind"][] = ["fault", "mask", "unmask", "switch", "rung", "overload"];
-  result.timeline = Array.from({ length: 60 }, (_, i) => ({
+  result.timeline = Array.from({ length: 72 }, (_, i) => ({
     atMs: i * 1000,
     untilMs: i % 2 === 0 ? i * 1000 + 500 : null,
     kind: kinds[i % kinds.length] ?? "fault",
@@ -229,7 +229,7 @@ test("The opening, which is printed before the search for causes, is the beginni
   });
   const text = summary(result, plain);
   expect(text.startsWith(opening(result, false))).toBe(true);
-  expect(text).toMatch(/^20:00:00 {2}(?:█×)+█? {2}20:\d\d:\d\d\n.*× = mostly errors$/m);
+  expect(text).toMatch(/^20:00:00 {2}(?:█×)+█? {2}20:\d\d:\d\d\n.*× = over 10 % errors$/m);
 });
 
 test("The next command names the file.", () => {

@@ -16,7 +16,8 @@ requests: {page: {does: [call: web]}}
 services: {web: {threads: 4, ${queue} does: [wait: 100ms]}}
 `);
 
-const DEFAULT = "The limit of 100 waiting calls at each server is a default (services.web.queue)";
+const DEFAULT =
+  "A server refuses further calls when 100 are waiting. This limit is a default (services.web.queue)";
 
 test("A default queue is named if it rejected requests, but not if the file sets it or if it was long enough.", async () => {
   const said = async (...args: Parameters<typeof shop>) =>

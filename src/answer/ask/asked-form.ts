@@ -2,12 +2,12 @@ import { sort } from "d3-array";
 import type { AskResult } from "../../result/ask/asked.ts";
 import type { Note } from "../../result/form.ts";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
-import { msg } from "../../result/message.ts";
+import { joined, msg } from "../../result/message.ts";
 import type { Result } from "../../result/result.ts";
 import { type AnswerFinding, answerRecords } from "../findings/answer-text.ts";
 import { faultName } from "../findings/causes/fault-names.ts";
 import { findingsOf } from "../findings/findings.ts";
-import { harmAtTimeOf, harmText } from "../findings/harm-at-time.ts";
+import { harmAtTimeOf, labelledCounts } from "../findings/harm-at-time.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { countIn } from "../form/cells.ts";
 import { explanationOf } from "../form/form.ts";
@@ -69,10 +69,12 @@ function unprovenFaults(result: Result): Note[] {
       ? undefined
       : harmAtTimeOf(result, fault);
     if (found === undefined || found.count.value < REPORTED_MIN) return [];
-    const harm = msg`${countIn(result, found.count)} ${harmText(result, found)}`;
+    const counts = labelledCounts(result, found).map(
+      ({ count, what }) => msg`${countIn(result, count)} ${what}`,
+    );
     return note(
       "unexplained",
-      msg`${harm} at the time of ${faultName(result, fault)}, but no run proves that this fault is the cause`,
+      msg`${joined(counts, " and ")} at the time of ${faultName(result, fault)}, but no run proves that this fault is the cause`,
     );
   });
 }

@@ -4,7 +4,8 @@ import { countText, wholeText } from "../../result/number-text.ts";
 import { countWithDigits, roundedCountText } from "../../result/people-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
-import { requestNoun } from "../first/words.ts";
+import { typeName } from "../../result/type-name.ts";
+import { ownRequestNoun, requestNoun } from "../first/words.ts";
 import { countIn } from "../form/cells.ts";
 
 /** Maximum number of kinds of requests that a sentence names. */
@@ -18,11 +19,11 @@ export function kinds(result: Result, steps: readonly Step[]): Sentence {
   const all = stepsOf(result).filter((step) => result.totals[step].offered > 0);
   if (steps.length === all.length && all.length > 1) return ["requests"];
   if (steps.length > NAMED_MAX) return ["requests"];
-  const labels = steps.map((step) => requestNoun(result, step));
-  const isPlain = labels.every((label) => label.at(-1) === " requests");
-  const named = isPlain
-    ? labels.map((label, i) => (i < labels.length - 1 ? label.slice(0, -1) : label))
-    : labels;
+  const isPlain = steps.every((step) => ownRequestNoun(result, step) === undefined);
+  const named = steps.map(
+    (step, i): Sentence =>
+      isPlain && i < steps.length - 1 ? [{ name: typeName(step) }] : requestNoun(result, step),
+  );
   return named.flatMap((label, i) => (i === 0 ? label : [i === named.length - 1 ? " and " : ", ", ...label]));
 }
 

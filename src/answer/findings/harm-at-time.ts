@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
 import {
   constant,
@@ -23,6 +23,12 @@ import { requests, windowAt } from "./moments/moment.ts";
 /** The user was told to come back later, got no answer, or was never shown the packet of a group. */
 type Outcome = "postponed" | "unanswered" | "unseen";
 
+/** A part of a fault's impact. It has several outcomes only if the run cannot tell them apart. */
+export interface OutcomeCount {
+  readonly outcomes: readonly Outcome[];
+  readonly count: SourcedNumber;
+}
+
 /** What users suffered while a group of faults lasted, as the run counted it. */
 export interface HarmAtTime {
   readonly count: SourcedNumber;
@@ -30,7 +36,7 @@ export interface HarmAtTime {
   /** The index of the incident with `harm`. */
   readonly place: number;
   /** What became of the requests, if the count is of those that met the broken part. Other counts are taken from the totals of the run. */
-  readonly outcomes?: readonly Outcome[];
+  readonly parts?: readonly OutcomeCount[];
   /** Requests that went unanswered at the same time, of kinds that `count` leaves out; absent if they are few. */
   readonly others?: SourcedNumber;
 }
@@ -74,7 +80,7 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
     return undefined;
   return {
     ...{ count, harm: worst.harm, place: worst.place },
-    ...(isOwn && { outcomes: some.flatMap(({ place, harm }) => outcomesOf(result, place, harm)) }),
+    ...(isOwn && { parts: summed(some.flatMap(({ place }) => outcomeCounts(result, place, "harm"))) }),
     ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
   };
 }
@@ -85,17 +91,37 @@ export function isOfBrokenPart(result: Result, place: number, { kind, of }: Faul
   return kind === "putOff" || (kind === "unanswered" && of === undefined && hasPackets(result) && isCompared);
 }
 
-/** All outcomes that the count of such a harm may include. Its kind tells only the most frequent one. */
-export function outcomesOf(result: Result, place: number, { kind, count }: FaultHarm): Outcome[] {
-  const { blast, touched } = result.incidents?.[place] ?? {};
-  const later = blast?.inside.later ?? 0;
-  if (later === count) return ["postponed"];
-  return present<Outcome>([
-    (kind === "putOff" || later > 0) && "postponed",
-    "unanswered",
-    (touched?.membersUnseen ?? 0) > 0 && "unseen",
+/** Divides such a harm by outcome. Its kind tells only the most frequent one. */
+export function outcomeCounts(result: Result, place: number, member: "harm" | "unanswered"): OutcomeCount[] {
+  const counted = (...path: string[]) => sumAt(result, "incidents", place, ...path);
+  const count = counted(member, "count");
+  const later = counted("blast", "inside", "later");
+  const unseen = counted("touched", "membersUnseen");
+  if (later.value === count.value) return [{ outcomes: ["postponed"], count }];
+  if (unseen.value === count.value) return [{ outcomes: ["unseen"], count }];
+  // The harm of a line ends when traffic is rerouted. The counts by outcome go on, so they may include the impact of later faults.
+  const errors = plus(counted("blast", "inside", "failed"), counted("blast", "inside", "refused"));
+  const excess = errors.value + later.value + unseen.value - count.value;
+  const others = present<OutcomeCount>([
+    later.value > 0 && { outcomes: ["postponed"], count: later },
+    unseen.value > 0 && { outcomes: ["unseen"], count: unseen },
   ]);
+  const rest = others.reduce((left, other) => minus(left, other.count), count);
+  const parts = present<OutcomeCount>([
+    rest.value !== 0 && { outcomes: ["unanswered"], count: rest },
+    ...others,
+  ]);
+  return others.length === 0 || parts.every((part) => excess <= NOTABLE * part.count.value)
+    ? parts
+    : [{ outcomes: ["unanswered", ...others.flatMap(({ outcomes }) => outcomes)], count }];
 }
+
+/** Adds up the parts that have the same outcomes. */
+const summed = (parts: readonly OutcomeCount[]): OutcomeCount[] =>
+  groups(parts, ({ outcomes }) => outcomes.join()).map(([, same]) => ({
+    outcomes: same[0]?.outcomes ?? [],
+    count: same.map(({ count }) => count).reduce(plus),
+  }));
 
 /** A fault has done no harm if nearly all harm of its time began only when a later fault came, which counts them, too. */
 function isOfLaterFault(
@@ -134,26 +160,47 @@ const OLD_MS = 1000;
 const slowText = (step: string): Sentence =>
   msg`${step === "" ? [] : msg`${{ name: step }} `}responses slower than ${withText(constant(SLOW_MS), durationText)}`;
 
-/** "errors in browse requests", "errors or postponed requests" */
-function outcomesText(result: Result, { harm: { of = "" }, count, outcomes }: HarmAtTime): Sentence {
-  const requests = of === "" ? ["requests"] : requestNoun(result, of as Step);
-  if (outcomes?.includes("unanswered") === false) return msg`${inNumber(count, requests)} postponed`;
-  const others = present<Sentence>([
-    outcomes?.includes("postponed") && msg`postponed ${requests}`,
-    outcomes?.includes("unseen") && ["undelivered packets"],
-  ]);
-  if (others.length > 0) return joined([["errors"], ...others], " or ");
-  return msg`${inNumber(count, ["errors"])}${of === "" ? [] : msg` in ${requests}`}`;
+export const UNSEEN_LABEL = "group members never shown a shared red packet";
+
+/** A count of a fault's impact, with the words that follow it. */
+export interface LabelledCount {
+  readonly kind: FaultHarm["kind"] | "unseen";
+  readonly count: SourcedNumber;
+  readonly what: Sentence;
 }
 
-/** Harm as a label that is true of its whole count: "payments late", "errors" */
-export function harmText(result: Result, found: HarmAtTime): Sentence {
-  const { count, harm } = found;
+const OUTCOMES: Readonly<
+  Record<Outcome, { kind: LabelledCount["kind"]; label: (count: SourcedNumber) => Sentence }>
+> = {
+  unanswered: { kind: "unanswered", label: (count) => inNumber(count, ["errors"]) },
+  postponed: {
+    kind: "putOff",
+    label: (count) => msg`${inNumber(count, ["requests"])} postponed (users told to try later)`,
+  },
+  unseen: { kind: "unseen", label: () => [UNSEEN_LABEL] },
+};
+
+/** A harm as one count for each outcome. */
+export function labelledCounts(result: Result, found: HarmAtTime): LabelledCount[] {
+  if (found.parts === undefined)
+    return [{ kind: found.harm.kind, count: found.count, what: harmText(result, found) }];
+  return found.parts.map(({ outcomes, count }) => ({
+    kind: OUTCOMES[outcomes[0] ?? "unanswered"].kind,
+    count,
+    what: joined(
+      outcomes.map((outcome) => OUTCOMES[outcome].label(count)),
+      " or ",
+    ),
+  }));
+}
+
+/** The label of a harm without parts: "payments late", "errors in browse requests" */
+function harmText(result: Result, { count, harm }: HarmAtTime): Sentence {
   const { kind, of = "" } = harm;
   switch (kind) {
     case "unanswered":
     case "putOff":
-      return outcomesText(result, found);
+      return msg`${inNumber(count, ["errors"])}${of === "" ? [] : msg` in ${requestNoun(result, of as Step)}`}`;
     case "late":
       return msg`${messagesOf(result, of)} ${lateWords(result)}`;
     case "again":

@@ -1,4 +1,5 @@
-import { sliceText } from "../../result/figure-text.ts";
+import { figureText, limitText, sliceText } from "../../result/figure-text.ts";
+import { REQUEST_METRICS } from "../../result/figures/metric-text.ts";
 import { msg, type Sentence, sumAt, withText } from "../../result/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
@@ -12,13 +13,29 @@ export function aloneText(result: Result, goal: Goal): Sentence {
   const place = result.goals?.indexOf(goal) ?? 0;
   const share = withText(sumAt(result, "goals", place, "alone", "value"), percentText);
   const ended = { refused: "refused", failed: "failed" }[figureOfGoal(result, goal)];
-  const slices = budgetOf(result, goal)?.slices;
-  const each = isJsonRecord(slices) ? Number(slices.each) : Number.NaN;
-  const when = Number.isNaN(each) ? [] : msg` in their worst ${{ name: sliceText(each) }}`;
+  const when = worstSliceText(result, goal);
   const how = ended === undefined ? " got a response" : ended === "refused" ? " were refused" : " failed";
   if (ended === undefined && goal.alone.value === 0)
     return msg`no ${{ name: typeName(goal.alone.step) }} request got a response${when}`;
   return msg`${ended === undefined ? "only " : ""}${share} of ${{ name: typeName(goal.alone.step) }} requests${how}${when}`;
+}
+
+/** " in their worst 10 s", if a budget judges slices of time. */
+function worstSliceText(result: Result, goal: Goal): Sentence {
+  const slices = budgetOf(result, goal)?.slices;
+  const each = isJsonRecord(slices) ? Number(slices.each) : Number.NaN;
+  return Number.isNaN(each) ? [] : msg` in their worst ${{ name: sliceText(each) }}`;
+}
+
+/** "the availability of “open” requests is 95.4 % in their worst 10 s (limit: at least 99 %)"; empty if no request type misses the budget alone. */
+export function aloneMetricText(result: Result, goal: Goal): Sentence {
+  const { alone, unit, min, max } = goal;
+  if (alone === undefined) return [];
+  const figure = figureOfGoal(result, goal);
+  const ofResponses = budgetOf(result, goal)?.answers === "full" ? "full" : "availability";
+  const metric = REQUEST_METRICS[figure === "refused" || figure === "failed" ? figure : ofResponses];
+  const name = `${metric(`${typeName(alone.step)} requests`)} is ${figureText(alone.value, unit, min, max)}`;
+  return msg`the ${{ name }}${worstSliceText(result, goal)} (limit: ${{ name: limitText(max, min, unit) }})`;
 }
 
 /** The met goal that one kind of request misses by most. */

@@ -1,3 +1,4 @@
+import { faultSize, portionText } from "../../result/fault-size.ts";
 import type { JsonRecord } from "../../result/resolved.ts";
 
 /** The forms of each verb that a clause has in braces: plural, past, and the plural of the past if it differs. */
@@ -58,6 +59,16 @@ function callsClause({ loss, delay }: JsonRecord): string {
   return delay ? "calls from * {are} dropped or delayed" : "calls from * {are} dropped";
 }
 
+const someMessages = ({ share }: JsonRecord): string =>
+  typeof share === "number" ? portionText(share, "its messages") : "messages";
+
+/** A fault's size, without what its clause states: a share of messages, or that all calls fail or hang. */
+export function unstatedSize(keys: JsonRecord): string {
+  if (keys.kind === "loseMessages" || keys.kind === "duplicateMessages") return "";
+  const unlessAll = (share: unknown) => (share === 1 ? undefined : share);
+  return faultSize({ ...keys, failures: unlessAll(keys.failures), silent: unlessAll(keys.silent) });
+}
+
 /** What each kind of fault does, with a star for the component, and verbs in braces. */
 export const FAULT_CLAUSES: Readonly<Record<string, (keys: JsonRecord) => string>> = {
   cutLine: () => "the inter-region line * {is} cut",
@@ -94,8 +105,8 @@ export const FAULT_CLAUSES: Readonly<Record<string, (keys: JsonRecord) => string
   congestCarrier: () => "the users' network (carrier *) {is} congested",
   loseEntry: () => "the users' network (carrier *) {is} cut off",
   stopConsumers: consumersClause,
-  loseMessages: () => "queue * {loses} messages",
-  duplicateMessages: () => "queue * {delivers} messages twice",
+  loseMessages: (keys) => `queue * {loses} ${someMessages(keys)}`,
+  duplicateMessages: (keys) => `queue * {delivers} ${someMessages(keys)} twice`,
   loseBroker: ({ broker, hangs }) =>
     `${broker === undefined ? "a broker" : `broker ${broker}`} of queue * ${hangs ? "{hangs}" : "{is} down"}`,
 };

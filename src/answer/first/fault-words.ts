@@ -1,25 +1,31 @@
+import type { FaultKeys } from "../../result/fault-size.ts";
 import { capitalised } from "../../result/message.ts";
-import { GRAY, kind, OLDER } from "../../result/older-fault-words.ts";
+import { kind, OLDER } from "../../result/older-fault-words.ts";
 import { type JsonRecord, scenarioList, scenarioValue, shardsIn, textMember } from "../../result/resolved.ts";
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { conjugated, FAULT_CLAUSES, type Tense } from "./fault-clauses.ts";
-import { faultSize } from "./fault-size.ts";
-import { partLabel, regionName } from "./words.ts";
+import { conjugated, FAULT_CLAUSES, type Tense, unstatedSize } from "./fault-clauses.ts";
+import { carrierLabel, partLabel, regionName } from "./words.ts";
 
 const older = (kind: string): FaultWords | undefined =>
   Object.hasOwn(OLDER, kind) ? OLDER[kind as keyof typeof OLDER] : undefined;
 
-/** The keys of a fault in its scenario. */
-type FaultKeys = Readonly<Record<string, unknown>>;
+/** The components of the faults that can slow a component down, make it fail, or both. */
+const GRAY_COMPONENTS: Readonly<Partial<Record<string, string>>> = {
+  graySet: "set",
+  grayPartner: "external service",
+  grayService: "service",
+};
 
-/** The adjective that replaces "failing", if the part does not fail. */
+/** The state of a component that does not simply fail. */
 function adjectiveOf({ frozen, silent, failures, slower, delay }: FaultKeys): string | undefined {
   if (frozen) return "frozen";
   if (silent === 1) return "silent";
   return (slower || delay) && !silent && !failures ? "slow" : undefined;
 }
+
+const grayAdjective = (keys: FaultKeys): string => adjectiveOf(keys) ?? "failing";
 
 /** A queue goes on if only some of its consumers stop, or if they are only slow. */
 function consumerWords(keys: FaultKeys): FaultWords {
@@ -29,20 +35,24 @@ function consumerWords(keys: FaultKeys): FaultWords {
     : kind(`${state} consumers`, `groups of ${state} consumers`, `consumers of * are ${state}`);
 }
 
-/** Words for a fault's kind; for an unknown kind, the fault's text. */
+/**
+ * Words for a fault's kind; for an unknown kind, the fault's text.
+ *
+ * @param unit set if the fault hit only some servers or shards: "slow server" instead of "slow service"
+ */
 export function faultWords(
   { kind: id, text, words: own }: Pick<Incident, "kind" | "text" | "words">,
   keys: FaultKeys = {},
+  unit?: "server" | "shard",
 ): FaultWords {
   const words = older(id) ?? own ?? kind(text, text, `*: ${text}`);
   if (keys.kind === "lockTable" && keys.work === undefined)
     return { ...words, happens: "all tables of * are locked" };
   if (keys.kind === "stopConsumers" && (keys.consumers || keys.slower || keys.frozen))
     return { ...words, ...consumerWords(keys) };
-  const adjective = words.happens === GRAY ? adjectiveOf(keys) : undefined;
-  if (adjective === undefined) return words;
-  const withAdjective = (noun: string) => noun.replace("failing", adjective);
-  return { ...words, one: withAdjective(words.one), many: withAdjective(words.many) };
+  if (!Object.hasOwn(GRAY_COMPONENTS, id)) return words;
+  const one = `${grayAdjective(keys)} ${unit ?? GRAY_COMPONENTS[id]}`;
+  return { ...words, one, many: `${one}s` };
 }
 
 /** What a reader calls the fault that a budget refers to: its own name, or the words for its kind. */
@@ -92,7 +102,8 @@ function labelOf(result: Result, incident: Incident): string {
   );
   return sides.length === 2
     ? sides.map((id) => regionName(result, id)).join(" and ")
-    : `${partLabel(result, part)}${inRegionText(result, incident)}`;
+    : (carrierLabel(result, part, (name) => `“${name}”`) ??
+        `${partLabel(result, part)}${inRegionText(result, incident)}`);
 }
 
 /** How many servers or shards of a service a fault hit, and of how many if neither scaling nor an action changes that; undefined if it hit the whole service. */
@@ -128,17 +139,8 @@ function serversHit(
 
 /** The words for a fault's kind, which tell a slow server from a slow service. */
 export function faultWordsIn(result: Result, incident: Incident): FaultWords {
-  const words = faultWords(incident, keysOf(result, incident));
-  const { unit } = serversHit(result, incident) ?? {};
-  return unit === undefined ? words : serverWords(words, unit);
+  return faultWords(incident, keysOf(result, incident), serversHit(result, incident)?.unit);
 }
-
-/** The words for a fault of single servers: "slow server" instead of "slow service". */
-export const serverWords = (words: FaultWords, unit = "server"): FaultWords => ({
-  ...words,
-  one: words.one.replace("service", unit),
-  many: words.many.replace("service", unit),
-});
 
 /** A fault as a noun: the fault “failover” by its own name, "the cut line", "the slow service data", "the slow server of data". */
 export function culprit(result: Result, incident: Incident): string {
@@ -150,7 +152,9 @@ export function culprit(result: Result, incident: Incident): string {
   const label = partLabel(result, incident.part);
   const servers = serversHit(result, incident);
   if (servers !== undefined) return `the ${servers.hit === 1 ? one : many} of ${label}`;
-  return label.startsWith("the ") ? `the ${one.split(" ")[0]} ${label.slice(4)}` : `the ${one} ${label}`;
+  return label.startsWith("the ")
+    ? `the ${grayAdjective(keysOf(result, incident))} ${label.slice(4)}`
+    : `the ${one} ${label}`;
 }
 
 /** Whether a failover began when a copy of a database crashed. The gala's readers know the copies by their names. */
@@ -206,11 +210,11 @@ function filledClause(result: Result, incident: Incident, tense: Tense, subject:
 
 /** What a fault does, and how strongly. */
 export interface FaultStatement {
-  /** "queue wallet loses messages" */
+  /** "queue wallet stops processing" */
   readonly what: string;
   /** The start of `what`, up to the component: "queue wallet". */
   readonly subject: string;
-  /** "2 % of messages lost"; empty for a fault without a size. */
+  /** "calls take 20 s longer"; empty for a fault without a size. */
   readonly size: string;
 }
 
@@ -220,7 +224,7 @@ export function faultStatement(result: Result, incident: Incident): FaultStateme
   return {
     what: filledClause(result, incident, "present", component),
     subject: `${before}${component}`,
-    size: faultSize(entryOf(result, incident)),
+    size: unstatedSize(entryOf(result, incident)),
   };
 }
 

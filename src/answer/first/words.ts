@@ -11,14 +11,16 @@ function ownWord(result: Result, name: string): string {
   return isJsonRecord(word) ? textMember(word, "many") : "";
 }
 
-/** Noun for requests without a word of their own, after the step's name. */
-const REQUESTS = " requests";
+/** The noun that replaces "NAME requests", if a request type has one. */
+export function ownRequestNoun(result: Result, step: Step): Sentence | undefined {
+  const own = ownWord(result, step);
+  if (own !== "") return [{ name: own }];
+  return hasPackets(result) && step === "shake" ? ["shakes"] : undefined;
+}
 
 /** Noun for a step's requests: "shakes", "payments". */
 export function requestNoun(result: Result, step: Step): Sentence {
-  const own = ownWord(result, step);
-  const builtIn = hasPackets(result) && step === "shake" ? ["shakes"] : undefined;
-  return own === "" ? (builtIn ?? [{ name: typeName(step) }, REQUESTS]) : [{ name: own }];
+  return ownRequestNoun(result, step) ?? [{ name: typeName(step) }, " requests"];
 }
 
 /** Names of part families: in the gala, and in other systems. */
@@ -58,10 +60,24 @@ export function placeName(result: Result, id: string): string {
   return isDataCentre ? `data centre ${id}` : id;
 }
 
-/** A part's own word or its name: "mobile in Shanghai" for a part of a region, "web to store" for calls. */
+/** A carrier by its name on the map: "Mobile in Shanghai". Undefined for other components. */
+export function carrierLabel(
+  result: Result,
+  part: string,
+  marked = (name: string) => name,
+): string | undefined {
+  const node = result.topology.nodes.find(({ id, kind }) => id === part && kind === "carrier");
+  const [region = "", id = ""] = part.split("/");
+  if (node === undefined || ownWord(result, part) !== "") return undefined;
+  return `${marked(ownWord(result, id) || node.name)} in ${regionName(result, region)}`;
+}
+
+/** A part's own word or its name: "Mobile in Shanghai" for a part of a region, "web to store" for calls. */
 export function partLabel(result: Result, part: string): string {
   const word = ownWord(result, part);
   if (word !== "") return word;
+  const carrier = carrierLabel(result, part);
+  if (carrier !== undefined) return carrier;
   const ends = part.split(" > ");
   if (ends.length > 1) return ends.map((end) => partLabel(result, end)).join(" to ");
   const nameOf = (id: string) => regionName(result, id);

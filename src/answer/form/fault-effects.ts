@@ -1,18 +1,27 @@
-import { constant, maxAt, msg, type Sentence, sumAt } from "../../result/message.ts";
+import { messagesOf } from "../../result/figures/metric-text.ts";
+import { constant, maxAt, msg, type Sentence, sumAt, withTimeText } from "../../result/message.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { count } from "../findings/count-text.ts";
+import { count, inNumber } from "../findings/count-text.ts";
 import { harmAtTimeOf } from "../findings/harm-at-time.ts";
 import { failoverText, isUnusedSet } from "../first/failover-text.ts";
 import type { FaultGroup } from "../first/fault-groups.ts";
-import { lasting } from "./cells.ts";
+import { countIn, lasting } from "./cells.ts";
 import { faultHarmsOf } from "./fault-harms.ts";
-import { hasReplicaFault, hits, maskingOf, queueLagOf, reroutingOf } from "./reactions.ts";
+import { hasReplicaFault, hits, incidentsOf, maskingOf, queueLagOf, reroutingOf } from "./reactions.ts";
 
 /** What the system did about a fault, or what the fault did to it. */
 interface Effect {
-  readonly event: "route" | "masking" | "health" | "failover" | "replicaLag" | "queueLag" | "users";
+  readonly event:
+    | "route"
+    | "masking"
+    | "health"
+    | "failover"
+    | "repair"
+    | "replicaLag"
+    | "queueLag"
+    | "users";
   readonly text: Sentence;
 }
 
@@ -25,6 +34,7 @@ const SOURCES: readonly Source[] = [
   healthChecks,
   failovers,
   brokerFailover,
+  reconciliation,
   replicaLag,
   queueLag,
   users,
@@ -85,6 +95,22 @@ function failovers(result: Result, fault: FaultGroup): Effect[] {
   return place < 0 ? [] : [{ event: "failover", text: failoverText(result, place) }];
 }
 
+/** A queue has one count for the whole run, so only its single loss of messages can have it. */
+function reconciliation(result: Result, fault: FaultGroup): Effect[] {
+  const losses = (result.incidents ?? []).filter(({ kind }) => kind === "loseMessages");
+  return incidentsOf(result, fault).flatMap((incident): Effect[] => {
+    const { part } = incident;
+    const [only, ...others] = losses.filter((loss) => loss.part === part);
+    if (only !== incident || others.length > 0) return [];
+    const recovered = sumAt(result, "books", part, "byReconciliation");
+    // Reconciliation also writes records that were only late.
+    if (recovered.value === 0 || recovered.value > sumAt(result, "books", part, "lost").value) return [];
+    const messages = hasPackets(result) ? messagesOf(part) : "messages";
+    const text = msg`a reconciliation job recovers ${countIn(result, recovered)} lost ${inNumber(recovered, [messages])}`;
+    return [{ event: "repair", text }];
+  });
+}
+
 function replicaLag(result: Result, fault: FaultGroup): Effect[] {
   if (!hasReplicaFault(result, fault)) return [];
   const { fromMs, partWindowMs } = result.series;
@@ -108,13 +134,22 @@ function queueLag(result: Result, fault: FaultGroup): Effect[] {
     : [];
 }
 
+/** An impact that mostly comes later than this after the start of its fault gets its own period, or it would seem to come at once [ms]. */
+const SOON_MS = 60_000;
+
 /** A harm that several faults share follows the last of them. */
 function users(result: Result, fault: FaultGroup): Effect[] {
   return faultHarmsOf(result)
     .filter(({ faults }) => faults.at(-1)?.places[0] === fault.places[0])
-    .map(({ faults, count: harmed, what }) => {
+    .map(({ faults, count: harmed, what, fromMs, toMs, medianMs }) => {
       const shared =
         faults.length > 1 ? msg`, during ${count(constant(faults.length))} overlapping faults` : [];
-      return { event: "users", text: msg`${harmed} ${what}${shared}` };
+      const time = (ms: number) => withTimeText(result, constant(ms));
+      const sinceMs = Math.max(fromMs, faults[0]?.atMs ?? fromMs);
+      const period =
+        medianMs > fault.atMs + SOON_MS
+          ? msg`, from ${time(sinceMs)} to ${time(Math.min(toMs, result.clock.endedMs))}`
+          : [];
+      return { event: "users", text: msg`${harmed} ${what}${period}${shared}` };
     });
 }

@@ -1,4 +1,4 @@
-import { greatest, sort } from "d3-array";
+import { bisectLeft, cumsum, greatest, sort, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/loss-windows.ts";
 import { constant, type FormattedNumber, msg, plus, type Sentence, sumAt } from "../../result/message.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
@@ -8,9 +8,10 @@ import { inNumber } from "../findings/count-text.ts";
 import {
   type HarmAtTime,
   harmAtTimeOf,
-  harmText,
   isOfBrokenPart,
-  outcomesOf,
+  type LabelledCount,
+  labelledCounts,
+  outcomeCounts,
 } from "../findings/harm-at-time.ts";
 import { windowAt } from "../findings/moments/moment.ts";
 import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
@@ -18,7 +19,11 @@ import { oncePerResult } from "../once.ts";
 import { countIn, lasting } from "./cells.ts";
 
 /** What users suffered from the start of a fault until the recovery. Only a run without the fault proves it to be the cause. */
-export interface HarmOfFaults extends Pick<FaultHarm, "kind" | "of"> {
+export interface HarmOfFaults extends Pick<FaultHarm, "of" | "fromMs"> {
+  readonly kind: LabelledCount["kind"];
+  readonly toMs: number;
+  /** When half of the count was reached. */
+  readonly medianMs: number;
   /** Several faults, in order of time, if their harms overlap. A single run cannot divide such a harm. */
   readonly faults: readonly FaultGroup[];
   readonly count: FormattedNumber;
@@ -35,7 +40,7 @@ interface Counted extends HarmAtTime {
 
 /** The harms of all faults. Requests that several faults have counted stand once. */
 export const faultHarmsOf = oncePerResult((result): readonly HarmOfFaults[] =>
-  mergedHarms(result).map((one) => withWords(result, one)),
+  mergedHarms(result).flatMap((one) => withWords(result, one)),
 );
 
 function mergedHarms(result: Result): Counted[] {
@@ -57,6 +62,9 @@ function mergedHarms(result: Result): Counted[] {
 
 const endMsOf = ({ fromMs, windowMs, counts }: FaultHarm): number => fromMs + counts.length * windowMs;
 
+const medianMsOf = ({ fromMs, windowMs, counts }: FaultHarm): number =>
+  fromMs + windowMs * bisectLeft(cumsum(counts), sum(counts) / 2);
+
 function countedFor(result: Result, fault: FaultGroup): Counted[] {
   const found = harmAtTimeOf(result, fault);
   if (found === undefined) return [];
@@ -65,14 +73,14 @@ function countedFor(result: Result, fault: FaultGroup): Counted[] {
   if (harm === undefined || harm.count < REPORTED_MIN * result.scale.k) return [main];
   const count = sumAt(result, "incidents", found.place, "unanswered", "count");
   const own = isOfBrokenPart(result, found.place, harm) && {
-    outcomes: outcomesOf(result, found.place, harm),
+    parts: outcomeCounts(result, found.place, "unanswered"),
   };
   return [{ ...main, ...own, member: "unanswered", harm, count, toMs: endMsOf(harm) }, main];
 }
 
 function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
   // These counts are of the requests that met the broken part. All others are taken from the totals of the run.
-  const isOwn = ({ harm, outcomes }: Counted) => harm.kind === "again" || outcomes !== undefined;
+  const isOwn = ({ harm, parts }: Counted) => harm.kind === "again" || parts !== undefined;
   const [a, b] = [earlier.harm, next.harm];
   // Unanswered requests without a type include those of each type.
   const isIncluded = a.kind === "unanswered" && !hasPackets(result) && !(a.of && b.of);
@@ -109,18 +117,21 @@ function union(result: Result, { others: _, ...earlier }: Counted, next: Counted
   return { ...both, harm: more.value > 0 ? ofAnyDelay : earlier.harm, count: plus(earlier.count, more) };
 }
 
-function withWords(result: Result, counted: Counted): HarmOfFaults {
-  const { faults, harm, count, others } = counted;
-  const { kind, of, mostOverMs } = harm;
+function withWords(result: Result, counted: Counted): HarmOfFaults[] {
+  const { faults, harm, toMs, others } = counted;
+  const { of, fromMs, mostOverMs } = harm;
   const most = mostOverMs === undefined ? [] : msg`, most of them over ${lasting(constant(mostOverMs))}`;
   const beside = others
     ? msg`, and ${countIn(result, others)} ${inNumber(others, ["errors"])} in other request types`
     : [];
-  return {
+  return labelledCounts(result, counted).map(({ kind, count, what }) => ({
     faults,
     kind,
     of,
+    fromMs,
+    toMs,
+    medianMs: medianMsOf(harm),
     count: countIn(result, count),
-    what: msg`${harmText(result, counted)}${most}${beside}`,
-  };
+    what: msg`${what}${most}${beside}`,
+  }));
 }

@@ -24,7 +24,7 @@ import { unansweredRequests } from "../../result/unanswered.ts";
 import { sumOf } from "../findings/accounts.ts";
 import { hasRetriesByUsers } from "../findings/caveat.ts";
 import { inNumber } from "../findings/count-text.ts";
-import { harmAtTimeOf, messagesOf, SLOW_MS } from "../findings/harm-at-time.ts";
+import { harmAtTimeOf, messagesOf, SLOW_MS, UNSEEN_LABEL } from "../findings/harm-at-time.ts";
 import { slowAnswers } from "../findings/slow-answers.ts";
 import { faultGroupsOf } from "../first/fault-groups.ts";
 import { cameBack, serviceMissing } from "../first/left-out.ts";
@@ -106,7 +106,7 @@ const inUsersWords = (result: Result): Harm[] =>
 const unseenPackets = (result: Result): Harm => ({
   kind: "unseen",
   count: sumAt(result, "totals", "*", "unseen"),
-  what: ["group members never shown a packet that was shared with them"],
+  what: [UNSEEN_LABEL],
 });
 
 function lostWrites(result: Result): Harm[] {
@@ -163,6 +163,8 @@ function ofAnswers(result: Result): Harm[] {
   // Requests whose work alone takes that long have no count of waits.
   const waiting = usedSteps(result).filter((step) => result.totals[step].waited);
   const missing = serviceMissing(result);
+  // The totals count these requests as degraded.
+  const postponed = cameBack(result, "open");
   return present<Harm>([
     ...slowAnswers(result).map(
       (slow): Harm => ({
@@ -170,7 +172,7 @@ function ofAnswers(result: Result): Harm[] {
         about: [slow.step],
         count: slow.count,
         of: slow.of,
-        what: slowLabel(slow),
+        what: msg`successful ${slowLabel(slow)}`,
       }),
     ),
     ...(slowAnswers(result).length > 0 ? [] : slowDuringFault(result)),
@@ -178,13 +180,19 @@ function ofAnswers(result: Result): Harm[] {
       kind: "waited",
       count: sumOf((step) => slowerThan(result, step, LONG_MS), waiting),
       of,
-      what: WAITED_LABEL,
+      what: msg`successful ${WAITED_LABEL}`,
     },
     {
       kind: "reduced",
-      count: total("answered", "degraded"),
+      count: minus(total("answered", "degraded"), postponed),
       of,
-      what: msg`responses degraded${cameBack(result, "open").value > 0 ? " or postponed" : ""}${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
+      what: msg`responses degraded${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
+    },
+    {
+      kind: "reduced",
+      about: ["open"],
+      count: postponed,
+      what: ["requests succeeded only after their users were told to try later"],
     },
     hasRetriesByUsers(result) && {
       kind: "retries",

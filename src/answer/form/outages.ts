@@ -69,6 +69,9 @@ function outageLines(result: Result): Line[] {
   return lines;
 }
 
+/** A period of at most this length, in which most requests succeeded, is not called an outage [ms]. */
+const BURST_MS = 30_000;
+
 function outageLine(result: Result, period: Period, isOpenEnded: boolean, isOnAndOff = false): Line {
   const { fromMs, toMs, steps, share } = period;
   // After the traffic, only requests that were still waiting end, so no share describes them.
@@ -77,8 +80,9 @@ function outageLine(result: Result, period: Period, isOpenEnded: boolean, isOnAn
   const what = isAfter
     ? msg`${kinds(result, steps)} that were still waiting failed after the traffic had ended`
     : msg`${percent(share)} of ${kinds(result, steps)} were errors`;
+  const isBurst = !isOpenEnded && share.value < LOSS_SHARES.most && toMs.value - fromMs.value <= BURST_MS;
   return {
-    ...{ question: "what", kind: "outage", label: "Outage", about: [...steps] },
+    ...{ question: "what", kind: "outage", label: isBurst ? "Error burst" : "Outage", about: [...steps] },
     ...{ fromMs: fromMs.value, toMs: toMs.value, share: share.value, isOpenEnded: isOpenEnded && !isAfter },
     text: msg`${withTimeText(result, fromMs)} to ${until}${isOnAndOff ? ", intermittently" : ""}: ${what}`,
   };

@@ -16,6 +16,7 @@ import { hasPackets } from "../../result/steps.ts";
 import { passAssumptionText } from "../../result/verdict-assumption.ts";
 import { caveatsOf } from "../findings/caveat.ts";
 import { growingQueueText } from "../findings/saturated-at-end.ts";
+import { aloneMetricText } from "../first/alone-text.ts";
 import { figureOfGoal, isClaim } from "../first/goal-words.ts";
 import { judgementOf } from "../judgement.ts";
 import { undeliveredText } from "../undelivered.ts";
@@ -56,12 +57,7 @@ function goalNotes(result: Result, goal: Goal): Note[] {
   const { id, isKept, alone, missedIn, assumes = [] } = goal;
   return present([
     isKept === null && verdictOf(result) !== "noVerdict" && whyUndecided(goal),
-    alone &&
-      note(
-        "one-kind",
-        `met overall, but requests of type “${alone.step}” would miss it on their own (${goalFigure(goal, alone.value)})`,
-        [id],
-      ),
+    alone && note("one-kind", msg`met overall, but ${aloneMetricText(result, goal)}`, [id]),
     ...assumes.map((one) => isKept === true && note("assumption", passAssumptionText(one), [id])),
     missedIn && note("seeds", `missed in ${missedIn.runs} of ${missedIn.of} runs with different seeds`, [id]),
     isClaim(result, goal) &&

@@ -1,4 +1,5 @@
-import { sort } from "d3-array";
+import { greatest, sort } from "d3-array";
+import { listText } from "../../result/listed.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/loss-windows.ts";
 import {
   type FormattedNumber,
@@ -13,10 +14,11 @@ import { kinds, SHARE_MIN } from "../findings/count-text.ts";
 import type { FindingOf, Moment } from "../findings/finding.ts";
 import { momentsOf } from "../findings/findings.ts";
 import { lossesOf } from "../findings/outage.ts";
-import { faultGroupsOf } from "../first/fault-groups.ts";
+import { type FaultGroup, faultGroupsOf } from "../first/fault-groups.ts";
 import { countIn, percent, present } from "./cells.ts";
 import { databaseEntries } from "./database-entries.ts";
 import { effectsOf } from "./fault-effects.ts";
+import { faultHarmsOf } from "./fault-harms.ts";
 
 /** The closed list of words for what happens in a run. */
 export const EVENT_LABELS = {
@@ -41,6 +43,7 @@ export const EVENT_LABELS = {
   route: "Rerouting",
   masking: "Masking",
   failover: "Failover",
+  repair: "Mitigation",
   replicaLag: "Replica lag",
   queueLag: "Queue lag",
   users: "Impact",
@@ -48,7 +51,7 @@ export const EVENT_LABELS = {
 } as const satisfies Record<Moment["event"], string> & Record<string, string>;
 
 /** Below a fault, these events are what the system did about it. Its other effects are its impact. */
-const MITIGATIONS: readonly TimelineEntry["event"][] = ["route", "masking", "health", "failover"];
+const MITIGATIONS: readonly TimelineEntry["event"][] = ["route", "masking", "health", "failover", "repair"];
 
 export interface TimelineEntry {
   /** "Fault 2", "Mitigation", "Spike" */
@@ -66,7 +69,7 @@ export interface TimelineEntry {
 type Entry = Omit<TimelineEntry, "label"> & { readonly label?: string };
 
 /** Maximum number of entries in a terminal. */
-export const ENTRIES_MAX = 20;
+export const ENTRIES_MAX = 22;
 
 /** The events that a terminal keeps first. */
 const MAIN: readonly TimelineEntry["event"][] = [
@@ -101,7 +104,7 @@ export function timelineOf(result: Result): TimelineEntry[] {
           atMs,
           at,
           part,
-          text: detail.length === 0 ? text : joined([text, detail]),
+          text: msg`${event === "recovery" ? recoveredFrom(result, faults, atMs) : []}${detail.length === 0 ? text : joined([text, detail])}`,
           isDetail: outage === undefined ? event === "recovery" : event === "standstill",
         },
       ];
@@ -131,6 +134,19 @@ export function timelineOf(result: Result): TimelineEntry[] {
     ).slice(0, ENTRIES_MAX),
   );
   return all.map((entry) => ({ label: EVENT_LABELS[entry.event], ...entry, isDetail: !shown.has(entry) }));
+}
+
+/** "from fault 3: ", if the errors of one of several faults end with this recovery. */
+function recoveredFrom(result: Result, all: readonly FaultGroup[], atMs: number): Sentence {
+  const ending = faultHarmsOf(result).filter(
+    ({ kind, fromMs, toMs }) => kind === "unanswered" && fromMs < atMs && atMs <= toMs + WINDOW_MS,
+  );
+  const { faults = [] } = greatest(ending, ({ fromMs }) => fromMs) ?? {};
+  const numbers = all.flatMap(({ places, atMs: startMs }, i) =>
+    startMs < atMs && faults.some((fault) => fault.places[0] === places[0]) ? String(i + 1) : [],
+  );
+  if (all.length < 2 || numbers.length === 0) return [];
+  return msg`from fault${numbers.length === 1 ? "" : "s"} ${{ name: listText(numbers) }}: `;
 }
 
 /** The ends of faults and rushes that an outage outlasts, and the phases of that outage. */

@@ -1,10 +1,10 @@
 import { mentions } from "../../answer/findings/mentions.ts";
-import { faultWords, serverWords } from "../../answer/first/fault-words.ts";
+import { faultWords } from "../../answer/first/fault-words.ts";
 import { timeOfDay } from "../../result/clock-text.ts";
 import { listText } from "../../result/listed.ts";
 import { percentText } from "../../result/number-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
-import { grayText } from "../../scenario/parts/fault-sizes.ts";
+import { grayText } from "../../scenario/parts/fault-texts.ts";
 import { faultTarget, faultText, wordsOf } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { shardsHit } from "../../scenario/services/shards.ts";
@@ -67,7 +67,7 @@ export function namedFault(first: Fault, all: readonly Fault[] = [first]): Fault
   return parts.length === 0 ? words : { ...words, one: `${words.one} (${listText(parts)})` };
 }
 
-/** How slow a single slow service is: "3 times as slow". Undefined for other faults. */
+/** How slow a single slow service is: "3 times slower than normal". Undefined for other faults. */
 export function slowdownText([fault, ...others]: readonly Fault[]): string | undefined {
   if (others.length > 0 || (fault?.kind !== "grayService" && fault?.kind !== "grayPartner")) return undefined;
   return fault.slower === undefined && fault.delay === undefined ? undefined : grayText(fault);
@@ -75,7 +75,8 @@ export function slowdownText([fault, ...others]: readonly Fault[]): string | und
 
 export function faultNoun(fault: Fault): FaultPhrases {
   const { part } = faultTarget(fault);
-  const words = faultWords({ kind: fault.kind, text: faultText(fault), words: wordsOf(fault) }, fault);
+  const incident = { kind: fault.kind, text: faultText(fault), words: wordsOf(fault) };
+  const words = faultWords(incident, fault);
   if (fault.kind !== "grayService" && fault.kind !== "grayPartner")
     return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
   // Services and partners have names of their own, which need no article.
@@ -83,7 +84,7 @@ export function faultNoun(fault: Fault): FaultPhrases {
   if (fault.kind !== "grayService" || hit === undefined)
     return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
   const unit = fault.servers === undefined ? "shard" : "server";
-  const { one, many } = serverWords(words, unit);
+  const { one, many } = faultWords(incident, fault, unit);
   return hit === 1
     ? { one: `the ${one} of ${part}`, ...grayPhrases(fault, `a ${unit} of ${part}`) }
     : { one: `the ${many} of ${part}`, ...grayPhrases(fault, `more than one ${unit} of ${part}`) };

@@ -126,7 +126,7 @@ function harmFacts(result: Result, all: readonly FaultGroup[]) {
     kind,
     value: count,
     isErrorCount: kind === "unanswered",
-    tone: kind === "unanswered" ? ("lost" as const) : ("late" as const),
+    tone: kind === "unanswered" || kind === "unseen" ? ("lost" as const) : ("late" as const),
     what,
     faults: all.filter(({ places }) => faults.some((fault) => fault.places[0] === places[0])),
   }));

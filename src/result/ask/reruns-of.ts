@@ -1,8 +1,10 @@
+import { olderRerunText } from "../older-reruns.ts";
 import type { People } from "../people.ts";
 import type { Rerun } from "../reruns.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import type { AskResult } from "./asked.ts";
+import { suspectsText } from "./suspects-text.ts";
 
 /** The runs of a `why` answer as reruns of a result, from which the report derives causes. */
 export function rerunsOf({ tries }: Pick<AskResult, "tries">, result: Result): Rerun[] {
@@ -41,7 +43,9 @@ export function rerunsOf({ tries }: Pick<AskResult, "tries">, result: Result): R
       });
       return {
         ...{ set, without, k, ...first },
-        ...(isMore ? { what: what.replace(/^with /, "") } : {}),
+        ...(isMore
+          ? { what: leftOut && enlarged ? suspectsText({ leftOut, enlarged }) : olderRerunText(what) }
+          : {}),
         ...{ missed: goalsIn("missed"), onEdge: goalsIn("edge", "unseen") },
         ...(leftOut && enlarged && { leftOut, enlarged }),
         ...(evidence && { evidence }),

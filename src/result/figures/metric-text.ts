@@ -45,8 +45,12 @@ export const messagesOf = (queue: string): string => MESSAGES[queue] ?? `${queue
 
 export const lateMetric = (queue: string): string => `share of late or missing ${messagesOf(queue)}`;
 
-export const correctAgainMetric = (queue: string): string =>
-  `time until all ${messagesOf(queue)} were correct`;
+/** @param fault the fault from whose start the time counts, in words */
+export function correctAgainMetric(queue: string, fault?: string): string {
+  const since = fault === undefined ? "" : ` from the start of ${fault}`;
+  const done = queue === "wallet" ? "credited" : "processed";
+  return `time${since} until all late or lost ${messagesOf(queue)} were ${done} (none twice)`;
+}
 
 export const queueAgeMetric = (queue: string): string => `age of the oldest ${queue} message`;
 

@@ -239,7 +239,7 @@ function defaultTimeout(result: Result): Sentence {
   return msg`The timeout of ${withText(timeout, (ms) => durationText(ms))} for calls to databases is a default (${{ name: key }}).`;
 }
 
-/** "The limit of 100 waiting calls at each server is a default (services.web.queue)", if more calls came and were rejected. A deciding default has its own line. */
+/** "A server refuses further calls when 100 are waiting. This limit is a default (services.web.queue)", if calls were refused. A deciding default has its own line. */
 function defaultQueues(result: Result): Sentence {
   const { needs = [], goals = [] } = result;
   const deciding = goals.flatMap(({ defaults }) => (defaults?.isLimited ? [] : (defaults?.keys ?? [])));
@@ -249,5 +249,5 @@ function defaultQueues(result: Result): Sentence {
   const [first] = queues;
   if (first === undefined) return [];
   const most = withText(sumAt(result, "needs", needs.indexOf(first), "most"), (count) => countText(count));
-  return msg`The limit of ${most} waiting calls at each server is a default (${{ name: queues.map(({ key }) => key).join(", ") }}).`;
+  return msg`A server refuses further calls when ${most} are waiting. This limit is a default (${{ name: queues.map(({ key }) => key).join(", ") }}).`;
 }

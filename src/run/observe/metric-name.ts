@@ -108,9 +108,9 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "bookLag":
       return `${quantileText(budget.quantile)} lag of ${messagesOf(budget.book)}`;
     case "moneyRight":
-      return `${correctAgainMetric(budget.book)}${after(budget.fault)}`;
+      return correctAgainMetric(budget.book, budget.fault && faultInWords(scenario, budget.fault));
     case "allRight":
-      return `${correctAgainMetric(budget.of)}${after(budget.fault)}`;
+      return correctAgainMetric(budget.of, budget.fault && faultInWords(scenario, budget.fault));
     case "wrongRecords":
       return `number of missing or duplicate records of ${budget.of}`;
     case "soldOut":

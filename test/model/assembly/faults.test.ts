@@ -62,7 +62,7 @@ test("a flapping line is cut and repaired in turn until the fault ends, only in 
   expect([sz?.back[0]?.cuts.diedIn(0, 20_000), sh?.lines[0]?.lostByCut]).toEqual([false, 0]);
   const events = world.timelines.flatMap(({ entries }) => entries.filter(({ kind }) => kind === "fault"));
   expect(events.map(({ atMs, untilMs, text }) => [atMs, untilMs, text])).toEqual([
-    [5000, 18_000, "line flaps, 2 s down and 3 s up"],
+    [5000, 18_000, "line flaps, down for 2 s, then up for 3 s"],
   ]);
 });
 

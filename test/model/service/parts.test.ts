@@ -84,7 +84,10 @@ test("A slow firewall uses all cores until it is switched off. Answers without i
     [expect.closeTo(0.02, 1), 0],
   ]);
   expect(timeline).toContainEqual(
-    expect.objectContaining({ part: "proxy", text: "firewall 1000 times as slow" }),
+    expect.objectContaining({
+      part: "proxy",
+      text: "1,000 times slower than normal (only its work “firewall”)",
+    }),
   );
   expect(timeline).toContainEqual(expect.objectContaining({ part: "proxy", text: "no firewall" }));
 });

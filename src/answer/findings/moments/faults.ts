@@ -45,8 +45,7 @@ export function faults(result: Result): Moment[] {
     incidents.map((incident, place) => ({
       ...incident,
       place,
-      // Readers take a replica for a copy that only answers reads.
-      text: isOfPrimary(result, incident) ? incident.text.replace("replica", "the primary") : incident.text,
+      text: incidentText(result, incident),
     })),
     ({ text, atMs, untilMs }) => JSON.stringify([text, atMs, untilMs]),
   );
@@ -105,6 +104,13 @@ export function faults(result: Result): Moment[] {
     return kind !== "fault" || isKnown ? [] : [moment(result, eventAt(result, i), "fault", what, [], part)];
   });
   return [...moments, ...others];
+}
+
+/** Readers take a replica for a copy that only answers reads, so a primary has a text of its own. */
+function incidentText(result: Result, incident: Incident): string {
+  if (!isOfPrimary(result, incident)) return incident.text;
+  const name = ownFaultName(result, incident);
+  return name === "" ? "the primary crashed" : `the primary crashed (${name})`;
 }
 
 /** What the faults of one component do, and what follows their period: their size, and a name by which a budget refers to them. */
@@ -192,7 +198,7 @@ function harmOf(result: Result, places: readonly number[]): Sentence[] {
       : requests.value > 0
         ? [msg`calls of ${countIn(result, requests, countText)} ${inNumber(requests, ["requests"])} failed`]
         : []),
-    ...effectText("membersUnseen", 0, "group members were not shown a packet"),
+    ...effectText("membersUnseen", 0, "group members were not shown a red packet"),
     ...effectText("attemptsWithoutAccess", 0, "attempts were sent to access servers that were down"),
     ...effectText("messagesLost", 0, "messages were lost on its links"),
     ...effectText("creditsLate", k * REPORTED_MIN - 1, "payments were late"),
