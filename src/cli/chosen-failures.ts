@@ -22,6 +22,8 @@ export function chosenFailures(patterns: readonly string[], scenario: Scenario):
     ]);
     const hint =
       near === undefined ? `, such as ${known.slice(0, LISTED_MAX).join(", ")}` : `. Did you mean "${near}"?`;
-    throw new InputError(`--only: found "${pattern}", expected GROUP[/PART[/MODE]] of this scenario${hint}`);
+    throw new InputError(
+      `--only: found "${pattern}", expected GROUP[/COMPONENT[/MODE]] of this scenario${hint}`,
+    );
   });
 }

@@ -19,7 +19,7 @@ export const OUTCOMES: Readonly<Record<FailureVerdict, OutcomeWords>> = {
     heading: "Brief errors",
     meaning: "errors occur at first, but stop before the component is back",
   },
-  "no spare": { heading: "Not redundant", meaning: "requests that need the component fail until it is back" },
+  "no spare": { heading: "No fallback", meaning: "requests that need the component fail until it is back" },
   degrades: { heading: "Degraded", meaning: "responses are slow or incomplete, or messages are late" },
   "no harm": { heading: "No impact", meaning: "users notice nothing" },
   "not in use": { heading: "Not in use", meaning: "no traffic reaches the component, so nothing was tested" },

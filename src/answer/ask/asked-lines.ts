@@ -5,10 +5,19 @@ import { explanationLines } from "../summary.ts";
 import { timetableLines } from "./alert-lines.ts";
 import { failureLines } from "./failure-lines.ts";
 
-/** An answer as lines for a terminal: the sentences, and commands that reproduce them. @param isUnfolded see `failureLines` */
-export function askResultLines(asked: AskResult, isUnfolded = false): string[] {
+/**
+ * An answer as lines for a terminal: the sentences, and commands that reproduce them.
+ *
+ * @param isUnfolded see `failureLines`
+ * @param footer lines above the commands
+ */
+export function askResultLines(
+  asked: AskResult,
+  isUnfolded = false,
+  footer: readonly string[] = [],
+): string[] {
   const { headline, told: details, tries, edge, alerts, form } = asked;
-  if (asked.failures !== undefined) return failureLines(asked.failures, isUnfolded);
+  if (asked.failures !== undefined) return failureLines(asked.failures, isUnfolded, footer);
   // A search for causes keeps runs that no sentence needs.
   const isTold = (set: readonly string[]) =>
     asked.question !== "why" ||
@@ -18,6 +27,7 @@ export function askResultLines(asked: AskResult, isUnfolded = false): string[] {
     ...(form ? explanationLines(form) : [headline, ...details].flatMap(paragraphLines)),
     ...(alerts === undefined ? [] : ["", ...timetableLines(alerts)]),
     ...(form && asked.untried ? ["", CONTINUE_SEARCH] : []),
+    ...(footer.length === 0 ? [] : ["", ...footer]),
     ...(changed.length === 0 ? [] : ["", "To reproduce:"]),
     ...changed.flatMap(({ what, command }) => [`  # ${plainLine(what)}`, `  ${command}`]),
     ...(edge?.check == null ? [] : ["", "To check this recovery in CI:", `  ${edge.check}`]),

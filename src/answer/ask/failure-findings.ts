@@ -1,4 +1,4 @@
-import { max } from "d3-array";
+import { greatest, max } from "d3-array";
 import { type FailureRow, isHarmedBystander, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
 import {
   budgetsAreText,
@@ -89,9 +89,11 @@ export function dataText({ data }: FailureRow): string {
 /** How slow and how degraded the responses of the worst request type were; empty if they were as usual. */
 export function responsesText({ steps }: FailureRow): string {
   const degraded = max(steps, (step) => step.degraded) ?? 0;
-  const p99Ms = max(steps, (step) => step.slowP99Ms ?? undefined);
+  const slowest = greatest(steps, (step) => step.slowP99Ms ?? 0);
   return [
-    ...(p99Ms === undefined ? [] : [`The p99 latency rises to ${durationText(p99Ms, 2)}.`]),
+    ...(slowest?.slowP99Ms
+      ? [`The p99 latency of ${slowest.step} requests rises to ${durationText(slowest.slowP99Ms, 2)}.`]
+      : []),
     ...(degraded < NOTABLE_LOSS ? [] : [`Up to ${percentText(degraded, 2)} of responses are degraded.`]),
   ].join(" ");
 }

@@ -17,8 +17,17 @@ import {
 
 const NOT_RUN_MAX = 10;
 
-/** A survey for a terminal. Failures that need no attention get one sentence at most. @param isUnfolded whether all failures have details and commands */
-export function failureLines(survey: FailureSurvey, isUnfolded: boolean): string[] {
+/**
+ * A survey for a terminal. Failures that need no attention get one sentence at most.
+ *
+ * @param isUnfolded whether all failures have details and commands
+ * @param footer lines above the commands
+ */
+export function failureLines(
+  survey: FailureSurvey,
+  isUnfolded: boolean,
+  footer: readonly string[] = [],
+): string[] {
   const groups = failureGroups(survey);
   const detailed = groups.flatMap(({ rows, isFolded }) => (isFolded && !isUnfolded ? [] : rows));
   const example = groups.find(({ isFolded }) => isFolded && !isUnfolded)?.rows[0];
@@ -31,13 +40,28 @@ export function failureLines(survey: FailureSurvey, isUnfolded: boolean): string
     ]),
     fittedTable(databaseTable(survey, ({ id }) => id)),
     fittedTable(firstRows(notRunTable(survey), NOT_RUN_MAX, "failures.json")),
-    example === undefined ? [] : wrapped(`For the details of any failure, add its id: --only ${example.id}`),
-    detailed.flatMap((row) => [
-      `Reproduce ${plainLine(row.id)}, and search for fixes:`,
-      `  ${verdictCommand(row)}`,
-    ]),
+    [
+      ...setLines(survey),
+      ...(example === undefined
+        ? []
+        : wrapped(`For the details of any failure, add its id: --only ${example.id}`)),
+    ],
+    [
+      ...footer,
+      ...detailed.flatMap((row) => [
+        `Reproduce ${plainLine(row.id)}, and search for fixes:`,
+        `  ${verdictCommand(row)}`,
+      ]),
+    ],
   ];
   return blocks.filter((block) => block.length > 0).flatMap((block, i) => (i === 0 ? block : ["", ...block]));
+}
+
+/** Explains the ids of a scenario with one set, whose author need not know the word. */
+function setLines({ rows }: FailureSurvey): string[] {
+  const sets = new Set(rows.flatMap(({ group, like }) => (group === "set" ? like : [])));
+  const [set] = sets;
+  return sets.size === 1 ? wrapped(`${set} is the built-in database, which \`read\` and \`write\` use.`) : [];
 }
 
 const rowLines = ({ label, id }: FailureRow, sentences: readonly string[]): string[] => [

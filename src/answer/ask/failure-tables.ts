@@ -8,8 +8,8 @@ import { listText } from "../../result/listed.ts";
 import { countText, durationText, wholeText } from "../../result/number-text.ts";
 import type { ReportTable, Tone } from "../../result/report-table.ts";
 
-const REQUIRE_REDUNDANCY =
-  "These errors are expected without redundancy, so they need no attention. To require redundancy in a check, list the id under failures.survive.";
+const REQUIRE_FALLBACK =
+  "Nothing can take over, so these errors are expected. To make a check fail on them, list the id under failures.survive.";
 
 /** A row of a table for people, with the rows that are merged into it. */
 export interface ShownRow extends FailureRow {
@@ -21,7 +21,7 @@ export const failureGroups = ({ rows }: FailureSurvey) =>
   groups(rows, ({ verdict }) => verdict).map(([verdict, all]) => ({
     verdict,
     ...OUTCOMES[verdict],
-    advice: verdict === "no spare" ? REQUIRE_REDUNDANCY : undefined,
+    advice: verdict === "no spare" ? REQUIRE_FALLBACK : undefined,
     count: all.length,
     isFolded: !needsAttention(verdict),
     rows: all
@@ -60,9 +60,10 @@ function termsOf({ start, atMs, seed, rows }: FailureSurvey): string[] {
   const coarsest = max(rows, ({ k }) => k) ?? 1;
   const isOneScale = rows.every(({ k }) => k === coarsest);
   const lengths = secondsRangeText(rows.map(({ forMs }) => forMs));
-  const delays = secondsRangeText(rows.map(({ withinMs }) => withinMs));
+  const delaysMs = rows.map(({ withinMs }) => withinMs);
+  const delays = `${secondsRangeText(delaysMs)}${new Set(delaysMs).size > 1 ? ", depending on the component" : ""}`;
   return [
-    `Each failure was simulated alone for ${lengths}, from the busiest time (${timeOfDay(start, atMs)}, seed ${seed}). Budgets ignore the first ${delays} of a failure.`,
+    `Each failure was simulated alone for ${lengths}, from the busiest time (${timeOfDay(start, atMs)}, seed ${seed}). Budgets apply only after health checks and failovers have had time to act (${delays}).`,
     ...(coarsest === 1
       ? []
       : [

@@ -3,7 +3,6 @@ import { type ExperimentSetup, SEEDS_MAX } from "../../ask/base-run.ts";
 import { QUESTIONS } from "../../ask/questions.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { documentText } from "../../result/canonical-json.ts";
-import { listText } from "../../result/listed.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../alert-inputs.ts";
 import {
@@ -26,6 +25,7 @@ import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
 import { prepareFolder, writeFiles } from "../output-folder.ts";
 import { repeatCommand, replayCommand } from "../repeat-command.ts";
+import { reportLine } from "../report-line.ts";
 import { FolderStore } from "../run-store.ts";
 import { architectureReader, scenarioReader } from "../scenario-reader.ts";
 import { nameOf } from "../standard-input.ts";
@@ -203,12 +203,13 @@ async function deliver(
     files.push({ name: table.file, text: () => csvText(table) });
   }
   await writeFiles(folder, files);
-  const wrote = `Wrote ${listText(files.map(({ name }) => name))} to ${folder}\n`;
+  const wrote = reportLine(join(folder, `${found.question}.html`), found.failures !== undefined);
   if (flag(args, "json")) {
     await stdout.write(document, "data");
-    await stderr.write(wrote);
+    await stderr.write(`${wrote}\n`);
     return;
   }
   const { askResultLines } = await import("../../answer/ask/asked-lines.ts");
-  await stdout.write(`${askResultLines(found, listOption(args, "only").length > 0).join("\n")}\n\n${wrote}`);
+  const lines = askResultLines(found, listOption(args, "only").length > 0, [wrote]);
+  await stdout.write(`${lines.join("\n")}\n`);
 }

@@ -27,6 +27,7 @@ import { prepareFolder, staleFiles, staleFilesText } from "../output-folder.ts";
 import { type ProgressLine, withProgress } from "../progress-line.ts";
 import { MEASURED_OPTIONS, type Measurement, measuredOption } from "../read-measured.ts";
 import { repeatCommand } from "../repeat-command.ts";
+import { reportLine } from "../report-line.ts";
 import { nameOf } from "../standard-input.ts";
 import { mayColour, type Output, visible } from "../terminal.ts";
 import { finerText, runOptions, singleRunOptions, WINDOW_OPTIONS } from "../window-options.ts";
@@ -449,7 +450,7 @@ async function print(
 
 function filesText(folder: string, files: readonly string[]): string {
   return files.includes("report.html")
-    ? `Report: ${visible(join(folder, "report.html"))} (JSON and CSV files are in the same folder)`
+    ? reportLine(join(folder, "report.html"))
     : `Result: ${visible(join(folder, "result.json"))} (CSV files are in the same folder)`;
 }
 
