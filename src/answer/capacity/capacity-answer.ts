@@ -56,9 +56,9 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
   };
 }
 
-/** The result of a search for a terminal, with the answer first. */
-export function capacityLines(result: CapacityResult): string[] {
-  if (result.order) return orderLines(result, result.order);
+/** The result of a search for a terminal, with the answer first. @param footer lines above the commands */
+export function capacityLines(result: CapacityResult, footer: readonly string[] = []): string[] {
+  if (result.order) return orderLines(result, result.order, footer);
   const { system, notes, runs, axis, tested } = result;
   const { headline, details, more, but, hints = [] } = capacityAnswer(result);
   const { flags, points } = tested.plan;
@@ -68,7 +68,8 @@ export function capacityLines(result: CapacityResult): string[] {
     `Tested in ${runs} runs: ${axis} from ${points[0]?.values[0]} to ${points.at(-1)?.values[0]}${flags.length === 0 ? "" : `, with ${flags.join(" ")}`}`,
     300,
   );
-  if (result.tooCoarse !== undefined) return [...lead, ...hints, about];
+  const ending = footer.length === 0 ? [about] : [about, "", ...footer];
+  if (result.tooCoarse !== undefined) return [...lead, ...hints, ...ending];
   const limits = limitsTable(result);
   const prove = system && result.gap === undefined ? proofCommand(system) : undefined;
   return [
@@ -81,7 +82,7 @@ export function capacityLines(result: CapacityResult): string[] {
       ...sureText(result),
       ...notes.map((note) => `Note: ${note}.`),
     ]),
-    about,
+    ...ending,
     ...(prove === undefined ? [] : [`Find the limit of the larger system: ${plainLine(prove)}`]),
   ];
 }

@@ -1,9 +1,9 @@
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { cellOf, type Order } from "../../result/capacity/order.ts";
+import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
 import { fittedTable } from "../../result/terminal-table.ts";
 import { plainLine, wrapped } from "../../result/terminal-text.ts";
 import { optionsTable } from "./options-table.ts";
-import { itemsTable, letterOf, recommendedOf } from "./order-table.ts";
+import { itemsTable, letterOf, recommendedOf, UNIT_PRICE_COLUMN } from "./order-table.ts";
 import { orderAnswer } from "./order-words.ts";
 import {
   assumptionNotes,
@@ -14,9 +14,9 @@ import {
   unmetText,
 } from "./plan-notes.ts";
 
-/** A capacity plan for a terminal. */
-export function orderLines(result: CapacityResult, order: Order): string[] {
-  const { headline, details, but = [] } = orderAnswer(result, order);
+/** A capacity plan for a terminal. @param footer lines above the commands */
+export function orderLines(result: CapacityResult, order: Order, footer: readonly string[]): string[] {
+  const { headline, details, caveat = [], but = [] } = orderAnswer(result, order);
   const choice = recommendedOf(order);
   const letter = choice && letterOf(order, choice);
   const inLines = (...sentences: (string | readonly string[])[]) =>
@@ -24,17 +24,33 @@ export function orderLines(result: CapacityResult, order: Order): string[] {
   const notes = choice ? [...optionNotes(order, choice), ...assumptionNotes(order)] : [];
   const verification = (order.gate ?? cellOf(choice, "planned"))?.command;
   const blocks = [
-    inLines(`${headline}.`, details, but),
+    inLines(`${headline}.`, details, caveat, but),
     fittedTable(optionsTable(order), "figures"),
     inLines(order.unmet.map((unmet) => unmetText(order, unmet))),
-    choice ? fittedTable({ ...itemsTable(order, choice), caption: `Option ${letter} adds` }, "figures") : [],
-    noteLines([...notes, ...methodNotes(result, order)]),
+    choice && hasMoreDetail(choice) ? additionLines(order, choice) : [],
+    noteLines([...notes, ...methodNotes(order)]),
     [
+      ...footer,
       ...(choice ? [`Verify option ${letter}: ${plainLine(verification ?? "")}`] : []),
       ...order.unmet.map(({ purpose, command }) => `${NEXT_STEPS[purpose]}: ${plainLine(command)}`),
     ],
   ];
   return blocks.filter((lines) => lines.length > 0).flatMap((lines, i) => (i === 0 ? lines : ["", ...lines]));
+}
+
+/** Whether the list of an option's additions says more than the table of options. */
+const hasMoreDetail = ({ items }: Choice): boolean =>
+  items.length > 1 || items.some(({ copies, texts, region, campus }) => copies ?? texts ?? region ?? campus);
+
+function additionLines(order: Order, choice: Choice): string[] {
+  const { columns, rows } = itemsTable(order, choice);
+  // Beside the totals, a terminal has no room for the price of each unit.
+  const isShown = (_: unknown, column: number) => column !== UNIT_PRICE_COLUMN;
+  const caption = `Option ${letterOf(order, choice)} adds`;
+  return fittedTable(
+    { caption, columns: columns.filter(isShown), rows: rows.map((row) => row.filter(isShown)) },
+    "figures",
+  );
 }
 
 const COLUMNS = 80;

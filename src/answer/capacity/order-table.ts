@@ -122,13 +122,15 @@ function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
 
 export const hasTotalRow = ({ bill }: Order, { items }: Choice): boolean => bill !== null && items.length > 1;
 
+export const UNIT_PRICE_COLUMN = 3;
+
 /** Each value that an option changes, by component and place. */
 export function itemsTable(order: Order, choice: Choice): ReportTable {
   const { bill } = order;
   const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
   return {
     caption: "",
-    columns: ["Resource", "Today → new", "Added", ...(bill ? ["Price", bill.unit] : [])],
+    columns: ["Resource", "Today → new", "Added", ...(bill ? [`${bill.unit} each`, bill.unit] : [])],
     rows: hasTotalRow(order, choice)
       ? [
           ...rows,

@@ -16,6 +16,7 @@ import { percentText } from "../../result/number-text.ts";
 import { goalsText } from "../findings/verdict-text.ts";
 import {
   addedBy,
+  caseName,
   grownItems,
   growthText,
   isPartlyPriced,
@@ -36,16 +37,20 @@ import { unitsText } from "./size-words.ts";
 /** The headline of a capacity plan, and its lead. */
 export function orderAnswer(result: CapacityResult, order: Order): SearchAnswer {
   const choice = recommendedOf(order);
+  const caveat = limitToday(result, order) && result.system?.caveat;
   const but = warningsOf(order).join(" ") || undefined;
   return {
     ...headlineOf(order),
     tone: choice === undefined || missesGate(order) ? "bad" : but ? "warn" : "good",
     details: [
-      ...(choice && choice !== order.choices[0] ? [optionText(order, choice)] : []),
+      ...(choice && choice !== order.choices[0]
+        ? [...headroomText(order, choice), optionText(order, choice)]
+        : []),
+      ...(choice && isDegraded(cellOf(choice, "planned")) ? [degradationText(order, choice)] : []),
       planText(result, order),
       ...todayText(result, order),
-      ...(choice && isDegraded(cellOf(choice, "planned")) ? [degradationText(order, choice)] : []),
     ],
+    caveat: caveat && `But ${caveat}.`,
     more: [],
     but,
   };
@@ -96,28 +101,37 @@ function additionText(what: string, items: readonly OrderItem[]): string {
 const isForSurvival = ({ failures }: Order, { purposes }: Choice): boolean =>
   failures.isRequired && purposes.includes("survives");
 
+const isForHeadroom = (order: Order, choice: Choice): boolean =>
+  !missesGate(order) && !isForSurvival(order, choice) && cellOf(choice, "moreWork")?.verdict === "met";
+
 function purposeText(order: Order, choice: Choice): string {
   if (isForSurvival(order, choice)) return "to survive a failure";
-  return cellOf(choice, "moreWork")?.verdict === "met"
+  return isForHeadroom(order, choice)
     ? `for ${percentText(order.reserve)} headroom`
     : "for the planned traffic";
 }
+
+/** What the headroom of the headline means. */
+const headroomText = (order: Order, choice: Choice): string[] =>
+  isForHeadroom(order, choice)
+    ? [`With this headroom, the budgets are still met ${caseName(order, "moreWork")}.`]
+    : [];
 
 /** The letter of the option that the headline is about, and its price. */
 function optionText(order: Order, choice: Choice): string {
   const { bill } = order;
   const cost = costOf(choice);
   const name = `option ${letterOf(order, choice)}`;
-  const opening = missesGate(order) ? `For the planned traffic, the best is ${name}` : `That is ${name}`;
+  const opening = missesGate(order) ? `For the planned traffic, the best is ${name}` : `This is ${name}`;
   return bill && cost
     ? `${opening}, which costs ${isPartlyPriced(choice) ? "at least " : ""}${costText(cost, bill.unit)} more than today.`
     : `${opening}.`;
 }
 
 function planText({ system }: CapacityResult, { load, growth }: Order): string {
-  return system
-    ? `You plan for a peak of ${requestsText(perSecondText(system, load))}, ${comparisonText(growth)} today’s peak.`
-    : `You plan for ${comparisonText(growth)} today’s traffic.`;
+  if (system === undefined) return `You plan for ${comparisonText(growth)} today’s traffic.`;
+  const today = growth === 1 ? "peak" : requestsText(perSecondText(system, system.own.load));
+  return `You plan for a peak of ${requestsText(perSecondText(system, load))}, ${comparisonText(growth)} today’s ${today}.`;
 }
 
 /** A search proves a load some way below the real limit, so the system may handle more. */
@@ -125,15 +139,15 @@ function todayText(result: CapacityResult, order: Order): string[] {
   const { proven, system } = result;
   const limit = limitToday(result, order);
   if (limit === undefined) return [];
-  const short =
-    system && limit.number < system.own.load
-      ? `, which is less than today’s peak of ${requestsText(perSecondText(system, system.own.load))}`
-      : "";
+  const short = system && limit.number < system.own.load ? ", which is less than today’s peak" : "";
+  const handles = system?.caveat
+    ? "met the budgets in a test at"
+    : `${proven ? "" : "probably "}handles at least`;
   const choice = recommendedOf(order);
   const lacks = choice && isForSurvival(order, choice) ? "to survive a failure" : "for that headroom";
   const isEnough = limit.number >= order.load && choice !== undefined && choice !== order.choices[0];
   return [
-    `Today’s system ${proven ? "" : "probably "}handles at least ${valueTexts(result, limit)[1]}${system?.withoutFaults ? " without its faults" : ""}${short}${isEnough ? `: enough for the plan, but not ${lacks}` : ""}.`,
+    `Today’s system ${handles} ${valueTexts(result, limit)[1]}${system?.withoutFaults ? " without its faults" : ""}${short}${isEnough ? `: enough for the plan, but not ${lacks}` : ""}.`,
   ];
 }
 

@@ -22,7 +22,7 @@ import { FULL } from "../../result/parts/part-loads.ts";
 import { goalsText } from "../findings/verdict-text.ts";
 import { graceText } from "./option-rows.ts";
 import { caseName, letterOf, recommendedOf, shareText } from "./order-table.ts";
-import { atText, ifText } from "./search-words.ts";
+import { ifText } from "./search-words.ts";
 
 /** A labelled remark on a capacity plan. Each text begins a line. */
 export interface PlanNote {
@@ -198,11 +198,9 @@ function failuresText(order: Order): string[] {
 
 const BUDGETS_MAX = 6;
 
-/** The budgets, what was simulated, and the warning of the runs at today's limit. */
-export function methodNotes(result: CapacityResult, order: Order): PlanNote[] {
+/** The budgets, and what was simulated. */
+export function methodNotes(order: Order): PlanNote[] {
   const { goals, demand, start, failures } = order;
-  const limit = limitToday(result, order);
-  const caveat = result.system?.caveat;
   const time = (ms: number) => timeOfDay(start, ms);
   const budgets = goals.slice(0, BUDGETS_MAX).map(({ id, text }) => `“${id}”: ${text}`);
   if (goals.length > BUDGETS_MAX) budgets.push(`and ${goals.length - BUDGETS_MAX} more`);
@@ -211,10 +209,6 @@ export function methodNotes(result: CapacityResult, order: Order): PlanNote[] {
       ? ""
       : ` ${failures.count === 1 ? "The" : "Each"} failure was tested at peak traffic.`;
   return [
-    ...note(
-      "Warning",
-      limit && caveat ? [`Today’s system met the budgets ${atText(result, limit)}, but ${caveat}.`] : [],
-    ),
     ...note(goals.length === 1 ? "Budget" : "Budgets", budgets),
     ...note(
       "Simulated",

@@ -21,6 +21,8 @@ export interface SearchAnswer extends Answer {
   readonly more: readonly string[];
   /** Sentences with options or commands. The page folds them away. */
   readonly hints?: readonly string[];
+  /** A warning on the last of the details. */
+  readonly caveat?: string | undefined;
   /** A warning in red: a failure that today's traffic does not survive. */
   readonly but?: string | undefined;
 }

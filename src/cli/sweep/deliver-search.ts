@@ -11,6 +11,7 @@ import { csvText } from "../../result/csv/table.ts";
 import { parseJson } from "../../result/parse-json.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { type OutputFile, writeFiles } from "../output-folder.ts";
+import { reportLine } from "../report-line.ts";
 import type { Terminal } from "../terminal.ts";
 
 /** The answer of a search as a document, a page and lines of text, with all tested points. */
@@ -22,7 +23,8 @@ interface SearchDocuments {
   readonly ranges: unknown;
   readonly document: string;
   readonly page: string;
-  readonly lines: readonly string[];
+  /** The text for a terminal, with a line that names the files. */
+  readonly linesWith: (footer: string) => readonly string[];
   readonly tested: SweepResult;
 }
 
@@ -35,9 +37,11 @@ export async function deliverCapacity(
   terminal: Terminal,
 ): Promise<void> {
   const { renderCapacity } = await import("../../report/capacity/capacity-report.ts");
-  const [document, page, lines] = [documentText(result), renderCapacity(result, run), capacityLines(result)];
+  const document = documentText(result);
+  const page = renderCapacity(result, run);
+  const linesWith = (footer: string) => capacityLines(result, [footer]);
   const { runs, tested } = result;
-  const found = { file: "capacity.json", runs, ranges: rangesOf(result), document, page, lines, tested };
+  const found = { file: "capacity.json", runs, ranges: rangesOf(result), document, page, linesWith, tested };
   await deliver(found, folder, asJson, terminal);
 }
 
@@ -49,9 +53,11 @@ export async function deliverMix(
   terminal: Terminal,
 ): Promise<void> {
   const { renderMix } = await import("../../report/capacity/mix-report.ts");
-  const [document, page, lines] = [documentText(result), renderMix(result), mixLines(result)];
+  const document = documentText(result);
+  const page = renderMix(result);
+  const linesWith = (footer: string) => [...mixLines(result), "", footer];
   const { runs, tested } = result;
-  const found = { file: "mix.json", runs, ranges: rangesOf(result), document, page, lines, tested };
+  const found = { file: "mix.json", runs, ranges: rangesOf(result), document, page, linesWith, tested };
   await deliver(found, folder, asJson, terminal);
 }
 
@@ -85,7 +91,7 @@ async function deliver(
   asJson: boolean,
   { stdout, stderr }: Terminal,
 ): Promise<void> {
-  const { file, document, page, lines, tested } = found;
+  const { file, document, page, linesWith, tested } = found;
   const betterRuns = await runsOfBetterAnswer(folder, found);
   const files: OutputFile[] = [
     { name: file, text: () => document },
@@ -95,10 +101,10 @@ async function deliver(
   if (betterRuns === undefined) await writeFiles(folder, files);
   const wrote =
     betterRuns === undefined
-      ? `Report: ${join(folder, "report.html")}, data in ${file}\n`
-      : `Wrote nothing: ${join(folder, file)} already has a more precise result, from ${betterRuns} runs\n`;
+      ? reportLine(join(folder, "report.html"))
+      : `Wrote nothing: ${join(folder, file)} already has a more precise result, from ${betterRuns} runs`;
   if (asJson) {
     await stdout.write(document, "data");
-    await stderr.write(wrote);
-  } else await stdout.write(`${lines.join("\n")}\n\n${wrote}`);
+    await stderr.write(`${wrote}\n`);
+  } else await stdout.write(`${linesWith(wrote).join("\n")}\n`);
 }

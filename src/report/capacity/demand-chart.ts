@@ -1,4 +1,4 @@
-import { sort, ticks } from "d3-array";
+import { nice, sort, ticks } from "d3-array";
 import { type Demand, type DemandCurve, peakOf } from "../../result/capacity/demand.ts";
 import { countText } from "../../result/number-text.ts";
 import { Clock } from "../clock.ts";
@@ -35,6 +35,7 @@ const [HEIGHT_PX, TEXT_PX, LINE_PX, LEFT_PX] = [230, 13, 16, 42];
 const SCREENS = { wide: { px: 660, letters: 36 }, phone: { px: 366, letters: 16 } };
 /** A line above this multiple of the peak would flatten the curve, so it has only its label. */
 const HIGHEST = 5;
+const RATE_TICKS = 5;
 
 const X = { field: "x", type: "quantitative" };
 const Y = { field: "y", type: "quantitative" };
@@ -43,7 +44,7 @@ const Y = { field: "y", type: "quantitative" };
 export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Markup {
   const peak = peakOf(demand);
   const rates = lines.map(({ perSecond }) => perSecond).filter((rate) => rate <= HIGHEST * peak);
-  const top = 1.08 * Math.max(peak, ...rates) || 1;
+  const [, top] = nice(0, Math.max(peak, ...rates) || 1, RATE_TICKS);
   const curve = demand.rush ?? demand.whole;
   const textOf = (line: CapacityLine, screen: Frame["name"]) =>
     `${shortenMiddle(escapeControls(screen === "wide" ? line.label : line.short), SCREENS[screen].letters)}: ${line.isProven ? "" : "≈ "}${countText(line.perSecond)}${line.perSecond > top ? " ↑" : ""}`;
@@ -102,7 +103,7 @@ function timeTicks(start: string, { fromMs, toMs }: DemandCurve, { width }: Fram
 }
 
 function axes(top: number, times: readonly (readonly [number, string])[]): Spec {
-  const levels = ticks(0, top, 4);
+  const levels = ticks(0, top, RATE_TICKS);
   const plain = { title: null, grid: false, labelOverlap: false, labelFlush: false };
   const rateLabels = labels(levels.map((level) => [level, countText(level)]));
   return {

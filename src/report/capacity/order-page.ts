@@ -51,7 +51,7 @@ export function orderPage(result: CapacityResult, order: Order, tried: Markup): 
 ${order.unmet.map((unmet) => html`<p class="unmet">${text(unmetText(order, unmet))}</p>`)}
 ${hasRecommendation && order.choices.map((choice) => optionSection(order, choice))}
 <div class="two">${order.demand && demandSection(result, order, order.demand)}${hasRecommendation && assumptionSection(order)}</div>
-<section class="method"><h2>What was tested</h2>${notesMarkup(methodNotes(result, order))}</section>`,
+<section class="method"><h2>What was tested</h2>${notesMarkup(methodNotes(order))}</section>`,
     below: [],
     all: "the command for each result",
     table: html`${commands(order)}<h3>The limit of today’s system</h3>${tried}`,
@@ -138,11 +138,11 @@ function sensitivityTable(order: Order): Markup | null {
     assumption
       ? `${workText(assumption.meanMs * factor)}${kind === "planned" ? ", as assumed" : ""}`
       : capitalised(caseName(order, kind)),
-    enough ? `${isMet ? "" : "probably "}${letterOf(order, enough)}` : "none",
+    enough ? `${isMet ? "" : "probably "}${choiceName(order, enough)}` : "none",
     ...(bill ? [enough ? extraCostText(enough) : ""] : []),
   ]);
   const varied = assumption ? capitalised(timeNoun(assumption.key)) : "Traffic";
-  const columns = [varied, "Option needed", ...(bill ? [bill.unit] : [])];
+  const columns = [varied, "Smallest sufficient option", ...(bill ? [bill.unit] : [])];
   return tableMarkup({ caption: "", look: "list", columns, rows });
 }
 
