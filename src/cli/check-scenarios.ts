@@ -20,7 +20,7 @@ import { asksForGood, type Replication } from "../result/figures/figure.ts";
 import { msg, plainText } from "../result/message.ts";
 import type { Need } from "../result/parts/need.ts";
 import { conditionsOf, keysSentence, needsSentence } from "../result/parts/needs.ts";
-import { seedText } from "../result/seed-text.ts";
+import { runAmongText } from "../result/seed-text.ts";
 import { seedsOf } from "../result/seeds.ts";
 import { mergedAssumptions } from "../result/verdict-assumption.ts";
 import { architectureOf } from "../scenario/by-kind.ts";
@@ -218,9 +218,13 @@ function caveatOf(replications: readonly Replication[]): string | undefined {
   );
   const [first] = warned;
   if (first === undefined) return undefined;
-  if (warned.length === 1) return `But in ${seedText(first.seed)}, ${first.caveat}.`;
+  const run = runAmongText(
+    first.seed,
+    replications.map(({ seed }) => seed),
+  );
+  if (warned.length === 1) return `But in ${run} (--seed=${first.seed}), ${first.caveat}.`;
   const runs = `${warned.length < replications.length ? `${warned.length} of` : "all"} ${replications.length} runs`;
   return warned.every(({ caveat }) => caveat === first.caveat) && warned.length === replications.length
     ? `But ${runs} have this warning: ${first.caveat}.`
-    : `But ${runs} have a warning. For example, in ${seedText(first.seed)}, ${first.caveat}.`;
+    : `But ${runs} have a warning. For example, in ${run} (--seed=${first.seed}), ${first.caveat}.`;
 }

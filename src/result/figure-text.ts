@@ -33,19 +33,29 @@ export const roughFigureText = (
   ...others: readonly (number | null)[]
 ): string => distinctText(2, value, unit, others);
 
-function distinctText(
+export function distinctText(
   digitsMin: number,
   value: number,
   unit: FigureUnit,
   others: readonly (number | null)[],
 ): string {
+  return TEXTS[unit](value, distinctDigits(digitsMin, value, unit, others));
+}
+
+/** The number of digits with which a value does not look equal to any of `others`. */
+export function distinctDigits(
+  digitsMin: number,
+  value: number,
+  unit: FigureUnit,
+  others: readonly (number | null)[],
+): number {
   const text = TEXTS[unit];
   const readsLike = (other: number | null, digits: number): boolean =>
     other !== null && other !== value && text(other, digits) === text(value, digits);
   const distinct = others.filter((other) => !readsLike(other, DIGITS_MAX));
   let digits = digitsMin;
   while (distinct.some((other) => readsLike(other, digits))) digits++;
-  return text(value, digits);
+  return digits;
 }
 
 /** A slice of time by its length: "second", "minute", "10 s". */
@@ -69,10 +79,10 @@ export function changeIntervalText(low: number | null, high: number | null, unit
 }
 
 /** "2.5 s to 2.6 s", or "2.5 s or more" if an end is unknown. */
-export function intervalText(low: number | null, high: number | null, unit: FigureUnit): string {
-  if (low === null) return high === null ? "-" : `up to ${figureText(high, unit)}`;
-  if (high === null) return `${figureText(low, unit)} or more`;
-  return `${figureText(low, unit, high)} to ${figureText(high, unit, low)}`;
+export function intervalText(low: number | null, high: number | null, unit: FigureUnit, digits = 3): string {
+  if (low === null) return high === null ? "-" : `up to ${TEXTS[unit](high, digits)}`;
+  if (high === null) return `${TEXTS[unit](low, digits)} or more`;
+  return `${distinctText(digits, low, unit, [high])} to ${distinctText(digits, high, unit, [low])}`;
 }
 
 /** "at most 3 s", "at least 99.9 %", or both, with all digits of the limit. */
@@ -91,9 +101,12 @@ export function limitText(
 export function budgetText(
   { text, unit, max, min, isUnrecovered }: NamedLimit,
   value: number | null,
+  digits = 3,
 ): string {
   const measured =
-    value === null ? "has no data" : `is ${isUnrecovered ? "over " : ""}${figureText(value, unit, max, min)}`;
+    value === null
+      ? "has no data"
+      : `is ${isUnrecovered ? "over " : ""}${distinctText(digits, value, unit, [max, min])}`;
   return `${text} ${measured}; it must be ${limitText(max, min, unit)}`;
 }
 

@@ -1,4 +1,5 @@
 import { groups } from "d3-array";
+import { acceptLines, HOW_TO_ACCEPT } from "./accept-entry.ts";
 import { OUTCOMES } from "./failure-outcomes.ts";
 import { omittedKeyTexts, reactionsText, secondsRangeText } from "./failure-text.ts";
 import { figureText } from "./figure-text.ts";
@@ -49,37 +50,60 @@ function sizeText({ loss, lostRecords, accepted }: GateVerdict): string {
   return [rate, recordsText(lostRecords)].filter(Boolean).join(", ");
 }
 
-/** The outcome of a failure, and in how many runs it was not tolerated. */
-export function outcomeTexts(judged: GateVerdict): string[] {
-  const { id, verdict, outcome, misses, runs, reactions = [] } = judged;
-  if (outcome === null) return ["Not tested."];
+/** What happened in the worst run of a failure. The size follows here only if all runs tolerated the failure. */
+function outcomeText(judged: GateVerdict): string {
+  const { id, rule, verdict, outcome, misses, reactions = [] } = judged;
+  if (outcome === null) return "Not tested.";
   const { heading, meaning } = OUTCOMES[outcome];
-  const size = sizeText(judged);
-  if (verdict === "pass" && outcome === "short gap" && size !== "")
-    return [`${heading}: ${[size, reactionsText(id, reactions)].filter(Boolean).join("; ")}.`];
+  const size = misses === 0 ? sizeText(judged) : "";
   const sizeNote = size === "" ? "" : ` (${size})`;
-  if (misses === 0) return [`${heading}: ${meaning}${sizeNote}.`];
-  return [
-    `${heading}: ${meaning}.`,
-    `Not tolerated in ${misses} of ${runs} run${runs === 1 ? "" : "s"}${sizeNote}.`,
-  ];
+  if (verdict === "pass" && outcome === "short gap" && size !== "")
+    return `${heading}: ${[size, reactionsText(id, reactions)].filter(Boolean).join("; ")}.`;
+  const hasLastingErrors = outcome === "no spare" || outcome === "spare fails";
+  if (verdict !== "pass" || isAccepted(judged) || !hasLastingErrors)
+    return `${heading}: ${meaning}${sizeNote}.`;
+  return rule === "contain"
+    ? `Contained: only the requests that need the component are affected${sizeNote}.`
+    : `Within the budgets, although ${meaning}${sizeNote}.`;
 }
 
-/** The sentences below a failure: its outcome, why it has not passed, and what the file accepts. */
+/** "Not tolerated in 3 of 3 runs (error rate 100 %)" */
+function missesText(judged: GateVerdict): string {
+  const { misses, runs } = judged;
+  const size = sizeText(judged);
+  return `Not tolerated in ${misses} of ${runs} run${runs === 1 ? "" : "s"}${size === "" ? "" : ` (${size})`}`;
+}
+
+/** The outcome of a failure, and in how many runs it was not tolerated. */
+export const outcomeTexts = (judged: GateVerdict): string[] => [
+  outcomeText(judged),
+  ...(judged.misses === 0 ? [] : [`${missesText(judged)}.`]),
+];
+
+/** Why a failure has not passed. Without data, the reason is about a missing run, and not about the runs that miss the rule. */
+function whyTexts(judged: GateVerdict): string[] {
+  const { verdict, misses, why } = judged;
+  const reasons = why === null ? [] : [`Reason: ${why}.`];
+  if (misses === 0) return reasons;
+  return why === null || verdict === "no data"
+    ? [`${missesText(judged)}.`, ...reasons]
+    : [`${missesText(judged)}: ${why}.`];
+}
+
+/** The sentences below a failure: its outcome, why it has not passed, and what the file accepts. `acceptLines` follow the last one. */
 export function gateDetails(judged: GateVerdict): string[] {
-  const { verdict, why, omitted = [] } = judged;
+  const { verdict, misses, omitted = [] } = judged;
   return [
-    ...outcomeTexts(judged),
-    ...(why === null ? [] : [`Reason: ${why}.`]),
+    outcomeText(judged),
     ...(verdict === "pass" ? assumptionLines(judged) : omittedKeyTexts(omitted)),
+    ...whyTexts(judged),
     ...riskTexts(judged),
+    ...(misses === 0 ? [] : [HOW_TO_ACCEPT]),
   ];
 }
 
-function riskTexts({ accepted, misses, outcome }: GateVerdict): string[] {
-  const howToAccept =
-    misses === 0 ? [] : [`To accept this risk, list it in failures.accept as "${outcome}".`];
-  if (accepted === undefined) return howToAccept;
+function riskTexts({ accepted, misses }: GateVerdict): string[] {
+  if (accepted === undefined) return [];
   if (!accepted.isNeeded) return ["Its entry in failures.accept is no longer needed."];
   const limits = [
     `"${accepted.as}"`,
@@ -87,7 +111,7 @@ function riskTexts({ accepted, misses, outcome }: GateVerdict): string[] {
     recordsText(accepted.lostRecords),
   ];
   const label = misses === 0 ? "Accepted risk" : "This is worse than the accepted risk";
-  return [`${label}: ${limits.filter(Boolean).join(", ")} (${accepted.why}).`, ...howToAccept];
+  return [`${label}: ${limits.filter(Boolean).join(", ")} (${accepted.why}).`];
 }
 
 /** The commands that repeat the worst run of each failure that has not passed. */
@@ -103,5 +127,6 @@ export const gateMessageLines = (judged: GateVerdict): string[] => [
   `${judged.text}.`,
   `${ruleText(judged.rule, [judged])}.`,
   ...gateDetails(judged),
+  ...acceptLines(judged),
   ...gateCommands([judged]).map(({ command }) => command),
 ];

@@ -3,7 +3,7 @@ import { FAILURE_VERDICTS } from "./ask/failure-verdicts.ts";
 import { REACTIONS } from "./ask/failures.ts";
 import { listText } from "./listed.ts";
 import { assumesSchema } from "./verdict-assumption.ts";
-import { VERDICTS } from "./verdict-table.ts";
+import { type BudgetVerdict, VERDICTS } from "./verdict-table.ts";
 
 /** The verdict of the failure gate on a single failure. */
 export const gateVerdictSchema = z.strictObject({
@@ -62,6 +62,15 @@ export function notJudgedText(gates: readonly JudgedGate[]): string {
     ? ""
     : `, but does not judge the budget${ids.length === 1 ? "" : "s"} ${listText(ids, 4)}`;
 }
+
+/** Whether the gate is the result of a check, and so precedes the budgets: it does not pass, but no budget is missed. */
+export const isGateFirst = (budgets: readonly BudgetVerdict[], gate: JudgedGate | undefined): boolean =>
+  budgets.length > 0 &&
+  budgets.every(({ verdict }) => verdict !== "fail") &&
+  (gate?.verdicts.some(({ verdict }) => verdict !== "pass") ?? false);
+
+/** The heading of the budgets, if they follow the gate. */
+export const WITHOUT_FAILURES = "Without these failures";
 
 /** Whether a failure passes only because the file accepts its risk. */
 export const isAccepted = ({ verdict, accepted }: GateVerdict): boolean =>

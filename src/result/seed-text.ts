@@ -1,5 +1,15 @@
+const NUMBERED = /^(.+)\/(\d+)$/;
+
 /** A seed of `seedsOf` in words: "run 4 of seed 1" for "1/4". */
 export function seedText(seed: string): string {
-  const [, first = seed, run = "1"] = /^(.+)\/(\d+)$/.exec(seed) ?? [];
+  const [, first = seed, run = "1"] = NUMBERED.exec(seed) ?? [];
   return `run ${run} of seed ${first}`;
 }
+
+/** "run 4 of 5". A run that is not among `seeds` is named by its seed. */
+export const runAmongText = (seed: string, seeds: readonly string[] = []): string =>
+  seeds.includes(seed) ? `run ${seeds.indexOf(seed) + 1} of ${seeds.length}` : seedText(seed);
+
+/** "--seed=1/4 means run 4 of seed 1"; undefined for a seed without the number of a run. */
+export const seedOptionText = (seed: string): string | undefined =>
+  NUMBERED.test(seed) ? `--seed=${seed} means ${seedText(seed)}` : undefined;

@@ -1,13 +1,20 @@
 import { inPlainWords } from "../lab/result/lab-figures.ts";
 import { timeOfDay } from "./clock-text.ts";
 import type { DecidingDefaults } from "./deciding-defaults.ts";
-import { distanceText, figureText, intervalText, limitText } from "./figure-text.ts";
+import {
+  distanceText,
+  distinctDigits,
+  distinctText,
+  figureText,
+  intervalText,
+  limitText,
+} from "./figure-text.ts";
 import type { FigureUnit } from "./figures/figure.ts";
 import type { MetricNotes } from "./figures/metric-notes.ts";
 import { listText } from "./listed.ts";
 import { countText, durationText, percentText } from "./number-text.ts";
 import type { ReportTable } from "./report-table.ts";
-import { seedText } from "./seed-text.ts";
+import { runAmongText } from "./seed-text.ts";
 import { assumptionLines, type WithAssumptions } from "./verdict-assumption.ts";
 
 export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
@@ -155,16 +162,23 @@ export const isOfLostMessages = ({ lostCountAsMs, estimate }: BudgetVerdict): bo
 export const isOfStoppedQueue = ({ hasStoppedQueue, unit, verdict }: BudgetVerdict): boolean =>
   verdict === "fail" && unit === "ms" && hasStoppedQueue === true;
 
+/** An estimate has the same digits as its interval. Otherwise, rounding could put it outside. */
+export function estimateDigits({ estimate, low, high, max, min, unit }: BudgetVerdict): number {
+  const digits = estimate === null ? 3 : distinctDigits(3, estimate, unit, [max, min]);
+  return low === null ? digits : distinctDigits(digits, low, unit, [high]);
+}
+
 /** Estimate, interval, limit and margin. A figure that only depends on the end of the run has neither interval nor margin. */
 function figureCells(judged: BudgetVerdict): string[] {
   const { estimate, low, high, max, min, unit, verdict } = judged;
-  const figure = estimate === null ? "-" : figureText(estimate, unit, max, min);
+  const digits = estimateDigits(judged);
+  const figure = estimate === null ? "-" : distinctText(digits, estimate, unit, [max, min]);
   const limit = limitText(max, min, unit);
   if (verdict === "fail" && isOfLostMessages(judged)) return ["messages lost", "-", limit, "-"];
   if (isOfStoppedQueue(judged)) return ["queue stopped", "-", limit, "-"];
   if (verdict === "fail" && judged.isUnrecovered) return [`over ${figure}`, "-", limit, "-"];
   const margin = estimate === null || judged.margin === null ? "-" : distanceText(estimate, max, min, unit);
-  return [figure, intervalText(low, high, unit), limit, margin];
+  return [figure, intervalText(low, high, unit, digits), limit, margin];
 }
 
 /** The sentence on the worst run of a budget. @param start of the scenario's clock; null to leave out the period */
@@ -172,9 +186,10 @@ export function worstRunText(
   { seed, part, fromMs, toMs }: NonNullable<BudgetVerdict["worst"]>,
   value: string,
   start: string | null,
+  seeds?: readonly string[],
 ): string {
   const when = start === null ? "" : `, ${periodText(start, fromMs, toMs)}`;
-  return `Worst run: ${value}${part === "" ? "" : ` at ${part}`}${when} (${seedText(seed)}).`;
+  return `Worst run: ${value}${part === "" ? "" : ` at ${part}`}${when} (${runAmongText(seed, seeds)}).`;
 }
 
 export const periodText = (start: string, fromMs: number, toMs: number): string =>
@@ -184,10 +199,10 @@ export const periodText = (start: string, fromMs: number, toMs: number): string 
 
 /** The reason of a verdict, and its worst run. */
 export const verdictDetails =
-  (start: string | null) =>
+  (start: string | null, seeds?: readonly string[]) =>
   (judged: BudgetVerdict): string[] => {
     const { worst, unit, max, min } = judged;
     const worstRun =
-      worst === null ? [] : [worstRunText(worst, figureText(worst.value, unit, max, min), start)];
+      worst === null ? [] : [worstRunText(worst, figureText(worst.value, unit, max, min), start, seeds)];
     return [...reasonTexts(judged), ...worstRun];
   };

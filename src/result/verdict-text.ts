@@ -1,8 +1,15 @@
 import { inPlainWords } from "../lab/result/lab-figures.ts";
 import { budgetText } from "./figure-text.ts";
 import { STOPPED_QUEUE } from "./figures/metric-notes.ts";
+import { capitalised } from "./message.ts";
 import { percentText } from "./number-text.ts";
-import { type BudgetVerdict, budgetWords, isOfLostMessages, isOfStoppedQueue } from "./verdict-table.ts";
+import {
+  type BudgetVerdict,
+  budgetWords,
+  estimateDigits,
+  isOfLostMessages,
+  isOfStoppedQueue,
+} from "./verdict-table.ts";
 
 /** "99 % confidence interval: 82.8 % to 83.6 %"; undefined if the verdict has no interval. */
 export function confidenceIntervalText(judged: BudgetVerdict): string | undefined {
@@ -19,11 +26,14 @@ export function metricClause(judged: BudgetVerdict): string {
   if (isOfStoppedQueue(judged)) return `${metric} must be ${needs}, but ${STOPPED_QUEUE}`;
   if (judged.verdict === "fail" && judged.isUnrecovered)
     return `${metric} must be ${needs}, but is ${estimate}`;
-  return budgetText({ ...judged, text: metric }, judged.estimate);
+  return budgetText({ ...judged, text: metric }, judged.estimate, estimateDigits(judged));
 }
 
 /** `metricClause` with the confidence interval. */
 export function verdictClause(judged: BudgetVerdict): string {
   const interval = confidenceIntervalText(judged);
-  return interval === undefined ? metricClause(judged) : `${metricClause(judged)} (${interval})`;
+  const clause = `the ${metricClause(judged)}`;
+  return interval === undefined ? clause : `across all runs, ${clause} (${interval})`;
 }
+
+export const verdictSentence = (judged: BudgetVerdict): string => `${capitalised(verdictClause(judged))}.`;

@@ -1,4 +1,5 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
+import { acceptLines } from "../../result/accept-entry.ts";
 import { defaultLines } from "../../result/deciding-defaults.ts";
 import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
 import { type JudgedGate, notJudgedText } from "../../result/gate-verdict.ts";
@@ -6,7 +7,7 @@ import { MISS_LABELS, type MissRow } from "../../result/miss.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
 import { budgetWords, LOOKS, worstFirst } from "../../result/verdict-table.ts";
-import { verdictClause } from "../../result/verdict-text.ts";
+import { verdictSentence } from "../../result/verdict-text.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
 import { commandsOf } from "./commands.ts";
 import {
@@ -89,14 +90,14 @@ const STATE_PREDICATES = {
 function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
   const { id, verdict, seen } = judged;
   const same = sameRowsText(judged, scenario);
-  const observed = observedText(judged);
+  const observed = observedText(judged, scenario);
   const rows =
     observed === undefined
       ? []
       : [...paragraphs([`${observed}:`]), ...(seen?.rows ?? []).map((row) => `- ${rowItem(row)}`), ""];
   return [
     ...[`### ${markdownSafe(`Budget “${id}” ${STATE_PREDICATES[verdict]}`)}`, ""],
-    ...paragraphs([[`The ${verdictClause(judged)}.`, ...detailsOf(judged, scenario)].join(" ")]),
+    ...paragraphs([[verdictSentence(judged), ...detailsOf(judged, scenario)].join(" ")]),
     ...(same === undefined ? rows : paragraphs([same])),
     ...paragraphs(defaultLines(judged)),
   ];
@@ -107,7 +108,12 @@ function gateLines({ verdicts, notes }: JudgedGate, hasGood: boolean): string[] 
   const tables = failuresByRule(shown).flatMap((rule) => {
     const rows = rule.verdicts.map((judged) => {
       const { sign, word } = gateState(judged);
-      return [`${sign} ${word}`, judged.text, judged.id, gateDetails(judged).join(" ")];
+      return [
+        `${sign} ${word}`,
+        judged.text,
+        judged.id,
+        [...gateDetails(judged), ...acceptLines(judged)].join(" "),
+      ];
     });
     return [
       ...paragraphs([`${rule.title}.`]),

@@ -1,8 +1,9 @@
 import { inPlainWords } from "../../lab/result/lab-figures.ts";
+import { acceptLines } from "../../result/accept-entry.ts";
 import { defaultLines } from "../../result/deciding-defaults.ts";
 import { failureLine } from "../../result/failure-line.ts";
 import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
-import type { JudgedGate } from "../../result/gate-verdict.ts";
+import { isGateFirst, type JudgedGate, WITHOUT_FAILURES } from "../../result/gate-verdict.ts";
 import { indentedLines } from "../../result/indented-lines.ts";
 import { MISS_LABELS, type MissRow, rowText } from "../../result/miss.ts";
 import type { Tone } from "../../result/report-table.ts";
@@ -21,6 +22,7 @@ import {
   observedText,
   runText,
   sameRowsText,
+  shownRows,
 } from "./facts.ts";
 
 type Paint = NonNullable<Parameters<typeof terminalTable>[1]>;
@@ -50,17 +52,24 @@ function scenarioBlocks(scenario: CheckedScenario, paint: Paint, told: readonly 
   const met = verdicts.filter(({ verdict }) => verdict === "pass");
   const indent = 2 + Math.max(0, ...new Set(unmet.map((judged) => budgetWords(judged).state.length)));
   const error = errorText(scenario);
-  return [
-    [plainLine(`${file}: ${name} (${runText(scenario)})`)],
+  const budgets = [
     ...unmet.map((judged) => unmetLines(judged, scenario, indent, paint)),
     metLines(met, scenario, paint),
     [
       ...notesOf(scenario).flatMap((note) => (told.includes(note) ? [] : indentedLines(note, 0))),
       ...(error === undefined ? [] : [plainLine(error)]),
     ],
-    ...(failures === undefined ? [] : gateBlocks(failures, paint)),
-    commandsOf(scenario).flatMap(({ label, command }) => [plainLine(`${label}:`), `  ${plainLine(command)}`]),
   ];
+  const gate = failures === undefined ? [] : gateBlocks(failures, paint);
+  const commands = commandsOf(scenario).flatMap(({ label, command }) => [
+    ...indentedLines(`${label}:`, 0),
+    `  ${plainLine(command)}`,
+  ]);
+  const title = plainLine(`${file}: ${name}`);
+  const runs = `(${runText(scenario)})`;
+  return isGateFirst(verdicts, failures) && error === undefined && !scenario.interrupted
+    ? [[title], ...gate, [`${WITHOUT_FAILURES.toUpperCase()} ${runs}`], ...budgets, commands]
+    : [[`${title} ${runs}`], ...budgets, ...gate, commands];
 }
 
 /** A verdict's word in its colour, followed by spaces up to `width`. */
@@ -69,13 +78,15 @@ function stateCell(word: string, tone: Tone, width: number, { colour }: Paint): 
 }
 
 function unmetLines(judged: Judged, scenario: CheckedScenario, indent: number, paint: Paint): string[] {
-  const { id, verdict, seen } = judged;
+  const { id, verdict } = judged;
   const [first = "", ...rest] = indentedLines(`Budget “${id}”: ${verdictClause(judged)}.`, indent);
   const sentences = (texts: readonly string[]) => texts.flatMap((text) => indentedLines(text, indent));
   const same = sameRowsText(judged, scenario);
-  const observed = observedText(judged);
+  const observed = observedText(judged, scenario);
   const rows =
-    observed === undefined ? [] : [...sentences([`${observed}:`]), ...rowLines(seen?.rows ?? [], indent + 2)];
+    observed === undefined
+      ? []
+      : [...sentences([`${observed}:`]), ...rowLines(shownRows(judged, scenario), indent + 2)];
   return [
     `${stateCell(budgetWords(judged).state, LOOKS[verdict].tone, indent, paint)}${first.trimStart()}`,
     ...rest,
@@ -132,6 +143,7 @@ function gateBlocks({ verdicts, notes }: JudgedGate, paint: Paint): string[][] {
       return [
         `  ${stateCell(word, tone, width, paint)}${failureLine(judged.text, judged.id, indent)}`,
         ...gateDetails(judged).flatMap((text) => indentedLines(text, indent)),
+        ...acceptLines(judged).map((line) => `${" ".repeat(indent + 2)}${plainLine(line)}`),
       ];
     }),
   ]);

@@ -1,7 +1,7 @@
 import { groups } from "d3-array";
 import { gateCommands } from "../../result/gate-text.ts";
 import { listText } from "../../result/listed.ts";
-import { seedText } from "../../result/seed-text.ts";
+import { runAmongText, seedOptionText } from "../../result/seed-text.ts";
 import { worstFirst } from "../../result/verdict-table.ts";
 import type { CheckedScenario } from "../check-report.ts";
 
@@ -11,18 +11,19 @@ interface LabelledCommand {
 }
 
 /** The commands that reproduce each budget and failure that has not passed, and that search for causes. */
-export function commandsOf({ verdicts, failures }: CheckedScenario): LabelledCommand[] {
+export function commandsOf({ verdicts, failures, seeds }: CheckedScenario): LabelledCommand[] {
   const unmet = worstFirst(verdicts).filter(({ verdict }) => verdict !== "pass");
   const ofBudgets = groups(unmet, ({ seen, replay }) => seen?.replay ?? replay).flatMap(
-    ([command, budgets]) => {
+    ([command, budgets], i) => {
       if (command === null) return [];
       const seen = budgets.find((judged) => judged.seen !== undefined)?.seen;
       const seed = seen?.seed ?? budgets[0]?.worst?.seed;
       const ids = listText([...new Set(budgets.map(({ id }) => `“${id}”`))]);
+      const option = i === 0 && seed !== undefined ? seedOptionText(seed) : undefined;
       const label =
         seed === undefined
           ? `Reproduce the worst failure for ${ids}`
-          : `Reproduce ${seedText(seed)}, with a full report`;
+          : `Reproduce ${runAmongText(seed, seeds)}, with a full report${option ? ` (${option})` : ""}`;
       return [
         { label, command },
         ...(seen ? [{ label: "Find the cause, and test fixes", command: seen.ask }] : []),

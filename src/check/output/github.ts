@@ -3,7 +3,7 @@ import { gateMessageLines } from "../../result/gate-text.ts";
 import { plainLine } from "../../result/terminal-text.ts";
 import { assumptionLines } from "../../result/verdict-assumption.ts";
 import { reasonTexts } from "../../result/verdict-table.ts";
-import { verdictClause } from "../../result/verdict-text.ts";
+import { verdictSentence } from "../../result/verdict-text.ts";
 import {
   allVerdicts,
   type CheckedScenario,
@@ -96,10 +96,10 @@ function command(
 function messageLines(judged: Judged, scenario: CheckedScenario, path: string | undefined): string[] {
   const { replay, place } = judged;
   return [
-    `The ${verdictClause(judged)}.`,
+    verdictSentence(judged),
     ...reasonTexts(judged),
     ...worstTexts(judged, scenario),
-    ...seenLines(judged),
+    ...seenLines(judged, scenario),
     ...defaultLines(judged),
     ...(path === undefined && place.line !== null ? [`${place.file}:${place.line}:${place.column}`] : []),
     ...(replay === null ? [] : [replay]),

@@ -102,7 +102,7 @@ function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): strin
     ...assumptionLines(judged),
     ...(judged.verdict === "pass" && scenario.onlyIf !== undefined ? [scenario.onlyIf.text] : []),
     ...worstTexts(judged, scenario, junitFigure),
-    ...seenLines(judged),
+    ...seenLines(judged, scenario),
     ...defaultLines(judged),
     ...(judged.replay === null ? [] : [judged.replay]),
     place,

@@ -1,7 +1,7 @@
 import { DEFAULT_LABEL, defaultTexts } from "../../result/deciding-defaults.ts";
 import { NO_PROOF, type Seen } from "../../result/miss.ts";
 import type { Result } from "../../result/result.ts";
-import { seedText } from "../../result/seed-text.ts";
+import { runAmongText, seedOptionText } from "../../result/seed-text.ts";
 import { type BudgetVerdict, budgetWords } from "../../result/verdict-table.ts";
 import { confidenceIntervalText } from "../../result/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
@@ -26,6 +26,7 @@ export const namedRow = (name: string, content: Markup): Markup =>
 /** The budgets that one run shows, each with its curve and its rows; then the run itself, and its commands. */
 export function drawnRun(
   budgets: readonly [DrawnBudget, ...DrawnBudget[]],
+  seeds?: readonly string[],
 ): Record<"missed" | "run", Markup> {
   const [{ judged: worst, seen, result }] = budgets;
   const { recorded, clock } = viewOf(result);
@@ -44,11 +45,13 @@ export function drawnRun(
   const defaults = budgets
     .flatMap(({ judged }) => defaultTexts(judged))
     .map((text) => namedRow(DEFAULT_LABEL, html`<bdi>${text}</bdi>`));
-  const runName = html`<bdi>${seedText(shorten(seen.seed, 60))}</bdi>`;
+  const runName = html`<bdi>${shorten(runAmongText(seen.seed, seeds), 80)}</bdi>`;
+  const option = seedOptionText(shorten(seen.seed, 60));
+  const replay = html`${commandMarkup(seen.replay)}${option && html`<small><bdi>${option}</bdi></small>`}`;
   return {
-    missed: html`<p class="stand">The large numbers are from all runs. The charts, and the lines below them, show the worst run for “<bdi>${shorten(worst.id, 60)}</bdi>” (${runName}). ${NO_PROOF}</p>
+    missed: html`<p class="stand">Each budget’s result is from all runs together. All charts and their details are from ${runName}, the worst run for “<bdi>${shorten(worst.id, 60)}</bdi>”. ${NO_PROOF}</p>
 <div class="missed">${stripsMarkup({ ...run, strips }, clock)}</div>${defaults}`,
     run: html`<h3 class="check-heading">Traffic and faults in ${runName}</h3>${stripsMarkup(run, clock)}
-${namedRow("Reproduce this run", commandMarkup(seen.replay))}${namedRow("Find the cause", commandMarkup(seen.ask))}`,
+${namedRow("Reproduce this run", replay)}${namedRow("Find the cause", commandMarkup(seen.ask))}`,
   };
 }

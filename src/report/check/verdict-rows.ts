@@ -1,4 +1,5 @@
 import { groups } from "d3-array";
+import { acceptLines } from "../../result/accept-entry.ts";
 import { defaultLines } from "../../result/deciding-defaults.ts";
 import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
 import type { JudgedGate } from "../../result/gate-verdict.ts";
@@ -13,7 +14,7 @@ import {
   verdictDetails,
   worstFirst,
 } from "../../result/verdict-table.ts";
-import { verdictClause } from "../../result/verdict-text.ts";
+import { verdictSentence } from "../../result/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { withNbsp } from "../words.ts";
@@ -34,11 +35,12 @@ function verdictRow(
   subject: Markup,
   sentences: readonly string[],
   command: string | null,
+  yamlLines: readonly string[] = [],
 ): Markup {
   const paragraphs = sentences.map((text) => html`<p>${sentenceMarkup(text)}</p>`);
   const reproduce =
     command !== null && html`<p class="muted">To reproduce the worst run:</p>${commandMarkup(command)}`;
-  return html`<div class="check-row"><b class="state ${state.tone}">${state.sign} ${state.word}</b><div><p>${subject}</p>${paragraphs}${reproduce}</div></div>\n`;
+  return html`<div class="check-row"><b class="state ${state.tone}">${state.sign} ${state.word}</b><div><p>${subject}</p>${paragraphs}${yamlLines.map(commandMarkup)}${reproduce}</div></div>\n`;
 }
 
 const HEADINGS = {
@@ -49,15 +51,19 @@ const HEADINGS = {
 } as const;
 
 /** The budgets that need words, and have no chart, by verdict. */
-export function budgetRows(verdicts: readonly PageVerdict[], start: string | null): Markup[] {
+export function budgetRows(
+  verdicts: readonly PageVerdict[],
+  start: string | null,
+  seeds?: readonly string[],
+): Markup[] {
   const rowOf = (judged: PageVerdict) =>
     verdictRow(
       { word: budgetWords(judged).state, ...LOOKS[judged.verdict] },
       html`<b>Budget “<bdi>${shorten(judged.id, 80)}</bdi>”</b>`,
       [
-        `The ${verdictClause(judged)}.`,
+        verdictSentence(judged),
         ...assumptionLines(judged),
-        ...verdictDetails(start)(judged),
+        ...verdictDetails(start, seeds)(judged),
         ...(judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`),
         ...defaultLines(judged),
         ...(judged.severity === "warn" ? [ONLY_WARNS] : []),
@@ -78,6 +84,7 @@ export function gateRows({ verdicts, notes }: JudgedGate): Markup {
         html`<b><bdi>${judged.text}</bdi></b> <small>id: <bdi>${judged.id}</bdi></small>`,
         gateDetails(judged),
         judged.verdict === "pass" ? null : judged.replay,
+        acceptLines(judged),
       ),
     );
     return html`<h3 class="check-heading">${withNbsp(rule.title)}</h3>${rows}`;

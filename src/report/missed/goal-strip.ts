@@ -16,7 +16,13 @@ const LANE_PX = 56;
 /** Room below the lowest value of a curve that hangs from its limit, as a share of its range. */
 const FOOT = 0.15;
 
-const STAND_INS = { availability: "availability", queueAge: "age of the oldest message" } as const;
+/** Short names of the metrics that a curve shows, by the key `figure`. */
+const CURVE_NAMES: Readonly<Record<string, string>> = {
+  availability: "availability",
+  goodput: "goodput",
+  latency: "latency",
+  queueAge: "age of the oldest message",
+};
 
 const words = (text: string): Sentence => [{ name: withNbsp(text) }];
 
@@ -35,19 +41,19 @@ export function goalStrip(result: Result, goal: Goal, run: RunStrips, shown: Sho
   const numbered = (fault: FaultGroup | undefined) =>
     run.faults.filter(({ places }) => places.includes(fault?.places[0] ?? -1));
   const facts = (hasRows ? missRows(result, goal) : []).map(
-    ({ kind, what, detail, fault }): Fact => ({
-      value: MISS_LABELS[kind],
+    ({ kind, what, detail, fault }, i, rows): Fact => ({
+      value: kind === rows[i - 1]?.kind ? "" : MISS_LABELS[kind],
       tone: "context",
       what: [...words(what), " ", ...words(detail && `(${detail})`)],
       faults: numbered(fault),
     }),
   );
-  const needs = words(`must be ${limitText(max, min, unit)}`);
+  const needs = words(`but it must be ${limitText(max, min, unit)}`);
   return {
     kind: "goal",
     title: `Budget “${id}”`,
     about: words(about),
-    lanes: miss?.curve === undefined ? [] : [laneOf(miss.curve, run.axis)],
+    lanes: miss?.curve === undefined ? [] : [laneOf(miss.curve, run.axis, goal.figure)],
     figure: {
       value: withNbsp(estimate),
       tone: "lost",
@@ -65,7 +71,11 @@ export function withGoalStrips(result: Result, run: RunStrips, hasRows = true): 
 }
 
 /** Red is the distance from the limit: above it for a figure that should be low, and hanging from it for one that should be high. */
-function laneOf({ values, fromMs, windowMs, limit, better, unit, standIn }: MissCurve, axis: Span): Lane {
+function laneOf(
+  { values, fromMs, windowMs, limit, better, unit, standIn }: MissCurve,
+  axis: Span,
+  metric = "",
+): Lane {
   const levels = values
     .flatMap((value, w) =>
       value === null ? [] : { fromMs: fromMs + w * windowMs, toMs: fromMs + (w + 1) * windowMs, value },
@@ -81,13 +91,20 @@ function laneOf({ values, fromMs, windowMs, limit, better, unit, standIn }: Miss
   );
   const worst = greatest(levels, ({ value }) => (better === "less" ? value : -value));
   const figure = worst && roughFigureText(worst.value, unit, limit);
-  const texts = [`${figure} in the worst ${sliceText(windowMs)}`, `${figure} at worst`].map(words);
+  const name = CURVE_NAMES[standIn ?? metric];
+  const extreme = `${better === "less" ? "up" : "down"} to ${figure}`;
+  const inWorstSlice = `in the worst ${sliceText(windowMs)}`;
+  const texts = (
+    name === undefined
+      ? [`${extreme} ${inWorstSlice}`, extreme]
+      : [`${name} ${figure} ${inWorstSlice}`, `${name} ${extreme}`, extreme]
+  ).map(words);
   const line = `limit: ${figureText(limit, unit)}`;
   return {
     heightPx: LANE_PX,
     max: high - floor,
     columns,
-    level: { value: limit - floor, texts: [words(standIn ? `${STAND_INS[standIn]}, ${line}` : line)] },
+    level: { value: limit - floor, texts: [words(standIn ? `${name}, ${line}` : line)] },
     labels: worst === undefined ? [] : [{ fromMs: worst.fromMs, toMs: worst.toMs, tone: "lost", texts }],
   };
 }

@@ -6,8 +6,9 @@ import { checkText } from "../../../src/check/output/check-text.ts";
 import { checkAnnotations } from "../../../src/check/output/github.ts";
 import { checkJunit } from "../../../src/check/output/junit.ts";
 import { checkHtml } from "../../../src/cli/check-html.ts";
+import { acceptLines } from "../../../src/result/accept-entry.ts";
 import { omittedKeyTexts } from "../../../src/result/failure-text.ts";
-import { sampleReport, sampleScenario } from "./sample-report.ts";
+import { failing, sampleJudged, sampleReport, sampleScenario } from "./sample-report.ts";
 
 const HANGS: GateRun = {
   outcome: "stays down",
@@ -64,10 +65,11 @@ test("the terminal lists the failures by rule, the worst first, and ends with th
     until it is back.
       FAILED  External service “bank” hangs            id: partner/bank/hangs
               No recovery: the outage continues after the component is back.
-              Not tolerated in 2 of 2 runs (error rate 100 %).
-              Reason: budget “up” is missed.
               Calls have no timeout: the file does not set partners.bank.timeout.
-              To accept this risk, list it in failures.accept as "stays down".
+              Not tolerated in 2 of 2 runs (error rate 100 %): budget “up” is
+              missed.
+              To accept this risk, add this line to the list failures.accept:
+                - {failure: partner/bank/hangs, as: stays down, upTo: 100%, why: YOUR REASON}
 
     Must be survived: all budgets must be met again within 30 s, even if the
     component is not repaired.
@@ -86,6 +88,29 @@ test("every format has the id, the value for failures.accept, the unset key and 
   for (const text of [markdown, checkHtml(report), checkJunit(report), checkAnnotations(report)])
     for (const piece of ["partner/bank/hangs", "stays down", "partners.bank.timeout", HANGS.replay])
       expect(text).toContain(piece);
+});
+
+test("a gate that fails precedes the budgets, unless one of them is missed", () => {
+  for (const [budget, isFirst] of [
+    [sampleJudged(), true],
+    [failing(), false],
+  ] as const) {
+    const both = sampleReport([
+      sampleScenario({ verdicts: [budget], failures: { seeds: ["1"], verdicts, notes: [] } }),
+    ]);
+    for (const text of [checkText(both, { colour: false }), checkHtml(both)])
+      expect(text.indexOf("partner/bank/hangs") < text.lastIndexOf(budget.text)).toBe(isFirst);
+  }
+});
+
+test("the line for failures.accept covers the largest losses of all runs", () => {
+  const runs = [
+    { ...HANGS, outcome: "loses data" as const, loss: 0.031, lostRecords: 12 },
+    { ...HANGS, loss: 0.02 },
+  ];
+  expect(
+    acceptLines({ id: "a/b/down", text: "", rule: "contain", ...judgeFailure(runs, undefined) }),
+  ).toEqual(["- {failure: a/b/down, as: stays down, upTo: 4%, lostRecords: 12, why: YOUR REASON}"]);
 });
 
 test("unset keys of one kind share a sentence", () => {
