@@ -1,7 +1,7 @@
 import { FAILURE_VERDICTS } from "./ask/failure-verdicts.ts";
 import type { GateVerdict } from "./gate-verdict.ts";
 
-export const HOW_TO_ACCEPT = "To accept this risk, add this line to the list failures.accept:";
+export const HOW_TO_ACCEPT = "To accept this outcome (`as`) and error rate (`upTo`), add to failures.accept:";
 
 /** The line of YAML that accepts a failure as its runs showed it; none if all runs tolerated the failure. */
 export function acceptLines({ id, misses, outcome, loss, lostRecords, accepted }: GateVerdict): string[] {

@@ -70,7 +70,7 @@ export const isGateFirst = (budgets: readonly BudgetVerdict[], gate: JudgedGate 
   (gate?.verdicts.some(({ verdict }) => verdict !== "pass") ?? false);
 
 /** The heading of the budgets, if they follow the gate. */
-export const WITHOUT_FAILURES = "Without these failures";
+export const WITHOUT_FAILURES = "With no failure injected";
 
 /** Whether a failure passes only because the file accepts its risk. */
 export const isAccepted = ({ verdict, accepted }: GateVerdict): boolean =>

@@ -10,6 +10,11 @@ export function seedText(seed: string): string {
 export const runAmongText = (seed: string, seeds: readonly string[] = []): string =>
   seeds.includes(seed) ? `run ${seeds.indexOf(seed) + 1} of ${seeds.length}` : seedText(seed);
 
-/** "--seed=1/4 means run 4 of seed 1"; undefined for a seed without the number of a run. */
-export const seedOptionText = (seed: string): string | undefined =>
-  NUMBERED.test(seed) ? `--seed=${seed} means ${seedText(seed)}` : undefined;
+/** A seed outside a check: "seed 7", or "run 4 of seed 1". */
+export const seedName = (seed: string): string => (NUMBERED.test(seed) ? seedText(seed) : `seed ${seed}`);
+
+/** Explains a seed such as "1/4"; undefined for a seed without the number of a run. */
+export function seedOptionText(seed: string): string | undefined {
+  const [, base] = NUMBERED.exec(seed) ?? [];
+  return base === undefined ? undefined : `its seed ${seed} derives from seed ${base}`;
+}

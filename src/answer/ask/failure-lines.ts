@@ -61,7 +61,9 @@ export function failureLines(
 function setLines({ rows }: FailureSurvey): string[] {
   const sets = new Set(rows.flatMap(({ group, like }) => (group === "set" ? like : [])));
   const [set] = sets;
-  return sets.size === 1 ? wrapped(`${set} is the built-in database, which \`read\` and \`write\` use.`) : [];
+  return sets.size === 1
+    ? wrapped(`Requests with \`read\` or \`write\` use a built-in database, whose id is ${set}.`)
+    : [];
 }
 
 const rowLines = ({ label, id }: FailureRow, sentences: readonly string[]): string[] => [

@@ -9,7 +9,7 @@ import { countText, durationText, wholeText } from "../../result/number-text.ts"
 import type { ReportTable, Tone } from "../../result/report-table.ts";
 
 const REQUIRE_FALLBACK =
-  "Nothing can take over, so these errors are expected. To make a check fail on them, list the id under failures.survive.";
+  "Nothing can take over, so these errors are expected. If the system must survive one of these failures, add its id to failures.survive.";
 
 /** A row of a table for people, with the rows that are merged into it. */
 export interface ShownRow extends FailureRow {

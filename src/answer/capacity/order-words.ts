@@ -141,7 +141,7 @@ function todayText(result: CapacityResult, order: Order): string[] {
   if (limit === undefined) return [];
   const short = system && limit.number < system.own.load ? ", which is less than today’s peak" : "";
   const handles = system?.caveat
-    ? "met the budgets in a test at"
+    ? "met the budgets in a simulation at up to"
     : `${proven ? "" : "probably "}handles at least`;
   const choice = recommendedOf(order);
   const lacks = choice && isForSurvival(order, choice) ? "to survive a failure" : "for that headroom";

@@ -11,6 +11,7 @@ import {
 } from "../../result/parts/needs.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import { seedName } from "../../result/seed-text.ts";
 import { ROUGH_BELOW, ROUGH_MARK } from "../../result/significance.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { passAssumptionText } from "../../result/verdict-assumption.ts";
@@ -23,7 +24,6 @@ import { undeliveredText } from "../undelivered.ts";
 import { present } from "./cells.ts";
 import { countingNotes } from "./counting-notes.ts";
 import { mergedNotes, note } from "./note-codes.ts";
-import { seedText } from "./seed-text.ts";
 import { verdictOf } from "./verdict.ts";
 import { goalFigure, needsText } from "./what-if.ts";
 
@@ -49,7 +49,7 @@ export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["
 
 /** A seed such as "1/4" looks like a fraction. */
 function seedMeaning(seed: string): string {
-  const text = seedText(seed);
+  const text = seedName(seed);
   return text === `seed ${seed}` ? "" : ` (${text})`;
 }
 
@@ -57,7 +57,8 @@ function goalNotes(result: Result, goal: Goal): Note[] {
   const { id, isKept, alone, missedIn, assumes = [] } = goal;
   return present([
     isKept === null && verdictOf(result) !== "noVerdict" && whyUndecided(goal),
-    alone && note("one-kind", msg`met overall, but ${aloneMetricText(result, goal)}`, [id]),
+    alone &&
+      note("one-kind", msg`met for its request types together, but ${aloneMetricText(result, goal)}`, [id]),
     ...assumes.map((one) => isKept === true && note("assumption", passAssumptionText(one), [id])),
     missedIn && note("seeds", `missed in ${missedIn.runs} of ${missedIn.of} runs with different seeds`, [id]),
     isClaim(result, goal) &&

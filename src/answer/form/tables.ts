@@ -6,6 +6,7 @@ import { countText, durationText, percentText } from "../../result/number-text.t
 import type { ReportDocument, ReportTable } from "../../result/report-table.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import { seedName } from "../../result/seed-text.ts";
 import { scaledCountText } from "../../result/significance.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { clip } from "../../result/terminal-text.ts";
@@ -14,7 +15,6 @@ import { present } from "./cells.ts";
 import { type Form, formOf } from "./form.ts";
 import { isMissRow } from "./miss-rows.ts";
 import { noteLabel, noteText } from "./note-codes.ts";
-import { seedText } from "./seed-text.ts";
 import { totalsOf } from "./totals.ts";
 import { FACT_LABELS } from "./trial-lines.ts";
 import { STATE_WORDS, stateOf } from "./verdict.ts";
@@ -108,9 +108,7 @@ export function goalsTable(
     caption: except.length === 0 ? "Budgets" : "Other budgets",
     columns: ["", "", "result", "limit", "metric"],
     rows,
-    notes: present([
-      left > 0 && `${left} more ${left === 1 ? "budget is" : "budgets are"} met, with more margin.`,
-    ]),
+    notes: present([left > 0 && `${left} more ${left === 1 ? "budget is" : "budgets are"} met.`]),
   };
 }
 
@@ -142,7 +140,7 @@ export function requestsTable(result: Result): ReportTable {
     ];
   });
   const legend = present([
-    hasRefusals && "Errors are refused plus failed requests.",
+    hasRefusals && "Errors are requests that were refused, or failed by a timeout or an error response.",
     all.some(({ errors, offered }) => errors > LOSS_SHARES.some * offered) && "p50 and p99 leave out errors.",
   ]);
   return {
@@ -157,7 +155,7 @@ export function requestsTable(result: Result): ReportTable {
 export function runTitle(result: Result): string {
   const { scenario, seed, clock } = result;
   const times = [clock.fromMs, clock.toMs].map((ms) => timeOfDay(clock.start, ms)).join(" to ");
-  const ownSeed = scenarioValue(result, "run", "seed") === seed ? "" : `, ${seedText(clip(seed, 24))}`;
+  const ownSeed = scenarioValue(result, "run", "seed") === seed ? "" : `, ${seedName(clip(seed, 24))}`;
   return `${clip(scenario.name, 120)} (${times}${ownSeed})`;
 }
 

@@ -55,7 +55,7 @@ export function gateNotes(
   return [
     `Each failure was simulated alone${lengthsMs.length === 0 ? "" : ` for ${secondsRangeText(lengthsMs)}`}, from about ${timeOfDay(first.start, first.atMs)}, in ${SHIFTS_MS.length} runs with different seeds. It passes only if all runs pass.${hasSingleRuns ? " One run is enough if an equivalent component was tested before." : ""}`,
     labelled(OTHER_PEAK, otherStarts(first)),
-    `Each error rate is the highest of any request type.${rows.some(({ entry }) => entry.rule === "contain") ? " Errors that are allowed under “Must be contained” are not counted." : ""}`,
+    `Each error rate is that of the worst request type during the failure.${rows.some(({ entry }) => entry.rule === "contain") ? " Errors that are allowed under “Must be contained” are not counted." : ""}`,
     labelled(
       `These failures pass although their errors last over ${durationText(OUTAGE_MAX_MS)}, because the file does not set failures.within`,
       survived.flatMap(({ id, lossesEndMs }) =>

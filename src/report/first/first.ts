@@ -18,7 +18,7 @@ import { why } from "./why.ts";
 /** `live/player.js` shows these controls. */
 const PLAYER = {
   slider: html`<input type="range" id="slider" aria-label="Time of day" hidden><output id="cursor-time" for="slider" aria-hidden="true"></output>`,
-  buttons: html`<div class="player" id="player" role="group" aria-label="Playback of the run" hidden><button type="button" id="play">Play</button><span>Drag the time to move the map below.</span></div>`,
+  buttons: html`<div class="player" id="player" role="group" aria-label="Playback of the run" hidden><button type="button" id="play">Play</button><span>Drag the time to see the system below.</span></div>`,
 };
 
 /**

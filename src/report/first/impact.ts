@@ -21,12 +21,12 @@ interface Look {
 
 function lookOf(result: Result, { kind, about }: Harm): Look {
   // Only postponed requests are a degradation of one request type.
-  if (kind === "reduced" && about !== undefined) return { label: "Postponed requests", tone: "late" };
+  if (kind === "reduced" && about !== undefined) return { label: "Postponed, then successful", tone: "late" };
   const messages = hasPackets(result) ? "payments" : "messages";
   const looks: Partial<Record<Harm["kind"], Look>> = {
     answered: { label: "Errors", tone: "served" },
     unanswered: { label: "Errors", tone: "lost" },
-    unseen: { label: "Undelivered packets", tone: "lost" },
+    unseen: { label: "Red packets not shown", tone: "lost" },
     lostWrites: { label: "Lost writes", tone: "lost" },
     missing: { label: `Missing ${messages}`, tone: "lost" },
     late: { label: `Late ${messages}`, tone: "late" },

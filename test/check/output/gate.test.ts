@@ -68,7 +68,8 @@ test("the terminal lists the failures by rule, the worst first, and ends with th
               Calls have no timeout: the file does not set partners.bank.timeout.
               Not tolerated in 2 of 2 runs (error rate 100 %): budget “up” is
               missed.
-              To accept this risk, add this line to the list failures.accept:
+              To accept this outcome (\`as\`) and error rate (\`upTo\`), add to
+              failures.accept:
                 - {failure: partner/bank/hangs, as: stays down, upTo: 100%, why: YOUR REASON}
 
     Must be survived: all budgets must be met again within 30 s, even if the
