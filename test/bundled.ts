@@ -8,7 +8,7 @@ const ROOT = fileURLToPath(new URL("..", import.meta.url));
 const BUNDLE = join(ROOT, "dist/tested");
 
 /** Worker threads, which are started by their file's name. */
-const THREADS = ["execute/worker", "run/threads/region-thread", "report/report-thread"];
+const THREADS = ["analysis/execute/worker", "run/threads/region-thread", "report/report-thread"];
 
 const entryOf = (module: string): string => `src.${module.replaceAll("/", ".")}`;
 

@@ -19,7 +19,7 @@ const ENTRIES = {
   main: "cli/start.js",
   index: "index.js",
   kernel: "kernel/index.js",
-  worker: "execute/worker.js",
+  worker: "analysis/execute/worker.js",
   "region-thread": "run/threads/region-thread.js",
   "report-thread": "report/report-thread.js",
 };
@@ -67,11 +67,11 @@ async function bundleForNode() {
  */
 export async function bundle() {
   await bundleForNode();
-  const engine = await bundleForBrowsers("open/worker.js", "iife");
-  const page = await bundleForBrowsers("open/page/main.js", "es");
+  const engine = await bundleForBrowsers("web/editor/worker.js", "iife");
+  const page = await bundleForBrowsers("web/editor/page/main.js", "es");
   const licences = licencesOf([...engine.modules, ...page.modules]);
   const { before, after, hashes } = openPage({ code: page.code, licences });
-  const { code: unpack } = await bundleForBrowsers("open/page/unpacked.js", "iife", "packages");
+  const { code: unpack } = await bundleForBrowsers("web/editor/page/unpacked.js", "iife", "packages");
   rmSync(FOR_BROWSERS, { recursive: true, force: true });
   mkdirSync(FOR_BROWSERS);
   // A report contains the engine and the page in one package, which the page in it reads, too.

@@ -29,7 +29,7 @@ const forBrowsers = {
   name: "for-browsers",
   resolveId(wanted, importer) {
     if (wanted === "node:path") return this.resolve("pathe", pathOf("./"));
-    if (wanted === "vega" && importer?.endsWith("draw.js")) return pathOf("../what-if/vega.js");
+    if (wanted === "vega" && importer?.endsWith("draw.js")) return pathOf("../web/what-if/vega.js");
     if (wanted === "iconv-lite") return CODE_PAGES;
     if (UNUSED_TRANSFORMS.test(wanted)) return NOTHING;
     return inBrowsers(wanted, importer);

@@ -12,9 +12,9 @@ const STYLES = [
   "../report/style/form.css",
   "../report/style/strips.css",
   ...["base", "layout", "panel", "map", "answer", "survey", "run", "dialogs"].map(
-    (name) => `../open/page/style/${name}.css`,
+    (name) => `../web/editor/page/style/${name}.css`,
   ),
-  "../open/page/rehearsal/style.css",
+  "../web/editor/page/rehearsal/style.css",
 ];
 
 /**
@@ -41,7 +41,7 @@ export function openPage({ code, licences }) {
   const head = `<meta http-equiv="Content-Security-Policy" content="${policy}">\n<style>${style}</style>\n</head>`;
   // In JSON, the sign that begins an element can be escaped.
   const systems = JSON.stringify(startingSystems()).replaceAll("<", "\\u003c");
-  const [before, after] = read("../open/page/page.html")
+  const [before, after] = read("../web/editor/page/page.html")
     .replace("</head>", () => head)
     .split("</body>");
   return {

@@ -2,7 +2,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { parse } from "yaml";
 
-/** As in src/open/messages.ts. */
+/** As in src/web/editor/messages.ts. */
 const GIVEN_GALLERY = "(gallery)";
 const GALLERY = new URL("../../scenarios/", import.meta.url);
 

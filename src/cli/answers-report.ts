@@ -1,12 +1,12 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import type { ExperimentSetup } from "../ask/base-run.ts";
-import type { Executor } from "../execute/executor.ts";
+import type { ExperimentSetup } from "../analysis/ask/trials/base-run.ts";
+import type { Executor } from "../analysis/execute/executor.ts";
 import type { AskResult } from "../result/ask/asked.ts";
 import type { Result } from "../result/result.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 import type { Context } from "./command.ts";
-import { writeFiles } from "./output-folder.ts";
+import { writeFiles } from "./files/output-folder.ts";
 
 interface ReportContext {
   readonly folder: string;
@@ -60,7 +60,7 @@ async function withCauses(
   const why = answers.find(({ question }) => question === "why");
   if (why !== undefined)
     return { ...result, reruns: (await import("../result/ask/reruns-of.ts")).rerunsOf(why, result) };
-  const { explain } = await import("../ask/explain.ts");
+  const { explain } = await import("../analysis/ask/after-run/explain.ts");
   const { mergeOverrides } = await import("../result/override-path.ts");
   const read = (sets: readonly string[]) => setup.read(mergeOverrides(setup.sets, sets)) as Scenario;
   return explain(

@@ -1,10 +1,10 @@
 import type { Argv } from "yargs";
-import { nearest } from "../result/nearest.ts";
+import { nearest } from "../result/text/nearest.ts";
 import type { ScenarioInput } from "../scenario/load.ts";
 import type { Engine } from "./engine.ts";
 import type { ExitCode } from "./exit-code.ts";
 import { InputError } from "./input-error.ts";
-import type { Terminal } from "./terminal.ts";
+import type { Terminal } from "./terminal/terminal.ts";
 
 /** The terminal, the engine and the other objects that a command uses. */
 export interface Context {

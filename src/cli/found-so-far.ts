@@ -1,4 +1,4 @@
-import type { Terminal } from "./terminal.ts";
+import type { Terminal } from "./terminal/terminal.ts";
 
 /** Minimum time between two messages [ms]. */
 const EVERY_MS = 10_000;

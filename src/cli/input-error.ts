@@ -1,4 +1,4 @@
-import type { TaskOutcome } from "../execute/task.ts";
+import type { TaskOutcome } from "../analysis/execute/task.ts";
 import { InputError } from "../scenario/input-error.ts";
 
 export { InputError };

@@ -1,5 +1,5 @@
 import { engineVersion } from "../result/engine-version.ts";
-import { FilesRead } from "../scenario/files-read.ts";
+import { FilesRead } from "../scenario/read/files-read.ts";
 import type { ScenarioInput } from "../scenario/load.ts";
 import type { Command } from "./command.ts";
 import { askCommand } from "./commands/ask.ts";
@@ -26,9 +26,9 @@ import type { Engine } from "./engine.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
 import { lazyEngine } from "./lazy-engine.ts";
 import { parse } from "./parser.ts";
-import { processTerminal } from "./process-terminal.ts";
-import { readScenarioInput, STDIN } from "./standard-input.ts";
-import { safeTerminal, type Terminal } from "./terminal.ts";
+import { processTerminal } from "./terminal/process-terminal.ts";
+import { readScenarioInput, STDIN } from "./files/standard-input.ts";
+import { safeTerminal, type Terminal } from "./terminal/terminal.ts";
 
 export const COMMANDS: readonly Command[] = [
   runCommand,

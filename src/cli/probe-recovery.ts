@@ -1,13 +1,13 @@
-import { timeOfDay } from "../result/clock-text.ts";
+import { timeOfDay } from "../result/text/clock-text.ts";
 import { durationText, percentText, rateText } from "../result/number-text.ts";
-import type { RecoveryProbe } from "../result/recovery-probe.ts";
+import type { RecoveryProbe } from "../result/schema/recovery-probe.ts";
 import type { Result } from "../result/result.ts";
-import { terminalTable } from "../result/terminal-table.ts";
-import { wrapped } from "../result/terminal-text.ts";
+import { terminalTable } from "../result/text/terminal-table.ts";
+import { wrapped } from "../result/text/terminal-text.ts";
 import type { RunOptions } from "../run/run-options.ts";
 import type { LoadedScenario } from "./engine.ts";
-import { writeFiles } from "./output-folder.ts";
-import type { ProgressLine } from "./progress-line.ts";
+import { writeFiles } from "./files/output-folder.ts";
+import type { ProgressLine } from "./terminal/progress-line.ts";
 
 /** Name of the output file. */
 const FILE = "recovery.json";

@@ -15,16 +15,16 @@ export const PUBLISHED_SCHEMAS = {
     schema: async () => (await import("../result/json-schema.ts")).resultJsonSchema(),
   },
   "lab-result": document("a lab's result.json", "lab result", async () => {
-    const { LAB_RESULT_VERSION, labResultSchema } = await import("../lab/result/lab-result.ts");
+    const { LAB_RESULT_VERSION, labResultSchema } = await import("../result/lab/lab-result.ts");
     return [LAB_RESULT_VERSION, labResultSchema];
   }),
   check: document("check --json", "check", async () => {
-    const { CHECK_VERSION, checkReportSchema } = await import("../check/check-report.ts");
+    const { CHECK_VERSION, checkReportSchema } = await import("../analysis/check/check-report.ts");
     return [CHECK_VERSION, checkReportSchema];
   }),
   comparison: document("compare --json", "comparison", async () => {
     const { COMPARISON_VERSION } = await import("../result/compare/comparison.ts");
-    const { judgedComparisonSchema } = await import("../check/compare/compare-sides.ts");
+    const { judgedComparisonSchema } = await import("../analysis/check/compare/compare-sides.ts");
     return [COMPARISON_VERSION, judgedComparisonSchema];
   }),
   baseline: document("baseline write", "baseline", async () => {
@@ -49,7 +49,7 @@ export const PUBLISHED_SCHEMAS = {
   }),
   scale: document("run --measure-scale --json", "measured scale", async () => {
     const { MEASURED_SCALE_VERSION, measuredScaleSchema } = await import(
-      "../answer/compare/measured-scale.ts"
+      "../findings/compare/measured-scale.ts"
     );
     return [MEASURED_SCALE_VERSION, measuredScaleSchema];
   }),
@@ -58,7 +58,7 @@ export const PUBLISHED_SCHEMAS = {
     return [ASKED_VERSION, askedSchema];
   }),
   recovery: document("recovery.json of run --probe-recovery", "recovery", async () => {
-    const { RECOVERY_VERSION, recoveryProbeSchema } = await import("../result/recovery-probe.ts");
+    const { RECOVERY_VERSION, recoveryProbeSchema } = await import("../result/schema/recovery-probe.ts");
     return [RECOVERY_VERSION, recoveryProbeSchema];
   }),
 } satisfies Record<string, PublishedSchema>;

@@ -1,10 +1,10 @@
-import type { FiringAlert } from "../ask/alerts/firing.ts";
-import type { RehearsedRun } from "../open/server/protocol.ts";
+import type { FiringAlert } from "../analysis/ask/alerts/firing.ts";
+import type { RehearsedRun } from "../web/editor/server/protocol.ts";
 import type { Result } from "../result/result.ts";
-import { alertInputs } from "./alert-inputs.ts";
+import { alertInputs } from "./options/alert-inputs.ts";
 import { type Arguments, listOption } from "./command.ts";
-import { readText } from "./read-text.ts";
-import { architectureReader } from "./scenario-reader.ts";
+import { readText } from "./files/read-text.ts";
+import { architectureReader } from "./files/scenario-reader.ts";
 
 /** Finds the alerts of `--alerts` that fire in a rehearsal. Wrong rules are refused before the page opens. */
 export async function rehearsedAlerts(
@@ -14,9 +14,9 @@ export async function rehearsedAlerts(
   const rules = listOption(args, "alerts");
   if (rules.length === 0) return undefined;
   const { run } = await import("../run/run.ts");
-  const { Promtool } = await import("../ask/alerts/promtool.ts");
-  const { limitsFor } = await import("../ask/alerts/candidates.ts");
-  const { firingAlerts } = await import("../ask/alerts/firing.ts");
+  const { Promtool } = await import("../analysis/ask/alerts/promtool.ts");
+  const { limitsFor } = await import("../analysis/ask/alerts/candidates.ts");
+  const { firingAlerts } = await import("../analysis/ask/alerts/firing.ts");
   const read = async (text: string) => (await architectureReader({ text, name: file }))([]);
   const { metrics } = await read(await readText(file));
   const inputs = { ...(await alertInputs({ ...args, rules }, metrics, file)), promtool: new Promtool() };

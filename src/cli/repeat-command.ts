@@ -1,6 +1,6 @@
 import { isAbsolute, relative, resolve } from "node:path";
-import { commandText, hongbao } from "../result/command-text.ts";
-import { STDIN } from "./standard-input.ts";
+import { commandText, hongbao } from "../result/text/command-text.ts";
+import { STDIN } from "./files/standard-input.ts";
 
 interface RunFlags {
   /** Path of the scenario file, as typed. */

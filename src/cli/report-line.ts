@@ -1,4 +1,4 @@
-import { visible } from "./terminal.ts";
+import { visible } from "./terminal/terminal.ts";
 
 /** Names the page that a command wrote. It precedes the commands that end an output. */
 export const reportLine = (path: string, hasCsv = true): string =>

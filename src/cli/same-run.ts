@@ -1,4 +1,4 @@
-import type { LabResult } from "../lab/result/lab-result.ts";
+import type { LabResult } from "../result/lab/lab-result.ts";
 import type { Result } from "../result/result.ts";
 import { simulationHash } from "../result/simulation-hash.ts";
 

@@ -1,10 +1,10 @@
-import type { Executor, ListProgress } from "../execute/executor.ts";
+import type { Executor, ListProgress } from "../analysis/execute/executor.ts";
 import { type Arguments, type Context, flag } from "./command.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
 import { FoundSoFar } from "./found-so-far.ts";
 import { runFailure } from "./input-error.ts";
-import { type ExecutionPlace, openExecutor } from "./open-executor.ts";
-import { type ProgressLine, withProgress } from "./progress-line.ts";
+import { type ExecutionPlace, openExecutor } from "./options/open-executor.ts";
+import { type ProgressLine, withProgress } from "./terminal/progress-line.ts";
 
 /** Executor, interruption and progress for a command with many runs. */
 export interface RunsContext {
@@ -56,7 +56,7 @@ export async function withSearch(
   where: ExecutionPlace,
   search: (runs: SearchRunsContext) => Promise<ExitCode>,
 ): Promise<ExitCode> {
-  const { RunFailed, Stopped } = await import("../ask/trials.ts");
+  const { RunFailed, Stopped } = await import("../analysis/ask/trials/trials.ts");
   const searchWithMessages = async (runs: RunsContext) => {
     const found = new FoundSoFar(context.terminal, flag(args, "quiet") ? undefined : runs.endProgress);
     try {

@@ -1,4 +1,4 @@
-import { tryParseJson } from "../scenario/tables/json-lines.ts";
+import { tryParseJson } from "../scenario/measurements/json-lines.ts";
 import type { Containers } from "./containers.ts";
 import { Fields, type LeftOut } from "./fields.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";

@@ -1,4 +1,4 @@
-import { listText } from "../result/listed.ts";
+import { listText } from "../result/text/listed.ts";
 
 /** Maximum number of names in a note. */
 const NAMES_MAX = 6;

@@ -2,8 +2,8 @@ import { basename, extname } from "node:path";
 import { group } from "d3-array";
 import { type Document, isMap, parseAllDocuments, visit } from "yaml";
 import { InputError } from "../scenario/input-error.ts";
-import { withPlainBlanks } from "../scenario/odd-text.ts";
-import { depthOf } from "../scenario/yaml-depth.ts";
+import { withPlainBlanks } from "../scenario/read/odd-text.ts";
+import { depthOf } from "../scenario/read/yaml-depth.ts";
 
 /** An object of Kubernetes, as `kubectl get -o yaml` or `helm template` prints it. */
 export interface Manifest {

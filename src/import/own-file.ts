@@ -1,5 +1,5 @@
 import { durationText } from "../result/number-text.ts";
-import { inComment } from "../scenario/yaml-comment.ts";
+import { inComment } from "../scenario/write/yaml-comment.ts";
 import type { Imported } from "./import-system.ts";
 import { yamlWord } from "./scenario-text.ts";
 

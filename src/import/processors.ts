@@ -1,5 +1,5 @@
 import { group, rollup, sum } from "d3-array";
-import { nearest } from "../result/nearest.ts";
+import { nearest } from "../result/text/nearest.ts";
 import { InputError } from "../scenario/input-error.ts";
 import {
   type Counter,

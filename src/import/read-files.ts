@@ -2,7 +2,7 @@ import { readdirSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import { InputError } from "../scenario/input-error.ts";
 import { formatProblem } from "../scenario/problem.ts";
-import { openData } from "../scenario/read-source.ts";
+import { openData } from "../scenario/read/read-source.ts";
 import { type Manifest, manifestsIn, separated } from "./manifests.ts";
 import { checkRendered, isSource } from "./rendered.ts";
 import { type Counter, countersIn } from "./saved-counters.ts";

@@ -1,7 +1,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join, relative, resolve } from "node:path";
 import { parse } from "yaml";
-import { commandText } from "../result/command-text.ts";
+import { commandText } from "../result/text/command-text.ts";
 import { InputError } from "../scenario/input-error.ts";
 
 const KUSTOMIZATION = /(?:^|[\\/])kustomization(?:\.ya?ml)?$/i;

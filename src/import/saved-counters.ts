@@ -1,11 +1,11 @@
 import { group, max, min, pairs, sum } from "d3-array";
-import { clockText } from "../result/clock-text.ts";
+import { clockText } from "../result/text/clock-text.ts";
 import { InputError } from "../scenario/input-error.ts";
-import { tableColumns } from "../scenario/tables/column.ts";
-import { withoutScraper } from "../scenario/tables/figure.ts";
-import { tryParseJson } from "../scenario/tables/json-lines.ts";
-import { readQuantities } from "../scenario/tables/quantities.ts";
-import { readTimed } from "../scenario/tables/timed-table.ts";
+import { tableColumns } from "../scenario/measurements/column.ts";
+import { withoutScraper } from "../scenario/measurements/figure.ts";
+import { tryParseJson } from "../scenario/measurements/json-lines.ts";
+import { readQuantities } from "../scenario/measurements/quantities.ts";
+import { readTimed } from "../scenario/measurements/timed-table.ts";
 
 /** A counter of Prometheus, as saved from a range query. */
 export interface Counter {

@@ -1,5 +1,5 @@
 import { rate as rateUnit } from "../scenario/units/unit.ts";
-import { inComment } from "../scenario/yaml-comment.ts";
+import { inComment } from "../scenario/write/yaml-comment.ts";
 import type { Behavior, Scaling } from "./autoscalers.ts";
 import type { ModelCall, ModelService } from "./model.ts";
 import type { Probe } from "./probes.ts";

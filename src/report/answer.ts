@@ -1,4 +1,4 @@
-import type { Answer } from "../result/answer.ts";
+import type { Answer } from "../result/schema/answer.ts";
 import { html, type Markup } from "./markup.ts";
 import { withNbsp } from "./words.ts";
 

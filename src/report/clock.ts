@@ -1,4 +1,4 @@
-import { clockText, timeOfDay } from "../result/clock-text.ts";
+import { clockText, timeOfDay } from "../result/text/clock-text.ts";
 
 const MONTHS = "January February March April May June July August September October November December".split(
   " ",

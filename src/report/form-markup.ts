@@ -1,8 +1,8 @@
-import { asSentence } from "../answer/form/cells.ts";
-import { noteText } from "../answer/form/note-codes.ts";
-import { isFact, linesTable, whatIfTable } from "../answer/form/tables.ts";
-import type { Column, Explanation, Line } from "../result/form.ts";
-import type { ReportCell } from "../result/report-table.ts";
+import { asSentence } from "../findings/form/cells.ts";
+import { noteText } from "../findings/form/note-codes.ts";
+import { isFact, linesTable, whatIfTable } from "../findings/form/tables.ts";
+import type { Column, Explanation, Line } from "../result/schema/form.ts";
+import type { ReportCell } from "../result/text/report-table.ts";
 import { html, type Markup } from "./markup.ts";
 import { sentence } from "./sentence.ts";
 import { tableMarkup } from "./table-markup.ts";

@@ -1,6 +1,6 @@
-import { hasLateCredits } from "../result/late-messages.ts";
-import { REPORTED_MIN } from "../result/loss-windows.ts";
-import { constant, msg, type Sentence, sumAt, withText, withTimeText } from "../result/message.ts";
+import { hasLateCredits } from "../result/derived/late-messages.ts";
+import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
+import { constant, msg, type Sentence, sumAt, withText, withTimeText } from "../result/text/message.ts";
 import { countText, durationText } from "../result/number-text.ts";
 import type { View } from "./view.ts";
 

@@ -1,6 +1,6 @@
 import { greatest, sort, sum } from "d3-array";
-import { oncePerResult } from "../answer/once.ts";
-import { withFacts } from "../result/event-facts.ts";
+import { oncePerResult } from "../findings/once.ts";
+import { withFacts } from "../result/derived/event-facts.ts";
 import { scenarioList } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import { serversOf } from "../result/servers.ts";

@@ -1,5 +1,5 @@
 import { group } from "d3-array";
-import { withEnds, withFacts } from "../result/event-facts.ts";
+import { withEnds, withFacts } from "../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 

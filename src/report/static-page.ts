@@ -1,4 +1,4 @@
-import type { Answer } from "../result/answer.ts";
+import type { Answer } from "../result/schema/answer.ts";
 import { answerHeader } from "./answer.ts";
 import { readAssets } from "./assets.ts";
 import { hashSource, html, type Markup, raw } from "./markup.ts";

@@ -4,7 +4,7 @@ import {
   type ReportCell,
   type ReportTable,
   type Tone,
-} from "../result/report-table.ts";
+} from "../result/text/report-table.ts";
 import { html, Markup } from "./markup.ts";
 import { escapeControls, shorten } from "./safe-text.ts";
 import { sentence } from "./sentence.ts";

@@ -1,6 +1,6 @@
-import { isArray, type Json, sortedMembers } from "./canonical-json.ts";
+import { isArray, type Json, sortedMembers } from "./json/canonical-json.ts";
 import { type Result, resultSchema } from "./result.ts";
-import { roundFigure } from "./round-figure.ts";
+import { roundFigure } from "./text/round-figure.ts";
 
 /** Members whose numbers are not rounded. */
 const EXACT: ReadonlySet<string> = new Set(["scenario.resolved", "histograms"]);

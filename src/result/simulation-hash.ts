@@ -1,5 +1,5 @@
-import { canonicalJson, isArray, type Json } from "./canonical-json.ts";
-import { sha256Hex } from "./sha-256.ts";
+import { canonicalJson, isArray, type Json } from "./json/canonical-json.ts";
+import { sha256Hex } from "./json/sha-256.ts";
 
 /** Members that decide whether names of rungs matter. */
 interface RungReferences {

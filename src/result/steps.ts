@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { Result } from "./result.ts";
-import { CORE_STEPS, STEPS, type Step } from "./step-names.ts";
+import { CORE_STEPS, STEPS, type Step } from "./schema/step-names.ts";
 
 /** The steps of a result in display order: the scenario's own requests, or those of the gala. */
 export function stepsOf({ steps }: Pick<Result, "steps">): readonly Step[] {

@@ -2,8 +2,8 @@ import type { EdgeSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
 import type { Result } from "../result/result.ts";
 import { stepsOf } from "../result/steps.ts";
 import { retriesOf } from "../scenario/patience.ts";
-import { unpaidPackets } from "./collect-money.ts";
-import { rowsOf } from "./collect-own.ts";
+import { unpaidPackets } from "./collect/collect-money.ts";
+import { rowsOf } from "./collect/collect-own.ts";
 
 /** Families of parts whose utilisation cannot exceed 1. */
 const NEVER_OVER_FULL = ["carriers", "lines", "clusters"];

@@ -1,9 +1,9 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
 import type { Figure, Observation } from "../result/figures/figure.ts";
 import type { Result } from "../result/result.ts";
-import { maxSeedDifference } from "../result/significance.ts";
+import { maxSeedDifference } from "../result/derived/significance.ts";
 import type { Budget } from "../scenario/scenario.ts";
-import { comparedValue, isKeptWell } from "./goals.ts";
+import { comparedValue, isKeptWell } from "./budgets.ts";
 import { observeBudget } from "./observe/observe.ts";
 
 /**

@@ -1,4 +1,4 @@
-import { queueOfCount } from "../result/counts.ts";
+import { queueOfCount } from "../result/derived/counts.ts";
 import type { Figure } from "../result/figures/figure.ts";
 import type { Span } from "../result/span.ts";
 import { countsRequests } from "../scenario/budgets/counts-requests.ts";

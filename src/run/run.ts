@@ -21,7 +21,7 @@ export async function runObserved(
 ): Promise<{ result: Result; budgets: Figure[] }> {
   const { attemptLimitsMs } = options;
   if (attemptLimitsMs === undefined) return simulate(scenario, options, PLATFORM);
-  const { AttemptRecorder } = await import("../model/measure/attempt-recorder.ts");
+  const { AttemptRecorder } = await import("../model/assembly/watch/attempt-recorder.ts");
   let recorder: InstanceType<typeof AttemptRecorder> | undefined;
   const { result, budgets } = await simulate(
     scenario,

@@ -1,6 +1,6 @@
 import { compileDistribution } from "../kernel/compile-distribution.ts";
 import type { StandstillError } from "../kernel/standstill.ts";
-import { clockText } from "../result/clock-text.ts";
+import { clockText } from "../result/text/clock-text.ts";
 import type { Scenario } from "../scenario/scenario.ts";
 
 /** An error in a scenario that appears only when it runs. The message is for the author of the scenario. */

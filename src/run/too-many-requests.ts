@@ -1,5 +1,5 @@
 import { greatest } from "d3-array";
-import { SLOTS_MAX } from "../model/site/request-table.ts";
+import { SLOTS_MAX } from "../model/base/request-table.ts";
 import type { WorldOptions } from "../model/world.ts";
 import { rateText } from "../result/number-text.ts";
 import { peakRps } from "../scenario/checks/traffic.ts";

@@ -1,5 +1,5 @@
-import type { SourceNode } from "./located.ts";
-import { wordAt } from "./merge.ts";
+import type { SourceNode } from "./read/located.ts";
+import { wordAt } from "./read/merge.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
 
 type Kind = "architecture" | "lab";

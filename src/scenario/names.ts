@@ -1,6 +1,6 @@
 import type { BusyFamily } from "../result/figures/part-levels.ts";
 import type { Span } from "../result/span.ts";
-import { clustersOfCampus } from "./campus-weights.ts";
+import { clustersOfCampus } from "./places/campus-weights.ts";
 import { changesNothing, faultText } from "./parts/faults.ts";
 import { queuesByName } from "./parts/queues.ts";
 import type { Action, Fault, Scenario } from "./scenario.ts";

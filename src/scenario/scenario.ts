@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { type LabScenario, labSchema } from "../lab/scenario/lab-scenario.ts";
-import { type CustomNames, NO_NAMES } from "./custom-names.ts";
-import { DEFAULTS } from "./defaults.ts";
-import { choice, enumLeaf, maybeText, text } from "./leaf.ts";
+import { type LabScenario, labSchema } from "./lab/lab-scenario.ts";
+import { type CustomNames, NO_NAMES } from "./schema/custom-names.ts";
+import { DEFAULTS } from "./defaults/defaults.ts";
+import { choice, enumLeaf, maybeText, text } from "./schema/leaf.ts";
 import { accessSchema } from "./parts/access.ts";
 import { actionsSchema, switchesSchema } from "./parts/actions.ts";
 import { bankSchema } from "./parts/bank.ts";

@@ -17,7 +17,7 @@ const { openStream, Simulation } = await built("kernel/index.js");
 const { World } = await built("model/world.js");
 const { advance } = await built("run/advance.js");
 const { brokenLaws } = await built("run/broken-laws.js");
-const { collect } = await built("run/collect.js");
+const { collect } = await built("run/collect/collect.js");
 const { recordConsistency } = await built("run/record-consistency.js");
 const { loadScenario } = await built("scenario/load.js");
 

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { beforeEach, expect, test } from "vitest";
-import { allowedCores } from "../../src/cli/workers-option.ts";
+import { allowedCores } from "../../src/cli/options/workers-option.ts";
 
 let root = "";
 beforeEach(() => {

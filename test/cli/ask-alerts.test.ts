@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { askedSchema } from "../../src/result/ask/asked.ts";
-import { errorShare, rulesFor } from "../ask/alerts/judged.ts";
+import { errorShare, rulesFor } from "../analysis/ask/alerts/judged.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "hongbao-ask-alerts-"));

@@ -8,8 +8,8 @@ import { renderAskResult } from "../../src/report/ask/asked-report.ts";
 import { askedSchema } from "../../src/result/ask/asked.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import type { Step } from "../../src/result/result.ts";
-import { unansweredRequests } from "../../src/result/unanswered.ts";
-import { SHOP, TWO_REGIONS } from "../ask/failures/surveyed.ts";
+import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
+import { SHOP, TWO_REGIONS } from "../analysis/ask/failures/surveyed.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "hongbao-failures-"));

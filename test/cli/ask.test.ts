@@ -4,7 +4,7 @@ import { basename, join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { askedSchema } from "../../src/result/ask/asked.ts";
-import { plantedText } from "../ask/planted.ts";
+import { plantedText } from "../analysis/ask/planted.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 let folder = "";

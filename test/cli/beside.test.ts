@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { afterAll, beforeAll, expect, test, vi } from "vitest";
 import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
-import { ProgressLine } from "../../src/cli/progress-line.ts";
+import { ProgressLine } from "../../src/cli/terminal/progress-line.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 

@@ -2,15 +2,15 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { capacityAnswer } from "../../src/answer/capacity/capacity-answer.ts";
-import { findLimit } from "../../src/capacity/find-limit.ts";
-import { givenRange, loadsBetween } from "../../src/capacity/load-range.ts";
+import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
+import { findLimit } from "../../src/analysis/capacity/find-limit.ts";
+import { givenRange, loadsBetween } from "../../src/analysis/capacity/load-range.ts";
 import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
-import { optionsOf, setsOf } from "../../src/result/command-text.ts";
+import { optionsOf, setsOf } from "../../src/result/text/command-text.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { limitsOf } from "../../src/scenario/budgets/limits-of.ts";
-import { SHOP as SMALL_SHOP, shopTrials } from "../capacity/order/order-of.ts";
+import { SHOP as SMALL_SHOP, shopTrials } from "../analysis/capacity/order/order-of.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 /** Each server carries 25 requests a second. Its long queue hides an overload in a short run. */

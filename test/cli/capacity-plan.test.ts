@@ -6,8 +6,8 @@ import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { plannedLoad } from "../../src/scenario/parts/plan.ts";
-import { passes } from "../capacity/order/repeat.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { passes } from "../analysis/capacity/order/repeat.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 
 const SHOP = `version: 1

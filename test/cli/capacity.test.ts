@@ -6,7 +6,7 @@ import { main } from "../../src/cli/main.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { mixResultSchema } from "../../src/result/capacity/mix-result.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
-import { finished, hongbao, untilFinished } from "./sweep-process.ts";
+import { finished, hongbao, untilFinished } from "./sweep/sweep-process.ts";
 
 const DESK = `version: 1
 kind: lab

@@ -1,4 +1,4 @@
-import type { Output, Terminal } from "../../src/cli/terminal.ts";
+import type { Output, Terminal } from "../../src/cli/terminal/terminal.ts";
 
 /** A terminal made of strings, with a clock that tests advance. */
 export interface FakeTerminal extends Terminal {

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { fileURLToPath } from "node:url";
 import { beforeEach, expect, test } from "vitest";
-import { processTerminal } from "../../src/cli/process-terminal.ts";
+import { processTerminal } from "../../src/cli/terminal/process-terminal.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { IS_LINUX, IS_UNIX } from "../platform.ts";
 import { COMMANDS, interrupted, SHORT_COMMANDS } from "./interrupted-command.ts";

@@ -43,7 +43,7 @@ const OTHER_NODE = process.env.HONGBAO_OTHER_NODE;
 /** Runs all commands in one process with one pool of workers: a process each would load the simulator three times. */
 const IN_TURN = `
 const [{ main }, { lazyEngine }, { workerPool }, { processTerminal }] = await Promise.all(
-  ["cli/main", "cli/lazy-engine", "execute/worker-pool", "cli/process-terminal"].map((name) =>
+  ["cli/main", "cli/lazy-engine", "analysis/execute/worker-pool", "cli/terminal/process-terminal"].map((name) =>
     import(${JSON.stringify(join(ROOT, "dist"))} + "/" + name + ".js")));
 const pool = workerPool({ workers: 2 });
 const onThreads = async () => ({ ...pool, close: async () => {} });

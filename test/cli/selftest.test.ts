@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { LoadedLab } from "../../src/cli/engine.ts";
 import { main } from "../../src/cli/main.ts";
-import type { LabResult } from "../../src/lab/result/lab-result.ts";
+import type { LabResult } from "../../src/result/lab/lab-result.ts";
 import { fakeEngine } from "./fake-engine.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 

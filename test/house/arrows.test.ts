@@ -74,7 +74,7 @@ const ONLY_TYPES: Readonly<Record<string, readonly string[]>> = { check: ["scena
 const WORDS_FROM = 33;
 
 /** The first module of the code that a report runs in a browser. */
-const IN_BROWSERS = "src/open/worker.ts";
+const IN_BROWSERS = "src/web/editor/worker.ts";
 
 interface Import {
   from: string;

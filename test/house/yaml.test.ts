@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { ownTemplate, scenarioTemplate } from "../../src/scenario/template.ts";
+import { ownTemplate, scenarioTemplate } from "../../src/scenario/write/template.ts";
 import { ROOT } from "./sources.ts";
 
 test("Tools of YAML 1.1, for which a bare 22:34 is a number and a bare off is false, read what we write and document as we do.", () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { verdictsOf } from "../laws/verdicts-of.ts";
+import { verdictsOf } from "../system/laws/verdicts-of.ts";
 import { importFiles, serviceIn } from "./import-files.ts";
 import { answer, graphSeries, type MadeUpCalls, processorSeries, series } from "./made-up-metrics.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { timetableLines } from "../../src/answer/ask/alert-lines.ts";
+import { timetableLines } from "../../src/findings/ask/alert-lines.ts";
 import { alertsPicture } from "../../src/report/ask/alerts-picture.ts";
 import type { AlertAnswer, AlertsAnswer } from "../../src/result/ask/alerts.ts";
 

@@ -9,7 +9,7 @@ import { renderCheck } from "../../src/report/check/check-page.ts";
 import { renderReport } from "../../src/report/report.ts";
 import { percentText } from "../../src/result/number-text.ts";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 import { HANG_MS } from "../platform.ts";
 import { launch, openPage } from "./chromium.ts";
 import { drawnGala } from "./drawn.ts";

@@ -6,7 +6,7 @@ import { stripsOf } from "../../src/report/strips/choose.ts";
 import { viewOf } from "../../src/report/view.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
-import { smallNight } from "../laws/small-night.ts";
+import { smallNight } from "../system/laws/small-night.ts";
 
 const calm = await run(smallNight());
 

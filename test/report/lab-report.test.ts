@@ -1,10 +1,10 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { renderLab } from "../../src/lab/report/lab-report.ts";
-import type { LabResult } from "../../src/lab/result/lab-result.ts";
-import { labAnswer, labSummary } from "../../src/lab/result/lab-summary.ts";
-import { runLab } from "../../src/lab/run/lab-run.ts";
-import { lab } from "../lab/run/lab-text.ts";
+import { renderLab } from "../../src/report/lab/lab-report.ts";
+import type { LabResult } from "../../src/result/lab/lab-result.ts";
+import { labAnswer, labSummary } from "../../src/result/lab/lab-summary.ts";
+import { runLab } from "../../src/run/lab/lab-run.ts";
+import { lab } from "../run/lab/lab-text.ts";
 
 const HOSTILE = '</script><script>alert(1)</script>"\u202e';
 

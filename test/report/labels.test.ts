@@ -5,13 +5,13 @@ import fc from "fast-check";
 import type { Browser, Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
 import { readAssets } from "../../src/report/assets.ts";
-import { first } from "../../src/report/first/first.ts";
+import { first } from "../../src/report/first-screen/first.ts";
 import { page as pageOf } from "../../src/report/page.ts";
 import { viewOf } from "../../src/report/view.ts";
 import type { Result } from "../../src/result/result.ts";
 import { anyNight } from "./any-night.ts";
 import { launch, openPage } from "./chromium.ts";
-import { readBack } from "./first/figures-in.ts";
+import { readBack } from "./first-screen/figures-in.ts";
 import { PAGES } from "./pages.ts";
 
 /** In the page: texts that overlap, are shortened, or leave their box, their drawing or the page. */

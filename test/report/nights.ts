@@ -1,6 +1,6 @@
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
-import { atMs, townOf } from "../gallery/town.ts";
+import { atMs, townOf } from "../system/gallery/town.ts";
 
 interface Night {
   readonly file: string;

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { summary } from "../../src/answer/summary.ts";
+import { summary } from "../../src/findings/summary.ts";
 import { renderReport } from "../../src/report/report.ts";
 import { viewOf } from "../../src/report/view.ts";
 import { knobsOf } from "../../src/report/what-if/knobs.ts";
 import { csvText } from "../../src/result/csv/table.ts";
 import { tables } from "../../src/result/csv/tables.ts";
-import { runWorld, scenarioOf } from "../laws/small-night.ts";
+import { runWorld, scenarioOf } from "../system/laws/small-night.ts";
 
 /** Two regions and most of what can befall them: each fault has sentences of its own. */
 const LIBRARY = `

@@ -4,9 +4,9 @@ import { decodeResult } from "../../src/result/decode.ts";
 import { encodeResult } from "../../src/result/encode.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
-import { stored } from "../answer/stored.ts";
+import { stored } from "../findings/stored.ts";
 import { ROOT } from "../house/sources.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const STORED = join(import.meta.dirname, "stored");
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { rungTable } from "../../src/report/sections/rung-table.ts";
 import { viewOf } from "../../src/report/view.ts";
-import { figuresIn } from "./first/figures-in.ts";
+import { figuresIn } from "./first-screen/figures-in.ts";
 import { fixtureResult } from "./fixture.ts";
 
 test("each rung has the time for which it was taken and the requests that did without, the costliest rung first", () => {

@@ -1,6 +1,6 @@
 import { createHash } from "node:crypto";
 import { expect, test } from "vitest";
-import { sharesOfLimit } from "../../src/answer/capacity/budget-used.ts";
+import { sharesOfLimit } from "../../src/findings/capacity/budget-used.ts";
 import { placeAxis } from "../../src/report/drawing/point-chart.ts";
 import { renderSweep } from "../../src/report/sweep/sweep-report.ts";
 import type { SweepResult } from "../../src/result/sweep/sweep-result.ts";

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { canonicalJson, type Json } from "../../src/result/canonical-json.ts";
+import { canonicalJson, type Json } from "../../src/result/json/canonical-json.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { encodeResult } from "../../src/result/encode.ts";
 import type { Result } from "../../src/result/result.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { partLoads } from "../../src/result/parts/part-loads.ts";
-import { runWorld, scenarioOf } from "../laws/small-night.ts";
+import { runWorld, scenarioOf } from "../system/laws/small-night.ts";
 
 test("if a service's cores are saturated, its threads wait for them, and do not count as saturated", () => {
   const { result } = runWorld(

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { hasNoHeadroom, headroomByPart } from "../../src/result/parts/headroom.ts";
 import { run } from "../../src/run/run.ts";
-import { steady, system } from "../ask/small-system.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { steady, system } from "../analysis/ask/small-system.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const LOSING = system(`
 traffic: {pay: ${steady(2)}}

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { labResultSchema } from "../../src/lab/result/lab-result.ts";
-import { runLab } from "../../src/lab/run/lab-run.ts";
+import { labResultSchema } from "../../src/result/lab/lab-result.ts";
+import { runLab } from "../../src/run/lab/lab-run.ts";
 import { jsonSchemaOf, resultJsonSchema } from "../../src/result/json-schema.ts";
-import { lab } from "../lab/run/lab-text.ts";
+import { lab } from "../run/lab/lab-text.ts";
 import { sampleResult } from "./sample-result.ts";
 
 /** Members that results of an earlier time do not have. */

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { figureText, limitText, relativeText } from "../../src/result/figure-text.ts";
+import { figureText, limitText, relativeText } from "../../src/result/text/figure-text.ts";
 import {
   countText,
   durationText,

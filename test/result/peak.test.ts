@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { peakOf } from "../../src/answer/first/peak.ts";
-import { peakText } from "../../src/answer/form/verdict.ts";
-import { plainText } from "../../src/result/message.ts";
+import { peakOf } from "../../src/findings/first-screen/peak.ts";
+import { peakText } from "../../src/findings/form/verdict.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { customStep } from "../../src/result/steps.ts";
-import { stored } from "../answer/stored.ts";
-import { resultOf } from "../cases/small-result.ts";
+import { stored } from "../findings/stored.ts";
+import { resultOf } from "../system/cases/small-result.ts";
 
 test("A rush that lasts for most of a run is a peak, and a steady load is told by its usual rate.", async () => {
   const peakWith = async (more: string) =>

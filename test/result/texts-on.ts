@@ -1,4 +1,4 @@
-import { findingRecords } from "../../src/answer/form/records.ts";
+import { findingRecords } from "../../src/findings/form/records.ts";
 import type { Result } from "../../src/result/result.ts";
 
 /** All findings of a run on a question, in words. */

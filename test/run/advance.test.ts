@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { World } from "../../src/model/world.ts";
 import { advance } from "../../src/run/advance.ts";
 import { brokenLaws } from "../../src/run/broken-laws.ts";
-import { collect } from "../../src/run/collect.ts";
+import { collect } from "../../src/run/collect/collect.ts";
 import { run, runObserved } from "../../src/run/run.ts";
-import { smallNight } from "../laws/small-night.ts";
+import { smallNight } from "../system/laws/small-night.ts";
 
 interface Told {
   toMs: number;

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { address, FAN_OUT } from "../../src/model/workflow/mail.ts";
-import { SHARE } from "../../src/model/workflow/step.ts";
+import { address, FAN_OUT } from "../../src/model/base/mail.ts";
+import { SHARE } from "../../src/model/base/step.ts";
 import { World } from "../../src/model/world.ts";
 import { advance } from "../../src/run/advance.ts";
-import { smallNight } from "../laws/small-night.ts";
+import { smallNight } from "../system/laws/small-night.ts";
 
 /** Five seconds of shakes that win nothing, or of nothing at all, and a minute to drain. */
 function quietWorld(shakes: string): World {

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { plainText } from "../../src/result/message.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { conditionsOf, needsSentence } from "../../src/result/parts/needs.ts";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** A deploy of a service whose database can answer the calls only if the cache still has most answers. */
 const DEPLOY = `

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { summary } from "../../src/answer/summary.ts";
+import { summary } from "../../src/findings/summary.ts";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** A shop with 4 threads, whose pages take 100 ms. It can answer 40 a second. */
 const shop = (rate: number, queue = "") =>

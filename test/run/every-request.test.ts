@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { judgementOf } from "../../src/answer/judgement.ts";
+import { judgementOf } from "../../src/findings/judgement.ts";
 import type { Result, Step } from "../../src/result/result.ts";
 import { groupTotals } from "../../src/result/steps.ts";
 import { runObserved } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** Half of the requests are answered at once, the others after an hour: the run ends before. */
 const HANGING = `

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const QUIET = `
 version: 1

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { jackknifed } from "../../src/check/estimate.ts";
-import { perform } from "../../src/execute/perform.ts";
+import { jackknifed } from "../../src/analysis/check/estimate.ts";
+import { perform } from "../../src/analysis/execute/perform.ts";
 import type { Figure } from "../../src/result/figures/figure.ts";
 import { figureOfEveryRun } from "../../src/scenario/budgets/limits-of.ts";
 import { load } from "../scenario/small.ts";

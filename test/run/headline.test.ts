@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { Curve, type CurveParams } from "../../src/model/traffic/curve.ts";
 import { run } from "../../src/run/run.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { scenarioOf, smallNight } from "../laws/small-night.ts";
+import { scenarioOf, smallNight } from "../system/laws/small-night.ts";
 
 const gala = scenarioOf("{version: 1, name: the gala, extends: spring-festival-2015.yaml}");
 const within = (share: number, value: number | null, published: number) =>

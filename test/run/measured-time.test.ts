@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { countedSince } from "../../src/model/measure/totals.ts";
 import type { Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** Three minutes of steady traffic that passes every part with totals. */
 const SHOP = `

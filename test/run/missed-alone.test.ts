@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { formOf } from "../../src/answer/form/form.ts";
+import { formOf } from "../../src/findings/form/form.ts";
 import { run } from "../../src/run/run.ts";
 import { load } from "../scenario/small.ts";
 

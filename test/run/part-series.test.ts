@@ -1,9 +1,9 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { run } from "../../src/run/run.ts";
-import { steady, system } from "../ask/small-system.ts";
-import { resultOf } from "../cases/small-result.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { steady, system } from "../analysis/ask/small-system.ts";
+import { resultOf } from "../system/cases/small-result.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 test("The share of calls that a partner does not serve is that of all its callers.", async () => {
   const { series } = await run(

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { judgementOf } from "../../src/answer/judgement.ts";
-import { plainText } from "../../src/result/message.ts";
+import { judgementOf } from "../../src/findings/judgement.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const SYSTEM = (more: string) => `version: 1
 name: small

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { run as runBuilt } from "../../dist/index.js";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** Everybody gets a busy page and shakes again at once, on a network without delays. */
 const NO_DELAYS = scenarioOf(`

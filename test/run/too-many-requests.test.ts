@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../src/run/run.ts";
 import { inWordsOf, ScenarioFault } from "../../src/run/scenario-fault.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const scenario = scenarioOf(`
 version: 1

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { findingRecords } from "../../src/answer/form/records.ts";
+import { findingRecords } from "../../src/findings/form/records.ts";
 import { run } from "../../src/run/run.ts";
 import { usersTimeout } from "../../src/scenario/patience.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** A system that is asked for `a` for 20 s. */
 const system = (rate: string, does: string, more: string): string => `version: 1

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { runObserved } from "../../src/run/run.ts";
-import { smallNight } from "../laws/small-night.ts";
+import { smallNight } from "../system/laws/small-night.ts";
 
 test("figures of a window do not include the warm-up", async () => {
   const night = smallNight(

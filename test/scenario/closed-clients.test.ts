@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { retriesOf, timeoutOf } from "../../src/scenario/patience.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const LOAD_TEST = `
 version: 1

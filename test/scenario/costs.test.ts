@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { billLines } from "../../src/result/bill.ts";
-import { billOf } from "../../src/scenario/bill.ts";
+import { billLines } from "../../src/result/schema/bill.ts";
+import { billOf } from "../../src/scenario/parameters/bill.ts";
 import { load, messages, small } from "./small.ts";
 
 const LAYOUT = `regions: [{id: a, users: 60%, campuses: [a1]}, {id: b, users: 40%, campuses: [b1]}]

@@ -5,7 +5,7 @@ import { run } from "../../src/run/run.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const PAGE = readFileSync("docs/how-to/databases.md", "utf8");
 const [, SHOP = ""] = /```yaml\n(.*?)```/s.exec(PAGE) ?? [];

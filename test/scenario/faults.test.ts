@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { faultsSchema, faultTarget, faultText, wordsOf } from "../../src/scenario/parts/faults.ts";
-import { exampleOf } from "../../src/scenario/schema-walk.ts";
+import { exampleOf } from "../../src/scenario/schema/schema-walk.ts";
 import { load, small } from "./small.ts";
 
 /** Every kind of fault with nothing but what it must have. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { customStep } from "../../src/result/steps.ts";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 import { messages } from "./small.ts";
 
 const requests = (names: string[]) =>

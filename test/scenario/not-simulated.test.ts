@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { keysText } from "../../src/scenario/keys.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { keysText } from "../../src/scenario/reference/keys.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const shop = (terms: string) => `
 version: 1

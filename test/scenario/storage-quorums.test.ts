@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { readsAreNeverStale } from "../../src/scenario/storage-quorums.ts";
-import { smallNight } from "../laws/small-night.ts";
+import { smallNight } from "../system/laws/small-night.ts";
 
 test.each([
   [true, ["write=2", "read=2"]],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
-import { steady, system } from "../ask/small-system.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { steady, system } from "../analysis/ask/small-system.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 test("A budget on the age of messages that names none of several queues gets a note.", () => {
   const notesWith = (queue: string) =>

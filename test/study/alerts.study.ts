@@ -6,10 +6,10 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
 import { afterAll, expect, test } from "vitest";
-import type { Attempts } from "../../src/result/attempts.ts";
+import type { Attempts } from "../../src/result/schema/attempts.ts";
 import { run } from "../../src/run/run.ts";
-import { errorShare, judged, rulesFor } from "../ask/alerts/judged.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { errorShare, judged, rulesFor } from "../analysis/ask/alerts/judged.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** A small shop whose provider is slow for 40 s. */
 const SHOP = `

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { desk, exactRate, searched } from "../capacity/known-limit.ts";
+import { desk, exactRate, searched } from "../analysis/capacity/known-limit.ts";
 
 const SEARCHES = 20;
 

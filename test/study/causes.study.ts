@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
-import { why } from "../../src/ask/find-causes.ts";
+import { why } from "../../src/analysis/ask/causes/find-causes.ts";
 import { RandomStream } from "../../src/kernel/random.ts";
-import { type NumberParameter, numberParametersOf } from "../../src/scenario/dials.ts";
+import { type NumberParameter, numberParametersOf } from "../../src/scenario/parameters/dials.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { asked } from "../ask/asked.ts";
-import { madeUpTrials } from "../ask/made-up.ts";
-import { plantedText, trialsOf } from "../ask/planted.ts";
-import { plantedGala } from "../ask/planted-gala.ts";
+import { asked } from "../analysis/ask/asked.ts";
+import { madeUpTrials } from "../analysis/ask/made-up.ts";
+import { plantedText, trialsOf } from "../analysis/ask/planted.ts";
+import { plantedGala } from "../analysis/ask/planted-gala.ts";
 
 /**
  * Hides causes in many scenarios, and counts how often a question finds them. Only scenarios of the gala are simulated. In the others,

@@ -1,12 +1,12 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { formOf } from "../../src/answer/form/form.ts";
+import { formOf } from "../../src/findings/form/form.ts";
 import { InputError } from "../../src/scenario/input-error.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
-import { explained } from "../cases/ask.ts";
-import { wrongAbout } from "../cases/random-systems.ts";
-import { wrongCells } from "../cases/reruns.ts";
+import { explained } from "../system/cases/ask.ts";
+import { wrongAbout } from "../system/cases/random-systems.ts";
+import { wrongCells } from "../system/cases/reruns.ts";
 
 /** Number of random systems, and the start of their seeds: `SYSTEMS=100 SEED=b npm run study -- test/study/cells.study.ts`. */
 const SYSTEMS = Number(process.env.SYSTEMS ?? 500);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { CHANGES, tallyOfChanges } from "../check/compare/known-change.ts";
+import { CHANGES, tallyOfChanges } from "../analysis/check/compare/known-change.ts";
 
 const COMPARISONS = 1000;
 

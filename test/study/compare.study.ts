@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { tallyOfPairs } from "../check/compare/pairs.ts";
-import { failures, type KnownFigure, levels, responses, slicesOf } from "../check/honesty.ts";
+import { tallyOfPairs } from "../analysis/check/compare/pairs.ts";
+import { failures, type KnownFigure, levels, responses, slicesOf } from "../analysis/check/honesty.ts";
 
 const COMPARISONS = 1000;
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { type Contradiction, contradictionsOf } from "../ask/contradictions/contradictions.ts";
-import { RULES, type RuleName } from "../ask/contradictions/rules.ts";
+import { type Contradiction, contradictionsOf } from "../analysis/ask/contradictions/contradictions.ts";
+import { RULES, type RuleName } from "../analysis/ask/contradictions/rules.ts";
 
 /** Number of random systems, and the start of their seeds: `SYSTEMS=100 SEED=b npm run study -- test/study/contradictions.study.ts` */
 const SYSTEMS = Number(process.env.SYSTEMS ?? 1000);

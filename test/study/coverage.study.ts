@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runLab } from "../../src/lab/run/lab-run.ts";
-import { readLab } from "../theory/lab-cases.ts";
+import { runLab } from "../../src/run/lab/lab-run.ts";
+import { readLab } from "../system/theory/lab-cases.ts";
 
 /** Binomial(1000, .95) stays within [926, 971] with a probability of 99.9 %. */
 test("nominal 95 % intervals cover the true mean wait in 92.6 to 97.1 % of 1,000 experiments", async () => {

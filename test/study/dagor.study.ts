@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ofOptimum, unfairness } from "../theory/dagor-tasks.ts";
+import { ofOptimum, unfairness } from "../system/theory/dagor-tasks.ts";
 
 const CALLS = [1, 2, 3, 4];
 const FULL = { requests: "500k", warmUpS: 300, replications: 5 };

@@ -1,7 +1,7 @@
 import type { z } from "zod";
 import { compileDistribution } from "../../src/kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../src/kernel/distribution.ts";
-import { NAME } from "../../src/scenario/leaf.ts";
+import { NAME } from "../../src/scenario/schema/leaf.ts";
 import { architectureSchema, type Scenario } from "../../src/scenario/scenario.ts";
 import {
   discriminatorOf,
@@ -10,7 +10,7 @@ import {
   leafOf,
   membersOf,
   unwrapped,
-} from "../../src/scenario/schema-walk.ts";
+} from "../../src/scenario/schema/schema-walk.ts";
 import { DEFAULT_CLOCK, printMoment } from "../../src/scenario/units/clock.ts";
 import { unitNamed, unitOfDistribution } from "../../src/scenario/units/unit.ts";
 import { MATTERS_WHEN, night, OTHER_NAMES, OTHERS, outcomeOf } from "./troubled-night.ts";

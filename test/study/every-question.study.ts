@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { ASKED, systemWithReferences, withReadBack } from "../limits/every-question.ts";
+import { ASKED, systemWithReferences, withReadBack } from "../system/limits/every-question.ts";
 
 /** `SYSTEMS=10 SEED=b ASK=room,edge npm run study -- test/study/every-question.study.ts`. Prints all answers, so that people can read them, too. */
 const SEEDS = Array.from(

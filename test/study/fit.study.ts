@@ -1,7 +1,7 @@
 import { fileURLToPath } from "node:url";
 import { afterAll, expect, test } from "vitest";
-import { type Answer, askFitted } from "../fit/ask-fitted.ts";
-import { randomSystem } from "../fit/random-system.ts";
+import { type Answer, askFitted } from "../analysis/fit/ask-fitted.ts";
+import { randomSystem } from "../analysis/fit/random-system.ts";
 import { putTable } from "./put-table.ts";
 
 const PAGE = fileURLToPath(new URL("../../docs/explanation/accuracy.md", import.meta.url));

@@ -3,8 +3,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { openStream } from "../../src/kernel/random.ts";
-import { deskFile, finished, hongbao, killedAndResumed } from "../cli/sweep-process.ts";
-import { throughRedis } from "../cli/sweep-through-redis.ts";
+import { deskFile, finished, hongbao, killedAndResumed } from "../cli/sweep/sweep-process.ts";
+import { throughRedis } from "../cli/sweep/sweep-through-redis.ts";
 
 const RUNS = 200;
 const KILLS = 5;

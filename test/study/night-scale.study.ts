@@ -2,7 +2,7 @@ import { extent, mean, range } from "d3-array";
 import { expect, test } from "vitest";
 import { countText, durationText, percentText } from "../../src/result/number-text.ts";
 import type { Result } from "../../src/result/result.ts";
-import { runArguments } from "../gallery/protections.ts";
+import { runArguments } from "../system/gallery/protections.ts";
 import { table } from "../manual/markdown.ts";
 import { resultOf, SEEDS } from "./command-result.ts";
 import { putTable } from "./put-table.ts";
@@ -69,7 +69,7 @@ test("the night has the same figures and meets the same goals at a scale that is
 });
 
 /** The carrier alone is quick enough for many seeds. */
-const ALONE = { file: "test/gallery/one-carrier.yaml", seeds: range(1, 21).map(String) };
+const ALONE = { file: "test/system/gallery/one-carrier.yaml", seeds: range(1, 21).map(String) };
 
 test("the errors of the congested carrier scatter between seeds, but have the same mean at both scales", () => {
   const errorsOf = (words: readonly string[], seeds: readonly string[]) =>

@@ -3,12 +3,12 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { CASES, cellOf } from "../../src/result/capacity/order.ts";
-import { choiceFor } from "../capacity/order/order-of.ts";
-import { documentOf, passes } from "../capacity/order/repeat.ts";
+import { choiceFor } from "../analysis/capacity/order/order-of.ts";
+import { documentOf, passes } from "../analysis/capacity/order/repeat.ts";
 
 /** `npm run study -- test/study/order.study.ts`. A second study reuses the runs of the orders, but not those of the checks. */
 test.each([
-  ["shop", "test/capacity/order/black-friday.yaml"],
+  ["shop", "test/analysis/capacity/order/black-friday.yaml"],
   ["gala", "scenarios/next-gala.yaml"],
 ])(
   "Checks agree with the order for the %s.",

@@ -1,11 +1,11 @@
 import { writeFileSync } from "node:fs";
 import { extent, mean } from "d3-array";
 import { expect, test } from "vitest";
-import { sumAt } from "../../src/result/message.ts";
+import { sumAt } from "../../src/result/text/message.ts";
 import { countText } from "../../src/result/number-text.ts";
 import type { Result } from "../../src/result/result.ts";
-import { unansweredRequests } from "../../src/result/unanswered.ts";
-import { commandWithout, PAGE, PROTECTIONS, type Protection, runArguments } from "../gallery/protections.ts";
+import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
+import { commandWithout, PAGE, PROTECTIONS, type Protection, runArguments } from "../system/gallery/protections.ts";
 import { code, table } from "../manual/markdown.ts";
 import { resultOf, SEEDS } from "./command-result.ts";
 import { worthChart } from "./protections-chart.ts";

@@ -1,15 +1,15 @@
 import { availableParallelism } from "node:os";
 import { expect, test } from "vitest";
-import { answer } from "../../src/ask/answer.ts";
-import { windowOf } from "../../src/ask/base-run.ts";
-import { memoryStore } from "../../src/ask/memory-store.ts";
-import type { QUESTIONS } from "../../src/ask/questions.ts";
-import { Trials } from "../../src/ask/trials.ts";
-import { workerPool } from "../../src/execute/worker-pool.ts";
-import { withGoals } from "../../src/experiment/goals.ts";
+import { answer } from "../../src/analysis/ask/answer.ts";
+import { windowOf } from "../../src/analysis/ask/trials/base-run.ts";
+import { memoryStore } from "../../src/analysis/ask/trials/memory-store.ts";
+import type { QUESTIONS } from "../../src/analysis/ask/questions.ts";
+import { Trials } from "../../src/analysis/ask/trials/trials.ts";
+import { workerPool } from "../../src/analysis/execute/worker-pool.ts";
+import { withGoals } from "../../src/analysis/experiment/budgets.ts";
 import type { AskResult } from "../../src/result/ask/asked.ts";
 import { seedsOf } from "../../src/result/seeds.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 /** Nights of the gallery, what was changed about them, and what is asked: each takes some minutes of two cores. */
 const ASKED: readonly (readonly [file: string, set: readonly string[], question: keyof typeof QUESTIONS])[] =
@@ -22,7 +22,7 @@ const ASKED: readonly (readonly [file: string, set: readonly string[], question:
     ["ticket-sale", ["partners.provider.serviceTime=4s"], "cure"],
   ];
 /** Threads run compiled code. */
-const WORKER = new URL("../../dist/execute/worker.js", import.meta.url);
+const WORKER = new URL("../../dist/analysis/execute/worker.js", import.meta.url);
 const SEEDS = ["one", "two", "three"];
 
 /** Of an answer what another seed must not change: causes by goal, the things that there was too little of. */

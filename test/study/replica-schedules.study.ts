@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { play, type Seen, schedules } from "../laws/replica-schedules.ts";
+import { play, type Seen, schedules } from "../system/laws/replica-schedules.ts";
 
 test("a group holds to its laws under 1,000 random schedules of crashes, partitions and lost disks", () => {
   const all: Seen = { acknowledged: 0, read: 0, stale: 0, unavailable: 0, lost: 0, partitions: 0 };

@@ -5,13 +5,13 @@ import { join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { promisify } from "node:util";
 import { expect, test } from "vitest";
-import { momentsOf } from "../../src/answer/findings/findings.ts";
-import { brokeFirst } from "../../src/answer/findings/moments/broke-first.ts";
-import { smallestHeadroom } from "../../src/answer/room-left.ts";
-import { plainText } from "../../src/result/message.ts";
+import { momentsOf } from "../../src/findings/run/findings.ts";
+import { brokeFirst } from "../../src/findings/moments/broke-first.ts";
+import { smallestHeadroom } from "../../src/findings/headroom-left.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
-import { BOTTLENECKS } from "../laws/bottlenecks.ts";
-import { scenarioOf } from "../laws/small-night.ts";
+import { BOTTLENECKS } from "../system/laws/bottlenecks.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 
 const BIN = fileURLToPath(new URL("../../bin/hongbao.js", import.meta.url));
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { HOURS, type Hour, play } from "../scenario/tables/round-trip/hours.ts";
-import { promises } from "../scenario/tables/round-trip/page.ts";
-import { trafficBack } from "../scenario/tables/round-trip/read-back.ts";
-import { DASHBOARDS, LOAD_TESTS, LOGS } from "../scenario/tables/round-trip/writers.ts";
+import { HOURS, type Hour, play } from "../scenario/measurements/round-trip/hours.ts";
+import { promises } from "../scenario/measurements/round-trip/page.ts";
+import { trafficBack } from "../scenario/measurements/round-trip/read-back.ts";
+import { DASHBOARDS, LOAD_TESTS, LOGS } from "../scenario/measurements/round-trip/writers.ts";
 
 const hours = Object.keys(HOURS) as Hour[];
 const SEEDS = ["a", "b", "c"];

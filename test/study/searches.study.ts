@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { variedSystem } from "../cases/varied-system.ts";
-import { changesFor, searched } from "../limits/searches-of.ts";
+import { variedSystem } from "../system/cases/varied-system.ts";
+import { changesFor, searched } from "../system/limits/searches-of.ts";
 
 /** `SYSTEMS=10 SEED=b npm run study -- test/study/searches.study.ts`. Prints all answers, so that people can read them, too. */
 const SEEDS = Array.from(

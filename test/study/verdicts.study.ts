@@ -9,7 +9,7 @@ import {
   spells,
   type Tally,
   tallyOf,
-} from "../check/honesty.ts";
+} from "../analysis/check/honesty.ts";
 
 const CHECKS = 1000;
 

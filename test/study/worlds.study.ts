@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { test } from "vitest";
-import { anyWorld } from "../laws/any-world.ts";
-import { expectLawful } from "../laws/expect-lawful.ts";
-import { runWorld } from "../laws/small-night.ts";
+import { anyWorld } from "../system/laws/any-world.ts";
+import { expectLawful } from "../system/laws/expect-lawful.ts";
+import { runWorld } from "../system/laws/small-night.ts";
 
 /** A thousand worlds in ten slices, so that one of them can be run again by itself. */
 const SLICES = Array.from({ length: 10 }, (_, i) => i);

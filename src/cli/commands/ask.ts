@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { type ExperimentSetup, SEEDS_MAX } from "../../ask/base-run.ts";
-import { QUESTIONS } from "../../ask/questions.ts";
+import { type ExperimentSetup, SEEDS_MAX } from "../../analysis/ask/trials/base-run.ts";
+import { QUESTIONS } from "../../analysis/ask/questions.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
-import { documentText } from "../../result/canonical-json.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
-import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../alert-inputs.ts";
+import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../options/alert-inputs.ts";
 import {
   type Arguments,
   type Command,
@@ -22,16 +22,16 @@ import {
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
-import { prepareFolder, writeFiles } from "../output-folder.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { prepareFolder, writeFiles } from "../files/output-folder.ts";
 import { repeatCommand, replayCommand } from "../repeat-command.ts";
 import { reportLine } from "../report-line.ts";
-import { FolderStore } from "../run-store.ts";
-import { architectureReader, scenarioReader } from "../scenario-reader.ts";
-import { nameOf } from "../standard-input.ts";
-import type { Terminal } from "../terminal.ts";
-import { noteUnjudgedGoals } from "../unjudged-goals.ts";
-import { judgedWindow, printFinerScales, WINDOW_OPTIONS } from "../window-options.ts";
+import { FolderStore } from "../files/run-store.ts";
+import { architectureReader, scenarioReader } from "../files/scenario-reader.ts";
+import { nameOf } from "../files/standard-input.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { noteUnjudgedGoals } from "../check/unjudged-budgets.ts";
+import { judgedWindow, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withSearch } from "../with-runs.ts";
 
 const RUNS = "1000";
@@ -100,12 +100,12 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { files } = await engine.checkable(inputOf(file), sets);
   // A survey chooses its own goals.
   const read = await architectureReader(inputOf(file), !isSurvey);
-  const { windowOf } = await import("../../ask/base-run.ts");
+  const { windowOf } = await import("../../analysis/ask/trials/base-run.ts");
   const scenario = read(sets);
   const inputs = question === "alerts" ? await alertInputs(args, scenario.metrics, file) : undefined;
   const judged = await judgedWindow(file, args, scenario, [scenario], isSurvey);
   const survey = {
-    failures: (await import("../chosen-failures.ts")).chosenFailures(only, scenario),
+    failures: (await import("../options/chosen-failures.ts")).chosenFailures(only, scenario),
     commandOf: (flags: readonly string[]) => replayCommand(file, flags),
   };
   const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS_MAX);
@@ -122,10 +122,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   );
 
   return withSearch(file, args, context, where, async ({ executor, signal, endProgress, onFinding }) => {
-    const { RunLimitError, Stopped, Trials } = await import("../../ask/trials.ts");
+    const { RunLimitError, Stopped, Trials } = await import("../../analysis/ask/trials/trials.ts");
     const { Interrupted } = await import("../../run/interrupted.ts");
-    const { answer } = await import("../../ask/answer.ts");
-    const { buildVersion } = await import("../../execute/build-version.ts");
+    const { answer } = await import("../../analysis/ask/answer.ts");
+    const { buildVersion } = await import("../../analysis/execute/build-version.ts");
     const { mergeOverrides } = await import("../../result/override-path.ts");
     const eventsMax = args.runs === undefined ? EVENTS : Number.POSITIVE_INFINITY;
     const trials = new Trials(setup, {
@@ -142,7 +142,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       const isOnPage = !flag(args, "no-report") && "isAboutRun" in QUESTIONS[question];
       // The report's run comes first, so that the search can reuse it.
       if (isOnPage) await trials.result();
-      const { Promtool } = await import("../../ask/alerts/promtool.ts");
+      const { Promtool } = await import("../../analysis/ask/alerts/promtool.ts");
       const alerts = inputs && { ...inputs, promtool: new Promtool(signal) };
       const found = await answer(question, { trials, scenario, commandOf, alerts, survey, ...notes });
       endProgress();
@@ -157,7 +157,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
           ...{ file, seed, k: setup.window.k, sets },
           ...{ from: textOption(args, "from"), to: textOption(args, "to") },
         });
-        const { withOrigins } = await import("../../scenario/assumptions.ts");
+        const { withOrigins } = await import("../../scenario/parameters/assumptions.ts");
         const own = withOrigins(await trials.on([], [seed]).result(), scenario, written.source.tree);
         const reportResult = { ...own, ...notes, command };
         await writeAnswersReport(reportResult, found, {
@@ -209,7 +209,7 @@ async function deliver(
     await stderr.write(`${wrote}\n`);
     return;
   }
-  const { askResultLines } = await import("../../answer/ask/asked-lines.ts");
+  const { askResultLines } = await import("../../findings/ask/asked-lines.ts");
   const lines = askResultLines(found, listOption(args, "only").length > 0, [wrote]);
   await stdout.write(`${lines.join("\n")}\n`);
 }

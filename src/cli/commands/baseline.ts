@@ -1,4 +1,4 @@
-import { type ReplicationOutcome, replicate } from "../../execute/replicate.ts";
+import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
 import type { Baseline } from "../../result/compare/baseline.ts";
 import { SEEDS_MAX, seedsOf } from "../../result/seeds.ts";
 import {
@@ -13,24 +13,24 @@ import {
   setOption,
   textOption,
 } from "../command.ts";
-import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../deliver-check.ts";
+import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
 import type { Runnable } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError, runFailure } from "../input-error.ts";
-import { prepareFile } from "../output-folder.ts";
-import { noteUnjudgedGate } from "../unjudged-goals.ts";
-import { writeUserFiles } from "../user-files.ts";
-import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../verdict-options.ts";
+import { prepareFile } from "../files/output-folder.ts";
+import { noteUnjudgedGate } from "../check/unjudged-budgets.ts";
+import { writeUserFiles } from "../files/user-files.ts";
+import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../options/verdict-options.ts";
 import {
   loadRunnable,
   printFinerScales,
   printOverloads,
   WINDOW_NAMES,
   WINDOW_OPTIONS,
-} from "../window-options.ts";
+} from "../options/window-options.ts";
 import { withRuns } from "../with-runs.ts";
-import { runsAtATime, WORKERS } from "../workers-option.ts";
-import { prepareTargets, targetsOf } from "../written-outputs.ts";
+import { runsAtATime, WORKERS } from "../options/workers-option.ts";
+import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
 
 const SEEDS = "5";
 const SEEDS_MIN = 5;
@@ -97,7 +97,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
     );
     return EXIT.undecided;
   }
-  const { baselineFigures } = await import("../../check/baseline/measure.ts");
+  const { baselineFigures } = await import("../../analysis/check/baseline/measure.ts");
   const { BASELINE_FORMAT, BASELINE_VERSION, decodeBaseline, encodeBaseline } = await import(
     "../../result/compare/baseline.ts"
   );
@@ -140,7 +140,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const baseline = await readBaseline(source);
   const scenario = await loadRunnable(file, withWindow(source, baseline, args), context, true);
   refuseIncomparable(source, baseline, scenario);
-  const { hasIncrease, judgeIncreases } = await import("../../check/baseline/judge-increases.ts");
+  const { hasIncrease, judgeIncreases } = await import("../../analysis/check/baseline/judge-increases.ts");
   if (!scenario.limits.some(hasIncrease))
     throw new InputError(
       `${file}: no budget has a maxIncrease or maxDecrease, so there is nothing to check: add one`,
@@ -149,15 +149,15 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const ran = await runSeeds(scenario, baseline.seeds, args, context);
   // Each seed is compared with its own figures in the baseline, so a verdict needs all of them.
   const whole = ran.error === null && !ran.interrupted;
-  const { sinceBaseline } = await import("../../check/baseline/since-baseline.ts");
+  const { sinceBaseline } = await import("../../analysis/check/baseline/since-baseline.ts");
   const verdicts = whole
     ? judgeIncreases(scenario.limits, ran.replications, sinceBaseline(baseline, ran.replications))
     : [];
-  const { checkedScenario, reportOf } = await import("../check-scenarios.ts");
+  const { checkedScenario, reportOf } = await import("../check/check-scenarios.ts");
   const report = reportOf([checkedScenario(scenario, ran, verdicts, policy)], [baseline.seeds.length]);
   await deliverCheck(report, targets, args, terminal);
   if (whole) {
-    const { baselineFigures, differingFigures } = await import("../../check/baseline/measure.ts");
+    const { baselineFigures, differingFigures } = await import("../../analysis/check/baseline/measure.ts");
     const now = baselineFigures(ran.replications, scenario.limits);
     const { both, differing } = differingFigures(baseline.figures, now);
     await terminal.stderr.write(`${identityText(differing.length, both, source)}\n`);

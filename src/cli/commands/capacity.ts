@@ -1,15 +1,15 @@
 import { readdir } from "node:fs/promises";
 import { join } from "node:path";
-import type { ExperimentSetup } from "../../ask/base-run.ts";
-import { overridesOf } from "../../ask/overrides.ts";
-import type { PricedMixes } from "../../capacity/mix/find-mix.ts";
-import type { SearchContext } from "../../capacity/trying.ts";
-import { buildVersion } from "../../execute/build-version.ts";
-import type { Window } from "../../execute/task.ts";
+import type { ExperimentSetup } from "../../analysis/ask/trials/base-run.ts";
+import { overridesOf } from "../../analysis/ask/trials/overrides.ts";
+import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
+import type { SearchContext } from "../../analysis/capacity/trying.ts";
+import { buildVersion } from "../../analysis/execute/build-version.ts";
+import type { Window } from "../../analysis/execute/task.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
-import { commandText, hongbao } from "../../result/command-text.ts";
+import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergeOverrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
@@ -32,16 +32,16 @@ import {
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
-import { prepareFolder } from "../output-folder.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { prepareFolder } from "../files/output-folder.ts";
 import { fileWord } from "../repeat-command.ts";
-import { FolderStore } from "../run-store.ts";
-import { scenarioReader } from "../scenario-reader.ts";
-import { nameOf } from "../standard-input.ts";
+import { FolderStore } from "../files/run-store.ts";
+import { scenarioReader } from "../files/scenario-reader.ts";
+import { nameOf } from "../files/standard-input.ts";
 import type { VariedKey } from "../sweep/vary-option.ts";
-import type { Terminal } from "../terminal.ts";
-import { noteUnjudgedGoals } from "../unjudged-goals.ts";
-import { printDoubts, printFinerScales, refuseSetByOption, WINDOW_OPTIONS } from "../window-options.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { noteUnjudgedGoals } from "../check/unjudged-budgets.ts";
+import { printDoubts, printFinerScales, refuseSetByOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withSearch } from "../with-runs.ts";
 
 /** Maximum number of runs to search one range, and to search a mix of several. */
@@ -112,14 +112,14 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const plannedLoad = hasOwnLoad ? undefined : await planOption(planned, scenario);
   const ranges = await rangesOf(args, scenario, plannedLoad);
   const isForPlan = plannedLoad !== undefined && ranges.every(({ path }) => path !== LOAD);
-  const { overridesForPlan } = await import("../../capacity/load-range.ts");
+  const { overridesForPlan } = await import("../../analysis/capacity/load-range.ts");
   const sets = isForPlan ? mergeOverrides(ownSets, overridesForPlan(scenario, plannedLoad)) : ownSets;
   const plan = isForPlan ? undefined : plannedLoad;
   const isOpen = listOption(args, "vary").length === 0;
-  const { RUNS_MIN } = await import("../../capacity/search.ts");
+  const { RUNS_MIN } = await import("../../analysis/capacity/search.ts");
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-capacity`);
   const where = whereOption(args, terminal.env);
-  const { goalsForQueues, withRequired } = await import("../../experiment/goals.ts");
+  const { goalsForQueues, withRequired } = await import("../../analysis/experiment/budgets.ts");
   const architecture = architectureOf(scenario);
   const added = architecture
     ? goalsForQueues(
@@ -132,7 +132,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { searchedWindow } = await import("../sweep/searched-window.ts");
   const judged = searchedWindow(file, args, scenario, ends);
   const { window, flags: windowFlags } = judged;
-  const { runsBeside } = await import("../../capacity/find-load.ts");
+  const { runsBeside } = await import("../../analysis/capacity/find-load.ts");
   const usualRuns =
     ranges.length > 1 ? MIX_RUNS : RUNS + (ranges[0].path === LOAD ? runsBeside(scenario, window) : 0);
   const runsMax = countOption("runs", textOption(args, "runs") ?? String(usualRuns), 10_000, RUNS_MIN);
@@ -176,8 +176,8 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       flag(args, "quiet") || isBegun || typeof where !== "number"
         ? runs.executor
         : withEstimate(runs, { search, atATime: where, workedMs }, terminal);
-    const { Trials } = await import("../../ask/trials.ts");
-    const { searchLimitsOf } = await import("../../experiment/left-to-gate.ts");
+    const { Trials } = await import("../../analysis/ask/trials/trials.ts");
+    const { searchLimitsOf } = await import("../../analysis/experiment/left-to-gate.ts");
     const found = await find(ranges, isOpen, mixes, {
       trials: new Trials(setup, { version: buildVersion(), store, executor, signal, onFinding }),
       limits: searchLimitsOf(withRequired(first, added)),
@@ -210,7 +210,7 @@ async function find(
   mixes: PricedMixes | undefined,
   searching: SearchContext,
 ): Promise<SearchOutcome> {
-  const { notesOnScale } = await import("../../scenario/scale-notes.ts");
+  const { notesOnScale } = await import("../../scenario/scale/scale-notes.ts");
   const { deliverCapacity, deliverMix } = await import("../sweep/deliver-search.ts");
   const { trials } = searching;
   const { k } = trials.setup.window;
@@ -219,8 +219,8 @@ async function find(
   const untested =
     ranges[0].path !== LOAD && failures?.survive.length ? { isSurvivalUntested: true as const } : {};
   if (mixes !== undefined) {
-    const { findMix } = await import("../../capacity/mix/find-mix.ts");
-    const { unlessTooCoarse } = await import("../../capacity/too-coarse.ts");
+    const { findMix } = await import("../../analysis/capacity/mix/find-mix.ts");
+    const { unlessTooCoarse } = await import("../../analysis/capacity/too-coarse.ts");
     const searched = await findMix(mixes, searching);
     const answer = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
     const found = answer ? unlessTooCoarse(searched, scenarioAt(answer.values), k) : searched;
@@ -231,9 +231,9 @@ async function find(
     };
   }
   const [{ path, range, ends }] = ranges;
-  const { findLimit } = await import("../../capacity/find-limit.ts");
-  const { withOrder } = await import("../../capacity/order/with-order.ts");
-  const { findLoad } = await import("../../capacity/find-load.ts");
+  const { findLimit } = await import("../../analysis/capacity/find-limit.ts");
+  const { withOrder } = await import("../../analysis/capacity/order/with-order.ts");
+  const { findLoad } = await import("../../analysis/capacity/find-load.ts");
   // A range between whole numbers includes fractions if the scenario accepts them: 1..3 times the load does, 1..3 servers do not.
   const hasFractions = range.step === undefined && trials.isValid(setsAt(ranges, [String(range.low + 0.5)]));
   const within = hasFractions ? { ...range, whole: false } : range;
@@ -241,7 +241,7 @@ async function find(
     ? withOrder(await findLoad(isOpen ? undefined : within, searching), searching)
     : findLimit(path, within, searching));
   const notes = [...found.notes, ...notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k)];
-  const { runAtLimit } = await import("../../capacity/run-at-limit.ts");
+  const { runAtLimit } = await import("../../analysis/capacity/run-at-limit.ts");
   const run = await runAtLimit(found, searching);
   return {
     exitCode: exitOf(found),
@@ -274,7 +274,7 @@ async function rangesOf(args: Arguments, scenario: AnyScenario, plan: Plan): Pro
 
 /** The loads for which the scenario is read, and a scale chosen, before the search. It may try others, too. */
 async function usualRange(scenario: AnyScenario, plan: Plan): Promise<string> {
-  const { loadsBetween, usualLoads } = await import("../../capacity/load-range.ts");
+  const { loadsBetween, usualLoads } = await import("../../analysis/capacity/load-range.ts");
   const { own, high } = usualLoads(scenario, plan);
   const range = loadsBetween(own / 2, high);
   return `${LOAD}=${range.text(range.low)}..${range.text(range.high)}`;
@@ -304,7 +304,7 @@ async function endsOf(
   const [low, ...higher] = await loadPoints(input, sets, axes, corners);
   if (low === undefined)
     throw new InputError(`--vary: ${ranges.map(({ path }) => path).join(", ")} has no values`);
-  const { isRequired, withRequired } = await import("../../experiment/goals.ts");
+  const { isRequired, withRequired } = await import("../../analysis/experiment/budgets.ts");
   const first = withRequired(low.scenario);
   if (!isRequired(first))
     throw new InputError(
@@ -319,8 +319,8 @@ async function pricedMixes(
   ranges: Ranges,
   { sets, read }: ExperimentSetup<Window>,
 ): Promise<PricedMixes> {
-  const { costsOf, Grid } = await import("../../capacity/mix/grid.ts");
-  const { billOf } = await import("../../scenario/bill.ts");
+  const { costsOf, Grid } = await import("../../analysis/capacity/mix/grid.ts");
+  const { billOf } = await import("../../scenario/parameters/bill.ts");
   const grid = new Grid(ranges);
   const { top } = grid;
   const billAt = (x: number) => billOf(read([...sets, ...setsAt(ranges, grid.texts(x))]));

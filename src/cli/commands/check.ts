@@ -1,4 +1,4 @@
-import { isJudged, LOOKS, REPLICATIONS_MIN } from "../../check/limit.ts";
+import { isJudged, LOOKS, REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
 import { SEEDS_MAX } from "../../result/seeds.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import {
@@ -12,17 +12,17 @@ import {
   setOption,
   textOption,
 } from "../command.ts";
-import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../deliver-check.ts";
+import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
 import type { Runnable } from "../engine.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
-import { FolderStore } from "../run-store.ts";
-import type { SeenRuns } from "../seen-misses.ts";
-import { declareVerdicts, policyOf } from "../verdict-options.ts";
-import { loadRunnable, printDoubts, printFinerScales, WINDOW_OPTIONS } from "../window-options.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { FolderStore } from "../files/run-store.ts";
+import type { SeenRuns } from "../check/seen-misses.ts";
+import { declareVerdicts, policyOf } from "../options/verdict-options.ts";
+import { loadRunnable, printDoubts, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withRuns } from "../with-runs.ts";
-import { prepareTargets, targetsOf } from "../written-outputs.ts";
+import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
 
 export const checkCommand: Command = {
   usage: "check <files..>",
@@ -97,7 +97,7 @@ async function check(args: Arguments, context: Context, onReport: () => void): P
   await printDoubts(scenarios, terminal);
 
   return withRuns(args, context, where, async ({ endProgress, ...runs }) => {
-    const { checkScenarios } = await import("../check-scenarios.ts");
+    const { checkScenarios } = await import("../check/check-scenarios.ts");
     const seenRuns: SeenRuns = new Map();
     const options = { looks, policy, store, seenRuns, testsDefaults: !flag(args, "no-why"), ...runs };
     const report = await checkScenarios(scenarios, leftOut, options);

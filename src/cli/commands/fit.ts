@@ -1,6 +1,6 @@
 import { readFileSync } from "node:fs";
 import { basename, join } from "node:path";
-import type { ScenarioText } from "../../fit/fitted-files.ts";
+import type { ScenarioText } from "../../analysis/fit/fitted-files.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import {
   type Arguments,
@@ -16,13 +16,13 @@ import {
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
-import { prepareFolder, writeFiles } from "../output-folder.ts";
-import { MEASURED_OPTIONS, type Measurement, readMeasurement, spanOf } from "../read-measured.ts";
-import { architectureReader, scenarioReader } from "../scenario-reader.ts";
-import { nameOf } from "../standard-input.ts";
-import type { Terminal } from "../terminal.ts";
-import { readsScenario, writeUserFiles } from "../user-files.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { prepareFolder, writeFiles } from "../files/output-folder.ts";
+import { MEASURED_OPTIONS, type Measurement, readMeasurement, spanOf } from "../measured/read-measured.ts";
+import { architectureReader, scenarioReader } from "../files/scenario-reader.ts";
+import { nameOf } from "../files/standard-input.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 import { withSearch } from "../with-runs.ts";
 
 const { measured: _, ...HOW_MEASURED } = MEASURED_OPTIONS;
@@ -73,16 +73,16 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   for (const note of notes) await terminal.stderr.write(`Note: ${note}\n`);
 
   return withSearch(file, args, context, where, async ({ executor, signal, endProgress }) => {
-    const { buildVersion } = await import("../../execute/build-version.ts");
-    const { dashboardOf } = await import("../../fit/dashboard.ts");
-    const { fitAndPredict, isTrusted, MissingColumnsError } = await import("../../fit/fit-and-predict.ts");
-    const { fitLines, spanText } = await import("../../fit/fit-text.ts");
-    const { changedLines } = await import("../../fit/fitted-file.ts");
-    const { ScenarioFiles } = await import("../../fit/fitted-files.ts");
-    const { playWith, MissingMeasurementError } = await import("../../fit/play.ts");
-    const { asMeasured } = await import("../../fit/traffic.ts");
+    const { buildVersion } = await import("../../analysis/execute/build-version.ts");
+    const { dashboardOf } = await import("../../analysis/fit/dashboard.ts");
+    const { fitAndPredict, isTrusted, MissingColumnsError } = await import("../../analysis/fit/fit-and-predict.ts");
+    const { fitLines, spanText } = await import("../../analysis/fit/fit-text.ts");
+    const { changedLines } = await import("../../analysis/fit/fitted-file.ts");
+    const { ScenarioFiles } = await import("../../analysis/fit/fitted-files.ts");
+    const { playWith, MissingMeasurementError } = await import("../../analysis/fit/play.ts");
+    const { asMeasured } = await import("../../analysis/fit/traffic.ts");
     const { pathOf } = await import("../../result/override-path.ts");
-    const { clockText } = await import("../../result/clock-text.ts");
+    const { clockText } = await import("../../result/text/clock-text.ts");
     const version = buildVersion();
     const saved = files.map((path) => basename(path)).join(" and ");
     const play = playWith({ executor, signal, version });
@@ -118,7 +118,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       if (changed.length > 0) await write(file, changed, args, terminal);
       const changes = changed.flatMap((file) => file.changes);
       if (!flag(args, "dry-run")) {
-        const { predictionOf } = await import("../../fit/prediction.ts");
+        const { predictionOf } = await import("../../analysis/fit/prediction.ts");
         const { renderPrediction } = await import("../../report/fit/prediction-page.ts");
         const { name, description } = architecture;
         const about = `${saved}; hongbao ${version}`;
@@ -146,7 +146,7 @@ async function readDashboard(
   scenario: Scenario,
 ): Promise<{ tables: Measurement["columns"][]; notes: readonly string[]; night: Scenario }> {
   const { stepNames } = await import("../../scenario/steps.ts");
-  const { clockText } = await import("../../result/clock-text.ts");
+  const { clockText } = await import("../../result/text/clock-text.ts");
   const { from: start, begin: fromMs, to: toMs, zone } = scenario.run;
   const clock = { start, fromMs, toMs, zone, steps: () => stepNames(scenario) };
   const readWith = async (window: typeof clock) => {

@@ -1,12 +1,12 @@
 import { existsSync, statSync } from "node:fs";
 import { basename, resolve } from "node:path";
-import { commandText, hongbao } from "../../result/command-text.ts";
+import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { type Arguments, type Command, type Context, flag, listOption, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { readText } from "../read-text.ts";
+import { readText } from "../files/read-text.ts";
 import { fileWord } from "../repeat-command.ts";
-import { readsScenario, writeUserFiles } from "../user-files.ts";
+import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 
 /** Commands that save the files. No line is longer than 79 characters, because yargs would wrap it. */
 const HOW_TO_SAVE = `Save the last hour of your Prometheus, and the settings of your cluster:
@@ -90,7 +90,7 @@ async function execute(args: Arguments, { terminal, inputOf }: Context): Promise
 
   /** Reports what no longer fits in the user's file, such as a service that is gone. */
   async function checkOwn(file: string): Promise<void> {
-    const { scenarioReader } = await import("../scenario-reader.ts");
+    const { scenarioReader } = await import("../files/scenario-reader.ts");
     (await scenarioReader(inputOf(file)))([]);
   }
 }

@@ -1,6 +1,6 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, sep } from "node:path";
-import { hongbao } from "../../result/command-text.ts";
+import { hongbao } from "../../result/text/command-text.ts";
 import {
   type Arguments,
   type Command,
@@ -13,9 +13,9 @@ import {
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { readText } from "../read-text.ts";
+import { readText } from "../files/read-text.ts";
 import { fileWord } from "../repeat-command.ts";
-import { readsScenario, readsYaml, writeUserFiles } from "../user-files.ts";
+import { readsScenario, readsYaml, writeUserFiles } from "../files/user-files.ts";
 
 const CI_SERVERS = ["github"] as const;
 
@@ -65,7 +65,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   }
   wordOption(args, "ci", CI_SERVERS);
   const { GITHUB_RENEWAL, GITHUB_WORKFLOW, githubRenewal, githubWorkflow } = await import(
-    "../github-workflow.ts"
+    "../check/github-workflow.ts"
   );
   const repository = repositoryFolder();
   const folder = relative(repository, process.cwd()).replaceAll(sep, "/");

@@ -21,7 +21,7 @@ export const keysCommand: Command = {
 
 async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
   const place = args.place === undefined ? "" : positional(args, "place");
-  const { keysText } = await import("../../scenario/keys.ts");
+  const { keysText } = await import("../../scenario/reference/keys.ts");
   const { lines, meant, why } = keysText(place);
   if (lines.length === 0) {
     if (why !== undefined) throw new InputError(`keys: ${why}`);

@@ -1,12 +1,12 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { documentText } from "../../result/canonical-json.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import type { SweepPlan } from "../../result/sweep/sweep-result.ts";
 import { type Arguments, type Command, type Context, listOption, oneValue, textOption } from "../command.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { prepareFolder, writeFiles } from "../output-folder.ts";
-import { FolderStore } from "../run-store.ts";
+import { prepareFolder, writeFiles } from "../files/output-folder.ts";
+import { FolderStore } from "../files/run-store.ts";
 
 export const mergeCommand: Command = {
   usage: "merge <folders..>",
@@ -34,7 +34,7 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
   for (const job of new Set(plan.points.flatMap(({ jobs }) => jobs)))
     await gather(job, folders, store, target);
 
-  const { tabulate } = await import("../../sweep/tabulate.ts");
+  const { tabulate } = await import("../../analysis/sweep/tabulate.ts");
   const { deliverSweep } = await import("../sweep/deliver-sweep.ts");
   const result = await tabulate(plan, (job) => store.read(job));
   const missing = result.points

@@ -1,5 +1,5 @@
 import { pathToFileURL } from "node:url";
-import type { ScenarioFile } from "../../open/server/scenario-file.ts";
+import type { ScenarioFile } from "../../web/editor/server/scenario-file.ts";
 import {
   type Arguments,
   type Command,
@@ -11,7 +11,7 @@ import {
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import type { Terminal } from "../terminal.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 
 const PORT_MAX = 65_535;
 
@@ -44,7 +44,7 @@ export const openCommand: Command = {
 };
 
 async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
-  const { pageFile, pageFor } = await import("../../open/server/page-file.ts");
+  const { pageFile, pageFor } = await import("../../web/editor/server/page-file.ts");
   const name = textOption(args, "file");
   const portText = textOption(args, "port");
   const port = portText === undefined ? undefined : countOption("port", portText, PORT_MAX);
@@ -59,9 +59,9 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
     return EXIT.ok;
   }
   const file = name === undefined ? undefined : await scenarioFile(name);
-  const { servePage } = await import("../../open/server/serve-page.ts");
-  const { USUAL_PORT } = await import("../../open/server/listen.ts");
-  const { redirectTo } = await import("../../open/server/redirect.ts");
+  const { servePage } = await import("../../web/editor/server/serve-page.ts");
+  const { USUAL_PORT } = await import("../../web/editor/server/listen.ts");
+  const { redirectTo } = await import("../../web/editor/server/redirect.ts");
   const { rehearsedAlerts } = await import("../rehearsed-alerts.ts");
   const alertsIn = name === undefined ? undefined : await rehearsedAlerts(args, name);
   const server = await servePage(pageFor(file), file, { port, alertsIn, onVisit: () => redirect?.remove() });
@@ -88,7 +88,7 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
 
 /** @throws InputError if the file cannot be a scenario */
 async function scenarioFile(name: string): Promise<ScenarioFile> {
-  const { openScenarioFile } = await import("../../open/server/scenario-file.ts");
+  const { openScenarioFile } = await import("../../web/editor/server/scenario-file.ts");
   const file = openScenarioFile(name);
   if (typeof file === "string") throw new InputError(`${name}: ${file}`);
   return file;

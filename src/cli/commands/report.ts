@@ -1,5 +1,5 @@
 import { basename, dirname, join } from "node:path";
-import type { LabResult } from "../../lab/result/lab-result.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { MeasuredRun } from "../../result/measured/measured-run.ts";
 import type { Result } from "../../result/result.ts";
 import {
@@ -15,10 +15,10 @@ import {
 import type { Engine, ReportExtras } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { prepareFile, writeFiles } from "../output-folder.ts";
-import { MEASURED_OPTIONS, measuredClock, measuredOption } from "../read-measured.ts";
-import { readChecked, readScaleError } from "../read-printed.ts";
-import { readResult, readResultFile, resultAt } from "../read-result.ts";
+import { prepareFile, writeFiles } from "../files/output-folder.ts";
+import { MEASURED_OPTIONS, measuredClock, measuredOption } from "../measured/read-measured.ts";
+import { readChecked, readScaleError } from "../files/read-printed.ts";
+import { readResult, readResultFile, resultAt } from "../files/read-result.ts";
 import { otherThanSeed } from "../same-run.ts";
 
 export const reportCommand: Command = {
@@ -77,7 +77,7 @@ async function execute(args: Arguments, { terminal, engine }: Context): Promise<
   await writeFiles(dirname(target), [{ name: basename(target), text: () => page }]);
   await terminal.stderr.write(`Wrote ${target}\n`);
   if (measured !== undefined) {
-    const { deliverMeasured } = await import("../deliver-measured.ts");
+    const { deliverMeasured } = await import("../measured/deliver-measured.ts");
     await deliverMeasured(measured, dirname(target), terminal.stdout);
   }
   if (!flag(args, "open")) return EXIT.ok;
@@ -95,7 +95,7 @@ async function measuredOf({ result }: ReportSource, args: Arguments): Promise<Me
   }
   const measurement = await measuredOption(args, measuredClock(result));
   if (measurement === undefined) return undefined;
-  const { measuredBeside } = await import("../deliver-measured.ts");
+  const { measuredBeside } = await import("../measured/deliver-measured.ts");
   return measuredBeside(result, measurement);
 }
 

@@ -1,9 +1,9 @@
 import { join } from "node:path";
-import type { Step, Wanted } from "../../ask/explain.ts";
-import { type Executor, Tally } from "../../execute/executor.ts";
-import type { TaskProgress } from "../../execute/task.ts";
-import { ATTEMPT_LIMITS_MS } from "../../result/attempt-limits.ts";
-import { hongbao } from "../../result/command-text.ts";
+import type { Step, Wanted } from "../../analysis/ask/after-run/explain.ts";
+import { type Executor, Tally } from "../../analysis/execute/executor.ts";
+import type { TaskProgress } from "../../analysis/execute/task.ts";
+import { ATTEMPT_LIMITS_MS } from "../../result/schema/attempt-limits.ts";
+import { hongbao } from "../../result/text/command-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { RunOptions } from "../../run/run-options.ts";
 import { byKind } from "../../scenario/by-kind.ts";
@@ -23,17 +23,17 @@ import {
 import type { Engine, Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { prepareFolder, staleFiles, staleFilesText } from "../output-folder.ts";
-import { type ProgressLine, withProgress } from "../progress-line.ts";
-import { MEASURED_OPTIONS, type Measurement, measuredOption } from "../read-measured.ts";
+import { prepareFolder, staleFiles, staleFilesText } from "../files/output-folder.ts";
+import { type ProgressLine, withProgress } from "../terminal/progress-line.ts";
+import { MEASURED_OPTIONS, type Measurement, measuredOption } from "../measured/read-measured.ts";
 import { repeatCommand } from "../repeat-command.ts";
 import { reportLine } from "../report-line.ts";
-import { nameOf } from "../standard-input.ts";
-import { mayColour, type Output, visible } from "../terminal.ts";
-import { finerText, runOptions, singleRunOptions, WINDOW_OPTIONS } from "../window-options.ts";
-import { workersOption } from "../workers-option.ts";
-import type { WrittenResult } from "../write-result.ts";
-import { prepareTargets, type Targets, targetsOf, writeTargets } from "../written-outputs.ts";
+import { nameOf } from "../files/standard-input.ts";
+import { mayColour, type Output, visible } from "../terminal/terminal.ts";
+import { finerText, runOptions, singleRunOptions, WINDOW_OPTIONS } from "../options/window-options.ts";
+import { workersOption } from "../options/workers-option.ts";
+import type { WrittenResult } from "../files/write-result.ts";
+import { prepareTargets, type Targets, targetsOf, writeTargets } from "../files/written-outputs.ts";
 
 export const runCommand: Command = {
   usage: "run <file>",
@@ -124,7 +124,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     await context.engine.load(context.inputOf(file), listOption(args, "set")),
     {
       architecture: (architecture) => runArchitecture(architecture, options, file, args, context),
-      lab: async (lab) => (await import("../../lab/cli/run-lab.ts")).runLabCommand(lab, file, args, context),
+      lab: async (lab) => (await import("../lab/run-lab.ts")).runLabCommand(lab, file, args, context),
     },
   );
 }
@@ -246,7 +246,7 @@ async function compare(
   folder: string,
   output: Output,
 ): Promise<void> {
-  const { deliverMeasured, measuredBeside } = await import("../deliver-measured.ts");
+  const { deliverMeasured, measuredBeside } = await import("../measured/deliver-measured.ts");
   const hint = `; ${hongbao("report", join(folder, "result.json"), "--measured")} compares without another run`;
   await deliverMeasured(measuredBeside(result, measurement), folder, output, hint);
 }
@@ -259,7 +259,7 @@ async function simulate(
   context: Context,
   progress: ProgressLine | undefined,
 ): Promise<Result> {
-  const { timeOfDay } = await import("../../result/clock-text.ts");
+  const { timeOfDay } = await import("../../result/text/clock-text.ts");
   const { fromMs = scenario.fromMs, toMs = scenario.toMs } = options;
   const show = (atMs: number, { share, events }: TaskProgress) =>
     progress?.update({ clock: timeOfDay(scenario.start, atMs), share, events });
@@ -364,14 +364,14 @@ async function write(
   result: Result,
   { folder, args, options: { threads = 1 }, engine, measurement, signal }: WriteContext,
 ): Promise<WrittenResult> {
-  const { writeResult } = await import("../write-result.ts");
+  const { writeResult } = await import("../files/write-result.ts");
   const extras = { whatIf: !flag(args, "no-what-if") };
   if (flag(args, "no-report") || signal.aborted) return writeResult(result, folder, undefined);
   if (threads === 1 || measurement !== undefined)
     return writeResult(result, folder, async (_, read) => {
       const shouldStop = () => signal.aborted;
       if (measurement === undefined) return engine.renderReport(read(), extras, shouldStop);
-      const { measuredBeside } = await import("../deliver-measured.ts");
+      const { measuredBeside } = await import("../measured/deliver-measured.ts");
       const measured = measuredBeside(read(), measurement);
       return engine.renderReport(read(), { ...extras, measured }, shouldStop);
     });
@@ -411,8 +411,8 @@ async function writeMarkdown(
   terminal: Context["terminal"],
 ): Promise<void> {
   const textOf = async (_: string, bytesMax?: number) => {
-    const { formDocument } = await import("../../answer/form/tables.ts");
-    const { markdownDocument } = await import("../../check/output/markdown-document.ts");
+    const { formDocument } = await import("../../findings/form/tables.ts");
+    const { markdownDocument } = await import("../../analysis/check/output/markdown-document.ts");
     return markdownDocument(formDocument(result), bytesMax);
   };
   const { failure } = await writeTargets(targets, textOf, terminal);
@@ -425,7 +425,7 @@ async function printOpening(
   { stdout, env }: Context["terminal"],
   progress: ProgressLine | undefined,
 ): Promise<void> {
-  const { opening } = await import("../../answer/summary.ts");
+  const { opening } = await import("../../findings/summary.ts");
   const text = opening(result, mayColour(stdout, env));
   progress?.end();
   await stdout.write(text, "painted");
@@ -444,7 +444,7 @@ async function print(
     if (footer.length > 0) await stderr.write(`${footer.join("\n")}\n`);
     return;
   }
-  const { details } = await import("../../answer/summary.ts");
+  const { details } = await import("../../findings/summary.ts");
   await stdout.write(details(result, { footer }), "painted");
 }
 

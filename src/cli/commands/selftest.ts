@@ -1,13 +1,13 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { LabResult } from "../../lab/result/lab-result.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
 import { inPackage } from "../../result/engine-version.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { type Arguments, type Command, type Context, flag, QUIET } from "../command.ts";
 import type { Loaded, LoadedLab } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { withProgress } from "../progress-line.ts";
+import { withProgress } from "../terminal/progress-line.ts";
 
 /** The cases are labs of the gallery. */
 const CASES = fileURLToPath(inPackage("scenarios/lab"));
@@ -28,8 +28,8 @@ export const selftestCommand: Command = {
 };
 
 async function execute(args: Arguments, { terminal, engine, inputOf }: Context): Promise<ExitCode> {
-  const { knownValuesTable } = await import("../../lab/result/lab-rows.ts");
-  const { terminalTable } = await import("../../result/terminal-table.ts");
+  const { knownValuesTable } = await import("../../result/lab/lab-rows.ts");
+  const { terminalTable } = await import("../../result/text/terminal-table.ts");
   const results: LabResult[] = [];
   const interrupted = await withProgress(args, terminal, async ({ progress, shouldStop }) => {
     const names = readdirSync(CASES).filter((name) => name.endsWith(".yaml"));

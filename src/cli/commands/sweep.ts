@@ -1,13 +1,13 @@
 import { join } from "node:path";
-import { buildVersion } from "../../execute/build-version.ts";
-import type { Job } from "../../execute/finish.ts";
-import { documentText } from "../../result/canonical-json.ts";
+import { buildVersion } from "../../analysis/execute/build-version.ts";
+import type { Job } from "../../analysis/execute/finish.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { SweepRun } from "../../result/sweep/sweep-result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
-import type { PlannedSweep } from "../../sweep/make-plan.ts";
+import type { PlannedSweep } from "../../analysis/sweep/make-plan.ts";
 import {
   type Arguments,
   type Command,
@@ -24,11 +24,11 @@ import {
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../open-executor.ts";
-import { prepareFolder, writeFiles } from "../output-folder.ts";
-import { FolderStore } from "../run-store.ts";
-import { nameOf } from "../standard-input.ts";
-import { refuseSetByOption, WINDOW_OPTIONS, windowOptions } from "../window-options.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { prepareFolder, writeFiles } from "../files/output-folder.ts";
+import { FolderStore } from "../files/run-store.ts";
+import { nameOf } from "../files/standard-input.ts";
+import { refuseSetByOption, WINDOW_OPTIONS, windowOptions } from "../options/window-options.ts";
 import { type RunsContext, withRuns } from "../with-runs.ts";
 
 const SEEDS = "5";
@@ -97,7 +97,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const stopped = await withRuns(args, context, where, (runs) => perform(jobs, store, runs, terminal));
   if (stopped) return EXIT.interrupted;
   if (shard !== undefined) return endPart(jobs, shard, store, terminal);
-  const { tabulate } = await import("../../sweep/tabulate.ts");
+  const { tabulate } = await import("../../analysis/sweep/tabulate.ts");
   const { deliverSweep } = await import("../sweep/deliver-sweep.ts");
   return deliverSweep(await tabulate(planned.plan, (job) => store.read(job)), folder, terminal);
 }
@@ -109,7 +109,7 @@ async function endPart(
   store: FolderStore,
   { stdout, stderr }: Context["terminal"],
 ): Promise<ExitCode> {
-  const { runOf } = await import("../../sweep/tabulate.ts");
+  const { runOf } = await import("../../analysis/sweep/tabulate.ts");
   const { printFailedRuns } = await import("../sweep/deliver-sweep.ts");
   const runs: SweepRun[] = [];
   for (const { key, task } of jobs) runs.push(runOf(task.seed, key, await store.read(key)));
@@ -123,7 +123,7 @@ async function plan(
   input: ScenarioInput,
   args: Arguments,
 ): Promise<PlannedSweep & { files: string[]; coarse: string | undefined }> {
-  const { makePlan } = await import("../../sweep/make-plan.ts");
+  const { makePlan } = await import("../../analysis/sweep/make-plan.ts");
   const { designPoints, varyOptions } = await import("../sweep/vary-option.ts");
   const { loadPoints } = await import("../sweep/load-points.ts");
   const axes = varyOptions(args);
@@ -161,7 +161,7 @@ async function coarseNote(
   scenarios: readonly AnyScenario[],
   k: number | undefined,
 ): Promise<string | undefined> {
-  const { coarsestScale, scaleNotes } = await import("../../scenario/scale-notes.ts");
+  const { coarsestScale, scaleNotes } = await import("../../scenario/scale/scale-notes.ts");
   const notes = scenarios.flatMap((scenario) => {
     const architecture = architectureOf(scenario);
     if (architecture === undefined) return [];
@@ -185,7 +185,7 @@ async function perform(
   { executor, signal, endProgress }: RunsContext,
   { stderr }: Context["terminal"],
 ): Promise<boolean> {
-  const { finish } = await import("../../execute/finish.ts");
+  const { finish } = await import("../../analysis/execute/finish.ts");
   let kept = 0;
   const counting = {
     has: async (job: Job) => {

@@ -19,9 +19,9 @@ import {
 import type { Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { prepareFile, writeFiles } from "../output-folder.ts";
-import { withProgress } from "../progress-line.ts";
-import { runOptions, singleRunOptions, timeOption, WINDOW_OPTIONS } from "../window-options.ts";
+import { prepareFile, writeFiles } from "../files/output-folder.ts";
+import { withProgress } from "../terminal/progress-line.ts";
+import { runOptions, singleRunOptions, timeOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 
 export const traceCommand: Command = {
   usage: "trace <file>",
@@ -104,7 +104,7 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
   if (out !== undefined) await prepareFile(out, scenario.files);
 
   const wanted = { step: steps.get(step) ?? 0, fromMs: atMs, count, accepts: accepts(where, ended) };
-  const { timeOfDay } = await import("../../result/clock-text.ts");
+  const { timeOfDay } = await import("../../result/text/clock-text.ts");
   const [traced, interrupted] = await withProgress(args, terminal, async ({ progress, shouldStop }) => {
     const found = await scenario.trace.run(wanted, {
       ...options,

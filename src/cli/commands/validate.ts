@@ -1,4 +1,4 @@
-import { plainLine } from "../../result/terminal-text.ts";
+import { plainLine } from "../../result/text/terminal-text.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { type Arguments, type Command, type Context, listOption, setOption } from "../command.ts";
 import type { Loaded } from "../engine.ts";

@@ -1,4 +1,4 @@
-import { buildVersion } from "../../execute/build-version.ts";
+import { buildVersion } from "../../analysis/execute/build-version.ts";
 import {
   type Arguments,
   type Command,
@@ -10,8 +10,8 @@ import {
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { InputError } from "../input-error.ts";
-import { awayText, PASSWORD_VARIABLE, queueOption, withQueue } from "../open-executor.ts";
-import { runsAtATime, WORKERS } from "../workers-option.ts";
+import { awayText, PASSWORD_VARIABLE, queueOption, withQueue } from "../options/open-executor.ts";
+import { runsAtATime, WORKERS } from "../options/workers-option.ts";
 
 export const workerCommand: Command = {
   usage: "worker",
@@ -50,7 +50,7 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
   try {
     await printStatus(`Waiting for runs at ${address.shown}, ${workers} at a time`);
     const done = await withQueue(address, async () => {
-      const { queueWorker } = await import("../../execute/queue/queue-worker.ts");
+      const { queueWorker } = await import("../../analysis/execute/queue/queue-worker.ts");
       return queueWorker({
         address,
         version: buildVersion(),

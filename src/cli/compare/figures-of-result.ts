@@ -1,5 +1,5 @@
-import type { LabResult } from "../../lab/result/lab-result.ts";
-import { labResultFigures } from "../../lab/result/lab-result-figures.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
+import { labResultFigures } from "../../result/lab/lab-result-figures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import type { Result } from "../../result/result.ts";

@@ -1,15 +1,15 @@
-import { hasIncrease } from "../../check/baseline/judge-increases.ts";
-import type { CheckReport, Judged, Policy } from "../../check/check-report.ts";
-import type { Side } from "../../check/compare/compare-sides.ts";
-import { type ChangeOptions, judgeChanges } from "../../check/compare/judge-changes.ts";
-import type { Limit } from "../../check/limit.ts";
+import { hasIncrease } from "../../analysis/check/baseline/judge-increases.ts";
+import type { CheckReport, Judged, Policy } from "../../analysis/check/check-report.ts";
+import type { Side } from "../../analysis/check/compare/compare-sides.ts";
+import { type ChangeOptions, judgeChanges } from "../../analysis/check/compare/judge-changes.ts";
+import type { Limit } from "../../analysis/check/limit.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { type Figure, type Replication, wholeFigure } from "../../result/figures/figure.ts";
 import { simulationHash } from "../../result/simulation-hash.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { separateFigures, withBudgetsOf } from "../../scenario/budgets/with-budgets-of.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
-import { checkedScenario, reportOf } from "../check-scenarios.ts";
+import { checkedScenario, reportOf } from "../check/check-scenarios.ts";
 import type { Runnable } from "../engine.ts";
 import type { ScenarioSides } from "./scenario-sides.ts";
 

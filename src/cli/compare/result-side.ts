@@ -1,14 +1,14 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
-import { incompleteOf, type Side } from "../../check/compare/compare-sides.ts";
-import type { LabResult } from "../../lab/result/lab-result.ts";
+import { incompleteOf, type Side } from "../../analysis/check/compare/compare-sides.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { fileProblem, InputError } from "../input-error.ts";
-import { readAnyResult } from "../read-result.ts";
-import { readText } from "../read-text.ts";
+import { readAnyResult } from "../files/read-result.ts";
+import { readText } from "../files/read-text.ts";
 import { otherThanSeed, windowDifference } from "../same-run.ts";
 
 type AnyResult = Result | LabResult;
@@ -133,6 +133,6 @@ async function valuesOf(result: AnyResult): Promise<Side["scenario"]["assumption
   if (result.format === "hongbao-lab-result") return [];
   const { engine, scenario } = result;
   if (engine.version !== engineVersion()) return scenario.assumptions;
-  const { settingsOf } = await import("../../scenario/assumptions.ts");
+  const { settingsOf } = await import("../../scenario/parameters/assumptions.ts");
   return settingsOf(scenario.resolved as unknown as Scenario);
 }

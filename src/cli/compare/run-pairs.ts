@@ -1,6 +1,6 @@
-import { incompleteOf, type Side } from "../../check/compare/compare-sides.ts";
-import type { Executor } from "../../execute/executor.ts";
-import type { Task, TaskOutcome } from "../../execute/task.ts";
+import { incompleteOf, type Side } from "../../analysis/check/compare/compare-sides.ts";
+import type { Executor } from "../../analysis/execute/executor.ts";
+import type { Task, TaskOutcome } from "../../analysis/execute/task.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
@@ -8,7 +8,7 @@ import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Checkable, Runnable } from "../engine.ts";
 import { runFailure } from "../input-error.ts";
-import { scaleOf } from "../window-options.ts";
+import { scaleOf } from "../options/window-options.ts";
 
 interface RunPairsOptions {
   /** The scenario to run for each side, or one for both; by default that of the side. */
@@ -97,7 +97,7 @@ async function ownResult(text: string, sha256: string, { resolved }: Side["scena
 }
 
 async function resolvedOf(scenario: Checkable["scenario"]): Promise<Side["scenario"]> {
-  const { settingsOf } = await import("../../scenario/assumptions.ts");
+  const { settingsOf } = await import("../../scenario/parameters/assumptions.ts");
   const architecture = architectureOf(scenario);
   return {
     resolved: JSON.parse(JSON.stringify(scenario)),

@@ -1,7 +1,7 @@
 import { type Arguments, type Context, listOption } from "../command.ts";
 import type { Checkable, Runnable } from "../engine.ts";
 import { InputError } from "../input-error.ts";
-import { judgedWindow } from "../window-options.ts";
+import { judgedWindow } from "../options/window-options.ts";
 
 /** Two scenarios of one kind, and the flags that apply to both. */
 export interface ScenarioSides {

@@ -1,18 +1,18 @@
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { capacityLines } from "../../answer/capacity/capacity-answer.ts";
-import { mixLines } from "../../answer/capacity/mix-words.ts";
+import { capacityLines } from "../../findings/capacity/capacity-answer.ts";
+import { mixLines } from "../../findings/capacity/mix-words.ts";
 import type { LimitRun } from "../../report/capacity/capacity-report.ts";
-import { documentText } from "../../result/canonical-json.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import { type CapacityResult, capacityResultSchema } from "../../result/capacity/capacity-result.ts";
 import { type MixResult, mixResultSchema } from "../../result/capacity/mix-result.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
 import { csvText } from "../../result/csv/table.ts";
-import { parseJson } from "../../result/parse-json.ts";
+import { parseJson } from "../../result/json/parse-json.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
-import { type OutputFile, writeFiles } from "../output-folder.ts";
+import { type OutputFile, writeFiles } from "../files/output-folder.ts";
 import { reportLine } from "../report-line.ts";
-import type { Terminal } from "../terminal.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 
 /** The answer of a search as a document, a page and lines of text, with all tested points. */
 interface SearchDocuments {

@@ -1,13 +1,13 @@
-import { documentText } from "../../result/canonical-json.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
 import { csvText } from "../../result/csv/table.ts";
-import { firstRows } from "../../result/report-table.ts";
+import { firstRows } from "../../result/text/report-table.ts";
 import type { SweepResult, SweepRun } from "../../result/sweep/sweep-result.ts";
-import { terminalTable } from "../../result/terminal-table.ts";
-import { clip } from "../../result/terminal-text.ts";
+import { terminalTable } from "../../result/text/terminal-table.ts";
+import { clip } from "../../result/text/terminal-text.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { type OutputFile, writeFiles } from "../output-folder.ts";
-import type { Output, Terminal } from "../terminal.ts";
+import { type OutputFile, writeFiles } from "../files/output-folder.ts";
+import type { Output, Terminal } from "../terminal/terminal.ts";
 
 /** Maximum number of figures on the terminal. The tables contain all. */
 const FIGURES_SHOWN = 4;

@@ -1,11 +1,11 @@
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
-import { coarsestScale, finerScale, SLOWDOWN_MAX } from "../../scenario/scale-notes.ts";
+import { coarsestScale, finerScale, SLOWDOWN_MAX } from "../../scenario/scale/scale-notes.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
 import type { Arguments } from "../command.ts";
 import type { Runnable } from "../engine.ts";
-import { finerText, windowOptions } from "../window-options.ts";
+import { finerText, windowOptions } from "../options/window-options.ts";
 
 type SearchOptions = Pick<Runnable, "window" | "flags" | "finer">;
 

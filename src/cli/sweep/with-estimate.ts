@@ -1,6 +1,6 @@
-import type { Executor } from "../../execute/executor.ts";
+import type { Executor } from "../../analysis/execute/executor.ts";
 import { durationText } from "../../result/number-text.ts";
-import type { Terminal } from "../terminal.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 import type { RunsContext } from "../with-runs.ts";
 
 /** Typical number of runs in each step of a search, once its range is known to contain a limit. Runs of a step are parallel. */

@@ -1,8 +1,8 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { NOWHERE, type Paths } from "../network/paths.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
-import { OK } from "../service/link.ts";
-import type { SetCell } from "../site/set-cell.ts";
+import { OK } from "../services/link.ts";
+import type { SetCell } from "../sets/set-cell.ts";
 
 /** Lets services do work for a queue's consumer, who gets the answer as `MessageQueue.worked`. */
 export type CallForConsumer = (

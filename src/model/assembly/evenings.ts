@@ -1,6 +1,6 @@
-import type { CarrierEntry } from "../network/carrier.ts";
+import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { RegionEdge } from "./region-edge.ts";
-import type { WorldParams } from "./world-params.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 
 type Evening = WorldParams["scenario"]["carriers"]["entries"][number]["evening"];
 

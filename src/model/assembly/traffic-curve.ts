@@ -1,5 +1,5 @@
 import type { Scenario, TrafficCurve } from "../../scenario/scenario.ts";
-import type { Steps } from "../network/steps.ts";
+import type { Steps } from "../network/step-function.ts";
 import { Curve, type RateFactor } from "../traffic/curve.ts";
 import { shakeGaps } from "./handsets.ts";
 

@@ -1,4 +1,4 @@
-import { SHAKE } from "../workflow/step.ts";
+import { SHAKE } from "../base/step.ts";
 import { Latencies, type LatencyGrid, type TimedSteps } from "./latencies.ts";
 import { type CountedSteps, RequestCounts } from "./step-counts.ts";
 

@@ -1,4 +1,4 @@
-import { Steps, turnsOf } from "./steps.ts";
+import { Steps, turnsOf } from "./step-function.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 

@@ -5,8 +5,8 @@ import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { linesBetween } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import type { Impairment } from "../network/impairments.ts";
-import type { Steps } from "../network/steps.ts";
-import type { WayTo } from "../workflow/region-lines.ts";
+import type { Steps } from "../network/step-function.ts";
+import type { WayTo } from "../lines/region-lines.ts";
 
 /** A period in which one direction of a line is cut or degraded. */
 export interface LineTrouble extends Span {

@@ -1,8 +1,8 @@
 import { min } from "d3-array";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { campusesOfSets, regionOfCampus } from "../../scenario/places/locations.ts";
-import type { WorldParams } from "../assembly/world-params.ts";
-import { type Rehearsed, Topology } from "../database/topology.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
+import { type Rehearsed, Topology } from "../databases/topology.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { makePaths } from "./make-paths.ts";
 import { placesOfQueues } from "./queue-places.ts";

@@ -5,7 +5,7 @@ import { locationOfCampus } from "../../scenario/places/locations.ts";
 import { remember } from "../../scenario/remember.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { CUT, NOWHERE, Path, type Paths } from "../network/paths.ts";
-import { Steps, turnsOf } from "../network/steps.ts";
+import { Steps, turnsOf } from "../network/step-function.ts";
 
 interface Params {
   scenario: Scenario;

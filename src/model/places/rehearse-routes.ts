@@ -1,11 +1,11 @@
 import { min } from "d3-array";
 import { Federation } from "../../kernel/federation.ts";
 import { openStream } from "../../kernel/random.ts";
-import { followActions } from "../assembly/actions-in-force.ts";
-import { TimelineLog } from "../control/timeline.ts";
+import { followActions } from "../faults/actions-in-force.ts";
+import { TimelineLog } from "../measure/timeline.ts";
 import { ChainCounts } from "../measure/chain-counts.ts";
-import { LinePost } from "../workflow/line-post.ts";
-import type { WayTo } from "../workflow/region-lines.ts";
+import { LinePost } from "../lines/line-post.ts";
+import type { WayTo } from "../lines/region-lines.ts";
 import { breakLines } from "./line-troubles.ts";
 import type { NetworkParams } from "./route-ends.ts";
 import { makeRouteEnds, preferLine, probePaths } from "./route-ends.ts";

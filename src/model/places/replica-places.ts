@@ -1,8 +1,8 @@
 import { range } from "d3-array";
-import type { WorldParams } from "../assembly/world-params.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import { CUT } from "../network/paths.ts";
-import { during, turnsOf } from "../network/steps.ts";
-import type { CopyPlaces } from "../storage/replica-delays.ts";
+import { during, turnsOf } from "../network/step-function.ts";
+import type { CopyPlaces } from "../replicas/replica-delays.ts";
 import { locationsOfReplicas } from "./set-places.ts";
 
 type Params = Pick<WorldParams, "scenario" | "paths" | "setPlaces" | "endMs">;

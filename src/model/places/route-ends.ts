@@ -1,14 +1,14 @@
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { WorldParams } from "../assembly/world-params.ts";
-import type { TimelineLog } from "../control/timeline.ts";
-import { IncomingLine, Line } from "../network/line.ts";
-import { PathProbes } from "../network/path-probes.ts";
-import { Route } from "../network/route.ts";
-import { during } from "../network/steps.ts";
-import { HELLO, type LinePost } from "../workflow/line-post.ts";
-import type { WayTo } from "../workflow/region-lines.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
+import type { TimelineLog } from "../measure/timeline.ts";
+import { IncomingLine, Line } from "../lines/line.ts";
+import { PathProbes } from "../lines/path-probes.ts";
+import { Route } from "../lines/route.ts";
+import { during } from "../network/step-function.ts";
+import { HELLO, type LinePost } from "../lines/line-post.ts";
+import type { WayTo } from "../lines/region-lines.ts";
 
 /** What the network of a world is built from. */
 export type NetworkParams = Pick<WorldParams, "scenario" | "seed" | "k" | "endMs" | "lineTroubles">;

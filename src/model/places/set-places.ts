@@ -3,7 +3,7 @@ import { campusesOfReplicas, locationOfCampus } from "../../scenario/places/loca
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
 import { NOWHERE, type Paths } from "../network/paths.ts";
-import { Steps, turnsOf } from "../network/steps.ts";
+import { Steps, turnsOf } from "../network/step-function.ts";
 
 /** The locations of the replicas of the sets in the campus at `home`. */
 export const locationsOfReplicas = (scenario: Scenario, home: number): number[] =>

@@ -1,5 +1,5 @@
 import { MESSAGE_FIELDS } from "../../kernel/inbox.ts";
-import type { Line } from "../network/line.ts";
+import type { Line } from "../lines/line.ts";
 import {
   CALL,
   fromRegion,
@@ -22,9 +22,9 @@ import {
   TRIP_BACK,
   toRegion,
   UNAVAILABLE,
-} from "../workflow/mail.ts";
+} from "../base/mail.ts";
 import type { World } from "../world.ts";
-import { around } from "./around.ts";
+import { around } from "../measure/around.ts";
 import { addTraceEvent, addTraceSpan, type Draft, type DraftOf } from "./story-book.ts";
 
 /** Meaning of a set's answer, by status. */

@@ -1,6 +1,6 @@
 import type { RegionEdge } from "../assembly/region-edge.ts";
-import type { AccessServer } from "../site/access-server.ts";
-import { around } from "./around.ts";
+import type { AccessServer } from "../access/access-server.ts";
+import { around } from "../measure/around.ts";
 import { addTraceEvent, addTraceSpan, type Draft, msText, type Turn } from "./story-book.ts";
 
 /** Rounding errors of summed times are smaller than this [ms]. */

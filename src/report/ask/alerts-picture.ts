@@ -1,4 +1,4 @@
-import { scrapesText, withOwnNames } from "../../answer/ask/alert-words.ts";
+import { scrapesText, withOwnNames } from "../../findings/ask/alert-words.ts";
 import {
   type AlertAnswer,
   type AlertsAnswer,

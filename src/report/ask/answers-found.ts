@@ -1,5 +1,5 @@
 import type { AskResult, Tried } from "../../result/ask/asked.ts";
-import { listText } from "../../result/listed.ts";
+import { listText } from "../../result/text/listed.ts";
 import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { bar, html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";

@@ -1,6 +1,6 @@
 import type { AskResult } from "../../result/ask/asked.ts";
-import { commandText } from "../../result/command-text.ts";
-import { numberWord } from "../../result/people-text.ts";
+import { commandText } from "../../result/text/command-text.ts";
+import { numberWord } from "../../result/text/people-text.ts";
 import { explanationMarkup } from "../form-markup.ts";
 import { html } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";

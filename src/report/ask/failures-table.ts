@@ -1,5 +1,5 @@
 import { max } from "d3-array";
-import { findingsOf } from "../../answer/ask/failure-findings.ts";
+import { findingsOf } from "../../findings/ask/failure-findings.ts";
 import {
   databaseTable,
   errorRateText,
@@ -7,7 +7,7 @@ import {
   notRunTable,
   type ShownRow,
   shownSteps,
-} from "../../answer/ask/failure-tables.ts";
+} from "../../findings/ask/failure-tables.ts";
 import {
   BAR_MS,
   type FailureRow,
@@ -15,7 +15,7 @@ import {
   isHarmedBystander,
   verdictCommand,
 } from "../../result/ask/failures.ts";
-import { roundedSecondsText } from "../../result/failure-text.ts";
+import { roundedSecondsText } from "../../result/text/failure-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";

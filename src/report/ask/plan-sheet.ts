@@ -1,5 +1,5 @@
 import type { AskResult } from "../../result/ask/asked.ts";
-import { listText } from "../../result/listed.ts";
+import { listText } from "../../result/text/listed.ts";
 import { html, type Markup, raw } from "../markup.ts";
 import { withNbsp } from "../words.ts";
 

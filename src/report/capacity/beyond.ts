@@ -1,11 +1,11 @@
 import { least, range } from "d3-array";
-import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
-import { firstText } from "../../answer/capacity/capacity-answer.ts";
-import { errorsClause } from "../../answer/capacity/load-words.ts";
-import { numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
+import { sharesOfLimit } from "../../findings/capacity/budget-used.ts";
+import { firstText } from "../../findings/capacity/capacity-answer.ts";
+import { errorsClause } from "../../findings/capacity/load-words.ts";
+import { numbersOf, valueTexts } from "../../findings/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { figureText, limitText } from "../../result/figure-text.ts";
+import { figureText, limitText } from "../../result/text/figure-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 

@@ -1,5 +1,5 @@
 import { sort } from "d3-array";
-import { choiceName, letterOf, recommendedOf } from "../../answer/capacity/order-table.ts";
+import { choiceName, letterOf, recommendedOf } from "../../findings/capacity/order-table.ts";
 import { type Choice, cellOf, isDegraded, type Order, type OrderCell } from "../../result/capacity/order.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
 import type { CapacityLine } from "./demand-chart.ts";

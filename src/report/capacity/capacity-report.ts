@@ -1,6 +1,6 @@
-import { capacityAnswer } from "../../answer/capacity/capacity-answer.ts";
-import { keysText, proofCommand } from "../../answer/capacity/load-words.ts";
-import { atText, busyText, perSecondText, sureText } from "../../answer/capacity/search-words.ts";
+import { capacityAnswer } from "../../findings/capacity/capacity-answer.ts";
+import { keysText, proofCommand } from "../../findings/capacity/load-words.ts";
+import { atText, busyText, perSecondText, sureText } from "../../findings/capacity/search-words.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { Result } from "../../result/result.ts";

@@ -6,7 +6,7 @@ import type { Spec } from "../drawing/chart.ts";
 import { drawSvgs, startDrawing } from "../drawing/draw.ts";
 import type { Frame } from "../drawing/tokens.ts";
 import { labels } from "../drawing/value-axis.ts";
-import { textWidth } from "../first/text-width.ts";
+import { textWidth } from "../first-screen/text-width.ts";
 import { html, type Markup, raw } from "../markup.ts";
 import { escapeControls, shortenMiddle } from "../safe-text.ts";
 

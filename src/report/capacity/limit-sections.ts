@@ -1,12 +1,12 @@
 import { sort } from "d3-array";
-import { firstText } from "../../answer/capacity/capacity-answer.ts";
-import { limitsTable } from "../../answer/capacity/failure-words.ts";
-import { assumedText, bottleneckText, DISTANT } from "../../answer/capacity/load-words.ts";
-import { busyText, numbersOf, sureText } from "../../answer/capacity/search-words.ts";
+import { firstText } from "../../findings/capacity/capacity-answer.ts";
+import { limitsTable } from "../../findings/capacity/failure-words.ts";
+import { assumedText, bottleneckText, DISTANT } from "../../findings/capacity/load-words.ts";
+import { busyText, numbersOf, sureText } from "../../findings/capacity/search-words.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
-import { capitalised } from "../../result/message.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { Clock } from "../clock.ts";
 import { html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";

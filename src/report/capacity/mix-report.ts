@@ -1,6 +1,6 @@
-import { fateText, mixAnswer, mixTable, mixText } from "../../answer/capacity/mix-words.ts";
-import { partText } from "../../answer/capacity/size-words.ts";
-import { amountText, costText } from "../../result/bill.ts";
+import { fateText, mixAnswer, mixTable, mixText } from "../../findings/capacity/mix-words.ts";
+import { partText } from "../../findings/capacity/size-words.ts";
+import { amountText, costText } from "../../result/schema/bill.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";

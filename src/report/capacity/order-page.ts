@@ -1,4 +1,4 @@
-import { type OptionCell, type OptionRow, optionRows } from "../../answer/capacity/option-rows.ts";
+import { type OptionCell, type OptionRow, optionRows } from "../../findings/capacity/option-rows.ts";
 import {
   caseName,
   choiceName,
@@ -10,8 +10,8 @@ import {
   PURPOSE_NAMES,
   purposeOf,
   recommendedOf,
-} from "../../answer/capacity/order-table.ts";
-import { orderAnswer } from "../../answer/capacity/order-words.ts";
+} from "../../findings/capacity/order-table.ts";
+import { orderAnswer } from "../../findings/capacity/order-words.ts";
 import {
   assumptionNotes,
   commonChoice,
@@ -25,11 +25,11 @@ import {
   unmetText,
   workCases,
   workText,
-} from "../../answer/capacity/plan-notes.ts";
+} from "../../findings/capacity/plan-notes.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { type Demand, peakOf } from "../../result/capacity/demand.ts";
 import type { Choice, Order } from "../../result/capacity/order.ts";
-import { capitalised } from "../../result/message.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { bar, html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";

@@ -1,4 +1,4 @@
-import type { SearchAnswer } from "../../answer/capacity/search-words.ts";
+import type { SearchAnswer } from "../../findings/capacity/search-words.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls, shorten } from "../safe-text.ts";

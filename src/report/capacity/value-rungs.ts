@@ -1,9 +1,9 @@
-import { sharesOfLimit } from "../../answer/capacity/budget-used.ts";
-import { busyText, missAt, numbersOf, valueTexts } from "../../answer/capacity/search-words.ts";
-import { goalsText } from "../../answer/findings/verdict-text.ts";
-import { costText } from "../../result/bill.ts";
+import { sharesOfLimit } from "../../findings/capacity/budget-used.ts";
+import { busyText, missAt, numbersOf, valueTexts } from "../../findings/capacity/search-words.ts";
+import { goalsText } from "../../findings/run/verdict-text.ts";
+import { costText } from "../../result/schema/bill.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { capitalised } from "../../result/message.ts";
+import { capitalised } from "../../result/text/message.ts";
 import type { Markup } from "../markup.ts";
 import { share } from "../words.ts";
 import { type Rung, rungs } from "./rungs.ts";

@@ -1,11 +1,11 @@
-import { DEFAULT_LABEL, defaultTexts } from "../../result/deciding-defaults.ts";
-import { NO_PROOF, type Seen } from "../../result/miss.ts";
+import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaults.ts";
+import { NO_PROOF, type Seen } from "../../result/schema/miss.ts";
 import type { Result } from "../../result/result.ts";
-import { runAmongText, seedOptionText } from "../../result/seed-text.ts";
-import { type BudgetVerdict, budgetWords } from "../../result/verdict-table.ts";
-import { confidenceIntervalText } from "../../result/verdict-text.ts";
+import { runAmongText, seedOptionText } from "../../result/text/seed-text.ts";
+import { type BudgetVerdict, budgetWords } from "../../result/text/verdict-table.ts";
+import { confidenceIntervalText } from "../../result/text/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
-import { goalStrip } from "../missed/goal-strip.ts";
+import { goalStrip } from "../missed/budget-strip.ts";
 import { shorten } from "../safe-text.ts";
 import { stripsOf } from "../strips/choose.ts";
 import { stripsMarkup } from "../strips/strips-markup.ts";

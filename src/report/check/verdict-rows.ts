@@ -1,11 +1,11 @@
 import { groups } from "d3-array";
-import { acceptLines } from "../../result/accept-entry.ts";
-import { defaultLines } from "../../result/deciding-defaults.ts";
-import { failuresByRule, gateDetails, gateState } from "../../result/gate-text.ts";
-import type { JudgedGate } from "../../result/gate-verdict.ts";
-import { MISS_LABELS, rowText, type Seen } from "../../result/miss.ts";
-import type { Tone } from "../../result/report-table.ts";
-import { assumptionLines } from "../../result/verdict-assumption.ts";
+import { acceptLines } from "../../result/text/accept-entry.ts";
+import { defaultLines } from "../../result/schema/deciding-defaults.ts";
+import { failuresByRule, gateDetails, gateState } from "../../result/text/gate-text.ts";
+import type { JudgedGate } from "../../result/schema/gate-verdict.ts";
+import { MISS_LABELS, rowText, type Seen } from "../../result/schema/miss.ts";
+import type { Tone } from "../../result/text/report-table.ts";
+import { assumptionLines } from "../../result/schema/verdict-assumption.ts";
 import {
   type BudgetVerdict,
   budgetWords,
@@ -13,8 +13,8 @@ import {
   ONLY_WARNS,
   verdictDetails,
   worstFirst,
-} from "../../result/verdict-table.ts";
-import { verdictSentence } from "../../result/verdict-text.ts";
+} from "../../result/text/verdict-table.ts";
+import { verdictSentence } from "../../result/text/verdict-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { withNbsp } from "../words.ts";

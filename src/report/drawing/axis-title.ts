@@ -1,4 +1,4 @@
-import { escaped } from "../../result/escaped.ts";
+import { escaped } from "../../result/text/escaped.ts";
 import type { AxisTitle, Spec } from "./chart.ts";
 import type { Frame } from "./tokens.ts";
 import { labels } from "./value-axis.ts";

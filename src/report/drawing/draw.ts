@@ -1,6 +1,6 @@
 import * as vega from "vega";
 import { compile, type TopLevelSpec } from "vega-lite";
-import { escaped } from "../../result/escaped.ts";
+import { escaped } from "../../result/text/escaped.ts";
 import { titleSvg } from "./axis-title.ts";
 import type { Drawing } from "./chart.ts";
 import { inPlace } from "./plot-layer.ts";

@@ -1,5 +1,5 @@
 import { ticks } from "d3-array";
-import { clockText } from "../../result/clock-text.ts";
+import { clockText } from "../../result/text/clock-text.ts";
 import type { Prediction, Wait } from "../../result/measured/prediction.ts";
 import { durationText, rateText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";

@@ -1,7 +1,7 @@
 import { sort } from "d3-array";
-import { isUnusedSet } from "../../answer/first/failover-text.ts";
-import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
-import { withFacts } from "../../result/event-facts.ts";
+import { isUnusedSet } from "../../findings/first-screen/failover-text.ts";
+import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { withFacts } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
 import { shorten } from "../safe-text.ts";
 import { setNames } from "./faults.ts";

@@ -1,7 +1,7 @@
 import { group } from "d3-array";
-import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
-import { faultyServersText, ownFaultName } from "../../answer/first/fault-words.ts";
-import { endMsOf } from "../../result/end-of-fault.ts";
+import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { faultyServersText, ownFaultName } from "../../findings/first-screen/fault-words.ts";
+import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import { type JsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import type { Condition } from "./condition.ts";

@@ -1,5 +1,5 @@
 import { max } from "d3-array";
-import { textWidth } from "../first/text-width.ts";
+import { textWidth } from "../first-screen/text-width.ts";
 import type { MapItem } from "./diagram.ts";
 import { ICONS } from "./icons.ts";
 import type { Look, Note } from "./look.ts";

@@ -1,7 +1,7 @@
-import { endsOf } from "../../answer/findings/moments/moment.ts";
-import { isUnusedSet } from "../../answer/first/failover-text.ts";
-import { faultGroupsOf } from "../../answer/first/fault-groups.ts";
-import { type EventWithFacts, withFacts } from "../../result/event-facts.ts";
+import { endsOf } from "../../findings/moments/moment.ts";
+import { isUnusedSet } from "../../findings/first-screen/failover-text.ts";
+import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { type EventWithFacts, withFacts } from "../../result/derived/event-facts.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { rungSpans } from "../spans.ts";

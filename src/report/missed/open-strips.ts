@@ -3,7 +3,7 @@ import { escapeControlsIn } from "../safe-text.ts";
 import { stripsOf } from "../strips/choose.ts";
 import { stripsMarkup } from "../strips/strips-markup.ts";
 import { viewOf } from "../view.ts";
-import { withGoalStrips } from "./goal-strip.ts";
+import { withGoalStrips } from "./budget-strip.ts";
 
 /** The strips of a run with the curves of its missed goals, for a page that lists their rows elsewhere. It needs `tokens.css` and `strips.css`. */
 export function stripsWithCurves(result: Result): string {

@@ -1,6 +1,6 @@
 import { count, extent } from "d3-array";
 import { answersMin } from "../../result/measured/simulated-figure.ts";
-import { type Sentence, sumAt, withText } from "../../result/message.ts";
+import { type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";

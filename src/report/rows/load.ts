@@ -1,9 +1,9 @@
 import { greatest, groups, sort } from "d3-array";
-import { commandOn } from "../../answer/first/next-question.ts";
-import { databaseWords, partLabel, regionName } from "../../answer/first/words.ts";
-import { smallestHeadroom } from "../../answer/room-left.ts";
-import { REPORTED_SHARE_MIN } from "../../result/loss-windows.ts";
-import { capitalised, plainText, sumAt, withText } from "../../result/message.ts";
+import { commandOn } from "../../findings/first-screen/next-question.ts";
+import { databaseWords, partLabel, regionName } from "../../findings/first-screen/words.ts";
+import { smallestHeadroom } from "../../findings/headroom-left.ts";
+import { REPORTED_SHARE_MIN } from "../../result/derived/loss-windows.ts";
+import { capitalised, plainText, sumAt, withText } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import { allowedLagMs, FULL, type PartLoad, partLoads } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";

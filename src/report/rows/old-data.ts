@@ -1,6 +1,6 @@
 import { groups } from "d3-array";
-import { countIn } from "../../answer/form/cells.ts";
-import { maxAt, type Sentence, sumAt, withText } from "../../result/message.ts";
+import { countIn } from "../../findings/form/cells.ts";
+import { maxAt, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";

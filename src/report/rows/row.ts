@@ -1,4 +1,4 @@
-import type { Sentence } from "../../result/message.ts";
+import type { Sentence } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
 import type { Markup } from "../markup.ts";

@@ -1,4 +1,4 @@
-import { calledBy } from "../../answer/compare/better-side.ts";
+import { calledBy } from "../../findings/compare/better-side.ts";
 import { scenarioChanges } from "../../result/compare/scenario-changes.ts";
 import { answersFound } from "../ask/answers-found.ts";
 import { html, type Markup, raw } from "../markup.ts";
@@ -9,7 +9,7 @@ import type { RunStrips } from "../strips/choose.ts";
 import type { View } from "../view.ts";
 import { assumptions, repeat } from "./assumptions.ts";
 import { faults } from "./faults.ts";
-import { budgets } from "./goals.ts";
+import { budgets } from "./budgets.ts";
 import { rungTable } from "./rung-table.ts";
 import { seeds } from "./seeds.ts";
 import { costs, databases, items, messages, money } from "./totals.ts";

@@ -1,6 +1,6 @@
-import { titleOf } from "../../answer/form/title.ts";
-import { judgementOf } from "../../answer/judgement.ts";
-import { msg, plainText, type Sentence } from "../../result/message.ts";
+import { titleOf } from "../../findings/form/title.ts";
+import { judgementOf } from "../../findings/judgement.ts";
+import { msg, plainText, type Sentence } from "../../result/text/message.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
 import { shorten } from "../safe-text.ts";

@@ -1,8 +1,8 @@
-import { momentsOf } from "../../answer/findings/findings.ts";
-import { brokeFirst } from "../../answer/findings/moments/broke-first.ts";
-import { timelineOf } from "../../answer/form/timeline.ts";
-import { lostAtWorst, worstMinute } from "../../answer/worst-minute.ts";
-import { msg, type Sentence, withTimeText } from "../../result/message.ts";
+import { momentsOf } from "../../findings/run/findings.ts";
+import { brokeFirst } from "../../findings/moments/broke-first.ts";
+import { timelineOf } from "../../findings/form/timeline.ts";
+import { lostAtWorst, worstMinute } from "../../findings/worst-minute.ts";
+import { msg, type Sentence, withTimeText } from "../../result/text/message.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";
 import type { View } from "../view.ts";

@@ -1,7 +1,7 @@
 import { sort } from "d3-array";
-import { countIn } from "../../answer/form/cells.ts";
-import { cellAt, membersAt, memberTable } from "../../result/member-table.ts";
-import { sumAt } from "../../result/message.ts";
+import { countIn } from "../../findings/form/cells.ts";
+import { cellAt, membersAt, memberTable } from "../../result/text/member-table.ts";
+import { sumAt } from "../../result/text/message.ts";
 import { countText } from "../../result/number-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";

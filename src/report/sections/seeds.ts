@@ -1,5 +1,5 @@
-import { titleOf } from "../../answer/form/title.ts";
-import { plainText } from "../../result/message.ts";
+import { titleOf } from "../../findings/form/title.ts";
+import { plainText } from "../../result/text/message.ts";
 import type { Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
 import type { Markup } from "../markup.ts";

@@ -1,9 +1,9 @@
-import { countIn } from "../../answer/form/cells.ts";
-import { amountText, costText } from "../../result/bill.ts";
-import { membersAt, memberTable, schemaTable } from "../../result/member-table.ts";
-import { msg, sumAt, withText } from "../../result/message.ts";
+import { countIn } from "../../findings/form/cells.ts";
+import { amountText, costText } from "../../result/schema/bill.ts";
+import { membersAt, memberTable, schemaTable } from "../../result/text/member-table.ts";
+import { msg, sumAt, withText } from "../../result/text/message.ts";
 import { countText, durationText, moneyText } from "../../result/number-text.ts";
-import { firstRows, type ReportTable } from "../../result/report-table.ts";
+import { firstRows, type ReportTable } from "../../result/text/report-table.ts";
 import { hasScaling } from "../../result/resolved.ts";
 import { hasPackets } from "../../result/steps.ts";
 import { html, type Markup } from "../markup.ts";

@@ -1,7 +1,7 @@
 import { least, range } from "d3-array";
-import { capitalised } from "../../result/message.ts";
+import { capitalised } from "../../result/text/message.ts";
 import type { Clock } from "../clock.ts";
-import { textWidth } from "../first/text-width.ts";
+import { textWidth } from "../first-screen/text-width.ts";
 import { html, type Markup, percent } from "../markup.ts";
 import type { RunStrips } from "./choose.ts";
 import { BADGE_PX, SPACE_PX, TEXT_PX, WIDTHS } from "./labels.ts";

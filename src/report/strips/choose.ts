@@ -1,11 +1,11 @@
 import { max, sort, sum } from "d3-array";
-import { type FaultGroup, faultGroupsOf } from "../../answer/first/fault-groups.ts";
-import { faultId } from "../../answer/first/fault-words.ts";
-import { budgetOf, figureOfGoal } from "../../answer/first/goal-words.ts";
-import { faultHarmsOf } from "../../answer/form/fault-harms.ts";
-import { incidentsOf } from "../../answer/form/reactions.ts";
+import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { faultId } from "../../findings/first-screen/fault-words.ts";
+import { budgetOf, figureOfGoal } from "../../findings/first-screen/budget-words.ts";
+import { faultHarmsOf } from "../../findings/form/fault-impacts.ts";
+import { incidentsOf } from "../../findings/form/reactions.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { plainText } from "../../result/message.ts";
+import { plainText } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { breakerStrips } from "./kinds/breakers.ts";

@@ -1,5 +1,5 @@
-import type { FaultGroup } from "../../answer/first/fault-groups.ts";
-import type { FormattedNumber, Sentence } from "../../result/message.ts";
+import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
+import type { FormattedNumber, Sentence } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 

@@ -1,7 +1,7 @@
-import type { FaultGroup } from "../../answer/first/fault-groups.ts";
-import { capitalised } from "../../result/message.ts";
+import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
+import { capitalised } from "../../result/text/message.ts";
 import type { Clock } from "../clock.ts";
-import { badges } from "../first/badges.ts";
+import { badges } from "../first-screen/badges.ts";
 import { html, type Markup, percent } from "../markup.ts";
 import { sentence, svgSentence } from "../sentence.ts";
 import { axisSvg, badgeSvg } from "./axis.ts";

@@ -1,10 +1,10 @@
-import { MORE_SEEDS, settingText } from "../../answer/compare/better-side.ts";
-import { byNotice } from "../../answer/compare/noticed.ts";
-import { budgetIdOf } from "../../answer/first/goal-words.ts";
-import { inPlainWords } from "../../lab/result/lab-figures.ts";
-import type { Answer } from "../../result/answer.ts";
-import { figureText } from "../../result/figure-text.ts";
-import { capitalised } from "../../result/message.ts";
+import { MORE_SEEDS, settingText } from "../../findings/compare/better-side.ts";
+import { byNotice } from "../../findings/compare/noticed.ts";
+import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
+import { inPlainWords } from "../../result/lab/lab-figures.ts";
+import type { Answer } from "../../result/schema/answer.ts";
+import { figureText } from "../../result/text/figure-text.ts";
+import { capitalised } from "../../result/text/message.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { meanInterval } from "../../stats/interval.ts";
 import { escapeControls, shorten } from "../safe-text.ts";

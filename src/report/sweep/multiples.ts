@@ -1,5 +1,5 @@
-import { budgetIdOf } from "../../answer/first/goal-words.ts";
-import { inPlainWords } from "../../lab/result/lab-figures.ts";
+import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
+import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import type { SweepFigure, SweepLimit, SweepResult } from "../../result/sweep/sweep-result.ts";
 import type { Drawing } from "../drawing/chart.ts";
 import { type PlaceAxis, type Point, placeAxis, pointChart } from "../drawing/point-chart.ts";

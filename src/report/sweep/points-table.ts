@@ -1,7 +1,7 @@
-import { figureText } from "../../result/figure-text.ts";
-import type { ReportTable } from "../../result/report-table.ts";
+import { figureText } from "../../result/text/figure-text.ts";
+import type { ReportTable } from "../../result/text/report-table.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
-import { clip } from "../../result/terminal-text.ts";
+import { clip } from "../../result/text/terminal-text.ts";
 import { bestPoint } from "./best-point.ts";
 
 const VALUE_MAX = 30;

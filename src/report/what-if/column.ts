@@ -1,7 +1,7 @@
-import { titleOf } from "../../answer/form/title.ts";
-import { judgementOf } from "../../answer/judgement.ts";
-import { figureText, limitText } from "../../result/figure-text.ts";
-import { plainText } from "../../result/message.ts";
+import { titleOf } from "../../findings/form/title.ts";
+import { judgementOf } from "../../findings/judgement.ts";
+import { figureText, limitText } from "../../result/text/figure-text.ts";
+import { plainText } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";

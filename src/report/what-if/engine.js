@@ -7,7 +7,7 @@ export const packedText = () => document.getElementById("what-if-engine").textCo
 
 let unpackedTexts;
 
-/** Unpacks both for the first question. `packages` is src/open/page/unpacked.ts. */
+/** Unpacks both for the first question. `packages` is src/web/editor/page/unpacked.ts. */
 export function unpackedOnce() {
   unpackedTexts ??= packages.unpacked(packedText());
   return unpackedTexts;

@@ -1,8 +1,8 @@
 import { groups } from "d3-array";
-import { type FaultGroup, faultGroupsOf } from "../../answer/first/fault-groups.ts";
-import { faultWordsIn } from "../../answer/first/fault-words.ts";
-import { incidentsOf } from "../../answer/form/reactions.ts";
-import { capitalised } from "../../result/message.ts";
+import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { faultWordsIn } from "../../findings/first-screen/fault-words.ts";
+import { incidentsOf } from "../../findings/form/reactions.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";
 import type { Result } from "../../result/result.ts";

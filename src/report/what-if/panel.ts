@@ -1,4 +1,4 @@
-import { aboutFile, commandText } from "../../result/command-text.ts";
+import { aboutFile, commandText } from "../../result/text/command-text.ts";
 import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { WhatIfAssets } from "../assets.ts";

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { explanationSchema } from "../form.ts";
-import { peopleSchema } from "../people.ts";
-import { evidenceSchema, searchSchema, suspectNames } from "../trials.ts";
+import { explanationSchema } from "../schema/form.ts";
+import { peopleSchema } from "../schema/people.ts";
+import { evidenceSchema, searchSchema, suspectNames } from "../schema/trials.ts";
 import { alertsSchema } from "./alerts.ts";
 import { failureSurveySchema } from "./failures.ts";
 

@@ -1,6 +1,6 @@
-import { olderRerunText } from "../older-reruns.ts";
-import type { People } from "../people.ts";
-import type { Rerun } from "../reruns.ts";
+import { olderRerunText } from "../json/older-reruns.ts";
+import type { People } from "../schema/people.ts";
+import type { Rerun } from "../schema/reruns.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import type { AskResult } from "./asked.ts";

@@ -1,4 +1,4 @@
-import { listText } from "../listed.ts";
+import { listText } from "../text/listed.ts";
 
 /** The names of what a run leaves out, and of the sizes that it enlarges. */
 interface Suspects {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { billSchema } from "../bill.ts";
+import { billSchema } from "../schema/bill.ts";
 import { needSchema } from "../parts/need.ts";
 import { demandSchema } from "./demand.ts";
 

@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { brokenPlaces } from "../broken-places.ts";
+import { brokenPlaces } from "../json/broken-places.ts";
 import { FIGURE_UNITS } from "../figures/figure.ts";
-import { parseJson } from "../parse-json.ts";
+import { parseJson } from "../json/parse-json.ts";
 
 export const BASELINE_FORMAT = "hongbao-baseline";
 export const BASELINE_VERSION = 1;

@@ -1,5 +1,5 @@
 import { type FailureRow, type FailureSurvey, judgedGoals } from "../ask/failures.ts";
-import { roundFigure } from "../round-figure.ts";
+import { roundFigure } from "../text/round-figure.ts";
 import type { Cell, Table } from "./table.ts";
 
 type Column = readonly [name: string, cell: (row: FailureRow) => Cell | undefined];

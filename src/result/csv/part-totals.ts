@@ -1,4 +1,4 @@
-import { clockText } from "../clock-text.ts";
+import { clockText } from "../text/clock-text.ts";
 import { fullAt } from "../parts/full-at.ts";
 import { headroomByPart, headroomFactor } from "../parts/headroom.ts";
 import { kindText, type PartKind } from "../parts/kinds.ts";

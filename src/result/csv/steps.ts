@@ -1,4 +1,4 @@
-import { clockText } from "../clock-text.ts";
+import { clockText } from "../text/clock-text.ts";
 import type { Result } from "../result.ts";
 import { stepsOf } from "../steps.ts";
 import type { Cell, Table } from "./table.ts";

@@ -1,6 +1,6 @@
-import { attemptSeries } from "../attempt-series.ts";
-import { clockText } from "../clock-text.ts";
-import { countsOf } from "../counts.ts";
+import { attemptSeries } from "../derived/attempt-series.ts";
+import { clockText } from "../text/clock-text.ts";
+import { countsOf } from "../derived/counts.ts";
 import type { Quantiles, Result, Step, StepCounts } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
 import { header, unitOf } from "./header.ts";

@@ -1,5 +1,5 @@
-import { clockText } from "../clock-text.ts";
-import { clip } from "../terminal-text.ts";
+import { clockText } from "../text/clock-text.ts";
+import { clip } from "../text/terminal-text.ts";
 import type { AnyResult, FirstDifference, ResultDiff } from "./diff-results.ts";
 
 const CHANGES_MAX = 20;

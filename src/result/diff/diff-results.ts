@@ -1,4 +1,4 @@
-import type { LabResult } from "../../lab/result/lab-result.ts";
+import type { LabResult } from "../lab/lab-result.ts";
 import { type ScenarioChange, scenarioChanges } from "../compare/scenario-changes.ts";
 import { isJsonRecord } from "../resolved.ts";
 import type { Result } from "../result.ts";

@@ -1,7 +1,7 @@
 /** Names of metrics. Each is a noun phrase that fits "METRIC is 83.2 %; it must be at least 99.9 %". */
 
-import { sliceText } from "../figure-text.ts";
-import { typeName } from "../type-name.ts";
+import { sliceText } from "../text/figure-text.ts";
+import { typeName } from "../text/type-name.ts";
 import type { Figure } from "./figure.ts";
 import { metricNoteTexts } from "./metric-notes.ts";
 

@@ -1,5 +1,5 @@
 import { durationText } from "../number-text.ts";
-import { roundedCountText } from "../people-text.ts";
+import { roundedCountText } from "../text/people-text.ts";
 import type { Figure } from "./figure.ts";
 
 /** A wait that grows by less than this share of the time is no lasting overload. */

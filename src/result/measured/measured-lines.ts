@@ -1,9 +1,9 @@
-import { timeOfDay } from "../clock-text.ts";
-import { relativeText } from "../figure-text.ts";
+import { timeOfDay } from "../text/clock-text.ts";
+import { relativeText } from "../text/figure-text.ts";
 import { countText, durationText, percentText, rateText } from "../number-text.ts";
-import type { ReportTable } from "../report-table.ts";
-import { terminalTable } from "../terminal-table.ts";
-import { clip } from "../terminal-text.ts";
+import type { ReportTable } from "../text/report-table.ts";
+import { terminalTable } from "../text/terminal-table.ts";
+import { clip } from "../text/terminal-text.ts";
 import type { MeasuredFigure, MeasuredRun } from "./measured-run.ts";
 
 /** Maximum number of figures in the terminal. A table of a result may have hundreds. */

@@ -1,4 +1,4 @@
-import type { Answer } from "../answer.ts";
+import type { Answer } from "../schema/answer.ts";
 import type { Span } from "../span.ts";
 
 /** A period of a measurement, with its latency [ms]. */

@@ -1,7 +1,7 @@
-import { attemptSeries } from "../attempt-series.ts";
+import { attemptSeries } from "../derived/attempt-series.ts";
 import { unitOf } from "../csv/header.ts";
-import { lastPartWindow } from "../last-window.ts";
-import { nearest } from "../nearest.ts";
+import { lastPartWindow } from "../derived/last-window.ts";
+import { nearest } from "../text/nearest.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
 import { serversOf } from "../servers.ts";

@@ -1,5 +1,5 @@
-import { withFacts } from "../event-facts.ts";
-import { maxAt, type SourcedNumber } from "../message.ts";
+import { withFacts } from "../derived/event-facts.ts";
+import { maxAt, type SourcedNumber } from "../text/message.ts";
 import { shardsIn } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "./headroom.ts";

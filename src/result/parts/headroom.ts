@@ -1,6 +1,6 @@
 import { mean as meanOf } from "d3-array";
-import { lastPartWindow } from "../last-window.ts";
-import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../message.ts";
+import { lastPartWindow } from "../derived/last-window.ts";
+import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../text/message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";

@@ -1,4 +1,4 @@
-import { constant, joined, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../message.ts";
+import { constant, joined, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../text/message.ts";
 import { countText, durationText } from "../number-text.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";

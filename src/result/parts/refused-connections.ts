@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../loss-windows.ts";
+import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../derived/loss-windows.ts";
 import type { Result } from "../result.ts";
 import { connectionRefusers } from "./bottlenecks.ts";
 import { CROWDED } from "./headroom.ts";

@@ -1,4 +1,4 @@
-import { windowsWithLosses } from "../loss-windows.ts";
+import { windowsWithLosses } from "../derived/loss-windows.ts";
 import type { Result } from "../result.ts";
 
 interface Span {

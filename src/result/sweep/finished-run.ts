@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { canonicalJson, type Json } from "../canonical-json.ts";
+import { canonicalJson, type Json } from "../json/canonical-json.ts";
 import { replicationSchema } from "../figures/figure.ts";
 
 const FORMAT = "hongbao-run";

@@ -1,7 +1,7 @@
 import type { Figure } from "../../result/figures/figure.ts";
-import { mergedAssumptions } from "../../result/verdict-assumption.ts";
+import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { isKeptWell, withAnySamples } from "../goals.ts";
+import { isKeptWell, withAnySamples } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { ignoredSize } from "./carriers.ts";
 import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";

@@ -3,7 +3,7 @@ import { percentText, sizeText } from "../../result/number-text.ts";
 import { activeFaults, isWithin, periodOfFault } from "../../scenario/names.ts";
 import { bytesOfStep } from "../../scenario/places/links.ts";
 import { furtherRounds } from "../../scenario/places/tcp.ts";
-import { comparedValue } from "../goals.ts";
+import { comparedValue } from "../budgets.ts";
 import type { AssumptionSource } from "./source.ts";
 
 /** Without TCP's rules, a lossy carrier delays a message of many packets no more than one packet. */

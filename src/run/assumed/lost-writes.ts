@@ -5,7 +5,7 @@ import { durationText } from "../../result/number-text.ts";
 import { countsAllLostWrites, isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
-import { DECIDED_BY } from "../../scenario/omitted-keys.ts";
+import { DECIDED_BY } from "../../scenario/defaults/omitted-keys.ts";
 import { campusesTakenBy } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";

@@ -1,5 +1,5 @@
 import type { Figure } from "../../result/figures/figure.ts";
-import type { VerdictAssumption } from "../../result/verdict-assumption.ts";
+import type { VerdictAssumption } from "../../result/schema/verdict-assumption.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 

@@ -1,6 +1,6 @@
 import { max } from "d3-array";
-import type { History } from "../../model/database/history.ts";
-import type { Refusal } from "../../model/database/topology.ts";
+import type { History } from "../../model/databases/history.ts";
+import type { Refusal } from "../../model/databases/topology.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";

@@ -1,5 +1,5 @@
 import { max } from "d3-array";
-import { History } from "../../model/database/history.ts";
+import { History } from "../../model/databases/history.ts";
 import { frameOf, World, type WorldOptions } from "../../model/world.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";

@@ -2,10 +2,10 @@
 import { sum } from "d3-array";
 import type { RequestCounts } from "../../model/measure/step-counts.ts";
 import type { Figure } from "../../result/figures/figure.ts";
-import { LONG_MS } from "../../result/loss-windows.ts";
+import { LONG_MS } from "../../result/derived/loss-windows.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Step } from "../../result/result.ts";
-import { significantCount } from "../../result/significance.ts";
+import { significantCount } from "../../result/derived/significance.ts";
 import type { Span } from "../../result/span.ts";
 import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import { curvesOf, isOfClosedClients } from "../../scenario/parts/traffic.ts";

@@ -1,12 +1,12 @@
 import { max } from "d3-array";
-import { figureText } from "../../result/figure-text.ts";
+import { figureText } from "../../result/text/figure-text.ts";
 import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
-import { LONG_MS, REPORTED_MIN } from "../../result/loss-windows.ts";
+import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
 import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
-import { comparedValue, isKeptWell, isMissed } from "../goals.ts";
+import { comparedValue, isKeptWell, isMissed } from "../budgets.ts";
 import { observeLatency, observeRequests, type RequestBudget } from "../observe/observe-requests.ts";
 import { figuresOf, type ObservedRun } from "../observe/observed.ts";
 import { outcomesIn } from "../observe/request-outcomes.ts";

@@ -1,6 +1,6 @@
 import type { Figure } from "../../result/figures/figure.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { isKeptWell } from "../goals.ts";
+import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { blockedClients, unsentRequests } from "./blocked-clients.ts";
 import type { BudgetOn, Doubt, Source } from "./doubt.ts";

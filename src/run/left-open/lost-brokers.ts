@@ -1,4 +1,4 @@
-import { clustersOf } from "../collect-brokers.ts";
+import { clustersOf } from "../collect/collect-brokers.ts";
 import { outagesBehind, queuesBehind } from "../queues-behind.ts";
 import type { Source } from "./doubt.ts";
 

@@ -1,9 +1,9 @@
 /** Doubts about requests that wait for `confirms`. Their wait is computed in advance, from the path to the brokers. */
 import { max, sum } from "d3-array";
 import { countText } from "../../result/number-text.ts";
-import { significantCount } from "../../result/significance.ts";
+import { significantCount } from "../../result/derived/significance.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
-import { isKeptWell } from "../goals.ts";
+import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { type Source, withBadSamples } from "./doubt.ts";
 

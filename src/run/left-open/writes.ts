@@ -1,7 +1,7 @@
 /** Doubts about databases and their replicas. */
 
 import { greatest } from "d3-array";
-import { exposedDatabases, SET_STORAGE } from "../../result/exposure.ts";
+import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";

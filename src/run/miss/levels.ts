@@ -1,5 +1,5 @@
 import { highestLevel, type LevelOf, queueAgeOf } from "../../result/figures/part-levels.ts";
-import type { MissPeriod } from "../../result/miss.ts";
+import type { MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { askedParts, levelOf } from "../observe/observe.ts";

@@ -1,5 +1,5 @@
 import { greatest, groups, mean, range, rollups, sort, sum } from "d3-array";
-import type { FullParts, MissPeriod } from "../../result/miss.ts";
+import type { FullParts, MissPeriod } from "../../result/schema/miss.ts";
 import { blockingCallees, callerOf } from "../../result/parts/bottlenecks.ts";
 import { CROWDED } from "../../result/parts/headroom.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../../result/parts/part-loads.ts";

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
-import { countsOf } from "../../result/counts.ts";
+import { countsOf } from "../../result/derived/counts.ts";
 import type { Figure, Observation } from "../../result/figures/figure.ts";
 import { histogramTimes } from "../../result/figures/histogram-times.ts";
 import {
@@ -21,7 +21,7 @@ import { needsSets } from "../../scenario/services/work.ts";
 import { readsAreNeverStale } from "../../scenario/storage-quorums.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { Histogram } from "../../stats/histogram.ts";
-import { staleAges } from "../collect-money.ts";
+import { staleAges } from "../collect/collect-money.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { observeDatabase } from "../databases/database-budgets.ts";
 import { withFullLastSlice } from "./last-slice.ts";

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { RequestCounts } from "../../model/measure/step-counts.ts";
-import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import type { Span } from "../../result/span.ts";
 import { countIn, outcomesIn } from "./request-outcomes.ts";
 

@@ -1,5 +1,5 @@
 import { deviation, mean, pairs, sum } from "d3-array";
-import type { Waiting } from "../../model/assembly/waiting.ts";
+import type { Waiting } from "../../model/assembly/watch/waiting.ts";
 import type { World } from "../../model/world.ts";
 import type { Recovery } from "../../result/figures/figure.ts";
 import type { Scenario } from "../../scenario/scenario.ts";

@@ -1,6 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
-import type { LabScenario, LabSourcePlan } from "../../lab/scenario/lab-scenario.ts";
+import type { LabScenario, LabSourcePlan } from "../../scenario/lab/lab-scenario.ts";
 
 /** Requests a second that an open source sends at a moment of a run. A closed source has no rate of its own. */
 export function rateAt({ arrivals }: LabSourcePlan, load: number, atMs: number): number {

@@ -1,14 +1,14 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { power } from "../../kernel/power.ts";
-import { RING_POINTS } from "../../lab/model/choice.ts";
+import { RING_POINTS } from "../../model/lab/choice.ts";
 import type {
   LabLinkPlan,
   LabScenario,
   LabSourcePlan,
   LabStationPlan,
-} from "../../lab/scenario/lab-scenario.ts";
-import type { LabStep, PlainLabStep } from "../../lab/scenario/path.ts";
-import { Ring } from "../../model/site/ring.ts";
+} from "../../scenario/lab/lab-scenario.ts";
+import type { LabStep, PlainLabStep } from "../../scenario/lab/path.ts";
+import { Ring } from "../../model/base/ring.ts";
 import { changes, endOfRun, rateAt, scatterOf } from "./arrival-rates.ts";
 
 /** Arrival rate and capacity of a station or link with an unlimited queue at the end of the run [1/s]. */

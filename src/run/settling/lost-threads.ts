@@ -1,5 +1,5 @@
 import { min, sum } from "d3-array";
-import type { LostThreads } from "../../model/service/lost-threads.ts";
+import type { LostThreads } from "../../model/services/lost-threads.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";

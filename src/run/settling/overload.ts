@@ -1,11 +1,11 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
-import { REPORTED_MIN } from "../../result/loss-windows.ts";
+import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
-import { accessServers, coresOf, serversByCarrier } from "../../scenario/campus-weights.ts";
+import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
 import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, type OfferedLoad, utilisationOf } from "../../scenario/flow/flow.ts";
@@ -15,7 +15,7 @@ import { meanMs } from "../../scenario/flow/times.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
-import { callGraphOf, maxWaiting } from "../../scenario/services/notes-on-waiting.ts";
+import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
 import {
   callsOfAccess,
   callsOfService,

@@ -1,5 +1,5 @@
 import { range, sum } from "d3-array";
-import { lastPartWindow } from "../../result/last-window.ts";
+import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { countText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";

@@ -1,11 +1,11 @@
-import type { LabWorld } from "../../lab/model/lab-world.ts";
+import type { LabWorld } from "../../model/lab/lab-world.ts";
 import {
   type LabBudget,
   type LabScenario,
   type LabSourcePlan,
   packetsOf,
-} from "../../lab/scenario/lab-scenario.ts";
-import { stopsOf } from "../../lab/scenario/path.ts";
+} from "../../scenario/lab/lab-scenario.ts";
+import { stopsOf } from "../../scenario/lab/path.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { changes, endOfRun, scatterOf } from "./arrival-rates.ts";
 import { type Demand, demandsOf } from "./demand.ts";

@@ -1,5 +1,5 @@
 import type { RequestTrace } from "../../model/trace/story.ts";
-import { clockText } from "../../result/clock-text.ts";
+import { clockText } from "../../result/text/clock-text.ts";
 
 /**
  * Traces as Chrome's trace-event JSON, for Perfetto and chrome://tracing: a process for each request, a thread for each part on its path,

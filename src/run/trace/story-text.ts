@@ -1,5 +1,5 @@
 import type { Hop, RequestTrace } from "../../model/trace/story.ts";
-import { clockText } from "../../result/clock-text.ts";
+import { clockText } from "../../result/text/clock-text.ts";
 import { durationText } from "../../result/number-text.ts";
 
 /**

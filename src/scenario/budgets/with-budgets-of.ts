@@ -1,5 +1,5 @@
 import type { Figure, Replication } from "../../result/figures/figure.ts";
-import { checkAny } from "../check-tree.ts";
+import { checkAny } from "../schema/check-tree.ts";
 import type { AnyScenario } from "../scenario.ts";
 
 /** Prefix for the ids of another scenario's budgets. It cannot occur in a file, where ids have no spaces. */

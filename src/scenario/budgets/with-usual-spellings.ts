@@ -1,4 +1,4 @@
-import { locatedAt, nodeAt, type SourceNode } from "../located.ts";
+import { locatedAt, nodeAt, type SourceNode } from "../read/located.ts";
 
 /** Figures of a single step. All others cover a list of steps. */
 const OF_ONE_STEP = ["latency", "meanLatency", "lapsed"];

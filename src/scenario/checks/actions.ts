@@ -1,6 +1,6 @@
-import { nearest } from "../../result/nearest.ts";
-import { customNamesIn } from "../custom-names.ts";
-import { quoted } from "../located.ts";
+import { nearest } from "../../result/text/nearest.ts";
+import { customNamesIn } from "../schema/custom-names.ts";
+import { quoted } from "../read/located.ts";
 import { namedSetting, namedSettings, settingOfQueue } from "../parts/actions.ts";
 import type { Action, Scenario, Switch } from "../scenario.ts";
 import { hasNewOrders } from "../services/cells.ts";

@@ -1,5 +1,5 @@
 import { limitsIncrease } from "../../result/compare/increase-limits.ts";
-import { queueOfCount } from "../../result/counts.ts";
+import { queueOfCount } from "../../result/derived/counts.ts";
 import { samplesForQuantile } from "../../result/figures/figure.ts";
 import { SEEDS_MAX } from "../../result/seeds.ts";
 import type { Span } from "../../result/span.ts";

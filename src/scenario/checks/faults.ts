@@ -1,5 +1,5 @@
-import { customNamesIn } from "../custom-names.ts";
-import { choiceText } from "../leaf.ts";
+import { customNamesIn } from "../schema/custom-names.ts";
+import { choiceText } from "../schema/leaf.ts";
 import { homesOfSets, idcIds, setNames } from "../names.ts";
 import { neededOf } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";

@@ -1,4 +1,4 @@
-import { nearest } from "../../result/nearest.ts";
+import { nearest } from "../../result/text/nearest.ts";
 import type { Complaint } from "../problem.ts";
 
 export type KeyPath = readonly (string | number)[];

@@ -4,7 +4,7 @@ import { countText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { STEPS } from "../../result/result.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
-import { choiceText } from "../leaf.ts";
+import { choiceText } from "../schema/leaf.ts";
 import type { RequestSpec, Scenario } from "../scenario.ts";
 import { itemsOfWork, kindsOfWork, type ServiceSpecs } from "../services/work.ts";
 import { hasOnlyCustomRequests, isBuiltInBank } from "../steps.ts";

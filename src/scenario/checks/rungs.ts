@@ -1,4 +1,4 @@
-import { choiceText } from "../leaf.ts";
+import { choiceText } from "../schema/leaf.ts";
 import { planOfRung, type Rung, watchable } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";

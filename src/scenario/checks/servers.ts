@@ -1,5 +1,5 @@
-import { campusWeights } from "../campus-weights.ts";
-import { quoted } from "../located.ts";
+import { campusWeights } from "../places/campus-weights.ts";
+import { quoted } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import { count as countUnit } from "../units/unit.ts";
 import { badReference, contradiction, type Finding } from "./finding.ts";

@@ -1,5 +1,5 @@
 import { isOfDatabase } from "../../result/service-key.ts";
-import { NEUTRAL } from "../defaults.ts";
+import { NEUTRAL } from "../defaults/defaults.ts";
 import { meanMs } from "../flow/times.ts";
 import { idcIds } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { accessServers } from "../campus-weights.ts";
+import { accessServers } from "../places/campus-weights.ts";
 import type { Overload } from "../parts/overload.ts";
 import type { Scenario } from "../scenario.ts";
 import { mostServers, serverCount } from "../services/work.ts";

@@ -2,7 +2,7 @@ import { group, maxIndex, range, sum } from "d3-array";
 import { STEPS } from "../../result/result.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import type { Span } from "../../result/span.ts";
-import { accessServers, coresOf } from "../campus-weights.ts";
+import { accessServers, coresOf } from "../places/campus-weights.ts";
 import { cachedShare, queryKind } from "../databases/queries.ts";
 import { activeActions } from "../names.ts";
 import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";

@@ -8,8 +8,8 @@ import {
   plainValue,
   type SourceNode,
   withValue,
-} from "../located.ts";
-import { wordAt } from "../merge.ts";
+} from "../read/located.ts";
+import { wordAt } from "../read/merge.ts";
 import type { Problem } from "../problem.ts";
 import { editsText, type Path, set, withEdit } from "./edit.ts";
 import { hasWord, OTHER_WORDS, type OtherWord } from "./other-words.ts";

@@ -1,5 +1,5 @@
 import type { ScenarioSource } from "../load.ts";
-import { nodeAt } from "../located.ts";
+import { nodeAt } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 
 /** The period of a rate's text, unless it is a second: "h" for "1000/h". */

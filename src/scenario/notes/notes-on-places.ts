@@ -1,9 +1,9 @@
 import { greatest } from "d3-array";
-import { listText } from "../../result/listed.ts";
+import { listText } from "../../result/text/listed.ts";
 import { percentText } from "../../result/number-text.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import type { ScenarioSource } from "../load.ts";
-import { childOf, isWritten } from "../located.ts";
+import { childOf, isWritten } from "../read/located.ts";
 import { activeFaults, isActiveFault } from "../names.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";

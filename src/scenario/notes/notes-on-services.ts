@@ -6,7 +6,7 @@ import { cachedShare } from "../databases/queries.ts";
 import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import type { ScenarioSource } from "../load.ts";
-import { isWritten, nodeAt } from "../located.ts";
+import { isWritten, nodeAt } from "../read/located.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { hostOf, serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";

@@ -3,7 +3,7 @@ import { silencesIn } from "../flow/silence.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { generousTimeoutMs, hasTimeout } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
-import { callGraphOf } from "../services/notes-on-waiting.ts";
+import { callGraphOf } from "./notes-on-waiting.ts";
 import { serviceOf } from "../services/work.ts";
 import { duration, NO_LIMIT } from "../units/unit.ts";
 

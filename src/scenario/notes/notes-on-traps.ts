@@ -1,8 +1,8 @@
-import { listText } from "../../result/listed.ts";
+import { listText } from "../../result/text/listed.ts";
 import { pathOfWork } from "../databases/queries.ts";
 import { readsByDatabase, useOfReplica } from "../databases/read-replicas.ts";
 import { type Operation, operationsOf } from "../flow/operations.ts";
-import { isWritten, nodeAt, type SourceNode } from "../located.ts";
+import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import { isActiveFault } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { curvesOf } from "../parts/traffic.ts";

@@ -2,21 +2,21 @@ import type { Result } from "../../result/result.ts";
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
-import { notesOnFaults, notesOnFlushed } from "../fault-notes.ts";
+import { notesOnFaults, notesOnFlushed } from "./fault-notes.ts";
 import { admittedLoad } from "../flow/admitted-load.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
-import { notesOnIdle } from "../idle-keys.ts";
-import { notesOnDefaults } from "../inherited.ts";
+import { notesOnIdle } from "./idle-keys.ts";
+import { notesOnDefaults } from "./inherited.ts";
 import type { ScenarioSource } from "../load.ts";
-import { notesOnAssumedCache } from "../omitted-keys.ts";
-import { notesOnOpenLimits } from "../open-limits.ts";
+import { notesOnAssumedCache } from "../defaults/omitted-keys.ts";
+import { notesOnOpenLimits } from "./open-limits.ts";
 import {
   notesOnConsumersApart,
   notesOnPartitions,
   notesOnQueues,
   notesOnSlowMessages,
-} from "../queue-notes.ts";
-import { notesOnScale } from "../scale-notes.ts";
+} from "./queue-notes.ts";
+import { notesOnScale } from "../scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { notesOnCallsToShards } from "../services/calls-to-shards.ts";
 import {
@@ -24,8 +24,8 @@ import {
   notesOnGrowingPools,
   notesOnThreadsAsConnections,
   notesOnUpdates,
-} from "../services/notes-on-connections.ts";
-import { notesOnWaiting, notesOnWorkers } from "../services/notes-on-waiting.ts";
+} from "./notes-on-connections.ts";
+import { notesOnWaiting, notesOnWorkers } from "./notes-on-waiting.ts";
 import { notesOnUntested } from "../tested/untested.ts";
 import { type KindOfNote, lineFor } from "./kind-of-note.ts";
 import { notesOnClosedClients } from "./notes-on-clients.ts";

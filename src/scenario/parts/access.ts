@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import { z } from "zod";
-import { distribution } from "../distribution.ts";
+import { distribution } from "../schema/distribution.ts";
 import {
   assumed,
   enumLeaf,
@@ -14,7 +14,7 @@ import {
   quantityJsonSchema,
   read,
   role,
-} from "../leaf.ts";
+} from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
 import { type Count, count, duration, durationOrNone, isQuantity, share } from "../units/unit.ts";
 import { overloadSchema } from "./overload.ts";

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { type CustomNames, NO_NAMES } from "../custom-names.ts";
-import { enumLeaf, flag, leaf, positive, quantity, reference, refersTo, text, whatIf } from "../leaf.ts";
+import { type CustomNames, NO_NAMES } from "../schema/custom-names.ts";
+import { enumLeaf, flag, leaf, positive, quantity, reference, refersTo, text, whatIf } from "../schema/leaf.ts";
 import { count, duration, rate, share } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 
 /**
- * Settings that an action can change during a run, by scenario key. `to` has the notation of that key. `model/assembly/actions.ts`
+ * Settings that an action can change during a run, by scenario key. `to` has the notation of that key. `model/faults/actions.ts`
  * applies the changes.
  */
 const SETTINGS = {

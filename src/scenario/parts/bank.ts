@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { lifted, positive, quantity, role } from "../leaf.ts";
+import { lifted, positive, quantity, role } from "../schema/leaf.ts";
 import { count, duration, rate, share } from "../units/unit.ts";
 
 /** The bank's name in faults. */

@@ -1,8 +1,8 @@
 import { z } from "zod";
-import { COUNT_PATHS, queueOfCount } from "../../result/counts.ts";
+import { COUNT_PATHS, queueOfCount } from "../../result/derived/counts.ts";
 import { BUDGET_FIGURES, type BudgetFigureName } from "../../result/figures/budget-figures.ts";
 import { BUSY, HURTABLE } from "../../result/figures/part-levels.ts";
-import { nearest } from "../../result/nearest.ts";
+import { nearest } from "../../result/text/nearest.ts";
 import { STEPS, type Step } from "../../result/result.ts";
 import {
   choiceText,
@@ -16,7 +16,7 @@ import {
   refersTo,
   type Target,
   text,
-} from "../leaf.ts";
+} from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
 import { count, duration, factor, money, rate, share, type Unit } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";

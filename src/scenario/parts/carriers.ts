@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { distribution } from "../distribution.ts";
+import { distribution } from "../schema/distribution.ts";
 import {
   assumed,
   choice,
@@ -11,7 +11,7 @@ import {
   quantity,
   role,
   text,
-} from "../leaf.ts";
+} from "../schema/leaf.ts";
 import { bandwidth, duration, share } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { type CustomNames, calledNames, customName } from "../custom-names.ts";
-import { assumed, choice, enumLeaf, type LeafMeta, type Meta, positive, quantity } from "../leaf.ts";
+import { type CustomNames, calledNames, customName } from "../schema/custom-names.ts";
+import { assumed, choice, enumLeaf, type LeafMeta, type Meta, positive, quantity } from "../schema/leaf.ts";
 import { count, duration, size } from "../units/unit.ts";
 
 const shake: LeafMeta = {

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type Meta, parsed } from "../leaf.ts";
+import { type Meta, parsed } from "../schema/leaf.ts";
 import { bandwidthPrice, isPrice, type Price, type PriceNotation, price } from "../units/price.ts";
 import type { NotAQuantity } from "../units/unit.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { FAILURE_VERDICTS } from "../../result/ask/failure-verdicts.ts";
-import { enumLeaf, leaf, quantity, text } from "../leaf.ts";
+import { enumLeaf, leaf, quantity, text } from "../schema/leaf.ts";
 import { count, duration, share } from "../units/unit.ts";
 
 /** The latest start of the window in which goals must be met again [ms]. */

@@ -1,5 +1,5 @@
 /** Short texts of faults, which follow the name of their component. */
-import { type FaultKeys, faultSize, timesSlower } from "../../result/fault-size.ts";
+import { type FaultKeys, faultSize, timesSlower } from "../../result/text/fault-size.ts";
 import { count } from "../units/unit.ts";
 
 /** The text of a fault that its size describes. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { type CustomNames, customName, NO_NAMES } from "../custom-names.ts";
+import { type CustomNames, customName, NO_NAMES } from "../schema/custom-names.ts";
 import {
   assumed,
   choice,
@@ -10,7 +10,7 @@ import {
   quantity,
   refersTo,
   text,
-} from "../leaf.ts";
+} from "../schema/leaf.ts";
 import { count, duration, share } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 import { someRegions } from "./regions.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { parsed } from "../leaf.ts";
+import { parsed } from "../schema/leaf.ts";
 
 /** `hongbao ask FILE alerts` checks the figures, because nothing else reads them. */
 const figure = parsed(

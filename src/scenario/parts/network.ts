@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { assumed, enumLeaf, flag, type LeafMeta, lifted, positive, quantity, role } from "../leaf.ts";
+import { assumed, enumLeaf, flag, type LeafMeta, lifted, positive, quantity, role } from "../schema/leaf.ts";
 import { count, duration, share, size } from "../units/unit.ts";
 
 const hystrix = (description: string): LeafMeta => ({

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { assumed, choice, enumLeaf, type LeafMeta, leaf, positive, quantity, read, role } from "../leaf.ts";
+import { assumed, choice, enumLeaf, type LeafMeta, leaf, positive, quantity, read, role } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
 import { count, duration, rate, share } from "../units/unit.ts";
 

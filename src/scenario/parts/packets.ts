@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { distribution } from "../distribution.ts";
-import { assumed, choice, enumLeaf, type LeafMeta, positive, quantity, role } from "../leaf.ts";
+import { distribution } from "../schema/distribution.ts";
+import { assumed, choice, enumLeaf, type LeafMeta, positive, quantity, role } from "../schema/leaf.ts";
 import { count, duration, money, quantityOfMany, rate, share } from "../units/unit.ts";
 import { shareCounts } from "./share-counts.ts";
 

@@ -1,4 +1,4 @@
-import { enumLeaf } from "../leaf.ts";
+import { enumLeaf } from "../schema/leaf.ts";
 
 /** What a service or a partner is. Only maps read it: without it, they judge by its keys and its name. */
 export const partKind = enumLeaf(

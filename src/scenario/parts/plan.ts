@@ -1,4 +1,4 @@
-import { leaf, positive, read } from "../leaf.ts";
+import { leaf, positive, read } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
 import { factor, isQuantity, rate, share } from "../units/unit.ts";
 

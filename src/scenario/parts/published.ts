@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { enumLeaf, leaf, reference, text } from "../leaf.ts";
+import { enumLeaf, leaf, reference, text } from "../schema/leaf.ts";
 
 /** A web address, because reports link to it. */
 const address = leaf(

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { assumed, identifier, leaf, type Meta, positive, quantity, reference, text } from "../leaf.ts";
+import { assumed, identifier, leaf, type Meta, positive, quantity, reference, text } from "../schema/leaf.ts";
 import { count, duration, factor, share } from "../units/unit.ts";
 
 /** Maximum number of districts in a simulation: one for each region and campus. */

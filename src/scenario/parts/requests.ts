@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { type CustomNames, calledNames, customName, mapOf, unknownName } from "../custom-names.ts";
-import { distribution } from "../distribution.ts";
-import { enumLeaf, flag, leaf, type Meta, positive, quantity, read, role, text } from "../leaf.ts";
+import { type CustomNames, calledNames, customName, mapOf, unknownName } from "../schema/custom-names.ts";
+import { distribution } from "../schema/distribution.ts";
+import { enumLeaf, flag, leaf, type Meta, positive, quantity, read, role, text } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
 import { count, duration, durationOrNone, quantityOfMany, rate, share, size } from "../units/unit.ts";
 import { backOff } from "./client.ts";

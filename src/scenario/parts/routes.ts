@@ -9,7 +9,7 @@ import {
   quantity,
   reference,
   role,
-} from "../leaf.ts";
+} from "../schema/leaf.ts";
 import { bandwidth, count, duration, share, size } from "../units/unit.ts";
 
 /** Dedicated lines between regions. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { assumed, flag, type Meta, parsed, quantity } from "../leaf.ts";
+import { assumed, flag, type Meta, parsed, quantity } from "../schema/leaf.ts";
 import { DATE_EXPECTED, parseDateTime, printDateTime } from "../units/clock.ts";
 import { duration, isQuantity, scale } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";

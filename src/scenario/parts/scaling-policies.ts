@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { enumLeaf, positive, quantity } from "../leaf.ts";
+import { enumLeaf, positive, quantity } from "../schema/leaf.ts";
 import { count, duration, utilisation } from "../units/unit.ts";
 
 /** Ceilings on an autoscaler's changes in one direction, as in `behavior` of Kubernetes. */

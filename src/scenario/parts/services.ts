@@ -7,8 +7,8 @@ import {
   mapOf,
   sparseMapOf,
   unknownName,
-} from "../custom-names.ts";
-import { distribution } from "../distribution.ts";
+} from "../schema/custom-names.ts";
+import { distribution } from "../schema/distribution.ts";
 import {
   assumed,
   choiceText,
@@ -28,8 +28,8 @@ import {
   refersTo,
   role,
   text,
-} from "../leaf.ts";
-import { quoted } from "../located.ts";
+} from "../schema/leaf.ts";
+import { quoted } from "../read/located.ts";
 import { addProblem } from "../problem.ts";
 import { remember } from "../remember.ts";
 import {

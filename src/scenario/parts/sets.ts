@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { distribution } from "../distribution.ts";
-import { assumed, flag, type LeafMeta, lifted, positive, quantity, role } from "../leaf.ts";
+import { distribution } from "../schema/distribution.ts";
+import { assumed, flag, type LeafMeta, lifted, positive, quantity, role } from "../schema/leaf.ts";
 import { count, countOrNone, duration, durationOrNone, factor, rate, share } from "../units/unit.ts";
 import { grabSchema } from "./grab.ts";
 import { momentLeaf } from "./moment.ts";

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { leaf, type Meta, quantityJsonSchema, read } from "../leaf.ts";
+import { leaf, type Meta, quantityJsonSchema, read } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
 import { type Count, count, isQuantity, type Share, share } from "../units/unit.ts";
 

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { distribution } from "../distribution.ts";
-import { assumed, enumLeaf, type LeafMeta, lifted, positive, quantity, role } from "../leaf.ts";
+import { distribution } from "../schema/distribution.ts";
+import { assumed, enumLeaf, type LeafMeta, lifted, positive, quantity, role } from "../schema/leaf.ts";
 import { count, duration, factor, rate, rateOrNone } from "../units/unit.ts";
 
 /** Transactions of a set's database: their limits, times and locks. */

@@ -1,5 +1,5 @@
 import { z } from "zod";
-import { parsed } from "../leaf.ts";
+import { parsed } from "../schema/leaf.ts";
 
 /** The word for a part in reports. Requests can have two: for the requests, and for what users lose without an answer. */
 type Word = string | { many: string; lost?: string };

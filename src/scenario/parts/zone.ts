@@ -1,4 +1,4 @@
-import { type Meta, parsed } from "../leaf.ts";
+import { type Meta, parsed } from "../schema/leaf.ts";
 import { parseZone, printZone, ZONE_EXPECTED } from "../units/zone.ts";
 
 /** A time zone as its offset from UTC: "+02:00". Names of places would need the daylight saving rules of each year. */

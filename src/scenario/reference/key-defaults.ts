@@ -1,6 +1,6 @@
 import { stringify } from "yaml";
-import { neutralFor } from "../defaults.ts";
-import { locatedAt, nodeAt, plainValue } from "../located.ts";
+import { neutralFor } from "../defaults/defaults.ts";
+import { locatedAt, nodeAt, plainValue } from "../read/located.ts";
 
 /** In the path of a key, a name from the file. */
 export const NAMED = "NAME";

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { NOWHERE } from "../../../src/model/network/paths.ts";
 import { makePlaces } from "../../../src/model/places/make-places.ts";
 import { locationOfCampus } from "../../../src/scenario/places/locations.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const lost = (idc: string, at: string, lasts?: string) =>
   `{kind: loseIdc, idc: ${idc}, at: ${at}${lasts === undefined ? "" : `, for: ${lasts}`}}`;

@@ -14,7 +14,7 @@ import {
   REFUSERS,
   RequestCounts,
 } from "../../../src/model/measure/step-counts.ts";
-import { GRAB, OPEN, SHAKE } from "../../../src/model/workflow/step.ts";
+import { GRAB, OPEN, SHAKE } from "../../../src/model/base/step.ts";
 
 const at = (counts: RequestCounts, step: number, column: number) =>
   counts.windows.column(step * COLUMNS + column);

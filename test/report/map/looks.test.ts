@@ -8,7 +8,7 @@ import { partsOfKind } from "../../../src/report/map/parts.ts";
 import { stepsOfRun } from "../../../src/report/map/playback.ts";
 import { flattened } from "../../../src/report/map/svg.ts";
 import { systemOfResult } from "../../../src/report/map/system.ts";
-import { runWorld, scenarioOf } from "../../laws/small-night.ts";
+import { runWorld, scenarioOf } from "../../system/laws/small-night.ts";
 
 function mapOf(text: string, isSecret = false) {
   const { result } = runWorld(

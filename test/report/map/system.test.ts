@@ -4,7 +4,7 @@ import { mapMarkup } from "../../../src/report/map/draw-map.ts";
 import { MapFigures } from "../../../src/report/map/figures.ts";
 import { systemOfResult, systemOfScenario } from "../../../src/report/map/system.ts";
 import type { Result } from "../../../src/result/result.ts";
-import { runWorld, scenarioOf } from "../../laws/small-night.ts";
+import { runWorld, scenarioOf } from "../../system/laws/small-night.ts";
 
 const SHOP = `
 version: 1

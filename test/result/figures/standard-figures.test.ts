@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { figureSchema } from "../../../src/result/figures/figure.ts";
 import { standardFigures } from "../../../src/result/figures/standard-figures.ts";
 import { LogBinSum } from "../../../src/stats/log-bins.ts";
-import { runWorld, smallNight } from "../../laws/small-night.ts";
+import { runWorld, smallNight } from "../../system/laws/small-night.ts";
 
 const { result } = runWorld(smallNight("run.to=20:01", "run.drain=20s", "run.scale=1/100"));
 const figures = standardFigures(result);

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { cellsOf } from "../../../src/check/cell.ts";
+import { cellsOf } from "../../../src/analysis/check/cell.ts";
 import type { Observation } from "../../../src/result/figures/figure.ts";
 import { worstIn } from "../../../src/result/figures/worst.ts";
-import { figureOf, ratio } from "../../check/figure-of.ts";
+import { figureOf, ratio } from "../../analysis/check/figure-of.ts";
 
 /** The worst of some slices of availability. */
 function worstSlice(...slices: Observation[]): number | undefined {

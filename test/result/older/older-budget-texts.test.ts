@@ -3,17 +3,17 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
 import { afterAll, expect, test } from "vitest";
-import type { CheckReport } from "../../../src/check/check-report.ts";
+import type { CheckReport } from "../../../src/analysis/check/check-report.ts";
 import { main } from "../../../src/cli/main.ts";
-import { readChecked } from "../../../src/cli/read-printed.ts";
+import { readChecked } from "../../../src/cli/files/read-printed.ts";
 import { decodeResult } from "../../../src/result/decode.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { metricNotesOf } from "../../../src/result/figures/metric-notes.ts";
 import type { Result } from "../../../src/result/result.ts";
-import { budgetWords } from "../../../src/result/verdict-table.ts";
+import { budgetWords } from "../../../src/result/text/verdict-table.ts";
 import { run } from "../../../src/run/run.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const SCENARIO = join(import.meta.dirname, "phrases.yaml");
 const stored = (name: string): string =>

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { runObserved } from "../../../src/run/run.ts";
-import { smallNight } from "../../laws/small-night.ts";
+import { smallNight } from "../../system/laws/small-night.ts";
 
 describe("budgets with `book: wallet` or `book: lists`", async () => {
   const budgets = ["wallet", "lists"].flatMap((book) => [

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { BUSY } from "../../../src/result/figures/part-levels.ts";
 import { PART_KINDS } from "../../../src/result/parts/kinds.ts";
 import { run } from "../../../src/run/run.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const SHOP = `
 version: 1

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { judgementOf } from "../../../src/answer/judgement.ts";
-import { worstMinute } from "../../../src/answer/worst-minute.ts";
+import { judgementOf } from "../../../src/findings/judgement.ts";
+import { worstMinute } from "../../../src/findings/worst-minute.ts";
 import { run } from "../../../src/run/run.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** Users wait for 10 s, and try once. */
 const SHOP = `

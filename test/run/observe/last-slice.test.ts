@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { sliceSpan } from "../../../src/result/figures/figure.ts";
 import { runObserved } from "../../../src/run/run.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const service = (to: string, budgets: readonly string[], outages: readonly string[] = []) =>
   runObserved(

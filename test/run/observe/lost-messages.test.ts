@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { goalWords } from "../../../src/answer/first/goal-words.ts";
-import { plainText } from "../../../src/result/message.ts";
-import { resultOf } from "../../cases/small-result.ts";
+import { goalWords } from "../../../src/findings/first-screen/budget-words.ts";
+import { plainText } from "../../../src/result/text/message.ts";
+import { resultOf } from "../../system/cases/small-result.ts";
 
 /** From 20 s to 30 s, the partner of the consumers fails. */
 const shop = (queue: string, budgets: string) =>

@@ -3,7 +3,7 @@ import type { Figure, Observation } from "../../../src/result/figures/figure.ts"
 import type { Result } from "../../../src/result/result.ts";
 import { runObserved } from "../../../src/run/run.ts";
 import { LogBinSum } from "../../../src/stats/log-bins.ts";
-import { smallNight } from "../../laws/small-night.ts";
+import { smallNight } from "../../system/laws/small-night.ts";
 
 const FAULTS = `[
   {kind: setDatabaseDown, set: set-03, at: "20:00:20", for: 20s, name: down},

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Figure } from "../../../src/result/figures/figure.ts";
 import { runObserved } from "../../../src/run/run.ts";
-import { resultOf } from "../../cases/small-result.ts";
-import { smallNight } from "../../laws/small-night.ts";
+import { resultOf } from "../../system/cases/small-result.ts";
+import { smallNight } from "../../system/laws/small-night.ts";
 
 /** The value of a figure that is a single number. */
 function levelOf({ parts }: Figure): number | null {

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { unansweredIn } from "../../../src/result/figures/figure.ts";
 import { runObserved } from "../../../src/run/run.ts";
-import { smallNight } from "../../laws/small-night.ts";
+import { smallNight } from "../../system/laws/small-night.ts";
 
 const ENTRIES = ["sz", "sh"].flatMap((region) =>
   ["telecom", "mobile", "unicom"].map((carrier) => `region: ${region}, carrier: ${carrier}`),

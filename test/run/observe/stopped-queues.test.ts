@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { Decision } from "../../../src/check/decide.ts";
-import { inProcess } from "../../../src/execute/in-process.ts";
-import { isOfStoppedQueue } from "../../../src/result/verdict-table.ts";
-import { verdictsOf } from "../../gallery/judged.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { Decision } from "../../../src/analysis/check/decide.ts";
+import { inProcess } from "../../../src/analysis/execute/in-process.ts";
+import { isOfStoppedQueue } from "../../../src/result/text/verdict-table.ts";
+import { verdictsOf } from "../../system/gallery/judged.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const AGES = [
   { id: "age", figure: "queueAge", queue: "jobs", max: "1h" },

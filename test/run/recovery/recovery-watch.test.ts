@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { perform } from "../../../src/execute/perform.ts";
+import { perform } from "../../../src/analysis/execute/perform.ts";
 import { World } from "../../../src/model/world.ts";
 import { customStep } from "../../../src/result/steps.ts";
 import { run } from "../../../src/run/run.ts";

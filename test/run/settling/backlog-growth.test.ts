@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Figure } from "../../../src/result/figures/figure.ts";
 import { unsettledIn } from "../../../src/result/figures/unsettled.ts";
-import { verdictsOf } from "../../laws/verdicts-of.ts";
+import { verdictsOf } from "../../system/laws/verdicts-of.ts";
 
 /** Pages share the four cores of a database with rare notes, each of which takes 1 s of them from 30 s on: `notes` cores. */
 const shop = (notes: string) => `

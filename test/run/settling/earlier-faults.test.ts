@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { faultGroupsOf } from "../../../src/answer/first/fault-groups.ts";
+import { faultGroupsOf } from "../../../src/findings/first-screen/fault-groups.ts";
 import { run } from "../../../src/run/run.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** Two threads that can do 100/s, and stand still for 5 s; callers who wait over a second ask three times more. */
 const shop = (retries: number, at = "1min") =>

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/run/simulate.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
-import { verdictsOf } from "../../laws/verdicts-of.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
+import { verdictsOf } from "../../system/laws/verdicts-of.ts";
 
 /** A shop with 40 threads. One call in 50 to the post office is never answered. */
 const shop = (more = "", post = "timeout: none") => `

@@ -1,4 +1,4 @@
-import { verdictsOf } from "../../laws/verdicts-of.ts";
+import { verdictsOf } from "../../system/laws/verdicts-of.ts";
 import { steadySystem } from "./steady-system.ts";
 
 /** The budgets of a steady system that pass a check of one minute, but fail a check of three. */

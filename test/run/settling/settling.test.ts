@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runLabObserved } from "../../../src/lab/run/lab-run.ts";
-import { lab } from "../../lab/run/lab-text.ts";
+import { runLabObserved } from "../../../src/run/lab/lab-run.ts";
+import { lab } from "../lab/lab-text.ts";
 
 const DESK = "stations: [{id: desk, service: {exponential: 10ms}}]";
 

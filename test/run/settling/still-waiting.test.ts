@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
-import { verdictsOf } from "../../laws/verdicts-of.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
+import { verdictsOf } from "../../system/laws/verdicts-of.ts";
 
 /** A minute or two of steady traffic, judged by whether nearly all are answered. */
 const system = (rate: string, parts: string, to = "1min") => `

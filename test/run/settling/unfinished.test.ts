@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { verdictsOf } from "../../laws/verdicts-of.ts";
+import { verdictsOf } from "../../system/laws/verdicts-of.ts";
 
 /** 1,000 mails in a second, of which the provider takes 5 a second: 200 s. */
 const newsletter = (allowedLag: string) => `

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 const budgetOf = (budget: string) =>
   scenarioOf(`

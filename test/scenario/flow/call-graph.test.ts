@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { callCycles, traverseCalls } from "../../../src/scenario/flow/call-graph.ts";
 import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
-import { notesOnWaiting } from "../../../src/scenario/services/notes-on-waiting.ts";
+import { notesOnWaiting } from "../../../src/scenario/notes/notes-on-waiting.ts";
 import { load } from "../small.ts";
 
 const calls = (edges: Record<string, string>) =>

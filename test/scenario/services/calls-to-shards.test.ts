@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
 import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
 import { notesOnCallsToShards } from "../../../src/scenario/services/calls-to-shards.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** A catalogue in 5 shards, one of which answers 2 s late. */
 const catalogue = (call: string) => `

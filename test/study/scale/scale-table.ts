@@ -1,7 +1,7 @@
 import { execFile } from "node:child_process";
 import { promisify } from "node:util";
-import { jackknifeError } from "../../../src/check/bounds.ts";
-import { jackknifed } from "../../../src/check/estimate.ts";
+import { jackknifeError } from "../../../src/analysis/check/bounds.ts";
+import { jackknifed } from "../../../src/analysis/check/estimate.ts";
 import type { Figure, Replication } from "../../../src/result/figures/figure.ts";
 import { durationText } from "../../../src/result/number-text.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";

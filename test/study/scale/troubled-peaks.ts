@@ -1,9 +1,9 @@
 import { highestLevel, type LoadedFamily, loadOf } from "../../../src/result/figures/part-levels.ts";
 import { type Result, STEPS } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
-import { coarsestScale } from "../../../src/scenario/scale-notes.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { scenarioOf } from "../../laws/small-night.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** The gala's peak as it is, and in ten kinds of trouble: what is changed for each. */
 export const PEAKS: Readonly<Record<string, readonly string[]>> = {

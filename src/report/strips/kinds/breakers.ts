@@ -1,9 +1,9 @@
 import { groups, sum } from "d3-array";
-import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
-import { partLabel } from "../../../answer/first/words.ts";
-import { present } from "../../../answer/form/cells.ts";
-import { hits, isDuring, timeAfter } from "../../../answer/form/reactions.ts";
-import { msg } from "../../../result/message.ts";
+import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { partLabel } from "../../../findings/first-screen/words.ts";
+import { present } from "../../../findings/form/cells.ts";
+import { hits, isDuring, timeAfter } from "../../../findings/form/reactions.ts";
+import { msg } from "../../../result/text/message.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans } from "../../../result/span.ts";
 import { barLanes, combined, extentOf, levelsOf, spanOf, wholeRun } from "../columns.ts";

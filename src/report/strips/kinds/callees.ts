@@ -1,6 +1,6 @@
 import { groups } from "d3-array";
-import { eventAt } from "../../../answer/findings/moments/moment.ts";
-import { withFacts } from "../../../result/event-facts.ts";
+import { eventAt } from "../../../findings/moments/moment.ts";
+import { withFacts } from "../../../result/derived/event-facts.ts";
 import type { Result } from "../../../result/result.ts";
 
 /** The service or partner of "shop > cards:eu", "shop > cards/2" or "cards:eu". */

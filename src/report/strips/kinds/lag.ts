@@ -1,11 +1,11 @@
 import { greatest, groups, max, sort } from "d3-array";
-import { harmAtTimeOf } from "../../../answer/findings/harm-at-time.ts";
-import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
-import { partLabel } from "../../../answer/first/words.ts";
-import { countIn, lasting } from "../../../answer/form/cells.ts";
-import { harmsOf } from "../../../answer/form/harm.ts";
-import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../answer/form/reactions.ts";
-import { REPORTED_MIN } from "../../../result/loss-windows.ts";
+import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
+import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { partLabel } from "../../../findings/first-screen/words.ts";
+import { countIn, lasting } from "../../../findings/form/cells.ts";
+import { harmsOf } from "../../../findings/form/impact.ts";
+import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
+import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import {
   type FormattedNumber,
   maxAt,
@@ -13,7 +13,7 @@ import {
   type Sentence,
   sumAt,
   withTimeText,
-} from "../../../result/message.ts";
+} from "../../../result/text/message.ts";
 import { allowedLagMs } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { hasPackets } from "../../../result/steps.ts";

@@ -1,7 +1,7 @@
 import { greatest, median, quantile, sort } from "d3-array";
-import { requestNoun } from "../../../answer/first/words.ts";
-import { lasting } from "../../../answer/form/cells.ts";
-import { msg, sumAt } from "../../../result/message.ts";
+import { requestNoun } from "../../../findings/first-screen/words.ts";
+import { lasting } from "../../../findings/form/cells.ts";
+import { msg, sumAt } from "../../../result/text/message.ts";
 import type { Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
 import { inTone, levelsOf, wholeRun } from "../columns.ts";

@@ -1,11 +1,11 @@
 import { greatest, groups } from "d3-array";
-import { count } from "../../../answer/findings/count-text.ts";
-import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
-import { faultsOf } from "../../../answer/first/fault-words.ts";
-import { regionName } from "../../../answer/first/words.ts";
-import { hits, maskingOf } from "../../../answer/form/reactions.ts";
-import { takesCampuses } from "../../../result/lost-places.ts";
-import { constant, msg, type Sentence } from "../../../result/message.ts";
+import { count } from "../../../findings/run/count-text.ts";
+import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { faultsOf } from "../../../findings/first-screen/fault-words.ts";
+import { regionName } from "../../../findings/first-screen/words.ts";
+import { hits, maskingOf } from "../../../findings/form/reactions.ts";
+import { takesCampuses } from "../../../result/derived/lost-places.ts";
+import { constant, msg, type Sentence } from "../../../result/text/message.ts";
 import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";

@@ -1,9 +1,9 @@
 import { greatest } from "d3-array";
-import { count } from "../../../answer/findings/count-text.ts";
-import { harmAtTimeOf } from "../../../answer/findings/harm-at-time.ts";
-import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
-import { incidentsOf, isDuring } from "../../../answer/form/reactions.ts";
-import { constant, type FormattedNumber, type Sentence } from "../../../result/message.ts";
+import { count } from "../../../findings/run/count-text.ts";
+import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
+import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { incidentsOf, isDuring } from "../../../findings/form/reactions.ts";
+import { constant, type FormattedNumber, type Sentence } from "../../../result/text/message.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import { extentOf } from "../columns.ts";

@@ -1,9 +1,9 @@
 import { greatest, groups } from "d3-array";
-import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
-import { partLabel, regionName } from "../../../answer/first/words.ts";
-import { percent } from "../../../answer/form/cells.ts";
-import { reroutingOf } from "../../../answer/form/reactions.ts";
-import { maxAt, msg } from "../../../result/message.ts";
+import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { partLabel, regionName } from "../../../findings/first-screen/words.ts";
+import { percent } from "../../../findings/form/cells.ts";
+import { reroutingOf } from "../../../findings/form/reactions.ts";
+import { maxAt, msg } from "../../../result/text/message.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";

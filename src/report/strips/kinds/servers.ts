@@ -1,10 +1,10 @@
-import type { FaultGroup } from "../../../answer/first/fault-groups.ts";
-import { faultsOf } from "../../../answer/first/fault-words.ts";
-import { partLabel } from "../../../answer/first/words.ts";
-import { lasting, present } from "../../../answer/form/cells.ts";
-import { incidentsOf, isDuring, timeAfter } from "../../../answer/form/reactions.ts";
-import { takesCampuses } from "../../../result/lost-places.ts";
-import { msg, sumAt } from "../../../result/message.ts";
+import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { faultsOf } from "../../../findings/first-screen/fault-words.ts";
+import { partLabel } from "../../../findings/first-screen/words.ts";
+import { lasting, present } from "../../../findings/form/cells.ts";
+import { incidentsOf, isDuring, timeAfter } from "../../../findings/form/reactions.ts";
+import { takesCampuses } from "../../../result/derived/lost-places.ts";
+import { msg, sumAt } from "../../../result/text/message.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { serverCounts } from "../../server-counts.ts";
 import { barLanes, clippedRates, extentOf, levelsOf, spanOf, summed, wholeRun } from "../columns.ts";

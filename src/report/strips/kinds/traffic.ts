@@ -1,15 +1,15 @@
 import { greatest, groups, max, pairs, range, sort, sum } from "d3-array";
-import { kinds, perSecond } from "../../../answer/findings/count-text.ts";
-import { momentsOf } from "../../../answer/findings/findings.ts";
-import { rungOffText } from "../../../answer/findings/moments/events.ts";
-import { type Columns, columnsOf } from "../../../answer/first/columns.ts";
-import { degradedAnswers, missingFeatureText, mostReduced } from "../../../answer/first/left-out.ts";
-import { peakOf } from "../../../answer/first/peak.ts";
-import { countIn, lasting, percent, present } from "../../../answer/form/cells.ts";
-import { harmCount, isFew } from "../../../answer/form/harm.ts";
-import { judgementOf } from "../../../answer/judgement.ts";
-import { REPORTED_SHARE_MIN, windowsWithLosses } from "../../../result/loss-windows.ts";
-import { LOSS_SHARES } from "../../../result/losses.ts";
+import { kinds, perSecond } from "../../../findings/run/count-text.ts";
+import { momentsOf } from "../../../findings/run/findings.ts";
+import { rungOffText } from "../../../findings/moments/events.ts";
+import { type Columns, columnsOf } from "../../../findings/first-screen/columns.ts";
+import { degradedAnswers, missingFeatureText, mostReduced } from "../../../findings/first-screen/left-out.ts";
+import { peakOf } from "../../../findings/first-screen/peak.ts";
+import { countIn, lasting, percent, present } from "../../../findings/form/cells.ts";
+import { harmCount, isFew } from "../../../findings/form/impact.ts";
+import { judgementOf } from "../../../findings/judgement.ts";
+import { REPORTED_SHARE_MIN, windowsWithLosses } from "../../../result/derived/loss-windows.ts";
+import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import {
   capitaliseSentence,
   constant,
@@ -21,11 +21,11 @@ import {
   type SourcedNumber,
   sumAt,
   withText,
-} from "../../../result/message.ts";
+} from "../../../result/text/message.ts";
 import type { Result, Step } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets, usedSteps } from "../../../result/steps.ts";
-import { unansweredForChart, unansweredRequests } from "../../../result/unanswered.ts";
+import { unansweredForChart, unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { intervals, rungSpans } from "../../spans.ts";
 import { type Bars, barLanes, highestOf, lengthMs, totalOf } from "../columns.ts";
 import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";

@@ -1,0 +1,56 @@
+import type { Result } from "../../../result/result.ts";
+import { stepsOf } from "../../../result/steps.ts";
+
+/** Share of lost requests above which a second counts as trouble. */
+const TROUBLED = 0.02;
+/** Troubles with less time between them are one [s]. */
+const APART_S = 60;
+
+/** Requests that were refused or failed, second by second from the run's start. */
+export interface LostRequests {
+  readonly perSecond: readonly number[];
+  readonly total: number;
+  /** Part of all requests, from 0 to 1. */
+  readonly share: number;
+  /** Periods with losses: first and last second. */
+  readonly troubles: readonly (readonly [fromS: number, toS: number])[];
+  /** End of the minute with the most losses [s]. */
+  readonly worstS: number;
+}
+
+export function lostRequests(result: Result, seconds: number): LostRequests {
+  const { series } = result;
+  const steps = stepsOf(result).map((step) => series.steps[step]);
+  const sumOf = (second: number, kinds: readonly ("refused" | "failed" | "offered")[]) =>
+    steps.reduce((sum, step) => sum + kinds.reduce((all, kind) => all + (step[kind][second] ?? 0), 0), 0);
+  const perSecond = Array.from({ length: seconds }, (_, second) => sumOf(second, ["refused", "failed"]));
+  const troubles: [number, number][] = [];
+  for (const [second, lost] of perSecond.entries()) {
+    if (lost <= TROUBLED * Math.max(1, sumOf(second, ["offered"]))) continue;
+    const last = troubles.at(-1);
+    if (last !== undefined && second - last[1] <= APART_S) last[1] = second;
+    else troubles.push([second, second]);
+  }
+  const total = lostUntil(perSecond, seconds);
+  const offered = perSecond.reduce((sum, _, second) => sum + sumOf(second, ["offered"]), 0);
+  return {
+    perSecond,
+    troubles,
+    total,
+    share: total / Math.max(1, offered),
+    worstS: worstMinute(perSecond),
+  };
+}
+
+/** Requests lost before a second. */
+export const lostUntil = (perSecond: readonly number[], second: number): number =>
+  perSecond.slice(0, Math.max(0, second)).reduce((sum, lost) => sum + lost, 0);
+
+function worstMinute(perSecond: readonly number[]): number {
+  let [worstS, most, sum] = [Math.min(60, perSecond.length), 0, 0];
+  for (const [second, lost] of perSecond.entries()) {
+    sum += lost - (perSecond[second - 60] ?? 0);
+    if (sum > most) [worstS, most] = [second + 1, sum];
+  }
+  return worstS;
+}

@@ -1,0 +1,117 @@
+import { hasLastingOutage } from "../../../findings/run/outage.ts";
+import { listText } from "../../../result/text/listed.ts";
+import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { sumAt } from "../../../result/text/message.ts";
+import { durationText } from "../../../result/number-text.ts";
+import type { Result } from "../../../result/result.ts";
+import { serviceKey } from "../../../result/service-key.ts";
+import { activeFaults } from "../../../scenario/names.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { needsSets, serviceOf } from "../../../scenario/services/work.ts";
+import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
+import { coldCaches } from "../fixes/changes/cold-caches.ts";
+import { COSTLY_ATTEMPTS } from "../fixes/changes/queues-and-retries.ts";
+import { slowReturnMs } from "../slow-return.ts";
+import { type Suspect, suspectOf } from "./suspects.ts";
+
+/** Safeguards that acted during the run, and may have made a fault's harm much larger: circuit breakers, health checks, and parts that return slowly. */
+export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  [
+    ...breakers(scenario, result),
+    ...healthChecks(scenario, result),
+    ...restarts(scenario, result),
+    ...catchingUp(scenario, result),
+    ...warmingUp(scenario, result),
+  ].map(({ name, sets, sinceMs }) => ({ ...suspectOf(name, sets), sinceMs }));
+
+const firstMs = ({ timeline }: Result, kind: string, part: string): number | undefined =>
+  timeline.find((event) => event.kind === kind && event.part.split(":")[0] === part)?.atMs;
+
+const breakers = ({ services = {} }: Scenario, result: Result) =>
+  Object.entries(services).flatMap(([from, { calls }]) =>
+    Object.keys(calls).flatMap((to) => {
+      const sinceMs = firstMs(result, "breaker", `${from} > ${to}`);
+      const { stopped = REPORTED_MIN } = result.services?.[to] ?? {};
+      const sets = [`services.${from}.calls.${to}.breaker=null`];
+      return sinceMs === undefined || stopped < REPORTED_MIN
+        ? []
+        : { name: `the circuit breaker from ${from} to ${to}`, sets, sinceMs };
+    }),
+  );
+
+const healthChecks = ({ services = {} }: Scenario, result: Result) =>
+  Object.entries(services).flatMap(([name, { health }]) => {
+    const sinceMs = firstMs(result, "mask", name);
+    const sets = [`services.${name}.health.needs=null`];
+    return health.needs === undefined || sinceMs === undefined
+      ? []
+      : { name: `the call to ${serviceOf(health.needs)} in the health checks of ${name}`, sets, sinceMs };
+  });
+
+/** A liveness probe restarts servers that only wait for another part. */
+const restarts = ({ services = {} }: Scenario, result: Result) =>
+  Object.entries(services).flatMap(([name, { health }]) => {
+    const sinceMs = firstMs(result, "mask", name);
+    const sets = [`services.${name}.health.restart=false`];
+    return !health.restart || sinceMs === undefined
+      ? []
+      : { name: `the restart of servers of ${name} by their health checks`, sets, sinceMs };
+  });
+
+const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Result) =>
+  Object.entries(services).flatMap(([name, { start }]) => {
+    const sinceMs = [...incidents, ...timeline].find(
+      ({ kind, part }) =>
+        ["restartServers", "loseServers", "scale"].includes(kind) && part.split(":")[0] === name,
+    )?.atMs;
+    const sets = [`${serviceKey(name, services[name])}.start.slower=1`];
+    return sinceMs === undefined || start.slower <= 1 || start.for === 0
+      ? []
+      : { name: `the ${durationText(start.for)} that new servers of ${name} need to warm up`, sets, sinceMs };
+  });
+
+function catchingUp(scenario: Scenario, result: Result) {
+  const { recovery } = scenario.sets.storage;
+  const sinceMs = slowReturnMs(scenario, result, ({ kind }) => kind === "crashReplica", recovery);
+  const name = `the ${durationText(recovery)} that a database replica needs to catch up`;
+  return sinceMs === undefined || !hasOnlyCustomRequests(scenario) || !needsSets(scenario)
+    ? []
+    : [{ name, sets: ["sets.storage.recovery=0s"], sinceMs }];
+}
+
+/** Retries that multiply the load in an outage that does not end. Any part then looks too small. */
+export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
+  const { services = {}, client } = scenario;
+  if (!hasOnlyCustomRequests(scenario) || !hasLastingOutage(result)) return [];
+  const ofServices = Object.entries(services).flatMap(([from, service]) =>
+    Object.entries(service.calls).flatMap(([to, { retries = 0 } = {}]) => {
+      const { calls = 0, tries = 0 } = result.services?.[to] ?? {};
+      return retries > 0 && tries > COSTLY_ATTEMPTS * calls
+        ? { from, set: `services.${from}.calls.${to}.retries=0` }
+        : [];
+    }),
+  );
+  const total = (name: string) => sumAt(result, "totals", "*", name).value;
+  const hasClientRetries = client.retries > 0 && total("attempts") > COSTLY_ATTEMPTS * total("offered");
+  const all = [...ofServices, ...(hasClientRetries ? [{ from: "clients", set: "client.retries=0" }] : [])];
+  const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
+  const sets = all.map(({ set }) => set);
+  return all.length === 0 ? [] : [{ ...suspectOf(name, sets), isAmplifier: true }];
+}
+
+export const coldCachesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
+  coldCaches(scenario, result).map(({ service, sets }) => ({
+    ...suspectOf(`the empty cache of each new server of ${service}`, sets),
+    isAmplifier: true,
+  }));
+
+/** A server that fails at once is always the least busy one, so such a load balancer sends it far more than its share. */
+export const balancersUnderSuspicion = (scenario: Scenario): Suspect[] =>
+  activeFaults(scenario).flatMap((fault) => {
+    if (fault.kind !== "grayService" || !fault.servers || !fault.failures) return [];
+    const { service } = fault;
+    const name = `the load balancer’s choice of the least busy server of ${service}`;
+    return scenario.services?.[service]?.choose === "leastBusy"
+      ? { ...suspectOf(name, [`services.${service}.choose=inTurn`]), isAmplifier: true }
+      : [];
+  });

@@ -1,0 +1,170 @@
+import { type AnswerFinding, growingIn } from "../../../findings/run/answer-text.ts";
+import { hasRetries } from "../../../findings/run/caveat.ts";
+import { comparisonOf } from "../../../findings/run/finding.ts";
+import { findingsOf, momentsOf } from "../../../findings/run/findings.ts";
+import { brokeFirst } from "../../../findings/moments/broke-first.ts";
+import { hasLastingOutage } from "../../../findings/run/outage.ts";
+import { rerunsOf } from "../../../result/ask/reruns-of.ts";
+import { suspectsRunText } from "../../../result/ask/suspects-text.ts";
+import { joined, plainText } from "../../../result/text/message.ts";
+import type { Result } from "../../../result/result.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { type AnswerDetails, type Experiment, trialRecord } from "../answer-details.ts";
+import { SEEDS, SEEDS_AT_LIMIT } from "../trials/base-run.ts";
+import { undecidedIn } from "../doubts.ts";
+import { seedsForChance } from "../after-run/event-budget.ts";
+import { type Why, type Without, why } from "./find-causes.ts";
+import { reducedHarms } from "../trials/outcome.ts";
+import type { Suspect } from "./suspects.ts";
+import { goalsMetIn } from "./together.ts";
+import { type Trials, unlessRunLimit } from "../trials/trials.ts";
+import { wentWrong } from "../after-run/went-wrong.ts";
+
+/** The run with its causes, and the goals that the search could not judge. */
+export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
+  const found = await why(trials, scenario);
+  const { own, result, suspects, causes } = found;
+  const tries = await withSeedsOfCollapse(trials, found, [
+    ...triesOf(found),
+    ...(causes.length > 0 || wentWrong(result) ? await otherTriesOfRun(trials, scenario, found) : []),
+  ]);
+  const edge = undecidedIn(own);
+  const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
+  const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result).map(
+    (rerun) => trials.withEvidence(rerun),
+  );
+  const search = {
+    ...((causes.length > 0 || tries.length > 1) && { causes: trials.end }),
+    ...trials.unchanged,
+  };
+  if (causes.length === 0) {
+    return {
+      tone: "good",
+      findings: [...edge, unseen],
+      tries,
+      explained: { ...result, reruns, search },
+      more: { search },
+    };
+  }
+  const open = causes.flatMap(({ goal, ways }) => (ways.length === 0 ? [goal] : []));
+  // A single run has no verdict on a figure that keeps growing, or that few requests decide. Several runs have.
+  const goals = result.goals?.map((goal) =>
+    goal.isKept === null && own.stateOf(goal.id) === "missed" ? { ...goal, isKept: false } : goal,
+  );
+  const explained = { ...result, reruns, search, ...(goals && { goals }) };
+  return {
+    tone: "bad",
+    findings: [
+      ...(isOnlyTraffic(explained) ? firstOverload(result) : []),
+      growingIn(result, own.goalsThatAre("missed")),
+      { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
+      ...edge,
+      unseen,
+    ],
+    tries,
+    explained,
+    more: {
+      search,
+      causes: {
+        suspects: suspects.map((suspect, i) => ({
+          text: suspectsRunText(namesOf(suspects, [i])),
+          set: [...suspect.sets],
+        })),
+        goals: causes.map(({ goal, ways }) => ({ goal, ways: ways.map((way) => [...way]) })),
+      },
+    },
+  };
+}
+
+/** A burst and retries as causes do not say which part was too small for them. */
+function isOnlyTraffic(result: Result): boolean {
+  const sets = findingsOf(result, ["why"]).flatMap(
+    (one) => (one.kind !== "harmless" && comparisonOf(one)?.set) || [],
+  );
+  const others = sets.filter((set) => !set.endsWith(".retries=0"));
+  return others.length > 0 && others.every((set) => set.startsWith("traffic."));
+}
+
+/** The moment at which the first part was overloaded; none if only symptoms are known. */
+function firstOverload(result: Result): AnswerFinding[] {
+  const first = brokeFirst(
+    result,
+    momentsOf(result).filter(({ role, part }) => role === "broke" && part !== undefined),
+  );
+  if (first === undefined) return [];
+  const words = plainText(joined([first.text, first.detail].filter(({ length }) => length > 0)));
+  return [{ kind: "brokeFirst", all: [words], tried: first.at.text }];
+}
+
+/** The unchanged run, then those without suspects. */
+export const triesOf = ({ own, suspects, without, innocent }: Why): AnswerDetails["tries"] => [
+  { what: "unchanged", outcome: own },
+  ...[...without, ...(innocent === undefined ? [] : [innocent])].map((run) => ({
+    what: suspectsRunText(namesOf(suspects, run.suspects)),
+    ...namesOf(suspects, run.suspects),
+    without: run.suspects.flatMap((i) => suspects[i]?.incidents ?? []),
+    outcome: run.outcome,
+  })),
+];
+
+/** A fault may only have set off a collapse that retries also bring about by themselves, with one seed in a few. */
+async function withSeedsOfCollapse(
+  trials: Trials,
+  { result }: Why,
+  tries: AnswerDetails["tries"],
+): Promise<AnswerDetails["tries"]> {
+  // At least as many seeds as `hongbao run` tries.
+  const seeds = Math.min(SEEDS_AT_LIMIT, 1 + seedsForChance(result));
+  if (!trials.hasRunsToSpare || seeds <= SEEDS || !hasRetries(result) || !hasLastingOutage(result))
+    return tries;
+  const all = [];
+  for (const attempt of tries) {
+    const { sets, k } = attempt.outcome.trial;
+    const outcome = await trials.runIfAffordable({ sets, k, seeds });
+    all.push(outcome === undefined ? attempt : { ...attempt, outcome });
+  }
+  return all;
+}
+
+/** The causes that only `hongbao run` finds with its one seed, now with several seeds. A longer search must not know less. */
+async function otherTriesOfRun(
+  trials: Trials,
+  scenario: Scenario,
+  found: Why,
+): Promise<AnswerDetails["tries"]> {
+  if (!found.own.isShort || !trials.hasRunsToSpare) return [];
+  const known = new Set(triesOf(found).flatMap(({ outcome }) => outcome.trial.sets));
+  const quick = await why(trials.on([], trials.setup.seeds.slice(0, 1)), scenario, true).catch(
+    unlessRunLimit,
+  );
+  const tries = [];
+  for (const attempt of quick === undefined
+    ? []
+    : triesOf({ ...quick, without: singleChanges(quick, found.without.length === 0) })) {
+    const { sets } = attempt.outcome.trial;
+    const before = quick?.own ?? found.own;
+    // A goal on a rare kind of requests may depend on a small part of the harm.
+    const isHelping =
+      reducedHarms(before, attempt.outcome).length > 0 || goalsMetIn(before, attempt.outcome).length > 0;
+    if (sets.every((set) => known.has(set)) || !isHelping) continue;
+    const outcome = await trials.runIfAffordable({ sets, k: found.own.trial.k, seeds: SEEDS });
+    if (outcome !== undefined) tries.push({ ...attempt, outcome });
+  }
+  return tries;
+}
+
+/** A larger size may spare all requests, whatever caused the load, so it counts only if it helps messages alone, or nothing else was found. */
+const singleChanges = ({ own, without, suspects }: Why, hasNoOtherCause: boolean): Without[] =>
+  without.filter(
+    ({ suspects: [first = -1, ...more], outcome }) =>
+      more.length === 0 &&
+      (hasNoOtherCause || !suspects[first]?.isMore || reducedHarms(own, outcome).join() === "late"),
+  );
+
+function namesOf(suspects: readonly Suspect[], group: readonly number[]) {
+  const all = group.flatMap((i) => suspects[i] ?? []);
+  return {
+    leftOut: all.flatMap(({ name, isMore }) => (isMore ? [] : name)),
+    enlarged: all.flatMap(({ name, isMore }) => (isMore ? name : [])),
+  };
+}

@@ -1,0 +1,109 @@
+import { sum } from "d3-array";
+import { sizesText } from "../../findings/sizes-text.ts";
+import type { Cure } from "../../result/schema/fixes.ts";
+import { listText } from "../../result/text/listed.ts";
+import { plainText } from "../../result/text/message.ts";
+import { durationText } from "../../result/number-text.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import { allOf, type Condition, clauseText, conditionText } from "./condition.ts";
+
+/** New timeouts of some calls. A search may lengthen them, so their words take the time. */
+export interface TimeoutEdit {
+  readonly kind: "timeout";
+  readonly timesMs: readonly number[];
+  readonly words: (time: string) => string;
+}
+
+/** More servers, threads, connections or bandwidth. */
+export interface SizeEdit {
+  readonly kind: "size";
+  readonly key: string;
+  readonly size: Cure["more"][number];
+  /** Whether the size is the minimum of an autoscaler. */
+  readonly isMinimum: boolean;
+  /** What follows from the size for the pools of its service: they shrink, or they exceed the connection limits of these parts. */
+  readonly pools?: "smaller" | { readonly exceeded: readonly string[] };
+}
+
+/** One thing that a person would change. A setting that no search alters has only a label: "no retries of calls to db". */
+export type Edit = TimeoutEdit | SizeEdit | string;
+
+/** What a change is, whatever its runs show. */
+export interface Description {
+  readonly what: Edit | readonly Edit[];
+  readonly condition?: Condition | undefined;
+  /** Additional cost by the scenario's prices. */
+  readonly cost?: number | undefined;
+  /** Requests that it refuses on purpose. Their losses do not count against it. */
+  readonly refuses?: readonly string[] | undefined;
+  /** Whether a smaller change of its number was not tried. */
+  readonly isUntuned?: boolean;
+}
+
+/** A change of the scenario. Searches tell changes apart by their overrides, never by their words. */
+export interface Change extends Description {
+  readonly sets: Overrides;
+}
+
+export const timeoutEdit = (ms: number | readonly number[], words: TimeoutEdit["words"]): TimeoutEdit => ({
+  kind: "timeout",
+  timesMs: [ms].flat(),
+  words,
+});
+
+export const editsOf = ({ what }: Description): Edit[] => [what].flat();
+
+export const isTimeout = (edit: Edit): edit is TimeoutEdit =>
+  typeof edit !== "string" && edit.kind === "timeout";
+
+export const sizesOf = (change: Description): SizeEdit[] =>
+  editsOf(change).filter((edit) => typeof edit !== "string" && edit.kind === "size");
+
+export const isUnconditional = ({ condition }: Pick<Description, "condition">): boolean =>
+  condition === undefined;
+
+/** Several changes as one. */
+export const combined = (changes: readonly Change[]): Change => ({
+  what: changes.flatMap(editsOf),
+  sets: changes.map(({ sets }) => sets).reduce(mergeOverrides, []),
+  condition: allOf(...changes.map(({ condition }) => condition)),
+  cost: sum(changes, ({ cost }) => cost) || undefined,
+  isUntuned: changes.some(({ isUntuned }) => isUntuned),
+});
+
+function editText(edit: Edit): string {
+  if (typeof edit === "string") return edit;
+  if (edit.kind === "timeout")
+    return edit.words(listText([...new Set(edit.timesMs)].map((ms) => durationText(ms))));
+  const { size, isMinimum, pools } = edit;
+  const text = `${isMinimum ? "a minimum of " : ""}${plainText(sizesText([size]))}`;
+  if (pools === undefined) return text;
+  return pools === "smaller"
+    ? `${text}, with smaller pools`
+    : `${text}, which would exceed the connection limit of ${listText(pools.exceeded)}`;
+}
+
+/** A change in words: "A, and B", or "A; B; and C". */
+export function changeText(change: Description): string {
+  const each = editsOf(change).map(editText);
+  return each.length < 3 ? each.join(", and ") : `${each.slice(0, -1).join("; ")}; and ${each.at(-1)}`;
+}
+
+/** The members of a cure's record that describe its change. */
+export function changeRecord(change: Description) {
+  const { condition, cost, refuses, isUntuned } = change;
+  const [edits, sizes] = [editsOf(change), sizesOf(change)];
+  const isOnlySizes = sizes.length === edits.length && !sizes.some(({ isMinimum }) => isMinimum);
+  return {
+    ...(!isOnlySizes && { what: changeText(change) }),
+    changes: edits.map(editText),
+    more: sizes.map(({ size }) => size),
+    ...(condition && {
+      condition: conditionText(condition),
+      conditions: condition.map((clause) => ({ kind: clause.kind, text: clauseText(clause) })),
+    }),
+    ...(cost !== undefined && { cost }),
+    ...(refuses && { refuses: [...refuses] }),
+    ...(isUntuned && { isUntuned }),
+  } satisfies Partial<Cure>;
+}

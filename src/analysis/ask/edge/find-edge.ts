@@ -1,0 +1,267 @@
+import { greatest, max, sum } from "d3-array";
+import { blockedThreadsText } from "../../../findings/run/blocked-threads.ts";
+import { hasRetries } from "../../../findings/run/caveat.ts";
+import { areManyRequests } from "../../../findings/run/count-text.ts";
+import type { OverloadedPart } from "../../../findings/run/recovery-text.ts";
+import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { plus, sumAt } from "../../../result/text/message.ts";
+import type { Overrides } from "../../../result/override-path.ts";
+import { pathOf } from "../../../result/override-path.ts";
+import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
+import { CROWDED } from "../../../result/parts/headroom.ts";
+import type { Result } from "../../../result/result.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
+import { queuesByName } from "../../../scenario/parts/queues.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { SEEDS } from "../trials/base-run.ts";
+import { harmsQuietDay } from "../fixes/quiet-day.ts";
+import { regressedGoals } from "../fixes/drawbacks.ts";
+import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
+import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
+import type { TrialOutcome } from "../trials/outcome.ts";
+import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
+import type { Trials } from "../trials/trials.ts";
+import {
+  type CheckedLimit,
+  checkLimit,
+  lengthsOf,
+  ownLengthOf,
+  recoveryLimit,
+  SHORTEST_MS,
+} from "./recovery-limit.ts";
+import { type Remedy, remediesFor } from "./remedies.ts";
+import { type Disturbance, disturbancesOf, ownRateOf } from "./trouble.ts";
+import type { TroubleRuns } from "./trouble-runs.ts";
+import { eachAlone, silences, weakestOf } from "./weakest.ts";
+import type { TroubleWords } from "./words.ts";
+
+/** Maximum number of long runs of the search. Runs that check its results come on top. */
+const RUNS = 18;
+/** Factors on the current load. The search for a load ends between two of them. */
+const LOADS = { up: [1.5, 2.25], down: [1 / 1.5, 1 / 2.25, 1 / 4], close: Number.POSITIVE_INFINITY };
+/** The answer names a load that is lower by this factor than the one that was found, which may be on a cliff. */
+const MARGIN = 1.125;
+/** Number of remedies in the answer: free ones, and others. */
+const FREE = 2;
+const PAID = 1;
+/** Remedies that are tried even if the search has used up its runs. */
+const TRIED_MIN = 3;
+
+/** Findings about the limit of recovery. */
+export interface EdgeFound {
+  readonly disturbance: Disturbance;
+  readonly words: TroubleWords;
+  /** Whether the scenario lacks the fault. */
+  readonly isAssumed: boolean;
+  /** Overrides that add the fault, or leave out the other faults. */
+  readonly sets: Overrides;
+  /** First attempts a second at the current load. */
+  readonly ownRps: number;
+  readonly lengths: { readonly shortest: number; readonly longest: number };
+  readonly k: number;
+  /** The largest load at which the system is well without trouble, and the smallest at which it is not. */
+  readonly well: Edge;
+  /** The part that fails without any trouble. */
+  readonly overloaded?: OverloadedPart | undefined;
+  /** Its utilisation without retries, if only these overload it. */
+  readonly usualShare?: number | undefined;
+  /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
+  readonly limit?: Edge & CheckedLimit;
+  /** The run with the longest trouble after which requests are answered again, if it has blocked threads for good. */
+  readonly blocked?: Result;
+  /** Messages that are lost or given up in that run, if they are many. A backlog that is thrown away is soon gone. */
+  readonly lostMessages?: number;
+  /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
+  readonly safe: Edge;
+  /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any trouble. */
+  readonly otherLoad?: { readonly load: number; readonly afterMs: number | null };
+  /** How long the trouble may last in the scenario's own run, and that run without it. */
+  readonly goal?: LastingLimit & { readonly without: TrialOutcome; readonly runMs: number };
+  /** Changes with which the system recovers from a trouble that it does not recover from today [ms]. */
+  readonly remedies: readonly (Remedy & { readonly recoversMs: number; readonly afterMs: number | null })[];
+  /** Calls and requests that the trouble loses, and that no timeout ends, in words. */
+  readonly endless?: readonly string[];
+  /** All changes that were tried, in words. */
+  readonly changes?: readonly string[];
+  /** Whether the system recovers with one of them that does other harm. */
+  readonly hasHarmful?: boolean;
+  /** The other faults that were tried. */
+  readonly others: readonly TroubleRuns[];
+}
+
+/** Undefined if nothing could fail. */
+export async function edgeOfScenario(trials: Trials, scenario: Scenario): Promise<EdgeFound | undefined> {
+  const { fromMs, toMs } = trials.setup.window;
+  const left = { left: RUNS };
+  const own = disturbancesOf(scenario, fromMs, toMs);
+  const isAssumed = own.length === 0;
+  const all = isAssumed ? silences(trials, scenario, left) : await eachAlone(trials, scenario, own, left);
+  if (all[0] === undefined) return undefined;
+  const weakest = await weakestOf(all[0], all.slice(1));
+  // The comparison must not use up the runs for remedies.
+  if (!isAssumed) left.left = RUNS;
+  return { ...(await edgeOf(weakest)), isAssumed, others: all.filter((one) => one !== weakest) };
+}
+
+async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | "others">> {
+  const { disturbance, words, sets } = runs;
+  const lengths = lengthsOf(disturbance);
+  const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
+  const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
+    const well = await findEdge(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
+    const quiet = await runs.quietResult();
+    const part = overloadedIn(quiet);
+    const usualShare = hasRetries(quiet) ? usualShareOf(runs.changed(), part) : undefined;
+    return {
+      ...common,
+      k: runs.k,
+      well,
+      overloaded: part,
+      usualShare,
+      safe: { holds: null, fails: null },
+      remedies: [],
+    };
+  };
+  if (!(await runs.isWell()) || !runs.keepsUp(1)) return overloaded((load) => runs.isWell(load));
+  const limit = await recoveryLimit(runs);
+  // A backlog may grow so slowly that only long runs show it. It would look like a failure to recover.
+  const staysWell = async (load: number) => (await runs.checked(load, 0)).how === "back";
+  if (limit.fails !== null && !(await staysWell(1))) return overloaded(staysWell);
+  const checked = await checkLimit(runs, limit);
+  const goal = await belowCollapse(runs, await goalLimit(runs), checked);
+  const recovered = checked.below === null ? undefined : await runs.resultAfter(checked.below);
+  const blocked = recovered && blockedThreadsText(recovered) && recovered;
+  const safe = blocked
+    ? { safe: { holds: null, fails: 1 } }
+    : await safeLoad(runs, limit.fails === null && checked.isBelowSure);
+  const changes = limit.fails === null ? { remedies: [] } : await helpfulRemedies(runs, limit.fails);
+  return {
+    ...{ ...common, k: runs.k, goal, ...safe, ...changes },
+    well: { holds: 1, fails: null },
+    endless: missingTimeouts(runs.changed()).map(({ waiting }) => waiting),
+    limit: { ...limit, ...checked },
+    ...(blocked && { blocked }),
+    ...(recovered && lostMessagesIn(runs.changed(), recovered)),
+  };
+}
+
+/** The bottleneck of a run without any trouble; if nearly all requests are answered, the queue with the longest backlog. */
+function overloadedIn(result: Result): OverloadedPart | undefined {
+  const depthOf = (queue: string) => max(result.series.parts.queues?.[queue]?.depth ?? [], Number) ?? 0;
+  const queue = greatest(Object.keys(result.books ?? {}), depthOf);
+  const harmed = plus(unansweredRequests(result), sumAt(result, "totals", "*", "answered", "degraded"));
+  if (queue && depthOf(queue) >= REPORTED_MIN * result.scale.k && !areManyRequests(result, harmed))
+    return { name: queue, isQueue: true };
+  const bottleneck = saturatedBottlenecks(result).find(({ load }) =>
+    ["services", "partners"].includes(load.kind.family),
+  );
+  return bottleneck && { name: bottleneck.load.name, isQueue: false };
+}
+
+/** The calculated utilisation of a service, if it has headroom. */
+function usualShareOf(scenario: Scenario, part: OverloadedPart | undefined): number | undefined {
+  const load = part?.isQueue === false ? estimateLoad(scenario).services.get(part.name) : undefined;
+  return load !== undefined && utilisationOf(load) < CROWDED ? utilisationOf(load) : undefined;
+}
+
+/** Messages that always fail are given up without any trouble, too, so their queues do not count. */
+function lostMessagesIn(
+  { queues }: Scenario,
+  { books = {}, scale }: Result,
+): Pick<EdgeFound, "lostMessages"> {
+  const lostMessages = sum(queuesByName(queues), ([name, { poison }]) => {
+    const { missing = 0, lost = 0, dead = 0 } = books[name] ?? {};
+    return poison > 0 ? 0 : Math.min(missing, lost + dead);
+  });
+  return lostMessages >= REPORTED_MIN * scale.k ? { lostMessages } : {};
+}
+
+/** The largest load at which the system recovers from the longest trouble, checked with another seed. */
+async function safeLoad(
+  runs: TroubleRuns,
+  isSafeNow: boolean,
+): Promise<Pick<EdgeFound, "safe" | "otherLoad">> {
+  const { longest } = lengthsOf(runs.disturbance);
+  const isSafe = async (load: number) =>
+    (await runs.recovers(load, longest)) && runs.recovers(load, ownLengthOf(runs.disturbance));
+  const safe = await findEdge(isSafeNow, isSafe, LOADS);
+  if (safe.holds === null || safe.holds === 1) return { safe };
+  const load = twoDigits(safe.holds / MARGIN);
+  const { how, afterMs } = await runs.checked(load, longest);
+  if (how !== "back") return { safe: { holds: null, fails: safe.holds } };
+  const isUseless = load > 1 && (await runs.ownRun(0, 1, load)).goalsThatAre("missed").length > 0;
+  return isUseless ? { safe } : { safe, otherLoad: { load, afterMs } };
+}
+
+/** Varies the duration of the trouble within the scenario's own run. */
+export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFound["goal"]>> {
+  const { disturbance, trials } = runs;
+  const { fromMs, toMs } = trials.setup.window;
+  const without = await runs.ownRun(0, SEEDS);
+  const limit = await lastingLimit({
+    ...{ ownMs: disturbance.lastsMs, shortestMs: SHORTEST_MS, longestMs: toMs - disturbance.atMs },
+    hasRunsToSpare: trials.hasRunsToSpare,
+    close: without.goalsThatAre("edge"),
+    run: (lastsMs, seeds) => runs.ownRun(lastsMs, seeds),
+    runWithout: (seeds) => runs.ownRun(0, seeds),
+  });
+  return { ...limit, without, runMs: toMs - fromMs };
+}
+
+/** Some long runs have stayed down after durations between the checked ones, so the goals are not safe there either. */
+async function belowCollapse<Limit extends LastingLimit>(
+  runs: TroubleRuns,
+  goal: Limit,
+  { below, above, isBelowSure }: CheckedLimit,
+): Promise<Limit> {
+  const { kept, missed, close } = goal;
+  if (!kept || !missed || !isBelowSure || below === null || above === null) return goal;
+  if (kept.ms <= below || kept.ms >= above) return goal;
+  const outcome = await runs.ownRun(below, kept.outcome.trial.seeds);
+  return unmetIn(outcome, close).length > 0 ? goal : { ...goal, kept: { ms: below, outcome } };
+}
+
+/** Remedies with which the system recovers from the longest trouble, or at least from twice the trouble that is too much today. */
+async function helpfulRemedies(
+  runs: TroubleRuns,
+  tooMuchMs: number,
+): Promise<Pick<EdgeFound, "remedies" | "changes" | "hasHarmful">> {
+  const { trials, sets, disturbance } = runs;
+  const { longest } = lengthsOf(disturbance);
+  const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
+  const down = await runs.resultAfter(recoversMs);
+  const isSmall = await runs.isSmall();
+  const all = remediesFor(runs.changed(), down)
+    .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
+    .filter(({ isFree }, i) => i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && !isFree));
+  const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
+  const remedies: EdgeFound["remedies"][number][] = [];
+  const harmful = new Set<Remedy>();
+  for (const remedy of all.filter((_, i) => isHelpful[i])) {
+    const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
+    // A change of the same settings as an advised one adds only risks.
+    const isRedundant = remedies.some(({ sets }) =>
+      sets.every((set) => remedy.sets.map(pathOf).includes(pathOf(set))),
+    );
+    if (isRedundant || alike.length >= (remedy.isFree ? FREE : PAID)) continue;
+    if (await isHarmful(trials, remedy)) {
+      harmful.add(remedy);
+      continue;
+    }
+    const lastsMs = (await runs.recovers(1, longest, remedy.sets)) ? longest : recoversMs;
+    const { how, afterMs } = await runs.checked(1, lastsMs, remedy.sets);
+    if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
+  }
+  const noteOn = (remedy: Remedy) =>
+    harmful.has(remedy) ? " (the system recovers, but something else gets worse)" : "";
+  return { remedies, changes: all.map((one) => `${one.what}${noteOn(one)}`), hasHarmful: harmful.size > 0 };
+}
+
+/** Whether a remedy misses a goal that the scenario meets, or does harm without the trouble. */
+async function isHarmful(trials: Trials, { sets }: Remedy): Promise<boolean> {
+  const { k } = trials.setup.window;
+  const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
+  if (before !== undefined && after !== undefined && regressedGoals(before, after).length > 0) return true;
+  return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, sets, k);
+}

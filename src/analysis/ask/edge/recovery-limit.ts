@@ -1,0 +1,106 @@
+import { range } from "d3-array";
+import { mayRetryUnderStress } from "../../../findings/run/caveat.ts";
+import type { Recovery } from "../../../result/figures/figure.ts";
+import { SEEDS_MAX } from "../trials/base-run.ts";
+import { type Edge, halve, twoDigits } from "../limit/edge.ts";
+import type { TroubleRuns } from "./trouble-runs.ts";
+
+const SECOND_MS = 1000;
+/** The shortest and the longest trouble that are tried, unless the scenario's own is longer. */
+export const SHORTEST_MS = SECOND_MS;
+const LONGEST_MS = 300 * SECOND_MS;
+/** The search ends when two durations differ by at most this factor. */
+const CLOSE = 1.12;
+/** Factors between the limit that was found and the durations that are checked on both sides, because chance moves the limit. */
+const BESIDE = [1.1, 2.2];
+/** Indexes of the seeds of the checks. The search uses the first seed. */
+const CHECK_SEEDS = [1, 2];
+/** Further seeds for a duration just below the limit. Two seeds often miss that a third of the runs stay down there. */
+const MORE_SEEDS = range(1 + CHECK_SEEDS.length, SEEDS_MAX);
+
+/** The shortest and the longest duration to try [ms]. */
+export function lengthsOf({ kind, lastsMs }: TroubleRuns["disturbance"]) {
+  // A rush of a second has no effect.
+  const shortest = kind === "rush" ? Math.max(SHORTEST_MS, lastsMs / 16) : SHORTEST_MS;
+  return { shortest, longest: Math.max(LONGEST_MS, 2 * lastsMs) };
+}
+
+/** The scenario's own duration, if it is among those that are tried [ms]. */
+export const ownLengthOf = (disturbance: TroubleRuns["disturbance"]): number =>
+  Math.max(lengthsOf(disturbance).shortest, disturbance.lastsMs);
+
+/** Finds the longest trouble that the system recovers from at today's load, and the shortest that it does not. */
+export async function recoveryLimit(runs: TroubleRuns): Promise<Edge> {
+  const { disturbance } = runs;
+  const { shortest, longest } = lengthsOf(disturbance);
+  const recovers = (lastsMs: number) => runs.recovers(1, lastsMs);
+  const own = ownLengthOf(disturbance);
+  // A system may recover from a long trouble, but not from a shorter one: its restarts may then be out of step.
+  const isOwnBack = await recovers(own);
+  if (isOwnBack && (await recovers(longest))) return { holds: longest, fails: null };
+  if (!isOwnBack && (own === shortest || !(await recovers(shortest))))
+    return { holds: null, fails: shortest };
+  const ends = isOwnBack ? { holds: own, fails: longest } : { holds: shortest, fails: own };
+  return halve(ends, CLOSE, recovers);
+}
+
+/** A limit after runs on both sides of it, with other seeds, at the scenario's own scale, and watched for the whole time. */
+export interface CheckedLimit {
+  /** The durations that were checked [ms]; null if there is none on this side. */
+  readonly below: number | null;
+  readonly above: number | null;
+  /** Whether all runs below recovered, and all runs above stayed down. */
+  readonly isBelowSure: boolean;
+  readonly isAboveSure: boolean;
+  /** Longest time until a run below had recovered [ms]. */
+  readonly backAfterMs: number | null;
+}
+
+/** Checks a limit with two seeds on each side. */
+export async function checkLimit(runs: TroubleRuns, { holds, fails }: Edge): Promise<CheckedLimit> {
+  const below = await checkedSide(runs, holds, fails === null ? [1] : BESIDE.map((by) => 1 / by), "back");
+  const above = await checkedSide(runs, fails, holds === null ? [1] : BESIDE, "down");
+  // A shorter rush is steeper, and may leave more to recover from.
+  const ownMs = ownLengthOf(runs.disturbance);
+  const own = below.isSure && ownMs < (below.lastsMs ?? 0) ? [await runs.recovery(1, ownMs)] : [];
+  return {
+    ...{ below: below.lastsMs, isBelowSure: below.isSure, above: above.lastsMs, isAboveSure: above.isSure },
+    backAfterMs:
+      below.lastsMs === null || !below.isSure
+        ? null
+        : Math.max(...[...below.outcomes, ...own].map(({ afterMs }) => afterMs ?? 0)),
+  };
+}
+
+/** Moves away from one end of a limit until all seeds have the expected outcome. */
+async function checkedSide(
+  runs: TroubleRuns,
+  endMs: number | null,
+  factors: readonly number[],
+  how: Recovery["how"],
+) {
+  const { shortest, longest } = lengthsOf(runs.disturbance);
+  let found = { lastsMs: endMs, isSure: true, outcomes: [] as Recovery[] };
+  for (const factor of endMs === null ? [] : factors) {
+    const lastsMs = twoDigits(Math.min(longest, Math.max(shortest, factor * (endMs ?? 0))));
+    const outcomes = await Promise.all(CHECK_SEEDS.map((seed) => runs.checked(1, lastsMs, [], seed)));
+    found = { lastsMs, outcomes, isSure: outcomes.every((outcome) => outcome.how === how) };
+    if (found.isSure && how === "back")
+      found.isSure = factor < 1 ? await alwaysRecovers(runs, lastsMs) : !(await mayStayDown(runs, lastsMs));
+    if (found.isSure) break;
+  }
+  return found;
+}
+
+/** With retries, a system that has recovered from the longest trouble in some runs may stay down in others. */
+export const mayStayDown = async (runs: TroubleRuns, lastsMs: number): Promise<boolean> =>
+  mayRetryUnderStress(await runs.trials.result()) && !(await alwaysRecovers(runs, lastsMs));
+
+/** Tries further seeds with the short runs of the search, if the system is small. */
+async function alwaysRecovers(runs: TroubleRuns, lastsMs: number): Promise<boolean> {
+  const { trials } = runs;
+  if (!(await runs.isSmall())) return true;
+  for (const seed of MORE_SEEDS.filter((one) => one < trials.setup.seeds.length))
+    if ((await runs.recovery(1, lastsMs, { seed })).how !== "back") return false;
+  return true;
+}

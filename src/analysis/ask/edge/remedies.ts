@@ -1,0 +1,59 @@
+import { sort } from "d3-array";
+import { isWithin } from "../../../findings/causes/tried.ts";
+import type { Overrides } from "../../../result/override-path.ts";
+import type { Result } from "../../../result/result.ts";
+import { extraCost } from "../../../scenario/parameters/levers.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { changeText } from "../change.ts";
+import type { Condition } from "../condition.ts";
+import { resizeOverrides, undersizedParameters } from "../fixes/lacking.ts";
+import type { SettingChange } from "../fixes/changes/change.ts";
+import { settingChanges } from "../fixes/changes/changes.ts";
+import { conditionOf } from "../fixes/sizing.ts";
+
+/** A change that may move the limit of recovery. */
+export interface Remedy {
+  /** Text that fits after "with". */
+  readonly what: string;
+  /** What must be true for it, and the scenario does not say. */
+  readonly condition?: Condition | undefined;
+  readonly sets: Overrides;
+  readonly isFree: boolean;
+  /** Additional cost by the scenario's prices, if it has any. */
+  readonly cost: number | undefined;
+}
+
+/** Saturated sizes are enlarged by this factor. */
+const MORE = 2;
+
+/** Free changes, then larger sizes for parts that were saturated while the system was down. */
+export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
+  // The search sets the traffic itself, so a change that reshapes it would be tried on another one.
+  const changes = settingChanges(scenario, down).filter(
+    ({ sets }) => !sets.some((set) => set.startsWith("traffic.")),
+  );
+  // If a part of a change is enough, the whole change is not advised.
+  const hasPart = ({ sets: set }: SettingChange) =>
+    changes.some((other) => isWithin({ set: other.sets }, { set }));
+  const free = sort(changes, hasPart).map(({ what, condition, sets }) => ({
+    what: changeText({ what }),
+    condition,
+    sets,
+    isFree: true,
+    cost: undefined,
+  }));
+  const paid = undersizedParameters(scenario, down).flatMap(([lever]) => {
+    if (lever === undefined) return [];
+    const to = MORE * lever.count;
+    return [
+      {
+        what: `twice the ${lever.what}`,
+        condition: conditionOf(scenario, lever),
+        sets: resizeOverrides(scenario, lever, to),
+        isFree: false,
+        cost: extraCost(scenario, lever, to),
+      },
+    ];
+  });
+  return [...free, ...paid].filter(({ sets }) => sets.length > 0);
+}

@@ -1,0 +1,235 @@
+import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
+import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
+import { LastingPlanner } from "../../experiment/lasting.ts";
+import { Peaks, tooEarlyText } from "../../experiment/peaks.ts";
+import { completeRun, type FinishedRun, flagsOf, secondsText } from "../../experiment/runs.ts";
+import { prepare, survival } from "../../experiment/survival.ts";
+import { timingOf } from "../../experiment/timing.ts";
+import { dependsOnTraffic, goalsThat, isMissed, notJudgedIn } from "../../experiment/window-budgets.ts";
+import { type FailureRow, type FailureSurvey, judgedGoals } from "../../../result/ask/failures.ts";
+import { hongbao } from "../../../result/text/command-text.ts";
+import type { Overrides } from "../../../result/override-path.ts";
+import { flowText } from "../../../scenario/edit/flow-text.ts";
+import { allFailures, type Failure, surveyedFailures } from "../../../scenario/failures/catalogue.ts";
+import { reachOfSteps } from "../../../scenario/failures/reach.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Trials } from "../trials/trials.ts";
+import { type Effects, effectsOf, hasRequests, stepsWithTraffic } from "./effects.ts";
+import { omittedKeys } from "./omitted-keys.ts";
+import { recoveryOf, recoveryTask } from "./recovery.ts";
+import { isSurvived, outlastsRun, ranked, verdictOf, withSurvival, worstRow } from "./verdict.ts";
+
+export interface SurveyOptions {
+  /** By default, the usual failures of all parts that the file describes. */
+  readonly failures?: readonly Failure[] | undefined;
+  /** By default, the first seed of the trials. */
+  readonly seed?: string;
+  /** Whole seconds by which the failures begin later, to meet health checks at another moment [ms]. */
+  readonly shiftMs?: number;
+  /** Returns `hongbao run` for the file with these flags, which include the overrides of the trials. */
+  readonly commandOf?: (flags: readonly string[]) => string;
+  readonly onProgress?: (done: number, total: number) => void;
+}
+
+/** The effects of each experiment by its key, or why they are unknown. */
+type Findings = Map<string, (Effects & Pick<FailureRow, "recovery">) | string>;
+
+const keyOf = ({ failure, timing }: FailureExperiment, id = failure.id): string => `${id} ${timing.atMs}`;
+
+/**
+ * Breaks parts one at a time, at the peaks of their traffic. If the system seems to survive a failure, the part also stays broken. An interruption,
+ * a limit or a failed run only leaves failures in `notRun`, or rows `untested`.
+ */
+export async function surveyFailures(trials: Trials, options: SurveyOptions = {}): Promise<FailureSurvey> {
+  const survey = await repairedSurvey(trials, options);
+  const all = allFailures(trials.scenarioAt([]) as Scenario);
+  const planner = new LastingPlanner(trials);
+  const plans = new Map(
+    survey.rows
+      .filter((row) => isSurvived(row) && row.verdict !== "no spare" && row.unused === undefined)
+      .map(({ id }) => [
+        id,
+        planner.plan(all.find((failure) => failure.id === id) as Failure, survey.seed, options.shiftMs),
+      ]),
+  );
+  const before = trials.runs;
+  await prepare(trials, [...plans.values()], (done, total) =>
+    options.onProgress?.(before + done, before + total),
+  );
+  const rows: FailureRow[] = [];
+  const judged: (readonly string[])[] = [];
+  for (const { equalTo: _, ...row } of survey.rows) {
+    const plan = plans.get(row.id);
+    const found = plan && (await survival(trials, plan, "survey"));
+    rows.push(found ? withSurvival(row, found, options.commandOf ?? usualCommand) : row);
+    if (found?.state === "met") judged.push(found.judged);
+  }
+  return { ...survey, rows: ranked(rows), notJudged: stillUnjudged(survey.notJudged, judged) };
+}
+
+const usualCommand = (flags: readonly string[]): string => hongbao("run", "FILE", ...flags);
+
+/** The budgets that stay without a verdict: those that any run without a repair has passed over. */
+export const stillUnjudged = (ids: readonly string[], judged: readonly (readonly string[])[]): string[] =>
+  ids.filter((id) => judged.length === 0 || judged.some((some) => !some.includes(id)));
+
+/** The first half of a survey, in which each failure is repaired. */
+export async function repairedSurvey(trials: Trials, options: SurveyOptions): Promise<FailureSurvey> {
+  const scenario = trials.scenarioAt([]) as Scenario;
+  const all = allFailures(scenario);
+  const { failures = surveyedFailures(all), seed = trials.setup.seeds[0] ?? "", shiftMs = 0 } = options;
+  const withinMs = scenario.failures?.within;
+  const peaks = new Peaks(scenario, trials.setup.window);
+  const wanted = new Set(failures.map(({ id }) => id));
+  const needed = new Set([...wanted, ...failures.map(plainLossOf)]);
+  const tried = all.filter(({ id }) => needed.has(id));
+  const plans = tried.map((failure) => {
+    const found = peaks.ofRequests(failure, timingOf(failure, 0, withinMs).withinMs);
+    const timings = found.starts.map((ms) => timingOf(failure, ms + shiftMs, withinMs));
+    return {
+      failure,
+      tooEarly: tooEarlyText(found),
+      experiments: timings.map((timing) => repairedExperiment(trials, failure, timing, seed)),
+    };
+  });
+  const experimentsOf = (some: typeof plans) => some.flatMap(({ experiments }) => experiments);
+  const { findings, baselines, loaded } = await perform(trials, experimentsOf(plans), options);
+  const asked = plans.filter(({ failure }) => wanted.has(failure.id));
+  await testRecoveries(trials, experimentsOf(asked), findings, options);
+  const rows = asked.map(({ failure, tooEarly, experiments }) => {
+    const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
+    const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
+    const untested = tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
+    return "why" in row || row.unused !== undefined || untested === undefined ? row : { ...row, untested };
+  });
+  const goals = baselines.flatMap(({ result }) => result.goals ?? []);
+  return {
+    seed,
+    start: scenario.run.from,
+    atMs: peaks.busiestMs + shiftMs,
+    steps: [...new Set(baselines.flatMap(({ result }) => stepsWithTraffic(result)))],
+    missedAnyway: judgedGoals(goalsThat((goal) => isMissed(goal) && !dependsOnTraffic(goal), goals)),
+    notJudged: notJudgedIn(scenario, goals),
+    rows: ranked(rows.filter((row) => "verdict" in row)),
+    notRun: rows.filter((row) => "why" in row),
+  };
+}
+
+const TOO_FEW = "too few requests use the component; raise their rate";
+
+/**
+ * A part without a spare should cost no more requests when it hangs or is slow than when it is down. Returns the id of the failure
+ * that shows this cost, or else the failure's own id.
+ */
+const plainLossOf = ({ id, group, part, mode, share, reachedAs }: Failure): string =>
+  share === 1 && reachedAs !== undefined && (mode === "hangs" || mode === "slow")
+    ? `${group}/${part}/down`
+    : id;
+
+async function perform(
+  trials: Trials,
+  experiments: readonly FailureExperiment[],
+  { onProgress }: SurveyOptions,
+) {
+  const tasks = experiments.flatMap(({ baseline, broken, unused, tooLarge }) =>
+    tooLarge ? [] : unused ? [baseline] : [baseline, broken],
+  );
+  await trials.runAffordable(tasks, onProgress);
+  const reach = reachOfSteps(trials.scenarioAt([]) as Scenario);
+  const baselines = new Map<string, FinishedRun | string>();
+  const findings: Findings = new Map();
+  const loaded = new Set<string>();
+  const find = async (experiment: FailureExperiment) => {
+    const { timing, baseline, broken, unused } = experiment;
+    const key = JSON.stringify([timing, baseline.k]);
+    const usual = baselines.get(key) ?? (await completeRun(trials, baseline));
+    baselines.set(key, usual);
+    if (typeof usual === "string") return usual;
+    if (stepsWithTraffic(usual.result).length === 0) return "no request arrives at that time";
+    if (hasRequests(experiment, usual, reach)) loaded.add(experiment.failure.id);
+    const run = unused ? usual : await completeRun(trials, broken);
+    return typeof run === "string" ? run : effectsOf(experiment, run, usual, reach);
+  };
+  // One after another, because the results of a large system do not fit into memory together.
+  for (const experiment of experiments)
+    findings.set(keyOf(experiment), experiment.tooLarge ?? (await find(experiment)));
+  return { findings, loaded, baselines: [...baselines.values()].filter((run) => typeof run !== "string") };
+}
+
+/** A long backlog looks like a system that stays down, so a longer run follows each such failure. */
+async function testRecoveries(
+  trials: Trials,
+  experiments: readonly FailureExperiment[],
+  findings: Findings,
+  { onProgress }: SurveyOptions,
+): Promise<void> {
+  const tests = experiments.flatMap((experiment) => {
+    const id = keyOf(experiment);
+    const effects = findings.get(id);
+    return typeof effects === "object" && outlastsRun(effects)
+      ? { id, effects, task: recoveryTask(experiment) }
+      : [];
+  });
+  const before = trials.runs;
+  await trials.runAffordable(
+    tests.map(({ task }) => task),
+    (done, total) => onProgress?.(before + done, before + total),
+  );
+  for (const { id, effects, task } of tests) {
+    const run = await trials.storedRun(task);
+    findings.set(
+      id,
+      typeof run === "string" ? run : { ...effects, recovery: recoveryOf(effects, task, run) },
+    );
+  }
+}
+
+function rowOf(
+  trials: Trials,
+  experiment: FailureExperiment,
+  findings: Findings,
+  { commandOf = usualCommand }: SurveyOptions,
+): FailureRow | FailureSurvey["notRun"][number] {
+  const { failure, timing, unused, broken } = experiment;
+  const { id, group, part, mode, label, like, hasSpare } = failure;
+  const [effects = "", plain = ""] = [id, plainLossOf(failure)].map((of) =>
+    findings.get(keyOf(experiment, of)),
+  );
+  if (typeof effects === "string") return { id, label, why: effects };
+  if (typeof plain === "string") return { id, label, why: plain };
+  const steps = effects.steps.map((step, i) =>
+    plain === effects ? step : { ...step, expected: Math.min(step.expected, plain.steps[i]?.during ?? 1) },
+  );
+  const judged = { ...effects, steps, hasSpare, ...(unused !== undefined && { unused }) };
+  const set = [...setWithMissed(trials, experiment, effects)];
+  const { k, fromMs, toMs } = broken;
+  return {
+    ...{ id, group, part, mode, label, like: [...like] },
+    ...judged,
+    verdict: verdictOf(judged),
+    omitted: omittedKeys(experiment, effects),
+    ...{ ...timing, set, k, fromMs, toMs },
+    command: commandOf(flagsOf(trials, broken, set)),
+  };
+}
+
+/** Gives missed goals their windows, so that a row's command misses them, too, and looks for fixes that meet them there. */
+function setWithMissed(trials: Trials, experiment: FailureExperiment, { missed }: Effects): Overrides {
+  const { set, broken } = experiment;
+  const goals = [...new Set([...missed.after, ...missed.settled].map((id) => budgetIdOf({ id })))].flatMap(
+    (id) => {
+      const window = missed.after.some((other) => budgetIdOf({ id: other }) === id) ? "after" : "settled";
+      const goal = broken.scenario.budgets.find((budget) => budget.id === `${window}:${id}`);
+      return goal !== undefined && "when" in goal && goal.when ? { ...goal, id } : [];
+    },
+  );
+  const sets = goals.flatMap((goal) => [
+    `budgets.${goal.id}.when={from: ${secondsText(goal.when?.from ?? 0)}, to: ${secondsText(goal.when?.to ?? 0)}}`,
+    ...("except" in goal && goal.except ? [`budgets.${goal.id}.except=${flowText(goal.except)}`] : []),
+  ]);
+  if (trials.isValid([...set, ...sets])) return [...set, ...sets];
+  // An override cannot add the default goal to a list.
+  const { budgets } = trials.scenarioAt(set) as Scenario;
+  const others = budgets.filter(({ id }) => goals.every((goal) => goal.id !== id));
+  return setWithGoals(trials, experiment, [...others, ...goals]);
+}

@@ -1,0 +1,132 @@
+import { max, sort } from "d3-array";
+import type { Survival } from "../../experiment/survival.ts";
+import { FAILURE_VERDICTS, type FailureVerdict, needsAttention } from "../../../result/ask/failure-verdicts.ts";
+import { type FailureRow, isHarmedBystander, judgedGoals, NOTABLE_LOSS } from "../../../result/ask/failures.ts";
+import type { Effects } from "./effects.ts";
+
+type Judged = Effects & Pick<FailureRow, "hasSpare" | "unused" | "recovery">;
+
+/** A part without a spare may lose this much more than its share. */
+const EXCESS_MAX = 0.1;
+
+/** The largest lost share of a kind of request. */
+export const worstLoss = (
+  { steps }: Pick<FailureRow, "steps">,
+  window: "during" | "settled" | "after" = "during",
+): number => max(steps, (step) => step[window]) ?? 0;
+
+/** The largest loss beyond the expected share. */
+const excessOf = ({ steps }: Effects): number =>
+  Math.max(0, ...steps.map(({ during, expected }) => during - expected));
+
+/** Whether the harm is still there at the end of the run. */
+export const outlastsRun = (row: Effects): boolean =>
+  worstLoss(row, "after") >= NOTABLE_LOSS || row.data.missing > 0;
+
+const isHarmed = (row: Effects): boolean => worstLoss(row) > 0 || Object.values(row.missed).flat().length > 0;
+
+/** The first rule that fits is the verdict. */
+const RULES: Readonly<Record<FailureVerdict, (row: Judged) => boolean>> = {
+  "stays down": (row) => outlastsRun(row) && row.recovery?.how !== "back",
+  "loses data": ({ data, missed }) => data.lost > 0 || missed.data.length > 0,
+  spreads: (row) =>
+    row.steps.some(isHarmedBystander) ||
+    (!row.hasSpare && (row.lostOutside >= NOTABLE_LOSS || excessOf(row) >= EXCESS_MAX)),
+  "spare fails": (row) =>
+    row.hasSpare && (worstLoss(row, "settled") >= NOTABLE_LOSS || row.missed.settled.length > 0),
+  "short gap": (row) =>
+    worstLoss(row) > 0 && worstLoss(row, "settled") === 0 && row.missed.settled.length === 0,
+  "no spare": (row) => !row.hasSpare && isHarmed(row),
+  degrades: (row) =>
+    isHarmed(row) ||
+    row.lossesEndMs !== 0 ||
+    Object.values(row.data).some((count) => count > 0) ||
+    row.steps.some(({ degraded, slowP99Ms }) => degraded >= NOTABLE_LOSS || slowP99Ms !== null),
+  "no harm": ({ unused }) => unused === undefined,
+  "not in use": () => true,
+};
+
+export const verdictOf = (row: Judged): FailureVerdict =>
+  FAILURE_VERDICTS.find((verdict) => RULES[verdict](row)) ?? "not in use";
+
+/** Whether only requests that need the part suffer, and only until it is repaired. */
+export const isContained = ({ verdict, missed }: FailureRow): boolean =>
+  FAILURE_VERDICTS.indexOf(verdict) > FAILURE_VERDICTS.indexOf("spreads") && missed.after.length === 0;
+
+/** Whether the failure is contained, and all goals are met again while the part is still broken. */
+export const isSurvived = (row: FailureRow): boolean =>
+  isContained(row) &&
+  row.verdict !== "spare fails" &&
+  row.missed.settled.length === 0 &&
+  row.lasting?.state !== "missed";
+
+/** A row with the run in which its part stays broken. A miss there decides the verdict, unless the repaired run was worse. */
+export function withSurvival(
+  row: FailureRow,
+  { state, isMissing, goals, why, loss, lostRecords, experiment, flags }: Survival,
+  commandOf: (flags: readonly string[]) => string,
+): FailureRow {
+  const { atMs, forMs } = experiment.timing;
+  const command = commandOf(flags());
+  const lasting = { state, goals: [...goals], ...(why && { why }), atMs, forMs, loss, lostRecords, command };
+  if (state === "untested")
+    return {
+      ...row,
+      lasting,
+      untested: row.untested ?? (isMissing ? `the longer run without a repair was not made: ${why}` : why),
+    };
+  if (state !== "missed" || needsAttention(row.verdict)) return { ...row, lasting };
+  return { ...row, lasting, verdict: row.hasSpare ? "spare fails" : "no spare" };
+}
+
+/** A row in which a goal on lost writes takes the place of the rule that none may be lost. */
+export function withoutLimitedLoss(row: FailureRow): FailureRow {
+  if (row.limitedWrites === undefined || row.missed.data.length > 0) return row;
+  const rest = { ...row, data: { ...row.data, lost: Math.max(0, row.data.lost - row.limitedWrites) } };
+  return { ...rest, verdict: verdictOf(rest) };
+}
+
+/** The worst of the rows that a failure has at different times. */
+export const worstRow = (rows: readonly FailureRow[]): FailureRow =>
+  sort(
+    rows,
+    (row) => Number(isContained(row)) + Number(isSurvived(row)),
+    (row) => Number(isSurvived(row) && worstLoss(row, "settled") < NOTABLE_LOSS),
+    (row) => Number(isSurvived(row) && judgedGoals(row.undecided).length === 0),
+    ({ verdict }) => FAILURE_VERDICTS.indexOf(verdict),
+    (row) => -worstLoss(row),
+  )[0] as FailureRow;
+
+/** Sorts by verdict, then by the loss beyond the expected share. Slow servers come last, because the chosen factor decides their harm. */
+export function ranked(rows: readonly FailureRow[]): FailureRow[] {
+  const shown: FailureRow[] = [];
+  return sort(
+    rows,
+    ({ verdict }) => FAILURE_VERDICTS.indexOf(verdict),
+    ({ group, mode }) => Number(group === "server" && mode === "slow"),
+    (row) => -excessOf(row),
+  ).map((row) => {
+    const equal = shown.find((earlier) => areEqual(earlier, row));
+    if (equal === undefined) shown.push(row);
+    return equal === undefined ? row : { ...row, equalTo: equal.id };
+  });
+}
+
+/** Groups whose parts do the same job. Two services with equal figures are still two findings. */
+const INTERCHANGEABLE = ["carrier", "campus", "region", "line", "set", "leader", "cell"];
+
+/** Whether two rows are the same run, or the same failure of two such parts with nearly the same figures. */
+function areEqual(a: FailureRow, b: FailureRow): boolean {
+  if (a.verdict === b.verdict && a.set.join() === b.set.join()) return true;
+  const kindOf = ({ verdict, group, mode, missed, unused, lasting }: FailureRow) =>
+    [verdict, group, mode, judgedGoals(missed), unused, lasting?.state, lasting?.goals].join();
+  const isNear = (x: number, y: number, slack: number) => Math.abs(x - y) <= slack + 0.1 * Math.max(x, y);
+  return (
+    INTERCHANGEABLE.includes(a.group) &&
+    a.atMs === b.atMs &&
+    kindOf(a) === kindOf(b) &&
+    a.steps.every(({ during }, i) => isNear(during, b.steps[i]?.during ?? 0, NOTABLE_LOSS)) &&
+    isNear(a.data.lost, b.data.lost, 0) &&
+    isNear(a.rtoMs ?? 0, b.rtoMs ?? 0, 1000)
+  );
+}

@@ -1,0 +1,83 @@
+import { cross } from "d3-array";
+import { pathOf } from "../../../../result/override-path.ts";
+import type { Result } from "../../../../result/result.ts";
+import type { Scenario } from "../../../../scenario/scenario.ts";
+import { combined } from "../../change.ts";
+import { advisedChanges } from "./advised.ts";
+import { missingTimeouts } from "./blocking-calls.ts";
+import { callChanges, missingBreakers } from "./calls.ts";
+import type { SettingChange } from "./change.ts";
+import { sharedCaches } from "./cold-caches.ts";
+import { connectionChanges } from "./connections.ts";
+import { fewerConsumers, sharedPartitions, withoutRepeats } from "./consumers.ts";
+import { cpuLimitChanges, fewerThreads } from "./cpu-limits.ts";
+import { databaseChanges } from "./databases.ts";
+import { campusFailovers, fasterFailovers } from "./failover.ts";
+import { hedges, withoutHedges } from "./hedges.ts";
+import { longerHolds } from "./holds.ts";
+import { backupLines } from "./lines.ts";
+import { lossyChanges } from "./lossy.ts";
+import { operatorChanges } from "./operators.ts";
+import { badServerChanges, failedCallChanges, lostCallChanges, warmUpChanges } from "./partial-failures.ts";
+import { callsOfSpares, partnerTimeouts, standbyLimits } from "./partners.ts";
+import { queueAndRetryChanges, userRetryChanges } from "./queues-and-retries.ts";
+import { scalingAndHealthChanges } from "./scaling-and-health.ts";
+import { longerQueues } from "./short-queues.ts";
+import { shorterStops } from "./shorter-stops.ts";
+import { outlastsItsCause } from "./trouble.ts";
+
+/**
+ * Changes without a price that may have helped, in the order in which an experienced engineer tries them: do what a warning advises; take single bad servers and lines out; undo
+ * or stage what people did; limit waiting; answer less, or fewer at a time; ask users to retry less. Larger sizes come later, because they cost money.
+ */
+export function settingChanges(scenario: Scenario, result: Result): SettingChange[] {
+  const [calls, queues] = [callChanges(scenario, result), queueAndRetryChanges(scenario, result)];
+  const [operators, warmUp] = [operatorChanges(scenario, result), warmUpChanges(scenario)];
+  return [
+    ...advisedChanges(scenario, result),
+    ...databaseChanges(scenario, result),
+    ...badServerChanges(scenario, result),
+    ...backupLines(scenario),
+    ...operators,
+    // A higher minimum of servers comes with smaller pools, which may be enough alone.
+    ...connectionChanges(scenario, result),
+    ...scalingAndHealthChanges(scenario, result),
+    ...warmUp,
+    ...surgesWithWarmUp(operators, warmUp),
+    ...sharedCaches(scenario, result),
+    ...lostCallChanges(scenario, result),
+    ...failedCallChanges(scenario),
+    ...missingTimeouts(scenario),
+    ...callsOfSpares(scenario, result),
+    ...campusFailovers(scenario, result),
+    ...fasterFailovers(scenario, result),
+    ...standbyLimits(scenario, result),
+    ...withoutRepeats(scenario, result),
+    ...withoutHedges(scenario, result),
+    ...cpuLimitChanges(scenario, result),
+    ...fewerThreads(scenario, result),
+    ...longerQueues(scenario, result),
+    // Losses that go on after their cause come from queues and retries, not from the calls that were slow at first.
+    ...(outlastsItsCause(result) ? [...queues, ...calls] : [...calls, ...queues]),
+    ...hedges(scenario, result),
+    ...partnerTimeouts(scenario, result),
+    ...missingBreakers(scenario),
+    ...fewerConsumers(scenario, result),
+    ...sharedPartitions(result),
+    ...shorterStops(scenario),
+    ...longerHolds(scenario, result),
+    ...lossyChanges(scenario, result),
+    ...userRetryChanges(scenario, result),
+  ];
+}
+
+/** A surge has a condition, so the search would not combine it. But its new servers are still slow while they warm up. */
+const surgesWithWarmUp = (
+  operators: readonly SettingChange[],
+  warmUp: readonly SettingChange[],
+): SettingChange[] =>
+  cross(
+    operators.filter(({ sets }) => sets.some((set) => pathOf(set).endsWith(".maxSurge"))),
+    warmUp,
+    (surge, balancer) => combined([surge, balancer]),
+  );

@@ -1,0 +1,173 @@
+import type { Overrides } from "../../../result/override-path.ts";
+import { pathOf } from "../../../result/override-path.ts";
+import type { Result } from "../../../result/result.ts";
+import { billOf } from "../../../scenario/parameters/bill.ts";
+import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { SEEDS } from "../trials/base-run.ts";
+import { type Change, combined, isUnconditional } from "../change.ts";
+import { finestFor } from "../trials/coarse-scale.ts";
+import { MOST_ANSWERED_GOAL } from "./halved-impact.ts";
+import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import { missingTimeouts } from "./changes/blocking-calls.ts";
+import type { SettingChange } from "./changes/change.ts";
+import {
+  ALIKE,
+  leastFirst,
+  type SettingFix,
+  setsIfLonger,
+  settingFixes,
+  wayOf,
+} from "./changes/fixes.ts";
+import { withGenerousTimeouts } from "./changes/generous-timeouts.ts";
+import { type CureSearch, unchangedAt } from "./fix-list.ts";
+import { addIfHarmless, degradesForGood, harmsQuietDay } from "./quiet-day.ts";
+
+/** A quick search tries changes without a price at a scale that allows this many runs, and uses this share of all runs for them. */
+const [FIRST_RUNS, FIRST_SHARE] = [6, 0.7];
+
+/** Returns the values of a fix that are worth confirming, the smallest first. */
+type Fit = (way: SettingFix) => Promise<SettingFix[]>;
+
+/** Adds changes without a price as they are, as many as the remaining events allow. */
+export async function trySettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
+  const { trials, list, coarse } = search;
+  if (list.open.length === 0 || all.length === 0) return;
+  const k = Math.min(coarse, finestFor(trials, Math.min(all.length + 1, FIRST_RUNS)));
+  const as = await unchangedAt(search, k);
+  const untuned = all.map((one) => ({
+    ...one,
+    isUntuned: one.less !== undefined && one.less.to > one.less.from + 1,
+  }));
+  const affordable = Math.ceil(FIRST_SHARE * trials.runsLeftAt(k));
+  const some =
+    affordable >= all.length ? untuned : worstFaultFirst(untuned, list.result).slice(0, affordable);
+  for (const way of await settingFixes(trials, some, list.open, as, list))
+    await confirm(search, way, untuned, k, async () => [way]);
+  if (list.open.length > 0) list.skipped += all.length - some.length;
+}
+
+/** Adds changes without a price, each with the smallest number that is enough. */
+export async function tuneSettings(search: CureSearch, all: readonly SettingChange[]): Promise<void> {
+  const { trials, scenario, list, coarse } = search;
+  if (list.open.length === 0 || all.length === 0) return;
+  // These searches take few runs, so a finer scale is affordable. A scale too coarse for a verdict would change queues and pools.
+  const k = Math.min(coarse, Math.max(list.own.trial.k, coarsestScale(scenario)));
+  const smallestFirst: Fit = (way) =>
+    leastFirst(way, async (sets) => {
+      const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
+      return way.goals.every((goal) => list.isKept(outcome, goal));
+    });
+  for (const way of await settingFixes(trials, all, list.open, await unchangedAt(search, k), list))
+    await confirm(search, way, all, k, smallestFirst);
+  // The search has ended at a change that met the goals with the first seed. Other seeds may have rejected that change.
+  const rest = all.filter((change) => !list.tried.has(change));
+  if (list.left.length > 0 && rest.length < all.length) await tuneSettings(search, rest);
+}
+
+/** Adds the first variant of a fix from scale 1/k that holds at the scenario's own scale, and has no drawback. */
+async function confirm(
+  search: CureSearch,
+  way: SettingFix,
+  all: readonly SettingChange[],
+  k: number,
+  valuesOf: Fit,
+): Promise<void> {
+  const { trials, list } = search;
+  const isPlain = way.changes.every(isUnconditional);
+  // A change that halves the losses with one seed may not quite do so with the others.
+  if (isPlain && way.goals.every((goal) => goal === MOST_ANSWERED_GOAL)) list.sparing.push(way);
+  const wanted = isPlain ? list.open : list.unmet;
+  if (!way.goals.some((goal) => wanted.includes(goal))) return;
+  const fitted = await valuesOf(way);
+  const variants = [
+    ...(await withTimeouts(search, fitted, k)),
+    ...(await generousFirst(search, way, k)),
+    ...fitted,
+  ];
+  for (const variant of variants) {
+    const { changes, sets } = variant;
+    const [outcome] = (await trials.run([{ sets, k: list.own.trial.k, seeds: SEEDS }])) as [TrialOutcome];
+    const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
+    // The last variant may leave a goal undecided, as long as it meets another goal.
+    const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
+    if (kept.length < way.goals.length && !isLast) continue;
+    const change = pricedChange(search, variant);
+    if (degradesForGood(outcome, list.result) || (await harmsQuietDay(search, sets, k))) {
+      list.reject(outcome, change, way.changes, { kind: "harmsQuietDay" });
+      continue;
+    }
+    const larger = fitted.includes(variant) ? fitted.slice(fitted.indexOf(variant) + 1) : [];
+    const details = {
+      place: way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]),
+      isFeltByUsers: changes.some((one) => one.isFeltByUsers === true),
+      larger: larger.map((one) => pricedChange(search, one)),
+      setsIfLonger: setsIfLonger(variant),
+    };
+    if (list.add(outcome, change, details)) return;
+    list.reject(outcome, change, way.changes);
+  }
+}
+
+function pricedChange({ trials, scenario }: CureSearch, { changes, sets }: SettingFix): Change {
+  const cost = (billOf(trials.scenarioAt(sets))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
+  return { ...combined(changes), ...(cost > 0 && { cost }), refuses: changes[0]?.refuses };
+}
+
+/** If there is no cure without a condition, adds the change without one that spares most requests. */
+export async function addUnconditional(search: CureSearch): Promise<void> {
+  const { trials, list } = search;
+  const { found, sparing, own } = list;
+  for (const { changes, sets } of list.isAboutLosses ? sparing : []) {
+    if (found.some(({ cure }) => cure.condition === undefined)) return;
+    const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
+    if (outcome === undefined || degradesForGood(outcome, list.result)) continue;
+    await addIfHarmless(search, outcome, combined(changes), { place: 0 });
+  }
+}
+
+/** Fixes that leave threads blocked for good, with the timeouts that they lack. */
+async function withTimeouts(
+  { trials }: CureSearch,
+  fixes: readonly SettingFix[],
+  k: number,
+): Promise<SettingFix[]> {
+  const { sets = [] } = fixes.at(-1) ?? {};
+  const timeouts = missingTimeouts(trials.scenarioAt(sets) as Scenario);
+  const outcome = timeouts.length === 0 ? undefined : await trials.runIfAffordable({ sets, k, seeds: 1 });
+  return !outcome?.hasCaveat ? [] : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
+}
+
+/** The variant of a fix with the longest timeout that meets its goals, and loses hardly more requests; none if only the tight one does. */
+async function generousFirst(
+  { trials, scenario, list }: CureSearch,
+  fix: SettingFix,
+  k: number,
+): Promise<SettingFix[]> {
+  const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  for (const [place, change] of fix.changes.entries())
+    for (const generous of withGenerousTimeouts(scenario, change, trials.scenarioAt(change.sets))) {
+      const variant = { ...fix, ...wayOf(fix.changes.with(place, generous)) };
+      const [tight, outcome] = [await run(fix.sets), await run(variant.sets)];
+      if (tight === undefined || outcome === undefined) return [];
+      const isAsGood =
+        fix.goals.every((goal) => list.isKept(outcome, goal)) &&
+        outcome.marginalGoals.every((goal) => tight.marginalGoals.includes(goal)) &&
+        brokenGoals(tight, outcome).length === 0 &&
+        reducedHarms(outcome, tight, ALIKE - 1).length === 0;
+      if (isAsGood) return [variant];
+    }
+  return [];
+}
+
+/** Moves changes to the end that concern only the parts of faults with less harm than another one. */
+function worstFaultFirst(all: readonly SettingChange[], { incidents = [] }: Result): SettingChange[] {
+  const [worst = "", ...others] = new Set(
+    incidents.toSorted((a, b) => (b.harm?.count ?? 0) - (a.harm?.count ?? 0)).map(({ part }) => part),
+  );
+  const concerns = ({ sets }: SettingChange, part: string) =>
+    sets.some((set) => pathOf(set).split(".").includes(part));
+  const isMinor = (change: SettingChange) =>
+    !concerns(change, worst) && others.some((part) => concerns(change, part));
+  return all.toSorted((a, b) => Number(isMinor(a)) - Number(isMinor(b)));
+}

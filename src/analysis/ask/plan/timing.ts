@@ -1,0 +1,140 @@
+import { greatest } from "d3-array";
+import { endOfFault } from "../../../findings/run/impact-at-time.ts";
+import { lossesOf } from "../../../findings/run/outage.ts";
+import type { Result } from "../../../result/result.ts";
+import type { Span } from "../../../result/span.ts";
+import { activeActions } from "../../../scenario/names.ts";
+import { curvesOf } from "../../../scenario/parts/traffic.ts";
+import type { Scenario, Switch } from "../../../scenario/scenario.ts";
+import { disturbancesOf } from "../edge/trouble.ts";
+import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import type { Suspect } from "../causes/suspects.ts";
+import { beginOf, type Thrown, troubleOf } from "../switches.ts";
+import { trafficPartsOf } from "../causes/traffic-suspects.ts";
+import { effectOf, isAsGood, isHelp, WORTH } from "./effect.ts";
+
+/** The times at which operators may act, in whole seconds [ms]. */
+export interface Moments {
+  /** The start of the first trouble, and the time at which requests have been lost for some seconds. */
+  readonly beginsMs: number;
+  readonly lossesMs: number;
+  /** The end of the last fault and of the last rush, if they are within the run. */
+  readonly ends: readonly number[];
+  /** Each fault and the last rush, without an end if they outlast the run. */
+  readonly troubles: readonly Omit<Thrown, "switch">[];
+}
+
+/** A switch may have to stay on for this long after a trouble, until the backlog is gone [ms]. */
+export const DRAIN_MS = 20_000;
+
+const roundedUp = (ms: number): number => 1000 * Math.ceil(ms / 1000);
+
+/** The times at which the troubles of a run begin and end. */
+export function momentsOf(
+  scenario: Scenario,
+  result: Result,
+  faults: readonly Suspect[],
+  { fromMs, toMs }: Span,
+): Moments {
+  const faultMs = beginOf(scenario, faults, fromMs);
+  const lossesMs = troubleOf(result) ?? faultMs;
+  // An action or the load may lose requests before any fault.
+  const actions = activeActions(scenario).flatMap(({ at }) => (at < lossesMs ? at : []));
+  const ends = faults.flatMap(({ incidents }) => incidents.map((i) => endOfFault(result, i)?.value ?? toMs));
+  const rush = lastRush(scenario, result);
+  const spans = [
+    ...disturbancesOf(scenario, fromMs, toMs).map(({ atMs, lastsMs }) => ({
+      fromMs: atMs,
+      toMs: atMs + lastsMs,
+    })),
+    ...faults.map((fault) => ({ fromMs: beginOf(scenario, [fault], fromMs), toMs })),
+    ...(rush ? [rush] : []),
+  ];
+  return {
+    beginsMs: lossesMs < faultMs ? roundedUp(Math.max(fromMs, ...actions)) : faultMs,
+    lossesMs,
+    ends: [Math.max(0, ...ends), rush?.toMs ?? 0].map(roundedUp).filter((ms) => ms > 0 && ms < toMs),
+    troubles: spans.map((span) => ({
+      atMs: roundedUp(Math.max(fromMs, span.fromMs)),
+      backMs: roundedUp(span.toMs) < toMs ? roundedUp(span.toMs) : undefined,
+    })),
+  };
+}
+
+/** A switch at a time, and its runs. */
+export interface TimedSwitch extends Thrown {
+  readonly outcome: TrialOutcome;
+  /** Whether it did not help when it was set earlier. */
+  readonly isOnlyLater: boolean;
+}
+
+/** The runs with which the times of switches are compared. */
+export interface Rehearsal extends Moments {
+  /** The outcome without action. */
+  readonly unchanged: TrialOutcome;
+  /** Whether runs are short enough to try each switch during each trouble. */
+  readonly isThorough: boolean;
+  /** Undefined if switches cannot be thrown at these times. */
+  run(...all: readonly Thrown[]): Promise<TrialOutcome | undefined>;
+}
+
+/** The best of the times at which a switch may be thrown, and thrown back; undefined if the scenario refuses the switch. */
+export async function bestTime(rehearsal: Rehearsal, one: Switch): Promise<TimedSwitch | undefined> {
+  const { beginsMs, lossesMs, ends, troubles, unchanged, isThorough } = rehearsal;
+  const first = await rehearsal.run({ switch: one, atMs: beginsMs });
+  if (first === undefined) return undefined;
+  let best: TimedSwitch = { switch: one, atMs: beginsMs, outcome: first, isOnlyLater: false };
+  const attempt = async (atMs: number, backMs?: number) => {
+    const outcome = await rehearsal.run({ switch: one, atMs, backMs });
+    const isOnlyLater =
+      outcome !== undefined && atMs === lossesMs && atMs > beginsMs && isHelp(first, outcome);
+    const next = outcome && { switch: one, atMs, backMs, outcome, isOnlyLater };
+    if (next && isBetter(rehearsal, best, next)) best = next;
+  };
+  if (first.isSameAs(unchanged) && one.for === undefined) return best;
+  if (!isHelp(unchanged, first) && lossesMs > beginsMs) await attempt(lossesMs);
+  for (const backMs of ends) await attempt(best.atMs, backMs);
+  for (const { atMs, backMs } of troubles) {
+    if (atMs > best.atMs && effectOf(unchanged, best.outcome).does !== "nothing")
+      await attempt(atMs, best.backMs);
+    if (isThorough) await attempt(atMs, backMs);
+  }
+  if (isThorough && best.backMs === undefined && isHelp(unchanged, best.outcome))
+    for (const endMs of ends) await attempt(best.atMs, endMs + DRAIN_MS);
+  return best;
+}
+
+/** Of two times that help alike, that of a later trouble is better, or that with fewer degraded answers. */
+function isBetter({ unchanged, troubles }: Rehearsal, best: TimedSwitch, next: TimedSwitch): boolean {
+  const [before, after] = [best.outcome, next.outcome];
+  const [was, is] = [effectOf(unchanged, before), effectOf(unchanged, after)];
+  const isAtTrouble = troubles.some(({ atMs }) => atMs === next.atMs);
+  // A warning against a switch is about its best time.
+  if (is.does !== "helps")
+    return (
+      was.does === "harms" &&
+      is.does === "harms" &&
+      isAtTrouble &&
+      is.saved.length >= was.saved.length &&
+      isHelp(before, after)
+    );
+  if (was.does !== "helps" || isHelp(before, after)) return true;
+  const isForLater =
+    next.atMs > best.atMs &&
+    !troubles.some(({ atMs, backMs = 0 }) => atMs === best.atMs && backMs > next.atMs);
+  const isMilder = after.totalOf("degraded") < (1 - WORTH) * before.totalOf("degraded");
+  return isAsGood(before, after) && (isForLater || isMilder || reducedHarms(before, after).length > 0);
+}
+
+/** The last rush that begins before the first losses, in whole seconds. */
+function lastRush(scenario: Scenario, result: Result): Span | undefined {
+  const lost = lossesOf(result);
+  const rushes = curvesOf(scenario.traffic)
+    .flatMap(([, curve]) => trafficPartsOf(curve))
+    .filter(
+      ({ fromMs }) =>
+        fromMs > result.clock.fromMs && fromMs <= (lost?.spells[0]?.fromMs.value ?? result.clock.toMs),
+    );
+  const last = greatest(rushes, ({ fromMs }) => fromMs);
+  return last && { fromMs: 1000 * Math.floor(last.fromMs / 1000), toMs: 1000 * Math.ceil(last.toMs / 1000) };
+}

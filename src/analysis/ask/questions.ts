@@ -1,0 +1,57 @@
+import type { AnswerDetails, Experiment } from "./answer-details.ts";
+
+interface Question {
+  /** What it asks, for `hongbao ask --help`. */
+  readonly asks: string;
+  /** Whether it is about the harm of a single run, whose report then contains the answer. */
+  readonly isAboutRun?: boolean;
+  /** Loads its search, so that the command line starts without it. */
+  readonly load: () => Promise<{ readonly answer: (experiment: Experiment) => Promise<AnswerDetails> }>;
+}
+
+/** The questions of `hongbao ask`. A new question needs a row here, and a module with its search, findings and table. */
+export const QUESTIONS = {
+  why: {
+    asks: "which fault or bottleneck caused each missed budget?",
+    isAboutRun: true,
+    load: () => import("./causes/why.ts"),
+  },
+  cure: {
+    asks: "which fixes would meet the missed budgets? Cheapest first",
+    isAboutRun: true,
+    load: () => import("./fixes/fix.ts"),
+  },
+  failures: {
+    asks: "what happens if any one component is down, hangs or is slow at the peak?",
+    load: () => import("./failures/failures-answer.ts"),
+  },
+  room: {
+    asks: "how much headroom is there for more load, with and without the scenario's faults?",
+    load: () => import("./headroom/headroom.ts"),
+  },
+  duration: {
+    asks: "how long can a fault, such as a locked table, last before a budget is missed?",
+    load: () => import("./duration.ts"),
+  },
+  edge: {
+    asks: "how long can a fault or spike last before the system no longer recovers (its recovery limit)?",
+    load: () => import("./edge/edge.ts"),
+  },
+  plan: {
+    asks: "which prepared switches should operators turn on, by when, and which should they avoid?",
+    isAboutRun: true,
+    load: () => import("./plan/plan.ts"),
+  },
+  settings: {
+    asks: "which values of a timeout, retry, pool or circuit breaker meet all budgets?",
+    load: () => import("./settings/settings.ts"),
+  },
+  guesses: {
+    asks: "which assumed values decide whether a budget is met? Measure those first",
+    load: () => import("./guesses.ts"),
+  },
+  alerts: {
+    asks: "when would your alerting rules fire? List the rule files after the question",
+    load: () => import("./alerts/alert-answer.ts"),
+  },
+} as const satisfies Readonly<Record<string, Question>>;

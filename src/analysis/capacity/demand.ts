@@ -1,0 +1,58 @@
+import { max, maxIndex, range } from "d3-array";
+import { windowOf } from "../ask/trials/base-run.ts";
+import type { Window } from "../execute/task.ts";
+import type { Demand, DemandCurve } from "../../result/capacity/demand.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { outlineOf } from "../../scenario/checks/traffic.ts";
+import { begunTogether } from "../../scenario/flow/rates.ts";
+import { curvesOf } from "../../scenario/parts/traffic.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+
+const POINTS = 180;
+/** A rush lasts while the rate is above this share of its peak. */
+const RUSH_MIN = 0.25;
+/** A rush gets a curve of its own if it lasts less than this share of the scenario. */
+const SHORT = 0.1;
+
+/** The requests of all kinds over time. Requests that follow other requests are added in proportion. */
+export function demandOf(
+  scenario: Scenario,
+  window: Window,
+  peakPerSecond = begunTogether(scenario),
+): Demand {
+  const curves = curvesOf(scenario.traffic).map(([, curve]) => curve);
+  const { corners, rateAt } = outlineOf({
+    background: curves.flatMap(({ background }) => background),
+    rounds: curves.flatMap(({ rounds }) => rounds),
+    measured: curves.flatMap(({ measured = [] }) => measured),
+  });
+  const factor = peakPerSecond / (max(corners, rateAt) || 1);
+  const highestIn = (fromMs: number, toMs: number) => {
+    // A jump at an end belongs to the neighbouring period.
+    const times = [fromMs + 1e-3, toMs - 1e-3, ...corners.filter((ms) => fromMs < ms && ms < toMs)];
+    return roundFigure(factor * Math.max(0, max(times, rateAt) ?? 0), "rate");
+  };
+  const curveIn = (fromMs: number, toMs: number): DemandCurve => {
+    const timeOf = (point: number) => fromMs + (point * (toMs - fromMs)) / POINTS;
+    return { fromMs, toMs, perSecond: range(POINTS).map((i) => highestIn(timeOf(i), timeOf(i + 1))) };
+  };
+  // A file may end its runs before its traffic ends.
+  const whole = curveIn(0, Math.max(scenario.run.to, max(corners) ?? 0));
+  const [from, to] = rushIn(whole.perSecond);
+  const { fromMs, toMs } = windowOf(scenario, window);
+  return {
+    start: scenario.run.from,
+    whole,
+    ...(to - from < SHORT && { rush: curveIn(Math.round(from * whole.toMs), Math.round(to * whole.toMs)) }),
+    simulated: { fromMs, toMs, peakPerSecond: highestIn(fromMs, toMs) },
+  };
+}
+
+/** Start and end of the largest rush, as shares of the whole time. */
+function rushIn(rates: readonly number[]): [from: number, to: number] {
+  const peak = maxIndex(rates);
+  const isCalm = (rate: number) => rate < RUSH_MIN * (rates[peak] ?? 0);
+  const before = rates.findLastIndex((rate, i) => i < peak && isCalm(rate));
+  const after = rates.findIndex((rate, i) => i > peak && isCalm(rate));
+  return [(before + 1) / rates.length, after < 0 ? 1 : after / rates.length];
+}

@@ -1,0 +1,68 @@
+import { greatest, groups, sum } from "d3-array";
+import { lostServers } from "../experiment/lost-servers.ts";
+import { allFailures, type Failure, failuresNamed } from "../../scenario/failures/catalogue.ts";
+import { likenessOfRegion } from "../../scenario/failures/place-parts.ts";
+import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+
+/** A failure that a limit or an order has to survive. */
+export interface FailureCase {
+  readonly id: string;
+  readonly label: string;
+  /** It stands for its like parts while a search only screens. */
+  readonly failure: Failure;
+  /** The campus, if that is what fails. */
+  readonly campus?: string;
+  /** Whether `failures.survive` names it. */
+  readonly isRequired: boolean;
+  /** Its rows of the gate: its own, and those of like parts. */
+  readonly rows: readonly RequiredFailure[];
+}
+
+/** The failures that must be survived; without any, the loss of each region's largest campus, or else of one server of each service. */
+export function failureCases(scenario: Scenario): FailureCase[] {
+  const required = requiredFailures(scenario).filter(({ rule, accepted }) => rule === "survive" && !accepted);
+  if (required.length > 0)
+    return groups(required, ({ failure: { group, like, mode } }) => `${group}/${like[0]}/${mode}`).map(
+      ([, rows]) => caseOf((rows[0] as RequiredFailure).failure, rows),
+    );
+  const all = allFailures(scenario);
+  const campuses = largestCampuses(scenario, all);
+  return (campuses.length > 0 ? campuses : failuresNamed(all, "server/*/down")).map((failure) =>
+    caseOf(failure),
+  );
+}
+
+/** The loss of the largest campus; undefined unless the file describes several. */
+export function campusCase(scenario: Scenario): FailureCase | undefined {
+  const [largest] = largestCampuses(scenario, allFailures(scenario));
+  return largest && caseOf(largest);
+}
+
+/** The campus with most servers in each region, and of like regions only in the first. The campus with most users comes first. */
+function largestCampuses(scenario: Scenario, all: readonly Failure[]): Failure[] {
+  const losses = all.filter(
+    ({ group, mode, isAssumed }) => group === "campus" && mode === "down" && !isAssumed,
+  );
+  if (losses.length < 2) return [];
+  const serversOf = (loss: Failure) => sum(lostServers(scenario, loss), ({ lost }) => lost);
+  return groups(scenario.regions, (_, region) => likenessOfRegion(scenario, region))
+    .flatMap(([, alike]) => alike.slice(0, 1))
+    .sort((a, b) => b.users / b.campuses.length - a.users / a.campuses.length)
+    .flatMap(
+      ({ campuses }) =>
+        greatest(
+          losses.filter(({ part }) => campuses.includes(part)),
+          serversOf,
+        ) ?? [],
+    );
+}
+
+const caseOf = (failure: Failure, required?: readonly RequiredFailure[]): FailureCase => ({
+  id: failure.id,
+  label: `${failure.label}${required && required.length > 1 ? " (or a similar component)" : ""}`,
+  failure,
+  ...(failure.group === "campus" && { campus: failure.part }),
+  isRequired: required !== undefined,
+  rows: required ?? [{ failure, rule: "survive", path: [] }],
+});

@@ -1,0 +1,198 @@
+import { greatest, max } from "d3-array";
+import { findEdge } from "../ask/limit/edge.ts";
+import { overridesOf } from "../ask/trials/overrides.ts";
+import { RunLimitError, Trials, unlessRunLimit } from "../ask/trials/trials.ts";
+import type { Window } from "../execute/task.ts";
+import { lostServers } from "../experiment/lost-servers.ts";
+import { overloadIn } from "../experiment/survival.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { FailureLimit } from "../../result/capacity/failure-limit.ts";
+import type { System } from "../../result/capacity/system.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { plainDecimal } from "../../scenario/units/decimal.ts";
+import { type AfterFailure, FailureJudge, isPromising } from "./after-failure.ts";
+import { campusCase, type FailureCase, failureCases } from "./failure-cases.ts";
+import type { SearchContext } from "./trying.ts";
+
+/** The most runs for the limit after a failure, for each of its rows of the gate. */
+const RUNS_EACH = 80;
+/** The limit is known to this factor. Closer to it, chance decides. */
+const CLOSE = 1.12;
+
+const atLoad = (load: number): string[] => overridesOf([LOAD], [plainDecimal(load)]);
+
+/**
+ * The limit after each failure that must be survived. If the scenario names none, the limit after the usual failure that takes most.
+ *
+ * @param limit the largest load that is tried
+ * @param runsLeft for all failures together
+ */
+export async function failureLimits(
+  searching: SearchContext,
+  limit: number,
+  runsLeft: number,
+): Promise<FailureLimit[]> {
+  const scenario = searching.trials.scenarioAt(atLoad(limit)) as Scenario;
+  const all = failureCases(scenario);
+  const hardest = greatest(
+    all.filter(({ failure, campus }) => failure.hasSpare || campus !== undefined),
+    (one) => -shareLeft(scenario, one),
+  );
+  const found: FailureLimit[] = [];
+  let left = runsLeft;
+  for (const one of all.filter((one) => one.isRequired || one === hardest)) {
+    const after = await limitAfter(searching, one, limit, Math.min(RUNS_EACH * one.rows.length, left));
+    left -= after.runs;
+    found.push(after);
+  }
+  return found;
+}
+
+/** A guess of the share of the limit that a failure leaves, from the servers that it takes and their utilisation. It may be above 1. */
+function shareLeft(scenario: Scenario, { failure, campus = "" }: FailureCase): number {
+  const { services, access } = estimateLoad(scenario);
+  const campuses = scenario.regions.find((region) => region.campuses.includes(campus))?.campuses ?? [];
+  const parts = [
+    { part: access, servers: campuses.length, lost: 1 },
+    ...lostServers(scenario, failure).map((loss) => ({ ...loss, part: services.get(loss.service) })),
+  ].map(({ part, ...loss }) => ({ ...loss, busy: part === undefined ? 0 : utilisationOf(part) }));
+  const after = max(parts, ({ busy, servers, lost }) =>
+    lost > 0 && lost < servers ? (busy * servers) / (servers - lost) : 0,
+  );
+  return after ? (max(parts, ({ busy }) => busy) ?? 0) / after : 1;
+}
+
+async function limitAfter(
+  searching: SearchContext,
+  one: FailureCase,
+  limit: number,
+  runsMax: number,
+): Promise<FailureLimit> {
+  const { id, label, isRequired } = one;
+  const { trials, command } = searching;
+  const today = (trials.scenarioAt([]) as Scenario).traffic.load ?? 1;
+  const loads = new TriedLoads(new Trials(trials.setup, { ...trials.options, runsMax }), command, one);
+  const { experiments, untested } = loads.judgeAt(limit).plan(one);
+  const about = { id, label, isRequired, today, withinMs: experiments[0]?.timing.withinMs ?? 0 };
+  const untried = {
+    ...about,
+    unjudged: [],
+    met: null,
+    missed: null,
+    runs: 0,
+    command: loads.commandAt(limit),
+  };
+  if (experiments.some(({ tooLarge }) => tooLarge)) return { ...untried, unknown: "too large to simulate" };
+  if (untested !== undefined) return { ...untried, unknown: "not possible in this run", why: untested };
+
+  const guess = limit * Math.min(1, shareLeft(trials.scenarioAt(atLoad(limit)) as Scenario, one));
+  const load = await largestLoad(loads, guess, limit, today).catch(unlessRunLimit);
+  const { missedAt } = loads;
+  const shown = loads.found.get(load ?? missedAt ?? Math.min(...loads.found.keys()));
+  const tried = {
+    ...about,
+    unjudged: [...(shown?.unjudged ?? [])],
+    missed: missedAt === undefined ? null : { load: missedAt },
+    runs: loads.trials.runs,
+    command: shown?.command() ?? loads.commandAt(missedAt ?? limit),
+  };
+  if (load === undefined) return { ...tried, met: null, unknown: "too few runs" };
+  if (load === null || shown === undefined)
+    return {
+      ...tried,
+      met: null,
+      ...(missedAt === undefined && { unknown: "too few requests" }),
+      ...(shown?.why !== undefined && { why: shown.why }),
+    };
+  const run = await loads.trials.storedRun(shown.survival.experiment.broken);
+  const avoidedAfterMs = typeof run === "string" ? null : (run.result.incidents?.[0]?.avoidedAfterMs ?? null);
+  return { ...tried, met: { load, seeds: shown.seeds, avoidedAfterMs } };
+}
+
+/** Bisects with short runs, then lowers the load until the gate confirms it; null if not even half of today's load is survived. */
+async function largestLoad(
+  loads: TriedLoads,
+  guess: number,
+  limit: number,
+  today: number,
+): Promise<number | null> {
+  const loadAt = (factor: number) => Math.min(limit, Number((factor * guess).toPrecision(4)));
+  const mayHold = (factor: number) => loads.holds(loadAt(factor), "screen");
+  const [least, most] = [Math.min(today, guess) / 2 / guess, limit / guess];
+  const { holds } = await findEdge(await mayHold(1), mayHold, {
+    up: [CLOSE, CLOSE ** 2, most].filter((factor) => factor > 1 && factor <= most),
+    down: [0.92, 0.75, 0.4, least].filter((factor) => factor >= least),
+    close: CLOSE,
+  });
+  if (holds === null) return null;
+  for (
+    let [factor, step] = [holds, Math.sqrt(CLOSE)];
+    ;
+    factor = Math.max(least, factor / step), step *= step
+  ) {
+    // Whether today's traffic survives matters more than the last few per cent.
+    const isTodayOpen = loadAt(factor) < today && today < (loads.missedAt ?? limit);
+    if (isTodayOpen && (await loads.holds(today, "confirm"))) return today;
+    if (await loads.holds(loadAt(factor), "confirm")) return loadAt(factor);
+    if (factor <= least) return null;
+    // An outcome that misses no goal, such as lost data, is often the same at any load.
+    const { state, goals = [] } = loads.found.get(loadAt(factor)) ?? {};
+    if (state === "missed" && goals.length === 0 && !(await loads.holds(loadAt(least), "confirm")))
+      return null;
+  }
+}
+
+/** What a failure has shown at several loads. */
+class TriedLoads {
+  readonly trials: Trials<Window>;
+  readonly found = new Map<number, AfterFailure>();
+  /** The smallest load that has missed a goal, or overloads a part. */
+  missedAt: number | undefined;
+  private readonly search: string;
+  private readonly one: FailureCase;
+
+  constructor(trials: Trials<Window>, search: string, one: FailureCase) {
+    this.trials = trials;
+    this.search = search;
+    this.one = one;
+  }
+
+  judgeAt(load: number): FailureJudge {
+    return new FailureJudge(this.trials.on(atLoad(load)), this.search);
+  }
+
+  commandAt(load: number): string {
+    return this.judgeAt(load).commandOfPlan(this.one);
+  }
+
+  /** @throws RunLimitError */
+  async holds(load: number, step: "screen" | "confirm"): Promise<boolean> {
+    const judge = this.judgeAt(load);
+    if (!judge.plan(this.one).experiments.some(overloadIn)) {
+      // Stored runs are free, but must not let a search that is continued go further.
+      if (this.trials.runs >= (this.trials.options.runsMax ?? Number.POSITIVE_INFINITY))
+        throw new RunLimitError();
+      const found = await judge[step](this.one);
+      if (this.trials.end === "limited") throw new RunLimitError();
+      this.found.set(load, found);
+      if (isPromising(found)) return step === "screen" || found.state === "met";
+    }
+    this.missedAt = Math.min(load, this.missedAt ?? load);
+    return false;
+  }
+}
+
+/** One run of the scenario's own load after the loss of its largest campus. */
+export async function lostCampus(
+  { trials, command }: SearchContext,
+  scenario: Scenario,
+): Promise<System["lost"]> {
+  const one = campusCase(scenario);
+  if (one?.campus === undefined) return null;
+  const { state, survival } = await new FailureJudge(trials, command).screen(one);
+  if (survival.isMissing) return null;
+  const answered = roundFigure(survival.answered, "figure");
+  return { campus: one.campus, load: scenario.traffic.load ?? 1, holds: state === "met", answered };
+}

@@ -1,0 +1,153 @@
+import { warningText } from "../../findings/run/caveat.ts";
+import { aloneText, partlyMet } from "../../findings/first-screen/alone-text.ts";
+import { goalWords } from "../../findings/first-screen/budget-words.ts";
+import { familyWord, partLabel } from "../../findings/first-screen/words.ts";
+import { resizeOverrides } from "../ask/fixes/lacking.ts";
+import type { SystemPart } from "../../result/capacity/system.ts";
+import type { Replication } from "../../result/figures/figure.ts";
+import { plainText } from "../../result/text/message.ts";
+import { countText } from "../../result/number-text.ts";
+import { inOwnWords, withName } from "../../result/parts/kinds.ts";
+import type { PartLoad } from "../../result/parts/part-loads.ts";
+import type { Result } from "../../result/result.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { begunTogether } from "../../scenario/flow/rates.ts";
+import { extraCost, resized, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { grownByRegion } from "./by-region.ts";
+import { busyByLoad, busyParts } from "./parts-full.ts";
+import type { SystemFindings } from "./seen.ts";
+import { unlimitedParts } from "./unlimited-parts.ts";
+
+/**
+ * The findings about the parts of an architecture.
+ *
+ * @param results a result for each tested value
+ * @param isOfLoad whether the load was varied
+ * @param last index of the last value that meets all goals; -1 if there is none
+ */
+export function findingsOf(
+  scenario: Scenario,
+  values: readonly number[],
+  results: readonly [Result, ...Result[]],
+  last: number,
+  isOfLoad: boolean,
+): SystemFindings {
+  const [first] = results;
+  // If a size was varied, windows with faults count, too, because the size must suffice during faults.
+  const parts = isOfLoad ? busyByLoad(results, last) : results.map((result) => busyParts(result, () => true));
+  const levers = sizeParametersOf(scenario);
+  const atLimit = results[last];
+  return {
+    own: {
+      load: scenario.traffic.load ?? 1,
+      perSecond: roundFigure(begunTogether(scenario), "figure"),
+    },
+    goals: goalsOf(first),
+    needs: (results[last] ?? first).needs ?? [],
+    unlimited: unlimitedParts(scenario),
+    tried: values.map((load, place) => ({ load, parts: parts[place] ?? new Map() })),
+    sizeOf: (name) => {
+      const deciding = parts.findLast((part) => part.has(name))?.get(name)?.load;
+      return deciding === undefined ? null : sizeOf(scenario, levers, first, deciding);
+    },
+    resized: (key, count) => {
+      const lever = levers.find((lever) => lever.key === key);
+      return lever === undefined ? [] : resizeOverrides(scenario, lever, count);
+    },
+    grown: (key, count) => {
+      const lever = levers.find((lever) => lever.key === key);
+      if (lever === undefined) return undefined;
+      const after = sizeParametersOf(resized(scenario, lever, count)).find((one) => one.key === key);
+      const whole = after?.isCounted ? after.count : count;
+      return (
+        (atLimit && grownByRegion(scenario, atLimit, lever, count / lever.count)) ?? {
+          count: whole,
+          sets: resizeOverrides(scenario, lever, whole),
+        }
+      );
+    },
+  };
+}
+
+/** The warnings that a check would print about the runs at a value, as a clause. */
+export function caveatAt(
+  scenario: Scenario,
+  result: Result | undefined,
+  runs: readonly Replication[],
+): string | undefined {
+  const alone = result && partlyMet(result);
+  if (alone) return plainText(aloneText(result, alone));
+  // The gala degrades answers by design.
+  const warned = hasOnlyCustomRequests(scenario) ? runs.filter(({ caveats }) => caveats) : [];
+  const text = warningText(warned[0]?.caveats);
+  return (
+    text && (warned.length < runs.length ? `${text} (in ${warned.length} of ${runs.length} runs)` : text)
+  );
+}
+
+/** Texts of the goals, by the ids of their budgets. */
+export const goalsOf = (result: Result): Record<string, string> =>
+  Object.fromEntries((result.goals ?? []).map(({ id }, i) => [id, plainText(goalWords(result, i).text)]));
+
+function sizeOf(
+  scenario: Scenario,
+  levers: readonly SizeParameter[],
+  result: Result,
+  load: PartLoad,
+): SystemPart["size"] {
+  // A queue that fills up under more load needs more consumers: more places would only fill up later.
+  const isEnlarged = (kind: PartLoad["kind"]) =>
+    load.kind.family === "queues"
+      ? kind.family === "queues" && kind.mayLag !== undefined
+      : kind === load.kind;
+  const all = levers
+    .filter(({ kinds, name }) => kinds.some(isEnlarged) && (name === undefined || name === load.name))
+    .map((lever) => ({ lever, cost: extraCost(scenario, lever, 2 * lever.count) ?? 0 }));
+  // If several sizes enlarge the part, the cheapest priced one is named, otherwise the first.
+  const [cheapest = all[0]] = all.filter(({ cost }) => cost > 0).sort((a, b) => a.cost - b.cost);
+  if (cheapest === undefined || !(cheapest.lever.count > 0)) return null;
+  const { cost, lever } = cheapest;
+  const { key, count, name, size } = lever;
+  // A fraction of a core would be a CPU limit, which makes servers stand still.
+  const isCounted =
+    lever.isCounted || (/^(?:services|databases)\..+\.cores$/.test(key) && Number.isInteger(count));
+  const partitions = key.endsWith(".consumers")
+    ? queuesByName(scenario.queues).get(name ?? "")?.consumersMax
+    : undefined;
+  return {
+    ...{ key, count, isCounted },
+    ...(partitions !== undefined && {
+      most: {
+        count: partitions,
+        why: `only one consumer can work for each of the ${partitions} partitions of ${name}`,
+      },
+    }),
+    what:
+      name === undefined
+        ? alikeText(result, lever)
+        : namedText(whatOf(scenario, size.what), name, (part) => partLabel(result, part)),
+    ...(key === "sets.count" && { holds: setText(scenario) }),
+    each: cost <= 0 ? null : roundFigure(cost / count, "figure"),
+  };
+}
+
+/** Files without packets do not know the word "set". */
+const whatOf = (scenario: Scenario, what: string): string =>
+  hasOnlyCustomRequests(scenario) ? inOwnWords(what, scenario.sets.count === 1) : what;
+
+/** The text for a size that concerns all parts of its kind. */
+const alikeText = (result: Result, { key, what }: SizeParameter): string =>
+  (key === "access.servers" ? familyWord(result, "clusters") : undefined) ?? what;
+
+/** "connections to payment provider"; "web servers" rather than "servers of web servers" */
+export const namedText = (what: string, name: string, word: (part: string) => string): string =>
+  what === "servers of *" && word(name).endsWith("servers") ? word(name) : withName(what, name, word);
+
+/** "a database with 12 logic servers" */
+const setText = ({ sets, silent = [] }: Scenario): string =>
+  silent.includes("sets.logic.servers")
+    ? "a database"
+    : `a database with ${countText(sets.logic.servers)} logic servers`;

@@ -1,0 +1,129 @@
+import { SearchRuns } from "../../ask/limit/tested.ts";
+import { overridesOf } from "../../ask/trials/overrides.ts";
+import { hasFigure } from "../../experiment/excess.ts";
+import { MIX_FORMAT, MIX_VERSION, type MixResult, type TriedMix } from "../../../result/capacity/mix-result.ts";
+import type { Result } from "../../../result/result.ts";
+import { roundFigure } from "../../../result/text/round-figure.ts";
+import { architectureOf } from "../../../scenario/by-kind.ts";
+import { goalsOf } from "../findings.ts";
+import { busyParts } from "../parts-full.ts";
+import { measure, overloads, type SearchContext, tableOf } from "../trying.ts";
+import type { Grid } from "./grid.ts";
+import { costAt } from "./next-mix.ts";
+import { holdsAt, searchMix } from "./search-mix.ts";
+
+export interface PricedMixes {
+  readonly grid: Grid;
+  /** The cost of each mix of the grid, and its unit. */
+  readonly costs: Float64Array;
+  readonly unit: string;
+}
+
+/** Searches for the cheapest mix, and returns the answer as a document. */
+export async function findMix(
+  { grid, costs, unit }: PricedMixes,
+  searching: SearchContext,
+): Promise<MixResult> {
+  const axes = grid.axes.map(({ path }) => path);
+  const { limits, runsMax, trials } = searching;
+  const isArchitecture = architectureOf(trials.scenarioAt([])) !== undefined;
+  const tested = new SearchRuns(grid, limits, runsMax, (wanted) =>
+    measure(searching, axes, wanted, isArchitecture),
+  );
+  const found = await searchMix(tested, costs);
+  const all = tested.values.sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
+  const placeOf = (x: number | undefined) => (x === undefined || !all.includes(x) ? null : all.indexOf(x));
+  const cheapest = placeOf(found.cheapest);
+  const proven = placeOf(found.proven?.x);
+  const results: Result[] = [];
+  if (isArchitecture)
+    for (const x of all) results.push(await trials.result(overridesOf(axes, grid.texts(x))));
+  const [first] = results;
+  return {
+    format: MIX_FORMAT,
+    version: MIX_VERSION,
+    unit,
+    axes: grid.axes.map(({ path, texts }) => ({ path, from: texts[0] ?? "", to: texts.at(-1) ?? "" })),
+    status: found.status,
+    cheapest,
+    atLeast: found.atLeast === undefined ? null : roundFigure(found.atLeast, "figure"),
+    proven: proven === null || found.proven === undefined ? null : { mix: proven, seeds: found.proven.seeds },
+    fewer: grid.axes.flatMap((_, axis) => {
+      const mix = placeOf(found.cheapest === undefined ? undefined : grid.beside(found.cheapest, axis, -1));
+      return mix === null ? [] : [{ axis, mix }];
+    }),
+    budgets: tested.budgets,
+    ...(first && { goals: goalsOf(first) }),
+    mixes: all.map((x, i) => ({
+      ...triedOf(tested, x, costAt(costs, x)),
+      parts: partsOf(grid, costs, x),
+      ...fullestOf(results[i]),
+    })),
+    runs: tested.runs,
+    notes: [
+      ...found.notes,
+      ...(found.status === "found"
+        ? notesOnSmallestValues(grid, found.cheapest, (set) => trials.isValid([set]))
+        : []),
+      ...grid.coarse.map(
+        ({ path, step }) => `${path} was tested in steps of ${step}: for finer steps, give a narrower range`,
+      ),
+      ...(found.status === "none holds"
+        ? overloads(tested, [grid.top]).map(({ at, text }) => `even with the largest mix (${at}), ${text}`)
+        : []),
+    ],
+    tested: await tableOf(searching, axes, tested, all),
+  };
+}
+
+function fullestOf(result: Result | undefined): Pick<TriedMix, "fullest"> {
+  const parts = result === undefined ? [] : [...busyParts(result, () => true)];
+  const [most] = parts.sort(([, a], [, b]) => b.busy - a.busy);
+  return most === undefined ? {} : { fullest: { name: most[0], busy: roundFigure(most[1].busy, "figure") } };
+}
+
+/** The share of each axis in a mix's cost. If two axes multiply, such as sets and servers in a set, the second gets only the rest. */
+function partsOf(grid: Grid, costs: Float64Array, x: number): number[] {
+  const places = grid.placesOf(x);
+  let left = costAt(costs, x);
+  return grid.axes.map(({ values }, axis) => {
+    const [low = 0, high = 0] = [values[0], values.at(-1)];
+    const costOf = (at: number) => costAt(costs, grid.at(places.with(axis, at)));
+    const each = high === low ? 0 : (costOf(values.length - 1) - costOf(0)) / (high - low);
+    const cost = Math.min(left, each * (values[places[axis] ?? 0] ?? 0));
+    left -= cost;
+    return roundFigure(cost, "figure");
+  });
+}
+
+function triedOf(tested: SearchRuns<Grid>, x: number, cost: number): TriedMix {
+  const readings = tested.judged.map((judged) => ({
+    id: judged.id,
+    excess: tested.reading(judged, x).excess,
+  }));
+  return {
+    values: tested.span.texts(x),
+    cost: roundFigure(cost, "figure"),
+    seeds: tested.replications(x).length,
+    verdict: holdsAt(tested, x) ? "holds" : tested.breaks(x) ? "breaks" : "no data",
+    broken: readings
+      .filter(({ excess }) => hasFigure(excess) && excess.plain > 0)
+      .sort((a, b) => (a.excess.log === b.excess.log ? 0 : b.excess.log - a.excess.log))
+      .map(({ id }) => id),
+  };
+}
+
+/** A note for each part whose smallest allowed value is in the answer: a smaller value may be enough. */
+function notesOnSmallestValues(
+  grid: Grid,
+  cheapest: number | undefined,
+  canBe: (set: string) => boolean,
+): string[] {
+  if (cheapest === undefined) return [];
+  const places = grid.placesOf(cheapest);
+  return grid.axes.flatMap(({ path, texts }, axis) =>
+    places[axis] === 0 && (texts[0] !== "1" || canBe(`${path}=0`))
+      ? [`${path} is at the low end of its range, ${texts[0]}: a smaller value may be enough`]
+      : [],
+  );
+}

@@ -1,0 +1,151 @@
+import { greatest } from "d3-array";
+import { regionName } from "../../../findings/first-screen/words.ts";
+import type { Demand } from "../../../result/capacity/demand.ts";
+import type { Choice, Order, Purpose } from "../../../result/capacity/order.ts";
+import { type Headroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
+import { conditionsOf } from "../../../result/parts/needs.ts";
+import { wholeIn } from "../../../result/parts/whole.ts";
+import { scenarioList } from "../../../result/resolved.ts";
+import type { Result } from "../../../result/result.ts";
+import { roundFigure } from "../../../result/text/round-figure.ts";
+import { connectionsAssumed } from "../connections-assumed.ts";
+import { caveatAt } from "../findings.ts";
+import { partName } from "../parts-full.ts";
+import type { Case, Outcome } from "./cells.ts";
+import { takenRungs } from "./full-answers.ts";
+import { areEqual, covers, type Layout, TODAY } from "./layout.ts";
+import type { Purchase, Purchases } from "./purchases.ts";
+import type { Size } from "./sizes.ts";
+
+/** A row of the table. Its first outcome is that of the plan. */
+export interface Row {
+  readonly layout: Layout;
+  readonly purposes: Purpose[];
+  readonly outcomes: Outcome[];
+}
+
+/** Today's system and each purchase that differs from the one before it, in every case. */
+export async function rowsOf(
+  purchases: Purchases,
+  found: readonly Purchase[],
+  columns: readonly Case[],
+): Promise<Row[]> {
+  const rows: Row[] = [{ layout: TODAY, purposes: ["nothing"], outcomes: [] }];
+  for (const { purpose, layout } of found) {
+    const same = rows.find((row) => areEqual(row.layout, layout));
+    if (same) same.purposes.push(purpose);
+    else rows.push({ layout, purposes: [purpose], outcomes: [] });
+  }
+  for (const column of columns) {
+    const own = found.find((purchase) => purchase.column === column);
+    // Once smaller sizes have passed a check, larger ones need one only if their run leaves a doubt.
+    let hasPassed = false;
+    for (const { layout, purposes, outcomes } of rows) {
+      const outcome: Outcome =
+        own && purposes.includes(own.purpose)
+          ? own.outcome
+          : await purchases.outcome(layout, column, hasPassed ? "clear" : "check");
+      hasPassed = outcome.cell.verdict === "met";
+      outcomes.push(outcome);
+    }
+  }
+  return rows;
+}
+
+/** Adds a purchase that was found as planned, before the first row that has at least its sizes. */
+export async function addRow(
+  purchases: Purchases,
+  rows: Row[],
+  { purpose, layout, outcome }: Purchase,
+  harder: readonly Case[],
+): Promise<void> {
+  const same = rows.find((row) => areEqual(row.layout, layout));
+  if (same) {
+    same.purposes.push(purpose);
+    same.outcomes[0] = outcome;
+    return;
+  }
+  const smaller = rows.findLast((row) => covers(layout, row.layout));
+  const outcomes = [outcome];
+  for (const column of harder) {
+    const hasPassed = smaller?.outcomes[outcomes.length]?.cell.verdict === "met";
+    outcomes.push(await purchases.outcome(layout, column, hasPassed ? "clear" : "check"));
+  }
+  const larger = rows.findIndex((row) => covers(row.layout, layout));
+  rows.splice(larger < 0 ? rows.length : larger, 0, { layout, purposes: [purpose], outcomes });
+}
+
+/** Adds the case with less work, from the first row to the first that is enough for it. */
+export async function addLessWork(purchases: Purchases, rows: readonly Row[], less: Case): Promise<void> {
+  for (const { layout, outcomes } of rows) {
+    const outcome = await purchases.outcome(layout, less, "clear");
+    outcomes.push(outcome);
+    if (outcome.isEnough) return;
+  }
+}
+
+/** The parts of a run apart from its faults, the busiest first. */
+export const calmParts = ({ result }: Outcome): Headroom[] => headroomByPart(result, wholeIn(result));
+
+/** @param bought the sizes that the order is about */
+export function choiceOf(
+  { cells, layouts }: Purchases,
+  { layout, purposes, outcomes }: Row,
+  bought: readonly Size[],
+  demand: Demand | null,
+): Choice {
+  const [planned] = outcomes as [Outcome];
+  const sets = layouts.overridesOf(layout);
+  const scenario = cells.read(sets);
+  const busyOf = (room: Headroom) =>
+    Math.min(1, hasNoHeadroom(room) && !planned.isEnough ? 1 : room.full.value);
+  const parts = calmParts(planned).filter(
+    ({ load }) => bought.length === 0 || bought.some((size) => size.relieves(load)),
+  );
+  const busiest = greatest(parts, busyOf);
+  const busy = busiest ? busyOf(busiest) : 0;
+  // A scaling rule keeps a part equally busy, whatever its maximum is.
+  const isRegulated = bought.some(({ scales }) => scales !== undefined);
+  const rungs = takenRungs(scenario, planned.result).map(({ name }) => name);
+  const [assumes, caveat] = [
+    connectionsAssumed(scenario),
+    planned.isEnough ? caveatAt(scenario, planned.result, planned.runs) : undefined,
+  ];
+  return {
+    purposes,
+    items: layouts.itemsOf(layout),
+    sets: [...sets],
+    busy: roundFigure(busy, "share"),
+    ...(busiest && { busiest: partName(planned.result, busiest) }),
+    fullAtPerSecond:
+      demand && busy > 0 && busy < 1 && !isRegulated
+        ? roundFigure(demand.simulated.peakPerSecond / busy, "rate")
+        : null,
+    next: bought.length > 0 ? nextBottleneck(planned, bought) : null,
+    ...(rungs.length > 0 && { rungs }),
+    cells: outcomes.map(({ cell }) => cell),
+    needs: conditionsOf(planned.result.needs ?? []),
+    ...(assumes !== undefined && { assumes }),
+    ...(caveat !== undefined && { caveat }),
+  };
+}
+
+/** A part that is less busy is too far from its limit for an estimate. */
+const NEXT_MIN = 0.02;
+
+/** The busiest part that none of these sizes relieves. */
+export function nextBottleneck(planned: Outcome, grown: readonly Size[]): Order["next"] {
+  const next = calmParts(planned).find(({ load }) => !grown.some((size) => size.relieves(load)));
+  return next && next.full.value >= NEXT_MIN
+    ? { part: placedName(planned.result, next), busy: roundFigure(next.full.value, "share") }
+    : null;
+}
+
+/** "service web in Europe", because the order may enlarge the same part in another region. */
+function placedName(result: Result, room: Headroom): string {
+  const { kind, part } = room.load;
+  const [campus = "", region = ""] = part.split(/[:/]/);
+  const place = { services: regionName(result, region), clusters: campus }[kind.family];
+  const name = partName(result, room);
+  return place && scenarioList(result, "regions").length > 1 ? `${name} in ${place}` : name;
+}

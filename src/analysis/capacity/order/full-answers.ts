@@ -1,0 +1,47 @@
+import { isDegraded } from "../../../result/capacity/order.ts";
+import type { PartLoad } from "../../../result/parts/part-loads.ts";
+import type { Result } from "../../../result/result.ts";
+import { planOfRung } from "../../../scenario/rungs.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Outcome } from "./cells.ts";
+
+export interface TakenRung {
+  readonly name: string;
+  /** The utilisation at which it is taken. */
+  readonly on: number;
+  watches(load: PartLoad): boolean;
+}
+
+/** The rungs that a run has taken. */
+export function takenRungs(scenario: Scenario, result: Result): TakenRung[] {
+  const { rungs, access } = scenario.ladder;
+  // In the order of `result.ladder`.
+  const all = [
+    ...rungs.map((rung): TakenRung => {
+      const { kind = "sets", name } = planOfRung(rung, scenario).watched ?? {};
+      const family = { service: "services", queue: "queues", sets: "sets" }[kind];
+      return {
+        ...rung,
+        watches: (load) =>
+          load.kind.family === family && (kind === "sets" || load.name.split("/").at(-1) === name),
+      };
+    }),
+    ...access.rungs.map(
+      (rung): TakenRung => ({ ...rung, watches: ({ kind }) => kind.family === "clusters" }),
+    ),
+  ];
+  return all.filter((_, i) => result.ladder?.[i]?.taken);
+}
+
+/**
+ * An outcome that is enough only without degraded answers. The parts that rungs watch are then its bottlenecks, although other parts may be busier.
+ *
+ * @param usual the rungs to assume if the first seed has taken none
+ */
+export function withFullAnswers(scenario: Scenario, outcome: Outcome, usual: readonly TakenRung[]): Outcome {
+  if (!outcome.isEnough || !isDegraded(outcome.cell)) return outcome;
+  const own = takenRungs(scenario, outcome.result);
+  const rungs = own.length > 0 ? own : usual;
+  const watched = outcome.rooms.filter(({ load }) => rungs.some((rung) => rung.watches(load)));
+  return { ...outcome, isEnough: false, ...(watched.length > 0 && { bottlenecks: () => watched }) };
+}

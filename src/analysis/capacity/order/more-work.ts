@@ -1,0 +1,106 @@
+import { greatest } from "d3-array";
+import { LOAD } from "../../../result/capacity/axis.ts";
+import type { Order } from "../../../result/capacity/order.ts";
+import type { Overrides } from "../../../result/override-path.ts";
+import type { Headroom } from "../../../result/parts/headroom.ts";
+import type { PartLoad } from "../../../result/parts/part-loads.ts";
+import { roundFigure } from "../../../result/text/round-figure.ts";
+import { assumptionsOf, eachValue } from "../../../scenario/parameters/assumptions.ts";
+import { type NumberParameter, numberParametersOf } from "../../../scenario/parameters/dials.ts";
+import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
+import { meanMs } from "../../../scenario/flow/times.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { plainDecimal } from "../../../scenario/units/decimal.ts";
+import { partName } from "../parts-full.ts";
+import type { Case, Cells, Outcome } from "./cells.ts";
+
+/** The times in `does`. */
+const OWN_WORK = /^(?:requests|services|databases)\..+\.\d+\.(?:logic|wait)$/;
+/** The times of built-in parts, by family. Those of a nearly idle part would only lengthen commands. */
+const BUILT_IN_WORK: Readonly<Record<string, RegExp>> = {
+  clusters: /^access\.(?:serviceTime|relayTime)$/,
+  sets: /^sets\.logic\.serviceTime$/,
+  queues: /^queues\..+\.serviceTime$/,
+};
+const IDLE = 0.1;
+const DIGITS = 4;
+
+/** The times that the system's own parts need for requests and messages. */
+function workOf(scenario: Scenario, rooms: readonly Headroom[]): NumberParameter[] {
+  const families = new Set(rooms.flatMap(({ load, full }) => (full.value > IDLE ? load.kind.family : [])));
+  const patterns = [OWN_WORK, ...[...families].flatMap((family) => BUILT_IN_WORK[family] ?? [])];
+  return numberParametersOf(scenario).filter(({ path }) => patterns.some((pattern) => pattern.test(path)));
+}
+
+const workOverrides = (work: readonly NumberParameter[], factor: number): Overrides =>
+  work.flatMap((time) => time.times(factor, DIGITS)?.sets ?? []);
+
+function estimateOf(scenario: Scenario, { kind, name }: PartLoad) {
+  const { access, logic, services, queues } = estimateLoad(scenario);
+  if (kind.family === "clusters") return access;
+  if (kind.family === "queues") return queues.get(name.split("/").at(-1) ?? "");
+  if (kind.metric === "logicUtilisation") return logic;
+  return kind.family === "services" && kind.metric !== "limitUtilisation" ? services.get(name) : undefined;
+}
+
+/** The share by which a part is busier in another scenario; 0 if its load cannot be computed. */
+function loadGrowth(before: Scenario, after: Scenario, part: PartLoad): number {
+  const [from, to] = [estimateOf(before, part), estimateOf(after, part)];
+  return (from && to && utilisationOf(to) / utilisationOf(from) - 1) || 0;
+}
+
+/** The time that makes up most of a part's load, with its source. */
+function mainTimeOf(
+  part: PartLoad,
+  work: readonly NumberParameter[],
+  read: (sets: Overrides) => Scenario,
+): Omit<NonNullable<Order["assumption"]>, "part"> | undefined {
+  const scenario = read([]);
+  const { path: key } =
+    greatest(work, (time) => loadGrowth(scenario, read(workOverrides([time], 2)), part)) ?? {};
+  if (key === undefined) return undefined;
+  let ms = 0;
+  eachValue(scenario, (path, value) => {
+    if (path === key) ms = meanMs(value as Parameters<typeof meanMs>[0]);
+  });
+  const { mark = "yours", source = "" } = assumptionsOf(scenario).find(({ path }) => path === key) ?? {};
+  return { key, meanMs: roundFigure(ms, "figure"), mark, source };
+}
+
+/** The case with more work, and the case with as much less. */
+export interface Margins {
+  readonly more: Case;
+  readonly less: Case | undefined;
+  readonly assumption: Order["assumption"];
+}
+
+/** More work is a reserve only if the load of each bottleneck grows by at least this share of it. */
+const FOLLOWS_MIN = 0.75;
+
+/**
+ * Makes all own work longer. That would not test a bottleneck that waits for a partner, or is limited to a rate, so then the traffic grows instead.
+ *
+ * @param bottlenecks the parts that the order is about, the first full one first
+ */
+export function marginsOf(
+  read: Cells["read"],
+  { rooms, result }: Outcome,
+  bottlenecks: readonly PartLoad[],
+  reserve: number,
+): Margins {
+  const scenario = read([]);
+  const work = workOf(scenario, rooms);
+  const harder = read(workOverrides(work, 1 + reserve));
+  const [first] = bottlenecks;
+  const isFelt = bottlenecks.every((part) => loadGrowth(scenario, harder, part) >= FOLLOWS_MIN * reserve);
+  const time = first && isFelt ? mainTimeOf(first, work, read) : undefined;
+  const setsAt = (factor: number) =>
+    time
+      ? workOverrides(work, factor)
+      : [`${LOAD}=${plainDecimal(Number((factor * (scenario.traffic.load ?? 1)).toPrecision(DIGITS)))}`];
+  return {
+    more: { kind: "moreWork", sets: setsAt(1 + reserve) },
+    less: reserve < 1 ? { kind: "lessWork", sets: setsAt(1 - reserve) } : undefined,
+    assumption: first && time ? { ...time, part: partName(result, { load: first }) } : null,
+  };
+}

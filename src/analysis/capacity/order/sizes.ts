@@ -1,0 +1,206 @@
+import { least, max, sum } from "d3-array";
+import { partLabel } from "../../../findings/first-screen/words.ts";
+import { isDatabase } from "../../ask/fixes/changes/essential-work.ts";
+import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
+import type { PartLoad } from "../../../result/parts/part-loads.ts";
+import type { Result } from "../../../result/result.ts";
+import { clustersOfCampus, serversByCarrier } from "../../../scenario/places/campus-weights.ts";
+import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
+import { totalOf } from "../../../scenario/parts/access.ts";
+import { namedCampuses, serversIn } from "../../../scenario/places/service-places.ts";
+import { byPlace } from "../../../scenario/places/surviving.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
+import { namedText } from "../findings.ts";
+
+/** Servers in a region, or in a campus that the file names. */
+export interface Place {
+  readonly id: string;
+  readonly region: string;
+  readonly today: number;
+}
+
+/** A number that a purchase can raise. */
+export interface Size {
+  readonly key: string;
+  /** "access servers" */
+  readonly what: string;
+  readonly today: number;
+  /** It grows to multiples of this number; 0 for an amount, such as a bandwidth. */
+  readonly unit: number;
+  /** Where its servers stand. Other places have other sizes with the same key. */
+  readonly places?: readonly Place[];
+  /** The service whose scaling rule it limits. */
+  readonly scales?: string;
+  /** For the limit of a scaling rule: words for the servers with which the service starts, which rise with the minimum. */
+  readonly whatAtStart?: string;
+  /** For all but servers. */
+  readonly lever?: SizeParameter;
+  relieves(load: PartLoad): boolean;
+}
+
+/** The utilisation of the busiest part that a size relieves. */
+export const busyOf = (size: Pick<Size, "relieves">, rooms: readonly Headroom[]): number =>
+  max(rooms, ({ load, full }) => (size.relieves(load) ? full.value : 0)) ?? 0;
+
+/**
+ * All that can be bought. The limits of partners and banks belong to others, and the rows of items to the design.
+ *
+ * @param result a run of today's system
+ */
+export function sizesOf(scenario: Scenario, result: Result): Size[] {
+  const rooms = headroomByPart(result);
+  const levers = sizeParametersOf(scenario);
+  const of = (family: string) => levers.filter(({ kinds }) => kinds.some((kind) => kind.family === family));
+  const services = Object.entries(scenario.services ?? {}).flatMap(([name, service]) => {
+    // A second server would not share the writes of a database.
+    if (isDatabase(name, scenario) && (service.servers === undefined || serverCount(service, scenario) === 1))
+      return of("services")
+        .filter((lever) => lever.name === name && !lever.key.endsWith(".servers"))
+        .map(sizeOfLever);
+    const what = namedText("servers of *", name, (part) => partLabel(result, part));
+    return service.scaling
+      ? scalingLimits(scenario, name, what, service)
+      : byRegions(scenario, serviceServers(scenario, name, what, service), rooms);
+  });
+  // More slots in a queue would only fill up later.
+  const consumers = of("queues")
+    .filter(({ kinds }) => kinds.some(({ mayLag }) => mayLag))
+    .map(
+      (lever): Size => ({
+        ...sizeOfLever(lever),
+        relieves: ({ kind, name }) => kind.family === "queues" && name.split("/").at(-1) === lever.name,
+      }),
+    );
+  return [
+    ...(of("clusters").length > 0 ? byRegions(scenario, accessServers(scenario), rooms) : []),
+    ...services,
+    ...sizesOfSets(scenario, of("sets")),
+    ...consumers,
+    ...["lines", "carriers", "calls"].flatMap(of).map(sizeOfLever),
+  ].filter(({ today }) => today > 0);
+}
+
+function sizeOfLever(lever: SizeParameter): Size {
+  const { key, what, count, isCounted, kinds, name } = lever;
+  // A fraction of a core would be a CPU limit, which makes servers stand still.
+  const isWhole = isCounted || (key.endsWith(".cores") && Number.isInteger(count));
+  return {
+    key,
+    what,
+    lever,
+    today: count,
+    unit: Number(isWhole),
+    relieves: (load) => kinds.includes(load.kind) && (name ?? load.name) === load.name,
+  };
+}
+
+/** More sets or larger ones: for each resource the cheaper way, and without prices the larger set. */
+function sizesOfSets(scenario: Scenario, levers: readonly SizeParameter[]): Size[] {
+  const costs = new Map(
+    levers.map((lever) => [lever, extraCost(scenario, lever, 2 * lever.count) || Number.POSITIVE_INFINITY]),
+  );
+  const bestFor = (kind: PartLoad["kind"]) =>
+    least(levers.filter(({ kinds }) => kinds.includes(kind)).reverse(), (lever) => costs.get(lever));
+  return levers.map((lever) =>
+    sizeOfLever({ ...lever, kinds: lever.kinds.filter((kind) => bestFor(kind) === lever) }),
+  );
+}
+
+const isOfService = (name: string, load: PartLoad): boolean =>
+  load.kind.family === "services" && load.name === name;
+
+/** A scaling rule may stop too early, or start from too few servers for a sudden rush. Limits by place have a size for each region. */
+function scalingLimits(scenario: Scenario, name: string, what: string, service: ServiceSpec): Size[] {
+  const { min = 0, max = 0 } = service.scaling ?? {};
+  return Object.entries({ min, max }).flatMap(([end, limit]): Size[] => {
+    const own = {
+      key: `services.${name}.scaling.${end}`,
+      what: `${what} (scaling ${end === "min" ? "minimum" : "maximum"})`,
+      scales: name,
+      whatAtStart: `${what} (at the start)`,
+    };
+    if (typeof min === "number" && typeof max === "number")
+      return [{ ...own, today: totalOf(limit), unit: 1, relieves: (load) => isOfService(name, load) }];
+    const placed = { ...service, servers: byPlace(scenario, service, limit) };
+    return serviceServers(scenario, name, what, placed).map((size) => ({ ...size, ...own }));
+  });
+}
+
+type RegionalSize = Size & { readonly places: readonly Place[] };
+
+/** Access servers come in whole clusters if that rounds their number by less than this share. */
+const ROUNDING_MAX = 0.04;
+
+function accessServers(scenario: Scenario): RegionalSize[] {
+  const servers = serversByCarrier(scenario);
+  return scenario.regions.map(({ id, campuses }, region) => {
+    const today = sum(servers[region] ?? []);
+    const clusters = campuses.length * clustersOfCampus(scenario).length;
+    return {
+      key: "access.servers",
+      what: "access servers",
+      today,
+      unit: clusters <= ROUNDING_MAX * today ? clusters : 1,
+      places: [{ id, region: id, today }],
+      relieves: ({ kind, part }) => kind.family === "clusters" && campuses.includes(part.split("/")[0] ?? ""),
+    };
+  });
+}
+
+function serviceServers(
+  scenario: Scenario,
+  name: string,
+  what: string,
+  service: ServiceSpec,
+): RegionalSize[] {
+  return scenario.regions.map(({ id }, region) => {
+    const shards = serversIn(scenario, region, service).filter((servers) => servers > 0);
+    const today = sum(shards);
+    const campuses = namedCampuses(scenario, region, service).map(([campus, servers]) => ({
+      id: campus,
+      region: id,
+      today: servers,
+    }));
+    return {
+      key: `services.${name}.servers`,
+      what,
+      today,
+      unit: Math.max(shards.length, campuses.length),
+      places: campuses.length > 0 ? campuses : [{ id, region: id, today }],
+      relieves: (load) =>
+        isOfService(name, load) && (scenario.regions.length === 1 || load.part.split(/[:/]/)[1] === id),
+    };
+  });
+}
+
+/** Utilisations that differ by less than this share may do so by chance. */
+const ALIKE = 0.2;
+
+/** Joins the sizes of equal regions, so that chance does not give one of them more servers. */
+function byRegions(
+  { regions }: Scenario,
+  sizes: readonly RegionalSize[],
+  rooms: readonly Headroom[],
+): Size[] {
+  const shapes = regions.map(({ users, campuses }, i) =>
+    [users, campuses.length, sizes[i]?.today, sizes[i]?.unit].join(),
+  );
+  const firstTwins = sizes.map((size, i) =>
+    sizes.find(
+      (other, j) =>
+        shapes[i] === shapes[j] &&
+        Math.abs(busyOf(size, rooms) - busyOf(other, rooms)) <= ALIKE * busyOf(size, rooms),
+    ),
+  );
+  return sizes.map((size) => {
+    const twins = sizes.filter((_, i) => firstTwins[i] === size);
+    return {
+      ...size,
+      today: size.today * twins.length,
+      unit: size.unit * twins.length,
+      places: twins.flatMap(({ places }) => places),
+      relieves: (load) => twins.some((twin) => twin.relieves(load)),
+    };
+  });
+}

@@ -1,0 +1,152 @@
+import { max, min } from "d3-array";
+import { type Headroom, hasNoHeadroom } from "../../../result/parts/headroom.ts";
+import { areEqual, countIn, type Layout, withCounts } from "./layout.ts";
+import { busyOf, type Size } from "./sizes.ts";
+
+/** What runs have shown of a layout. */
+export interface Reading {
+  readonly isEnough: boolean;
+  readonly rooms: readonly Headroom[];
+  /** The parts that are at least this busy, and do not only wait for another such part. */
+  bottlenecks(busyMin: number): readonly Headroom[];
+}
+
+export interface SizeSearch {
+  readonly sizes: readonly Size[];
+  readonly floor: Layout;
+  readonly ceiling: Layout;
+  /** The least share by which a size grows at first. It doubles with each try. */
+  readonly step: number;
+  /** The utilisation at which a part is first expected to be just enough; default nearly full. */
+  readonly tight?: number | undefined;
+  isValid(layout: Layout): boolean;
+  read(layout: Layout): Promise<Reading>;
+}
+
+/** Sizes are found to this share. */
+export const PRECISION = 0.02;
+const TIGHT = 0.97;
+/** A part that is less busy is not expected to be the reason for a missed goal. */
+const BUSY_MIN = 0.5;
+/** Parts whose utilisations differ by less grow together. */
+const NEAR = 0.05;
+/** Largest factor of a single step. Retries make an overload look larger than it is. */
+const FACTOR_MAX = 4;
+const STEPS_MAX = 12;
+
+/**
+ * A layout that is enough, and from which no single size can be taken away. It enlarges the bottlenecks until runs meet the goals, and then gives
+ * back what is not needed. If nothing is enough, it returns the largest layout that it tried.
+ */
+export async function smallest(search: SizeSearch): Promise<Layout> {
+  let layout = await enlarged(search);
+  if (!(await search.read(layout)).isEnough) return layout;
+  const grown = search.sizes.filter((size) => countIn(layout, size) > countIn(search.floor, size));
+  // Together first, so that one part does not use up the latency that all of them share.
+  for (const sizes of [grown, ...(grown.length > 1 ? grown.map((size) => [size]) : [])])
+    layout = await trimmed(search, layout, sizes, sizes === grown);
+  return layout;
+}
+
+async function enlarged(search: SizeSearch): Promise<Layout> {
+  const { sizes, read } = search;
+  let layout = search.floor;
+  for (let i = 0; i < STEPS_MAX; i++) {
+    const reading = await read(layout);
+    if (reading.isEnough) return layout;
+    const next = relieved(search, layout, reading, Math.min(1, search.step * 2 ** i));
+    if (next === undefined) break;
+    layout = next;
+  }
+  const { isEnough, rooms } = await read(layout);
+  // An idle part may still lack servers: its only one is lost, or its short queues are too long for a goal.
+  const suspects = sizes.filter((size) => size.lever === undefined || busyOf(size, rooms) > BUSY_MIN / 2);
+  return isEnough ? layout : multiplied(search, layout, suspects, () => FACTOR_MAX);
+}
+
+/** Enlarges the saturated parts, or else the busiest ones; undefined if none of them can grow. */
+function relieved(search: SizeSearch, layout: Layout, reading: Reading, step: number): Layout | undefined {
+  const busiest = max(search.sizes, (size) => busyOf(size, reading.rooms)) ?? 0;
+  for (const busyMin of [1, Math.max(BUSY_MIN, busiest - NEAR)]) {
+    const parts = reading.bottlenecks(busyMin);
+    const neededBy = (size: Size) =>
+      max(
+        parts.filter(({ load }) => size.relieves(load)),
+        offeredLoad,
+      ) ?? 0;
+    const lacking = search.sizes.filter((size) => neededBy(size) > 0);
+    const next = multiplied(search, layout, lacking, (size) =>
+      Math.min(FACTOR_MAX, Math.max(1 + step, neededBy(size) / (search.tight ?? TIGHT))),
+    );
+    if (!areEqual(next, layout)) return next;
+  }
+  return undefined;
+}
+
+/** The work that came to a part, as a share of its capacity. */
+const offeredLoad = (room: Headroom): number =>
+  room.full.value / (hasNoHeadroom(room) ? 1 - Math.min(1, room.lost) : 1);
+
+/** Leaves out the sizes that the scenario does not accept: its faults may name sets, for example. */
+function multiplied(
+  { ceiling, isValid }: SizeSearch,
+  layout: Layout,
+  sizes: readonly Size[],
+  factorOf: (size: Size) => number,
+): Layout {
+  return sizes.reduce((before, size) => {
+    const count = Math.min(countIn(ceiling, size), roundedUp(size, factorOf(size) * countIn(before, size)));
+    const after = withCounts(before, [size], () => count);
+    return isValid(after) ? after : before;
+  }, layout);
+}
+
+const roundedUp = ({ unit }: Size, count: number): number =>
+  unit === 0 ? Number(count.toPrecision(3)) : unit * Math.ceil(count / unit - 1e-9);
+
+/** Shrinks some sizes of a sufficient layout as far as possible, keeping their parts equally busy. */
+async function trimmed(
+  search: SizeSearch,
+  layout: Layout,
+  sizes: readonly Size[],
+  isFirst: boolean,
+): Promise<Layout> {
+  const { floor, read, isValid, tight = TIGHT } = search;
+  const { rooms } = await read(layout);
+  const busy = (size: Size) => Math.max(PRECISION, busyOf(size, rooms));
+  const layoutAt = (utilisation: number) =>
+    withCounts(layout, sizes, (size) => {
+      const needed = (countIn(layout, size) * busy(size)) / utilisation;
+      const least = countIn(floor, size);
+      return needed <= least
+        ? least
+        : Math.max(least, Math.min(countIn(layout, size), roundedUp(size, needed)));
+    });
+  const [candidates, end] = [[layout], layoutAt(Number.POSITIVE_INFINITY)];
+  const idlest = min(sizes, busy) ?? 1;
+  let guess = 1;
+  for (let [utilisation, last] = [idlest, layout]; !areEqual(last, end); utilisation *= 1 + PRECISION) {
+    const next = layoutAt(utilisation);
+    if (areEqual(next, last)) continue;
+    // A busy part that was trimmed with the others has little left to give.
+    if (utilisation <= tight + PRECISION && (isFirst || idlest < BUSY_MIN)) guess = candidates.length;
+    candidates.push(next);
+    last = next;
+  }
+  return lastSufficient(candidates, guess, async (one) => isValid(one) && (await read(one)).isEnough);
+}
+
+/** Of candidates that shrink from a sufficient first one, the last that is enough. It steps away from a guess, in growing steps. */
+async function lastSufficient(
+  candidates: readonly Layout[],
+  guess: number,
+  isEnough: (layout: Layout) => Promise<boolean>,
+): Promise<Layout> {
+  let [good, bad] = [0, candidates.length];
+  for (let [at, step] = [guess, 1]; bad - good > 1; step *= 2) {
+    if (at <= good || at >= bad) at = Math.floor((good + bad) / 2);
+    if (await isEnough(candidates[at] as Layout)) [good, at] = [at, at + step];
+    else [bad, at] = [at, at - step];
+  }
+  return candidates[good] as Layout;
+}

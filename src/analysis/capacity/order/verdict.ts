@@ -1,0 +1,78 @@
+import type { Trials } from "../../ask/trials/trials.ts";
+import type { Task, Window } from "../../execute/task.ts";
+import { excessOf, hasFigure } from "../../experiment/excess.ts";
+import {
+  areClear,
+  check,
+  type GoalsState,
+  type Judgement,
+  requiredIn,
+  screen,
+} from "../../experiment/judge.ts";
+import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
+import type { OrderCell } from "../../../result/capacity/order.ts";
+import { seedsOf } from "../../../result/seeds.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { workRangeOf } from "../../../scenario/services/work-range.ts";
+
+/**
+ * What it takes to call goals met. `guess`: the first seed meets them. `clear`: it does so beyond doubt, or else a check passes.
+ * `check`: a check passes.
+ */
+export type Proof = "guess" | "clear" | "check";
+
+export interface CellJudgement extends Judgement {
+  /** Whether larger sizes are of no use: the goals are met, or runs have too few requests to prove it. */
+  readonly isEnough: boolean;
+}
+
+export type ScenarioTask = Task & { readonly scenario: Scenario };
+
+export const verdictOf = (state: GoalsState): OrderCell["verdict"] =>
+  state === "untested" ? "undecided" : state;
+
+/**
+ * Asks the judge about the required goals of a scenario.
+ *
+ * @param isOverloaded whether a longer run is known to fare worse
+ */
+export async function cellJudgement(
+  trials: Trials<Window>,
+  task: ScenarioTask,
+  isOverloaded: boolean,
+  proof: Proof,
+): Promise<CellJudgement> {
+  const { scenario } = task;
+  const runs = await trials.runAll([task]);
+  const required = requiredIn(searchLimitsOf(scenario), runs);
+  const first = screen(required, runs);
+  if (first.state === "missed" || first.state === "overloaded") return { ...first, isEnough: false };
+  if (isOverloaded) return { state: "overloaded", goals: [], isEnough: false, runs };
+  if (proof === "guess" ? first.state !== "undecided" : proof === "clear" && areClear(required, runs))
+    return { state: "met", goals: [], isEnough: true, runs };
+  const own = await checked(trials, task);
+  const [, mostWork] = workRangeOf(scenario)?.ends ?? [];
+  if (mostWork === undefined || !own.isEnough) return own;
+  const hardest = await checked(trials, { ...task, scenario: mostWork });
+  return hardest.state === "met" ? own : { ...hardest, state: "undecided", runs: own.runs };
+}
+
+/** A goal that is undecided although runs use less than this share of its budget lacks requests, not servers. */
+const USED_MAX = 0.25;
+
+async function checked(trials: Trials<Window>, task: ScenarioTask): Promise<CellJudgement> {
+  const limits = searchLimitsOf(task.scenario);
+  const runsOf = (seeds: number) =>
+    trials.runAll(seedsOf(task.seed, seeds).map((seed) => ({ ...task, seed })));
+  // All seeds are allowed, so the check comes to a verdict.
+  const found = (await check(limits, runsOf)) as Judgement;
+  const { state, goals, runs } = found;
+  const lacksRequests = requiredIn(limits, runs)
+    .filter(({ id }) => goals.includes(id))
+    .map((goal) => excessOf(goal, runs))
+    .every((excess) => !hasFigure(excess) || excess.log < Math.log(USED_MAX));
+  return {
+    ...found,
+    isEnough: state === "met" || state === "untested" || (state === "undecided" && lacksRequests),
+  };
+}

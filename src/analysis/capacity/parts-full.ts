@@ -1,0 +1,130 @@
+import { mean } from "d3-array";
+import { familyWord, partLabel } from "../../findings/first-screen/words.ts";
+import type { SystemPart } from "../../result/capacity/system.ts";
+import { lastPartWindow } from "../../result/derived/last-window.ts";
+import { saturatedBottlenecks } from "../../result/parts/bottlenecks.ts";
+import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
+import { pairText } from "../../result/parts/kinds.ts";
+import type { PartLoad } from "../../result/parts/part-loads.ts";
+import { wholeIn } from "../../result/parts/whole.ts";
+import type { Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+
+/** The fullest part of a kind in one run. */
+interface Fullest {
+  readonly load: PartLoad;
+  /** Utilisation; 1 if it was full. */
+  readonly busy: number;
+  readonly when?: NonNullable<SystemPart["full"]>["when"];
+}
+
+/** From this utilisation on, random arrivals already wait, so that callers of the part can become full. */
+const NEARLY = 0.9;
+
+/**
+ * The utilisation of each kind of part in a run, by its name in texts. A part that is full only because it waits for another full part is
+ * left out.
+ *
+ * @param isSeen selects the windows that count; by default those without faults, because a fault changes the load of parts
+ */
+export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string, Fullest> {
+  const isBusy = (room: Headroom) => hasNoHeadroom(room) || room.full.value >= NEARLY;
+  const own = new Set(saturatedBottlenecks(result, isBusy).map(({ load }) => idOf(load)));
+  const parts = new Map<string, Fullest>();
+  for (const room of headroomByPart(result, isSeen)) {
+    if (hasNoHeadroom(room) && !own.has(idOf(room.load))) continue;
+    const [name, busy] = [
+      partName(result, room),
+      hasNoHeadroom(room) ? 1 : Math.max(room.full.value, steadyUse(result, room.load)),
+    ];
+    if (busy > (parts.get(name)?.busy ?? 0)) parts.set(name, { load: room.load, busy });
+  }
+  return parts;
+}
+
+/** The mean utilisation of consumers in a run without faults. The headroom of their queue counts on a lag, which a steady load uses up. */
+const steadyUse = (result: Result, { kind, full }: PartLoad): number =>
+  kind.mayLag === undefined || result.incidents?.length
+    ? 0
+    : (mean(full.slice(0, lastPartWindow(result) + 1)) ?? 0);
+
+/**
+ * The utilisation of parts at each tested load, apart from faults. If no part is full then at the first load that misses a goal, the limit is
+ * that of parts which are busier during a fault, so their utilisation includes the faults.
+ *
+ * @param last index of the last load that meets all goals
+ */
+export function busyByLoad(results: readonly Result[], last: number): Map<string, Fullest>[] {
+  const calm = results.map((result) => withPeriod(result, "calm", busyParts(result)));
+  const isFull = (part: Fullest | undefined) => (part?.busy ?? 0) >= 1;
+  if (last < 0 || [...(calm[last + 1]?.values() ?? [])].some(isFull)) return calm;
+  const always = results.map((result) =>
+    withPeriod(
+      result,
+      "fault",
+      busyParts(result, () => true),
+    ),
+  );
+  const busiest = Math.max(0, ...[...(calm[last + 1]?.values() ?? [])].map(({ busy }) => busy));
+  const limiting = (name: string) =>
+    (always[last + 1]?.get(name)?.busy ?? 0) > busiest && !isFull(always[0]?.get(name));
+  return calm.map(
+    (parts, i) => new Map([...parts, ...[...(always[i] ?? [])].filter(([name]) => limiting(name))]),
+  );
+}
+
+/** Marks the time that utilisations are of, if a run has times with a fault and times without one. */
+const withPeriod = (
+  result: Result,
+  when: Fullest["when"],
+  parts: Map<string, Fullest>,
+): Map<string, Fullest> =>
+  result.incidents?.length && wholeIn(result)
+    ? new Map([...parts].map(([name, part]) => [name, { ...part, when }]))
+    : parts;
+
+const idOf = ({ kind, part, metric }: PartLoad): string => `${kind.family} ${part} ${metric}`;
+
+export function partName(result: Result, { load }: Pick<Headroom, "load">): string {
+  const { kind } = load;
+  // Scenarios without packets do not use the word "set", so the logic servers have their own name.
+  if (kind.metric === "logicUtilisation" && !hasPackets(result)) return kind.what ?? kind.one;
+  const name = pairText(load.name);
+  const own = partLabel(result, name);
+  return familyWord(result, kind.family) ?? (own === name ? `${kind.one} ${name}` : own);
+}
+
+/** A tested load, and the utilisation of parts. */
+export interface TestedLoad {
+  readonly load: number;
+  readonly parts: ReadonlyMap<string, Pick<Fullest, "busy" | "when">>;
+}
+
+/**
+ * The load at which a part is full. It is extrapolated from the part's utilisation at loads that met all goals, but is at most the load at
+ * which a run showed the part full.
+ *
+ * @param tried tested loads in ascending order
+ * @param limit the largest load that meets all goals, which the part has therefore handled, unless a run showed it full and no goal noticed
+ */
+export function fullAt(name: string, tried: readonly TestedLoad[], limit: number): SystemPart["full"] {
+  const busyAt = ({ parts }: TestedLoad): number => parts.get(name)?.busy ?? 0;
+  const full = tried.find((testedLoad) => busyAt(testedLoad) >= 1);
+  // While another part is nearly full, callers that wait for it are busier than their own load explains.
+  const good = tried.filter(
+    (testedLoad) => testedLoad.load <= limit && busyAt(testedLoad) > 0 && busyAt(testedLoad) < 1,
+  );
+  const undisturbed = good.filter(({ parts }) => [...parts.values()].every(({ busy }) => busy < NEARLY));
+  const seen = undisturbed.length > 0 ? undisturbed : good;
+  const sum = (figureOf: (figureOf: TestedLoad) => number) =>
+    seen.reduce((all, other) => all + figureOf(other), 0);
+  const reached = sum(({ load }) => load ** 2) / sum((testedLoad) => testedLoad.load * busyAt(testedLoad));
+  if (full === undefined && seen.length === 0) return null;
+  const load = Math.min(full?.load ?? Number.POSITIVE_INFINITY, seen.length === 0 ? limit : reached);
+  const wasFullBefore = full !== undefined && full.load <= limit;
+  return {
+    load: wasFullBefore ? load : Math.max(limit, load),
+    how: full === undefined ? "estimated" : "seen",
+    busy: 1,
+  };
+}

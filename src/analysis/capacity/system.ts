@@ -1,0 +1,182 @@
+import { nounAt } from "../../findings/capacity/size-words.ts";
+import type { SearchAxis } from "../ask/limit/span.ts";
+import type { SearchRuns } from "../ask/limit/tested.ts";
+import { overridesOf } from "../ask/trials/overrides.ts";
+import { answeredIn } from "../check/figures-of-runs.ts";
+import type { Window } from "../execute/task.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { System, SystemPart } from "../../result/capacity/system.ts";
+import type { Result } from "../../result/result.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import type { SweepResult } from "../../result/sweep/sweep-result.ts";
+import { billOf } from "../../scenario/parameters/bill.ts";
+import { architectureOf, byKind } from "../../scenario/by-kind.ts";
+import { curvesOf } from "../../scenario/parts/traffic.ts";
+import { placesAt } from "../../scenario/parameters/places-at.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import { demandOf } from "./demand.ts";
+import { lostCampus } from "./failure-limits.ts";
+import { caveatAt, findingsOf } from "./findings.ts";
+import { lastFitting } from "./fitting-range.ts";
+import { labFindings } from "./lab-findings.ts";
+import { largerFor, MARGINS } from "./larger.ts";
+import { fullAt, type TestedLoad } from "./parts-full.ts";
+import type { SystemFindings } from "./seen.ts";
+import { faultlessOverrides, type SearchContext, trialsIn, tryOnce } from "./trying.ts";
+
+/** The limit that a search found. */
+interface Limit {
+  readonly axis: string;
+  readonly tested: SearchRuns;
+  readonly table: SweepResult;
+  /** A part of the run that has shown the same limit as the whole. */
+  readonly peak: Window | undefined;
+  /** The largest load that meets all goals; if there is none, an end of the range. */
+  readonly at: number;
+  /** Whether a limit was found, and whether a value near it passed a check. */
+  readonly isFound: boolean;
+  readonly isProven: boolean;
+  /** The tested value that the answer calls safe. */
+  readonly answer: number | undefined;
+}
+
+/** Maximum number of runs, besides those for the limit. */
+export const RUNS_BESIDE = MARGINS.length + 1;
+
+/** Factors on a size up to which connections are counted: the first that the scenario accepts. */
+const ENLARGED = [100, 10, 2];
+
+const figure = (value: number): number => roundFigure(value, "figure");
+
+/** Finds the bottlenecks behind the goals. It needs a few more runs: with a larger layout if necessary, and without a data centre. */
+export async function systemOf(searching: SearchContext, limit: Limit): Promise<System | undefined> {
+  const { trials, command, plan } = searching;
+  const scenario = trials.scenarioAt([]);
+  const { axis, tested, table, at } = limit;
+  const { values, span } = tested;
+  const isOfLoad = axis === LOAD;
+  const results: Result[] = [];
+  const seen = await byKind<AnyScenario, Promise<SystemFindings | undefined>>(scenario, {
+    architecture: async (night) => {
+      // More clients that wait for their answers do not send as many more requests, so a load has no rate.
+      if (isOfLoad && curvesOf(night.traffic).some(([, { closed }]) => closed !== undefined))
+        return undefined;
+      for (const x of values) results.push(await trials.result(overridesOf([axis], span.texts(x))));
+      const last = values.findLastIndex((x) => x <= at);
+      return findingsOf(night, values, results as [Result, ...Result[]], last, isOfLoad);
+    },
+    lab: async (lab) => labFindings(lab, values, table),
+  });
+  if (seen === undefined) return undefined;
+  const { own, goals, needs, unlimited = [], tried, answered } = seen;
+  const planned = plan === undefined ? null : rushAt(own, plan(own));
+  const parts = isOfLoad
+    ? partsByLoad(seen, limit).map((part) => withMost(searching, seen, part))
+    : namesIn(tried).map((name) => ({ name, full: null, size: null }));
+  const wanted = (planned ?? own).load;
+  const night = architectureOf(scenario);
+  const runsLeft = searching.runsMax + tested.spareRuns - tested.runs;
+  const caveat =
+    night && limit.answer !== undefined
+      ? caveatAt(night, results[values.indexOf(limit.answer)], tested.replications(limit.answer))
+      : undefined;
+  const faultless = night === undefined ? [] : faultlessOverrides(night, trials.setup.window);
+  const hasFaults = faultless.length > 0;
+  const isHopeless = !isOfLoad && values.every((x) => tested.breaks(x));
+  // The order for a plan has its own sizes and failures.
+  const isOrdered = night !== undefined && planned !== null;
+  const atPeak = limit.peak ? { ...searching, trials: trialsIn(trials, limit.peak) } : searching;
+  return {
+    ...{ own, plan: planned, goals, needs, parts, command },
+    bill: billOf(scenario) ?? null,
+    ...(night && isOfLoad && { demand: demandOf(night, trials.setup.window) }),
+    ...(unlimited.length > 0 && { unlimited }),
+    ...(caveat !== undefined && { caveat }),
+    ...(hasFaults && { hasFaults }),
+    ...(night?.sets.count === 1 && { hasOneSet: true }),
+    ...(hasFaults &&
+      isHopeless &&
+      runsLeft > 0 &&
+      (await tryOnce(searching, faultless)).holds && { isMetWithoutFaults: true }),
+    ...(isOfLoad ? {} : variedIn(searching, scenario, axis, span)),
+    loads: tried.map((testedLoad, place) => ({
+      answered: figure(answered?.[place] ?? answeredIn(tested.replications(testedLoad.load))),
+      busy: parts.map(({ name }) => figureOr(testedLoad.parts.get(name)?.busy)),
+    })),
+    larger:
+      isOfLoad && limit.isFound && !(isOrdered && wanted > at)
+        ? await largerFor(atPeak, seen, parts, at, wanted, runsLeft - 1)
+        : null,
+    lost: night && isOfLoad && !isOrdered && runsLeft > 0 ? await lostCampus(searching, night) : null,
+  };
+}
+
+/** A part whose size is limited by the connections that its servers open. */
+function withMost({ trials }: SearchContext, seen: SystemFindings, part: SystemPart): SystemPart {
+  const { size } = part;
+  if (size === null || !size.isCounted) return part;
+  const setsFor = (count: number) => seen.resized(size.key, count);
+  const times = ENLARGED.find((factor) => trials.isValid(setsFor(factor * size.count)));
+  if (times === undefined) return part;
+  const range = { low: size.count, high: times * size.count, step: 1, whole: true, text: String };
+  const { fits, bound } = lastFitting(range, (count) => architectureOf(trials.scenarioAt(setsFor(count))));
+  return bound === undefined ? part : { ...part, size: { ...size, most: { count: fits, why: bound } } };
+}
+
+const figureOr = (value: number | undefined): number | null => (value === undefined ? null : figure(value));
+
+const rushAt = (own: System["own"], load: number): System["own"] => ({
+  load: figure(load),
+  perSecond: figure((own.perSecond * load) / own.load),
+});
+
+/** Today's number of the varied parts, and the cost of one more; empty if they cannot be counted. */
+function variedIn(
+  { trials }: SearchContext,
+  scenario: AnyScenario,
+  axis: string,
+  span: SearchAxis,
+): Pick<System, "varied"> {
+  if (nounAt(axis) === undefined) return {};
+  const [of = "", id = "", ...rest] = axis.split(".");
+  // Elements of a list are found by their ids.
+  const own = placesAt(scenario, axis);
+  const places = own.length > 0 ? own : placesAt(scenario, [of, "*", ...rest].join("."), id);
+  const today = places.reduce((sum, { value }) => sum + value, 0);
+  const [low, high] = [span.low, span.last].map(
+    (x) => billOf(trials.scenarioAt(overridesOf([axis], span.texts(x))))?.total,
+  );
+  const each = low === undefined || high === undefined ? 0 : (high - low) / (span.last - span.low);
+  return today > 0 ? { varied: { today, each: each > 0 ? figure(each) : null } } : {};
+}
+
+const namesIn = (tried: readonly TestedLoad[]): string[] => [
+  ...new Set(tried.flatMap(({ parts }) => [...parts.keys()])),
+];
+
+/** The parts with the loads at which they are full, in ascending order. The first part determines the limit, unless it was full before. */
+function partsByLoad({ tried, sizeOf }: SystemFindings, { at, isFound, isProven }: Limit): SystemPart[] {
+  const atLimit = tried.findLast(({ load }) => load <= at)?.parts;
+  const busyOf = (name = "") => atLimit?.get(name)?.busy;
+  const parts = namesIn(tried)
+    .map((name): SystemPart => {
+      const full = fullAt(name, tried, at);
+      return { name, full: full && { ...full, load: figure(full.load) }, size: sizeOf(name) };
+    })
+    .sort(
+      (a, b) =>
+        (a.full?.load ?? Number.POSITIVE_INFINITY) - (b.full?.load ?? Number.POSITIVE_INFINITY) ||
+        (busyOf(b.name) ?? 0) - (busyOf(a.name) ?? 0) ||
+        (a.name < b.name ? -1 : 1),
+    );
+  const [first] = parts;
+  const { busy = 1, when } = atLimit?.get(first?.name ?? "") ?? {};
+  if (first?.full && isFound && first.full.load >= figure(at))
+    first.full = {
+      load: figure(at),
+      how: isProven ? "proven" : "seen",
+      busy: figure(busy),
+      ...(when && { when }),
+    };
+  return parts;
+}

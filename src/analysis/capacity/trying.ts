@@ -1,0 +1,127 @@
+import { windowOf } from "../ask/trials/base-run.ts";
+import type { SearchPoint, SearchRuns, SearchSpace } from "../ask/limit/tested.ts";
+import { overridesOf } from "../ask/trials/overrides.ts";
+import { faultsUnderSuspicion } from "../ask/causes/suspects.ts";
+import { Trials } from "../ask/trials/trials.ts";
+import { answeredIn, budgetFigures } from "../check/figures-of-runs.ts";
+import type { Limit } from "../check/limit.ts";
+import type { Window } from "../execute/task.ts";
+import { requiredIn, screen } from "../experiment/judge.ts";
+import type { System } from "../../result/capacity/system.ts";
+import type { Replication } from "../../result/figures/figure.ts";
+import { unsettledIn } from "../../result/figures/unsettled.ts";
+import type { Overrides } from "../../result/override-path.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import type { SweepResult } from "../../result/sweep/sweep-result.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { makePlan } from "../sweep/make-plan.ts";
+import { tabulate } from "../sweep/tabulate.ts";
+
+/** The scenario and the options of a search. */
+export interface SearchContext {
+  readonly trials: Trials<Window>;
+  readonly limits: readonly Limit[];
+  readonly runsMax: number;
+  /** Number of further runs that are allowed if runs are short. */
+  readonly spareRuns?: number;
+  /** Command-line options that apply to all runs. */
+  readonly flags: readonly string[];
+  /** The command of this search, without its ranges. */
+  readonly command: string;
+  /** Returns the planned load, given the scenario's load. */
+  readonly plan?: ((own: System["own"]) => number) | undefined;
+}
+
+/** The same trials in another part of the run, or at another scale. */
+export const trialsIn = ({ setup, options }: Trials<Window>, window: Window): Trials<Window> =>
+  new Trials({ ...setup, window }, options);
+
+/** Tells which tested values are closest to the limit, on both sides of it. */
+export function tellKnown({ trials }: SearchContext, axis: string, tested: SearchRuns): void {
+  const { values, span } = tested;
+  const [met, missed] = [values.filter((x) => tested.holds(x)), values.filter((x) => tested.breaks(x))];
+  const isMoreBetter = Math.max(...met) > Math.max(...missed);
+  const at = (all: readonly number[], isLeast: boolean) =>
+    `${axis}=${span.text(isLeast ? Math.min(...all) : Math.max(...all))}`;
+  const texts = [
+    ...(met.length > 0 ? [`all budgets are met at ${at(met, isMoreBetter && missed.length > 0)}`] : []),
+    ...(missed.length > 0 ? [`a budget is missed at ${at(missed, !isMoreBetter)}`] : []),
+  ];
+  if (texts.length > 0) trials.options.onFinding?.(texts.join(", "));
+}
+
+export function measure(
+  { trials }: SearchContext,
+  axes: readonly string[],
+  wanted: readonly SearchPoint[],
+  withResult = false,
+): Promise<Replication[][]> {
+  return trials.replications(
+    wanted.map(({ values, seeds }) => ({ sets: overridesOf(axes, values), seeds, withResult })),
+  );
+}
+
+/** The table of all tested values, in the format of a sweep. Values may have different numbers of seeds. */
+export function tableOf<Searched extends SearchSpace>(
+  { trials, flags }: SearchContext,
+  axes: readonly string[],
+  tested: SearchRuns<Searched>,
+  all: readonly number[],
+): Promise<SweepResult> {
+  const points = all.map((x) => {
+    const values = tested.span.texts(x);
+    return {
+      values,
+      scenario: trials.scenarioAt(overridesOf(axes, values)),
+      seeds: tested.replications(x).length,
+    };
+  });
+  const { seeds, window } = trials.setup;
+  const { version, store } = trials.options;
+  const { plan } = makePlan({ version, seeds, axes, points, flags, window, withResult: false });
+  return tabulate(plan, (key) => store.read(key));
+}
+
+/** A remark on a search, perhaps about the value at which it holds. */
+export interface Note {
+  readonly at?: string;
+  readonly text: string;
+}
+
+/** A note on the first value at which a part is permanently overloaded, because its budgets have no meaningful figures. */
+export function overloads<Searched extends SearchSpace>(
+  tested: SearchRuns<Searched>,
+  values: readonly number[],
+): Note[] {
+  const all = values.flatMap((x) =>
+    tested.judged.flatMap(({ id }) => {
+      const unsettled = unsettledIn(budgetFigures(tested.replications(x), id));
+      return unsettled === undefined ? [] : [{ at: tested.span.texts(x).join(" and "), text: unsettled.why }];
+    }),
+  );
+  return all.slice(0, 1);
+}
+
+/** Simulates the scenario once with overrides. Returns whether all required goals are met, and the share of answered requests. */
+export async function tryOnce(
+  { trials, limits }: SearchContext,
+  sets: Overrides,
+): Promise<{ holds: boolean; answered: number }> {
+  const architecture = architectureOf(trials.scenarioAt([]));
+  const { k } = architecture === undefined ? { k: 1 } : windowOf(architecture, trials.setup.window);
+  const [outcome] = await trials.run([{ sets, k, seeds: 1 }]);
+  const runs = outcome?.replications ?? [];
+  const { state } = screen(requiredIn(limits, runs), runs);
+  // One seed may have too few samples of a goal.
+  return {
+    holds: state === "met" || state === "untested",
+    answered: roundFigure(answeredIn(runs), "figure"),
+  };
+}
+
+/** The overrides that leave out the faults of a run. */
+export function faultlessOverrides(scenario: Scenario, window: Window): string[] {
+  const { fromMs, toMs } = windowOf(scenario, window);
+  return faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ sets }) => sets);
+}

@@ -1,0 +1,137 @@
+import type { Figure } from "../../result/figures/figure.ts";
+import { decisive, judgeable } from "../../result/figures/worst.ts";
+import { tQuantile } from "../../stats/student.ts";
+import type { Bounds } from "./bounds.ts";
+import { type Cell, cellsOf } from "./cell.ts";
+
+/** An estimate from all replications, and the bounds of the true value. */
+export interface Estimate {
+  value: number;
+  /** The true value is below `low` with a probability of at most alpha, and above `high` with a probability of at most alpha. */
+  low: number;
+  high: number;
+  /** Simulated samples in the slice that the value comes from. */
+  samples: number;
+  /** Slices with too few samples are not judged. */
+  slicesJudged: number;
+  slices: number;
+  /** The part and slice that the value comes from. */
+  part: string;
+  slice: number;
+}
+
+export interface EstimateOptions {
+  /** Number of limits that are judged together. */
+  readonly limits?: number;
+  /** Gives the bounds that this number of runs would have, with the same value and scatter. They prove nothing. */
+  readonly forecastSeeds?: number;
+}
+
+/**
+ * Merges the replications of a figure and bounds it.
+ *
+ * A budget may cover many parts and slices, and allow b bad slices. The figure is then the value of the worst part in the (b + 1)-th
+ * worst slice. Many parts and slices make a wrong verdict more likely, so alpha is divided:
+ * - A verdict is a wrong fail if any part in any slice looks too bad by chance, for any limit of the check. So this bound gets
+ *   alpha / (parts x slices x limits).
+ * - A verdict is a wrong pass if one of b + 1 truly bad slices looks good. So this bound gets alpha / (b + 1). Other limits cost
+ *   nothing here, because a check passes only if each of its missed limits passes.
+ *
+ * @param alpha the probability with which each bound may be wrong
+ * @returns undefined if no slice has enough samples
+ */
+export function estimateOf(
+  figures: readonly Figure[],
+  alpha: number,
+  { limits = 1, forecastSeeds = figures.length }: EstimateOptions = {},
+): Estimate | undefined {
+  const [figure] = figures;
+  if (figure === undefined) return undefined;
+  const cells = cellsOf(figures);
+  const judged = judgeable(cells, figure);
+  const slices = new Set(cells.map(({ slice }) => slice)).size;
+  const value = decisive(judged, figure);
+  if (value === undefined) return undefined;
+  const toFail = boundsOf(judged, alpha / (judged.length * limits), figures.length, forecastSeeds);
+  const toPass = boundsOf(judged, alpha / (figure.badSlices + 1), figures.length, forecastSeeds);
+  const more = figure.better === "more";
+  const good = decisive(judged, figure, (i) => (more ? toFail[i]?.high : toFail[i]?.low) ?? Number.NaN);
+  const bad = decisive(judged, figure, (i) => (more ? toPass[i]?.low : toPass[i]?.high) ?? Number.NaN);
+  if (good === undefined || bad === undefined) return undefined;
+  const worst = judged[value.at] as Cell;
+  return {
+    value: value.value,
+    low: more ? bad.value : good.value,
+    high: more ? good.value : bad.value,
+    samples: worst.samples,
+    slicesJudged: new Set(judged.map(({ slice }) => slice)).size,
+    slices,
+    part: worst.part,
+    slice: worst.slice,
+  };
+}
+
+function boundsOf(
+  cells: readonly Cell[],
+  alpha: number,
+  replications: number,
+  forecastSeeds: number,
+): Bounds[] {
+  // With one replication the scatter is unknown.
+  if (replications < 2)
+    return cells.map(() => ({ low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY }));
+  const shrink = Math.sqrt(replications / forecastSeeds);
+  const reach = {
+    t: shrink * tQuantile(1 - alpha, forecastSeeds - 1),
+    z: shrink * tQuantile(1 - alpha, 1e9),
+  };
+  return cells.map((cell) => cell.bounds(reach));
+}
+
+/** A figure of several replications, with the values that a comparison of two such figures needs. */
+export interface Jackknifed {
+  /** The value over all replications. */
+  value: number;
+  /** For each replication, the value over all others. */
+  without: readonly number[];
+  /** The value of each replication; NaN if it has none. */
+  each: readonly number[];
+  /** Number of simulated samples in all replications. */
+  samples: number;
+  /** Number of yes-or-no trials in each replication; 0 if the figure is not a share of counted trials. */
+  trials: readonly number[];
+}
+
+/**
+ * Merges the replications of a figure like a verdict, and also computes the value without each replication. With several parts or
+ * slices, it uses the worst part in the worst slice that the budget does not ignore.
+ *
+ * @returns undefined if there are too few samples
+ */
+export function jackknifed(figures: readonly Figure[]): Jackknifed | undefined {
+  const [figure] = figures;
+  if (figure === undefined) return undefined;
+  const cells = judgeable(cellsOf(figures), figure);
+  const worst = decisive(cells, figure);
+  if (worst === undefined) return undefined;
+  const left = cells.map((cell) => cell.without());
+  const counts = cells[worst.at] as Cell;
+  const alone = figures.map((figure) => valueOfRun(figure, counts));
+  return {
+    value: worst.value,
+    without: figures.map(
+      (_, run) => decisive(cells, figure, (i) => left[i]?.[run] ?? Number.NaN)?.value ?? Number.NaN,
+    ),
+    each: alone.map(({ value }) => value),
+    samples: counts.samples,
+    trials: alone.map(({ trials }) => trials),
+  };
+}
+
+/** The value of one replication in the part and slice that decides. */
+function valueOfRun(figure: Figure, { part, slice }: Cell): { value: number; trials: number } {
+  const value = cellsOf([figure]).find((cell) => cell.part === part && cell.slice === slice)?.value;
+  const observation = figure.parts.find((observation) => observation.part === part)?.slices[slice];
+  const counted = observation?.kind === "ratio" && observation.whole === observation.samples;
+  return { value: value ?? Number.NaN, trials: counted ? observation.whole : 0 };
+}

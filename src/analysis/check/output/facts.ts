@@ -1,0 +1,168 @@
+import { figureText } from "../../../result/text/figure-text.ts";
+import { MISS_LABELS, type MissRow, rowsKey, rowText } from "../../../result/schema/miss.ts";
+import { percentText, wholeText } from "../../../result/number-text.ts";
+import { withoutRepeatedRows } from "../../../result/text/repeated-rows.ts";
+import { runAmongText } from "../../../result/text/seed-text.ts";
+import {
+  ONLY_WARNS,
+  passDetails,
+  periodText,
+  reasonTexts,
+  worstFirst,
+  worstRunText,
+} from "../../../result/text/verdict-table.ts";
+import {
+  allVerdicts,
+  type CheckedScenario,
+  type CheckReport,
+  type Judged,
+  type JudgedFailure,
+} from "../check-report.ts";
+
+/** "7 scenarios, 54 verdicts: 52 pass, 1 fail, 1 undecided, 0 no data" */
+export function countsText({ scenarios, counts }: CheckReport): string {
+  const all = Object.values(counts).reduce((sum, count) => sum + count, 0);
+  const words = Object.entries(counts).map(([word, count]) => `${count} ${word}`);
+  return `${countWithNoun(scenarios.length, "scenario")}, ${countWithNoun(all, "verdict")}: ${words.join(", ")}`;
+}
+
+/** A sentence for each study that the check has left out. */
+export function leftOutText({ leftOut }: CheckReport): string[] {
+  return leftOut.map(({ file }) => `Not checked: ${file} is a long study. To check it, name it alone.`);
+}
+
+/** The error that ended a scenario's runs, and whether the scenario or hongbao caused it. */
+export function errorText({ error, blame }: Pick<CheckedScenario, "error" | "blame">): string | undefined {
+  if (error === null) return undefined;
+  return `The check was ended by an error in ${blame === undefined ? "hongbao" : "the scenario"}: ${error}`;
+}
+
+/** "5 runs with different seeds, simulating 1 in 319 requests" */
+export function runText(scenario: CheckedScenario): string {
+  const { k, interrupted, error, failures } = scenario;
+  const { seeds } = scenario.seeds.length === 0 && failures !== undefined ? failures : scenario;
+  const runs = `${countWithNoun(seeds.length, "run")}${seeds.length > 1 ? " with different seeds" : ""}`;
+  const scale = k === null || k === 1 ? "" : `, simulating 1 in ${wholeText(k)} requests`;
+  const ended = error !== null ? ", ended by an ERROR" : interrupted ? ", INTERRUPTED" : "";
+  return `${runs}${scale}${ended}`;
+}
+
+/** How sure the verdicts on budgets are. Undefined if no budget is met: the others show their confidence intervals. */
+export function confidenceText({ verdicts }: CheckedScenario): string | undefined {
+  if (!verdicts.some(({ verdict }) => verdict === "pass")) return undefined;
+  const counts = new Map<number, number>();
+  for (const { confidence } of verdicts) counts.set(confidence, (counts.get(confidence) ?? 0) + 1);
+  const [[usual] = [0], ...others] = [...counts].sort(([a, n], [b, m]) => m - n || b - a);
+  const exceptions = others.map(([of, n]) => `${percentText(1 - of)} for ${countWithNoun(n, "budget")}`);
+  const subject = verdicts.length > 1 ? "any budget’s verdict" : `the verdict on “${verdicts[0]?.id}”`;
+  return `The risk that random variation made ${subject} wrong is at most ${percentText(1 - usual)}${exceptions.length === 0 ? "" : ` (${exceptions.join(", ")})`}.`;
+}
+
+/** The period that a budget covers, unless that is the whole run, and how many of its time windows miss the limit. */
+export function scopeTexts(judged: Judged, scenario: CheckedScenario): string[] {
+  if (scenario.start === null) return [];
+  const { all, bad, allowed, judged: sampled } = judged.slices;
+  const tolerance = allowed > 0 ? `; the budget allows ${allowed}` : "";
+  const samples = sampled < all ? ` Only ${sampled} had enough samples.` : "";
+  const windows = `${bad} of ${all} time windows ${bad === 1 ? "misses" : "miss"} the limit${tolerance}.${samples}`;
+  return [
+    ...(isWholeRun(judged, scenario)
+      ? []
+      : [`Measured ${periodText(scenario.start, judged.fromMs, judged.toMs)}.`]),
+    ...(all <= 1 ? [] : [windows]),
+  ];
+}
+
+type Looked = Pick<Judged, "fromMs" | "toMs">;
+
+/** The time for late answers belongs to the run. In a text, readers would take its end for the end of the traffic. */
+const isWholeRun = ({ fromMs, toMs }: Looked, { verdicts }: CheckedScenario): boolean =>
+  verdicts.every((other) => other.fromMs >= fromMs && other.toMs <= toMs);
+
+/** The sentence on the worst run, if there is one. */
+export function worstTexts(
+  judged: Judged,
+  scenario: CheckedScenario,
+  text: typeof figureText = figureText,
+): string[] {
+  const { worst, unit, max, min } = judged;
+  if (worst === null) return [];
+  const start = isWholeRun(worst, scenario) ? null : scenario.start;
+  return [worstRunText(worst, text(worst.value, unit, max, min), start, scenario.seeds)];
+}
+
+/** The sentences below a budget, apart from its rows. */
+export function detailsOf(judged: Judged, scenario: CheckedScenario): string[] {
+  const { verdict, samples, samplesMin, replications, severity, seen } = judged;
+  if (verdict === "pass") return passDetails(judged);
+  const lacksSamples = verdict === "no data" && samples < samplesMin;
+  return [
+    ...scopeTexts(judged, scenario),
+    ...reasonTexts(judged),
+    ...(lacksSamples ? [`Samples: ${wholeText(samples)} in ${countWithNoun(replications, "run")}.`] : []),
+    ...(seen === undefined ? worstTexts(judged, scenario) : []),
+    ...(severity === "warn" ? [ONLY_WARNS] : []),
+  ];
+}
+
+/** What holds for all budgets of a scenario. */
+export function notesOf(scenario: CheckedScenario): string[] {
+  const { caveat, onlyIf } = scenario;
+  return [caveat, onlyIf?.text, planText(scenario), confidenceText(scenario)].filter(
+    (note) => note !== undefined,
+  );
+}
+
+/** Introduces the rows of a missed budget, which prove no cause; undefined without rows. */
+export function observedText({ seen, worst }: Judged, { seeds }: CheckedScenario): string | undefined {
+  if (seen === undefined || seen.rows.length === 0) return undefined;
+  const run = runAmongText(seen.seed, seeds);
+  return `Observed in ${seen.seed === worst?.seed ? `the worst run (${run})` : run}`;
+}
+
+/** The rows of a missed budget as lines of a message. */
+export function seenLines(judged: Judged, scenario: CheckedScenario): string[] {
+  const observed = observedText(judged, scenario);
+  const rows = (judged.seen?.rows ?? []).map((row) => `${MISS_LABELS[row.kind]}: ${rowText(row)}`);
+  return observed === undefined ? [] : [`${observed}:`, ...rows];
+}
+
+/** Verdicts that end a build or warn, worst first: by level, then by how far the figure is beyond its limit. */
+export function troubles(
+  report: CheckReport,
+): { scenario: CheckedScenario; judged: Judged | JudgedFailure }[] {
+  const rank = ({ level, verdict }: Judged | JudgedFailure) =>
+    (level === "error" ? 0 : 2) + (verdict === "fail" ? 0 : 1);
+  const margin = (judged: Judged | JudgedFailure) => ("rule" in judged ? 0 : (judged.margin ?? 0));
+  return report.scenarios
+    .flatMap((scenario) => allVerdicts(scenario).map((judged) => ({ scenario, judged })))
+    .filter(({ judged }) => judged.level !== "none")
+    .sort((a, b) => rank(a.judged) - rank(b.judged) || margin(a.judged) - margin(b.judged));
+}
+
+function countWithNoun(count: number, what: string): string {
+  return `${count} ${what}${count === 1 ? "" : "s"}`;
+}
+
+export const planText = ({ hasPlan }: CheckedScenario): string | undefined =>
+  hasPlan && "A check ignores the key plan of this file. To test that plan, use hongbao capacity.";
+
+/** A budget's rows, without those that a budget above it has shown for the same run. */
+export function shownRows(judged: Judged, { verdicts }: CheckedScenario): readonly MissRow[] {
+  const sorted = worstFirst(verdicts);
+  const earlier = sorted
+    .slice(0, sorted.indexOf(judged))
+    .flatMap(({ id, seen }) =>
+      seen !== undefined && seen.seed === judged.seen?.seed ? { id, rows: seen.rows } : [],
+    );
+  return withoutRepeatedRows(judged.seen?.rows ?? [], earlier);
+}
+
+/** Stands in for a budget's rows, if a budget above it has the same. */
+export function sameRowsText({ id, seen }: Judged, { verdicts }: CheckedScenario): string | undefined {
+  if (seen === undefined || seen.rows.length === 0) return undefined;
+  const first = worstFirst(verdicts).find((other) => rowsKey(other.seen?.rows ?? []) === rowsKey(seen.rows));
+  return first === undefined || first.id === id
+    ? undefined
+    : `The observations are the same as for “${first.id}”.`;
+}

@@ -1,0 +1,207 @@
+import { inPlainWords } from "../../../result/lab/lab-figures.ts";
+import { defaultLines } from "../../../result/schema/deciding-defaults.ts";
+import { escaped } from "../../../result/text/escaped.ts";
+import { marginText } from "../../../result/text/figure-text.ts";
+import type { FigureUnit } from "../../../result/figures/figure.ts";
+import { gateMessageLines, outcomeTexts } from "../../../result/text/gate-text.ts";
+import { percentText } from "../../../result/number-text.ts";
+import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
+import { reasonTexts } from "../../../result/text/verdict-table.ts";
+import {
+  allVerdicts,
+  type CheckedScenario,
+  type CheckReport,
+  type Judged,
+  type JudgedFailure,
+} from "../check-report.ts";
+import { scopeTexts, seenLines, worstTexts } from "./facts.ts";
+
+/** The time is left out: readers show NaN for a missing one, but a real one would give the same check other bytes. */
+const TIME = 'time="0"';
+
+/** JUnit XML: a suite for each scenario, a case for each budget and each row of the gate, and at most one failure for each case. */
+export function checkJunit({ scenarios }: CheckReport): string {
+  const tests = sum(scenarios, casesOf);
+  const counts = `tests="${tests}" failures="${sum(scenarios, failures)}" errors="${sum(scenarios, errors)}" ${TIME}`;
+  return documentOf(counts, scenarios.map(suite).join(""));
+}
+
+/** JUnit XML for a check that wrong input has ended before any verdict: one case with the error. */
+export function errorJunit(message: string): string {
+  const counts = `tests="1" failures="0" errors="1" ${TIME}`;
+  const [summary = ""] = message.split("\n");
+  const error = `<error message="${attribute(summary)}">${escapeXml(message)}</error>`;
+  const testcase = `    <testcase classname="hongbao check" name="input" ${TIME}>\n      ${error}\n    </testcase>\n`;
+  return documentOf(counts, `  <testsuite name="hongbao check" ${counts}>\n${testcase}  </testsuite>\n`);
+}
+
+const documentOf = (counts: string, suites: string): string =>
+  `<?xml version="1.0" encoding="UTF-8"?>\n<testsuites name="hongbao check" ${counts}>\n${suites}</testsuites>\n`;
+
+function suite(scenario: CheckedScenario): string {
+  const { file, name } = scenario;
+  const verdicts = allVerdicts(scenario);
+  const error = errorOf(scenario);
+  const skipped = verdicts.filter(isSkipped).length;
+  const counts = `tests="${casesOf(scenario)}" failures="${failures(scenario)}" errors="${errors(scenario)}" skipped="${skipped}" ${TIME}`;
+  const cases = verdicts.map((judged) => testcase(judged, scenario)).join("");
+  // Some readers only count cases.
+  const broken =
+    error === null
+      ? ""
+      : `    <testcase classname="${attribute(file)}" name="runs${attribute(overridesText(scenario))}" ${TIME}>\n      <error message="${attribute(error)}"/>\n    </testcase>\n`;
+  return `  <testsuite name="${attribute(name)}" package="${attribute(file)}" ${counts}>\n${cases}${broken}  </testsuite>\n`;
+}
+
+function testcase(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
+  // The text of a failure counts servers, so it would rename the case with each change of size.
+  const name = `${judged.id}: ${"rule" in judged ? judged.rule : (judged.caseName ?? judged.text)}`;
+  const head = `    <testcase classname="${attribute(scenario.file)}" name="${attribute(`${name}${overridesText(scenario)}`)}" ${TIME}`;
+  const body = bodyOf(judged, scenario);
+  return body === "" ? `${head}/>\n` : `${head}>\n      ${body}\n    </testcase>\n`;
+}
+
+/** CI systems show cases of the same name as one, so that of a changed scenario has the change. */
+function overridesText({ set = [] }: CheckedScenario): string {
+  return set.length === 0 ? "" : ` (${set.join(", ")})`;
+}
+
+function bodyOf(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
+  const output = `<system-out>${escapeXml(story(judged, scenario))}</system-out>`;
+  if (judged.level === "error") {
+    const message = attribute(summaryOf(judged));
+    return `<failure type="${judged.verdict}" message="${message}">${escapeXml(story(judged, scenario))}</failure>`;
+  }
+  if (isSkipped(judged)) return `<skipped message="${attribute(summaryOf(judged))}"/>${output}`;
+  return output;
+}
+
+/** A case that does not pass, but does not fail the build, counts as skipped. */
+function isSkipped({ verdict, level }: Judged | JudgedFailure): boolean {
+  return verdict !== "pass" && level !== "error";
+}
+
+function summaryOf(judged: Judged | JudgedFailure): string {
+  if ("rule" in judged) return `${judged.verdict}: ${outcomeTexts(judged).join(" ")}`;
+  const { verdict, estimate, unit, max, min } = judged;
+  const found = estimate === null ? "no estimate" : junitFigure(estimate, unit);
+  return `${verdict}: ${found}, expected ${junitLimit(max, min, unit)} (${marginText(judged)})`;
+}
+
+function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): string {
+  const { file, line, column } = judged.place;
+  const place = line === null ? file : `${file}:${line}:${column}`;
+  if ("rule" in judged)
+    return [...gateMessageLines(judged), ...(scenario.failures?.notes ?? []), place].join("\n");
+  return [
+    `Budget “${judged.id}”: ${inPlainWords(judged.text)}`,
+    summaryOf(judged),
+    ...scopeTexts(judged, scenario),
+    `${percentText(judged.confidence)} confidence interval: ${junitInterval(judged.low, judged.high, judged.unit)} (${judged.samples} samples in ${judged.replications} runs)`,
+    ...reasonTexts(judged),
+    ...assumptionLines(judged),
+    ...(judged.verdict === "pass" && scenario.onlyIf !== undefined ? [scenario.onlyIf.text] : []),
+    ...worstTexts(judged, scenario, junitFigure),
+    ...seenLines(judged, scenario),
+    ...defaultLines(judged),
+    ...(judged.replay === null ? [] : [judged.replay]),
+    place,
+  ].join("\n");
+}
+
+function failures(scenario: CheckedScenario): number {
+  return allVerdicts(scenario).filter(({ level }) => level === "error").length;
+}
+
+function casesOf(scenario: CheckedScenario): number {
+  return allVerdicts(scenario).length + errors(scenario);
+}
+
+function errors(scenario: CheckedScenario): number {
+  return errorOf(scenario) === null ? 0 : 1;
+}
+
+/** Why some or all verdicts are missing. */
+function errorOf({ error, interrupted }: CheckedScenario): string | null {
+  return error ?? (interrupted ? "interrupted before all seeds were run" : null);
+}
+
+function sum<T>(items: readonly T[], figureOf: (item: T) => number): number {
+  return items.reduce((total, item) => total + figureOf(item), 0);
+}
+
+/**
+ * A figure in a JUnit message. Programs parse these messages and store them for years, so the notation never changes.
+ */
+function junitFigure(value: number, unit: FigureUnit): string {
+  switch (unit) {
+    case "ms":
+      return Math.abs(value) < 1000 ? `${digits(value)} ms` : `${digits(value / 1000)} s`;
+    case "share":
+      return `${shareDigits(value)} %`;
+    case "1/s":
+      return rateText(value);
+    case "factor":
+    case "count":
+      return digits(value);
+    case "fen":
+      return `${digits(value)} fen`;
+    case "B":
+      return `${digits(value)} B`;
+  }
+}
+
+/** "2.5 s to 2.6 s"; an unknown end is open. */
+function junitInterval(low: number | null, high: number | null, unit: FigureUnit): string {
+  if (low === null && high === null) return "-";
+  const end = (value: number | null) => (value === null ? "?" : junitFigure(value, unit));
+  return `${end(low)} to ${end(high)}`;
+}
+
+/** "at most 3 s", "at least 99.9 %", or both. */
+function junitLimit(max: number | null, min: number | null, unit: FigureUnit): string {
+  const least = min === null ? [] : [`at least ${junitFigure(min, unit)}`];
+  const most = max === null ? [] : [`at most ${junitFigure(max, unit)}`];
+  return [...least, ...most].join(", ");
+}
+
+function rateText(value: number): string {
+  const sizes = [
+    [1e12, "tn"],
+    [1e9, "bn"],
+    [1e6, "M"],
+    [1e3, "k"],
+  ] as const;
+  if (Math.abs(value) < 9999.5) return `${digits(value)}/s`;
+  const [size, unit] = sizes.find(([from]) => Math.abs(value) >= from * 0.99995) ?? [1, ""];
+  return `${digits(value / size)} ${unit}/s`;
+}
+
+function digits(value: number): string {
+  if (value === 0) return "0";
+  const text = value.toPrecision(4);
+  return Number(text).toString().includes("e") ? text : String(Number(text));
+}
+
+/** Near 0 and 1, the distance from 0 or 1 is rounded: 99.9953 %, never 100 %. */
+function shareDigits(share: number): string {
+  const distance = Math.min(share, 1 - share);
+  if (distance <= 0) return String(Number((100 * share).toFixed(2)));
+  const places = Math.max(2, Math.min(10, Math.ceil(-Math.log10(distance))));
+  return String(Number((100 * share).toFixed(places)));
+}
+
+/** Characters that XML 1.0 cannot hold, and halves of surrogate pairs. */
+const FORBIDDEN =
+  // biome-ignore lint/suspicious/noControlCharactersInRegex: the pattern finds control characters
+  /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]|[\ud800-\udbff](?![\udc00-\udfff])|(?<![\ud800-\udbff])[\udc00-\udfff]/g;
+
+/** A text for an element or an attribute. Characters that XML cannot hold become question marks. */
+function escapeXml(text: string): string {
+  return escaped(text.replace(FORBIDDEN, "\ufffd"));
+}
+
+/** Escapes a text for an attribute, where line breaks would be read as spaces. */
+function attribute(text: string): string {
+  return escapeXml(text).replace(/\n/g, "&#10;").replace(/\r/g, "&#13;").replace(/\t/g, "&#9;");
+}

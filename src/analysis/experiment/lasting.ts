@@ -1,0 +1,199 @@
+/** The experiments in which a part stays broken: their goals, starts and lengths. */
+import { NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { samplesForQuantile } from "../../result/figures/figure.ts";
+import type { Span } from "../../result/span.ts";
+import { budgetSpan, isMisfit } from "../../scenario/budgets/budget-span.ts";
+import type { Failure } from "../../scenario/failures/catalogue.ts";
+import { begunTogether } from "../../scenario/flow/rates.ts";
+import { budgetsSchema } from "../../scenario/parts/budgets.ts";
+import type { Budget, Scenario } from "../../scenario/scenario.ts";
+import { reportedSteps } from "../../scenario/steps.ts";
+import { share } from "../../scenario/units/unit.ts";
+import { namesFault } from "./calm.ts";
+import { experimentOf, type FailureExperiment } from "./failure.ts";
+import { withGoals } from "./budgets.ts";
+import { busiestMs, Peaks, tooEarlyText } from "./peaks.ts";
+import type { Runs } from "./runs.ts";
+import { JUDGED_MS, timingOf } from "./timing.ts";
+import { coreWithoutGoal, counterOf, earlyCounterId, goalsOf, isTimed } from "./window-budgets.ts";
+
+/** The times for which goals are judged, from `within` on. A run that leaves a goal open is repeated with the next [ms]. */
+const LENGTHS_MS = [120_000, 480_000, 1_920_000] as const;
+/** A run is not lengthened beyond this number of simulated requests. */
+const REQUESTS_MAX = 300_000;
+/** A quantile needs this share of the samples that a check demands, which is 300 for a p99, but at least this number. */
+const [SAMPLES_SHARE, SAMPLES_MIN] = [0.3, 20];
+
+/** Figures of a whole run that the first seconds of a failure would spoil. They are missed only while their queue grows or stands still. */
+export const isByTrend = ({ figure }: Budget): boolean =>
+  ["lateRecords", "lateCredits", "bookLag"].includes(figure);
+
+/** A goal as one run judges it. */
+export interface LastingGoal {
+  /** With its period and its own name. */
+  readonly goal: Budget;
+  /** The id of its figures in the run. */
+  readonly figureId: string;
+  /** Whether it covers only the first half minute, so that a long run does not dilute the peak. */
+  readonly isOfPeak: boolean;
+  /** The core request for which the experiment has added it. */
+  readonly addedFor: string | undefined;
+}
+
+export interface LastingExperiment extends FailureExperiment {
+  readonly goals: readonly LastingGoal[];
+  /** The period in which goals count. */
+  readonly judged: Span;
+  /** The period before it, from the failure on, as far as the file's run covers it. */
+  readonly early: Span | undefined;
+  /** The same experiment with the next length; undefined if it would be too long. */
+  longer(): LastingExperiment | undefined;
+}
+
+/** The experiments of a failure, each at its first length, and why they cannot cover all peaks. */
+export interface LastingPlan {
+  readonly experiments: readonly LastingExperiment[];
+  readonly untested: string | undefined;
+}
+
+/** Plans the experiments of a scenario's failures. */
+export class LastingPlanner {
+  private readonly runs: Runs;
+  private readonly scenario: Scenario;
+  private readonly peaks: Peaks;
+  private readonly goals: readonly Pick<LastingGoal, "goal" | "addedFor">[];
+
+  constructor(runs: Runs) {
+    this.runs = runs;
+    this.scenario = runs.scenarioAt([]) as Scenario;
+    this.peaks = new Peaks(this.scenario, runs.setup.window);
+    this.goals = lastingGoals(this.scenario);
+  }
+
+  /** Breaks a part for good at each peak of its traffic, and in the period of each goal. */
+  plan(failure: Failure, seed: string, shiftMs = 0): LastingPlan {
+    const { scenario, runs } = this;
+    const { withinMs } = timingOf(failure, 0, scenario.failures?.within);
+    const found = this.peaks.ofAllTraffic(failure, withinMs);
+    const { starts } = found;
+    for (const { goal } of this.goals) {
+      const own = periodOf(goal, scenario);
+      const period = own && overlap(own, runs.setup.window);
+      if (period === undefined) continue;
+      const isCovered = starts.some(
+        (ms) => period.fromMs <= ms + withinMs && ms + withinMs + JUDGED_MS <= period.toMs,
+      );
+      const judgedMs = Math.max(
+        period.fromMs,
+        Math.min(busiestMs(scenario, period), period.toMs - JUDGED_MS),
+      );
+      if (!isCovered) starts.push(Math.max(0, 1000 * Math.floor((judgedMs - withinMs) / 1000)));
+    }
+    return {
+      experiments: [...new Set(starts)].map((ms) =>
+        this.experiment(failure, seed, ms + shiftMs, withinMs, 0),
+      ),
+      untested: tooEarlyText(found),
+    };
+  }
+
+  private experiment(
+    failure: Failure,
+    seed: string,
+    atMs: number,
+    withinMs: number,
+    look: number,
+  ): LastingExperiment {
+    const { scenario, runs } = this;
+    const forMs = withinMs + (LENGTHS_MS[look] ?? 0);
+    const judged = { fromMs: atMs + withinMs, toMs: atMs + forMs };
+    const peak = { fromMs: judged.fromMs, toMs: judged.fromMs + JUDGED_MS };
+    // A failure may begin before the file's run, but the period of a budget may not.
+    const early = overlap({ fromMs: atMs, toMs: judged.fromMs }, { ...judged, fromMs: scenario.run.begin });
+    const goals = this.goals.flatMap(({ goal, addedFor }): LastingGoal[] => {
+      if (!isTimed(goal)) return [{ goal, addedFor, figureId: `lasting:${goal.id}`, isOfPeak: false }];
+      return [judged, peak].flatMap((window) => {
+        const period = overlap(window, periodOf(goal, scenario) ?? window);
+        if (period === undefined) return [];
+        const isOfPeak = window === peak;
+        const inPeriod = { ...goal, when: { from: period.fromMs, to: period.toMs } } as Budget;
+        return {
+          goal: inPeriod,
+          addedFor,
+          isOfPeak,
+          figureId: `${isOfPeak ? "peak" : "lasting"}:${goal.id}`,
+        };
+      });
+    });
+    const budgets = [
+      ...goals.map(({ goal, figureId }) => ({ ...withTrend(goal), id: figureId })),
+      ...reportedSteps(scenario).map(({ name }) => counterOf("any", name, judged)),
+      ...reportedSteps(scenario).flatMap(({ name }) =>
+        early ? { ...counterOf("any", name, early), id: earlyCounterId(name) } : [],
+      ),
+    ];
+    const experiment = experimentOf(
+      runs,
+      failure,
+      { atMs, forMs, withinMs },
+      { seed, budgets, isRepaired: false },
+    );
+    const nextMs = LENGTHS_MS[look + 1] ?? Number.POSITIVE_INFINITY;
+    const isLongest = !((begunTogether(scenario) * nextMs) / 1000 / experiment.broken.k <= REQUESTS_MAX);
+    return {
+      ...experiment,
+      goals,
+      judged,
+      early,
+      longer: () => (isLongest ? undefined : this.experiment(failure, seed, atMs, withinMs, look + 1)),
+    };
+  }
+}
+
+function overlap(a: Span, b: Span): Span | undefined {
+  const [fromMs, toMs] = [Math.max(a.fromMs, b.fromMs), Math.min(a.toMs, b.toMs)];
+  return fromMs < toMs ? { fromMs, toMs } : undefined;
+}
+
+/** The period that a goal names. One that lasts to the end of the file's run goes on with its traffic. */
+function periodOf(goal: Budget, scenario: Scenario): Span | undefined {
+  const span = "when" in goal && goal.when !== undefined ? budgetSpan(goal.when, scenario) : undefined;
+  if (span === undefined || isMisfit(span)) return undefined;
+  return span.toMs < scenario.run.to ? span : { ...span, toMs: Number.POSITIVE_INFINITY };
+}
+
+/** A run says what it has left open only about a budget that it meets. */
+const withTrend = (goal: Budget): Budget =>
+  isByTrend(goal) && goal.figure !== "bookLag" ? { ...goal, max: 1 } : goal;
+
+function withFewerSamples(goal: Budget): Budget {
+  if (goal.figure !== "latency" || goal.samples !== undefined) return goal;
+  const usual = samplesForQuantile(goal.quantile);
+  return { ...goal, samples: Math.min(usual, Math.max(SAMPLES_MIN, Math.ceil(SAMPLES_SHARE * usual))) };
+}
+
+/** The goals of the repaired run, those with a period or a trend, and one for each core request that has none. */
+function lastingGoals(scenario: Scenario): Pick<LastingGoal, "goal" | "addedFor">[] {
+  const further = withGoals(scenario).budgets.filter((goal) => {
+    if (goal.severity !== "error" || namesFault(goal)) return false;
+    const when = "when" in goal ? goal.when : undefined;
+    // In a file with faults, times of day are usually chosen around them.
+    const isOwnPeriod = when !== undefined && (when.phase !== undefined || scenario.faults.length === 0);
+    return isByTrend(goal) || (isTimed(goal) && isOwnPeriod);
+  });
+  const written = [...goalsOf(scenario), ...further];
+  const ofCore = coreWithoutGoal(scenario).flatMap((step) => {
+    const goal = { id: "core", figure: "availability", steps: [step], min: share.print(1 - NOTABLE_LOSS) };
+    return budgetsSchema
+      .parse([goal])
+      .map((one) => ({ goal: { ...one, id: `core-${step}` }, addedFor: step }));
+  });
+  return [
+    ...written.map((goal) => ({ goal: withFewerSamples(goal), addedFor: undefined })),
+    ...ofCore.map((core) =>
+      written.some(({ id }) => id === core.goal.id)
+        ? { ...core, goal: { ...core.goal, id: `${core.goal.id}-2` } }
+        : core,
+    ),
+  ];
+}

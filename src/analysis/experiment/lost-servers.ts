@@ -1,0 +1,71 @@
+import { sum } from "d3-array";
+import { isOfDatabase } from "../../result/service-key.ts";
+import type { Span } from "../../result/span.ts";
+import { serverPlaces } from "../../run/server-places.ts";
+import { overloadMessage } from "../../run/settling/overload.ts";
+import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
+import { TOTAL_MODES } from "../../scenario/failures/modes.ts";
+import { faultsSchema } from "../../scenario/parts/faults.ts";
+import { serversIn } from "../../scenario/places/service-places.ts";
+import { remember } from "../../scenario/remember.ts";
+import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
+import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+
+/** The servers of a service in a region, and how many of them a failure takes. */
+interface ServerLoss {
+  readonly service: string;
+  readonly region: string;
+  readonly servers: number;
+  readonly lost: number;
+}
+
+/** Placing servers builds the whole system, and a search asks for the same places at each load. */
+const known = remember<ReturnType<typeof serverPlaces>>(16);
+
+/** The places of the servers in a run that loses a campus. */
+function placesOf(scenario: Scenario, failure: Failure) {
+  const { run, regions, sets, services } = scenario;
+  const faults = faultsSchema.parse(faultsAt(failure, "0s"));
+  const k = Math.min(run.scale, coarsestScale({ ...scenario, faults }));
+  return known(JSON.stringify([k, regions, sets.count, services]), () => serverPlaces(scenario, k));
+}
+
+/** What the loss of a server or a campus takes, for each service and region. Other failures take nothing. */
+export function lostServers(scenario: Scenario, failure: Failure): ServerLoss[] {
+  const {
+    group,
+    part,
+    mode,
+    faults: [fault],
+  } = failure;
+  const services = Object.entries(scenario.services ?? {}).filter(([, spec]) => !isOfDatabase(spec));
+  const places = group === "campus" && services.length > 0 ? placesOf(scenario, failure) : undefined;
+  return services.flatMap(([service, spec]) =>
+    scenario.regions.map(({ id: region, campuses }, index) => {
+      const servers = sum(serversIn(scenario, index, spec));
+      const lostHere = (): number => {
+        if (!TOTAL_MODES.includes(mode) || servers === 0) return 0;
+        if (group === "server")
+          return fault?.service === service && (fault.region ?? region) === region ? 1 : 0;
+        const placed = places?.get(service);
+        const there = campuses.includes(part) ? (placed?.get(part) ?? 0) : 0;
+        return there && Math.round((servers * there) / sum(campuses, (campus) => placed?.get(campus)));
+      };
+      return { service, region, servers, lost: lostHere() };
+    }),
+  );
+}
+
+/** The message if steady traffic overloads the servers that a failure leaves. A short run may end before their queues show it. */
+export function overloadAfter(scenario: Scenario, failure: Failure, span: Span): string | undefined {
+  const losses = lostServers(scenario, failure);
+  const services = Object.entries(scenario.services ?? {}).map(([name, spec]) => {
+    const own = losses.filter(({ service }) => service === name);
+    const isReduced = own.some(({ servers, lost }) => lost > 0 && lost < servers);
+    if (!isReduced || spec.scaling !== undefined) return [name, spec] as const;
+    const servers = Object.fromEntries(own.map(({ region, servers, lost }) => [region, servers - lost]));
+    return [name, { ...spec, servers }] as const;
+  });
+  return overloadMessage(withoutPartsGivenUp({ ...scenario, services: Object.fromEntries(services) }), span);
+}

@@ -1,0 +1,165 @@
+import { greatest, max, mean, range, sort, sum } from "d3-array";
+import type { Span } from "../../result/span.ts";
+import { outlineOf } from "../../scenario/checks/traffic.ts";
+import type { Failure } from "../../scenario/failures/catalogue.ts";
+import { isAmong, reachOfSteps } from "../../scenario/failures/reach.ts";
+import { curvesOf, type TrafficCurve } from "../../scenario/parts/traffic.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { FAILURE_MS, JUDGED_MS } from "./timing.ts";
+import { peakRateOf } from "./traffic.ts";
+
+/** A system starts empty, and needs this time to fill [ms]. */
+const LEAD_MS = 30_000;
+
+/** The first moment, on a grid of 10 s, from which a minute has most requests [ms]. */
+export function busiestMs(scenario: Scenario, { fromMs, toMs }: Span): number {
+  const firstMs = 1000 * Math.floor(Math.min(fromMs + LEAD_MS, (fromMs + toMs) / 2) / 1000);
+  const rates = range(firstMs + PART_WINDOW_MS / 2, toMs, PART_WINDOW_MS).map((ms) =>
+    peakRateOf(scenario, ms, ms),
+  );
+  const windows = FAILURE_MS / PART_WINDOW_MS;
+  let best = { start: 0, requests: 0 };
+  for (let start = 0; start + windows <= rates.length; start++) {
+    const requests = sum(rates.slice(start, start + windows));
+    if (requests > 1.001 * best.requests) best = { start, requests };
+  }
+  return firstMs + best.start * PART_WINDOW_MS;
+}
+
+/** Maximum number of moments at which the traffic is read. */
+const MOMENTS_MAX = 2000;
+/** Shares of the highest rate from which on traffic counts as the peak, and as the rush around it. */
+const [TOP, RUSH] = [0.999, 0.8];
+
+/** The first period in which the traffic is at its highest. */
+export interface Peak extends Span {
+  readonly perSecond: number;
+  /** The period around it in which the traffic is nearly as high. */
+  readonly rush: Span;
+}
+
+export function peakOf(scenario: Scenario, { fromMs, toMs }: Span): Peak {
+  const stepMs = 1000 * Math.ceil((toMs - fromMs) / 1000 / MOMENTS_MAX);
+  const rates = range(fromMs, toMs, stepMs).map((ms) => peakRateOf(scenario, ms, ms + stepMs - 1));
+  const perSecond = max(rates) ?? 0;
+  const top = rates.findIndex((rate) => rate >= TOP * perSecond);
+  const above = (share: number): Span => {
+    const before = rates.findLastIndex((rate, i) => i < top && rate < share * perSecond);
+    const after = rates.findIndex((rate, i) => i > top && rate < share * perSecond);
+    return { fromMs: fromMs + (before + 1) * stepMs, toMs: after < 0 ? toMs : fromMs + after * stepMs };
+  };
+  return { ...above(TOP), perSecond, rush: above(RUSH) };
+}
+
+/** A window covers the peak of a kind of request if it has this share of the peak's requests. */
+const COVERED = 0.8;
+/** The peak of all traffic decides a system's limit, so a window has to cover nearly all of it. */
+const ALL_COVERED = 0.99;
+
+/** The busiest half minute of some traffic. */
+interface JudgedPeak {
+  readonly name: string;
+  /** The start of the failure whose spare is judged closest to the peak [ms]. */
+  readonly atMs: number;
+  /** The requests that a spare is judged by if the failure begins then, as a share of those of the peak. */
+  coveredFrom(atMs: number): number;
+}
+
+function judgedPeak(
+  name: string,
+  curve: Pick<TrafficCurve, "background" | "rounds" | "measured">,
+  { run }: Scenario,
+  { fromMs, toMs }: Span,
+  withinMs: number,
+): JudgedPeak {
+  const { corners, rateAt } = outlineOf(curve);
+  // The last traffic of a file continues.
+  const rateFrom = (startMs: number) =>
+    mean(range(startMs + 500, startMs + JUDGED_MS, 1000), (ms) => rateAt(Math.min(ms, run.to - 1))) ?? 0;
+  const starts = sort(
+    new Set(
+      [fromMs, ...corners]
+        .flatMap((ms) => [ms - JUDGED_MS, ms - JUDGED_MS / 2, ms, ms + withinMs])
+        .map((ms) => Math.max(fromMs, Math.min(ms, toMs - JUDGED_MS))),
+    ),
+  );
+  const peak = max(starts, rateFrom) ?? 0;
+  // Of equal windows, the best has traffic while the spare takes over, too.
+  const atMs = greatest(
+    starts.map((ms) => Math.max(0, 1000 * Math.round((ms - withinMs) / 1000))),
+    (ms: number) => rateFrom(ms + withinMs) + rateFrom(ms) / 1000,
+  );
+  return { name, atMs: atMs ?? 0, coveredFrom: (ms) => (peak === 0 ? 1 : rateFrom(ms + withinMs) / peak) };
+}
+
+/** The moments at which a failure has to begin, and the traffic whose peak comes too early for any of them. */
+export interface Starts {
+  readonly starts: number[];
+  readonly tooEarly: string[];
+}
+
+/** Finds the starts at which failures meet the peaks of a scenario. */
+export class Peaks {
+  /** The start of the busiest minute [ms]. */
+  readonly busiestMs: number;
+  private readonly scenario: Scenario;
+  private readonly span: Span;
+  private readonly reach: ReturnType<typeof reachOfSteps>;
+  /** By the time that spares get. */
+  private readonly known = new Map<number, { all: JudgedPeak; ofRequests: JudgedPeak[] }>();
+
+  constructor(scenario: Scenario, span: Span) {
+    this.scenario = scenario;
+    this.span = span;
+    this.busiestMs = busiestMs(scenario, span);
+    this.reach = reachOfSteps(scenario);
+  }
+
+  /** The busiest minute, and the peaks of those of the file's own requests that use the part. */
+  ofRequests(failure: Failure, withinMs: number): Starts {
+    const found: Starts = { starts: [this.busiestMs], tooEarly: [] };
+    for (const { name, atMs, coveredFrom } of this.peaksFor(withinMs).ofRequests) {
+      const isCovered = found.starts.some((ms) => coveredFrom(ms) >= COVERED);
+      if (isCovered || !isAmong(failure, this.reach.get(name)?.loads)) continue;
+      if (!found.starts.includes(atMs)) found.starts.push(atMs);
+      if (coveredFrom(atMs) < COVERED) found.tooEarly.push(name);
+    }
+    return found;
+  }
+
+  /** As `ofRequests`, and a start that has the spare judged at the peak of all traffic. */
+  ofAllTraffic(failure: Failure, withinMs: number): Starts {
+    const { name, atMs, coveredFrom } = this.peaksFor(withinMs).all;
+    const { starts, tooEarly } = this.ofRequests(failure, withinMs);
+    if (starts.some((ms) => coveredFrom(ms) >= ALL_COVERED)) return { starts, tooEarly };
+    // The file's own requests have peaks of their own.
+    const isEarly = !hasOnlyCustomRequests(this.scenario) && coveredFrom(atMs) < COVERED;
+    return { starts: [...starts, atMs], tooEarly: isEarly ? [name] : tooEarly };
+  }
+
+  private peaksFor(withinMs: number) {
+    const { scenario, span, known } = this;
+    const curves = curvesOf(scenario.traffic);
+    const together = {
+      background: curves.flatMap(([, { background }]) => background),
+      rounds: curves.flatMap(([, { rounds }]) => rounds),
+      measured: curves.flatMap(([, { measured = [] }]) => measured),
+    };
+    const peaks = known.get(withinMs) ?? {
+      all: judgedPeak("all traffic", together, scenario, span, withinMs),
+      ofRequests: curves.flatMap(([name, curve]) =>
+        Object.hasOwn(scenario.requests ?? {}, name) ? judgedPeak(name, curve, scenario, span, withinMs) : [],
+      ),
+    };
+    known.set(withinMs, peaks);
+    return peaks;
+  }
+}
+
+/** Why a failure cannot be tested at all of its peaks. */
+export const tooEarlyText = ({ tooEarly }: Starts): string | undefined =>
+  tooEarly.length === 0
+    ? undefined
+    : `the peak of ${tooEarly.join(", ")} is over before redundancy can take over; begin the run earlier`;

@@ -1,0 +1,46 @@
+import type { Task, Window } from "../execute/task.ts";
+import type { Replication } from "../../result/figures/figure.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
+import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import { scale } from "../../scenario/units/unit.ts";
+
+export interface FinishedRun {
+  readonly replication: Replication;
+  readonly result: Result;
+}
+
+/** What experiments need of a scenario and its store of runs. `analysis/ask/trials/trials.ts` has the implementation. */
+export interface Runs {
+  readonly setup: { readonly sets: Overrides; readonly window: Required<Window> };
+  scenarioAt(sets: Overrides): AnyScenario;
+  isValid(sets: Overrides): boolean;
+  runAffordable(tasks: readonly Task[], onProgress?: (done: number, total: number) => void): Promise<void>;
+  /** A run, or why there is none. */
+  storedRun(task: Task): Promise<FinishedRun | string>;
+}
+
+/** A run with its own scale and period. */
+export type PlannedRun = Task & Span & { readonly scenario: Scenario; readonly k: number };
+
+/** A stored run that has reached its end, or why there is none. */
+export async function completeRun(runs: Runs, task: Task): Promise<FinishedRun | string> {
+  const run = await runs.storedRun(task);
+  return typeof run === "string" || run.result.complete ? run : run.result.incompleteBecause.join("; ");
+}
+
+/** A moment or duration for a command. */
+export const secondsText = (ms: number): string => `${ms / 1000}s`;
+
+/** The options with which `hongbao run` repeats a run that these overrides describe. */
+export const flagsOf = (
+  runs: Runs,
+  { scenario, seed, k, fromMs, toMs }: PlannedRun,
+  sets: Overrides,
+): string[] => [
+  `--seed=${seed}`,
+  ...(scenario.run.scale === 1 && k === 1 ? [] : ["--scale", scale.print(k)]),
+  ...["--from", secondsText(fromMs), "--to", secondsText(toMs)],
+  ...mergeOverrides(runs.setup.sets, sets).flatMap((override) => ["--set", override]),
+];

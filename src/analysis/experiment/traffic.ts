@@ -1,0 +1,91 @@
+import { sum } from "d3-array";
+import type { Overrides } from "../../result/override-path.ts";
+import { flowText } from "../../scenario/edit/flow-text.ts";
+import { curvesOf, endOfRound, type TrafficCurve } from "../../scenario/parts/traffic.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { rate } from "../../scenario/units/unit.ts";
+import { type Runs, secondsText } from "./runs.ts";
+
+export type Round = TrafficCurve["rounds"][number];
+
+/** The rate of a round at a moment [1/s]. */
+export function rateIn({ at, frames }: Round, ms: number): number {
+  const next = frames.findIndex(({ after }) => at + after >= ms);
+  const [before, then] = [frames[next - 1], frames[next]];
+  if (then === undefined || (before === undefined && at + then.after > ms)) return 0;
+  if (before === undefined || then.after === before.after) return then.rate;
+  return before.rate + ((then.rate - before.rate) * (ms - at - before.after)) / (then.after - before.after);
+}
+
+const steadyAt = ({ background, measured = [] }: TrafficCurve, ms: number): number =>
+  [...background, ...measured].reduce(
+    (sum, { from, to, rate }) => sum + (from <= ms && ms < to ? rate : 0),
+    0,
+  );
+
+/** First attempts a second at a moment, without those of clients that wait for their answers. */
+export const rateAt = ({ traffic }: Scenario, ms: number): number =>
+  (traffic.load ?? 1) *
+  sum(
+    curvesOf(traffic),
+    ([, curve]) => steadyAt(curve, ms) + sum(curve.rounds, (round) => rateIn(round, ms)),
+  );
+
+/** The highest rate in a period [1/s]. */
+export function peakRateOf(scenario: Scenario, fromMs: number, toMs: number): number {
+  const moments = curvesOf(scenario.traffic).flatMap(([, { background, measured = [], rounds }]) => [
+    ...[...background, ...measured].map(({ from }) => from),
+    ...rounds.flatMap(({ at, frames }) => frames.map(({ after }) => at + after)),
+  ]);
+  return Math.max(
+    ...[fromMs, ...moments.filter((ms) => ms >= fromMs && ms <= toMs)].map((ms) => rateAt(scenario, ms)),
+  );
+}
+
+/** The scenario's own run, made longer with the traffic of its end. */
+export function goingOn(scenario: Scenario, endMs: number, toMs: number): Scenario {
+  const changed = structuredClone(scenario);
+  for (const [, curve] of curvesOf(changed.traffic)) {
+    const rate = steadyAt(curve, endMs - 1) + sum(curve.rounds, (round) => rateIn(round, endMs - 1));
+    const until = <Of extends { from: number; to: number }>(all: readonly Of[]) =>
+      all.filter(({ from }) => from < endMs).map((part) => ({ ...part, to: Math.min(part.to, endMs) }));
+    curve.background = [...until(curve.background), ...(rate > 0 ? [{ from: endMs, to: toMs, rate }] : [])];
+    if (curve.measured !== undefined) curve.measured = until(curve.measured);
+    curve.rounds = curve.rounds.filter(({ at }) => at < endMs).map((round) => cutRound(round, endMs));
+  }
+  return { ...changed, budgets: [] };
+}
+
+function cutRound(round: Round, endMs: number): Round {
+  if (endOfRound(round) <= endMs) return round;
+  const last = { after: endMs - round.at, rate: rateIn(round, endMs), approach: "linear" };
+  return { ...round, frames: [...round.frames.filter(({ after }) => after < last.after), last] } as Round;
+}
+
+/** Makes a short run longer. Traffic that ends with the run goes on at its last rate. */
+export function lastingUntil(runs: Runs, toMs: number): Overrides {
+  const short = runs.scenarioAt([]) as Scenario;
+  const endMs = short.run.to;
+  if (toMs <= endMs) return [];
+  const longer = `run.to=${secondsText(toMs)}`;
+  const scenario = runs.scenarioAt([longer]) as Scenario;
+  const shortCurves = new Map(curvesOf(short.traffic));
+  const traffic = curvesOf(scenario.traffic).flatMap(([name, { background, measured = [], rounds }]) => {
+    // A rate without `to` has grown with the run already.
+    const fixed = background.filter(({ to }, i) => to === shortCurves.get(name)?.background[i]?.to);
+    const ends = [...fixed, ...measured].map(({ to }) => to).concat(rounds.map(endOfRound));
+    const lastMs = ends.reduce((last, ms) => Math.max(last, ms), 0);
+    if (lastMs < endMs || lastMs >= toMs) return [];
+    const key = `traffic.${name}.background`;
+    if (measured.length + rounds.length === 0)
+      return background.flatMap(({ to }, i) => (to === lastMs ? `${key}.${i}.to=${secondsText(toMs)}` : []));
+    const held = new Map(curvesOf(goingOn(scenario, lastMs, toMs).traffic)).get(name)?.background ?? [];
+    const levels = held.map((level) => ({
+      from: secondsText(Math.max(0, level.from)),
+      to: secondsText(level.to),
+      rate: rate.print(Number(level.rate.toFixed(6))),
+    }));
+    return `${key}=${flowText(levels.filter((_, i) => (held[i]?.to ?? 0) > 0))}`;
+  });
+  return [longer, ...traffic];
+}

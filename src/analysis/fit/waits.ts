@@ -1,0 +1,55 @@
+import { extent, greatest, mean } from "d3-array";
+import type { Wait } from "../../result/measured/prediction.ts";
+import type { Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+import { type Gauge, measuredIn, type Row, simulatedOver } from "./dashboard.ts";
+import type { Latency, Stretch } from "./stretches.ts";
+
+/** Maximum number of steps in each part of the chart. */
+const STEPS = 40;
+/** The chart also shows the time around each period, as a share of its length. */
+const BESIDE = { quiet: 0.5, rush: 1.5 };
+
+/** The latencies of the request that was most frequent in the peak: around the quiet period, and before and during the peak. */
+export function waitsIn(
+  rows: readonly Row[],
+  { quiet, rush }: { readonly quiet: Stretch; readonly rush: Stretch },
+  latencies: readonly Latency[],
+  runs: readonly Result[],
+): { figure: string; parts: Wait[][] } {
+  const rateOf = ({ request }: Latency) => mean(rush.rows, (row) => row.rates.get(request)) ?? 0;
+  const shown = latencies.filter(({ middle }) => measuredIn(rush.rows, middle) !== undefined);
+  const { middle } = (greatest(shown, rateOf) ?? latencies[0]) as Latency;
+  const lengthOf = ({ fromMs, toMs }: Span) => toMs - fromMs;
+  const aside = BESIDE.quiet * lengthOf(quiet);
+  const first = { fromMs: quiet.fromMs - aside, toMs: Math.min(quiet.toMs + aside, rush.fromMs) };
+  const second = {
+    fromMs: Math.max(first.toMs, rush.fromMs - BESIDE.rush * lengthOf(rush)),
+    toMs: rush.toMs,
+  };
+  const begunMs = rush.beginMs ?? rush.fromMs;
+  const predictedIn = (span: Span) =>
+    span.fromMs < begunMs ? [] : runs.flatMap((run) => simulatedOver([run], middle, span) ?? []);
+  return {
+    figure: middle.name,
+    parts: [first, second].map((part) => {
+      const own = rows.filter(({ fromMs, toMs }) => fromMs >= part.fromMs && toMs <= part.toMs);
+      const size = Math.ceil(own.length / STEPS);
+      return own.flatMap((_, i) =>
+        i % size === 0 ? [stepOf(own.slice(i, i + size), middle, predictedIn)] : [],
+      );
+    }),
+  };
+}
+
+function stepOf(rows: readonly Row[], gauge: Gauge, predictedIn: (span: Span) => readonly number[]): Wait {
+  const span = { fromMs: rows[0]?.fromMs ?? 0, toMs: rows.at(-1)?.toMs ?? 0 };
+  const measured = measuredIn(rows, gauge);
+  const [least, most] = extent(predictedIn(span));
+  return {
+    ...span,
+    load: mean(rows, ({ load }) => load) ?? 0,
+    ...(measured === undefined ? {} : { measured }),
+    ...(least === undefined || most === undefined ? {} : { predicted: [least, most] }),
+  };
+}

@@ -1,0 +1,29 @@
+import { decidingDefaults, type MissedBudget, withDefaultsIn } from "../../analysis/ask/after-run/deciding-defaults.ts";
+import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
+import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import type { GateOptions } from "./check-gate.ts";
+import type { Runnable } from "../engine.ts";
+
+/** Adds to each budget whose estimate is beyond its limit the defaults without which it is met, with the seed that the check shows. */
+export async function withDefaultsOfCheck(
+  checked: CheckedScenario,
+  { scenario, window, liftable }: Runnable,
+  { executor, signal }: Pick<GateOptions, "executor" | "signal">,
+): Promise<CheckedScenario> {
+  const { verdicts, events, seeds, interrupted, error } = checked;
+  const missed = verdicts.flatMap((judged) => missedIn(judged, scenario.budgets[judged.budget]?.figure));
+  if (liftable === undefined || missed.length === 0 || interrupted || error !== null) return checked;
+  const setup = { ...(await liftable()), window, executor, signal };
+  const found = await decidingDefaults(missed, events / seeds.length, setup);
+  return { ...checked, verdicts: verdicts.map((judged) => withDefaultsIn(found, judged)) };
+}
+
+/** A budget that expects a failure is left out: it is missed because the metric is too good. */
+function missedIn({ id, max, min, verdict, estimate, worst, seen }: Judged, figure = ""): MissedBudget[] {
+  if (verdict === "pass" || estimate === null || worst === null) return [];
+  const isTooBad = (value: number) =>
+    budgetFigure(figure)?.better === "more" ? value < (min ?? value) : value > (max ?? value);
+  return isTooBad(estimate) && isTooBad(worst.value)
+    ? [{ id, max, min, seed: seen?.seed ?? worst.seed }]
+    : [];
+}

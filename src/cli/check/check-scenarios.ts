@@ -1,0 +1,230 @@
+import { warningText } from "../../findings/run/caveat.ts";
+import {
+  allVerdicts,
+  CHECK_FORMAT,
+  CHECK_VERSION,
+  type CheckedScenario,
+  type CheckReport,
+  levelOf,
+  type Policy,
+  VERDICTS,
+  type Verdict,
+} from "../../analysis/check/check-report.ts";
+import { coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
+import { Decision } from "../../analysis/check/decide.ts";
+import { budgetFigures } from "../../analysis/check/figures-of-runs.ts";
+import { LOOKS, looksFor } from "../../analysis/check/limit.ts";
+import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
+import { engineVersion } from "../../result/engine-version.ts";
+import { asksForGood, type Replication } from "../../result/figures/figure.ts";
+import { msg, plainText } from "../../result/text/message.ts";
+import type { Need } from "../../result/parts/need.ts";
+import { conditionsOf, keysSentence, needsSentence } from "../../result/parts/needs.ts";
+import { runAmongText } from "../../result/text/seed-text.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import { workRangeOf } from "../../scenario/services/work-range.ts";
+import type { GateOptions } from "./check-gate.ts";
+import type { Checkable, Runnable } from "../engine.ts";
+import { replayCommand } from "../repeat-command.ts";
+import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
+import { scaleOf } from "../options/window-options.ts";
+
+interface CheckOptions extends GateOptions {
+  /** Undefined for the default schedule. */
+  looks: readonly number[] | undefined;
+  /** Receives the runs that a page draws. */
+  seenRuns?: SeenRuns;
+  /** Whether to search for the defaults that decide a missed budget. */
+  testsDefaults?: boolean;
+}
+
+/** Checks scenarios in parallel, as far as there are workers. The report keeps their order. */
+export async function checkScenarios(
+  scenarios: readonly Runnable[],
+  leftOut: readonly Checkable[],
+  options: CheckOptions,
+): Promise<CheckReport> {
+  const checked = await Promise.all(scenarios.map((scenario) => checkScenario(scenario, options)));
+  const most = Math.max(...LOOKS, ...checked.map(({ seeds }) => seeds.length));
+  return reportOf(checked, options.looks ?? looksFor(0).filter((seeds) => seeds <= most), leftOut);
+}
+
+/** The document of a check. */
+export function reportOf(
+  scenarios: CheckedScenario[],
+  looks: readonly number[],
+  leftOut: readonly Checkable[] = [],
+): CheckReport {
+  const verdicts = scenarios.flatMap(allVerdicts);
+  const count = (word: string) => verdicts.filter(({ verdict }) => verdict === word).length;
+  return {
+    format: CHECK_FORMAT,
+    version: CHECK_VERSION,
+    engine: { name: "hongbao", version: engineVersion() },
+    looks: [...looks],
+    scenarios,
+    leftOut: leftOut.map(({ file, scenario: { name } }) => ({ file, name })),
+    counts: Object.fromEntries(VERDICTS.map((word) => [word, count(word)])) as CheckReport["counts"],
+  };
+}
+
+async function checkScenario(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
+  const judged = await checkBudgets(runnable, options);
+  const checked =
+    options.testsDefaults && judged.verdicts.some(({ verdict }) => verdict !== "pass")
+      ? await (await import("./check-defaults.ts")).withDefaultsOfCheck(judged, runnable, options)
+      : judged;
+  if (runnable.gate === undefined) return checked;
+  return (await import("./check-gate.ts")).withGate(checked, runnable, runnable.gate, options);
+}
+
+async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<CheckedScenario> {
+  const { policy, executor, signal } = options;
+  const { scenario, window, limits, tooCoarse } = runnable;
+  // No number of seeds passes a budget at a scale that is too coarse.
+  const looks = options.looks ?? (tooCoarse === undefined ? undefined : LOOKS);
+  const judge = async (anyScenario: AnyScenario, runner = executor) => {
+    const decision = new Decision(limits, looks);
+    const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
+    const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, decision, runner, {
+      signal,
+    });
+    return { replicated, verdicts: decision.all };
+  };
+  const texts = new Map<string, string>();
+  const { replicated, verdicts } = await judge(scenario, keepingMisses(executor, texts));
+  const decisive = await atDecidingScale(runnable, replicated, verdicts, options);
+  const architecture = architectureOf(scenario);
+  const range = architecture && workRangeOf(architecture);
+  const checked = (all: readonly Verdict[]) =>
+    withRows(
+      checkedScenario(runnable, replicated, all, policy, decisive),
+      texts,
+      runnable.flags,
+      options.seenRuns,
+    );
+  if (range === undefined) return checked(verdicts);
+  const ends = await Promise.all(range.ends.map((end) => judge(end)));
+  const isSure = ({ id, verdict }: Verdict) =>
+    ends.every((end) => end.verdicts.some((other) => other.id === id && other.verdict === verdict));
+  const sure = verdicts.map(
+    (verdict): Verdict => (isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why }),
+  );
+  return checked(sure);
+}
+
+/** A run at the deciding scale takes at most as long as this number of coarse runs: about as many as a check may take. */
+const COARSE_RUNS_MAX = 20;
+
+/** If budgets fail at a scale that is too coarse, judges them by one run at the deciding scale, unless that takes too long. */
+async function atDecidingScale(
+  { scenario, window, limits, tooCoarse }: Runnable,
+  { interrupted, error }: ReplicationOutcome,
+  judged: readonly Verdict[],
+  { executor, signal }: CheckOptions,
+): Promise<readonly Verdict[]> {
+  const k = scaleOf(scenario, window);
+  if (tooCoarse === undefined || k === null || k > COARSE_RUNS_MAX * tooCoarse.decidingK) return [];
+  if (interrupted || error !== null || !judged.some(({ verdict }) => verdict === "fail")) return [];
+  const decision = new Decision(limits, [1]);
+  const task = { scenario, ...window, k: tooCoarse.decidingK };
+  const seeds = () => seedsOf(scenario.run.seed, 1);
+  const { replications } = await replicate(task, seeds, decision, executor, { signal });
+  return replications.every(({ complete }) => complete) ? decision.all : [];
+}
+
+/**
+ * The verdicts on one scenario, each with the budget's position in the file and its effect on the exit code.
+ *
+ * @param decisive verdicts of a run at the deciding scale, if that of the others is too coarse
+ */
+export function checkedScenario(
+  { file, scenario, sha256, simulation, places, defaultsAt, window, flags, tooCoarse }: Runnable,
+  { replications, interrupted, error, blame }: ReplicationOutcome,
+  judged: readonly Verdict[],
+  policy: Policy,
+  decisive: readonly Verdict[] = [],
+): CheckedScenario {
+  const verdicts = judged.map((verdict) =>
+    tooCoarse === undefined
+      ? verdict
+      : coarseVerdict(
+          verdict,
+          tooCoarse,
+          decisive.find(({ id }) => id === verdict.id),
+        ),
+  );
+  const onlyIf = conditionOf(replications, verdicts);
+  const has = (word: Verdict["verdict"]) => verdicts.some(({ verdict }) => verdict === word);
+  const caveat = has("pass") && !has("fail") ? caveatOf(replications) : undefined;
+  const set = flags.filter((_, i) => flags[i - 1] === "--set");
+  return {
+    file,
+    name: scenario.name,
+    ...(set.length === 0 ? {} : { set }),
+    sha256,
+    simulation,
+    start: architectureOf(scenario)?.run.from ?? null,
+    k: scaleOf(scenario, window),
+    seeds: replications.map(({ seed }) => seed),
+    events: replications.reduce((sum, { events }) => sum + events, 0),
+    interrupted,
+    error,
+    ...(blame === undefined ? {} : { blame }),
+    ...(onlyIf === undefined
+      ? {}
+      : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
+    ...(caveat && { caveat }),
+    ...(architectureOf(scenario)?.plan !== undefined && { hasPlan: true as const }),
+    verdicts: verdicts.map((verdict) => ({
+      ...verdict,
+      place: places[verdict.budget] ?? { file, line: null, column: null },
+      replay: verdict.worst === null ? null : replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags]),
+      level: levelOf(verdict, policy),
+      ...(verdict.verdict === "pass" && mergedAssumptions(budgetFigures(replications, verdict.id))),
+    })),
+  };
+}
+
+/** The conditions under which budgets pass although the scenario does not state them: the maximum need of all seeds. */
+function conditionOf(replications: readonly Replication[], verdicts: readonly Verdict[]): string | undefined {
+  const figures = replications.flatMap(({ budgets }) => budgets);
+  const isGood = (verdict: Verdict) =>
+    verdict.verdict === "pass" &&
+    figures.some((figure) => figure.id === verdict.id && asksForGood(figure, verdict));
+  if (!verdicts.some(isGood)) return undefined;
+  const most = new Map<string, Need>();
+  for (const need of replications.flatMap(({ needs = [] }) => needs))
+    if (need.most > (most.get(need.key)?.most ?? 0)) most.set(need.key, need);
+  const conditions = conditionsOf([...most.values()]);
+  if (conditions.length === 0) return undefined;
+  return plainText(msg`This assumes that ${needsSentence(conditions, "has")}. ${keysSentence(conditions)}`);
+}
+
+/** The warning of the first run that has one, and the number of runs with a warning. */
+function caveatOf(replications: readonly Replication[]): string | undefined {
+  const warned = replications.flatMap(({ seed, caveats }) =>
+    caveats
+      ? {
+          seed,
+          caveat: warningText(
+            caveats.map(({ kind, text }) => ({ kind, text: `${text} (warning[${kind}])` })),
+          ),
+        }
+      : [],
+  );
+  const [first] = warned;
+  if (first === undefined) return undefined;
+  const run = runAmongText(
+    first.seed,
+    replications.map(({ seed }) => seed),
+  );
+  if (warned.length === 1) return `But in ${run} (--seed=${first.seed}), ${first.caveat}.`;
+  const runs = `${warned.length < replications.length ? `${warned.length} of` : "all"} ${replications.length} runs`;
+  return warned.every(({ caveat }) => caveat === first.caveat) && warned.length === replications.length
+    ? `But ${runs} have this warning: ${first.caveat}.`
+    : `But ${runs} have a warning. For example, in ${run} (--seed=${first.seed}), ${first.caveat}.`;
+}

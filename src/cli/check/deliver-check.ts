@@ -1,0 +1,89 @@
+import { allVerdicts, type CheckReport, type Policy } from "../../analysis/check/check-report.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
+import { type Arguments, flag } from "../command.ts";
+import { EXIT, type ExitCode } from "../exit-code.ts";
+import { isStepSummary, repositoryPath } from "./github-step.ts";
+import { runFailure } from "../input-error.ts";
+import type { SeenRuns } from "./seen-misses.ts";
+import { mayColour, type Terminal } from "../terminal/terminal.ts";
+import { type Targets, writeTargets } from "../files/written-outputs.ts";
+
+/** File formats of a check, besides text and JSON. */
+export const CHECK_FORMATS = ["junit", "markdown", "html"] as const;
+type CheckFormat = (typeof CHECK_FORMATS)[number];
+
+/** Prints a check's report and writes it in all requested formats. */
+export async function deliverCheck(
+  report: CheckReport,
+  targets: Targets<CheckFormat>,
+  args: Arguments,
+  terminal: Terminal,
+  seenRuns?: SeenRuns,
+): Promise<void> {
+  const { stdout, env } = terminal;
+  // If a file cannot be written, the verdicts are still printed.
+  const { failure } = await writeTargets(
+    targets,
+    (format, bytesMax) => textOf(format, report, bytesMax, seenRuns),
+    terminal,
+  );
+  if (flag(args, "json")) await stdout.write(documentText(report), "data");
+  else {
+    const { checkAnswer } = await import("../../report/check/check-answer.ts");
+    const { checkText } = await import("../../analysis/check/output/check-text.ts");
+    const { wrapped } = await import("../../result/text/terminal-text.ts");
+    const { tone, headline, details } = checkAnswer(report.scenarios, () => true);
+    const isOne = report.scenarios.length === 1;
+    // Below the answer on one scenario, its missed budgets and failures follow at once.
+    const told = [headline, ...details.slice(0, isOne && tone === "bad" ? 0 : 1)];
+    const answer = `${wrapped(told.join(" ").replaceAll("\u00a0", " "), 80, "").join("\n")}\n`;
+    const verdicts = checkText(report, { colour: mayColour(stdout, env) }, told);
+    // The text on several scenarios is long, so their answer comes last, where the log of a build ends.
+    await stdout.write(isOne ? `${answer}\n${verdicts}` : `${verdicts}\n${answer}`, "painted");
+  }
+  if (args.github ?? env.GITHUB_ACTIONS === "true") await annotate(report, targets, terminal);
+  if (failure !== undefined) throw failure;
+}
+
+/** Makes GitHub show each verdict at the line of its budget. */
+export async function annotate(
+  report: CheckReport,
+  targets: Targets<string>,
+  { stderr, env }: Terminal,
+): Promise<void> {
+  const { checkAnnotations } = await import("../../analysis/check/output/github.ts");
+  const inSummary = [...targets.keys()].some((file) => isStepSummary(file, env));
+  const annotations = checkAnnotations(report, {
+    repositoryPath: (file) => repositoryPath(file, env),
+    allIn: `the ${inSummary ? "summary" : "log"} of this step`,
+  });
+  await stderr.write(annotations, "commands");
+}
+
+async function textOf(
+  format: CheckFormat,
+  report: CheckReport,
+  bytesMax?: number,
+  seenRuns?: SeenRuns,
+): Promise<string> {
+  switch (format) {
+    case "junit":
+      return (await import("../../analysis/check/output/junit.ts")).checkJunit(report);
+    case "markdown":
+      return (await import("../../analysis/check/output/check-markdown.ts")).checkMarkdown(report, bytesMax);
+    case "html":
+      return (await import("./check-html.ts")).checkHtml(report, seenRuns);
+  }
+}
+
+/** @throws InputError if a run failed because of its scenario, Error if it failed because of a bug */
+export function exitOfCheck({ scenarios }: CheckReport, { failOn }: Policy, interrupted: boolean): ExitCode {
+  const broken = scenarios.filter(({ error }) => error !== null);
+  const [first] = [...broken.filter(({ blame }) => blame === undefined), ...broken];
+  if (first !== undefined) throw runFailure(`${first.file}: ${first.error}`, first.blame);
+  if (interrupted) return EXIT.interrupted;
+  if (failOn === "never") return EXIT.ok;
+  const errors = scenarios.flatMap(allVerdicts).filter(({ level }) => level === "error");
+  if (errors.length === 0) return EXIT.ok;
+  return errors.some(({ verdict }) => verdict === "fail") ? EXIT.budgetFailed : EXIT.undecided;
+}

@@ -1,0 +1,25 @@
+import { whyNoQuantile } from "../../scenario/budgets/unknown-spread.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import type { Checkable } from "../engine.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+
+/** Names the budgets that a search leaves out, because they have no verdict at any load. */
+export async function noteUnjudgedGoals(scenario: AnyScenario, { stderr }: Terminal): Promise<void> {
+  const architecture = architectureOf(scenario);
+  if (architecture === undefined) return;
+  for (const budget of architecture.budgets) {
+    const why = whyNoQuantile(budget, architecture);
+    if (why !== undefined) await stderr.write(`Note: budget “${budget.id}” is left out: ${why}\n`);
+  }
+  const { estimateLoad } = await import("../../scenario/flow/flow.ts");
+  const { notesOnWalletBudgets } = await import("../../scenario/notes/notes-on-wallet-budgets.ts");
+  for (const note of notesOnWalletBudgets(architecture, estimateLoad(architecture)))
+    await stderr.write(`Note: ${note}\n`);
+}
+
+/** For commands that give verdicts on budgets only. */
+export async function noteUnjudgedGate({ file, gate }: Checkable, { stderr }: Terminal): Promise<void> {
+  if (gate !== undefined)
+    await stderr.write(`${file}: this command ignores the failure gate; hongbao check tests it\n`);
+}

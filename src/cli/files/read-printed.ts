@@ -1,0 +1,54 @@
+import type { z } from "zod";
+import type { MeasuredScale } from "../../findings/compare/measured-scale.ts";
+import type { CheckedScenario } from "../../analysis/check/check-report.ts";
+import { brokenPlaces } from "../../result/json/broken-places.ts";
+import { upgradedVerdict } from "../../result/json/older-budget-texts.ts";
+import type { Result } from "../../result/result.ts";
+import { InputError } from "../input-error.ts";
+import { readJson } from "./read-text.ts";
+import { isOfScenario } from "../same-run.ts";
+
+/**
+ * The verdicts of `hongbao check --json` on the scenario of a result. If several scenarios of the file simulate the same, it prefers the
+ * one with the same budgets.
+ *
+ * @throws InputError naming the file and what is wrong with it
+ */
+export async function readChecked(source: string, scenario: Result["scenario"]): Promise<CheckedScenario> {
+  const { checkReportSchema } = await import("../../analysis/check/check-report.ts");
+  const { scenarios } = await readOutput(source, checkReportSchema, "check --json");
+  const found =
+    scenarios.find(({ sha256 }) => sha256 === scenario.sha256) ??
+    scenarios.find((checked) => isOfScenario(checked, scenario));
+  if (found !== undefined) return { ...found, verdicts: found.verdicts.map(upgradedVerdict) };
+  const judged = scenarios.map(({ name }) => `"${name}"`).join(", ");
+  throw new InputError(
+    `${source} contains verdicts on ${judged || "no scenario"}, expected the scenario of the result, "${scenario.name}", with the same values`,
+  );
+}
+
+/**
+ * The output of `hongbao run --measure-scale --json` for the scenario and scale of a result.
+ *
+ * @throws InputError naming the file and what is wrong with it
+ */
+export async function readScaleError(
+  source: string,
+  { scenario, scale }: Pick<Result, "scenario" | "scale">,
+): Promise<MeasuredScale> {
+  const { measuredScaleSchema } = await import("../../findings/compare/measured-scale.ts");
+  const measured = await readOutput(source, measuredScaleSchema, "run --measure-scale --json");
+  const { name, sha256, k } = measured;
+  if (!isOfScenario(measured, scenario) || k !== scale.k)
+    throw new InputError(
+      `${source} was measured for "${name}" (SHA-256 ${sha256.slice(0, 12)}) at 1/${k}, expected the scenario and the scale of the result, "${scenario.name}" (${scenario.sha256.slice(0, 12)}) at 1/${scale.k}`,
+    );
+  return measured;
+}
+
+/** Reads a file with the JSON output of a command. */
+async function readOutput<T>(source: string, schema: z.ZodType<T>, command: string): Promise<T> {
+  const { success, data, error } = schema.safeParse(await readJson(source));
+  if (success) return data;
+  throw new InputError(`${source} is not the output of hongbao ${command}: ${brokenPlaces(error.issues)[0]}`);
+}

@@ -1,0 +1,120 @@
+import { basename, dirname, join, resolve } from "node:path";
+import { type Arguments, type Context, flag, listOption, textOption } from "../../cli/command.ts";
+import type { LoadedLab } from "../../cli/engine.ts";
+import { EXIT, type ExitCode } from "../../cli/exit-code.ts";
+import { InputError } from "../../cli/input-error.ts";
+import {
+  type OutputFile,
+  prepareFolder,
+  staleFiles,
+  staleFilesText,
+  writeRun,
+} from "../files/output-folder.ts";
+import { withProgress } from "../terminal/progress-line.ts";
+import { repeatCommand } from "../../cli/repeat-command.ts";
+import { nameOf } from "../files/standard-input.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
+import { RequestsFile } from "./requests-file.ts";
+
+/** `hongbao run` of a lab: result.json, its tables, a page, and a summary. A lab has no clock and no scale. */
+export async function runLabCommand(
+  lab: LoadedLab,
+  file: string,
+  args: Arguments,
+  context: Context,
+): Promise<ExitCode> {
+  const { terminal } = context;
+  for (const name of ["scale", "from", "to"])
+    if (args[name] !== undefined)
+      throw new InputError(
+        `--${name}: not available for labs; set run.requests and run.replications instead`,
+      );
+  if (args.workers !== undefined)
+    throw new InputError("--workers: not available for labs, which run on one thread");
+  if (args.markdown !== undefined)
+    throw new InputError("--markdown: not available for labs; hongbao check has it");
+  if (flag(args, "probe-recovery"))
+    throw new InputError(
+      "--probe-recovery: not available for labs; use sentAt of a source to see whether it recovers",
+    );
+  const folder = textOption(args, "out") ?? join("reports", nameOf(file));
+  const seed = textOption(args, "seed") ?? lab.seed;
+  await prepareFolder(folder, lab.files);
+  const requests = await openRequests(textOption(args, "requests"), folder, lab.files);
+  return withProgress(args, terminal, async ({ progress, shouldStop }) => {
+    const simulated = await lab.run({
+      seed,
+      shouldStop,
+      onRequest: requests && ((request) => requests.add(request)),
+      onProgress: ({ share, replication, events }) =>
+        progress?.update({ clock: `replication ${replication + 1}`, share, events }),
+    });
+    progress?.end();
+    const command = repeatCommand({ file, seed, sets: listOption(args, "set") });
+    await deliver({ ...simulated, command }, folder, args, context, requests);
+    return shouldStop() ? EXIT.interrupted : verdict(simulated);
+  }).finally(() => requests?.discard());
+}
+
+/** @throws InputError if the file cannot be written, or if the run writes another file of that name */
+async function openRequests(
+  path: string | undefined,
+  folder: string,
+  inputs: readonly string[],
+): Promise<RequestsFile | undefined> {
+  if (path === undefined) return undefined;
+  const { LAB_TABLE_FILES } = await import("../../result/lab/lab-tables.ts");
+  const others = ["result.json", "report.html", ...LAB_TABLE_FILES].map((name) => resolve(folder, name));
+  if (others.includes(resolve(path)))
+    throw new InputError(`--requests: the run writes another file to ${path}, choose another name`);
+  return RequestsFile.open(path, inputs);
+}
+
+async function deliver(
+  result: LabResult,
+  folder: string,
+  args: Arguments,
+  { terminal: { stdout, stderr }, engine }: Context,
+  requests: RequestsFile | undefined,
+): Promise<void> {
+  const { csvText } = await import("../../result/csv/table.ts");
+  const { labTables } = await import("../../result/lab/lab-tables.ts");
+  const text = documentText(result);
+  const files: OutputFile[] = [
+    { name: "result.json", text: () => text },
+    ...(flag(args, "no-report") ? [] : [{ name: "report.html", text: () => engine.renderLab(result) }]),
+    ...labTables(result).map((table) => ({ name: table.file, text: () => csvText(table) })),
+  ];
+  // If the folder cannot be written, the result is still printed.
+  let failure: unknown;
+  await writeRun(folder, files).catch((error: unknown) => {
+    failure = error;
+  });
+  const names = files.map(({ name }) => name);
+  const footer = failure === undefined ? [`Wrote ${names.join(", ")} to ${folder}`] : [];
+  await requests?.finish().then(
+    (rows) => footer.push(`Wrote ${rows} requests to ${requests.path}`),
+    (error: unknown) => {
+      failure ??= error;
+    },
+  );
+  if (flag(args, "json")) {
+    await stdout.write(text, "data");
+    if (footer.length > 0) await stderr.write(`${footer.join("\n")}\n`);
+  } else {
+    const { labSummary } = await import("../../result/lab/lab-summary.ts");
+    await stdout.write(labSummary(result, { footer }));
+  }
+  if (failure !== undefined) throw failure;
+  if (requests !== undefined && resolve(dirname(requests.path)) === resolve(folder))
+    names.push(basename(requests.path));
+  const staleNames = await staleFiles(folder, names);
+  if (staleNames.length > 0) await stderr.write(staleFilesText(staleNames));
+}
+
+/** The exit code: a missed exact value fails the run, like a failed budget. A run that is too short for a verdict is undecided. */
+function verdict({ complete, exact }: LabResult): ExitCode {
+  if (exact.some((value) => value.verdict === "fails")) return EXIT.budgetFailed;
+  return complete && exact.every((value) => value.verdict === "holds") ? EXIT.ok : EXIT.undecided;
+}

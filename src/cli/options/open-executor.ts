@@ -1,0 +1,100 @@
+import { buildVersion } from "../../analysis/execute/build-version.ts";
+import type { Executor } from "../../analysis/execute/executor.ts";
+import { type QueueAddress, queueAddress } from "../../analysis/execute/queue/address.ts";
+import { refusalOf } from "../../analysis/execute/queue/refusal.ts";
+import { type Arguments, type Context, oneValue, textOption } from "../command.ts";
+import { InputError } from "../input-error.ts";
+import type { Terminal } from "../terminal/terminal.ts";
+import { runsAtATime, WORKERS } from "./workers-option.ts";
+
+/** Where runs are executed: a number of workers on this machine, or the address of a queue. */
+export type ExecutionPlace = number | QueueAddress;
+
+/** `--workers` and `--queue`, for yargs. */
+export const WHERE_OPTIONS = {
+  workers: WORKERS,
+  queue: oneValue(
+    "Send the runs to this queue (redis:// or rediss://), for hongbao worker to execute on any machine",
+  ),
+};
+
+/** `--workers` or `--queue`. */
+export function whereOption(args: Arguments, env: Terminal["env"]): ExecutionPlace {
+  const [workers, queue] = [textOption(args, "workers"), textOption(args, "queue")];
+  if (queue === undefined) return runsAtATime(workers);
+  if (workers !== undefined)
+    throw new InputError("--workers: not available with --queue; give it to hongbao worker");
+  return queueOption(queue, env);
+}
+
+export function openExecutor(where: ExecutionPlace, { terminal, engine }: Context): Promise<Executor> {
+  return typeof where === "number" ? engine.executor(where) : openQueue(where, buildVersion(), terminal);
+}
+
+/** Unlike a password in an option, one in the environment appears in no process list and no shell history. */
+export const PASSWORD_VARIABLE = "HONGBAO_QUEUE_PASSWORD";
+
+/** `--queue redis://...`. The address is never printed, because it may hold a password. */
+export function queueOption(text: string, env: Terminal["env"]): QueueAddress {
+  try {
+    return queueAddress(text, env[PASSWORD_VARIABLE]);
+  } catch (error) {
+    if (!(error instanceof RangeError)) throw error;
+    throw new InputError(`--queue: ${error.message}`);
+  }
+}
+
+/** An executor whose runs are executed by the workers of a queue. */
+export async function openQueue(
+  address: QueueAddress,
+  version: string,
+  { stderr }: Terminal,
+): Promise<Executor> {
+  return withQueue(address, async () => {
+    const { queueExecutor } = await import("../../analysis/execute/queue/queue-executor.ts");
+    const printStatus = (text: string): void => void stderr.write(`${text}\n`);
+    const executor = await queueExecutor({
+      address,
+      version,
+      onWorkers: (workers) =>
+        printStatus(
+          workers === 0
+            ? `No worker is connected to ${address.shown}: start one with hongbao worker --queue`
+            : `${workers} ${workers === 1 ? "worker is" : "workers are"} connected to ${address.shown}`,
+        ),
+      onAway: () => printStatus(awayText(address)),
+      onEviction: (policy) =>
+        printStatus(
+          `${address.shown} deletes keys when its memory is full, and their runs are repeated: set maxmemory-policy to noeviction (now ${policy})`,
+        ),
+    });
+    const refused = (error: unknown): never => {
+      throw refusedBy(address, error) ?? error;
+    };
+    return { ...executor, execute: (...jobs) => executor.execute(...jobs).catch(refused) };
+  });
+}
+
+/** The error for a refusal by the server, for example because it is full or read-only; undefined for any other error. */
+function refusedBy({ shown }: QueueAddress, error: unknown): InputError | undefined {
+  const isRefusal = error instanceof Error && error.name === "ReplyError";
+  return isRefusal ? new InputError(`--queue: ${shown} returned an error: ${refusalOf(error)}`) : undefined;
+}
+
+export function awayText({ shown }: QueueAddress): string {
+  return `${shown} does not respond: the runs continue when it does`;
+}
+
+/** Turns errors of the queue into input errors: missing packages, a refusal, a server that cannot be reached. */
+export async function withQueue<T>(address: QueueAddress, work: () => Promise<T>): Promise<T> {
+  try {
+    return await work();
+  } catch (error) {
+    if (error instanceof Error && "code" in error && /MODULE_NOT_FOUND$/.test(`${error.code}`))
+      throw new InputError("--queue: it needs two more packages: npm install bullmq@6 ioredis@5");
+    throw (
+      refusedBy(address, error) ??
+      new InputError(`--queue: ${error instanceof Error ? error.message : String(error)}`)
+    );
+  }
+}

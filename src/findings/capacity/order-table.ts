@@ -1,0 +1,147 @@
+import { sum } from "d3-array";
+import { amountText } from "../../result/schema/bill.ts";
+import {
+  type Choice,
+  costOf,
+  missesGate,
+  type Order,
+  type OrderCell,
+  type OrderItem,
+  type Purpose,
+} from "../../result/capacity/order.ts";
+import { listText } from "../../result/text/listed.ts";
+import { capitalised } from "../../result/text/message.ts";
+import { percentText } from "../../result/number-text.ts";
+import type { ReportTable, Tone } from "../../result/text/report-table.ts";
+
+export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {
+  nothing: "no change",
+  minimum: "just enough",
+  reserve: "with headroom",
+  survives: "survives a failure",
+  fullAnswers: "no degradation",
+};
+
+export const letterOf = ({ choices }: Order, choice: Choice): string =>
+  "ABCDE".charAt(choices.indexOf(choice));
+
+/** Of merged choices, doing nothing gives the name, or else the reserve. */
+export const purposeOf = ({ purposes }: Choice): Purpose =>
+  purposes.find((purpose) => purpose !== "minimum") ?? "minimum";
+
+/** "C (with headroom)" */
+export const choiceName = (order: Order, choice: Choice): string =>
+  `${letterOf(order, choice)} (${PURPOSE_NAMES[purposeOf(choice)]})`;
+
+export const recommendedOf = ({ choices, recommended }: Order): Choice | undefined =>
+  choices[recommended ?? -1];
+
+/** The mark of the choice that an answer is about. */
+export const markOf = (order: Order): { text: string; tone: Tone } =>
+  missesGate(order) ? { text: "Gate not passed", tone: "bad" } : { text: "Recommended", tone: "good" };
+
+/** "with 20 % more traffic" */
+export function caseName({ reserve, assumption }: Order, kind: OrderCell["case"]): string {
+  const margin = percentText(reserve);
+  return {
+    planned: "at the planned traffic",
+    moreWork: assumption ? `if processing takes ${margin} longer` : `with ${margin} more traffic`,
+    lessWork: assumption ? `if processing takes ${margin} less time` : `with ${margin} less traffic`,
+    failure: "after a failure",
+  }[kind];
+}
+
+export const signedText = (amount: number): string =>
+  `${amount < 0 ? "−" : "+"}${amountText(Math.abs(amount))}`;
+
+const NO_PRICE = "no price";
+
+export function extraCostText(choice: Pick<Choice, "items">): string {
+  const cost = costOf(choice);
+  return cost === null ? NO_PRICE : signedText(cost);
+}
+
+/** Whether the cost of a choice leaves out a part that it enlarges. */
+export const isPartlyPriced = ({ items }: Choice): boolean =>
+  items.some(({ from, to, cost }) => to > from && cost === null);
+
+/** The rows by which an option is larger than today's system. */
+export const grownItems = ({ items }: Choice): OrderItem[] =>
+  items.filter(({ from, to, isImplied }) => to > from && !isImplied);
+
+export const addedBy = (items: readonly OrderItem[]): number => sum(items, ({ from, to }) => to - from);
+
+/** The growth of an amount, for the headline and both tables: "7.1 %". */
+export const growthText = (items: readonly OrderItem[]): string =>
+  percentText(addedBy(items) / (sum(items, ({ from }) => from) || 1), 2);
+
+/** A smaller share is a handful of simulated requests. */
+export const VISIBLE_SHARE_MIN = 1e-4;
+
+export const shareText = (share: number): string =>
+  share === 0
+    ? "0 %"
+    : share < VISIBLE_SHARE_MIN
+      ? `<${percentText(VISIBLE_SHARE_MIN)}`
+      : percentText(share, 2);
+
+export const goalIds = (goals: readonly string[]): string =>
+  listText(
+    goals.map((id) => `“${id}”`),
+    2,
+  );
+
+/** "Servers of shop in Europe" */
+function itemName({ what, label = what, region, campus }: OrderItem): string {
+  const place = campus === undefined ? region : `data centre ${campus}`;
+  return `${capitalised(label)}${place === undefined ? "" : ` in ${place}`}`;
+}
+
+/** The row of a value. If several components get the value, a second row has their number, their total and the cost. */
+function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
+  const { from, to, copies, texts, addedText, cost } = item;
+  const added = (copies ?? 1) * (to - from);
+  const row = [
+    itemName(item),
+    texts?.join("\u00a0→ ") ?? [from, to].map(amountText).join("\u00a0→\u00a0"),
+    texts ? `+${growthText([item])}` : signedText(to - from),
+  ];
+  const each = cost === null || texts ? "" : amountText(cost / added);
+  const prices = hasPrices ? [each, cost === null ? NO_PRICE : signedText(cost)] : [];
+  if (copies === undefined) return [[...row, ...prices]];
+  return [
+    [...row, ...prices.map(() => "")],
+    [
+      `\u00a0\u00a0for all ${amountText(copies)}`,
+      "",
+      addedText ? `+${addedText}` : signedText(added),
+      ...prices,
+    ],
+  ];
+}
+
+export const hasTotalRow = ({ bill }: Order, { items }: Choice): boolean => bill !== null && items.length > 1;
+
+export const UNIT_PRICE_COLUMN = 3;
+
+/** Each value that an option changes, by component and place. */
+export function itemsTable(order: Order, choice: Choice): ReportTable {
+  const { bill } = order;
+  const rows = choice.items.flatMap((item) => itemRows(item, bill !== null));
+  return {
+    caption: "",
+    columns: ["Resource", "Today → new", "Added", ...(bill ? [`${bill.unit} each`, bill.unit] : [])],
+    rows: hasTotalRow(order, choice)
+      ? [
+          ...rows,
+          [
+            "Total",
+            "",
+            "",
+            "",
+            `${isPartlyPriced(choice) && costOf(choice) ? "≥ " : ""}${extraCostText(choice)}`,
+          ],
+        ]
+      : rows,
+  };
+}

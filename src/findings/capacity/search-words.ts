@@ -1,0 +1,192 @@
+import type { Answer } from "../../result/schema/answer.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
+import type { MixResult } from "../../result/capacity/mix-result.ts";
+import type { System } from "../../result/capacity/system.ts";
+import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
+import { budgetText } from "../../result/text/figure-text.ts";
+import { capitalised } from "../../result/text/message.ts";
+import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
+import { inOwnWords } from "../../result/parts/kinds.ts";
+import { countWithDigits } from "../../result/text/people-text.ts";
+import { goalsText } from "../run/verdict-text.ts";
+import { brokenThroughout } from "./budget-used.ts";
+import { groupedText, nounAt, partText } from "./size-words.ts";
+
+/** The answer of a search. Its page and the terminal begin with it. */
+export interface SearchAnswer extends Answer {
+  /** The figure that the headline is about. */
+  readonly figure: string;
+  /** Further sentences for the terminal. The page shows them in its picture and below it. */
+  readonly more: readonly string[];
+  /** Sentences with options or commands. The page folds them away. */
+  readonly hints?: readonly string[];
+  /** A warning on the last of the details. */
+  readonly caveat?: string | undefined;
+  /** A warning in red: a failure that today's traffic does not survive. */
+  readonly but?: string | undefined;
+}
+
+/** The answer of any search whose scale is too coarse. It names no figure that a reader could buy by. */
+export const coarseAnswer = (
+  { k, decidingK }: TooCoarse,
+  wanted: "capacity plan" | "limit",
+): SearchAnswer => ({
+  tone: "warn",
+  figure: "",
+  headline: `No ${wanted}: the simulation was too coarse`,
+  details: [
+    `At scale 1/${k}, too few requests are simulated to tell which component saturates.`,
+    `Scale 1/${decidingK} is fine enough, and takes ${countText(k / decidingK, 2)} times as long.`,
+  ],
+  more: [],
+  hints: [`Repeat the command with --scale 1/${decidingK}`],
+});
+
+/** Adds the warning of a search that has not tested the failures that must be survived. */
+export function withUntestedSurvival(
+  { isSurvivalUntested }: Pick<CapacityResult, "isSurvivalUntested">,
+  answer: SearchAnswer,
+): SearchAnswer {
+  if (!isSurvivalUntested) return answer;
+  const warning = "The failures that must be survived (failures.survive) were not tested.";
+  return {
+    ...answer,
+    tone: answer.tone === "good" ? "warn" : answer.tone,
+    but: [answer.but ?? [], warning].flat().join(" "),
+    hints: [...(answer.hints ?? []), "To find sizes that survive them, use --plan instead of --vary."],
+  };
+}
+
+/** "163,000", "8.4": requests in the busiest second at a load. With two digits, the loads on both sides of a limit would look alike. */
+export function perSecondText({ own }: Pick<System, "own">, load: number): string {
+  const perSecond = (own.perSecond * load) / own.load;
+  return perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
+}
+
+/** "160,000 requests/s" */
+export const requestsText = (figure: string): string => `${figure} requests/s`;
+
+/** A factor before the noun that it is compared with: "12 % more than", "twice", "2.5 times". */
+export function comparisonText(factor: number): string {
+  const text = countText(factor, 2);
+  if (factor === 1) return "the same as";
+  if (text === "2") return "twice";
+  if (factor > 2) return `${text} times`;
+  return `${percentText(Math.abs(factor - 1), 2)} ${factor > 1 ? "more" : "less"} than`;
+}
+
+export const uncapitalised = (text: string): string => text.charAt(0).toLowerCase() + text.slice(1);
+
+/** The label of a failure as a condition: "if one server of shop is down". */
+export const ifText = (label: string): string => `if ${uncapitalised(label)}`;
+
+/** Most scenarios have one set, and do not know the word. */
+export const inScenarioWords = (system: System | undefined, text: string): string =>
+  system?.hasOneSet ? inOwnWords(text, true) : text;
+
+/** A tested value without and with its unit: "38" and "38 access servers", "160,000" and "160,000 requests/s". */
+export function valueTexts(
+  { axis, system }: Pick<CapacityResult, "axis" | "system">,
+  { number, text }: Place,
+): [string, string] {
+  if (axis !== LOAD)
+    return nounAt(axis) === undefined
+      ? [text, text]
+      : [groupedText(text), inScenarioWords(system, partText(axis, text))];
+  if (system === undefined) return [factorText(number), `${factorText(number)} times the scenario’s traffic`];
+  const figure = perSecondText(system, number);
+  return [figure, requestsText(figure)];
+}
+
+/** "at 140 requests/s", "with 3 servers of web", "with client.retries=2" */
+export function atText(result: Pick<CapacityResult, "axis" | "system">, place: Place): string {
+  const { axis } = result;
+  if (axis !== LOAD && nounAt(axis) === undefined) return `with ${axis}=${place.text}`;
+  return `${axis === LOAD ? "at" : "with"} ${valueTexts(result, place)[1]}`;
+}
+
+/** The numbers of all tested values. */
+export const numbersOf = ({ values, tested }: CapacityResult): readonly number[] =>
+  values ?? tested.plan.points.map((point) => Number.parseFloat(point.values[0] ?? ""));
+
+/** "Budget “fast” is missed" */
+export function missedText(result: CapacityResult): string {
+  const ids = brokenThroughout(result).map(({ id }) => id);
+  if (ids.length === 0) return "A budget is missed";
+  return `${capitalised(goalsText(ids))} ${ids.length === 1 ? "is" : "are"} missed`;
+}
+
+/** A missed budget with its metric at a tested value: "budget “fast” is missed: p99 latency is 2.4 s; it must be at most 2 s". */
+export function missAt(
+  { budgets, tested }: Pick<MixResult, "budgets" | "tested">,
+  place: number,
+  id: string,
+): string {
+  const budget = budgets.find((budget) => budget.id === id);
+  const at = tested.figures.findIndex((figure) => figure.budgeted && figure.id === id);
+  const estimate = tested.points[place]?.figures[at]?.estimate;
+  const name = goalsText([id]);
+  if (budget === undefined) return `${name} is missed`;
+  const { text, max, min } = budget;
+  const isWithin = estimate !== undefined && estimate <= (max ?? estimate) && estimate >= (min ?? estimate);
+  // A budget can be missed although its metric is within the limit, because the metric would grow in a longer run.
+  if (isWithin) return `${name} would be missed in a longer run`;
+  return estimate === undefined
+    ? `${name} is missed: ${text} is too large to measure`
+    : `${name} is missed: ${budgetText(budget, estimate)}`;
+}
+
+/** The part with the highest utilisation, for the end of a sentence: "; web servers 97 % busy". */
+export function fullestText(
+  parts: readonly { readonly name: string; readonly busy: number | null }[],
+): string {
+  const [most] = [...parts].sort((a, b) => (b.busy ?? 0) - (a.busy ?? 0));
+  if (most === undefined || most.busy === null || most.busy === 0) return "";
+  return `; ${most.name} ${most.busy >= 1 ? "saturated" : `${busyText(most.busy)} busy`}`;
+}
+
+/** How well the limit is known, in sentences. */
+export function sureText(result: CapacityResult): string[] {
+  const { limit, proven, axis, budgets } = result;
+  if (limit === null || result.gap !== undefined) return [];
+  const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
+  const count = budgets.filter(({ severity }) => severity === "error").length;
+  const what = result.find === "smallest" ? "minimum" : "limit";
+  const where =
+    low === high
+      ? `is ${nounAt(axis) === undefined ? "about " : ""}${most}`
+      : `lies between ${low} and ${most}`;
+  if (proven === null)
+    return [
+      `${axis === LOAD ? "The limit" : `The ${what} ${where}. That`} is only an estimate: the runs could not confirm any value near it. Longer runs may do so.`,
+    ];
+  const passed = `${capitalised(atText(result, proven.at))}, ${count === 1 ? "the budget was" : count === 2 ? "both budgets were" : `all ${count} budgets were`} met in ${simulationsText(proven)}${isGateOpen(result, proven.at.number) ? ", but the failure gate is not known to pass" : ""}.`;
+  if (result.missed) return [passed, `${capitalised(atText(result, result.missed))}, a budget was missed.`];
+  // A second limit would compete with the proven one.
+  if (axis === LOAD || (result.find === "smallest" && nounAt(axis) !== undefined)) return [passed];
+  if (low === high && limit.at.number === proven.at.number && result.find === "smallest") return [passed];
+  const nearest = result.find === "smallest" ? limit.high : limit.low;
+  const isApart = Math.abs(nearest.number / proven.at.number - 1) > APART;
+  return [
+    `The ${what} ${where}${isApart ? ". Results that close to it vary from run to run, so the value above keeps a safety margin" : ""}.`,
+    passed,
+  ];
+}
+
+/** Whether a failure that must be survived has not passed the gate at a proven value. */
+const isGateOpen = ({ afterFailures = [], isSurvivalUntested }: CapacityResult, proven: number): boolean =>
+  isSurvivalUntested === true ||
+  afterFailures.some(({ isRequired, met }) => isRequired && (met?.load ?? 0) < proven);
+
+const simulationsText = ({ seeds, firstMs }: NonNullable<CapacityResult["proven"]>): string =>
+  firstMs === undefined
+    ? `${seeds} runs with different seeds`
+    : `one whole run, and in ${seeds} runs of its first ${durationText(firstMs)} (different seeds)`;
+
+/** A proven value that is further from the limit needs a reason. */
+const APART = 0.02;
+
+/** "97 %", "saturated" */
+export const busyText = (busy: number | null): string =>
+  busy === null ? "-" : busy >= 1 ? "saturated" : percentText(busy, 2);

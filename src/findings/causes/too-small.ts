@@ -1,0 +1,74 @@
+import { sum } from "d3-array";
+import { listText } from "../../result/text/listed.ts";
+import { EXPLAINED } from "../../result/derived/losses.ts";
+import type { Sentence } from "../../result/text/message.ts";
+import { suspectsOf } from "../../result/json/older-reruns.ts";
+import { pathOf } from "../../result/override-path.ts";
+import type { Rerun } from "../../result/schema/reruns.ts";
+import type { Result } from "../../result/result.ts";
+import { type Comparison, harmIn, isMinor, savedBy, savedLike, weightOf } from "../run/comparison.ts";
+import type { FindingOf } from "../run/finding.ts";
+import { isHiddenLimit, shortageText } from "../run/shortage.ts";
+import { ALIKE, isWithin, leavesLittle, TOGETHER, type Tried } from "./tried.ts";
+
+/**
+ * Among sizes that help about equally, the first one is that of the bottleneck. A larger size may spare all requests, whatever caused the load. So
+ * it is a cause only if changes leave a goal, or much of the harm that it ends, and weighs only what they leave.
+ */
+export function tooSmall(
+  result: Result,
+  all: readonly Tried[],
+  changes: readonly Tried[],
+): FindingOf<"tooSmall">[] {
+  const main = changes.filter(({ comparison, goals }) => !isMinor(comparison, goals));
+  const leftBy = (comparison: Comparison) =>
+    harmIn(comparison) - sum(main, ({ at }) => Math.max(0, savedLike(result, at, comparison)));
+  const enlargesHiddenLimit = ({ set }: Comparison) =>
+    set.every((change) => isHiddenLimit(result, pathOf(change)));
+  const sizes = all.filter(
+    ({ comparison, goals }) =>
+      main.length === 0 ||
+      (enlargesHiddenLimit(comparison) &&
+        (goals.length > 0 || savedBy(comparison) > EXPLAINED * harmIn(comparison))) ||
+      goals.some((goal) => !changes.some((change) => change.goals.includes(goal))) ||
+      (!isMinor(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
+  );
+  const most = Math.max(...sizes.map(({ comparison }) => savedBy(comparison)));
+  const best = sizes.find(({ comparison }) => savedBy(comparison) >= ALIKE * most);
+  if (best === undefined) return [];
+  const { rerun, comparison, goals } = best;
+  const share = most > 0 ? Math.min(1, Math.max(0, leftBy(comparison)) / savedBy(comparison)) : 1;
+  const weight = Math.max(share, enlargesHiddenLimit(comparison) ? ALIKE : 0) * weightOf(comparison);
+  const shortage = shortageOf(result, rerun);
+  return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
+}
+
+/** Ten times a size that leaves much harm and meets no goal is not what was lacking, if a fix meets the goals with other sizes alone. */
+export const isOtherSizeEnough = ({ cures = [] }: Result, { rerun, comparison, goals }: Tried): boolean =>
+  goals.length === 0 &&
+  !leavesLittle(comparison) &&
+  cures.some(
+    (cure) =>
+      cure.more.length > 0 &&
+      cure.goals.length > 0 &&
+      cure.missed?.length === 0 &&
+      !cure.set.some((set) => rerun.set.some((other) => pathOf(other) === pathOf(set))),
+  );
+
+/** What was too small, by the sizes that a rerun enlarges. */
+export function shortageOf(result: Result, rerun: Rerun): { what: Sentence; more: Sentence } {
+  const { enlarged } = suspectsOf(rerun);
+  const more = `ten times the ${listText(enlarged, enlarged.length)}`;
+  const shortages = new Set(rerun.set.flatMap((change) => shortageText(result, change) ?? []));
+  return { what: [{ name: [...shortages].join(", and ") || more }], more: [{ name: more }] };
+}
+
+/** A change that was left out together with larger sizes weighs only the harm that these sizes leave, if they are a cause of their own. */
+export function besideSizes(
+  cause: FindingOf<"cause">,
+  sizes: readonly FindingOf<"tooSmall">[],
+): FindingOf<"cause"> {
+  const { shortage, without, weight } = cause;
+  const size = sizes.find((one) => isWithin(one.enlarged, without) && one.weight > TOGETHER * weight);
+  return shortage && size ? { ...cause, weight: weight - size.weight } : cause;
+}

@@ -1,0 +1,45 @@
+import { aboutFile, changedCommand, commandText, optionsOf } from "../../result/text/command-text.ts";
+import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Goal, Result } from "../../result/result.ts";
+import { blockedThreadsText } from "../run/blocked-threads.ts";
+import { saturatedAtEndText } from "../run/saturated-at-end.ts";
+import { judgementOf } from "../judgement.ts";
+import { figureOfGoal, isClaim } from "./budget-words.ts";
+
+/** A command about the scenario of a result. It repeats the options of the run, except a seed and a scale that the file sets anyway. */
+export function commandOn(result: Result, verb: string, ...words: readonly string[]): string {
+  const { command = "", seed, scale } = result;
+  const isOwn = (key: string, value: unknown) => scenarioValue(result, "run", key) !== value;
+  const options = optionsOf(command, ["set", "from", "to", ...(isOwn("scale", scale.k) ? ["scale"] : [])]);
+  const whole = aboutFile(command, verb, ...words, ...options);
+  if (!isOwn("seed", seed)) return whole;
+  // `check` has no option for its first seed.
+  return verb === "check"
+    ? changedCommand(whole, [`run.seed=${JSON.stringify(seed)}`])
+    : `${whole} ${commandText([`--seed=${seed}`])}`;
+}
+
+/** The question that helps most after this run: how to meet the missed goals, or how much headroom is left. */
+export function nextQuestion(result: Result): "cure" | "room" | undefined {
+  const { tone, doubt } = judgementOf(result);
+  const { goals = [] } = result;
+  // The questions count a figure that keeps growing as a missed goal.
+  const isGrowing = goals.some(({ unsettled }) => unsettled !== undefined);
+  if (doubt !== undefined) return isGrowing && result.complete ? "cure" : undefined;
+  if (goals.some(({ isKept }) => isKept === false)) return "cure";
+  // Neither a goal that may be missed nor threads that are blocked for good leave room for more load.
+  if (
+    goals.some(({ isKept }) => isKept === null) ||
+    result.missedByChance ||
+    blockedThreadsText(result) !== undefined
+  )
+    return undefined;
+  if (tone !== "bad") return saturatedAtEndText(result) === undefined ? "room" : undefined;
+  // The search for a fix assumes a goal for requests only if the scenario has none.
+  const isOfRequests = (goal: Goal) =>
+    goal.severity === "error" &&
+    !isClaim(result, goal) &&
+    budgetFigure(figureOfGoal(result, goal))?.tells !== undefined;
+  return goals.some(isOfRequests) ? undefined : "cure";
+}

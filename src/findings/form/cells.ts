@@ -1,0 +1,41 @@
+import { type FormattedNumber, type Sentence, type SourcedNumber, withText } from "../../result/text/message.ts";
+import { durationText, percentText } from "../../result/number-text.ts";
+import { approximateCountText, countWithDigits, roundedCountText } from "../../result/text/people-text.ts";
+import type { ReportCell } from "../../result/text/report-table.ts";
+import type { Result } from "../../result/result.ts";
+import { isRoughCount, scaledCountText } from "../../result/derived/significance.ts";
+
+/**
+ * A count of requests or messages, with the digits that its samples carry, and marked if they are few. Not for parts, faults or goals, which are not scaled.
+ *
+ * @param text default: three digits at 1/1, and at most two at a coarser scale
+ */
+export const countIn = (
+  { scale: { k } }: { readonly scale: Pick<Result["scale"], "k"> },
+  count: SourcedNumber,
+  text = (value: number): string => countWithDigits(value, k > 1 ? 2 : 3),
+): FormattedNumber => withText(count, (value) => scaledCountText(value, k, text));
+
+/** "about 410 million", or "~60,000" if the count is rough. */
+export const approximateCountIn = (result: Result, count: SourcedNumber): FormattedNumber =>
+  countIn(result, count, isRoughCount(count.value, result.scale.k) ? roundedCountText : approximateCountText);
+
+export const percent = (share: SourcedNumber): FormattedNumber =>
+  withText(share, (value) => percentText(value, 2));
+
+export const lasting = (ms: SourcedNumber, digits?: number): FormattedNumber =>
+  withText(ms, (value) => durationText(value, digits));
+
+export const asSentence = (cell: ReportCell): Sentence =>
+  typeof cell === "string" ? [{ name: cell }] : cell;
+
+/** All names, each in quotes: an id may be any word. */
+export const quotedList = (ids: readonly string[]): string => ids.map((id) => `“${id}”`).join(", ");
+
+/** "budget “up”", "budgets “up”, “fast”" */
+export const budgetsText = (ids: readonly string[]): string =>
+  `budget${ids.length === 1 ? "" : "s"} ${quotedList(ids)}`;
+
+/** The items whose conditions hold, of a list of `condition && item`. */
+export const present = <Item>(items: readonly (Item | false | undefined)[]): Item[] =>
+  items.filter((item): item is Item => item !== false && item !== undefined);

@@ -1,0 +1,39 @@
+import { changedCommand } from "../../result/text/command-text.ts";
+import type { Column, Explanation } from "../../result/schema/form.ts";
+import type { Result } from "../../result/result.ts";
+import { commandOn, nextQuestion } from "../first-screen/next-question.ts";
+import { present } from "./cells.ts";
+
+export interface NextCommand {
+  readonly label: string;
+  readonly command: string;
+  /** The id of the column whose change it tries. */
+  readonly column?: string;
+  readonly isDetail?: boolean | undefined;
+}
+
+const LABELS = { why: "Find causes", cure: "Find fixes", room: "Find the headroom" } as const;
+
+/** The commands that try the changes, and those that find out more. */
+export function commandsOf(result: Result, { columns, lines }: Explanation): NextCommand[] {
+  const changes = columns.filter(({ kind }) => kind === "remedy" || kind === "rejected");
+  const isEnough = ({ id, kind }: Column) =>
+    kind === "remedy" && !lines.some((line) => line.column === id && line.goals !== undefined);
+  const next = nextQuestion(result);
+  const questions = present<keyof typeof LABELS>([
+    next === "cure" && !columns.some(({ kind }) => kind === "cause" || kind === "tooSmall") && "why",
+    !changes.some(isEnough) && next,
+  ]);
+  return [
+    ...changes.map(({ id, set, isDetail }) => ({
+      label: `Try ${id}`,
+      column: id,
+      command: changedCommand(commandOn(result, "run"), set),
+      isDetail,
+    })),
+    ...questions.map((question) => ({
+      label: LABELS[question],
+      command: commandOn(result, "ask", question),
+    })),
+  ];
+}

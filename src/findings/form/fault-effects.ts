@@ -1,0 +1,155 @@
+import { messagesOf } from "../../result/figures/metric-text.ts";
+import { constant, maxAt, msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
+import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import type { Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { count, inNumber } from "../run/count-text.ts";
+import { harmAtTimeOf } from "../run/impact-at-time.ts";
+import { failoverText, isUnusedSet } from "../first-screen/failover-text.ts";
+import type { FaultGroup } from "../first-screen/fault-groups.ts";
+import { countIn, lasting } from "./cells.ts";
+import { faultHarmsOf } from "./fault-impacts.ts";
+import { hasReplicaFault, hits, incidentsOf, maskingOf, queueLagOf, reroutingOf } from "./reactions.ts";
+
+/** What the system did about a fault, or what the fault did to it. */
+interface Effect {
+  readonly event:
+    | "route"
+    | "masking"
+    | "health"
+    | "failover"
+    | "repair"
+    | "replicaLag"
+    | "queueLag"
+    | "users";
+  readonly text: Sentence;
+}
+
+/** Reads effects from the result's events and series. */
+type Source = (result: Result, fault: FaultGroup) => Effect[];
+
+const SOURCES: readonly Source[] = [
+  routes,
+  maskedSets,
+  healthChecks,
+  failovers,
+  brokerFailover,
+  reconciliation,
+  replicaLag,
+  queueLag,
+  users,
+];
+
+export const effectsOf: Source = (result, fault) => SOURCES.flatMap((source) => source(result, fault));
+
+function routes(result: Result, fault: FaultGroup): Effect[] {
+  const found = reroutingOf(result, fault);
+  if (found === undefined) return [];
+  const text =
+    found.to === null
+      ? ["none: the route has no working line left"]
+      : msg`traffic is rerouted over ${{ name: found.to }} after ${found.after}`;
+  return [{ event: "route", text }];
+}
+
+function maskedSets(result: Result, fault: FaultGroup): Effect[] {
+  const found = maskingOf(result, fault);
+  const rerouted = hasPackets(result) ? "new packets go" : "new data goes";
+  return found
+    ? [
+        {
+          event: "masking",
+          text: msg`the set (cell) is masked after ${found.after}: ${rerouted} to other sets until ${found.until ?? "the end of the run"}`,
+        },
+      ]
+    : [];
+}
+
+function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
+  const place = places.find((at) => {
+    const { part = "", avoidedAfterMs = null, maskedSets } = result.incidents?.[at] ?? {};
+    return avoidedAfterMs !== null && maskedSets === undefined && result.services?.[part] !== undefined;
+  });
+  if (place === undefined) return [];
+  return [
+    {
+      event: "health",
+      text: msg`health checks take the affected servers out of rotation after ${lasting(sumAt(result, "incidents", place, "avoidedAfterMs"), 2)}`,
+    },
+  ];
+}
+
+/** Another broker takes over, unless none can or the lost one is back first. A built-in queue always has a replica. */
+function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): Effect[] {
+  const lost = result.incidents?.find(({ kind }, place) => kind === "loseBroker" && places.includes(place));
+  const time = lost && sumAt(result, "scenario", "resolved", "queues", lost.part, "brokers", "failover");
+  if (!time?.value || atMs + time.value >= (untilMs ?? result.clock.endedMs)) return [];
+  if (result.books?.[lost?.part ?? ""]?.brokers?.failoversMs.includes(atMs + time.value) === false) return [];
+  return [{ event: "failover", text: msg`another broker takes over after ${lasting(time, 2)}` }];
+}
+
+function failovers(result: Result, fault: FaultGroup): Effect[] {
+  const place = (result.failovers ?? []).findIndex(
+    ({ atMs, set }) => atMs === fault.atMs && hits(result, fault, set) && !isUnusedSet(result, set),
+  );
+  return place < 0 ? [] : [{ event: "failover", text: failoverText(result, place) }];
+}
+
+/** A queue has one count for the whole run, so only its single loss of messages can have it. */
+function reconciliation(result: Result, fault: FaultGroup): Effect[] {
+  const losses = (result.incidents ?? []).filter(({ kind }) => kind === "loseMessages");
+  return incidentsOf(result, fault).flatMap((incident): Effect[] => {
+    const { part } = incident;
+    const [only, ...others] = losses.filter((loss) => loss.part === part);
+    if (only !== incident || others.length > 0) return [];
+    const recovered = sumAt(result, "books", part, "byReconciliation");
+    // Reconciliation also writes records that were only late.
+    if (recovered.value === 0 || recovered.value > sumAt(result, "books", part, "lost").value) return [];
+    const messages = hasPackets(result) ? messagesOf(part) : "messages";
+    const text = msg`a reconciliation job recovers ${countIn(result, recovered)} lost ${inNumber(recovered, [messages])}`;
+    return [{ event: "repair", text }];
+  });
+}
+
+function replicaLag(result: Result, fault: FaultGroup): Effect[] {
+  if (!hasReplicaFault(result, fault)) return [];
+  const { fromMs, partWindowMs } = result.series;
+  const windowOf = (ms: number) => Math.max(0, Math.floor((ms - fromMs) / partWindowMs));
+  // The last writes of a fault arrive in the window after it.
+  const span = [windowOf(fault.atMs), windowOf(fault.untilMs ?? result.clock.endedMs) + 2] as const;
+  const lag = maxAt(result, "series", "parts", "replicas", "*", "lagMaxMs", span);
+  return lag.value > 0 ? [{ event: "replicaLag", text: msg`replica lag of up to ${lasting(lag, 2)}` }] : [];
+}
+
+function queueLag(result: Result, fault: FaultGroup): Effect[] {
+  const { kind, of = "" } = harmAtTimeOf(result, fault)?.harm ?? {};
+  // A queue has one maximum for the whole run.
+  const isShared = result.incidents?.some(
+    ({ harm }, place) => harm?.of === of && harm.count > 0 && !fault.places.includes(place),
+  );
+  if (kind !== "late" || !result.books?.[of]?.late || isShared) return [];
+  const lag = queueLagOf(result, of);
+  return lag.value > allowedLagMs(result, of).value
+    ? [{ event: "queueLag", text: msg`queue lag of up to ${lag}` }]
+    : [];
+}
+
+/** An impact that mostly comes later than this after the start of its fault gets its own period, or it would seem to come at once [ms]. */
+const SOON_MS = 60_000;
+
+/** A harm that several faults share follows the last of them. */
+function users(result: Result, fault: FaultGroup): Effect[] {
+  return faultHarmsOf(result)
+    .filter(({ faults }) => faults.at(-1)?.places[0] === fault.places[0])
+    .map(({ faults, count: harmed, what, fromMs, toMs, medianMs }) => {
+      const shared =
+        faults.length > 1 ? msg`, during ${count(constant(faults.length))} overlapping faults` : [];
+      const time = (ms: number) => withTimeText(result, constant(ms));
+      const sinceMs = Math.max(fromMs, faults[0]?.atMs ?? fromMs);
+      const period =
+        medianMs > fault.atMs + SOON_MS
+          ? msg`, from ${time(sinceMs)} to ${time(Math.min(toMs, result.clock.endedMs))}`
+          : [];
+      return { event: "users", text: msg`${harmed} ${what}${period}${shared}` };
+    });
+}

@@ -1,0 +1,236 @@
+import { greatest } from "d3-array";
+import type { Line } from "../../result/schema/form.ts";
+import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import {
+  constant,
+  dividedBy,
+  minus,
+  msg,
+  plus,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  times,
+  withText,
+} from "../../result/text/message.ts";
+import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/derived/people-of.ts";
+import { roundedCountText } from "../../result/text/people-text.ts";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { hasPackets, usedSteps } from "../../result/steps.ts";
+import { typeName } from "../../result/text/type-name.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { sumOf } from "../run/accounts.ts";
+import { hasRetriesByUsers } from "../run/caveat.ts";
+import { inNumber } from "../run/count-text.ts";
+import { harmAtTimeOf, messagesOf, SLOW_MS, UNSEEN_LABEL } from "../run/impact-at-time.ts";
+import { slowAnswers } from "../run/slow-answers.ts";
+import { faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { cameBack, serviceMissing } from "../first-screen/left-out.ts";
+import { partLabel, requestNoun } from "../first-screen/words.ts";
+import { judgementOf } from "../judgement.ts";
+import { lossWords } from "../undelivered.ts";
+import { countIn, lasting, percent, present } from "./cells.ts";
+
+/** Requests or messages that suffered in one way. */
+export interface Harm {
+  readonly kind: Line["kind"];
+  readonly about?: string[];
+  readonly count: SourcedNumber;
+  /** All requests or messages of their kind. */
+  readonly of?: SourcedNumber;
+  /** Follows the count: "errors". */
+  readonly what: Sentence;
+}
+
+/** Every harm of a run. The count of unanswered requests is always there, and comes last if it is 0. */
+export function harmsOf(result: Result): Harm[] {
+  const of = sumAt(result, "totals", "*", "offered");
+  const errors = unansweredRequests(result);
+  const lost: Harm = {
+    kind: "unanswered",
+    count: errors,
+    of,
+    what: inNumber(errors, ["errors"]),
+  };
+  const all = [
+    lost,
+    ...inUsersWords(result),
+    unseenPackets(result),
+    ...lostWrites(result),
+    ...ofMessages(result),
+    ...ofAnswers(result),
+  ];
+  return present([
+    ...all.filter(({ count }) => count.value > 0),
+    lost.count.value === 0 && of.value > 0 && { ...lost, kind: "answered" },
+  ]);
+}
+
+export const harmLines = (result: Result): Line[] =>
+  harmsOf(result).map(({ count, of, what, ...harm }) => {
+    const line = { question: "what", label: "Impact", ...harm, count: count.value } as const;
+    // Older results lack the number of all messages. A small total would be below the bound that stands for a few.
+    if (!of?.value || (count.value > 0 && isFew(result, of)))
+      return { ...line, text: msg`${harmCount(result, count)} ${what}` };
+    const share = count.value === 0 || isFew(result, count) ? [] : msg` (${percent(dividedBy(count, of))})`;
+    const some = harmCount(result, count);
+    const text =
+      harm.kind === "unanswered" || harm.kind === "answered"
+        ? msg`${some} ${what} in ${countIn(result, of)} requests${share}`
+        : msg`${some} of ${countIn(result, of)} ${what}${share}`;
+    return { ...line, of: of.value, text };
+  });
+
+/** At a coarse scale, a few simulated requests or messages may be chance. */
+export const isFew = ({ scale: { k } }: Result, { value }: SourcedNumber): boolean =>
+  k > 1 && value > 0 && value < REPORTED_MIN * k;
+
+export const harmCount = (result: Result, count: SourcedNumber): Sentence =>
+  isFew(result, count)
+    ? msg`fewer than ${withText(times(constant(REPORTED_MIN), sumAt(result, "scale", "k")), roundedCountText)}`
+    : [countIn(result, count)];
+
+/** What users lose without an answer, if the scenario has a word for it. */
+const inUsersWords = (result: Result): Harm[] =>
+  usedSteps(result).flatMap((step) => {
+    const name = scenarioValue(result, "words", step, "lost");
+    const counts = { count: unansweredRequests(result, step), of: sumAt(result, "totals", step, "offered") };
+    return typeof name === "string"
+      ? { kind: "lost", about: [step], ...counts, what: msg`${{ name }} lost` }
+      : [];
+  });
+
+/** Members who were never shown a packet made no request, so they are not among the unanswered ones. */
+const unseenPackets = (result: Result): Harm => ({
+  kind: "unseen",
+  count: sumAt(result, "totals", "*", "unseen"),
+  what: [UNSEEN_LABEL],
+});
+
+function lostWrites(result: Result): Harm[] {
+  const ofItems = Object.keys(result.items ?? {}).map(
+    (name): Harm => ({
+      kind: "lostWrites",
+      about: [name],
+      count: sumAt(result, "items", name, "lost"),
+      what: msg`acknowledged writes of ${{ name }} lost`,
+    }),
+  );
+  return ofItems.some(({ count }) => count.value > 0)
+    ? ofItems
+    : [
+        {
+          kind: "lostWrites",
+          count: sumAt(result, "staleness", "lostWrites"),
+          what: ["acknowledged writes lost"],
+        },
+      ];
+}
+
+/** Of the gala's queues, only payments affect users, and its reconciliation takes repeated ones back. */
+function ofMessages(result: Result): Harm[] {
+  const isGala = hasPackets(result);
+  return (isGala ? ["wallet"] : Object.keys(result.books ?? {})).flatMap((queue) => {
+    const harm = (kind: Harm["kind"], count: SourcedNumber, how: Sentence): Harm => ({
+      kind,
+      about: [queue],
+      count,
+      of: sumAt(result, "books", queue, "owed"),
+      what: msg`${messagesOf(result, queue)} ${how}`,
+    });
+    const counted = (name: string) =>
+      isGala ? sumAt(result, "money", `${name}Credits`) : sumAt(result, "books", queue, name);
+    return present([
+      harm("missing", counted("missing"), [lossWords(result, queue) ?? "still unprocessed at the end"]),
+      harm("late", counted("late"), msg`delayed by more than ${lasting(allowedLagMs(result, queue))}`),
+      !isGala && harm("twice", repeatedMessages(result, queue), ["processed twice"]),
+    ]);
+  });
+}
+
+/** "page responses slower than 500 ms at the servers" */
+export const slowLabel = ({ step, limitMs, isAtServers }: LatencyLimit): Sentence =>
+  msg`${{ name: typeName(step) }} responses slower than ${lasting(limitMs)}${isAtServers ? " at the servers" : ""}`;
+
+export const WAITED_LABEL = msg`responses slower than ${lasting(constant(LONG_MS))}`;
+
+/** Answers that were slow, lacked something, or took several attempts. */
+function ofAnswers(result: Result): Harm[] {
+  const total = (...path: string[]) => sumAt(result, "totals", "*", ...path);
+  const of = total("answered", "*");
+  // Requests whose work alone takes that long have no count of waits.
+  const waiting = usedSteps(result).filter((step) => result.totals[step].waited);
+  const missing = serviceMissing(result);
+  // The totals count these requests as degraded.
+  const postponed = cameBack(result, "open");
+  return present<Harm>([
+    ...slowAnswers(result).map(
+      (slow): Harm => ({
+        kind: "slow",
+        about: [slow.step],
+        count: slow.count,
+        of: slow.of,
+        what: msg`successful ${slowLabel(slow)}`,
+      }),
+    ),
+    ...(slowAnswers(result).length > 0 ? [] : slowDuringFault(result)),
+    {
+      kind: "waited",
+      count: sumOf((step) => slowerThan(result, step, LONG_MS), waiting),
+      of,
+      what: msg`successful ${WAITED_LABEL}`,
+    },
+    {
+      kind: "reduced",
+      count: minus(total("answered", "degraded"), postponed),
+      of,
+      what: msg`responses degraded${missing === undefined ? [] : msg`, without a reply from ${{ name: partLabel(result, missing) }}`}`,
+    },
+    {
+      kind: "reduced",
+      about: ["open"],
+      count: postponed,
+      what: ["requests succeeded only after their users were told to try later"],
+    },
+    hasRetriesByUsers(result) && {
+      kind: "retries",
+      count: minus(total("attempts"), total("offered")),
+      what: ["retries by clients"],
+    },
+  ]);
+}
+
+/** Without a missed goal on latency, the fault with most slow answers tells what is slow. */
+function slowDuringFault(result: Result): Harm[] {
+  const all = faultGroupsOf(result).flatMap((fault) => harmAtTimeOf(result, fault) ?? []);
+  const most = greatest(
+    all.filter(({ harm }) => harm.kind === "slow"),
+    ({ count }) => count.value,
+  );
+  if (most === undefined) return [];
+  const { harm, count } = most;
+  const which = harm.of === undefined ? [] : msg`${{ name: typeName(harm.of) }} `;
+  return [
+    {
+      kind: "slow",
+      about: present([harm.of]),
+      count,
+      what: msg`${which}responses slower than ${lasting(constant(SLOW_MS))} during a fault`,
+    },
+  ];
+}
+
+/** Other scenarios that were simulated over the same hours, by the requests that the picture shows. */
+export function besideLines(result: Result): Line[] {
+  const { step } = judgementOf(result).who;
+  return (result.reruns ?? []).flatMap(({ series, what: name, missed }, at): Line[] => {
+    if (series?.[step] === undefined || name === undefined) return [];
+    const total = (counts: string) => sumAt(result, "reruns", at, "series", step, counts);
+    const share = dividedBy(total("unanswered"), plus(total("answered"), total("unanswered")));
+    const goals = `${missed.length} budget${missed.length === 1 ? "" : "s"}`;
+    const text = msg`“${{ name }}”: ${{ name: goals }} missed, and ${percent(share)} of ${requestNoun(result, step)} were errors`;
+    return [{ question: "what", kind: "beside", label: "Compared with", goals: missed, text }];
+  });
+}

@@ -1,0 +1,279 @@
+import { groups, sort } from "d3-array";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { budgetText } from "../../result/text/figure-text.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
+import type { Line } from "../../result/schema/form.ts";
+import { plainText } from "../../result/text/message.ts";
+import {
+  type FullParts,
+  MISS_LABELS,
+  type MissPeriod,
+  type MissRow,
+  rowsKey,
+  rowText,
+} from "../../result/schema/miss.ts";
+import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
+import { PART_KINDS } from "../../result/parts/kinds.ts";
+import { withoutRepeatedRows } from "../../result/text/repeated-rows.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import type { Goal, Result } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+import { customStep } from "../../result/steps.ts";
+import { kinds } from "../run/count-text.ts";
+import { LOST_AT } from "../moments/lost-at.ts";
+import { type FaultGroup, faultGroupOf, faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { faultStatement } from "../first-screen/fault-words.ts";
+import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../first-screen/budget-words.ts";
+import { databaseWords, familyWord, partLabel, placeName, regionName, requestNoun } from "../first-screen/words.ts";
+import { present } from "./cells.ts";
+import { incidentsOf } from "./reactions.ts";
+
+/** A row, with the fault that it names. */
+export type RowWithFault = MissRow & { readonly fault?: FaultGroup };
+
+/** Maximum number of faults that a period names, and of goals whose rows a terminal shows. */
+const [FAULTS_MAX, GOALS_MAX] = [5, 3];
+/** A smaller share of refused requests is left out. */
+const NOTABLE = 0.01;
+
+/** A period with a smaller share of the run's bad requests says so, because the others came at other times. */
+const NEARLY_ALL = 0.9;
+/** More faults that begin together are counted instead of stated. */
+const STATED_MAX = 3;
+
+const percent = (share: number): string => percentText(share, 2);
+
+/** The missed goals that have rows or a curve, the furthest from its limit first. Older results have none. */
+export const goalsWithMiss = ({ goals = [] }: Result): Goal[] =>
+  sort(
+    goals.filter(({ isKept, miss }) => isKept === false && miss !== undefined),
+    (goal) => -(usedOf(goal) ?? 0),
+  );
+
+/** When, for whom and where a run missed a goal, in words. Every medium shows these rows. */
+export function missRows(result: Result, goal: Goal): RowWithFault[] {
+  return (goal.miss?.periods ?? []).flatMap(
+    ({ when, who = [], full = [], noConnection, behind, lost, faults }) =>
+      present<RowWithFault>([
+        when && whenRow(result, goal, when),
+        ...who.map((one) => whoRow(result, goal, one)),
+        ...full.map((parts) => fullRow(result, parts, when?.requests === undefined)),
+        noConnection && noConnectionRow(result, noConnection),
+        behind && behindRow(result, behind),
+        lost && lostRow(result, lost),
+        ...brokenRows(result, faults),
+        ...refusedPromotionRows(result, faults, when),
+      ]),
+  );
+}
+
+/** Each missed goal with its figure, and its rows below it. Goals with the same rows share them. */
+export function missLines(result: Result): Line[] {
+  const all = goalsWithMiss(result).map((goal) => ({ goal, rows: missRows(result, goal) }));
+  const shown = all.filter(({ rows }) => rows.length > 0);
+  const grouped = groups(shown, ({ rows }) => rowsKey(rows)).map(([, alike]) => alike);
+  return grouped.flatMap((alike, i): Line[] => {
+    const earlier = grouped
+      .slice(0, i)
+      .flatMap((others) => others.map(({ goal, rows }) => ({ id: goal.id, rows })));
+    const line = { question: "what" as const, isDetail: i >= GOALS_MAX };
+    const goals = alike.map(({ goal }) => goal.id);
+    return [
+      ...alike.map(({ goal }): Line => {
+        const text = `“${goal.id}”: ${budgetText(goal, goal.value)}`;
+        return { ...line, goals: [goal.id], kind: "miss", label: "Budget", text };
+      }),
+      ...withoutRepeatedRows(alike[0]?.rows ?? [], earlier).map(
+        (row): Line => ({ ...line, goals, kind: row.kind, label: MISS_LABELS[row.kind], text: rowText(row) }),
+      ),
+    ];
+  });
+}
+
+export const isMissRow = ({ kind }: Line): boolean => Object.hasOwn(MISS_LABELS, kind);
+
+/** Whether a line names the part at which a goal was missed. */
+export const namesPart = ({ kind }: Line): boolean => kind === "full" || kind === "behind";
+
+/** The requests that count against a budget: what they "were", and their noun. */
+function badRequestWords(result: Result, goal: Goal): { were: string; noun: string } {
+  const figure = figureOfGoal(result, goal);
+  if (figure === "latency" || figure === "meanLatency")
+    return countsUnanswered(goal)
+      ? { were: "were too slow or errors", noun: "slow responses and errors" }
+      : { were: "were too slow", noun: "slow responses" };
+  if (figure === "refused") return { were: "were refused", noun: "refused requests" };
+  if (figure === "failed") return { were: "failed", noun: "failed requests" };
+  return budgetOf(result, goal)?.answers === "full"
+    ? { were: "were errors or degraded", noun: "errors and degraded responses" }
+    : { were: "were errors", noun: "errors" };
+}
+
+function whenRow(result: Result, goal: Goal, when: NonNullable<MissPeriod["when"]>): MissRow {
+  const { clock } = result;
+  const { fromMs, toMs, isOnAndOff, requests } = when;
+  const isToTheEnd = toMs >= (requests === undefined ? clock.endedMs : clock.toMs);
+  const until = isToTheEnd ? "the end of the run" : timeOfDay(clock.start, toMs);
+  const what = `${timeOfDay(clock.start, fromMs)} to ${until}${isOnAndOff ? ", intermittently" : ""}`;
+  if (requests === undefined) {
+    const side = goal.miss?.curve?.better === "more" ? "below" : "above";
+    return { kind: "when", what, detail: `the metric was ${side} its limit` };
+  }
+  const { were, noun } = badRequestWords(result, goal);
+  const which = plainText(kinds(result, stepsOfGoal(result, goal))) || "requests";
+  const load = `at ${countText(requests.rps, 2)} requests/s`;
+  const coverage = requests.ofMiss < NEARLY_ALL ? `; ${percent(requests.ofMiss)} of the run's ${noun}` : "";
+  return {
+    kind: "when",
+    what,
+    detail: `${percent(requests.badShare)} of ${which} ${were}, ${load}${coverage}`,
+  };
+}
+
+function whoRow(result: Result, goal: Goal, who: NonNullable<MissPeriod["who"]>[number]): MissRow {
+  const { by, name, ofMiss, ofRequests } = who;
+  const users = name.includes("/")
+    ? `users of ${partLabel(result, name)}`
+    : `users in ${regionName(result, name)}`;
+  return {
+    kind: "who",
+    what: by === "users" ? users : plainText(requestNoun(result, customStep(name))),
+    detail: `${percent(ofMiss)} of the ${badRequestWords(result, goal).noun}, but only ${percent(ofRequests)} of the traffic`,
+  };
+}
+
+function refusedText(family: string, share: number): string {
+  if (family === "carriers") return `drops ${percent(share)} of its traffic`;
+  const work = family === "queues" ? "messages" : family === "clusters" ? "requests" : "calls";
+  return `${percent(share)} of incoming ${work} refused`;
+}
+
+/** @param isPeak whether the figure is the highest one, and no mean */
+function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
+  const { family, metric, parts, of, busy, refused, waitsFor } = full;
+  const kind = PART_KINDS.find((one) => one.family === family && one.metric === metric);
+  const what = fullName(result, full);
+  // The name of access servers already says "servers".
+  const isInName = family === "clusters" && metric === "utilisation";
+  const resource = kind?.what === undefined || isInName ? "" : `${kind.what} `;
+  const detail = present([
+    parts.length > 1 &&
+      parts.length < of &&
+      `${parts.length} of ${of} ${family === "services" ? "shards" : kind?.many}`,
+    `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}`,
+    waitsFor !== undefined && `waiting for ${partLabel(result, waitsFor)}`,
+  ]).join(", ");
+  return {
+    kind: "full",
+    what,
+    detail: refused > NOTABLE ? `${detail}; ${refusedText(family, refused)}` : detail,
+  };
+}
+
+function fullName(result: Result, { family, parts: [part = "", ...others], of, region }: FullParts): string {
+  const isAll = others.length > 0 || of === 1;
+  const place =
+    region === undefined || scenarioList(result, "regions").length < 2
+      ? ""
+      : ` in ${regionName(result, region)}`;
+  if (family === "clusters" && region !== undefined && isAll) return `${familyWord(result, family)}${place}`;
+  if (family === "clusters") return `access servers of ${part}`;
+  if (family === "calls") return `connection pool from ${partLabel(result, part)}`;
+  if (others.length === 0) return partLabel(result, part);
+  return `${familyWord(result, family) ?? partLabel(result, part.split(":")[0] ?? "")}${place}`;
+}
+
+function noConnectionRow(result: Result, { part, share }: NonNullable<MissPeriod["noConnection"]>): MissRow {
+  const limit = scenarioValue(result, "services", part.split(":")[0] ?? "", "maxConnections");
+  const detail = `at its limit of ${wholeText(Number(limit))} connections; ${percent(share)} of calls got no connection`;
+  return { kind: "full", what: partLabel(result, part), detail };
+}
+
+function behindRow(result: Result, { family, part, maxMs }: NonNullable<MissPeriod["behind"]>): MissRow {
+  const [owner = "", name = ""] = part.split("/");
+  const isOnlySet = Object.keys(result.series.parts.sets ?? {}).length < 2;
+  const replica = result.databases?.[owner]
+    ? `replica of ${partLabel(result, owner)} in ${placeName(result, name)}`
+    : `replica ${name} of ${databaseWords(result, owner)}`;
+  const queue = `queue ${partLabel(result, name)}${isOnlySet ? "" : ` in ${owner}`}`;
+  return {
+    kind: "behind",
+    what: family === "queues" ? queue : replica,
+    detail: `lag of up to ${durationText(maxMs)}`,
+  };
+}
+
+function lostRow(result: Result, { by, name, share }: NonNullable<MissPeriod["lost"]>): MissRow {
+  if (by === "call")
+    return {
+      kind: "lostAt",
+      what: `calls from ${partLabel(result, name)}`,
+      detail: `${percent(share)} of these calls fail`,
+    };
+  const what = plainText(LOST_AT[name]?.text ?? ["clients time out"]);
+  return { kind: "lostAt", what, detail: `${percent(share)} of the errors` };
+}
+
+function brokenRows(result: Result, places: readonly number[]): RowWithFault[] {
+  // Faults that begin together form a group, even if only some of them can reach the budget.
+  const faults = faultGroupsOf(result).flatMap((group) => {
+    const own = group.places.filter((place) => places.includes(place));
+    if (own.length === 0) return [];
+    return [own.length === group.places.length ? group : faultGroupOf(result, own)];
+  });
+  const rows = faults.map(
+    (fault): RowWithFault => ({
+      kind: "broken",
+      what: statedFault(result, fault),
+      detail: periodOf(result, fault),
+      fault,
+    }),
+  );
+  if (rows.length <= FAULTS_MAX) return rows;
+  const named = FAULTS_MAX - 1;
+  return [
+    ...rows.slice(0, named),
+    { kind: "broken", what: `${rows.length - named} more faults`, detail: "" },
+  ];
+}
+
+/** The promotions that a rule refused during the faults of a period, unless a replica had taken over before the period. */
+function refusedPromotionRows(
+  result: Result,
+  places: readonly number[],
+  period: Span | undefined,
+): MissRow[] {
+  const { timeline, incidents = [], clock } = result;
+  const { fromMs = 0, toMs = clock.endedMs } = period ?? {};
+  const faults = incidents.filter((_, place) => places.includes(place));
+  return timeline.flatMap(({ kind, part, atMs, text }): MissRow[] => {
+    if (kind !== "noFailover" || atMs >= toMs || faults.every((fault) => fault.atMs > atMs)) return [];
+    const isOver = timeline.some(
+      (other) =>
+        other.kind === "failover" &&
+        other.part === part &&
+        (other.untilMs ?? toMs) > atMs &&
+        (other.untilMs ?? toMs) < fromMs,
+    );
+    return isOver
+      ? []
+      : [{ kind: "broken", what: `${part}: ${text}`, detail: `at ${timeOfDay(clock.start, atMs)}` }];
+  });
+}
+
+/** "provider is slow: calls take 20 s longer" */
+function statedFault(result: Result, fault: FaultGroup): string {
+  if (fault.places.length > STATED_MAX) return fault.text;
+  const statements = incidentsOf(result, fault).map((incident) => {
+    const { what, size } = faultStatement(result, incident);
+    return size === "" ? what : `${what}: ${size}`;
+  });
+  return [...new Set(statements)].join("; ");
+}
+
+function periodOf({ clock }: Result, { atMs, untilMs }: FaultGroup): string {
+  const from = timeOfDay(clock.start, atMs);
+  if (untilMs === atMs) return `at ${from}`;
+  const hasEnded = untilMs !== null && untilMs < clock.endedMs;
+  return `from ${from} to ${hasEnded ? timeOfDay(clock.start, untilMs) : "the end of the run"}`;
+}

@@ -1,0 +1,122 @@
+import { greatest, sort, sum } from "d3-array";
+import type { BudgetFigureName } from "../../result/figures/budget-figures.ts";
+import { capitaliseSentence, msg, type Sentence, sumAt } from "../../result/text/message.ts";
+import { numberWord } from "../../result/text/people-text.ts";
+import type { Goal, Result, Step } from "../../result/result.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { sumOf } from "../run/accounts.ts";
+import { inNumber, kinds, NAMED_MAX } from "../run/count-text.ts";
+import { SLOW_WEIGHT } from "../run/slow-answers.ts";
+import { faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { budgetOf, countsUnseen, figureOfGoal, isClaim, stepsOfGoal } from "../first-screen/budget-words.ts";
+import { judgementOf } from "../judgement.ts";
+import { countIn, quotedList } from "./cells.ts";
+import { type Harm, harmCount, harmsOf } from "./impact.ts";
+import { goalCount, peakText, stateOf, verdictOf } from "./verdict.ts";
+
+/** The title of a page: one template for each verdict. */
+export function titleOf(result: Result): Sentence {
+  const verdict = verdictOf(result);
+  switch (verdict) {
+    case "noVerdict":
+      return msg`No verdict: ${judgementOf(result).doubt?.why ?? []}`;
+    case "noGoals":
+      return capitaliseSentence(mainHarm(result));
+    case "met":
+      // Goals may be too lax for a harm, or expect it.
+      return judgementOf(result).tone === "bad"
+        ? msg`${goalCount(result, verdict)}, but ${mainHarm(result)}`
+        : msg`${goalCount(result, verdict)} ${trialText(result)}`;
+    case "missed":
+    case "undecided": {
+      const goals = (result.goals ?? []).filter((goal) => stateOf(result, goal) === verdict);
+      return msg`${goalCount(result, verdict)}${reasonText(result, goals)}`;
+    }
+  }
+}
+
+/** What the goals had to withstand. A fault that acts on no part proves nothing. */
+function trialText(result: Result): Sentence {
+  const { length } = faultGroupsOf(result);
+  return length === 0 || (result.untested ?? []).length > 0
+    ? msg`at ${peakText(result)}`
+    : msg`despite ${{ name: numberWord(length) }} fault${length === 1 ? "" : "s"}`;
+}
+
+/** What a harm weighs beside an unanswered request; default 1. */
+const WEIGHTS: Partial<Record<Harm["kind"], number>> = {
+  slow: SLOW_WEIGHT,
+  waited: SLOW_WEIGHT,
+  reduced: SLOW_WEIGHT ** 2,
+  retries: -1,
+};
+
+/** The harms that each metric counts. */
+const COUNTED: Partial<Record<string, readonly Harm["kind"][]>> = {
+  availability: ["unanswered", "lost", "unseen", "reduced"],
+  recovery: ["unanswered", "lost", "reduced"],
+  refused: ["unanswered", "lost"],
+  failed: ["unanswered", "lost"],
+  goodput: ["unanswered", "lost"],
+  latency: ["slow", "unanswered", "lost"],
+  meanLatency: ["slow", "unanswered", "lost"],
+  amplification: ["retries"],
+  rpo: ["lostWrites"],
+  lostWrites: ["lostWrites"],
+  queueAge: ["late", "missing"],
+  lateCredits: ["late", "missing"],
+  lateRecords: ["late", "missing"],
+  bookLag: ["late", "missing"],
+  moneyRight: ["late", "missing"],
+  allRight: ["late", "missing"],
+  wrongRecords: ["missing", "twice", "lostWrites"],
+} satisfies Partial<Record<BudgetFigureName, readonly Harm["kind"][]>>;
+
+/** Whether a goal counts a harm: by its metric, and by its requests, queue or item. */
+function isCounted(result: Result, goal: Goal, { kind, about = [] }: Harm): boolean {
+  const { answers, of, queue, book } = budgetOf(result, goal) ?? {};
+  if (isClaim(result, goal) || !COUNTED[figureOfGoal(result, goal)]?.includes(kind)) return false;
+  if (kind === "unseen") return countsUnseen(result, goal);
+  if (kind === "reduced") return answers === "full";
+  const covered: readonly unknown[] = [...stepsOfGoal(result, goal), of, queue, book];
+  return about.every((name) => covered.includes(name));
+}
+
+/** The largest harm that some goals count, or else their names. A reader would take any other harm for the reason of their verdict. */
+function reasonText(result: Result, goals: readonly Goal[]): Sentence {
+  const harms = harmsOf(result).flatMap((harm) => {
+    const counting = goals.filter((goal) => isCounted(result, goal, harm));
+    if (counting.length === 0) return [];
+    return harm.kind === "unanswered" ? unansweredOf(result, counting, harm) : harm;
+  });
+  return harms.length === 0
+    ? msg`: ${{ name: quotedList(goals.map(({ id }) => id)) }}`
+    : msg`, with ${mainHarm(result, harms)}`;
+}
+
+/** The unanswered requests of the types that some goals cover. @param all the unanswered requests of all types */
+function unansweredOf(result: Result, goals: readonly Goal[], all: Harm): Harm | [] {
+  const countOf = (step: Step) => unansweredRequests(result, step);
+  const covered = new Set(goals.flatMap((goal) => stepsOfGoal(result, goal)));
+  if (sum(covered, (step) => countOf(step).value) === all.count.value) return all;
+  const steps = sort(covered, (step) => -countOf(step).value)
+    .filter((step) => countOf(step).value > 0)
+    .slice(0, NAMED_MAX);
+  if (steps.length === 0) return [];
+  const count = sumOf(countOf, steps);
+  return {
+    kind: all.kind,
+    count,
+    of: sumOf((step) => sumAt(result, "totals", step, "offered"), steps),
+    what: msg`${inNumber(count, ["errors"])} in ${kinds(result, steps)}`,
+  };
+}
+
+function mainHarm(result: Result, harms = harmsOf(result)): Sentence {
+  const main = greatest(harms, ({ kind, count }) => count.value * (WEIGHTS[kind] ?? 1));
+  if (main === undefined || main.kind === "answered") return ["no errors"];
+  // "1 of 3,990 messages" needs no singular.
+  const isOneOfMany = main.count.value === 1 && main.kind !== "unanswered";
+  const of = isOneOfMany && main.of ? msg` of ${countIn(result, main.of)}` : [];
+  return msg`${harmCount(result, main.count)}${of} ${main.what}`;
+}

@@ -1,0 +1,85 @@
+import type { Line } from "../../result/schema/form.ts";
+import { joined, msg, type SourcedNumber, withTimeText } from "../../result/text/message.ts";
+import type { ReportCell } from "../../result/text/report-table.ts";
+import type { Result } from "../../result/result.ts";
+import { isMinorCause } from "../run/finding.ts";
+import { drawbackText } from "../trial-text.ts";
+import { budgetsText, present } from "./cells.ts";
+import type { Trial, TrialOf } from "./trials.ts";
+import { goalCell } from "./what-if.ts";
+
+/** The labels of the lines below a cause or a fix. */
+export const FACT_LABELS = {
+  change: "tested by",
+  role: "note",
+  ended: "ended",
+  condition: "only if",
+  misses: "still misses",
+  undecided: "may miss",
+  drawback: "drawback",
+} as const satisfies Partial<Record<Line["kind"], string>>;
+
+type Fact = readonly [kind: keyof typeof FACT_LABELS, text: ReportCell, goals?: string[]];
+
+/** The line that names a cause or a change, and a line for each fact about it. */
+export function trialLines(result: Result, trial: Trial): Line[] {
+  const { id: column, kind, isDetail } = trial.column;
+  const common = { question: trial.kind === "rerun" ? "why" : "help", column, isDetail } as const;
+  const facts = trial.kind === "rerun" ? causeFacts(result, trial.finding) : changeFacts(result, trial);
+  return [
+    { ...common, kind: kind as Line["kind"], label: trial.label, text: nameOf(trial) },
+    ...facts.map(([kind, text, goals]) => ({
+      ...common,
+      kind,
+      label: FACT_LABELS[kind],
+      text,
+      ...(goals && { goals }),
+    })),
+  ];
+}
+
+function nameOf(trial: Trial): ReportCell {
+  if (trial.kind === "rejected") return trial.record.what;
+  const { finding } = trial;
+  if (finding.kind === "harmless") return joined(finding.what, " and ");
+  if (finding.kind !== "cause") return finding.what;
+  const { what, happened = what, called, shortage, rest } = finding;
+  return msg`${rest?.what ?? happened}${called === undefined ? [] : msg` (“${{ name: called }}”)`}${shortage === undefined ? [] : msg`, and ${shortage.what}`}`;
+}
+
+function causeFacts(result: Result, finding: TrialOf<"rerun">["finding"]): Fact[] {
+  if (finding.kind === "tooSmall") return [["change", finding.more]];
+  if (finding.kind === "harmless")
+    return present<Fact>([
+      ["role", finding.otherSeed ? "is a cause only with another seed" : "has no clear effect in this run"],
+      finding.isDuringOutage && ["role", "came during an outage, so it might still affect a healthy system"],
+    ]);
+  const { shortage, overMs, afterMs, recoveredMs } = finding;
+  const time = (ms: SourcedNumber) => withTimeText(result, ms);
+  return present<Fact>([
+    shortage && ["change", shortage.more],
+    isMinorCause(finding) && ["role", "causes only a small share of the impact"],
+    finding.isAmbiguous && ["role", "these were only removed together, so the cause may be any of them"],
+    finding.isEachEnough && ["role", "each of these is enough to cause the impact"],
+    recoveredMs && ["role", msg`prevents the recovery: without it, the outage ends by ${time(recoveredMs)}`],
+    overMs && ["ended", msg`at ${time(overMs)}, but the system did not recover`],
+    afterMs && ["ended", msg`at ${time(afterMs)}, before the outage began`],
+  ]);
+}
+
+function changeFacts(result: Result, trial: TrialOf<"cure" | "rejected">): Fact[] {
+  const { condition } = trial.record;
+  const conditions =
+    (trial.kind === "cure" && trial.record.conditions?.map(({ text }) => text)) || present([condition]);
+  const cells = (result.goals ?? []).map((goal) => ({ id: goal.id, ...goalCell(result, trial, goal) }));
+  const missed = cells.flatMap(({ id, state, seeds }) => (state === "missed" && !seeds?.met ? id : []));
+  const unsure = cells.flatMap(({ id, state }) =>
+    state === "met" || state === "unknown" || missed.includes(id) ? [] : id,
+  );
+  return present<Fact>([
+    trial.kind === "rejected" && trial.record.drawback && ["drawback", drawbackText(trial.record.drawback)],
+    ...conditions.map((text): Fact => ["condition", text]),
+    missed.length > 0 && ["misses", budgetsText(missed), missed],
+    unsure.length > 0 && ["undecided", budgetsText(unsure), unsure],
+  ]);
+}

@@ -1,0 +1,123 @@
+import type { Cure } from "../../result/schema/fixes.ts";
+import type { Column } from "../../result/schema/form.ts";
+import { capitalised } from "../../result/text/message.ts";
+import type { Rerun } from "../../result/schema/reruns.ts";
+import type { Result } from "../../result/result.ts";
+import type { Evidence, TriedChange } from "../../result/schema/trials.ts";
+import { type Account, accountAt, accountOfCure, accountsOf } from "../run/accounts.ts";
+import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
+
+/** A cause and a fix are the same thing: a run with one change. Each is a column of the table "What if". */
+export type Trial = {
+  readonly column: Column;
+  /** Begins its line: "Cause A". */
+  readonly label: string;
+  readonly account: Account;
+  readonly evidence: Evidence | undefined;
+} & (
+  | {
+      readonly kind: "rerun";
+      readonly finding: FindingOf<"cause" | "tooSmall" | "harmless">;
+      readonly record: Rerun;
+    }
+  | { readonly kind: "cure"; readonly finding: FindingOf<"remedy" | "harmful">; readonly record: Cure }
+  | { readonly kind: "rejected"; readonly finding?: undefined; readonly record: TriedChange }
+);
+
+export type TrialOf<Kind extends Trial["kind"]> = Extract<Trial, { kind: Kind }>;
+
+/** Maximum number of rejected changes in a terminal. */
+const REJECTED_MAX = 2;
+
+/**
+ * The runs behind these findings, then the rejected changes.
+ *
+ * @param first the findings that are no details. They come first, so that all media use the same letters and numbers
+ */
+export function trialsOf(result: Result, all: readonly Finding[], first: readonly Finding[]): Trial[] {
+  const findings = [...new Set([...first, ...all])];
+  const reruns = findings.filter(
+    (one) => one.kind === "cause" || one.kind === "tooSmall" || one.kind === "harmless",
+  );
+  const remedies = findings.filter((one) => one.kind === "remedy");
+  const rejected = (result.search?.tried ?? []).filter(isRejected);
+  return [
+    ...reruns.flatMap((finding) => rerunTrial(result, finding, reruns, !first.includes(finding))),
+    ...remedies.map((finding, i) => cureTrial(result, finding, i + 1, !first.includes(finding))),
+    ...rejected.map((change, i) =>
+      rejectedTrial(result, change, i + 1, i >= REJECTED_MAX || remedies.some(meetsAll)),
+    ),
+  ];
+}
+
+export const meetsAll = ({ cure }: FindingOf<"remedy">): boolean =>
+  cure.goals.length > 0 && !cure.missed?.length;
+
+/** Whether a change meets a missed goal, and is not advised because of a drawback. */
+export const isRejected = ({ meets, drawback, evidence }: TriedChange): boolean =>
+  meets.length > 0 && drawback !== undefined && evidence?.people !== undefined;
+
+const ALPHABET = "ABCDEFGHIJKLMNOPQRSTUVWXYZ";
+
+function rerunTrial(
+  result: Result,
+  finding: TrialOf<"rerun">["finding"],
+  all: readonly Finding[],
+  isDetail: boolean,
+): Trial[] {
+  const at = (result.reruns ?? []).findIndex(({ set }) => set === comparisonOf(finding)?.set);
+  const record = result.reruns?.[at];
+  if (record === undefined) return [];
+  const { set, k, evidence } = record;
+  const letter = (place: number) => ALPHABET[place] ?? String(place + 1);
+  const id = letter(all.indexOf(finding));
+  const main = finding.kind === "cause" && finding.rest?.main;
+  const ids = [...all.flatMap((other, i) => (comparisonOf(other) === main ? letter(i) : [])), id];
+  const noun = finding.kind === "harmless" ? "suspect" : "cause";
+  const column = { id, kind: finding.kind, title: `without ${noun} ${ids.join("+")}`, set, k, isDetail };
+  const account = { ...accountAt(result, ["reruns", at], k), ...accountsOf(result, at)?.after };
+  const label = `${capitalised(noun)} ${id}`;
+  return [{ kind: "rerun", finding, record, column, label, account, evidence }];
+}
+
+export function cureTrial(
+  result: Result,
+  finding: TrialOf<"cure">["finding"],
+  number = 1,
+  isDetail = false,
+): TrialOf<"cure"> {
+  const { cure: record } = finding;
+  const { set, evidence } = record;
+  const { k } = result.scale;
+  const at = result.cures?.indexOf(record) ?? 0;
+  const account = evidence?.people
+    ? accountAt(result, ["cures", at, "evidence", "people"], k)
+    : accountOfCure(result, at);
+  const column: Column = {
+    id: `fix ${number}`,
+    kind: "remedy",
+    title: `with fix ${number}`,
+    set,
+    k,
+    isDetail,
+  };
+  return { kind: "cure", finding, record, column, label: `Fix ${number}`, account, evidence };
+}
+
+function rejectedTrial(result: Result, record: TriedChange, number: number, isDetail: boolean): Trial {
+  const { set, evidence } = record;
+  const { k } = evidence ?? result.scale;
+  const at = result.search?.tried?.indexOf(record) ?? 0;
+  const account = accountAt(result, ["search", "tried", at, "evidence", "people"], k);
+  const id = `option ${number}`;
+  const column: Column = { id, kind: "rejected", title: `with ${id}`, set, k, isDetail };
+  return { kind: "rejected", record, column, label: `Option ${number}`, account, evidence };
+}
+
+export const ownColumn = ({ scale: { k } }: Result): Column => ({
+  id: "run",
+  kind: "run",
+  title: "this run",
+  set: [],
+  k,
+});

@@ -1,0 +1,185 @@
+import { hasLateCredits, hasLateWithoutGoal, lateQueues } from "../result/derived/late-messages.ts";
+import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
+import { LOSS_SHARES } from "../result/derived/losses.ts";
+import { msg, type Sentence, sumAt, withText } from "../result/text/message.ts";
+import { keysSentence, needsTold, rareNeeds } from "../result/parts/needs.ts";
+import type { Tone } from "../result/text/report-table.ts";
+import type { Result } from "../result/result.ts";
+import { coreStepsOf, stepsOf } from "../result/steps.ts";
+import { unansweredRequests } from "../result/derived/unanswered.ts";
+import { budgetOf, figureOfGoal, isClaim, usedOf } from "./first-screen/budget-words.ts";
+import { type Impact, impactOf } from "./impact.ts";
+import { undeliveredText } from "./undelivered.ts";
+import { type WorstMinute, worstMinute } from "./worst-minute.ts";
+
+/** The assessment of a run. Verdict, headline and colours all derive from it, so that they agree. */
+export interface Judgement {
+  readonly tone: Tone;
+  /** Why there is no verdict. */
+  readonly doubt?: Doubt;
+  readonly who: Impact;
+  /** How requests or messages suffered; absent if hardly any did. */
+  readonly harm?: Harm;
+  /** Absent if no minute had enough losses to report. */
+  readonly worst?: WorstMinute;
+}
+
+interface Doubt {
+  readonly tone: Tone;
+  readonly why: Sentence;
+  /** Whether it only leaves a goal undecided. */
+  readonly isOfGoal?: boolean;
+}
+
+/** Other harm: degraded or slow answers, or late messages, of which a goal allows fewer. */
+type Harm = "unanswered" | "other";
+
+export function judgementOf(result: Result): Judgement {
+  const who = impactOf(result);
+  const worst = worstMinute(result);
+  const harm = harmOf(result, who);
+  const found = { who, ...(worst && { worst }), ...(harm && { harm }) };
+  const without = (doubt: Doubt): Judgement => ({ ...found, doubt, tone: doubt.tone });
+
+  const nothing = missingVerdict(result);
+  if (nothing !== undefined) return without(nothing);
+  const decides = decidingScale(result);
+  if (decides !== undefined) {
+    if (hasCollapsed(result)) return { ...found, tone: "bad" };
+    return without({
+      tone: "warn",
+      why: msg`scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse; use ${{ name: `--scale ${decides}` }}`,
+    });
+  }
+  const tone = toneOf(result, found);
+  const undecided = isMuch(found) ? undefined : openIn(result, tone);
+  if (undecided !== undefined)
+    return without({ tone: "warn", why: undecided, isOfGoal: Boolean(result.goals?.length) });
+  // Unprocessed work at the end turns a good result into a warning.
+  const isOwed = tone === "good" && (undeliveredText(result) !== undefined || hasLateWithoutGoal(result));
+  return { ...found, tone: isOwed ? "warn" : tone };
+}
+
+/** Whether the loss is large enough to report as a share instead of a count. */
+const isMuch = ({ harm, who }: Pick<Judgement, "harm" | "who">): boolean =>
+  harm === "unanswered" && who.share.value >= LOSS_SHARES.many;
+
+function missingVerdict(result: Result): Doubt | undefined {
+  const { money, complete, incompleteBecause, undecided } = result;
+  if (!complete)
+    return {
+      tone: "bad",
+      why: msg`the run is incomplete: ${{ name: incompleteBecause.join("; ") || "no reason was given" }}`,
+    };
+  if (money.violations.length > 0)
+    return {
+      tone: "bad",
+      why: msg`the simulated money does not add up: ${{ name: money.violations.join("; ") }}`,
+    };
+  if (undecided !== undefined) return { tone: "warn", why: [{ name: undecided }] };
+  return stepsOf(result).every((step) => result.totals[step].offered === 0)
+    ? { tone: "warn", why: msg`there were no requests` }
+    : undefined;
+}
+
+/** What a longer run, or a more complete file, might change about the verdict. */
+function openIn(result: Result, tone: Tone): Sentence | undefined {
+  const { goals = [], needs = [] } = result;
+  const [unsettled] = goals.some(({ isKept }) => isKept === false)
+    ? []
+    : goals.flatMap((goal) => goal.unsettled ?? []);
+  if (unsettled !== undefined) return [{ name: unsettled }];
+  const rare = rareNeeds(needs);
+  return tone === "good" && goals.length === 0 && rare.length > 0
+    ? msg`${needsTold(result, rare, "would")}. ${keysSentence(rare)}`
+    : undefined;
+}
+
+/** The coarsest scale that allows a verdict, "1/1060", if the result's own is too coarse. */
+function decidingScale({ scale: { k, decisive } }: Result): string | undefined {
+  return decisive !== undefined && k > decisive ? `1/${decisive}` : undefined;
+}
+
+/** Shares of losses, late and missing messages from which on a failure cannot be chance. */
+const COLLAPSED = 0.9;
+const LATE = 0.5;
+const MISSING = 0.1;
+
+/** A failure so large that even a coarse scale proves it: of nearly all requests of a core step, or of a queue that never caught up. */
+function hasCollapsed(result: Result): boolean {
+  const isLost = coreStepsOf(result).some((step) => {
+    const { value: lost } = unansweredRequests(result, step);
+    return lost / result.scale.k >= REPORTED_MIN && lost / result.totals[step].offered >= COLLAPSED;
+  });
+  return (
+    isLost ||
+    lateQueues(result).some(({ queue, late }) => {
+      const { owed = 0, missing = 0 } = result.books?.[queue] ?? {};
+      return late.value / owed >= LATE && missing / owed >= MISSING;
+    })
+  );
+}
+
+function harmOf(result: Result, { lost, share }: Impact): Harm | undefined {
+  const isSlow = missedGoal(result, "latency") !== undefined;
+  // Unanswered requests also count as too late, and weigh more than slow ones.
+  const isExcused = hasGoal(result, "availability") && !isSlow;
+  const unmet = missedGoal(result, "availability");
+  const isReduced = unmet !== undefined && wereMostDegraded(result, unmet, share.value);
+  const isSome = (unmet !== undefined && !isReduced) || (!isExcused && share.value >= LOSS_SHARES.some);
+  if (lost.value / result.scale.k >= REPORTED_MIN && (isSome || share.value >= LOSS_SHARES.many))
+    return "unanswered";
+  const isLate =
+    (lateQueues(result).length > 0 || hasLateCredits(result)) &&
+    LATENESS.some((figure) => missedGoal(result, figure) !== undefined);
+  return isReduced || isSlow || isLate ? "other" : undefined;
+}
+
+/** Whether a goal for full answers was missed mainly because of degraded ones. */
+function wereMostDegraded(result: Result, place: number, lost: number): boolean {
+  const goal = result.goals?.[place];
+  const budget = goal && budgetOf(result, goal);
+  return budget?.answers === "full" && 1 - (goal?.value ?? 0) > 2 * lost;
+}
+
+const LATENESS = ["lateCredits", "moneyRight", "lateRecords", "allRight"];
+
+/** Judged by the scenario's goals. Losses count, too, if no goal covers them, or if they are too large for any goal to excuse. */
+function toneOf(result: Result, found: Pick<Judgement, "who" | "harm" | "worst">): Tone {
+  const { goals = [] } = result;
+  const { who, harm, worst } = found;
+  const isUncovered = harm === "unanswered" && !hasGoal(result, "availability");
+  const isMissed = goals.some(({ isKept, severity }) => isKept === false && severity === "error");
+  if (isMissed || isUncovered || isMuch(found) || isWorse(worst, LOSS_SHARES.most)) return "bad";
+  if (goals.length > 0)
+    return isWorse(worst, LOSS_SHARES.some) ||
+      result.missedByChance !== undefined ||
+      goals.some(({ isKept, alone }) => isKept !== true || alone !== undefined)
+      ? "warn"
+      : "good";
+  if (isWorse(worst, LOSS_SHARES.some)) return "bad";
+  return isWorse(worst, LOSS_SHARES.few) || who.share.value > LOSS_SHARES.some ? "warn" : "good";
+}
+
+/** Whether more than a share of requests were lost in the worst minute. */
+export const isWorse = (worst: WorstMinute | undefined, share: number): boolean =>
+  worst !== undefined && worst.answered.value < 1 - share;
+
+/** Index of the figure's missed goal that is furthest beyond its limit. */
+function missedGoal(result: Result, figure: string): number | undefined {
+  const places = placesOf(result, figure).filter((place) => result.goals?.[place]?.isKept === false);
+  const beyond = (place: number): number => {
+    const goal = result.goals?.[place];
+    return (goal && usedOf(goal)) ?? 0;
+  };
+  return places.sort((a, b) => beyond(b) - beyond(a))[0];
+}
+
+const hasGoal = (result: Result, figure: string): boolean => placesOf(result, figure).length > 0;
+
+function placesOf(result: Result, figure: string): number[] {
+  // A budget that reproduces a failure is no goal.
+  return (result.goals ?? []).flatMap((goal, place) =>
+    figureOfGoal(result, goal) === figure && !isClaim(result, goal) ? [place] : [],
+  );
+}

@@ -1,0 +1,249 @@
+import { greatest, groups } from "d3-array";
+import { withFacts } from "../../result/derived/event-facts.ts";
+import { hasLateCredits, lateCredits } from "../../result/derived/late-messages.ts";
+import type { Window } from "../../result/derived/loss-windows.ts";
+import { takesCampuses } from "../../result/derived/lost-places.ts";
+import {
+  constant,
+  countAt,
+  joined,
+  minus,
+  msg,
+  type Sentence,
+  sumAt,
+  withText,
+  withTimeText,
+} from "../../result/text/message.ts";
+import { countText, durationText } from "../../result/number-text.ts";
+import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
+import { pairText } from "../../result/parts/kinds.ts";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { mergedSpans } from "../../result/span.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { countIn } from "../form/cells.ts";
+import { keepsConnections } from "../run/connections-text.ts";
+import { count, lateWords } from "../run/count-text.ts";
+import type { Moment } from "../run/finding.ts";
+import { failedChecksText, isOneOut } from "./left-out.ts";
+import { endsOf, eventAt, moment } from "./moment.ts";
+
+type Event = Result["timeline"][number];
+
+/** The first event of each group among the events of some kinds, with its time. */
+function firstEvents(
+  result: Result,
+  kinds: readonly string[],
+  groupOf: (event: Event) => string,
+  isTold = (_event: Event) => true,
+) {
+  const all = result.timeline.flatMap((event, i) =>
+    kinds.includes(event.kind) && isTold(event) ? [{ ...withFacts(event), at: eventAt(result, i) }] : [],
+  );
+  return groups(all, groupOf).flatMap(([, some]) => some.slice(0, 1));
+}
+
+/** Operators' actions. The first one that limits admission also shows how many requests that rejected. */
+export function byHand(result: Result): Moment[] {
+  const keptOut = sumAt(result, "totals", "*", "refused", "admission");
+  const door = result.timeline.findIndex(({ kind, part }) => kind === "action" && part === "access servers");
+  return result.timeline.flatMap(({ kind, untilMs = null, part, text }, i) => {
+    if (kind !== "action") return [];
+    const at = eventAt(result, i);
+    const lasts =
+      untilMs === null || untilMs > result.clock.endedMs
+        ? []
+        : msg` for ${withText(minus(sumAt(result, "timeline", i, "untilMs"), at), durationText)}`;
+    const others =
+      i === door && keptOut.value > 0
+        ? msg`; ${countIn(result, keptOut, countText)} requests were refused`
+        : [];
+    return [moment(result, at, "operator", msg`${{ name: part }}: ${{ name: text }}${lasts}${others}`)];
+  });
+}
+
+/** Scaling events: the first start and stop of each service's servers, the first ones after requests were lost, and an overload that a rule missed. */
+export function scaled(result: Result, [trouble]: readonly Window[]): Moment[] {
+  const groupOf = ({ atMs, kind, part, servers = 0 }: Event) =>
+    `${kind} ${part} ${Math.sign(servers)} ${trouble !== undefined && atMs >= trouble.atMs}`;
+  return firstEvents(result, ["scale", "scaleMissed"], groupOf).map(({ at, part, text }) =>
+    moment(result, at, "scaling", msg`${{ name: part }} ${{ name: text }}`),
+  );
+}
+
+/**
+ * When health checks first took out servers of a service that no fault had hit: checks that need another part, or a free thread. Also when they took
+ * out a single bad server, which ends its harm before its fault.
+ */
+export function failedChecks(result: Result): Moment[] {
+  const { incidents = [] } = result;
+  const isNews = ({ part }: Event) =>
+    scenarioValue(result, "services", part) !== undefined &&
+    incidents
+      .filter((fault) => takesCampuses(fault.kind) || endsOf(fault.part).at(-1) === part)
+      .every(({ kind }) => kind === "grayService" && isOneOut(result, part));
+  return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
+    moment(result, at, "health", failedChecksText(result, part), [], part),
+  );
+}
+
+/** Nobody notices a lack of connections up to this length [ms], as when an old server finishes its last requests. */
+const NOTICED_MS = 1000;
+
+/** When servers of a service first had no connection to another one, because that refused more. */
+export function refusedConnections(result: Result): Moment[] {
+  const isEnd = (event: Event) => event.kind === "connections" && withFacts(event).servers === 0;
+  const isNoticed = (event: Event) =>
+    !result.timeline.some(
+      (end) =>
+        isEnd(end) &&
+        end.part === event.part &&
+        end.atMs >= event.atMs &&
+        end.atMs <= event.atMs + NOTICED_MS,
+    );
+  return firstEvents(result, ["connections"], ({ part }) => part, isNoticed).map(
+    ({ at, part, text, servers }) => {
+      // The timeline has an event whenever more servers lack connections.
+      const since = result.timeline.filter(
+        (event) => event.kind === "connections" && event.part === part && event.atMs >= at.value,
+      );
+      const end = since.findIndex(isEnd);
+      const most = since
+        .slice(0, end < 0 ? undefined : end)
+        .map(withFacts)
+        .at(-1)?.servers;
+      const later =
+        !most || most === servers ? [] : msg`later on as many as ${count(constant(most))} servers`;
+      // Requests fail only once these servers have started, so the time would seem wrong.
+      const areStarting =
+        Number(scenarioValue(result, "services", part, "start", "takes")) >= NOTICED_MS &&
+        result.timeline.some(
+          (event) => event.kind === "scale" && event.part === part && event.atMs === at.value,
+        );
+      const which = areStarting ? ", counting those that are still starting" : "";
+      const [to = ""] = connectionRefusers({ ...result, timeline: since });
+      // Without new servers, a reader who adds up the pools would not see who has the other connections.
+      const isScaled = result.timeline.some((event) => event.kind === "scale" && event.part === part);
+      const why =
+        keepsConnections(result, part, to) && !isScaled && result.services?.[to]?.timedOut
+          ? ["calls that time out keep their connections"]
+          : [];
+      const detail = joined([later, why].filter(({ length }) => length > 0));
+      return moment(
+        result,
+        at,
+        "connections",
+        msg`${{ name: part }} has ${{ name: text }}${which}`,
+        detail,
+        part,
+      );
+    },
+  );
+}
+
+/**
+ * Route switches, circuit breakers and similar events, each kind once.
+ *
+ * @param kinds by default all of them
+ */
+export const overloads = (result: Result, kinds = ["overload", "switch", "breaker", "cap"]): Moment[] =>
+  firstEvents(result, kinds, ({ kind }) => kind).flatMap(({ at, kind, part, text }) => {
+    const opened = part.includes(" > ") ? openings(result, part) : [];
+    return opened.length > 0
+      ? opened
+      : moment(
+          result,
+          at,
+          kind === "switch" ? "route" : kind === "breaker" ? kind : "overload",
+          msg`${{ name: part }}: ${{ name: text }}`,
+          [],
+          part,
+        );
+  });
+
+/** The first and the last time that a circuit breaker opened. Each may begin an outage of its own. */
+function openings(result: Result, pair: string): Moment[] {
+  const all = result.timeline.map(withFacts).flatMap(({ part, openedBy: why }, i) => {
+    return part === pair && why !== undefined ? { at: eventAt(result, i), why } : [];
+  });
+  const again = all.length === 2 ? " again" : " for the last time";
+  return all
+    .filter((_, i) => i === 0 || i === all.length - 1)
+    .map(({ at, why }, i) => {
+      const text = msg`the circuit breaker ${{ name: pairText(pair) }} opens${i === 0 ? "" : again}`;
+      return moment(result, at, "breaker", text, [{ name: why }], pair);
+    });
+}
+
+/** "“avatars” turned off", and for a rule that flaps "“avatars” turned off 5 times". */
+export const rungOffText = (rung: string, times: number): Sentence =>
+  msg`“${{ name: rung }}” turned off${times > 1 ? msg` ${count(constant(times))} times` : []}`;
+
+/** Each feature that a ladder switched off, from its first time to its last. */
+export function givenUp(result: Result): Moment[] {
+  const all = result.timeline.flatMap((event, place) => {
+    const { rung = "", state, part, atMs, untilMs } = withFacts(event);
+    return state === "up" ? { rung, place, part, atMs, untilMs: untilMs ?? Number.POSITIVE_INFINITY } : [];
+  });
+  return groups(all, ({ rung }) => rung).flatMap(([rung, taken]) => {
+    const [first, last] = [taken[0], greatest(taken, ({ untilMs }) => untilMs)];
+    if (first === undefined || last === undefined) return [];
+    const until = Number.isFinite(last.untilMs)
+      ? withTimeText(result, sumAt(result, "timeline", last.place, "untilMs"))
+      : "the end of the run";
+    const { length } = mergedSpans(taken.map(({ atMs, untilMs }) => ({ fromMs: atMs, toMs: untilMs })));
+    const text = msg`feature ${rungOffText(rung, length)} until ${until}`;
+    const i = (result.ladder ?? []).findIndex((one) => one.rung === rung);
+    const many =
+      i < 0 ? [] : msg`${countIn(result, sumAt(result, "ladder", i, "requests"))} requests affected`;
+    return moment(result, eventAt(result, first.place), "degradation", text, many, first.part);
+  });
+}
+
+/** Masked sets without a fault. */
+export function masks(result: Result): Moment[] {
+  const { timeline, series, incidents = [] } = result;
+  const struck = new Set(
+    incidents.flatMap(({ part, maskedSets = [] }) => [part, part.replace(/\/.*$/, ""), ...maskedSets]),
+  );
+  const first = timeline.findIndex(
+    ({ kind, part }) => kind === "mask" && !struck.has(part) && part in (series.parts.sets ?? {}),
+  );
+  const part = timeline[first]?.part;
+  if (part === undefined) return [];
+  const masked = countAt(result, ["series", "parts", "sets", "*", "maskedShare"], [">", 0]);
+  const text =
+    masked.value < 2
+      ? msg`${{ name: part }} is masked`
+      : msg`${withText(masked, countText)} sets are masked, ${{ name: part }} first`;
+  return [
+    moment(
+      result,
+      eventAt(result, first),
+      "masking",
+      text,
+      [`new ${hasPackets(result) ? "packets go" : "data goes"} to other sets`],
+      part,
+    ),
+  ];
+}
+
+/** Late credits without a fault of their queue. */
+export function money(result: Result): Moment[] {
+  const wrong = result.timeline.findIndex(({ kind }) => kind === "moneyWrong");
+  const isOwned = (result.incidents ?? []).some(({ touched }) => (touched.creditsLate ?? 0) > 0);
+  if (!hasLateCredits(result) || isOwned) return [];
+  // For credits that were late before `fromMs` there is no event.
+  const at = wrong < 0 ? sumAt(result, "clock", "fromMs") : eventAt(result, wrong);
+  const text = wrong < 0 ? msg`payments are late from the start of the run` : msg`payments begin to lag`;
+  return [
+    moment(
+      result,
+      at,
+      "queueLag",
+      text,
+      msg`${countIn(result, lateCredits(result))} payments ${lateWords(result)}`,
+      "wallet",
+    ),
+  ];
+}

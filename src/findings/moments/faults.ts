@@ -1,0 +1,262 @@
+import { groups } from "d3-array";
+import { listText } from "../../result/text/listed.ts";
+import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import {
+  constant,
+  dividedBy,
+  joined,
+  type Key,
+  minus,
+  msg,
+  plainText,
+  plus,
+  type Sentence,
+  sumAt,
+  withText,
+} from "../../result/text/message.ts";
+import { countText, durationText, percentText } from "../../result/number-text.ts";
+import { PART_KINDS } from "../../result/parts/kinds.ts";
+import { roundedCountText } from "../../result/text/people-text.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import type { Incident, Result } from "../../result/result.ts";
+import { serversOf } from "../../result/servers.ts";
+import { hasPackets } from "../../result/steps.ts";
+import {
+  faultStatement,
+  faultsOf,
+  inRegionText,
+  isOfPrimary,
+  ownFaultName,
+  serversHitText,
+} from "../first-screen/fault-words.ts";
+import { approximateCountIn, countIn } from "../form/cells.ts";
+import { inNumber } from "../run/count-text.ts";
+import type { Moment } from "../run/finding.ts";
+import { endOfFault } from "../run/impact-at-time.ts";
+import { eventAt, moment } from "./moment.ts";
+
+/**
+ * The run's faults. Equal faults of several parts at the same time are one moment, and so are several faults of the same parts with the
+ * same harm.
+ */
+export function faults(result: Result): Moment[] {
+  const { incidents = [], timeline, clock } = result;
+  const byFault = groups(
+    incidents.map((incident, place) => ({
+      ...incident,
+      place,
+      text: incidentText(result, incident),
+    })),
+    ({ text, atMs, untilMs }) => JSON.stringify([text, atMs, untilMs]),
+  );
+  const nameOf = (incident: Incident) =>
+    `${serversHitText(result, incident) ?? incident.part}${inRegionText(result, incident)}`;
+  const faultsByPart = byFault.flatMap(([, equal]) => {
+    const [first] = equal;
+    const places = equal.map(({ place }) => place);
+    const harm = joined(harmOf(result, places));
+    return first === undefined
+      ? []
+      : [{ first, harm, places, parts: equal.map(({ part }) => part), names: equal.map(nameOf) }];
+  });
+  const byParts = groups(faultsByPart, ({ first: { atMs, untilMs }, harm, names }) =>
+    JSON.stringify([names, atMs, untilMs, plainText(harm)]),
+  );
+  const moments = byParts.flatMap(([, sameParts]) => {
+    const [group] = sameParts;
+    if (group === undefined) return [];
+    const { first, harm, parts, names } = group;
+    const at = sumAt(result, "incidents", first.place, "atMs");
+    const lasts =
+      first.updatedAfterMs === null
+        ? ", not finished when the run ends"
+        : first.updatedAfterMs === 0
+          ? []
+          : first.updatedAfterMs !== undefined
+            ? msg` for ${withText(sumAt(result, "incidents", first.place, "updatedAfterMs"), durationText)}`
+            : first.untilMs === null || first.untilMs > clock.endedMs
+              ? msg`${first.kind === "crashReplica" ? " and stays down" : ""} until the end of the run`
+              : msg` for ${withText(minus(sumAt(result, "incidents", first.place, "untilMs"), at), durationText)}`;
+    const places = sameParts.flatMap((same) => same.places);
+    const texts = sameParts.map(({ first: { text } }) => text);
+    const { what: stated, size } =
+      parts.length === 1
+        ? statementOf(result, places)
+        : {
+            what: msg`${partsText(result, parts.length > NAMED_MAX ? parts : names)}: ${{ name: mergedText(texts) }}`,
+            size: [],
+          };
+    const what = msg`${stated}${lasts}${size}${hasSpareServer(result, first) ? "; a second server starts first" : ""}`;
+    return [
+      {
+        ...moment(result, at, "fault", what, harm, parts.join(", ")),
+        incidents: places,
+        until: endOfFault(result, first.place),
+      },
+    ];
+  });
+  // Older results have no incidents.
+  const others = timeline.flatMap(({ kind, atMs, part, text }, i) => {
+    const isKnown = incidents.some(
+      (incident) => incident.part === part && Math.abs(incident.atMs - atMs) < 1,
+    );
+    const what = msg`${{ name: part }}: ${{ name: text }}`;
+    return kind !== "fault" || isKnown ? [] : [moment(result, eventAt(result, i), "fault", what, [], part)];
+  });
+  return [...moments, ...others];
+}
+
+/** Readers take a replica for a copy that only answers reads, so a primary has a text of its own. */
+function incidentText(result: Result, incident: Incident): string {
+  if (!isOfPrimary(result, incident)) return incident.text;
+  const name = ownFaultName(result, incident);
+  return name === "" ? "the primary crashed" : `the primary crashed (${name})`;
+}
+
+/** What the faults of one component do, and what follows their period: their size, and a name by which a budget refers to them. */
+function statementOf(result: Result, places: readonly number[]): { what: Sentence; size: Sentence } {
+  const incidents = places.flatMap((place) => result.incidents?.[place] ?? []);
+  const all = incidents.map((incident) => faultStatement(result, incident));
+  const statements = all.filter(({ what }, i) => all.findIndex((one) => one.what === what) === i);
+  const size = all.flatMap((one) => one.size || []).join(", ");
+  const name = incidents
+    .map((incident) => ownFaultName(result, incident))
+    .find((own) => scenarioList(result, "budgets").some(({ fault }) => fault === own));
+  const clauses = statements.map(({ what, subject }, i) =>
+    subject === statements[i - 1]?.subject ? what.replace(`${subject} `, "") : what,
+  );
+  return {
+    what: [{ name: listText(clauses) }],
+    size: msg`${size ? msg`: ${{ name: size }}` : []}${name ? msg` (fault “${{ name }}”)` : []}`,
+  };
+}
+
+/** "consumers stopped and messages lost (wallet restarts)": a name that all texts end with stands once. */
+function mergedText(texts: readonly string[]): string {
+  const [name = ""] = / \([^()]*\)$/.exec(texts[0] ?? "") ?? [];
+  if (name === "" || !texts.every((text) => text.endsWith(name))) return listText(texts);
+  return `${listText(texts.map((text) => text.slice(0, -name.length)))}${name}`;
+}
+
+/** Maximum number of parts to name. More are counted. */
+const NAMED_MAX = 3;
+
+/** "set-07", "set-00 and set-02", "24 sets". */
+export function partsText({ series }: Result, parts: readonly string[]): Sentence {
+  if (parts.length <= NAMED_MAX)
+    return [{ name: [...new Set(parts)].join(", ").replace(/, ([^,]*)$/, " and $1") }];
+  const kind = PART_KINDS.find(({ family }) => parts.every((part) => part in (series.parts[family] ?? {})));
+  return msg`${withText(constant(parts.length), countText)} ${kind?.many ?? "components"}`;
+}
+
+/** Figures of what happened to the messages of a queue after a fault. */
+const FATES: readonly (readonly [count: string, what: string])[] = [
+  ["lost", "messages were lost"],
+  ["expired", "of them expired"],
+  ["unconfirmed", "publications were not confirmed"],
+  ["writtenTwice", "messages were processed twice"],
+  ["duplicatesStopped", "duplicates were discarded"],
+  ["redelivered", "messages were redelivered"],
+  ["byReconciliation", "messages were recovered by reconciliation"],
+];
+
+/** What a fault did to the messages of its queue. Empty for several faults, whose effects cannot be separated. */
+function fatesOf(result: Result, queue: string): Sentence[] {
+  const book = result.books?.[queue];
+  if (book === undefined || result.incidents?.filter(({ part }) => part === queue).length !== 1) return [];
+  return FATES.flatMap(([count, what]) => {
+    const figure = sumAt(result, "books", queue, count);
+    return figure.value === 0 ? [] : [msg`${countIn(result, figure, roundedCountText)} ${what}`];
+  });
+}
+
+/** "within 5 s", in coarse steps that hardly depend on the seed: the fault is noticed by the next call, whose time is random. */
+function withinText(ms: number): string {
+  return `within ${durationText(1000 * (STEPS_S.find((step) => 1000 * step >= ms) ?? 60 * Math.ceil(ms / 60_000)))}`;
+}
+
+const STEPS_S = [1, 5, 10, 15, 20, 30, 60];
+
+/** The total harm of the incidents at these indexes. */
+function harmOf(result: Result, places: readonly number[]): Sentence[] {
+  const { k } = result.scale;
+  const sum = (...path: Key[]) => places.map((i) => sumAt(result, "incidents", i, ...path)).reduce(plus);
+  const effectText = (what: string, above: number, words: string): Sentence[] => {
+    const count = sum("touched", what);
+    return count.value > above ? [msg`${approximateCountIn(result, count)} ${words}`] : [];
+  };
+  const needed = sum("blast", "inside", "requests");
+  const answered = dividedBy(sum("blast", "inside", "answered"), needed);
+  const share = answered.value === 1 ? "all" : msg`${withText(answered, percentText)} of`;
+  const requests = sum("touched", "requests");
+  // A service may call a database several times for one request, and a client may try several times.
+  const noun =
+    Object.keys(result.services ?? {}).length > 0 ? "calls" : hasPackets(result) ? "requests" : "attempts";
+  return [
+    ...(needed.value / k >= REPORTED_MIN
+      ? [msg`${share} ${countIn(result, needed, countText)} ${noun} that needed this component succeeded`]
+      : requests.value > 0
+        ? [msg`calls of ${countIn(result, requests, countText)} ${inNumber(requests, ["requests"])} failed`]
+        : []),
+    ...effectText("membersUnseen", 0, "group members were not shown a red packet"),
+    ...effectText("attemptsWithoutAccess", 0, "attempts were sent to access servers that were down"),
+    ...effectText("messagesLost", 0, "messages were lost on its links"),
+    ...effectText("creditsLate", k * REPORTED_MIN - 1, "payments were late"),
+    ...(places.length === 1 ? reactionTo(result, places[0] as number) : []),
+  ];
+}
+
+/** By default, the update of an only server starts a second one before it stops the first one. Not every platform does. */
+function hasSpareServer(result: Result, incident: Incident): boolean {
+  return (
+    incident.updatedAfterMs !== undefined &&
+    serversOf(result, incident.part).count === 1 &&
+    faultsOf(result, incident).every(({ maxUnavailable }) => maxUnavailable === undefined)
+  );
+}
+
+/** How the system reacted to a single incident. */
+function reactionTo(result: Result, place: number): Sentence[] {
+  const {
+    kind = "",
+    part = "",
+    atMs = 0,
+    untilMs = null,
+    avoidedAfterMs = null,
+    foundAfterMs = null,
+  } = result.incidents?.[place] ?? {};
+  // Other requests may still fail then, so nothing says that harm was avoided.
+  const isService = scenarioValue(result, "services", part) !== undefined;
+  const reaction = kind.endsWith("Line") ? "rerouted" : "taken out of rotation";
+  // A server that fails only some calls passes some health checks.
+  const isTakenBack =
+    kind === "grayService" &&
+    result.timeline.some(
+      (event) =>
+        event.kind === "unmask" &&
+        event.part === part &&
+        event.atMs > atMs &&
+        event.atMs < (untilMs ?? result.clock.toMs),
+    );
+  const health = (key: string) => scenarioValue(result, "services", part, "health", key);
+  const servers = serversOf(result, part);
+  // Health checks change nothing for an only server that is neither restarted nor taken out.
+  const staysInUse =
+    isService &&
+    (servers.isDefault || servers.count === 1) &&
+    !health("restart") &&
+    health("whenMore") !== "askNone";
+  const after = (name: string) => sumAt(result, "incidents", place, name);
+  return [
+    ...fatesOf(result, part),
+    ...(avoidedAfterMs !== null
+      ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
+      : foundAfterMs !== null && kind !== "restartServers" && !staysInUse
+        ? [
+            isService && isTakenBack
+              ? ["health checks detect the fault only intermittently"]
+              : msg`${isService ? "detected by health checks" : "detected"} after ${withText(after("foundAfterMs"), durationText)}`,
+          ]
+        : []),
+  ];
+}

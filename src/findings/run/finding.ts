@@ -1,0 +1,210 @@
+import type { Cure } from "../../result/schema/fixes.ts";
+import type { FormattedNumber, Sentence, SourcedNumber } from "../../result/text/message.ts";
+import type { Step } from "../../result/result.ts";
+import type { Span } from "../../result/span.ts";
+import { type Comparison, isMinor } from "./comparison.ts";
+
+/** The questions that findings answer, in the order of every medium: what happened, why, what would help, and when each thing happened. */
+export const QUESTIONS = ["what", "why", "help", "when"] as const;
+export type Question = (typeof QUESTIONS)[number];
+
+/**
+ * What a run and its experiments have shown. Each kind needs its own evidence: a count, or two runs that differ in one change. The
+ * form gives each kind its place.
+ */
+export type Finding = {
+  readonly question: Question;
+  /** Number of requests or messages that it is about; ten slow answers weigh as much as a missing one. Findings on one question are sorted by it. */
+  readonly weight: number;
+} & (
+  | {
+      readonly kind: "unanswered";
+      /** Kinds of requests with nearly all losses, the most affected first. */
+      readonly steps: readonly Step[];
+      /** Unanswered requests of all kinds, and all requests. */
+      readonly count: SourcedNumber;
+      readonly of: SourcedNumber;
+      /** The times in which nearly all of them went unanswered, each with its most affected kinds and their share. */
+      readonly spells: readonly {
+        readonly fromMs: SourcedNumber;
+        readonly toMs: SourcedNumber;
+        readonly steps: readonly Step[];
+        readonly share: SourcedNumber;
+      }[];
+      /** The share of `steps` that went unanswered in all these times. */
+      readonly share: SourcedNumber;
+      /** Whether a single spell has several calm times in it. */
+      readonly isOnAndOff: boolean;
+      /** Whether requests still went unanswered when the traffic ended. */
+      readonly isOpenEnded: boolean;
+      /** Whether hardly any request got an answer during a single spell, although many did not fail. */
+      readonly isStandstill: boolean;
+      /** The time until which hardly any request got an answer, if a standstill took only the greater part of the spell. */
+      readonly stalledUntilMs?: SourcedNumber;
+      /** The time from which on requests piled up, if that was well before the first of them failed. */
+      readonly waitingSinceMs?: SourcedNumber;
+      /** Many requests that went unanswered well before the first spell, and the time of the first of them. */
+      readonly earlier?: { readonly count: SourcedNumber; readonly fromMs: SourcedNumber };
+      /** A short time within a single spell that has most of its losses. */
+      readonly peak?: {
+        readonly fromMs: SourcedNumber;
+        readonly toMs: SourcedNumber;
+        readonly share: SourcedNumber;
+      };
+      /** Unanswered `steps` that follow the last spell without a break, and their end. */
+      readonly later?: { readonly count: SourcedNumber; readonly untilMs: SourcedNumber };
+      /** The last seconds of the traffic and their share of unanswered `steps`, if the outage has only eased. */
+      readonly rest?: { readonly forMs: SourcedNumber; readonly share: SourcedNumber };
+    }
+  | {
+      /** Faults, a burst, a rule or another change of the run, without which fewer requests are lost. */
+      readonly kind: "cause";
+      /** As a noun: "the slow partner provider". */
+      readonly what: Sentence;
+      /** As a clause: "provider was slow". Absent if the cause is no fault, or several. */
+      readonly happened?: Sentence;
+      /** The name that the scenario gives the fault, if `happened` is there. */
+      readonly called?: string;
+      /** Indexes in `incidents`; empty if the cause is no fault. */
+      readonly faults: readonly number[];
+      /** Whether a run with each of several changes put back has shown that this one is enough for the harm. */
+      readonly isEachEnough: boolean;
+      /** Whether some of several changes may not matter, because they were left out only together. */
+      readonly isAmbiguous: boolean;
+      /** Whether `what` lists several changes. */
+      readonly isList: boolean;
+      /** The run of another cause in the list, if this one is among its changes, and meets fewer goals. */
+      readonly whole?: Comparison;
+      /** Its other changes, if the run `main` shows one of them to be a cause of its own, with most of the harm. */
+      readonly rest?: { readonly what: Sentence; readonly main: Comparison };
+      /** Sizes that its run enlarges, too, as in `tooSmall`. */
+      readonly shortage?: { readonly what: Sentence; readonly more: Sentence };
+      /** Whether the list has another cause without which nearly no harm is left either. */
+      readonly hasPartner?: boolean;
+      /** The end of its faults, if the outage went on to the end of the run, long after them. */
+      readonly overMs?: SourcedNumber;
+      /** When the outage ends without it, if it otherwise lasts to the end of the run, and much other harm is left. */
+      readonly recoveredMs?: SourcedNumber | undefined;
+      /** The counts with another seed, if it is the main cause with that seed, and a minor one with the run's. */
+      readonly otherSeed?: Comparison["doubt"] | undefined;
+      /** The end of its only fault, if the outage began after it. */
+      readonly afterMs?: SourcedNumber;
+      /** Ids of missed goals that are met without it. */
+      readonly goals: readonly string[];
+      readonly without: Comparison;
+    }
+  | {
+      /** No change of the run explains the harm, but it is smaller with ten times a size. */
+      readonly kind: "tooSmall";
+      /** "too few servers of rows", and "ten times the servers of rows" */
+      readonly what: Sentence;
+      readonly more: Sentence;
+      readonly goals: readonly string[];
+      readonly enlarged: Comparison;
+    }
+  | {
+      /** Faults without which as much harm is done. */
+      readonly kind: "harmless";
+      readonly what: readonly Sentence[];
+      readonly faults: readonly number[];
+      readonly without: Comparison;
+      /** Whether most requests failed just before the first of these faults, so that a sound system may not survive them. */
+      readonly isDuringOutage?: boolean;
+      /** The counts with another seed, if most of its harm is gone without these faults. */
+      readonly otherSeed?: { readonly before: SourcedNumber; readonly after: SourcedNumber };
+    }
+  | {
+      /** A change that would help. */
+      readonly kind: "remedy";
+      readonly what: Sentence;
+      readonly cure: Cure;
+      readonly changed: Comparison;
+      /** Ids of missed goals that it meets. */
+      readonly goals: readonly string[];
+    }
+  | {
+      /** A change that does harm: more requests are lost, or goals are missed that were met. */
+      readonly kind: "harmful";
+      readonly cure: Cure;
+      readonly what: Sentence;
+      readonly changed: Comparison;
+      readonly goals: readonly string[];
+      /** Whether it does good, too. */
+      readonly isTradeOff: boolean;
+      /** A setting without which it always does harm, or a gain that its counts do not show. */
+      readonly hint?: string;
+    }
+  /** Causes were found, but not of the many unanswered requests, of most of them, or of the slow answers that miss a goal. */
+  | { readonly kind: "lossesUnexplained"; readonly harm: "unanswered" | "rest" | "slow" | "late" }
+  | {
+      /** Parts that failed as a whole, which no setting replaces. */
+      readonly kind: "standby";
+      readonly part: string;
+    }
+  | {
+      /** An event in the course of the run, or a window in which a part was saturated. It names no cause. */
+      readonly kind: "moment";
+      readonly atMs: number;
+      readonly at: FormattedNumber;
+      readonly text: Sentence;
+      /** Empty if there is nothing to add. */
+      readonly detail: Sentence;
+      /** The faulty or overloaded part. Absent if it is unknown, and the moment is only a symptom. */
+      readonly part?: string;
+      readonly event: keyof typeof ROLES;
+      readonly role: (typeof ROLES)[keyof typeof ROLES];
+      /** For a fault: its indexes in `incidents`. */
+      readonly incidents?: readonly number[];
+      /** The end of a fault or rush, if it has one. */
+      readonly until?: SourcedNumber | undefined;
+      /** Saturated or missing parts, and when. */
+      readonly full?: { readonly text: Sentence; readonly spans: readonly Span[] };
+    }
+);
+
+/** The kinds of moments. Each is a trigger, a part that gave way, a protection, an intervention, the end of the trouble, or trouble without end. */
+export const ROLES = {
+  fault: "fault",
+  rush: "fault",
+  overload: "broke",
+  throttling: "broke",
+  health: "broke",
+  connections: "broke",
+  breaker: "broke",
+  route: "broke",
+  masking: "broke",
+  queueLag: "broke",
+  retries: "broke",
+  losses: "broke",
+  standstill: "broke",
+  degradation: "saved",
+  fallback: "saved",
+  operator: "hand",
+  scaling: "hand",
+  recovery: "end",
+  caughtUp: "end",
+  unrecovered: "open",
+} as const;
+
+export type FindingOf<Kind extends Finding["kind"]> = Extract<Finding, { readonly kind: Kind }>;
+export type Moment = FindingOf<"moment">;
+
+/** A cause of few losses is not minor if it keeps the system from recovering, or does most of the harm with another seed. */
+export const isMinorCause = ({ without, goals, recoveredMs, otherSeed }: FindingOf<"cause">): boolean =>
+  isMinor(without, goals) && recoveredMs === undefined && otherSeed === undefined;
+
+/** The two runs behind a cause or a remedy. */
+export function comparisonOf(finding: Finding): Comparison | undefined {
+  switch (finding.kind) {
+    case "cause":
+    case "harmless":
+      return finding.without;
+    case "tooSmall":
+      return finding.enlarged;
+    case "remedy":
+    case "harmful":
+      return finding.changed;
+    default:
+      return undefined;
+  }
+}

@@ -1,0 +1,71 @@
+import { greatest } from "d3-array";
+import { RECOVERY_MS, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { maxAt, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
+import { scenarioList } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { stepsOf } from "../../result/steps.ts";
+import { endOfFault } from "./impact-at-time.ts";
+import { hasLastingOutage, isAfterTraffic, lossesOf } from "./outage.ts";
+
+/** Whether an outage began during a trouble, and still goes on at the end of the run, long after it. */
+export function isOutlasted(result: Result, sinceMs: number, overMs: number): boolean {
+  const lost = lossesOf(result);
+  const beganMs = lost?.spells.at(-1)?.fromMs.value ?? 0;
+  return (
+    lost?.isOpenEnded === true &&
+    !isAfterTraffic(result, lost) &&
+    sinceMs <= beganMs + result.series.stepWindowMs &&
+    beganMs <= overMs + WINDOW_MS &&
+    overMs + RECOVERY_MS <= result.clock.toMs
+  );
+}
+
+/** When the losses of the rerun at this index ended, if that was long before the end, and the run itself never recovered. */
+export function recoveryIn(result: Result, at: number): SourcedNumber | undefined {
+  const { lostUntilMs = Number.POSITIVE_INFINITY } = result.reruns?.[at] ?? {};
+  return lostUntilMs + RECOVERY_MS <= result.clock.toMs && hasLastingOutage(result)
+    ? sumAt(result, "reruns", at, "lostUntilMs")
+    : undefined;
+}
+
+/** The time of the last frame of a step's round. */
+export function endOfRound(result: Result, step: string, place: number): SourcedNumber {
+  const round = ["scenario", "resolved", "traffic", step, "rounds", place];
+  return plus(sumAt(result, ...round, "at"), maxAt(result, ...round, "frames", "*", "after"));
+}
+
+/** When the run's last rush ended; undefined unless a change leaves out only rushes. */
+export function endOfRushes(result: Result, set: readonly string[]): SourcedNumber | undefined {
+  const parts = set.map((change) => /^traffic\.([^.]+)\.(rounds|background)\.(\d+)\./.exec(change));
+  if (parts.includes(null)) return undefined;
+  const ends = stepsOf(result).flatMap((step) => {
+    const curve = ["scenario", "resolved", "traffic", step];
+    const rounds = scenarioList(result, "traffic", step, "rounds").map((_, place) =>
+      endOfRound(result, step, place),
+    );
+    const steps = parts.flatMap((part) =>
+      part?.[1] === step && part[2] === "background"
+        ? sumAt(result, ...curve, "background", Number(part[3]), "to")
+        : [],
+    );
+    return [...rounds, ...steps];
+  });
+  return greatest(ends, ({ value }) => value);
+}
+
+/** A reader expects requests to fail during a fault of this length [ms]. */
+const LONG_FAULT_MS = 20_000;
+
+/** The end of a single long fault, if the outage began only after it: a backlog or cold caches did the harm. */
+export function endBeforeOutage(
+  result: Result,
+  [place = -1, ...others]: readonly number[],
+): SourcedNumber | undefined {
+  const end = others.length === 0 ? endOfFault(result, place) : undefined;
+  if (end === undefined || end.value - (result.incidents?.[place]?.atMs ?? 0) < LONG_FAULT_MS)
+    return undefined;
+  const lost = lossesOf(result);
+  const isLater =
+    lost?.earlier === undefined && lost?.spells.every(({ fromMs }) => fromMs.value >= end.value);
+  return isLater ? end : undefined;
+}

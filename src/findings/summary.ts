@@ -1,0 +1,130 @@
+import { withFile } from "../result/text/command-text.ts";
+import type { Explanation, Line } from "../result/schema/form.ts";
+import { cellText } from "../result/text/report-table.ts";
+import type { Result } from "../result/result.ts";
+import { COLOURS, fittedTable } from "../result/text/terminal-table.ts";
+import { plainLine, wrapped } from "../result/text/terminal-text.ts";
+import { describedIn } from "./first-screen/about.ts";
+import { linePicture } from "./first-screen/line-picture.ts";
+import { present } from "./form/cells.ts";
+import { brief, explanationOf, type Form, formOf } from "./form/form.ts";
+import { openingLines } from "./form/opening-lines.ts";
+import {
+  commandsTable,
+  goalsTable,
+  isFact,
+  linesTable,
+  notesTable,
+  requestsTable,
+  runTitle,
+  timelineTable,
+  whatIfTable,
+} from "./form/tables.ts";
+import { ENTRIES_MAX } from "./form/timeline.ts";
+import { withoutNeedlessIds } from "./form/without-ids.ts";
+import { judgementOf } from "./judgement.ts";
+
+export interface SummaryOptions {
+  /** Whether to mark the verdict with terminal colours. */
+  colour: boolean;
+  /** The scenario's file as a command names it, for results that do not know it; default FILE. */
+  file?: string;
+  /** Notes on the scenario. */
+  notes?: readonly string[];
+  /** Lines that say where files were written. Only commands follow them. */
+  footer?: readonly string[];
+}
+
+/** The opening is printed before the labels of causes and fixes are known, so all labels get this width. */
+const LABEL_COLUMNS = 11;
+
+/** Maximum length of the description below the title, in characters. */
+const DESCRIPTION_MAX = 240;
+
+/** Goals that are met are listed up to this number. */
+const GOALS_MAX = 3;
+
+/** The form of a result for a terminal. */
+export const summary = (result: Result, options: SummaryOptions): string =>
+  `${opening(result, options.colour)}${details(result, options)}`;
+
+/** The beginning of the summary: verdict and harm. It can be printed before the search for causes. */
+export function opening(result: Result, colour: boolean): string {
+  const form = brief(explanationOf(result, []));
+  const [verdict = "", ...others] = answerLines(openingLines(result, form));
+  const painted = colour ? `\u001b[1;${COLOURS[form.tone]}m${verdict}\u001b[0m` : verdict;
+  const description = describedIn(result, DESCRIPTION_MAX).join(" ");
+  const about = description === "" ? [] : wrapped(description, undefined, "");
+  return `${[...wrapped(runTitle(result)), ...about, "", painted, ...others].join("\n")}\n`;
+}
+
+/** The summary after its opening. */
+export function details(
+  result: Result,
+  { file = "FILE", notes = [], footer = [] }: Omit<SummaryOptions, "colour">,
+): string {
+  const whole = formOf({ ...result, command: withFile(result.command, file) });
+  const form = withoutNeedlessIds(brief(whole));
+  const stated = form.lines.flatMap(({ kind, goals = [] }) => (kind === "miss" ? goals : []));
+  const allNotes = [...fittedTable(notesTable(form)), ...notes.flatMap((text) => wrapped(text))];
+  // Notes explain any other verdict, so they follow it closely.
+  const areNotesLast = form.verdict === "met";
+  const all = blocks([
+    answerLines(form.lines.filter(({ question }) => question !== "what")),
+    [...whatIfLines(form), ...furtherChanges(whole)],
+    areNotesLast ? [] : allNotes,
+    timelineLines(result, whole, form),
+    fittedTable(requestsTable(result), "figures"),
+    fittedTable(goalsTable(result, GOALS_MAX, stated)),
+    areNotesLast ? allNotes : [],
+    [...footer, ...commandsTable(form).rows.map((row) => plainLine(row.map(cellText).join(": ")))],
+  ]);
+  return `${all.join("\n")}\n`;
+}
+
+/** The table "What if". If it would not fit in 80 columns, its titles take two lines. */
+function whatIfLines(form: Explanation): string[] {
+  const table = whatIfTable(form);
+  const lines = fittedTable(table, "figures");
+  if (!lines.includes("")) return lines;
+  const titles = table.columns.map((title) => title.split(" "));
+  const firstWords = titles.map(([first = ""]) => first);
+  const otherWords = titles.map((words) => words.slice(1).join(" "));
+  return fittedTable({ ...table, columns: firstWords, rows: [otherWords, ...table.rows] }, "figures");
+}
+
+function furtherChanges({ lines }: Form): string[] {
+  const { length } = lines.filter(
+    (line) => line.isDetail && !isFact(line) && line.kind !== "miss" && line.kind !== "notFound",
+  );
+  if (length === 0) return [];
+  return [`The report has ${length} more ${length === 1 ? "change that was" : "changes that were"} tested.`];
+}
+
+function timelineLines(result: Result, whole: Form, shown: Form): string[] {
+  const skipped = whole.timeline.filter(({ at, isDetail }) => at && isDetail).length;
+  const lines = present([
+    ...linePicture(result, judgementOf(result).who.step),
+    ...fittedTable(timelineTable(shown)),
+    skipped > 0 && shown.timeline.length === ENTRIES_MAX && `and ${skipped} more in the report`,
+  ]);
+  return lines.length === 0 ? [] : ["TIMELINE", ...lines];
+}
+
+/** The labelled lines, the table "What if" and the notes. */
+export function explanationLines(explanation: Explanation): string[] {
+  const form = withoutNeedlessIds(explanation);
+  return [...answerLines(form.lines), ...blocks([whatIfLines(form), fittedTable(notesTable(form))])];
+}
+
+function answerLines(lines: readonly Line[]): string[] {
+  const table = linesTable(lines);
+  return fittedTable({
+    ...table,
+    rows: table.rows.map(([label = "", text = ""]) => [cellText(label).padEnd(LABEL_COLUMNS), text]),
+  });
+}
+
+/** A blank line before each block that is not empty. */
+const blocks = (all: readonly (readonly string[])[]): string[] =>
+  all.flatMap((lines) => (lines.length === 0 ? [] : ["", ...lines]));

@@ -1,0 +1,137 @@
+import { sum } from "d3-array";
+import { queuesByName } from "../../../scenario/parts/queues.ts";
+import { campusesOfQueue, regionOfCampus } from "../../../scenario/places/locations.ts";
+import type { Watched } from "../../../scenario/rungs.ts";
+import { counterIncrease } from "../../measure/part-series.ts";
+import type { Book } from "../../queues/book.ts";
+import type { Gauges } from "../../services/levels.ts";
+import type { Services } from "../../services/services.ts";
+import type { IdcDistrict } from "../idc-district.ts";
+import { movingMean, movingRatio, troubleMeters } from "../../degradation/ladder-look.ts";
+import { type Load, loadOf } from "./loads.ts";
+import type { RegionEdge } from "../region-edge.ts";
+import { FIRST_SET } from "../shared-queues.ts";
+import type { WorldParams } from "../../parameters/world-params.ts";
+
+/** A piece of a watched part that one district can measure: a shard in a region, a set, or a set's queue. */
+export interface LoadSource {
+  readonly district: number;
+  readonly region: number;
+  /** The set that it belongs to; undefined if all sets share it. */
+  readonly set: number | undefined;
+  /** Whether its figures matter to the callers in a region. */
+  readonly serves: (region: number) => boolean;
+  /** Its utilisation, then the figures of `FIGURES`. */
+  readonly meters: readonly Load[];
+}
+
+export interface Districts {
+  readonly params: WorldParams;
+  readonly edges: readonly RegionEdge[];
+  readonly idcs: readonly IdcDistrict[];
+}
+
+const NOTHING: Load = () => 0;
+
+export function sourcesOf({ kind, name }: Watched, world: Districts): LoadSource[] {
+  const { ladder, queues } = world.params.scenario;
+  const looks = Math.max(1, Math.round(ladder.window / ladder.every));
+  if (kind === "service") return ofService(name, world, looks);
+  if (kind === "queue") return ofQueue(name, world, looks);
+  const depths = [...queuesByName(queues).keys()]
+    .flatMap((queue) => ofQueue(queue, world, looks))
+    .map((source) => ({ ...source, meters: [NOTHING, NOTHING, ...source.meters.slice(2)] }));
+  return [...ofSets(world, looks), ...depths];
+}
+
+const busiest = (loads: readonly Load[], looks: number): Load =>
+  movingMean((everyMs) => Math.max(0, ...loads.map((load) => load(everyMs))), looks);
+
+const ofSets = ({ idcs }: Districts, looks: number): LoadSource[] =>
+  idcs.flatMap(({ cells, district, idc, sim }) =>
+    cells.map((cell) => {
+      const loads = Object.values(cell.parts.canBeFull).flatMap((part) =>
+        part === undefined ? [] : loadOf(part, () => sim.now),
+      );
+      const meters = [busiest(loads, looks), ...troubleMeters(cell, looks), NOTHING];
+      return { district, region: idc.region, set: cell.parts.index, serves: () => true, meters };
+    }),
+  );
+
+function ofQueue(name: string, { idcs, params: { scenario, k } }: Districts, looks: number): LoadSource[] {
+  const spec = queuesByName(scenario.queues).get(name);
+  const sharedIn = spec?.isShared ? regionOfCampus(scenario, campusesOfQueue(scenario, spec)[0]) : undefined;
+  return idcs.flatMap(({ cells, district, idc, sim }) =>
+    cells.flatMap((cell) => {
+      if (sharedIn !== undefined && cell.parts.index !== FIRST_SET) return [];
+      // A book catches up whenever it is asked for.
+      const queue = () => (cell.book(name) as Book).queue;
+      const busyMs = counterIncrease(() => queue().consumers.busyMs(sim.now));
+      return {
+        district,
+        region: sharedIn ?? idc.region,
+        set: sharedIn === undefined ? cell.parts.index : undefined,
+        serves: () => true,
+        meters: [
+          movingMean((everyMs) => busyMs() / everyMs, looks),
+          () => queue().oldestAgeMs(sim.now),
+          NOTHING,
+          () => k * queue().depth,
+        ],
+      };
+    }),
+  );
+}
+
+/** A region without servers of a shard still sees its own calls fail. */
+function ofService(name: string, { edges }: Districts, looks: number): LoadSource[] {
+  const all = edges.map(({ users }) => users.services as Services);
+  const service = all[0].graph.services.findIndex((plan) => plan.name === name);
+  const plans = all.map(({ graph }) => graph.services[service]);
+  return all.flatMap((services, region) =>
+    plans[region].servers.map((count, shard) => ({
+      district: region,
+      region,
+      set: plans[region].isInCells ? shard : undefined,
+      serves: (other: number) => other === region || (count > 0 && plans[other].servers[shard] === 0),
+      meters: metersOfShard(services, service, shard, looks),
+    })),
+  );
+}
+
+function metersOfShard(services: Services, service: number, shard: number, looks: number): Load[] {
+  const { servers, sim, graph, firstGroup } = services;
+  const { threads, threadsSize, maxConnections = threads, cpuLimit } = graph.services[service];
+  const group = firstGroup[service] + shard;
+  const waitedMs = counterIncrease(() => servers.waiting.sumMs(group, sim.now));
+  const stalled = () => sum(servers.members[group], (server) => services.frozen.waitingFor(server));
+  const use = (level: Gauges, each: number) =>
+    movingRatio(
+      () => level.sumMs(group, sim.now),
+      () => each * servers.inUseMs(group, sim.now),
+      1,
+    );
+  return [
+    busiest(
+      [use(servers.held, threadsSize * Math.min(threads, maxConnections)), use(servers.working, cpuLimit)],
+      looks,
+    ),
+    meanPerCall(
+      (everyMs) => waitedMs() + everyMs * stalled(),
+      counterIncrease(() => servers.came[group]),
+      looks,
+    ),
+    meanPerCall(
+      counterIncrease(() => servers.failed[group]),
+      counterIncrease(() => servers.closed[group]),
+      looks,
+    ),
+    () => (services.waitingIn(group) + stalled()) / Math.max(1, servers.serving.value[group]),
+  ];
+}
+
+/** A mean over all calls of the last `looks`, so that looks without a call do not lower it. */
+function meanPerCall(amount: Load, calls: Load, looks: number): Load {
+  const [meanAmount, meanCalls] = [movingMean(amount, looks), movingMean(calls, looks)];
+  return (everyMs) => meanAmount(everyMs) / Math.max(1 / looks, meanCalls(everyMs));
+}

@@ -1,0 +1,35 @@
+import { counterIncrease } from "../../measure/part-series.ts";
+import type { Partner } from "../../services/partner.ts";
+import { Pool } from "../../base/pool.ts";
+import type { RateLimit } from "../../base/rate-limit.ts";
+
+/** Mean utilisation during the last windowMs, 0..1. */
+export type Load = (windowMs: number) => number;
+
+export const loadOf = (part: Pool | RateLimit, now: () => number): Load =>
+  part instanceof Pool ? poolLoad(part, now) : limitLoad(part, now);
+
+/** Utilisation of a partner's connections or rate limit, with the part that other callers use; undefined without this limit. */
+export function partnerLoad(partner: Partner, part: "pool" | "limit", now: () => number): Load | undefined {
+  const limited = partner[part];
+  if (limited === undefined) return undefined;
+  const load = loadOf(limited, now);
+  return part === "pool"
+    ? (windowMs) => load(windowMs) * partner.poolShare + partner.poolElsewhere
+    : (windowMs) => load(windowMs) * partner.limitShare + partner.limitElsewhere;
+}
+
+export function poolLoad(pool: Pool, now: () => number): Load {
+  const busyMs = counterIncrease(() => pool.busyMs(now()));
+  return (windowMs) => busyMs() / (windowMs * pool.capacity);
+}
+
+export function limitLoad(limit: RateLimit, now: () => number): Load {
+  const passed = counterIncrease(() => limit.passed(now()));
+  let couldBefore = 0;
+  return (windowMs) => {
+    const could = limit.couldPass(now(), windowMs, couldBefore);
+    couldBefore = limit.couldUntil(now());
+    return passed() / could;
+  };
+}

@@ -1,0 +1,353 @@
+import type { RandomStream } from "../../kernel/random.ts";
+import { ACCESS_TYPES, type AccessType } from "./access-type.ts";
+import { type Impairment, Impairments } from "../network/impairments.ts";
+import { Link } from "../network/link.ts";
+import { accessOf, halfMsOf, PathMix } from "./path-mix.ts";
+import { furtherRoundsMs, RETRANSMIT_MAX_MS, RETRANSMIT_MIN_MS, retransmissionMs } from "../network/retransmission.ts";
+
+/** Quantile at which an unbounded distribution of round trip times is cut off. */
+const ROUND_TRIP_QUANTILE_MAX = 1 - 1e-9;
+
+export interface CarrierEntryParams {
+  /** Names the entry in errors and results: "sz/mobile". */
+  name: string;
+  /** Number of users by access type (`ACCESS_TYPES`), in any unit: see `entryWeights`. */
+  weights: readonly number[];
+  /** By access type. All entries share these objects. */
+  access: readonly AccessType[];
+  /** Round trip time between the carrier's network and the access cluster [ms]. */
+  cityRtt: number;
+  /** Capacity of the real entry, shared by all its users. */
+  uplink: { bandwidth: number; buffer: number };
+  downlink: { bandwidth: number; buffer: number };
+  /** Number of real attempts that a simulated attempt stands for. */
+  scaleK: number;
+  /** Whether TCP sends again what a full link drops, and slows down under congestion; default: no. */
+  resends?: boolean;
+}
+
+/** The way of messages while an entry is down: the entry of another carrier, and the links between the carriers. */
+export interface Detour {
+  through: CarrierEntry;
+  up: Link;
+  down: Link;
+  /** Additional delay and loss on the detour. */
+  longWay: Impairment;
+}
+
+/** A carrier's share of WiFi users, and of users of cellular networks, 0..1. */
+interface CarrierShares {
+  wifi: number;
+  cellular: number;
+}
+
+/**
+ * Users of an entry by access type: WiFi users enter through the fixed-line carrier, cellular handsets through their
+ * own carrier.
+ */
+export function entryWeights(mix: readonly number[], shares: CarrierShares): number[] {
+  return mix.map((share, type) => share * (ACCESS_TYPES[type] === "wifi" ? shares.wifi : shares.cellular));
+}
+
+/**
+ * Where a carrier's users of a region enter: access networks by type, with an uplink and a downlink that all users
+ * share.
+ *
+ * An attempt's *path* is one number. It encodes the access type, and half of a round trip time from the type's
+ * distribution. Both directions take that half, so their sum has exactly that distribution. A message that the access
+ * network loses is delayed by the retransmission timeout R, then by 2R, 4R and so on: on average by q/(1-2q) R. Losses
+ * by congestion add such delays of their own. An attempt fails only if the entry is down, or if a link is full and nothing
+ * `resends`. On the way up, the access network comes before the link, so messages reach link and access servers in the order of time.
+ *
+ * A message that finds the radio asleep also waits until the radio is awake (`wakeMs`).
+ *
+ * While an entry is down, its users enter through another carrier once their handsets have found it. They use the
+ * links between the carriers and those of that entry.
+ */
+export class CarrierEntry {
+  readonly name: string;
+  readonly uplink: Link;
+  readonly downlink: Link;
+  /** One-way delay between the carrier's network and the access cluster [ms]. */
+  readonly cityHalfMs: number;
+  /** Attempts and replies that an outage lost. */
+  lostByOutage = 0;
+  /** Messages that congestion delays for longer than their users wait. */
+  tooLate = 0;
+  /**
+   * Messages in the access network in both directions, including those lost later, and how many of them were sent more
+   * than once there.
+   */
+  aired = 0;
+  retransmitted = 0;
+  /**
+   * Messages for which the state of the radio is known, if radios sleep, and how many of them waited for the radio.
+   */
+  radios = 0;
+  woken = 0;
+  /** The detour while the entry is down; undefined without a detour. */
+  detour: Detour | undefined;
+  /** Share of the messages that are lost on the air at least once. */
+  readonly resentShare: number;
+  /** Maximum time in the access network of messages that it does not lose [ms]. */
+  readonly onceMaxMs: number;
+  /** Whether any radio of this entry sleeps. */
+  readonly radiosSleep: boolean;
+
+  private readonly access: readonly AccessType[];
+  private readonly resends: boolean;
+  /** Losses of the access types, copied for speed. */
+  private readonly loss: Float64Array;
+  private readonly impairments = new Impairments();
+  /** Share of the capacity that is available in the evening. */
+  private eveningShare = 1;
+  private outages = 0;
+  private detourFromMs = 0;
+  /** Paths of all attempts, of attempts that the access network does not lose, and of those that it loses. */
+  private readonly paths: PathMix;
+  private readonly pathsOnce: PathMix;
+  private readonly pathsLost: PathMix;
+  /** Current effects of congestion: whether there are any, additional loss, additional one-way delay [ms]. */
+  private impaired = false;
+  private extraLoss = -0;
+  private extraHalfMs = -0;
+  /** Whether the access network lost the last drawn message at least once. */
+  private lastLost = false;
+
+  constructor(params: CarrierEntryParams) {
+    const { name, weights, access, scaleK } = params;
+    if (weights.length !== access.length || !(scaleK >= 1)) {
+      throw new RangeError(`${name}: needs a weight for each of ${access.length} access types`);
+    }
+    const link = (direction: string, link: { bandwidth: number; buffer: number }): Link =>
+      new Link({ name: `${name} ${direction}`, ...link, scaleK });
+    this.name = name;
+    this.access = access;
+    this.resends = params.resends ?? false;
+    this.loss = Float64Array.from(access, (type) => type.loss);
+    this.radiosSleep = access.some((type) => type.sleep !== undefined);
+    this.cityHalfMs = params.cityRtt / 2;
+    this.uplink = link("uplink", params.uplink);
+    this.downlink = link("downlink", params.downlink);
+    const mix = (share: (loss: number) => number) =>
+      weights.map((weight, type) => weight * share(access[type].loss));
+    const lost = mix((loss) => loss);
+    const sum = (shares: readonly number[]) => shares.reduce((total, share) => total + share, 0);
+    this.paths = new PathMix(weights, access, name);
+    this.pathsOnce = new PathMix(
+      mix((loss) => 1 - loss),
+      access,
+      name,
+    );
+    this.pathsLost = sum(lost) > 0 ? new PathMix(lost, access, name) : this.paths;
+    this.resentShare = sum(lost) / sum(weights);
+    const inUse = access.filter((_, type) => weights[type] > 0);
+    this.onceMaxMs = Math.max(...inUse.map((type) => type.rttMs(ROUND_TRIP_QUANTILE_MAX))) / 2;
+  }
+
+  /** Whether the entry is down. */
+  get isOut(): boolean {
+    return this.outages > 0;
+  }
+
+  /** Whether the last drawn message was sent more than once in the access network. */
+  get resent(): boolean {
+    return this.lastLost;
+  }
+
+  /** Share of the capacity that is available now, 0..1. */
+  get capacityShare(): number {
+    return this.impairments.capacityShare * this.eveningShare;
+  }
+
+  /** Whether congestion affects messages now. */
+  get isImpaired(): boolean {
+    return this.impaired;
+  }
+
+  /** Draws an attempt's path, for `enter` and `down`. Takes one random number. */
+  draw(stream: RandomStream): number {
+    return this.paths.pathAt(stream.uniform());
+  }
+
+  /** The path for a uniform draw, of an attempt that the access network loses (`resent`) or does not lose. */
+  pathAt(draw: number, resent: boolean): number {
+    return (resent ? this.pathsLost : this.pathsOnce).pathAt(draw);
+  }
+
+  /** How long a message with this path and outcome spends in the access network [ms]. */
+  airMs(path: number, resent: boolean, stream: RandomStream): number {
+    const halfMs = halfMsOf(path);
+    if (!resent) return halfMs;
+    const type = accessOf(path);
+    const draw = stream.uniform() * this.loss[type];
+    return halfMs + this.access[type].retransmissionMs(draw, stream);
+  }
+
+  /**
+   * How long a message on this path spends in the access network, one way: half a round trip, plus retransmissions
+   * [ms].
+   */
+  accessMs(path: number, stream: RandomStream): number {
+    const type = accessOf(path);
+    const halfMs = halfMsOf(path);
+    const draw = stream.uniform();
+    const loss = this.loss[type];
+    this.lastLost = draw < loss;
+    return this.lastLost ? halfMs + this.access[type].retransmissionMs(draw, stream) : halfMs;
+  }
+
+  /**
+   * How long a message on this path waits for its radio after idleMs without traffic [ms]; 0, without a random draw,
+   * while the radio is awake.
+   */
+  wakeMs(path: number, idleMs: number, stream: RandomStream): number {
+    const ms = this.access[accessOf(path)].wakeMs(idleMs, stream);
+    this.radios++;
+    if (ms > 0) this.woken++;
+    return ms;
+  }
+
+  /** Counts the last drawn message. Not every draw becomes a message. */
+  countTransit(): void {
+    this.count(this.lastLost);
+  }
+
+  /** Counts a message that was drawn earlier. `resent` means that it was sent more than once in the access network. */
+  count(resent: boolean): void {
+    this.aired++;
+    if (resent) this.retransmitted++;
+  }
+
+  /** The additional delay by congestion [ms]; 0, without a random draw, if there is none. */
+  congestionMs(path: number, bytes: number, stream: RandomStream): number {
+    if (!this.impaired) return 0;
+    const access = this.access[accessOf(path)];
+    const draw = stream.uniform();
+    let delayMs = this.extraHalfMs;
+    if (draw < this.extraLoss) {
+      this.retransmitted++;
+      delayMs += retransmissionMs(access.retransmit, this.extraLoss, draw);
+    }
+    if (this.resends) {
+      const roundTripMs = 2 * (halfMsOf(path) + this.cityHalfMs + this.extraHalfMs);
+      delayMs += furtherRoundsMs(bytes, this.extraLoss, roundTripMs, access.retransmit, stream);
+    }
+    // The message in the other direction is delayed, too.
+    if (delayMs + this.extraHalfMs > access.giveUpMs) this.tooLate++;
+    return delayMs;
+  }
+
+  /**
+   * When TCP repeats a message that was first sent at `firstMs`, and has been dropped at `nowMs`; Infinity if never [ms]. The pauses
+   * double. A connection through an entry that is down is broken for good.
+   */
+  resendMs(path: number, firstMs: number, nowMs: number): number {
+    if (!this.resends || (this.outages > 0 && !this.takesDetour(nowMs))) return Number.POSITIVE_INFINITY;
+    const sentMs = Math.max(firstMs, nowMs);
+    const firstPauseMs = Math.max(RETRANSMIT_MIN_MS, this.access[accessOf(path)].retransmit);
+    return sentMs + Math.min(RETRANSMIT_MAX_MS, firstPauseMs + (sentMs - firstMs));
+  }
+
+  /**
+   * A message from a handset reaches the uplink at nowMs. Returns when it has passed the uplink [ms]; Infinity if it
+   * is lost.
+   */
+  enter(nowMs: number, bytes: number): number {
+    if (this.outages === 0) return this.uplink.send(nowMs, bytes);
+    if (!this.takesDetour(nowMs)) return this.lose();
+    const { up, through } = this.detour as Detour;
+    return sendOverBoth(up, through.uplink, nowMs, bytes);
+  }
+
+  /**
+   * A reply leaves the access cluster at nowMs. Returns when it reaches the handset [ms]; Infinity if it is lost. If
+   * it leaves `aheadMs` later, the current queue of the downlink is used as an estimate.
+   */
+  down(nowMs: number, path: number, bytes: number, stream: RandomStream, aheadMs = 0): number {
+    const sentMs = this.leave(nowMs, bytes);
+    if (sentMs === Number.POSITIVE_INFINITY) return sentMs;
+    const accessMs = this.accessMs(path, stream);
+    this.countTransit();
+    const delayMs = accessMs + this.congestionMs(path, bytes, stream);
+    return sentMs + aheadMs + this.cityHalfMs + delayMs;
+  }
+
+  /** Like `down`, without congestion, and with a known time in the access network [ms]. */
+  downIn(airMs: number, nowMs: number, bytes: number, aheadMs: number): number {
+    return this.leave(nowMs, bytes) + aheadMs + this.cityHalfMs + airMs;
+  }
+
+  /** Congestion begins: less capacity, more delay, more loss. */
+  impair(nowMs: number, impairment: Impairment): void {
+    this.impairments.add(impairment);
+    this.impairmentsChanged(nowMs);
+  }
+
+  /** Congestion ends. `impairment` must be the object that was passed to `impair`. */
+  unimpair(nowMs: number, impairment: Impairment): void {
+    this.impairments.remove(impairment);
+    this.impairmentsChanged(nowMs);
+  }
+
+  /** Sets the share of the capacity (> 0) that is available in the evening, before other impairments. */
+  setEvening(nowMs: number, capacityShare: number): void {
+    if (capacityShare === this.eveningShare) return;
+    this.eveningShare = capacityShare;
+    this.capacityChanged(nowMs);
+  }
+
+  /**
+   * Takes the entry down until `restore` is called for each outage. From detourFromMs on, users take the detour
+   * through another carrier.
+   */
+  fail(detourFromMs = Number.POSITIVE_INFINITY): void {
+    // Users who have found the detour keep using it.
+    if (this.outages === 0) this.detourFromMs = detourFromMs;
+    this.outages++;
+  }
+
+  restore(): void {
+    this.outages--;
+  }
+
+  private takesDetour(nowMs: number): boolean {
+    return this.detour !== undefined && nowMs >= this.detourFromMs && !this.detour.through.isOut;
+  }
+
+  /** Sends a reply to the handsets. Returns when it has passed the downlink [ms]; Infinity if it is lost. */
+  private leave(nowMs: number, bytes: number): number {
+    if (this.outages === 0) return this.downlink.send(nowMs, bytes);
+    if (!this.takesDetour(nowMs)) return this.lose();
+    const { down, through } = this.detour as Detour;
+    return sendOverBoth(through.downlink, down, nowMs, bytes);
+  }
+
+  private lose(): number {
+    this.lostByOutage++;
+    return Number.POSITIVE_INFINITY;
+  }
+
+  private capacityChanged(nowMs: number): void {
+    this.uplink.setCapacityShare(nowMs, this.capacityShare);
+    this.downlink.setCapacityShare(nowMs, this.capacityShare);
+  }
+
+  private impairmentsChanged(nowMs: number): void {
+    this.capacityChanged(nowMs);
+    this.extraHalfMs = this.impairments.extraRttMs / 2;
+    this.extraLoss = 1 - this.impairments.survival;
+    this.impaired = this.extraHalfMs > 0 || this.extraLoss > 0;
+  }
+}
+
+/**
+ * Sends a message over two links, one after the other. The current queue of the second link is used as an estimate.
+ * Returns Infinity if either link drops the message.
+ */
+function sendOverBoth(first: Link, second: Link, nowMs: number, bytes: number): number {
+  const firstEndMs = first.send(nowMs, bytes);
+  return firstEndMs === Number.POSITIVE_INFINITY
+    ? firstEndMs
+    : second.send(nowMs, bytes) + (firstEndMs - nowMs);
+}

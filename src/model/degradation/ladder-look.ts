@@ -1,0 +1,167 @@
+import type { Simulation } from "../../kernel/simulation.ts";
+import { activeActions } from "../../scenario/names.ts";
+import { orderOf, planOfRung, type RungPlan } from "../../scenario/rungs.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { Ladder, type RungParams } from "./ladder.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import { growthRatio } from "../measure/part-series.ts";
+import type { SetCell } from "../sets/set-cell.ts";
+import { type Load, limitLoad, poolLoad } from "../assembly/watch/loads.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
+
+/** Figures for rungs besides the load; `RungTrigger` refers to them by index. */
+export const FIGURES = ["queueWait", "failures", "queueDepth"] as const;
+
+/** Rungs that also relieve the database, because they stop a whole step. All others relieve only the logic servers. */
+const CLOSES: ReadonlySet<string> = new Set(["share", "open", "grab"]);
+
+type Rungs = Scenario["ladder"]["rungs"] | Scenario["ladder"]["access"]["rungs"];
+
+/** The parameters of a ladder's rungs. */
+export function rungParams(rungs: Rungs): RungParams[] {
+  return rungs.map(({ name, gives, on, off, also }) => ({
+    name,
+    on,
+    off,
+    wide: CLOSES.has(gives),
+    also: also.map((trigger) => ({
+      figure: FIGURES.indexOf(trigger.trigger),
+      on: trigger.on,
+      off: trigger.off,
+    })),
+  }));
+}
+
+/** No load has this name, so a ladder never takes the rungs of other ladders. */
+const OF_OTHERS = "";
+
+/** The ladder of a set, a cell or a region. All number the rungs as the scenario does, but take only their own. */
+export function makeLadder(
+  scenario: Scenario,
+  part: string,
+  isOwn: (plan: RungPlan) => boolean,
+  sink: TimelineSink,
+): Ladder {
+  const { ladder } = scenario;
+  const rungs = rungParams(ladder.rungs).map((rung, i) => {
+    const plan = planOfRung(ladder.rungs[i], scenario);
+    return { ...rung, watches: isOwn(plan) ? orderOf(plan) : OF_OTHERS };
+  });
+  return new Ladder({ ...ladder, part, rungs }, sink);
+}
+
+/** The mean ratio of two totals' increases over the last `looks`; a look without an increase counts as 0. */
+export function movingRatio(sum: () => number, base: () => number, looks: number): Load {
+  const ratio = growthRatio(sum, base);
+  return movingMean((everyMs) => ratio(everyMs) ?? 0, looks);
+}
+
+/** The mean wait in a set [ms], and the share of its requests that were refused or failed. */
+export const troubleMeters = (cell: SetCell, looks: number): Load[] => [
+  movingRatio(
+    () => cell.waitedMs,
+    () => cell.parts.logic.arrived,
+    looks,
+  ),
+  movingRatio(
+    () => cell.refused + cell.expired + cell.unavailable,
+    () => cell.refused + cell.expired + cell.entered,
+    looks,
+  ),
+];
+
+/** The figures for the gala's rungs in a set's ladder: means over the ladder's window, and the current queue depth. */
+export class LadderLook {
+  utilisation = 0;
+  /** Utilisation of the logic servers alone. */
+  logicUtilisation = 0;
+  /** By `FIGURES`: mean wait [ms], share of the requests refused or failed, messages in the wallet queue. */
+  readonly figures = new Float64Array(FIGURES.length);
+
+  private readonly busy: (everyMs: number) => number;
+  private readonly logicBusy: (everyMs: number) => number;
+  private readonly others: readonly ((everyMs: number) => number)[];
+
+  constructor(cell: SetCell, sim: Simulation, { scenario, k }: WorldParams) {
+    const { every, window, rungs } = scenario.ladder;
+    const looks = Math.max(1, Math.round(window / every));
+    const now = () => sim.now;
+    const logicLoad = logicMeter(cell, now);
+    const databaseLoad = databaseMeter(cell, now);
+    let ofLogic = 0;
+    this.logicBusy = movingMean((everyMs) => (ofLogic = logicLoad(everyMs)), looks);
+    this.busy = movingMean((everyMs) => Math.max(ofLogic, databaseLoad(everyMs)), looks);
+    // Figures that no rung uses are not computed.
+    this.others = rungs.every(({ also }) => also.length === 0)
+      ? []
+      : [...troubleMeters(cell, looks), () => k * cell.wallet.queue.depth];
+  }
+
+  /** Updates the figures for the last everyMs. */
+  take(everyMs: number): void {
+    this.logicUtilisation = this.logicBusy(everyMs);
+    this.utilisation = this.busy(everyMs);
+    this.others.forEach((look, figure) => {
+      this.figures[figure] = look(everyMs);
+    });
+  }
+}
+
+/** The mean of a meter's last `looks` values. */
+export function movingMean(meter: (windowMs: number) => number, looks: number): (windowMs: number) => number {
+  const last = new Float64Array(looks);
+  let at = 0;
+  return (windowMs) => {
+    last[at] = meter(windowMs);
+    at = (at + 1) % looks;
+    // Not `reduce`, which calls a function for each value: this runs for every set in every simulated second.
+    let sum = 0;
+    for (let i = 0; i < looks; i++) sum += last[i];
+    return sum / looks;
+  };
+}
+
+/** Utilisation of a set's logic servers since the last look. */
+const logicMeter = ({ parts: { logic } }: SetCell, now: () => number): Load => poolLoad(logic, now);
+
+/** Utilisation of a set's commits or of its database's workers, whichever is higher. */
+function databaseMeter({ parts: { commits, workers } }: SetCell, now: () => number): Load {
+  const committing = limitLoad(commits, now);
+  if (workers === undefined) return committing;
+  const working = poolLoad(workers.pool, now);
+  return (windowMs) => Math.max(committing(windowMs), working(windowMs));
+}
+
+/** A part with rungs that can be taken by hand. */
+interface PartWithRungs {
+  takeByHand(nowMs: number, rung: number, taken: boolean): void;
+}
+
+/** Takes and returns rungs of a part in this region by hand, at the times in the scenario. */
+export function takeRungsByHand(
+  scenario: Scenario,
+  region: string,
+  sim: Simulation,
+  taker: PartWithRungs,
+  { rungs }: Ladder,
+): void {
+  for (const { rung, at, for: lasts, regions } of rungsByHand(scenario)) {
+    const index = rungs.findIndex(({ name, watches }) => name === rung && watches !== OF_OTHERS);
+    if (index < 0 || (regions !== "all" && !regions.includes(region))) continue;
+    const untilMs = at + (lasts ?? Number.POSITIVE_INFINITY);
+    if (untilMs <= sim.now) continue;
+    sim.callAt(Math.max(at, sim.now), () => taker.takeByHand(sim.now, index, true));
+    if (untilMs < Number.POSITIVE_INFINITY)
+      sim.callAt(untilMs, () => taker.takeByHand(sim.now, index, false));
+  }
+}
+
+/** Rungs taken by hand, as set in the ladder or by operators' actions. */
+function rungsByHand({ actions, ladder }: Scenario): Scenario["ladder"]["byHand"] {
+  const taken = activeActions({ actions }).flatMap((action) =>
+    action.set === "ladder.byHand"
+      ? [{ rung: action.to, at: action.at, for: action.for, regions: "all" as const }]
+      : [],
+  );
+  return [...ladder.byHand, ...taken];
+}

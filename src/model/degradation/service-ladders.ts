@@ -1,0 +1,67 @@
+import type { Simulation } from "../../kernel/simulation.ts";
+import { serversIn } from "../../scenario/places/service-places.ts";
+import { planOfRung, type RungPlan } from "../../scenario/rungs.ts";
+import { isInCells } from "../../scenario/services/shards.ts";
+import type { Ladder } from "./ladder.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import type { Services } from "../services/services.ts";
+import { makeLadder, takeRungsByHand } from "./ladder-look.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
+
+/** The ladders for the parts of a region's services, and for the parts of requests that make calls. Each cell has its own. */
+export class ServiceLadders {
+  /** By set, and under undefined for the region. A ladder without rungs of its own is left out. */
+  readonly ladders = new Map<number | undefined, Ladder>();
+  /** By rung: how often its part was left out. */
+  readonly touched: Float64Array;
+  private readonly params: WorldParams;
+  private readonly region: string;
+  private readonly plans: readonly RungPlan[];
+
+  constructor(params: WorldParams, region: number, sink: TimelineSink) {
+    const { scenario, plan } = params;
+    this.params = params;
+    this.region = scenario.regions[region].id;
+    this.plans = scenario.ladder.rungs.map((rung) => planOfRung(rung, scenario));
+    this.touched = new Float64Array(this.plans.length);
+    const ownersOf = ({ isAtEdge, parts }: RungPlan): (number | undefined)[] => {
+      const service = scenario.services?.[parts[0]?.service ?? ""];
+      if (service === undefined) return isAtEdge ? [undefined] : [];
+      return serversIn(scenario, region, service).flatMap((servers, shard) =>
+        servers === 0 ? [] : [isInCells(service) ? shard : undefined],
+      );
+    };
+    for (const set of new Set(this.plans.flatMap(ownersOf))) {
+      const part = set === undefined ? `${this.region} services` : plan.sets[set].name;
+      this.ladders.set(
+        set,
+        makeLadder(scenario, part, (rung) => ownersOf(rung).includes(set), sink),
+      );
+    }
+  }
+
+  /** Whether the region, or a cell, leaves out the part of a rung now. If so, it is counted. */
+  leavesOut(rung: number, set?: number): boolean {
+    if (this.ladders.get(set)?.active(rung) !== true) return false;
+    this.touched[rung]++;
+    return true;
+  }
+
+  /** From now on, services obey the rungs, and operators can take them. */
+  start(sim: Simulation, services: Services | undefined): void {
+    const { scenario } = this.params;
+    for (const [rung, { parts }] of this.plans.entries())
+      for (const { service, step } of parts) {
+        if (service === undefined) continue;
+        const isOfCell = isInCells(scenario.services?.[service]);
+        services?.leaveOut(`${service}/${step.part}`, (shard) =>
+          this.leavesOut(rung, isOfCell ? shard : undefined),
+        );
+      }
+    for (const ladder of this.ladders.values()) {
+      const takeByHand = (nowMs: number, rung: number, isTaken: boolean) =>
+        isTaken ? ladder.take(nowMs, rung) : ladder.letGo(nowMs, rung);
+      takeRungsByHand(scenario, this.region, sim, { takeByHand }, ladder);
+    }
+  }
+}

@@ -1,0 +1,453 @@
+import { instancesHit } from "../../scenario/databases/instances.ts";
+import { incidentText } from "../../scenario/incident-text.ts";
+import { activeFaults } from "../../scenario/names.ts";
+import { faultTarget, impairsConsumers, ofServers } from "../../scenario/parts/faults.ts";
+import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import { locationOfCampus } from "../../scenario/places/locations.ts";
+import type { Fault } from "../../scenario/scenario.ts";
+import { namedShard } from "../../scenario/services/shards.ts";
+import { kindsCalled } from "../../scenario/services/work.ts";
+import { isBuiltInBank } from "../../scenario/steps.ts";
+import { FaultSchedule } from "./fault-schedule.ts";
+import type { Impairment } from "../network/impairments.ts";
+import type { FaultEffect } from "../services/fault-effect.ts";
+import type { Services } from "../services/services.ts";
+import type { SetCell } from "../sets/set-cell.ts";
+import { followPlacesAtCampus, followPlacesAtEdge } from "./follow-places.ts";
+import type { IdcDistrict } from "../assembly/idc-district.ts";
+import type { RegionEdge } from "../assembly/region-edge.ts";
+import { ReplicaFaults } from "./replica-faults.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
+
+/**
+ * Schedules the scenario's faults in the districts that they affect. Each district changes its own parts, at the same
+ * time. The first affected district records the fault in the timeline.
+ */
+export function scheduleFaults(targets: FaultTargets): void {
+  const { edges, idcs, params } = targets;
+  const schedules = [...edges, ...idcs].map((district) => ({
+    loud: new FaultSchedule(district.sim, district.timeline.sink),
+    silent: new FaultSchedule(district.sim),
+  }));
+  const copies: Copies = new Map(
+    idcs.flatMap((idc) => idc.cells.map((cell) => [cell, new ReplicaFaults(cell.parts.replicas)])),
+  );
+  for (const fault of activeFaults(params.scenario).sort((a, b) => a.at - b.at)) {
+    const named = { part: faultTarget(fault).part, text: incidentText(fault, params.scenario) };
+    const whole = spanOf(fault);
+    effectsOf(fault, targets, copies).forEach((effect, i) => {
+      const { district } = effect;
+      const edge = edges[district];
+      const at = (change: (nowMs: number) => void) => (nowMs: number) =>
+        edge === undefined ? change(nowMs) : edge.disturb(() => change(nowMs));
+      const apply = at(effect.apply);
+      const revert = at(effect.revert);
+      const { loud, silent } = schedules[district];
+      const schedule = i === 0 ? loud : silent;
+      if (effect.span === undefined) {
+        schedule.add({ ...named, ...whole, apply, revert });
+        return;
+      }
+      if (i === 0) loud.add({ ...named, ...whole, apply: () => {}, revert: () => {} });
+      silent.add({ ...named, ...effect.span, apply, revert });
+    });
+  }
+  for (const edge of edges) followPlacesAtEdge(edge, params);
+  for (const idc of idcs) followPlacesAtCampus(idc, params, copies);
+}
+
+const spanOf = (fault: Fault): Outage => ({
+  atMs: fault.at,
+  untilMs: fault.for === undefined ? undefined : fault.at + fault.for,
+});
+
+/** A fault that is only recorded here. Those of lines, campuses and regions reach the parts through the table of paths (`places/`). */
+const recorded = (): Effect[] => [{ district: 0, apply: () => {}, revert: () => {} }];
+
+/** The effect of each kind of fault. The compiler requires one for each kind in the scenario's schema. */
+const EFFECTS: {
+  readonly [Kind in Fault["kind"]]: (fault: FaultOf<Kind>, on: FaultTargets, copies: Copies) => Effect[];
+} = {
+  cutLine: recorded,
+  flapLine: recorded,
+  degradeLine: recorded,
+  partitionRegions: recorded,
+  cutOffCampus: recorded,
+  cutCampuses: recorded,
+  isolateCampus: recorded,
+  loseIdc: recorded,
+  loseRegion: recorded,
+  crashReplica: (fault, on, copies) =>
+    onCells(on, [fault.set], (cell) => ({
+      apply: (nowMs) => copies.get(cell)?.crash(fault.replica, nowMs, fault.disk === "lost"),
+      revert: (nowMs) => copies.get(cell)?.restart(fault.replica, nowMs),
+    })),
+  setDatabaseDown: (fault, on) =>
+    onCells(on, [fault.set], (cell) => ({
+      apply: () => cell.databaseFails(fault.hangs),
+      revert: () => cell.databaseReturns(fault.hangs),
+    })),
+  slowDatabase: ({ set, factor }, on, copies) => [
+    ...slowReplicas({ sets: [set], factor }, on, copies),
+    ...onCells(on, [set], (cell) => ({
+      apply: (nowMs) => cell.slowDatabase(nowMs, factor),
+      revert: (nowMs) => cell.quickenDatabase(nowMs, factor),
+    })),
+  ],
+  graySet: ({ set, failures, delay }, on) => {
+    const failure = { failShare: failures ?? 0, delayMs: delay ?? 0 };
+    return onCells(on, [set], (cell) => ({
+      apply: () => cell.parts.grays.begin(failure),
+      revert: () => cell.parts.grays.end(failure),
+    }));
+  },
+  grayPartner,
+  loseServers: (fault, on) =>
+    onServices(fault, on, (services, some, groups) => {
+      if (fault.servers === undefined)
+        return { apply: () => services.loseAll(groups), revert: () => services.restoreAll(groups) };
+      // Servers that are up when the fault begins.
+      let lost: readonly number[] = [];
+      return {
+        apply: () => {
+          lost = some();
+          for (const server of lost) services.loseServer(server);
+        },
+        revert: () => {
+          for (const server of lost) services.restoreServer(server);
+        },
+      };
+    }),
+  restartServers,
+  grayService: (fault, on) => {
+    const part = fault.part && `${fault.service}/${fault.part}`;
+    const trouble = { ...troubleOf(fault), part, frozen: fault.frozen };
+    return onServices(fault, on, (services, some, groups) => {
+      let struck: readonly number[] = [];
+      return fault.servers === undefined
+        ? { apply: () => services.impair(groups, trouble), revert: () => services.mend(groups, trouble) }
+        : {
+            apply: () => {
+              struck = some();
+              for (const server of struck) services.servers.impair(server, trouble);
+            },
+            revert: () => {
+              for (const server of struck) services.servers.mend(server, trouble);
+            },
+          };
+    });
+  },
+  degradeCalls: ({ from, to, loss = 0, delay = 0, region }, { edges }) => {
+    const impairment: Impairment = { capacityShare: 1, extraRttMs: delay, extraLoss: loss };
+    return edges.flatMap(({ name, users: { services } }, district) => {
+      const troubles = services?.linkOf(from, to)?.troubles;
+      if (troubles === undefined || (region ?? name) !== name) return [];
+      return [{ district, apply: () => troubles.add(impairment), revert: () => troubles.remove(impairment) }];
+    });
+  },
+  lockTable: ({ service, work, region }, { edges, params: { scenario } }) => {
+    const wanted = work === undefined ? service : `${service}/${work}`;
+    const kinds = kindsCalled(scenario).flatMap((kind, i) =>
+      kind === wanted || (work === undefined && kind.startsWith(`${service}/`)) ? [i] : [],
+    );
+    return edges.flatMap(({ name, users: { services } }, district) =>
+      services === undefined || (region ?? name) !== name
+        ? []
+        : [
+            {
+              district,
+              apply: () => services.setLock(kinds, true),
+              revert: () => services.setLock(kinds, false),
+            },
+          ],
+    );
+  },
+  loseCallCache: ({ service, share }, { edges, params }) => {
+    const number = Object.keys(params.scenario.services ?? {}).indexOf(service);
+    return edges.map(({ users: { services } }, district) => ({
+      district,
+      apply: () => {
+        for (const cache of services?.cachesOf(number) ?? []) cache.lose(share);
+      },
+      revert: () => {
+        for (const cache of services?.cachesOf(number) ?? []) cache.restore(share);
+      },
+    }));
+  },
+  slowReplicas,
+  partitionReplicas: ({ sets, replicas, callers }, on, copies) =>
+    onCells(on, sets, (cell) => ({
+      apply: (nowMs) =>
+        copies
+          .get(cell)
+          ?.part(replicas, callers ?? new Set(replicas).size / cell.parts.replicas.replicas, nowMs),
+      revert: (nowMs) => copies.get(cell)?.part([], 0, nowMs),
+    })),
+  loseCache: ({ sets, tier }, on) =>
+    onCells(on, sets, ({ parts: { caches } }) => {
+      const lost = tier === "both" ? caches : caches.slice(...(tier === "first" ? [0, 1] : [1]));
+      return {
+        apply: () => {
+          for (const cache of lost) cache.lose();
+        },
+        revert: (nowMs) => {
+          for (const cache of lost) cache.restore(nowMs);
+        },
+      };
+    }),
+  congestCarrier,
+  loseEntry,
+  stopConsumers: (fault, on) =>
+    onCells(on, fault.sets, (cell) => {
+      const book = () => cell.book(fault.queue);
+      return impairsConsumers(fault)
+        ? {
+            apply: () => book()?.queue.consumers.impair(fault),
+            revert: () => book()?.queue.consumers.mend(fault),
+          }
+        : { apply: () => book()?.stopConsumers(), revert: () => book()?.resumeConsumers() };
+    }),
+  loseMessages: ({ queue, share }, on) =>
+    onCells(on, "all", (cell) => ({
+      apply: () => cell.book(queue)?.queue.loseMore(share),
+      revert: () => cell.book(queue)?.queue.loseMore(-share),
+    })),
+  duplicateMessages: ({ queue, share }, on) =>
+    onCells(on, "all", (cell) => ({
+      apply: () => cell.book(queue)?.queue.duplicateMore(share),
+      revert: () => cell.book(queue)?.queue.duplicateMore(-share),
+    })),
+  // Only recorded here, because its effect depends on the other brokers and their places (`queue-brokers.ts`).
+  loseBroker: ({ sets }, on) => onCells(on, sets, () => ({ apply: () => {}, revert: () => {} })).slice(0, 1),
+};
+
+function effectsOf(fault: Fault, targets: FaultTargets, copies: Copies): Effect[] {
+  const effects = EFFECTS[fault.kind] as (fault: Fault, on: FaultTargets, copies: Copies) => Effect[];
+  return effects(fault, targets, copies);
+}
+
+function slowReplicas(
+  fault: Pick<FaultOf<"slowReplicas">, "sets" | "replica" | "factor" | "lag">,
+  targets: FaultTargets,
+  copies: Copies,
+): Effect[] {
+  const slowdown = { factor: fault.factor ?? 1, lagMs: fault.lag ?? 0 };
+  return onCells(targets, fault.sets, (cell) => {
+    const all = Array.from({ length: cell.parts.replicas.replicas }, (_, i) => i);
+    const slowed = fault.replica === undefined ? all : [fault.replica];
+    return {
+      apply: (nowMs) => {
+        for (const replica of slowed) copies.get(cell)?.slow(replica, slowdown, nowMs);
+      },
+      revert: (nowMs) => {
+        for (const replica of slowed) copies.get(cell)?.quicken(replica, slowdown, nowMs);
+      },
+    };
+  });
+}
+
+/**
+ * Restarts a service's servers in batches, one after the other. Each server stops taking requests, finishes its current requests, and
+ * starts again. It serves requests before the next batch begins, unless a start takes longer than a batch.
+ */
+function restartServers(
+  { batches, at, drain, ...fault }: FaultOf<"restartServers">,
+  on: FaultTargets,
+): Effect[] {
+  if (batches === undefined) return updateServers({ drain, ...fault }, on);
+  const endMs = fault.for === undefined ? on.params.endMs : at + fault.for;
+  const batchMs = (endMs - at) / batches;
+  const service = Object.keys(on.params.scenario.services ?? {}).indexOf(fault.service);
+  return on.edges.flatMap(({ name, users: { services } }, district) => {
+    if (services === undefined || (fault.region ?? name) !== name) return [];
+    const { takesMs, spreadMs } = services.graph.services[service].start;
+    const servers = services.someServers(service);
+    return servers.map((server, i): Effect => {
+      const atMs = at + batchMs * Math.floor((i * batches) / servers.length);
+      const fleet = services.fleetOf(server);
+      return {
+        district,
+        span: { atMs, untilMs: atMs + Math.max(1, batchMs - takesMs - spreadMs) },
+        apply: () => fleet.stop(server, drain),
+        revert: () => fleet.start(server),
+      };
+    });
+  });
+}
+
+/** Replaces a service's servers as Kubernetes does: starts a few new ones, and stops old ones when these serve. */
+function updateServers(
+  fault: Pick<FaultOf<"restartServers">, "service" | "region" | "drain" | "maxSurge" | "maxUnavailable">,
+  { edges, params }: FaultTargets,
+): Effect[] {
+  const service = Object.keys(params.scenario.services ?? {}).indexOf(fault.service);
+  const { maxSurge = "25%", maxUnavailable = "25%", drain } = fault;
+  const terms = {
+    surge: (servers: number) => Math.ceil(ofServers(maxSurge, servers * params.k) / params.k - 1e-9),
+    unavailable: (servers: number) =>
+      Math.floor(ofServers(maxUnavailable, servers * params.k) / params.k + 1e-9),
+    drainMs: drain,
+  };
+  return edges.flatMap(({ name, users: { services } }, district) => {
+    if (services === undefined || (fault.region ?? name) !== name) return [];
+    const apply = () => {
+      for (const group of services.groupsOf(service))
+        if (services.fleets[group].size > 0) services.fleets[group].update(terms);
+    };
+    return [{ district, apply, revert: () => {} }];
+  });
+}
+
+/**
+ * Applies an effect to a service's first shards or a named one, or to some of their servers, in each affected region.
+ * @param effect receives a region's services, a function that returns the affected servers, and the shards as groups
+ */
+function onServices(
+  fault: FaultOf<"loseServers" | "grayService">,
+  { edges, params }: FaultTargets,
+  effect: (
+    services: Services,
+    some: () => readonly number[],
+    groups: readonly number[],
+  ) => Omit<Effect, "district">,
+): Effect[] {
+  const service = Object.keys(params.scenario.services ?? {}).indexOf(fault.service);
+  return edges.flatMap(({ name, users: { services } }, district) => {
+    if (services === undefined || (fault.region ?? name) !== name) return [];
+    if (services.databases[service] !== undefined) {
+      const groups = instancesHit(params.scenario, fault).map((i) => services.firstGroup[service] + i);
+      return [
+        {
+          district,
+          ...effect(services, () => groups.flatMap((group) => services.servers.members[group]), groups),
+        },
+      ];
+    }
+    const count = fault.servers && Math.max(1, Math.round(fault.servers / params.k));
+    const location = fault.in === undefined ? undefined : locationOfCampus(params.scenario, fault.in);
+    const shard = namedShard(fault, params.scenario);
+    const groups = services
+      .groupsOf(service, fault.shards)
+      .filter((group) => shard === undefined || group === services.firstGroup[service] + shard);
+    return [
+      { district, ...effect(services, () => services.someServers(service, groups, count, location), groups) },
+    ];
+  });
+}
+
+/** How a fault degrades a service or a partner. */
+const troubleOf = ({
+  slower = 1,
+  delay = 0,
+  failures = 0,
+  silent = 0,
+}: FaultOf<"grayService" | "grayPartner">): FaultEffect => ({
+  slower,
+  delayMs: delay,
+  failShare: failures,
+  silentShare: silent,
+});
+
+/**
+ * Slows down an external system for all its callers: access servers of each region, and consumers. Consumers learn of
+ * the fault in advance.
+ */
+function grayPartner(fault: FaultOf<"grayPartner">, { edges, idcs, params }: FaultTargets): Effect[] {
+  const { partner } = fault;
+  const isCalled = ([name, { calls }]: readonly [string, QueueSpec]): boolean =>
+    isBuiltInBank(partner, params.scenario) ? name === "wallet" : calls === partner;
+  const queues = [...queuesByName(params.scenario.queues)].filter(isCalled);
+  const called = [
+    ...edges.map(({ users }) => users.partners.get(partner)),
+    ...queues.flatMap(([name]) =>
+      idcs.flatMap(({ cells }) => cells.map((cell) => cell.book(name)?.queue.partner)),
+    ),
+  ];
+  const { atMs, untilMs } = spanOf(fault);
+  for (const callee of called) callee?.impair(troubleOf(fault), atMs, untilMs);
+  return recorded();
+}
+
+function congestCarrier(fault: FaultOf<"congestCarrier">, { edges, params }: FaultTargets): Effect[] {
+  const region = edges.findIndex((edge) => edge.name === fault.region);
+  const index = params.scenario.carriers.entries.findIndex((entry) => entry.id === fault.carrier);
+  const entry = edges[region]?.entries[index];
+  const impairment: Impairment = {
+    capacityShare: fault.capacity,
+    extraRttMs: fault.extraRtt ?? 0,
+    extraLoss: fault.loss ?? 0,
+  };
+  return [
+    {
+      district: region,
+      apply: (nowMs) => entry?.impair(nowMs, impairment),
+      revert: (nowMs) => entry?.unimpair(nowMs, impairment),
+    },
+  ];
+}
+
+/**
+ * Takes down a carrier's entry. Its users get no answer until their handsets have connected to another carrier,
+ * `failover` later. From then on they use that carrier's entry, and the links between the two carriers.
+ */
+function loseEntry(fault: FaultOf<"loseEntry">, { edges, params }: FaultTargets): Effect[] {
+  const { carriers, access } = params.scenario;
+  const region = edges.findIndex((edge) => edge.name === fault.region);
+  const entry = edges[region]?.entries[carriers.entries.findIndex(({ id }) => id === fault.carrier)];
+  const longWay = entry?.detour?.longWay;
+  return [
+    {
+      district: region,
+      // The detour has the same delay for any number of faults of the entry.
+      apply: (nowMs) => {
+        if (longWay !== undefined && entry?.isOut === false) entry.impair(nowMs, longWay);
+        entry?.fail(nowMs + access.failover);
+      },
+      revert: (nowMs) => {
+        entry?.restore();
+        if (longWay !== undefined && entry?.isOut === false) entry.unimpair(nowMs, longWay);
+      },
+    },
+  ];
+}
+
+/** When a part is down [ms]; until the end of the run if `untilMs` is undefined. */
+interface Outage {
+  atMs: number;
+  untilMs: number | undefined;
+}
+
+/** A fault of the scenario, of one kind. */
+type FaultOf<Kind extends Fault["kind"]> = Extract<Fault, { kind: Kind }>;
+
+/** The copies that faults break, by set. */
+type Copies = ReadonlyMap<SetCell, ReplicaFaults>;
+
+/** The effect of a fault in one district. */
+interface Effect {
+  district: number;
+  /** When the effect lasts; absent if as long as the fault. */
+  span?: Outage;
+  apply: (nowMs: number) => void;
+  revert: (nowMs: number) => void;
+}
+
+/** The districts of a world, as faults see them. */
+interface FaultTargets {
+  params: WorldParams;
+  edges: readonly RegionEdge[];
+  idcs: readonly IdcDistrict[];
+}
+
+/** Applies an effect to each of the given sets. */
+function onCells(
+  { idcs, edges }: FaultTargets,
+  sets: "all" | readonly string[],
+  effect: (cell: SetCell) => Omit<Effect, "district">,
+): Effect[] {
+  return idcs.flatMap((idc, i) =>
+    idc.cells
+      .filter((cell) => sets === "all" || sets.includes(cell.parts.name))
+      .map((cell) => ({ district: edges.length + i, ...effect(cell) })),
+  );
+}

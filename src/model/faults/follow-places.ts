@@ -1,0 +1,70 @@
+import { locationOfCampus } from "../../scenario/places/locations.ts";
+import type { Book } from "../queues/book.ts";
+import { CRASHED, HUNG } from "../queues/broker-cluster.ts";
+import { NOWHERE } from "../network/paths.ts";
+import { turnsOf } from "../network/step-function.ts";
+import { breakLines } from "../places/line-troubles.ts";
+import { reachOfReplicas } from "../places/replica-places.ts";
+import type { SetCell } from "../sets/set-cell.ts";
+import type { IdcDistrict } from "../assembly/idc-district.ts";
+import { queueBrokers } from "../assembly/queue-brokers.ts";
+import type { RegionEdge } from "../assembly/region-edge.ts";
+import type { ReplicaFaults } from "./replica-faults.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
+
+/** Lets the lines, access servers and services of a region follow the losses of places. */
+export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTroubles }: WorldParams): void {
+  const { sim, access, users } = edge;
+  breakLines(lineTroubles, edge, (change) => edge.disturb(change));
+  for (const campus of scenario.regions[edge.region].campuses) {
+    const location = locationOfCampus(scenario, campus);
+    const clusters = access.clusters.flatMap(({ idc }, i) => (idc === campus ? [i] : []));
+    const tell = (change: (cluster: number, isGone: boolean) => void) =>
+      edge.disturb(() => {
+        for (const cluster of clusters) change(cluster, !paths.isPresent(location, sim.now));
+      });
+    paths.gone[location].follow(sim, () => {
+      tell((cluster, isGone) => access.setLost(cluster, isGone, sim.now));
+      sim.callAt(sim.now + scenario.access.failover, () =>
+        tell((cluster, isGone) => access.setAvoided(cluster, isGone)),
+      );
+    });
+    paths.lost[location].follow(sim, (lost) =>
+      edge.disturb(() =>
+        lost === 1 ? users.services?.loseCampus(location) : users.services?.restoreCampus(location),
+      ),
+    );
+  }
+}
+
+/** Lets the sets of a campus, their replicas and their queues follow the places, paths and brokers. */
+export function followPlacesAtCampus(
+  idc: IdcDistrict,
+  params: WorldParams,
+  replicas: ReadonlyMap<SetCell, ReplicaFaults>,
+): void {
+  const { sim, cells, district } = idc;
+  if (cells.length === 0) return;
+  for (const reach of reachOfReplicas(params, district))
+    sim.callAt(reach.atMs, () => {
+      for (const cell of cells) replicas.get(cell)?.follow(reach);
+    });
+  params.setPlaces[district].follow(sim, (place) =>
+    idc.serveIn(place === NOWHERE ? undefined : params.paths.regionOf[place]),
+  );
+  for (const cell of cells)
+    for (const { name } of cell.parts.office.books) {
+      const book = () => cell.book(name) as Book;
+      const places = params.queuePlaces(name, district);
+      for (const atMs of turnsOf(places.sites))
+        sim.callAt(atMs, () => book().placeConsumers(places.sites.map((site) => site.at(atMs) !== NOWHERE)));
+      const { outages = [] } = queueBrokers(params, name, cell.parts.index) ?? {};
+      for (const [broker, outage] of outages.entries())
+        outage.follow(sim, (state) => {
+          const { queue } = book();
+          if (state === CRASHED) queue.loseBroker(broker);
+          else if (state === HUNG) queue.stallBroker(broker);
+          else queue.replaceBroker(broker);
+        });
+    }
+}

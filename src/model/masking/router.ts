@@ -1,0 +1,178 @@
+import { Health, type HealthParams } from "./health.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import { NO_NODE, type Ring, ringOf, shareOfKey } from "../base/ring.ts";
+
+interface RouterParams {
+  /** A set's name in the timeline, which should include the observer: "set-03 seen from sz". */
+  partOf: (set: number) => string;
+  /** All sets, later ones last. */
+  sets: number;
+  /** Number of sets at the start; default all. */
+  present?: number;
+  virtualNodes: number;
+  health: HealthParams;
+  /** Whether failed calls mask a set; default: true. */
+  byCalls?: boolean | undefined;
+  /** Maximum share of the sets that may be masked, 0..1. The remaining sets could not carry more load. */
+  maskedMax: number;
+  /** Maximum share of the sets that may be masked for gray failures, 0..1. If it is above 0, at least one may be. */
+  grayMax: number;
+  /** Whether all current failures of a set's calls have one cause; see `Health`. */
+  failsAlike?: (set: number, nowMs: number) => boolean;
+}
+
+/**
+ * How one region's access layer chooses the set for a *new* order: by the ring, without sets that it has found to fail. An
+ * existing order's number contains its set.
+ *
+ * A masked set is probed by single users of its own. A set that was just unmasked, or has joined, gets a growing share of its own
+ * users only. The router knows only the calls and checks reported to it, so two regions may disagree for a while.
+ */
+export class Router {
+  /** Ring of the sets in use. */
+  ring: Ring;
+  /** Number of masked sets. */
+  masked = 0;
+
+  private readonly params: RouterParams;
+  private readonly health: readonly Health[];
+  /** Maximum number of masked sets, in total and for gray failures. */
+  private maskedMax: { masked: number; gray: number };
+  /** By set: 1 if only its own users may use it, because it is masked or ramping up, or if the current order has tried it. */
+  private readonly avoided: Uint8Array;
+  /** Sets that operators have masked. They get no probes. */
+  private readonly byHand = new Set<number>();
+
+  constructor(params: RouterParams, sink?: TimelineSink) {
+    this.params = params;
+    const { failsAlike = () => false } = params;
+    const present = params.present ?? params.sets;
+    this.ring = ringOf(present, params.virtualNodes);
+    this.maskedMax = maskLimits(params, present);
+    this.health = Array.from({ length: params.sets }, (_, set) => {
+      const peers = {
+        mayMask: (isGray: boolean) => this.masked < (isGray ? this.maskedMax.gray : this.maskedMax.masked),
+        failureShare: (nowMs: number) => this.failureShareBut(set, nowMs),
+      };
+      return new Health(params.partOf(set), params.health, peers, sink, (nowMs) => failsAlike(set, nowMs));
+    });
+    this.avoided = new Uint8Array(params.sets);
+  }
+
+  /**
+   * Adds the next sets. Each takes an equal share of new orders from all existing sets, beginning with a part of its own users.
+   * Other users keep their set.
+   */
+  join(count: number, nowMs: number): void {
+    const { params } = this;
+    const present = this.ring.nodes + count;
+    for (let set = this.ring.nodes; set < present; set++) {
+      this.health[set].join(nowMs);
+      this.avoided[set] = 1;
+    }
+    this.ring = ringOf(present, params.virtualNodes);
+    this.maskedMax = maskLimits(params, present);
+  }
+
+  /** The set for a new order of this user, or `NO_NODE` when all are masked. */
+  choose(userId: number, nowMs: number): number {
+    const first = this.ring.lookup(userId);
+    if (this.avoided[first] === 0 || this.letsIn(first, userId, nowMs)) return first;
+    return this.pastAvoided(userId);
+  }
+
+  /** The next set after all sets in `tried` (at least one) have failed for this order, or `NO_NODE`. It is never a probe. */
+  chooseAfter(tried: readonly number[], userId: number): number {
+    const { avoided } = this;
+    const before = tried.map((set) => avoided[set]);
+    for (const set of tried) avoided[set] = 1;
+    const next = this.pastAvoided(userId, tried);
+    tried.forEach((set, i) => {
+      avoided[set] = before[i];
+    });
+    return next;
+  }
+
+  /**
+   * Reports the outcome of a call to a set. `slow` means that it took too long. A success proves that the set works only if the
+   * call needed its database (`proves`).
+   */
+  report(set: number, ok: boolean, slow: boolean, nowMs: number, proves = true): void {
+    if (this.params.byCalls === false) return;
+    const health = this.health[set];
+    const was = health.isMasked;
+    if (proves) health.report(ok, slow, nowMs);
+    else health.reportIndependent(ok, nowMs);
+    if (health.isMasked !== was) this.changed(set, nowMs);
+  }
+
+  /** Reports that all servers of a service in a set's cell fail their health checks, or that one passes them again. */
+  reportChecks(set: number, isOut: boolean, nowMs: number): void {
+    this.health[set].servicesOut += isOut ? 1 : -1;
+    this.followChecks(set, nowMs);
+  }
+
+  private followChecks(set: number, nowMs: number): void {
+    const health = this.health[set];
+    const was = health.isMasked;
+    health.followChecks(nowMs);
+    if (health.isMasked !== was) this.changed(set, nowMs);
+  }
+
+  private changed(set: number, nowMs: number): void {
+    const { isMasked } = this.health[set];
+    this.masked += isMasked ? 1 : -1;
+    this.avoided[set] = 1;
+    // A cell without servers may have stayed in use because too many sets were masked.
+    if (!isMasked) for (const other of this.health.keys()) this.followChecks(other, nowMs);
+  }
+
+  /** Masks a set for new orders, whatever its health is, or ends this. */
+  maskByHand(set: number, isMasked: boolean): void {
+    if (isMasked) this.byHand.add(set);
+    else this.byHand.delete(set);
+    this.avoided[set] = 1;
+  }
+
+  isMasked(set: number): boolean {
+    return this.health[set].isMasked;
+  }
+
+  /** The next set on the ring that is not avoided. If all are avoided, a set that is ramping up. */
+  private pastAvoided(userId: number, tried: readonly number[] = []): number {
+    const next = this.ring.lookupExcluding(this.avoided, userId);
+    if (next !== NO_NODE) return next;
+    const unusable = this.health.map(({ isMasked }, set) =>
+      isMasked || this.byHand.has(set) || tried.includes(set) ? 1 : 0,
+    );
+    return this.ring.lookupExcluding(Uint8Array.from(unusable), userId);
+  }
+
+  /** Whether a user of an avoided set may use it, as a probe or while it ramps up. */
+  private letsIn(set: number, userId: number, nowMs: number): boolean {
+    if (this.byHand.has(set)) return false;
+    const health = this.health[set];
+    if (health.isMasked) return health.takesProbe(nowMs);
+    const share = health.openShare(nowMs);
+    if (share === 1) this.avoided[set] = 0;
+    return shareOfKey(userId) < share;
+  }
+
+  /** Share of failed calls over all other sets in use. */
+  private failureShareBut(set: number, nowMs: number): number {
+    let calls = 0;
+    let failures = 0;
+    this.health.forEach(({ isMasked, long }, other) => {
+      if (other === set || isMasked) return;
+      long.slide(nowMs);
+      calls += long.calls;
+      failures += long.failures;
+    });
+    return calls > 0 ? failures / calls : 0;
+  }
+}
+
+function maskLimits({ maskedMax, grayMax }: RouterParams, present: number): { masked: number; gray: number } {
+  const masked = Math.floor(maskedMax * present);
+  return { masked, gray: Math.min(masked, Math.max(1, Math.floor(grayMax * present))) };
+}

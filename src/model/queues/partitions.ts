@@ -1,0 +1,181 @@
+import type { Simulation } from "../../kernel/simulation.ts";
+import { scattered } from "../services/scattered.ts";
+import type { Brokers } from "./brokers.ts";
+import type { MessageRing } from "./message-ring.ts";
+import type { MessageQueueOptions } from "./queue-options.ts";
+
+/** Time constant of the message rate: messages from a second ago count for a third [ms]. */
+const RATE_OVER_MS = 1000;
+/** Fraction of the golden ratio: its multiples are spread evenly over [0, 1). */
+const GOLDEN = 0.6180339887498949;
+
+/** The partition of all messages of a user. */
+export function partitionOfUser(
+  {
+    partitions,
+    ordered,
+    readBy,
+    largest = 0,
+  }: Pick<MessageQueueOptions, "partitions" | "ordered" | "readBy" | "largest">,
+  user: number,
+): number {
+  if (ordered === true && readBy !== "owner" && largest === 0) return user % partitions;
+  const place = scattered(user) / 2 ** 32;
+  return place < largest ? 0 : Math.floor(((place - largest) / (1 - largest)) * partitions);
+}
+
+/**
+ * When each partition of a queue has a batch to take, and whose turn it is.
+ *
+ * At scale 1/k a message stands for k real messages that arrive one by one, at different places of their batches. It
+ * waits until its batch is full or `batchWait` is over, and is processed after the previous messages of that batch.
+ * These times follow from the rate of real messages.
+ */
+export class Partitions {
+  readonly count: number;
+  /** Simulated messages that a consumer takes at a time. */
+  readonly batchMax: number;
+
+  /** How long a consumer takes for a message [ms]. */
+  private readonly serviceMs: number;
+  private readonly options: MessageQueueOptions;
+  private readonly simulation: Simulation;
+  private readonly ring: MessageRing;
+  private readonly brokers: Brokers | undefined;
+  /** Whether the user decides the partition of a message. Otherwise messages go to the partitions in turn. */
+  private readonly isKeyed: boolean;
+  private lookGapMs = -0;
+  /** By partition: when a consumer may next look at it, and until when a consumer has exclusive access [ms]. */
+  private readonly dueMs: Float64Array;
+  private readonly heldMs: Float64Array;
+  private readonly lookPending: Uint8Array;
+  private readonly lookHandler: number;
+  /** Recent rate of simulated messages [1/ms], and when it was updated [ms]. */
+  private ratePerMs = 0;
+  private rateUpdatedMs = 0;
+
+  /** @param look called when a partition may have a batch */
+  constructor(
+    options: MessageQueueOptions,
+    ring: MessageRing,
+    brokers: Brokers | undefined,
+    look: (partition: number) => void,
+  ) {
+    const { partitions, consumers, simulation, name } = options;
+    this.count = partitions;
+    this.batchMax = Math.ceil(options.batchSize / options.k);
+    const { mean } = options.serviceMs;
+    this.serviceMs = mean < Number.POSITIVE_INFINITY ? mean : options.serviceMs.quantile(0.5);
+    this.options = options;
+    this.simulation = simulation;
+    this.ring = ring;
+    this.brokers = brokers;
+    const { ordered = false, confirms = false, readBy, largest = 0 } = options;
+    this.isKeyed = ordered || confirms || readBy === "owner" || largest > 0;
+    this.setConsumers(consumers);
+    this.dueMs = new Float64Array(partitions);
+    this.heldMs = new Float64Array(partitions);
+    this.lookPending = new Uint8Array(partitions);
+    this.lookHandler = simulation.register((partition) => {
+      this.lookPending[partition] = 0;
+      look(partition);
+    }, `${name} flush`);
+  }
+
+  /**
+   * Sets the number of consumers. The idle consumers of a partition, consumers / partitions of them, look in turn,
+   * each every pollIdle.
+   */
+  setConsumers(consumers: number): void {
+    this.lookGapMs = (this.options.pollIdle * this.count) / consumers;
+  }
+
+  /** The partition of a user's message, which is the ring's next. */
+  partitionOf(user: number): number {
+    return this.isKeyed ? partitionOfUser(this.options, user) : this.ring.next % this.count;
+  }
+
+  /** Updates the rate for a message that arrives now. */
+  countArrival(): void {
+    const { now } = this.simulation;
+    this.ratePerMs = this.ratePerMs * Math.exp((this.rateUpdatedMs - now) / RATE_OVER_MS) + 1 / RATE_OVER_MS;
+    this.rateUpdatedMs = now;
+  }
+
+  /** A partition received its first message at sinceMs. A consumer notices it after a while. */
+  filled(partition: number, sinceMs: number, message: number): void {
+    const { batchWait, stream } = this.options;
+    const lookMs = this.lookGapMs > 0 ? stream.uniform() * this.lookGapMs : 0;
+    const waitMs = batchWait + lookMs;
+    this.dueMs[partition] = sinceMs + (this.options.k === 1 ? waitMs : this.waitInBatchMs(message, waitMs));
+  }
+
+  /** How long a consumer works on the previous real messages of the same batch [ms]; 0 at scale 1/1. */
+  beforeMs(message: number, serviceMs = this.serviceMs): number {
+    return this.positionInBatch(message) * serviceMs;
+  }
+
+  private positionInBatch(message: number): number {
+    return this.options.k === 1 ? 0 : Math.floor(((message * GOLDEN) % 1) * this.usualBatch);
+  }
+
+  /** Number of real messages that arrive while a batch may wait for them. */
+  private get usualBatch(): number {
+    const { batchWait, batchSize } = this.options;
+    return Math.min(batchSize, 1 + this.realPerMs * batchWait);
+  }
+
+  /** Simulated messages that a consumer takes from a partition, as a share of the real batch that they belong to; 1 at scale 1/1. */
+  shareOfBatch(partition: number, taken: number): number {
+    const { k, batchSize } = this.options;
+    if (k === 1) return 1;
+    const waiting = (this.ring.waiting[partition] - 1) * k;
+    return taken / Math.min(batchSize, Math.max(this.usualBatch, waiting));
+  }
+
+  /**
+   * How long a message waits for its batch, which is taken when it is full, or waitMs after its first message [ms].
+   */
+  private waitInBatchMs(message: number, waitMs: number): number {
+    const fullMs = (this.options.batchSize - 1) / this.realPerMs;
+    return Math.max(0, Math.min(waitMs, fullMs) - this.positionInBatch(message) / this.realPerMs);
+  }
+
+  /** Real messages that arrive at a partition [1/ms]. */
+  private get realPerMs(): number {
+    return (this.ratePerMs * this.options.k) / this.count;
+  }
+
+  /** A batch was taken from a partition. The next message there was published at publishedMs. */
+  taken(partition: number, publishedMs: number): void {
+    this.dueMs[partition] = publishedMs + this.options.batchWait;
+  }
+
+  /** Gives one consumer exclusive access to a partition until untilMs. */
+  hold(partition: number, untilMs: number): void {
+    this.heldMs[partition] = untilMs;
+  }
+
+  isReady(partition: number, nowMs: number): boolean {
+    const waiting = this.ring.waiting[partition];
+    if (waiting === 0 || this.heldMs[partition] > nowMs || this.isCut(partition)) return false;
+    const { k, batchSize } = this.options;
+    // Some of the k real messages that the newest simulated message stands for are still to come.
+    const isFull = k === 1 ? waiting >= batchSize : (waiting - 1) * k >= batchSize;
+    return isFull || this.dueMs[partition] <= nowMs;
+  }
+
+  /** Schedules a look at a partition for when it may have a batch. */
+  lookLater(partition: number): void {
+    if (this.lookPending[partition] === 1 || this.isCut(partition)) return;
+    if (this.heldMs[partition] === Number.POSITIVE_INFINITY) return;
+    this.lookPending[partition] = 1;
+    const { now } = this.simulation;
+    const atMs = Math.max(now, this.dueMs[partition], this.heldMs[partition]);
+    this.simulation.post(atMs, this.lookHandler, partition);
+  }
+
+  private isCut(partition: number): boolean {
+    return this.brokers !== undefined && !this.brokers.isUp(partition);
+  }
+}

@@ -1,0 +1,93 @@
+import type { Distribution } from "../../kernel/distribution.ts";
+import type { RandomStream } from "../../kernel/random.ts";
+import type { Simulation } from "../../kernel/simulation.ts";
+import type { Partner } from "../services/partner.ts";
+import type { BrokerOptions } from "./brokers.ts";
+
+export interface MessageQueueOptions {
+  name: string;
+  simulation: Simulation;
+  /** Number of real messages that a simulated message stands for. */
+  k: number;
+  partitions: number;
+  /** Number of real consumers, and how long a consumer takes for a message [ms]. */
+  consumers: number;
+  serviceMs: Distribution;
+  /** Maximum number of consumers that work at a time, default unlimited, and further consumers that stand by, default none. */
+  consumersMax?: number;
+  spareConsumers?: number;
+  /**
+   * Whether the scenario defines the queue. Its messages then age until their work begins or, with `prefetch` or batches, until they
+   * are acknowledged. Those of a built-in queue age until they are fetched.
+   */
+  isOwn?: boolean;
+  /** Whether a fault kills, freezes or slows consumers. */
+  hasConsumerFaults?: boolean;
+  /** A batch is taken when it is full, or this long after its first message was published [ms]. */
+  batchSize: number;
+  batchWait: number;
+  /** How long a consumer takes for a whole batch, instead of `serviceMs` for each message [ms]. */
+  batchMs?: Distribution | undefined;
+  /** How long a consumer sleeps after it found no message [ms]. */
+  pollIdle: number;
+  /** How long a consumer waits for the messages that it asked for [ms]; default 0. */
+  fetch?: number;
+  /** Unacknowledged messages that a consumer may hold; default: one batch, and it fetches the next afterwards. */
+  prefetch?: number | undefined;
+  /** Attempts after the first, and the pause before the first of them [ms]. After the last, the message is dead. */
+  retries: number;
+  retryPause: number;
+  /** Factor from one pause to the next, default 1, and the maximum pause [ms]. */
+  backOff?: number;
+  retryPauseMax?: number;
+  /** Chance that a published message vanishes without a trace. */
+  loss: number;
+  /** Chance that an attempt fails without effect. */
+  failure: number;
+  /** Share of the messages that fail at every attempt; default 0. */
+  poison?: number;
+  /** Chance that an attempt works but its acknowledgement is lost, so that the attempt is repeated; default 0. */
+  ackLoss?: number;
+  /**
+   * Whether messages of a user stay in order. A partition then has one consumer at a time, and a failed message delays
+   * the following messages.
+   */
+  ordered?: boolean;
+  /** Whether any free consumer reads a partition, or only the one that it is assigned to. Default: any. */
+  readBy?: "any" | "owner";
+  /** Share of the messages that come from one customer, and are all in the first partition; default 0. */
+  largest?: number | undefined;
+  /** How long dead messages wait before they return to the queue [ms]; default: forever. */
+  replayAfter?: number | undefined;
+  /** Number of real messages from which the queue is full; default: unlimited. */
+  depthMax?: number | undefined;
+  /**
+   * What a full queue does: `spill` keeps new messages on their publishers' disks, `refuse` rejects them, `stop` stops
+   * consumers, `dropOldest` loses the oldest message that waits.
+   */
+  whenFull?: "spill" | "refuse" | "stop" | "dropOldest";
+  /** How brokers store messages; default: brokers never fail. */
+  brokers?: BrokerOptions | undefined;
+  stream: RandomStream;
+  /** External system that a consumer calls for each message, instead of working for `serviceMs`; default: none. */
+  partner?: Partner | undefined;
+  /**
+   * Begins work on a message that takes an unknown time, such as a call of a service, instead of `serviceMs`. `worked` ends it.
+   * @param hand number of the delivery, for `worked`
+   */
+  begin?: ((hand: number, message: number) => void) | undefined;
+  /** Time after which a message that is not acknowledged is delivered again [ms]; default: never. */
+  visibilityTimeout?: number | undefined;
+  /** Time after which the broker drops a frozen consumer [ms]; default: never. */
+  sessionTimeout?: number | undefined;
+  /** Time in the queue after which a message that no consumer holds is lost [ms]; default: unlimited. */
+  ttl?: number | undefined;
+  /** Whether publishers wait for the broker. They must know which one, so the user decides the partition. */
+  confirms?: boolean | undefined;
+  /** Processes a message at atMs, which may lie in the future. Returns false for a duplicate. */
+  consume: (message: number, atMs: number) => boolean;
+}
+
+/** Whether a consumer can hold several messages, which then stay in the queue and age until they are acknowledged. */
+export const keepsHeld = ({ isOwn, prefetch, batchSize }: MessageQueueOptions): boolean =>
+  isOwn === true && (prefetch !== undefined || batchSize > 1);

@@ -1,0 +1,334 @@
+import { max } from "d3-array";
+import type { Simulation } from "../../kernel/simulation.ts";
+import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import { Gauges } from "../services/levels.ts";
+import { OK } from "../services/link.ts";
+import { type Consumer, ConsumerGroup } from "./consumer-group.ts";
+import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
+import { Deliveries } from "./deliveries.ts";
+import { NEVER_MS } from "./message-attempts.ts";
+import { NO_MESSAGE } from "./message-ring.ts";
+import { keepsHeld } from "./queue-options.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+
+/**
+ * Consumers that each hold their own messages, and can fail alone. The broker deals batches out in turn to all that have room, whether or
+ * not they are busy. Each message costs an event.
+ */
+export class SingleConsumers implements Consumers {
+  heldPeak = 0;
+  private readonly parts: QueueParts;
+  private readonly simulation: Simulation;
+  private readonly group: ConsumerGroup;
+  private readonly deliveries: Deliveries;
+  /** By consumer: the hands of its messages, in the order of its work. */
+  private readonly buffers = new WaitingLines();
+  private readonly hasCalls: boolean;
+  /** Consumers that have a message. */
+  private readonly busy = new Gauges(1);
+  /** Corrects the mean busy time for work that another number of consumers has done [ms]. */
+  private offsetMs = -0;
+  private readonly fetchedHandler: number;
+  private readonly endHandler: number;
+  private readonly sessionHandler: number;
+
+  constructor(parts: QueueParts) {
+    const { simulation, name, begin, partner, consumers, spareConsumers = 0 } = parts.options;
+    this.parts = parts;
+    this.simulation = simulation;
+    this.group = new ConsumerGroup(parts.options);
+    this.deliveries = new Deliveries(parts);
+    this.hasCalls = (begin ?? partner) !== undefined;
+    const { all } = this.group;
+    this.fetchedHandler = simulation.register((consumer) => this.proceed(all[consumer]), `${name} fetched`);
+    this.endHandler = simulation.register((hand) => this.end(hand), `${name} consumer done`);
+    this.sessionHandler = simulation.register(
+      (consumer) => this.endSessions(all[consumer]),
+      `${name} session`,
+    );
+    this.resize(consumers + spareConsumers);
+  }
+
+  get readers(): number {
+    return this.group.hasOwners ? Math.max(1, this.group.members.length) : 1;
+  }
+
+  freeMs(reader: number, nowMs: number): number {
+    return this.group.canGrow || this.group.next(reader) !== undefined ? nowMs : NEVER;
+  }
+
+  take(reader: number, partition: number): void {
+    const { options, ring, partitions, counts } = this.parts;
+    const { group, buffers, deliveries } = this;
+    const consumer = group.next(reader) ?? group.addMember();
+    const size = Math.min(partitions.batchMax, ring.waiting[partition], this.roomOf(consumer));
+    // Such a batch is left out of the age, as that of pooled consumers is. So a fault changes no age before it begins.
+    const isAtWork =
+      options.prefetch === undefined && !keepsHeld(options) && !this.hasCalls && consumer.faults === 0;
+    counts.batches++;
+    if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, this.simulation.now);
+    for (let i = 1; i <= size; i++) {
+      const hand = deliveries.open(partition, consumer.number, isAtWork);
+      deliveries.all[hand].isFirst = i === 1;
+      deliveries.all[hand].isLast = i === size;
+      buffers.join(consumer.number, hand);
+    }
+    if (options.prefetch !== undefined) this.heldPeak = Math.max(this.heldPeak, ring.held);
+    group.leaveTurn(consumer);
+    this.askForMore(consumer);
+    const head = ring.head(partition);
+    if (head !== NO_MESSAGE) partitions.taken(partition, ring.publishedMs(head));
+    this.proceed(consumer);
+    this.parts.tidy();
+  }
+
+  /** Number of messages that a consumer can take. Without `prefetch`, it takes a batch only when it has no message left. */
+  private roomOf({ number }: Consumer): number {
+    const { prefetch } = this.parts.options;
+    const held = this.buffers.length(number);
+    if (prefetch === undefined) return held === 0 ? this.parts.partitions.batchMax : 0;
+    return this.group.isUnlimited && held > 0 ? 0 : prefetch - held;
+  }
+
+  private askForMore(consumer: Consumer): void {
+    if (this.roomOf(consumer) > 0) this.group.joinTurn(consumer);
+  }
+
+  /** Lets a consumer begin with its next message, if it can. */
+  private proceed(consumer: Consumer): void {
+    const hand = this.buffers.first(consumer.number);
+    if (hand === NOBODY || consumer.isWorking || consumer.freezes > 0) return;
+    const { begin, partner, batchMs, serviceMs, stream } = this.parts.options;
+    const delivery = this.deliveries.all[hand];
+    const nowMs = this.simulation.now;
+    if (delivery.fetchedMs > nowMs) {
+      this.simulation.post(delivery.fetchedMs, this.fetchedHandler, consumer.number);
+      return;
+    }
+    consumer.isWorking = true;
+    delivery.startMs = nowMs;
+    delivery.endMs = nowMs;
+    if (begin !== undefined) {
+      begin(hand, delivery.message);
+      return;
+    }
+    let workMs = 0;
+    if (partner !== undefined) {
+      partner.call(nowMs, 0);
+      partner.release();
+      workMs = partner.doneMs;
+      delivery.isAnswered = partner.ending === OK;
+      // A partner may do its work after the consumer has stopped waiting.
+      delivery.effectAfterMs = partner.effectMs - partner.doneMs;
+    } else if (batchMs === undefined) workMs = serviceMs.sample(stream);
+    else if (delivery.isFirst) workMs = batchMs.sample(stream);
+    delivery.endMs = nowMs + consumer.slower * workMs;
+    if (delivery.endMs < NEVER_MS) this.simulation.post(delivery.endMs, this.endHandler, hand);
+  }
+
+  /** The service that `begin` has called answers now. */
+  worked(hand: number, isDone: boolean): void {
+    const delivery = this.deliveries.all[hand];
+    const { slower } = this.group.all[delivery.consumer];
+    const nowMs = this.simulation.now;
+    delivery.effectAfterMs = isDone ? 0 : NEVER;
+    delivery.endMs = nowMs + (slower - 1) * (nowMs - delivery.startMs);
+    if (slower > 1 && !delivery.isAbandoned) this.simulation.post(delivery.endMs, this.endHandler, hand);
+    else this.end(hand);
+  }
+
+  /** The time of the work on a message is over. */
+  private end(hand: number): void {
+    const { deliveries, parts } = this;
+    const delivery = deliveries.all[hand];
+    if (delivery.isAbandoned) {
+      // A call takes effect without its caller.
+      if (this.hasCalls) deliveries.takeEffect(delivery);
+      deliveries.leave(hand);
+      return;
+    }
+    const consumer = this.group.all[delivery.consumer];
+    consumer.hasResult = consumer.freezes > 0;
+    if (consumer.hasResult) return;
+    const { partition, isLast } = delivery;
+    consumer.isWorking = false;
+    this.remove(consumer, hand);
+    const skipsRest = !deliveries.complete(hand) && parts.options.ordered === true && !isLast;
+    if (skipsRest) this.returnRestOfBatch(consumer);
+    parts.tidy();
+    this.proceed(consumer);
+    if (!isLast && !skipsRest) return;
+    this.askForMore(consumer);
+    parts.offer(this.group.hasOwners ? this.partitionOf(consumer, partition) : partition);
+  }
+
+  /** A partition that a member owns: the last one that it has read or, if that has moved, its first. */
+  private partitionOf(consumer: Consumer, partition: number): number {
+    const { members } = this.group;
+    return members[partition % this.readers] === consumer
+      ? partition
+      : Math.max(0, members.indexOf(consumer));
+  }
+
+  private remove({ number }: Consumer, hand: number): void {
+    this.buffers.leave(number, hand);
+    if (this.buffers.length(number) === 0) this.busy.change(0, -1, this.simulation.now);
+  }
+
+  /** Messages that stay in order must not overtake one that has failed. */
+  private returnRestOfBatch(consumer: Consumer): void {
+    for (let isLast = false; !isLast; ) {
+      const hand = this.buffers.first(consumer.number);
+      isLast = this.deliveries.all[hand].isLast;
+      this.giveUp(consumer, hand, true);
+    }
+  }
+
+  /** A consumer gives up a message. If the broker does not notice that, the message returns after the visibility timeout. */
+  private giveUp(consumer: Consumer, hand: number, isNoticed: boolean): void {
+    const { deliveries } = this;
+    const isBegun = consumer.isWorking && hand === this.buffers.first(consumer.number);
+    this.remove(consumer, hand);
+    if (isNoticed) deliveries.takeBack(hand);
+    if (!isBegun) {
+      deliveries.leave(hand);
+      return;
+    }
+    deliveries.all[hand].isAbandoned = true;
+    if (consumer.hasResult) this.end(hand);
+    consumer.isWorking = false;
+    consumer.hasResult = false;
+  }
+
+  /** A consumer gives up its messages, the newest first, so that they return in their order. */
+  private giveUpAll(consumer: Consumer, isNoticed: boolean): void {
+    const { buffers } = this;
+    while (buffers.length(consumer.number) > 0)
+      this.giveUp(consumer, buffers.last(consumer.number), isNoticed);
+  }
+
+  /** A consumer that shuts down returns the messages that follow its current batch. */
+  private returnPrefetched(consumer: Consumer): void {
+    if (consumer.freezes > 0) return;
+    const hands = this.handsOf(consumer);
+    const kept = 1 + hands.findIndex((hand) => this.deliveries.all[hand].isLast);
+    for (const hand of hands.slice(kept).reverse()) this.giveUp(consumer, hand, true);
+  }
+
+  private handsOf({ number }: Consumer): number[] {
+    return Array.from({ length: this.buffers.length(number) }, () => {
+      const hand = this.buffers.take(number);
+      this.buffers.join(number, hand);
+      return hand;
+    });
+  }
+
+  resize(consumers: number): void {
+    this.regroup(() => this.group.resize(consumers));
+  }
+
+  shutDown(): void {
+    for (const consumer of this.group.all) {
+      this.returnPrefetched(consumer);
+      this.askForMore(consumer);
+    }
+    this.parts.tidy();
+  }
+
+  impair(trouble: ConsumerTrouble): void {
+    const { group, deliveries } = this;
+    // A broker with a visibility timeout keeps no connection to its consumers.
+    const isNoticed = this.parts.options.visibilityTimeout === undefined;
+    group.impair(trouble);
+    for (const consumer of group.all.filter(({ faults }) => faults > 0)) {
+      for (const hand of this.handsOf(consumer)) deliveries.interrupt(hand);
+      if (consumer.kills > 0) this.giveUpAll(consumer, isNoticed);
+    }
+    this.rebalance();
+  }
+
+  mend(trouble: ConsumerTrouble): void {
+    const { group } = this;
+    group.mend(trouble);
+    const thawed = group.all.filter(({ freezes }) => freezes === 0);
+    for (const consumer of thawed) {
+      consumer.sessionEndMs = NEVER;
+      consumer.isDropped = false;
+    }
+    this.rebalance();
+    for (const consumer of thawed) {
+      if (consumer.hasResult) this.end(this.buffers.first(consumer.number));
+      else this.proceed(consumer);
+    }
+  }
+
+  /** Lets the session of a consumer that has frozen run out. */
+  private watchSession(consumer: Consumer): void {
+    const { sessionTimeout } = this.parts.options;
+    if (sessionTimeout === undefined || consumer.freezes === 0 || consumer.sessionEndMs < NEVER) return;
+    consumer.sessionEndMs = this.simulation.now + sessionTimeout;
+    this.simulation.post(consumer.sessionEndMs, this.sessionHandler, consumer.number);
+  }
+
+  /** Drops a consumer whose session is over, and all that have frozen with it. */
+  private endSessions({ sessionEndMs, isDropped }: Consumer): void {
+    if (sessionEndMs !== this.simulation.now || isDropped) return;
+    for (const consumer of this.group.all.filter((other) => other.sessionEndMs === sessionEndMs)) {
+      consumer.isDropped = true;
+      this.giveUpAll(consumer, true);
+    }
+    this.rebalance();
+  }
+
+  private rebalance(): void {
+    this.regroup();
+    this.parts.tidy();
+    this.parts.offerAll();
+  }
+
+  private regroup(change?: () => void): void {
+    const { group } = this;
+    const nowMs = this.simulation.now;
+    const busyBeforeMs = this.busyMs(nowMs);
+    change?.();
+    group.regroup();
+    this.offsetMs += busyBeforeMs - this.busyMs(nowMs);
+    for (const consumer of group.all) {
+      this.watchSession(consumer);
+      if (consumer.isMember) this.askForMore(consumer);
+      else this.returnPrefetched(consumer);
+    }
+  }
+
+  busyMs(nowMs: number): number {
+    const { isUnlimited, members } = this.group;
+    return this.offsetMs + (isUnlimited ? 0 : this.workedMs(nowMs) / Math.max(1, members.length));
+  }
+
+  workedMs(nowMs: number): number {
+    return this.busy.sumMs(0, nowMs);
+  }
+
+  stuckForMs(nowMs: number): number {
+    const { deliveries, group, buffers } = this;
+    const open = deliveries.all.filter((delivery) => deliveries.isOpen(delivery));
+    const waitsMs = open.map(({ consumer, isWithConsumer, isAbandoned, dueMs }) => {
+      if (!isWithConsumer || isAbandoned) return dueMs - nowMs;
+      const { faults, freezes, sessionEndMs } = group.all[consumer];
+      if (freezes > 0) return Math.min(dueMs, sessionEndMs) - nowMs;
+      if (faults === 0) return 0;
+      // Each message of a slow consumer may take as long as the current one.
+      const { startMs, endMs } = deliveries.all[buffers.first(consumer)];
+      return buffers.length(consumer) * (Math.max(nowMs, endMs) - startMs);
+    });
+    return max(waitsMs) ?? 0;
+  }
+
+  get blocksPartition(): boolean {
+    const { hasOwners, members } = this.group;
+    const isBlocked = (waiting: number, partition: number) =>
+      waiting > 0 && (members[partition % this.readers]?.freezes ?? 0) > 0;
+    return hasOwners && this.parts.ring.waiting.some(isBlocked);
+  }
+}

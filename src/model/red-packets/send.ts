@@ -1,0 +1,105 @@
+import type { RandomStream } from "../../kernel/random.ts";
+import { FAILED_PARTNER, SENT } from "../measure/step-counts.ts";
+import type { CarrierEntry } from "../carriers/carrier.ts";
+import type { AccessServer } from "../access/access-server.ts";
+import type { Arrivals } from "../traffic/arrivals.ts";
+import type { NewPacket } from "./new-packet.ts";
+import { PacketStep, type StepParts } from "./packet-step.ts";
+import { Payments, type PaymentTerms } from "./payments.ts";
+import type { Sharing } from "./share.ts";
+import { SEND } from "../base/step.ts";
+
+/** The senders of personal packets on one carrier entry. */
+interface Senders {
+  entry: CarrierEntry;
+  arrivals: Arrivals;
+  /** Users who may send; one is drawn for each packet. */
+  users: number;
+  stream: RandomStream;
+}
+
+interface SendOptions {
+  newPacket: NewPacket;
+  sharing: Sharing;
+  /** No new requests after this time [ms]. */
+  untilMs: number;
+  senders: readonly Senders[];
+  terms: PaymentTerms;
+}
+
+/**
+ * Send: put money into a packet. The access server charges the user's bank, then creates the order in a set. When the handset has
+ * the answer, the user shares the packet.
+ */
+export class Send extends PacketStep {
+  private readonly options: SendOptions;
+  readonly payments: Payments;
+  private readonly sendHandler: number;
+
+  constructor(parts: StepParts, options: SendOptions) {
+    super(SEND, parts);
+    this.options = options;
+    this.sendHandler = this.sim.register((entry) => this.send(entry), "send");
+    this.payments = new Payments({
+      sim: this.sim,
+      requests: this.requests,
+      terms: options.terms,
+      paid: (slot) => this.paid(slot),
+      unpaid: (slot) => this.unpaid(slot),
+    });
+  }
+
+  /** Starts the traffic: the first send of each carrier after fromMs. */
+  start(fromMs: number): void {
+    for (let entry = 0; entry < this.options.senders.length; entry++) this.scheduleNext(entry, fromMs);
+  }
+
+  private send(entry: number): void {
+    const { entry: carrier, users, stream } = this.options.senders[entry];
+    const slot = this.requests.take(SEND, entry, carrier.draw(stream));
+    this.requests.setMember(slot, stream.integer(users));
+    this.options.newPacket.sent(slot);
+    // The handset's radio was idle before.
+    this.journey.begin(slot, this.sim.now, Number.POSITIVE_INFINITY);
+    this.scheduleNext(entry, this.sim.now);
+  }
+
+  private scheduleNext(entry: number, afterMs: number): void {
+    const { arrivals, stream } = this.options.senders[entry];
+    const atMs = arrivals.next(afterMs, stream);
+    if (atMs < this.options.untilMs) this.sim.post(atMs, this.sendHandler, entry);
+  }
+
+  override entered(slot: number, _server: AccessServer, nowMs: number, doneMs: number): void {
+    if (this.requests.order(slot) >= 0) {
+      // An earlier attempt has paid for and created the packet, but its answer was lost.
+      this.journey.answer(slot, nowMs, doneMs, false, SENT);
+      return;
+    }
+    this.payments.pay(slot, doneMs);
+  }
+
+  override settled(slot: number, outcome: number, atMs: number): void {
+    this.payments.settle(slot);
+    if (outcome === SENT) this.options.sharing.follow(slot, atMs);
+  }
+
+  ended(slot: number): void {
+    this.payments.settle(slot);
+  }
+
+  left(slot: number, next: number): void {
+    this.payments.move(slot, next);
+  }
+
+  private paid(slot: number): void {
+    // A user who has given up gets no packet. The payment counts for the next attempt, or is refunded.
+    if (this.requests.isLeft(slot)) this.journey.abandon(slot);
+    else this.calls.create(slot, this.sim.now);
+  }
+
+  private unpaid(slot: number): void {
+    this.journey.catchUp();
+    this.journey.fail(slot, this.sim.now, this.sim.now, FAILED_PARTNER);
+  }
+}

@@ -1,0 +1,113 @@
+import { enlarge } from "../../../kernel/enlarge.ts";
+import { END_ANSWERED, END_FAILED, END_REFUSED } from "../../measure/blast-counts.ts";
+import { LOST, OK, REFUSED, STOPPED, TIMED_OUT } from "../../services/link.ts";
+import type { Services } from "../../services/services.ts";
+import { orderNumber, setOfOrder } from "../../base/order-number.ts";
+import type { StepParts } from "../../red-packets/packet-step.ts";
+import { callService, serviceFailed } from "../service-calls.ts";
+import { FIRST_OWN } from "../../base/step.ts";
+import type { Program } from "./program.ts";
+
+interface CellCallsOptions extends StepParts {
+  program: Program;
+  services: Services | undefined;
+  /** Number of sets in all regions. */
+  sets: number;
+  /** A call that takes longer counts as slow for its set's health [ms]. */
+  slowMs: number;
+}
+
+/**
+ * Calls of a region's access layer that reach a cell. The ring, the masks and the tries in other sets are those of `SetCalls`.
+ *
+ * An attempt counts once for its set's health: when a call fails, or when all its work is done. Otherwise the calls and queries that
+ * succeed before a broken step would hide that every request fails.
+ */
+export class CellCalls {
+  /** By set: calls that have ended, and those without a good answer. */
+  readonly ended: Float64Array;
+  readonly failed: Float64Array;
+  private readonly options: CellCallsOptions;
+  /** By request: when its call was made [ms]. */
+  private calledMs = new Float64Array(1024);
+  /** Requests whose attempt has had a slow call. */
+  private readonly slow = new Set<number>();
+
+  constructor(options: CellCallsOptions) {
+    this.options = options;
+    this.ended = new Float64Array(options.sets);
+    this.failed = new Float64Array(options.sets);
+  }
+
+  /** A request begins an attempt. */
+  begin(slot: number): void {
+    if (this.slow.size > 0) this.slow.delete(slot);
+  }
+
+  wasSlow(slot: number): void {
+    this.slow.add(slot);
+  }
+
+  /** Whether the request's current call reaches a cell. */
+  takes(slot: number): boolean {
+    const { program, requests } = this.options;
+    return program.entersCell[requests.place(slot)] === 1;
+  }
+
+  /** Makes the call in the request's set. A new order gets its set now, and keeps it once a call has succeeded. */
+  call(slot: number): void {
+    const { requests, calls } = this.options;
+    const order = requests.order(slot);
+    const set = order >= 0 ? setOfOrder(order) : calls.firstSet(slot);
+    if (set === undefined) serviceFailed(this.options, slot, LOST);
+    else this.callIn(set, slot);
+  }
+
+  private callIn(set: number, slot: number): void {
+    const { sim, requests, calls, journey, program, services } = this.options;
+    if (slot >= this.calledMs.length) this.calledMs = enlarge(this.calledMs, 2 * slot);
+    this.calledMs[slot] = sim.now;
+    requests.setSet(slot, set);
+    const about = requests.order(slot) >= 0 ? requests.order(slot) : orderNumber(set, 0);
+    if (callService(this.options, services, program.which[requests.place(slot)], slot, about)) return;
+    calls.tried.forget(slot);
+    journey.abandon(slot);
+  }
+
+  /** Counts the end of a call. True if it has failed, and the new order is now tried in another set. */
+  triesOtherAfter(slot: number, ending: number): boolean {
+    const { sim, requests, calls } = this.options;
+    this.ended[requests.set(slot)]++;
+    if (ending === OK && sim.now - this.calledMs[slot] > this.options.slowMs) this.wasSlow(slot);
+    // A call that operators have switched off says nothing about the cell.
+    if (ending !== OK && ending !== STOPPED) {
+      this.failed[requests.set(slot)]++;
+      this.report(slot, requests.set(slot), false);
+      calls.countFirstFailure(slot, sim.now);
+      const other = ending === TIMED_OUT ? undefined : calls.nextSet(slot);
+      if (other !== undefined) {
+        this.callIn(other, slot);
+        return true;
+      }
+    }
+    calls.tried.forget(slot);
+    calls.countForFaults(
+      slot,
+      ending === OK ? END_ANSWERED : ending === REFUSED ? END_REFUSED : END_FAILED,
+      sim.now,
+    );
+    return false;
+  }
+
+  /** An attempt has done all its work. */
+  succeeded(slot: number): void {
+    const order = this.options.requests.order(slot);
+    if (order >= 0) this.report(slot, setOfOrder(order), true);
+  }
+
+  private report(slot: number, set: number, isOk: boolean): void {
+    const { sim, requests, calls, program } = this.options;
+    const { usesCell, isNew, commits } = program.requests[requests.step(slot) - FIRST_OWN];
+    if (usesCell) calls.tellRouter(set, isOk, this.slow.has(slot), sim.now, isNew || commits);
+  }
+}

@@ -1,0 +1,159 @@
+import { compileDistribution } from "../../../kernel/compile-distribution.ts";
+import type { Distribution } from "../../../kernel/distribution.ts";
+import { hasCalls } from "../../../scenario/flow/operations.ts";
+import { queuesByName } from "../../../scenario/parts/queues.ts";
+import type { ServiceWork } from "../../../scenario/parts/services.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { reachOf } from "../../../scenario/services/cells.ts";
+import {
+  isOfSet,
+  itemsOfWork,
+  kindsCalled,
+  kindsOfWork,
+  splitIntoVisits,
+} from "../../../scenario/services/work.ts";
+import type { CustomRequest, Program } from "./program.ts";
+import * as verbs from "./program.ts";
+
+type Work = NonNullable<Scenario["requests"]>[string]["does"][number];
+
+/** One step of the compiled program. */
+interface Place {
+  verb: number;
+  which: number;
+  law?: Distribution | undefined;
+  share: number;
+  /** Number of places inside a part. */
+  length?: number;
+}
+
+/** Compiles the requests that a scenario defines; undefined if it defines none. */
+export function compileRequests(scenario: Scenario): Program | undefined {
+  const { requests: specs, items = {}, services = {} } = scenario;
+  if (specs === undefined) return undefined;
+  const names = Object.keys(specs);
+  const lookup = {
+    items: Object.keys(items),
+    called: kindsCalled(scenario),
+    queues: [...queuesByName(scenario.queues).keys()],
+    rungs: scenario.ladder.rungs.map(({ gives }): string => gives),
+  };
+  const places: Place[] = [];
+  const requestOf: number[] = [];
+  const requests = Object.entries(specs).map(([name, spec], number): CustomRequest => {
+    const start = places.length;
+    places.push(...messagesLast(spec.does).flatMap((work) => placesOf(work, lookup)));
+    places.push({ verb: verbs.END, which: 0, share: 1 });
+    while (requestOf.length < places.length) requestOf.push(number);
+    const { usesCell, commits } = reachOf(spec.does, scenario);
+    return {
+      name,
+      usesCell,
+      commits,
+      start,
+      item: lookup.items.indexOf(itemsOfWork(spec.does as ServiceWork[], services)[0] ?? ""),
+      isNew: spec.home === "new",
+      unrecognised: spec.unrecognised,
+      // biome-ignore lint/suspicious/noThenProperty: the word of the file language
+      then: spec.then.map(({ request, share, after }) => ({
+        request: names.indexOf(request),
+        share,
+        after: compileDistribution(after),
+      })),
+    };
+  });
+  const visits = new Map<object, number>();
+  for (const { work } of kindsOfWork(services).values())
+    for (const visit of [work, ...work.flatMap(({ does = [] }) => [does as ServiceWork[]])].flatMap(
+      splitIntoVisits,
+    )) {
+      const [first] = visit as [ServiceWork];
+      if (!isOfSet(first)) continue;
+      visits.set(first, places.length);
+      places.push(...messagesLast(visit.map(asOfRequest)).flatMap((work) => placesOf(work, lookup)));
+      places.push({ verb: verbs.END, which: 0, share: 1 });
+    }
+  while (requestOf.length < places.length) requestOf.push(verbs.NONE);
+  return {
+    visits,
+    verb: Uint8Array.from(places, ({ verb }) => verb),
+    which: Int32Array.from(places, ({ which }) => which),
+    law: places.map(({ law }) => law),
+    share: Float64Array.from(places, ({ share }) => share),
+    next: Int32Array.from(places, (_, at) => endOfVisit(places, at)),
+    afterPart: Int32Array.from(places, ({ length = 0 }, at) => at + 1 + length),
+    entersCell: Uint8Array.from(places, ({ verb, which }, at) => {
+      if (verb !== verbs.CALL || !requests[requestOf[at]].usesCell) return 0;
+      const { usesCell, usesSet } = reachOf([{ call: lookup.called[which] }], scenario);
+      return Number(usesCell || usesSet);
+    }),
+    changes: Uint8Array.from(places, (_, at) =>
+      places.slice(at, endOfVisit(places, at)).some(({ verb }) => CHANGES.includes(verb)) ? 1 : 0,
+    ),
+    request: Int16Array.from(requestOf),
+    requests,
+  };
+}
+
+const CHANGES: readonly number[] = [verbs.WRITE, verbs.WRITE_ROW, verbs.TAKE, verbs.KEEP];
+
+/** Converts a service's step at a set to the form of a request's step. */
+function asOfRequest({ read, hit, write, take, keep, publish, times }: ServiceWork): Work {
+  const law = times === undefined ? undefined : ({ kind: "constant", value: times } as const);
+  return { read, hit, write, take, keep, publish, times: law } as Work;
+}
+
+/** Moves messages to the end of their visit, because they go out after all commits. */
+function messagesLast(does: readonly Work[]): Work[] {
+  const ordered: Work[] = [];
+  let messages: Work[] = [];
+  for (const work of does) {
+    if (hasCalls(work)) {
+      ordered.push(...messages);
+      messages = [];
+    }
+    (work.publish === undefined ? ordered : messages).push(work);
+  }
+  return [...ordered, ...messages];
+}
+
+function endOfVisit(places: readonly Place[], from: number): number {
+  const length = places.slice(from).findIndex(({ verb }) => verbs.endsVisit(verb));
+  return from + length;
+}
+
+interface Lookup {
+  items: readonly string[];
+  called: readonly string[];
+  queues: readonly string[];
+  rungs: readonly string[];
+}
+
+function placesOf(work: Work, lookup: Lookup): Place[] {
+  const { logic, read, hit, write, take, keep, call, publish, times, part, does = [], share = 1 } = work;
+  if (logic !== undefined)
+    return [{ verb: verbs.LOGIC, which: 0, law: compileDistribution(logic), share: 1 }];
+  if (read !== undefined) return [touch(read, verbs.READ, verbs.READ_ROW, lookup, hit ?? 1)];
+  if (write !== undefined) return [touch(write, verbs.WRITE, verbs.WRITE_ROW, lookup, 1)];
+  if (take !== undefined) return [{ verb: verbs.TAKE, which: lookup.items.indexOf(take), share: 1 }];
+  if (keep !== undefined) return [{ verb: verbs.KEEP, which: lookup.items.indexOf(keep), share: 1 }];
+  if (call !== undefined) return [{ verb: verbs.CALL, which: lookup.called.indexOf(call), share: 1 }];
+  if (publish !== undefined) {
+    const law = times && compileDistribution(times);
+    return [{ verb: verbs.PUBLISH, which: lookup.queues.indexOf(publish), share: 1, law }];
+  }
+  const isCalling = hasCalls(work);
+  const inside = (isCalling ? messagesLast(does) : does).flatMap((work) => placesOf(work, lookup));
+  const which = lookup.rungs.indexOf(part ?? "");
+  return [
+    { verb: isCalling ? verbs.CALLING_PART : verbs.PART, which, share, length: inside.length },
+    ...inside,
+  ];
+}
+
+/** A number means that many pages; a name means a row of that item. */
+function touch(target: number | string, pages: number, row: number, { items }: Lookup, share: number): Place {
+  return typeof target === "number"
+    ? { verb: pages, which: target, share }
+    : { verb: row, which: items.indexOf(target), share };
+}

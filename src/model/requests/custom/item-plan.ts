@@ -1,0 +1,73 @@
+import { compileDistribution } from "../../../kernel/compile-distribution.ts";
+import type { Distribution } from "../../../kernel/distribution.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import type { SitePlan } from "../../parameters/plan.ts";
+
+/** The rows of an item at scale 1/k. All districts use the same plan. */
+export interface ItemPlan {
+  readonly name: string;
+  /** Simulated rows in all sets. */
+  readonly rows: number;
+  /** How many real requests one simulated request represents at its row: 1 if whole rows are left out instead. */
+  readonly grain: number;
+  /** Units in each simulated row; Infinity: no limit. */
+  readonly stock: number;
+  /** How long a unit is held; Infinity: forever [ms]. */
+  readonly holdMs: number;
+  /** How long a request locks its row; undefined: until its commit is acknowledged. */
+  readonly turnMs: Distribution | undefined;
+  /** The first `rows` rows get this share of the requests. */
+  readonly hot: { readonly rows: number; readonly share: number } | undefined;
+  /** By set: its index in `sets`, or -1. `sets` lists the sets that have rows. */
+  readonly placeOf: Int32Array;
+  readonly sets: readonly number[];
+}
+
+/**
+ * Rows are distributed over the sets that exist at the start, and stay there. If there are at least k rows, every k-th is
+ * simulated with all its requests. If there are fewer, one is simulated with every k-th request.
+ */
+export function planItems(scenario: Scenario, plan: SitePlan, k: number): ItemPlan[] {
+  const present = plan.sets.filter(({ joinsAtMs }) => joinsAtMs === 0).map(({ index }) => index);
+  return Object.entries(scenario.items ?? {}).map(([name, item], number): ItemPlan => {
+    const rows = Math.max(1, Math.round(item.count / k));
+    const grain = (k * rows) / item.count;
+    // Each item starts at another set, so that two items with a single row do not share a set.
+    const sets = present.map((_, i) => present[(i + number) % present.length]).slice(0, rows);
+    const placeOf = new Int32Array(plan.sets.length).fill(-1);
+    sets.forEach((set, place) => {
+      placeOf[set] = place;
+    });
+    return {
+      name,
+      rows,
+      grain,
+      stock:
+        item.stock === undefined ? Number.POSITIVE_INFINITY : Math.max(1, Math.round(item.stock / grain)),
+      holdMs: item.hold ?? Number.POSITIVE_INFINITY,
+      turnMs: item.turn === undefined ? undefined : compileDistribution(item.turn),
+      hot:
+        item.hot === undefined
+          ? undefined
+          : { rows: Math.min(rows, Math.max(1, Math.round(item.hot.count / k))), share: item.hot.share },
+      placeOf,
+      sets,
+    };
+  });
+}
+
+/** Number of an item's rows in a set. */
+export function rowsIn(item: ItemPlan, set: number): number {
+  return countIn(item, set, item.rows);
+}
+
+/** Number of an item's hot rows in a set, or of all rows if none is hot. Hot rows come first. */
+export function hotIn(item: ItemPlan, set: number): number {
+  return countIn(item, set, item.hot?.rows ?? item.rows);
+}
+
+/** Number of an item's first rows that are in a set. */
+function countIn({ sets, placeOf }: ItemPlan, set: number, first: number): number {
+  const place = placeOf[set];
+  return place < 0 ? 0 : Math.max(0, Math.ceil((first - place) / sets.length));
+}

@@ -1,0 +1,132 @@
+import { enlarge } from "../../../kernel/enlarge.ts";
+import type { Federation } from "../../../kernel/federation.ts";
+import type { Steps } from "../../network/step-function.ts";
+import { scattered } from "../../services/scattered.ts";
+import type { Journey, Travellers } from "../journey.ts";
+import { FIRST_OWN } from "../../base/step.ts";
+
+/** In place of a home region: the request is that of a closed client, who never moves. */
+export const STAYS = -1;
+
+/** Fields of the message that takes a request to another region. Its argument has the step, the entry, the attempts and a flag. */
+const [M_FIRST, M_ATTEMPT, M_PATH, M_USER, M_ABOUT, M_HOME] = [0, 1, 2, 3, 4, 5];
+
+/** The requests of a region, as far as they know more than its request table. */
+export interface RequestOwner {
+  /** The row or order of a request's first attempt. */
+  aboutOf(slot: number): number;
+  /** Prepares a request that has come from another region for its next attempt. */
+  adopt(slot: number, about: number): void;
+}
+
+interface MovedRequestsOptions {
+  federation: Federation;
+  region: number;
+  journey: Journey;
+  owner: RequestOwner;
+  /** By the users' home and by region: the share of them that enters there. */
+  shares: readonly (readonly Steps[])[];
+  /** By the users' home and by region: the additional one-way delay [ms]. */
+  delaysMs: readonly (readonly number[])[];
+  /** The shortest time of a message between regions [ms]. */
+  apartMs: number;
+  /** By region: its `handler`. */
+  handlerOf: (region: number) => number;
+}
+
+/**
+ * The requests of users who may move to another region. They pay the delay between their home and the region that serves them. Once users
+ * have left a region, their retries and later requests follow them, and count in the new region.
+ */
+export class MovedRequests implements Travellers {
+  /** Mail handler for requests from other regions. */
+  readonly handler: number;
+  private readonly options: MovedRequestsOptions;
+  private readonly releaseHandler: number;
+  /** By slot: the home region of its user, or `STAYS`. */
+  private homes = new Int32Array(1024);
+
+  constructor(options: MovedRequestsOptions) {
+    const { federation, region, journey } = options;
+    this.options = options;
+    this.handler = federation.onMessage(region, (mail) => this.receive(mail), "request follows its user");
+    this.releaseHandler = journey.parts.sim.register((slot) => this.release(slot), "request has moved");
+  }
+
+  homeOf(slot: number): number {
+    return this.options.journey.parts.requests.step(slot) < FIRST_OWN ? STAYS : this.homes[slot];
+  }
+
+  setHome(slot: number, home: number): void {
+    if (slot >= this.homes.length) this.homes = enlarge(this.homes, 2 * slot);
+    this.homes[slot] = home;
+  }
+
+  delayMs(slot: number): number {
+    const home = this.homeOf(slot);
+    return home === STAYS ? 0 : this.options.delaysMs[home][this.options.region];
+  }
+
+  takesAway(slot: number): boolean {
+    const { federation, region, journey, owner, shares, delaysMs, apartMs, handlerOf } = this.options;
+    const { sim, requests } = journey.parts;
+    const home = this.homeOf(slot);
+    // Guests finish their visit in a region that works, although their home is back.
+    if (home === STAYS || shares[region][region].at(requests.attemptMs(slot)) > 0) return false;
+    const host = this.hostOf(home, requests.member(slot), requests.attemptMs(slot));
+    if (host === region) return false;
+    const atMs = sim.now + Math.max(apartMs, delaysMs[home][host] - delaysMs[home][region]);
+    federation.send(
+      region,
+      host,
+      atMs,
+      handlerOf(host),
+      requests.step(slot) |
+        (requests.entry(slot) << 8) |
+        (requests.attempts(slot) << 16) |
+        (Number(requests.follows(slot)) << 24),
+      requests.firstMs(slot),
+      requests.attemptMs(slot),
+      requests.path(slot),
+      requests.member(slot),
+      owner.aboutOf(slot),
+      home,
+    );
+    // Until it arrives, the request is under way here, so that no run ends without it.
+    sim.post(atMs, this.releaseHandler, slot);
+    return true;
+  }
+
+  /** The region in which a user enters. */
+  private hostOf(home: number, user: number, atMs: number): number {
+    const shares = this.options.shares[home];
+    let [left, host] = [scattered(~user) / 2 ** 32, home];
+    for (let region = 0; region < shares.length && left >= 0; region++) {
+      const share = shares[region].at(atMs);
+      if (share > 0) host = region;
+      left -= share;
+    }
+    return host;
+  }
+
+  private release(slot: number): void {
+    const { journey } = this.options;
+    journey.recount(slot, -1);
+    journey.parts.requests.free(slot);
+  }
+
+  private receive(mail: number): void {
+    const { federation, region, journey, owner } = this.options;
+    const { requests } = journey.parts;
+    const inbox = federation.inbox(region);
+    const arg = inbox.arg[mail];
+    const slot = requests.take(arg & 255, (arg >> 8) & 255, inbox.get(mail, M_PATH));
+    requests.setFirstMs(slot, inbox.get(mail, M_FIRST));
+    requests.resume(slot, inbox.get(mail, M_ATTEMPT), (arg >> 16) & 255, arg >> 24 === 1);
+    requests.setMember(slot, inbox.get(mail, M_USER));
+    this.setHome(slot, inbox.get(mail, M_HOME));
+    owner.adopt(slot, inbox.get(mail, M_ABOUT));
+    journey.recount(slot, 1);
+    journey.landAt(slot, journey.parts.sim.now);
+  }
+}

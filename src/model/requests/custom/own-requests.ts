@@ -1,0 +1,466 @@
+import { enlarge } from "../../../kernel/enlarge.ts";
+import type { RandomStream } from "../../../kernel/random.ts";
+import { DONE, FAILED_LAPSED, FAILED_PARTNER, REFUSED_BY_SET, SOLD_OUT } from "../../measure/step-counts.ts";
+import type { Confirmations } from "../../queues/confirmations.ts";
+import type { CarrierEntry } from "../../carriers/carrier.ts";
+import { FAILED, OK } from "../../services/link.ts";
+import { callNumber, drawOfRequest, scattered } from "../../services/scattered.ts";
+import type { Services } from "../../services/services.ts";
+import { HOLD_EXPIRED, isFinal, NONE_LEFT } from "../../services/tasks.ts";
+import type { AccessServer } from "../../access/access-server.ts";
+import type { RequestTable } from "../../base/request-table.ts";
+import type { OrderKeys, Ring } from "../../base/ring.ts";
+import type { Arrivals } from "../../traffic/arrivals.ts";
+import { orderNumber, setOfOrder } from "../../base/order-number.ts";
+import type { StepParts } from "../../red-packets/packet-step.ts";
+import { callService, serviceFailed } from "../service-calls.ts";
+import type { VisitReply } from "../../sets/set-calls.ts";
+import { FIRST_OWN } from "../../base/step.ts";
+import type { StepWorkflow } from "../step-workflow.ts";
+import type { CellCalls } from "./cell-calls.ts";
+import { type ClientGroup, ClosedClients } from "./closed-clients.ts";
+import type { DirectPublishing } from "./direct-publishing.ts";
+import type { ItemPlan } from "./item-plan.ts";
+import { type MovedRequests, type RequestOwner, STAYS } from "./moved-requests.ts";
+import type { Program } from "./program.ts";
+import { CALL, CALLING_PART, END, NONE } from "./program.ts";
+
+/** The request is not about any row or order yet. */
+const NO_ORDER = -1;
+
+/** Arrivals within this time share an event [ms]. */
+const TOGETHER_MS = 50;
+
+/** Users of one carrier entry who send one kind of request. */
+interface UserGroup {
+  request: number;
+  entry: number;
+  arrivals: Arrivals;
+  /** Number of users who send the request at the same moment. */
+  batch: number;
+  /** Users of the group who wait for an answer before they send another request. */
+  closed: ClientGroup | undefined;
+  /** The region in which the users live. */
+  home: number;
+  stream: RandomStream;
+}
+
+export interface OwnRequestsOptions extends StepParts {
+  program: Program;
+  askers: readonly UserGroup[];
+  entries: readonly CarrierEntry[];
+  /** The way of closed clients that use no carrier. */
+  direct: CarrierEntry | undefined;
+  items: readonly ItemPlan[];
+  services: Services | undefined;
+  cells: CellCalls | undefined;
+  /** Whether the region's ladder leaves out the part of a rung now. */
+  leavesOut: (rung: number) => boolean;
+  /** See `drawOfRequest`. */
+  salt: number;
+  /** Only if a queue has places of its own. */
+  publishing: DirectPublishing | undefined;
+  /** Only if a queue has `confirms`. */
+  confirmations: Confirmations | undefined;
+  region: number;
+  /** Sets with the data of this region's users, and the ring that chooses a user's set. */
+  ownSets: readonly number[];
+  homes: Ring;
+  /** By region: the sets of its users, if they keep these when they move here. */
+  setsOfGuests: readonly (readonly number[] | undefined)[];
+  keys: OrderKeys;
+  /** The first user number of this region, and the step to the next. Other regions use the numbers in between. */
+  firstUser: number;
+  userStep: number;
+  /** No new requests after this time [ms]. */
+  untilMs: number;
+  /** By request: random stream for its rows and for its users' next requests. */
+  streams: readonly RandomStream[];
+}
+
+/**
+ * The requests that a scenario defines, at a region's edge: their arrivals, the set that serves them, the access layer's steps
+ * between visits to the set, and the user's next requests.
+ */
+export class OwnRequests implements StepWorkflow, RequestOwner {
+  /** Only if users move between regions. */
+  moved: MovedRequests | undefined;
+  private readonly options: OwnRequestsOptions;
+  private readonly requests: RequestTable;
+  private readonly program: Program;
+  /** By user group: time of the next request [ms]. */
+  private readonly nextMs: Float64Array;
+  private readonly askHandler: number;
+  private readonly createHandler: number;
+  private readonly callHandler: number;
+  private readonly partnerOkHandler: number;
+  private readonly partnerFailedHandler: number;
+  private readonly confirmedHandler: number;
+  private readonly unconfirmedHandler: number;
+  private readonly closed: ClosedClients | undefined;
+  private users: number;
+  /** By slot: the row or order of the request's first attempt. */
+  private about = new Float64Array(1024);
+
+  constructor(options: OwnRequestsOptions) {
+    this.options = options;
+    this.requests = options.requests;
+    this.program = options.program;
+    this.users = options.firstUser;
+    this.nextMs = new Float64Array(options.askers.length);
+    const { sim, calls, journey } = options;
+    this.askHandler = sim.register((asker) => this.arrive(asker), "ask");
+    this.createHandler = sim.register((slot) => calls.create(slot, sim.now), "new");
+    this.callHandler = sim.register((slot) => this.call(slot), "call a service");
+    this.partnerOkHandler = sim.register((slot) => this.partnerAnswered(slot, true), "partner answers");
+    this.partnerFailedHandler = sim.register((slot) => this.partnerAnswered(slot, false), "partner fails");
+    this.confirmedHandler = sim.register((slot) => this.confirmed(slot), "broker confirms");
+    this.unconfirmedHandler = sim.register((slot) => this.refused(slot, "failed"), "broker does not confirm");
+    const closed = options.askers.map((asker) => asker.closed);
+    this.closed = closed.every((clients) => clients === undefined)
+      ? undefined
+      : new ClosedClients(sim, closed, options.untilMs, (asker) => {
+          const slot = this.ask(asker, options.direct ?? options.entries[options.askers[asker].entry], STAYS);
+          journey.begin(slot, sim.now, Number.POSITIVE_INFINITY);
+          return slot;
+        });
+    journey.steps.handle(FIRST_OWN, this);
+  }
+
+  /** Starts the traffic: the first request of each user group after `fromMs`. */
+  start(fromMs: number): void {
+    this.options.askers.forEach(({ arrivals, stream }, asker) => {
+      this.nextMs[asker] = arrivals.next(fromMs, stream);
+      this.schedule(asker);
+    });
+    this.closed?.start(fromMs);
+  }
+
+  private schedule(asker: number): void {
+    const atMs = this.nextMs[asker];
+    if (atMs < this.options.untilMs) this.options.sim.post(atMs, this.askHandler, asker);
+  }
+
+  /** Sends the requests of the next `TOGETHER_MS`. Nothing that happens meanwhile changes them, so one event is enough. */
+  private arrive(asker: number): void {
+    const { journey, sim } = this.options;
+    const { arrivals, stream, batch, entry, home } = this.options.askers[asker];
+    const way = this.options.entries[entry];
+    const untilMs = Math.min(sim.now + TOGETHER_MS, this.options.untilMs);
+    let atMs = this.nextMs[asker];
+    do {
+      // The handset was idle before.
+      for (let i = 0; i < batch; i++)
+        journey.begin(this.ask(asker, way, home), atMs, Number.POSITIVE_INFINITY);
+      atMs = arrivals.next(atMs, stream);
+    } while (atMs < untilMs);
+    this.nextMs[asker] = atMs;
+    this.schedule(asker);
+  }
+
+  private ask(asker: number, way: CarrierEntry, home: number): number {
+    const { request, entry, stream } = this.options.askers[asker];
+    const slot = this.requests.take(FIRST_OWN + request, entry, way.draw(stream));
+    this.users = (this.users + this.options.userStep) | 0;
+    this.requests.setMember(slot, this.users);
+    this.moved?.setHome(slot, home);
+    this.address(slot, request, NONE, NO_ORDER);
+    return slot;
+  }
+
+  /**
+   * Sets where a request begins in the program, and what it is about. That is the row or unit of the user's previous request if
+   * both are for the same item, otherwise a random row. Without an item it is what a set created for the user, or the user's
+   * data.
+   */
+  private address(slot: number, number: number, before: number, orderBefore: number): void {
+    const { program, requests, options } = this;
+    const request = program.requests[number];
+    const user = requests.member(slot);
+    requests.setRingKey(slot, request.isNew ? options.keys.next(user) : user);
+    const previous = before === NONE ? undefined : program.requests[before];
+    if (request.item !== NONE)
+      this.restart(slot, previous?.item === request.item ? orderBefore : this.drawRow(number, request.item));
+    else if (request.isNew || options.ownSets.length === 0) this.restart(slot, NO_ORDER);
+    else if (previous?.isNew === true) this.restart(slot, orderBefore);
+    else this.restart(slot, orderNumber(this.homeSet(slot, user), 0));
+  }
+
+  private homeSet(slot: number, user: number): number {
+    const { ownSets, homes } = this.options;
+    const sets = this.keptSets(slot);
+    return sets === undefined ? ownSets[homes.lookup(user)] : sets[scattered(user) % sets.length];
+  }
+
+  /** The sets of a guest who keeps them. */
+  private keptSets(slot: number): readonly number[] | undefined {
+    const home = this.moved?.homeOf(slot) ?? STAYS;
+    return home === STAYS ? undefined : this.options.setsOfGuests[home];
+  }
+
+  aboutOf(slot: number): number {
+    return this.about[slot];
+  }
+
+  /** A row is the same everywhere. A user's own data are here now, unless guests keep their sets. */
+  adopt(slot: number, about: number): void {
+    const request = this.requests.step(slot) - FIRST_OWN;
+    const isKept = this.program.requests[request].item !== NONE || this.keptSets(slot) !== undefined;
+    this.address(slot, request, NONE, NO_ORDER);
+    if (isKept) this.restart(slot, about);
+  }
+
+  /** Begins an attempt at the start of the program. */
+  private restart(slot: number, about: number): void {
+    if (slot >= this.about.length) this.about = enlarge(this.about, 2 * slot);
+    this.about[slot] = about;
+    const { start } = this.program.requests[this.requests.step(slot) - FIRST_OWN];
+    this.requests.setPlace(slot, start);
+    this.requests.setDegraded(slot, false);
+    this.requests.setOrder(slot, about);
+    this.options.cells?.begin(slot);
+  }
+
+  retried(slot: number): void {
+    this.restart(slot, this.about[slot]);
+  }
+
+  left(slot: number, next: number): void {
+    this.closed?.continueInSlot(slot, next);
+    this.moved?.setHome(next, this.moved.homeOf(slot));
+    this.restart(next, this.about[slot]);
+  }
+
+  private drawRow(request: number, item: number): number {
+    const { rows, sets, hot } = this.options.items[item];
+    const stream = this.options.streams[request];
+    const row = stream.integer(hot !== undefined && stream.chance(hot.share) ? hot.rows : rows);
+    return orderNumber(sets[row % sets.length], 2 * Math.floor(row / sets.length));
+  }
+
+  entered(slot: number, _server: AccessServer, nowMs: number, doneMs: number): void {
+    this.goOn(slot, nowMs, doneMs);
+  }
+
+  /** Continues after a set's answer, at the place where the visit ended. */
+  visited(slot: number, nowMs: number, degraded: boolean, order: number, waitMs: number): void {
+    const { requests, program } = this;
+    if (waitMs > 0) {
+      if (degraded) requests.setDegraded(slot, true);
+      requests.setOrder(slot, order);
+      this.awaitBroker(slot, nowMs + waitMs);
+      return;
+    }
+    if (requests.isOfService(slot)) {
+      this.endVisit(slot, OK, degraded, order);
+      return;
+    }
+    const place = program.next[requests.place(slot)];
+    requests.setPlace(slot, place);
+    if (degraded) requests.setDegraded(slot, true);
+    requests.setOrder(slot, order);
+    if (program.verb[place] === END) {
+      this.options.cells?.succeeded(slot);
+      this.options.calls.answer(slot, nowMs, requests.isDegraded(slot), DONE);
+    } else this.goOn(slot, nowMs, nowMs);
+  }
+
+  /** Waits for the confirmation of a visit's messages: a user until the attempt times out, a service for the timeout of its request. */
+  private awaitBroker(slot: number, confirmedMs: number): void {
+    const { requests } = this;
+    const { sim, journey, confirmations } = this.options;
+    const isOfService = requests.isOfService(slot);
+    const untilMs = isOfService
+      ? sim.now + (confirmations as Confirmations).timeoutMs(requests.step(slot))
+      : Math.max(sim.now, journey.attempts.deadlineMs(slot));
+    if (Math.min(confirmedMs, untilMs) === Number.POSITIVE_INFINITY) return;
+    if (confirmedMs <= untilMs) sim.post(Math.max(sim.now, confirmedMs), this.confirmedHandler, slot);
+    else if (isOfService) sim.post(untilMs, this.unconfirmedHandler, slot);
+    else journey.abandon(slot, untilMs);
+  }
+
+  private confirmed(slot: number): void {
+    const { requests, options } = this;
+    options.journey.catchUp();
+    this.visited(slot, options.sim.now, requests.isDegraded(slot), requests.order(slot), 0);
+  }
+
+  /** Continues when the access layer has finished its work at `doneMs`: it calls a service or a set, or answers. */
+  private goOn(slot: number, nowMs: number, doneMs: number): void {
+    const { program, requests, options } = this;
+    const place = requests.place(slot);
+    const verb = program.verb[place];
+    if (verb === END) {
+      options.cells?.succeeded(slot);
+      options.journey.answer(slot, nowMs, doneMs, requests.isDegraded(slot), DONE);
+    } else if (verb === CALLING_PART) {
+      requests.setPlace(slot, this.doesPart(slot, place) ? place + 1 : program.afterPart[place]);
+      this.goOn(slot, nowMs, doneMs);
+    } else if (verb === CALL) {
+      if (doneMs > options.sim.now) options.sim.post(doneMs, this.callHandler, slot);
+      else this.call(slot);
+    } else if (options.publishing?.replaces(place)) this.publish(slot, options.publishing, nowMs, doneMs);
+    else if (requests.order(slot) >= 0) options.calls.call(slot, setOfOrder(requests.order(slot)), doneMs);
+    else options.sim.post(Math.max(doneMs, options.sim.now), this.createHandler, slot);
+  }
+
+  /** Whether a request does a part with calls. If a rung leaves the part out, the answer is degraded. */
+  private doesPart(slot: number, place: number): boolean {
+    const { program, requests, options } = this;
+    const draw = drawOfRequest(
+      options.salt,
+      requests.member(slot),
+      requests.step(slot),
+      callNumber(0, place),
+    );
+    if (draw >= program.share[place]) return false;
+    const rung = program.which[place];
+    if (rung === NONE || !options.leavesOut(rung)) return true;
+    requests.setDegraded(slot, true);
+    return false;
+  }
+
+  private publish(slot: number, publishing: DirectPublishing, nowMs: number, doneMs: number): void {
+    const { program, requests, options } = this;
+    const place = requests.place(slot);
+    const atMs = Math.max(doneMs, options.sim.now);
+    if (!publishing.publish(place, options.region, atMs, requests.member(slot), requests.step(slot), 0))
+      options.journey.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
+    else if (publishing.confirmedMs > atMs) this.awaitBroker(slot, publishing.confirmedMs);
+    else {
+      requests.setPlace(slot, program.next[place]);
+      this.goOn(slot, nowMs, doneMs);
+    }
+  }
+
+  private call(slot: number): void {
+    const { requests, program, options } = this;
+    const kind = program.which[requests.place(slot)];
+    const partner = options.services?.callPartner(kind);
+    if (partner !== undefined)
+      options.sim.post(
+        partner.doneMs,
+        partner.ending === OK ? this.partnerOkHandler : this.partnerFailedHandler,
+        slot,
+      );
+    else if (options.cells?.takes(slot)) options.cells.call(slot);
+    else if (!callService(options, options.services, kind, slot, requests.order(slot)))
+      options.journey.abandon(slot);
+  }
+
+  private partnerAnswered(slot: number, isAnswered: boolean): void {
+    const { requests, program, options } = this;
+    options.services?.endPartnerCall(program.which[requests.place(slot)]);
+    if (isAnswered) this.afterCall(slot);
+    else this.partnerFails(slot);
+  }
+
+  /** Continues after a service's answer. */
+  private afterCall(slot: number): void {
+    const { requests, options } = this;
+    options.journey.catchUp();
+    requests.setPlace(slot, requests.place(slot) + 1);
+    this.goOn(slot, options.sim.now, options.sim.now);
+  }
+
+  private partnerFails(slot: number): void {
+    const { journey, sim } = this.options;
+    journey.catchUp();
+    journey.fail(slot, sim.now, sim.now, FAILED_PARTNER);
+  }
+
+  /** Sends the request of a service's task to a set. @param call distinguishes the visits of one request or message */
+  visit(task: number, place: number, user: number, about: number, step: number, call: number): void {
+    const { requests, options } = this;
+    // A health check belongs to no request. Its work is done as for the first one.
+    const ownStep = Math.max(FIRST_OWN, step);
+    const { publishing, services } = options;
+    const isDirect = publishing?.replaces(place) === true;
+    if (isDirect) {
+      const isTaken = publishing.publish(
+        place,
+        services?.locationOf(task) ?? options.region,
+        options.sim.now,
+        user,
+        ownStep,
+        call,
+      );
+      if (!isTaken || publishing.confirmedMs <= options.sim.now) {
+        services?.visited(task, isTaken ? OK : FAILED, false, about);
+        return;
+      }
+    }
+    const slot = requests.take(ownStep, 0, 0);
+    requests.setTask(slot, task, call);
+    requests.attempt(slot, options.sim.now);
+    requests.setMember(slot, user);
+    requests.setPlace(slot, place);
+    requests.setDegraded(slot, false);
+    requests.setRingKey(slot, options.keys.next(user));
+    requests.setOrder(slot, about);
+    if (isDirect) this.awaitBroker(slot, publishing.confirmedMs);
+    else if (about >= 0) options.calls.call(slot, setOfOrder(about), options.sim.now);
+    else options.calls.create(slot, options.sim.now);
+  }
+
+  /** The set did not answer, had nothing left, or the hold had expired. */
+  refused(slot: number, reply: VisitReply): void {
+    const about = reply === "soldOut" ? NONE_LEFT : reply === "lapsed" ? HOLD_EXPIRED : NO_ORDER;
+    this.endVisit(slot, about === NO_ORDER ? FAILED : OK, false, about);
+  }
+
+  private endVisit(slot: number, ending: number, degraded: boolean, about: number): void {
+    const task = this.requests.task(slot);
+    this.requests.free(slot);
+    this.options.services?.visited(task, ending, degraded, about);
+  }
+
+  /** Handles a service's answer. The request may have ended before. */
+  served(slot: number, tag: number, ending: number, degraded: boolean, about: number): void {
+    const { requests, options } = this;
+    if (requests.generation(slot) !== tag) return;
+    if (options.cells?.takes(slot) && options.cells.triesOtherAfter(slot, ending)) return;
+    const nowMs = options.sim.now;
+    if (ending === OK) {
+      if (degraded) requests.setDegraded(slot, true);
+      if (isFinal(about)) {
+        options.cells?.succeeded(slot);
+        options.journey.catchUp();
+        if (about === HOLD_EXPIRED) options.journey.fail(slot, nowMs, nowMs, FAILED_LAPSED);
+        else options.journey.answer(slot, nowMs, nowMs, requests.isDegraded(slot), SOLD_OUT);
+        return;
+      }
+      requests.setOrder(slot, about);
+      this.afterCall(slot);
+      return;
+    }
+    const kind = this.program.which[requests.place(slot)];
+    if (options.services?.isOfPartner(kind)) this.partnerFails(slot);
+    else {
+      options.journey.catchUp();
+      serviceFailed(options, slot, ending);
+    }
+  }
+
+  ended(slot: number, atMs: number): void {
+    this.closed?.ended(slot, atMs);
+  }
+
+  settled(slot: number, outcome: number, atMs: number): void {
+    this.closed?.ended(slot, atMs);
+    if (outcome !== DONE) return;
+    const { requests, options } = this;
+    const number = requests.step(slot) - FIRST_OWN;
+    const { then } = this.program.requests[number];
+    const stream = options.streams[number];
+    for (let i = 0; i < then.length; i++) {
+      const { request, share, after } = then[i];
+      if (share < 1 && !stream.chance(share)) continue;
+      const next = requests.takeNext(FIRST_OWN + request, slot);
+      this.moved?.setHome(next, this.moved.homeOf(slot));
+      this.address(next, request, number, requests.order(slot));
+      const delayMs = after.sample(stream);
+      options.journey.begin(next, Math.max(options.sim.now, atMs + delayMs), delayMs);
+    }
+  }
+}

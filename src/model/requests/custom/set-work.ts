@@ -1,0 +1,423 @@
+import { ConstantLaw } from "../../../kernel/laws.ts";
+import type { RandomStream } from "../../../kernel/random.ts";
+import type { Simulation } from "../../../kernel/simulation.ts";
+import type { Confirmations } from "../../queues/confirmations.ts";
+import type { Outbox } from "../../queues/outbox.ts";
+import { callNumber, drawOfRequest } from "../../services/scattered.ts";
+import type { SetCell } from "../../sets/set-cell.ts";
+import { READ_SOURCE } from "../../sets/read-path.ts";
+import {
+  LATER,
+  NONE_LEFT,
+  NOT_THERE,
+  OK,
+  SET_BUSY,
+  SILENT,
+  TOO_LATE,
+  UNAVAILABLE,
+} from "../../base/mail.ts";
+import { orderNumber, packetOfOrder } from "../../base/order-number.ts";
+import { FIRST_OWN } from "../../base/step.ts";
+import { keyOfCall, NOT_DONE } from "./idempotency-store.ts";
+import type { OwnData } from "./own-data.ts";
+import type { CustomRequest, Program } from "./program.ts";
+import { endsVisit, KEEP, LOGIC, NONE, PART, PUBLISH, READ, READ_ROW, TAKE, WRITE } from "./program.ts";
+import type { Rows } from "./rows.ts";
+
+const NEVER = Number.POSITIVE_INFINITY;
+const NO_TIME = new ConstantLaw(0);
+
+/** A call that a set works on. Its record is reused after the answer. */
+export class Visit {
+  /** Region, request and tag of the call, and the number of the set. */
+  from = 0;
+  caller = 0;
+  tag = 0;
+  set = 0;
+  user = 0;
+  /** Number of the request's step. */
+  step = 0;
+  /** Distinguishes a service's visits for one request or message; 0 for visits of requests. */
+  call = 0;
+  /** Current place in the program. */
+  place = 0;
+  /** What the visit is about: 2 x the number of a row, or 2 x the number of a unit + 1. */
+  ref = -0;
+  enteredMs = -0;
+  /** Content of the answer, and when it leaves the set [ms]. */
+  status = OK;
+  value = -0;
+  degraded = false;
+  doneMs = -0;
+  /** When brokers have confirmed its messages [ms]; Infinity: never. The caller waits for that after the answer. */
+  confirmedMs = -0;
+}
+
+/**
+ * Work that a campus' sets do for the requests that a scenario defines. A visit begins when a call arrives, and goes from verb to
+ * verb, each at its own time. It ends with the program, or where the access layer has to call a service.
+ */
+export class SetWork {
+  private readonly sim: Simulation;
+  private readonly program: Program;
+  private readonly cells: readonly (SetCell | undefined)[];
+  private readonly isLost: () => boolean;
+  private readonly answer: (visit: Visit) => void;
+  private readonly outbox: Outbox;
+  private readonly confirmations: Confirmations | undefined;
+  private readonly publisher: number;
+  private readonly stream: RandomStream;
+  private readonly salt: number;
+  private readonly handler: number;
+  private readonly visits: Visit[] = [];
+  private readonly idle: number[] = [];
+  /** Whether the current verb is repeated, because a retry was not recognised. */
+  private isTwice = false;
+
+  constructor(options: {
+    sim: Simulation;
+    program: Program;
+    /** Sets by number; undefined for sets of other campuses. */
+    cells: readonly (SetCell | undefined)[];
+    /** Whether the campus is lost. */
+    isLost: () => boolean;
+    /** Sends the answer to a visit. */
+    answer: (visit: Visit) => void;
+    outbox: Outbox;
+    confirmations?: Confirmations | undefined;
+    /** The number of these sets among publishers. */
+    publisher: number;
+    stream: RandomStream;
+    /** See `drawOfRequest`. */
+    salt: number;
+  }) {
+    this.sim = options.sim;
+    this.program = options.program;
+    this.cells = options.cells;
+    this.isLost = options.isLost;
+    this.answer = options.answer;
+    this.outbox = options.outbox;
+    this.confirmations = options.confirmations;
+    this.publisher = options.publisher;
+    this.stream = options.stream;
+    this.salt = options.salt;
+    this.handler = this.sim.register((number) => this.goOn(number), "own request");
+  }
+
+  /**
+   * Starts a visit when a call reaches a set.
+   *
+   * @param from region of the caller
+   * @param caller the request, and `tag` its generation
+   * @param order row, unit or order that the visit is about, or none
+   * @param place first place of the visit in the program
+   * @param untilMs when the caller gives up
+   * @param step number of the request's step
+   * @param call distinguishes a service's visits for one request or message
+   */
+  begin(
+    from: number,
+    caller: number,
+    tag: number,
+    set: number,
+    user: number,
+    order: number,
+    place: number,
+    untilMs: number,
+    step: number,
+    call: number,
+  ): void {
+    const { program, sim } = this;
+    const nowMs = sim.now;
+    const number = this.idle.pop() ?? this.visits.push(new Visit()) - 1;
+    const visit = this.visits[number];
+    visit.from = from;
+    visit.caller = caller;
+    visit.tag = tag;
+    visit.set = set;
+    visit.user = user;
+    visit.step = step;
+    visit.call = call;
+    visit.place = place;
+    visit.ref = packetOfOrder(order);
+    visit.enteredMs = nowMs;
+    visit.degraded = false;
+    visit.confirmedMs = 0;
+    const cell = this.cells[set] as SetCell;
+    const priority = cell.priorityOf(step, order, user, nowMs);
+    const hasLogic = program.verb[place] === LOGIC;
+    if (!cell.enter(nowMs, priority, untilMs, hasLogic ? program.law[place] : NO_TIME)) {
+      this.end(number, visit, cell.skipped ? TOO_LATE : SET_BUSY, cell.readyMs);
+      return;
+    }
+    cell.created++;
+    if (hasLogic) visit.place++;
+    if (cell.parts.grays.fails("judged")) {
+      cell.unavailable++;
+      cell.left(nowMs, cell.readyMs);
+      this.end(number, visit, UNAVAILABLE, cell.readyMs);
+    } else if (this.isOver(visit)) {
+      cell.left(nowMs, cell.readyMs);
+      this.end(number, visit, OK, cell.readyMs);
+    } else if (cell.readyMs > nowMs) sim.post(cell.readyMs, this.handler, number);
+    else this.goOn(number);
+  }
+
+  /** Whether the set has no more work to do. */
+  private isOver({ place }: Visit): boolean {
+    return endsVisit(this.program.verb[place]);
+  }
+
+  private goOn(number: number): void {
+    const nowMs = this.sim.now;
+    const visit = this.visits[number];
+    if (this.isLost()) {
+      this.idle.push(number);
+      return;
+    }
+    const cell = this.cells[visit.set] as SetCell;
+    visit.status = OK;
+    visit.doneMs = nowMs;
+    let isOver = this.isOver(visit);
+    while (visit.status === OK && visit.doneMs === nowMs && !isOver) {
+      this.perform(visit, cell, this.program.verb[visit.place], visit.place++);
+      isOver = this.isOver(visit);
+    }
+    // An answer can be sent ahead of time.
+    if (visit.status === OK && !isOver) {
+      this.sim.post(visit.doneMs, this.handler, number);
+      return;
+    }
+    cell.left(visit.enteredMs, visit.doneMs);
+    this.end(number, visit, visit.status, visit.doneMs);
+  }
+
+  private end(number: number, visit: Visit, status: number, doneMs: number): void {
+    visit.status = status;
+    visit.doneMs = doneMs;
+    visit.value = status === OK ? orderNumber(visit.set, visit.ref) : 0;
+    if (status !== SILENT) this.answer(visit);
+    this.idle.push(number);
+  }
+
+  /** Executes one verb of a visit, and sets when it is done and whether it succeeded. */
+  perform(visit: Visit, cell: SetCell, verb: number, place: number): void {
+    const which = this.program.which[place];
+    if (verb === LOGIC) this.doLogic(visit, cell, place);
+    else if (verb === READ) this.readPages(visit, cell, which, this.program.share[place]);
+    else if (verb === READ_ROW) this.readRow(visit, cell, which);
+    else if (verb === PART) this.part(visit, cell, which, place);
+    else if (verb === PUBLISH) this.publish(visit, cell, which, place);
+    else if (cell.databaseDown) this.failWithoutDatabase(visit, cell);
+    else if (!cell.admitsWrite(visit.doneMs)) visit.status = SET_BUSY;
+    else if (verb === WRITE) this.write(visit, cell, which, place);
+    else if (verb === KEEP) this.keep(visit, cell, which, place);
+    else this.change(visit, cell, which, place);
+  }
+
+  /** Executes logic. `begin` has already done logic at the start of a visit. */
+  private doLogic(visit: Visit, { parts }: SetCell, place: number): void {
+    const serviceMs = (this.program.law[place] ?? NO_TIME).sample(parts.stream);
+    visit.doneMs = parts.logic.arrive(visit.doneMs, serviceMs) + serviceMs;
+  }
+
+  private readPages(visit: Visit, cell: SetCell, pages: number, hitShare: number): void {
+    const { pageMs, backupPageMs } = dataOf(cell);
+    const { reads } = cell.parts;
+    for (let i = 0; i < pages && visit.status === OK; i++) {
+      const page = this.stream.integer(pageMs.length);
+      const mayHit = hitShare === 1 || this.stream.chance(hitShare);
+      const cachedMs = mayHit ? pageMs[page] : Number.NaN;
+      this.read(visit, cell, -1, cachedMs, mayHit ? backupPageMs[page] : Number.NaN);
+      if (!mayHit) continue;
+      pageMs[page] = reads.cachedAtMs;
+      backupPageMs[page] = reads.backupAtMs;
+    }
+  }
+
+  private readRow(visit: Visit, cell: SetCell, item: number): void {
+    const rows = rowsOf(cell, item);
+    const row = rowOf(visit, rows);
+    const { reads } = cell.parts;
+    this.read(visit, cell, rows.version[row], rows.cachedAtMs[row], rows.backupAtMs[row]);
+    rows.cachedAtMs[row] = reads.cachedAtMs;
+    rows.backupAtMs[row] = reads.backupAtMs;
+  }
+
+  /** Reads from the caches first, then from the database. If neither can answer, the user must come back later. */
+  private read(visit: Visit, cell: SetCell, version: number, cachedMs: number, backupMs: number): void {
+    const { reads } = cell.parts;
+    const source = cell.databaseDown
+      ? reads.readCaches(visit.doneMs, cachedMs, backupMs)
+      : reads.read(this.sim.now, version, cachedMs, backupMs, visit.doneMs);
+    if (source !== READ_SOURCE.none) {
+      visit.doneMs = reads.doneAtMs;
+      return;
+    }
+    cell.unavailable++;
+    visit.status = cell.databaseHangs ? SILENT : LATER;
+  }
+
+  /** Writes rows without contention, one commit after another. A service writes them for each call. */
+  private write(visit: Visit, cell: SetCell, rows: number, place: number): void {
+    const isOfService = this.program.request[place] === NONE;
+    if (!isOfService && this.isDone(visit, cell, place)) return;
+    const { database } = dataOf(cell);
+    for (let i = 0; i < rows; i++) {
+      const ackMs = database.commit(this.sim.now, -1, visit.doneMs);
+      if (ackMs === NEVER) {
+        this.failWithoutDatabase(visit, cell);
+        return;
+      }
+      visit.doneMs = ackMs;
+    }
+    if (!isOfService) this.note(visit, cell, place, visit.doneMs);
+  }
+
+  /** Waits for its turn at a shared row, then changes the row or takes a unit. */
+  private change(visit: Visit, cell: SetCell, item: number, place: number): void {
+    const rows = rowsOf(cell, item);
+    const row = rowOf(visit, rows);
+    const takes = this.program.verb[place] === TAKE;
+    const nowMs = visit.doneMs;
+    if (!takes && this.isDone(visit, cell, place)) return;
+    const earlierUnit = takes ? this.earlierResult(visit, cell, place) : NOT_DONE;
+    if (earlierUnit !== NOT_DONE) {
+      visit.ref = 2 * earlierUnit + 1;
+      visit.doneMs = Math.max(nowMs, rows.takenMs(earlierUnit));
+      return;
+    }
+    const turnMs = rows.turnMs(row, nowMs);
+    const lockMs = rows.drawTurnMs();
+    if (takes && !rows.hasFree(row, turnMs)) {
+      rows.noneLeft++;
+      rows.occupy(row, nowMs, lockMs ?? 0);
+      visit.status = NONE_LEFT;
+      visit.doneMs = turnMs + (lockMs ?? 0);
+      return;
+    }
+    const ackMs = this.commit(cell, item, row, turnMs + (lockMs ?? 0));
+    if (ackMs === NEVER) {
+      this.failWithoutDatabase(visit, cell);
+      return;
+    }
+    rows.occupy(row, nowMs, lockMs ?? ackMs - turnMs);
+    if (this.isTwice) rows.twice++;
+    visit.doneMs = ackMs;
+    const unit = takes ? rows.take(row, ackMs) : 0;
+    if (takes) visit.ref = 2 * unit + 1;
+    this.note(visit, cell, place, takes ? unit : ackMs);
+  }
+
+  /** Keeps the user's unit forever, unless its hold has ended. */
+  private keep(visit: Visit, cell: SetCell, item: number, place: number): void {
+    const rows = rowsOf(cell, item);
+    const unit = (visit.ref - 1) / 2;
+    if (this.isDone(visit, cell, place)) return;
+    if (visit.ref % 2 === 0 || !rows.hasOwner(unit, visit.doneMs)) {
+      rows.tooLate++;
+      visit.status = NOT_THERE;
+      return;
+    }
+    const ackMs = this.commit(cell, item, rows.rowOf(unit), visit.doneMs);
+    if (ackMs === NEVER) {
+      this.failWithoutDatabase(visit, cell);
+      return;
+    }
+    rows.keep(unit);
+    if (this.isTwice) rows.twice++;
+    visit.doneMs = ackMs;
+    this.note(visit, cell, place, ackMs);
+  }
+
+  private commit(cell: SetCell, item: number, row: number, atMs: number): number {
+    const { database } = dataOf(cell);
+    const rows = rowsOf(cell, item);
+    const ackMs = database.commit(this.sim.now, rows.version[row], atMs, item);
+    if (ackMs < NEVER) rows.version[row] = database.version;
+    return ackMs;
+  }
+
+  private publish(visit: Visit, cell: SetCell, queue: number, place: number): void {
+    const earlierMs = this.earlierResult(visit, cell, place);
+    visit.confirmedMs = Math.max(visit.confirmedMs, earlierMs);
+    if (earlierMs !== NOT_DONE || visit.confirmedMs === NEVER) return;
+    const { outbox, publisher } = this;
+    const office = outbox.isShared(queue) ? undefined : cell.parts.office;
+    if (office?.refuses(queue) ?? outbox.refuses(queue, publisher)) {
+      cell.turnsBack();
+      visit.status = SET_BUSY;
+      return;
+    }
+    const { set, user, step, doneMs } = visit;
+    const confirmedMs = this.confirmations?.confirmedMs(queue, set, publisher, user, step, doneMs) ?? 0;
+    visit.confirmedMs = Math.max(visit.confirmedMs, confirmedMs);
+    if (confirmedMs === NEVER) return;
+    const law = this.program.law[place];
+    const messages = law === undefined ? 1 : Math.round(law.sample(this.stream));
+    for (let i = 0; i < messages; i++)
+      if (office === undefined) outbox.publish(queue, publisher, doneMs, user, this.isTwice);
+      else office.publish(queue, doneMs, user);
+    if (this.isTwice) office?.publishedAgain(queue, messages);
+    this.note(visit, cell, place, confirmedMs);
+  }
+
+  /** Skips a part for requests that do not need it, and for all requests while the ladder has given up its rung. */
+  private part(visit: Visit, cell: SetCell, rung: number, place: number): void {
+    const share = this.program.share[place];
+    const isWanted = drawOfRequest(this.salt, visit.user, visit.step, callNumber(visit.call, place)) < share;
+    const isLeftOut = isWanted && rung !== NONE && cell.leavesOutRung(rung);
+    if (isLeftOut) visit.degraded = true;
+    if (!isWanted || isLeftOut) visit.place = this.program.afterPart[place];
+  }
+
+  /** Whether this place has already changed the user's data. A retry is answered when the first change is on disk. */
+  private isDone(visit: Visit, cell: SetCell, place: number): boolean {
+    const ackMs = this.earlierResult(visit, cell, place);
+    if (ackMs === NOT_DONE) return false;
+    visit.doneMs = Math.max(visit.doneMs, ackMs);
+    return true;
+  }
+
+  /** Earlier result of this place for the user; `NOT_DONE` also if a retry is not recognised. */
+  private earlierResult(visit: Visit, cell: SetCell, place: number): number {
+    this.isTwice = false;
+    const result = dataOf(cell).done[place].find(this.resultKey(visit, place));
+    if (result === NOT_DONE) return NOT_DONE;
+    const { unrecognised } = this.requestOf(visit);
+    this.isTwice = unrecognised > 0 && this.stream.chance(unrecognised);
+    return this.isTwice ? NOT_DONE : result;
+  }
+
+  private note(visit: Visit, cell: SetCell, place: number, result: number): void {
+    dataOf(cell).done[place].note(this.resultKey(visit, place), result, this.sim.now);
+  }
+
+  /** Key of the result: the user or, for work of services, one call that a request or message of the user causes. */
+  private resultKey({ user, step, call }: Visit, place: number): number {
+    return this.program.request[place] === NONE ? keyOfCall(user, step, call) : user;
+  }
+
+  /** Fails because the database is down, without an answer if it hangs. A new order can go to another set; other requests must come back later. */
+  private failWithoutDatabase(visit: Visit, cell: SetCell): void {
+    cell.unavailable++;
+    visit.status = cell.databaseHangs ? SILENT : this.requestOf(visit).isNew ? UNAVAILABLE : LATER;
+  }
+
+  private requestOf({ step }: Visit): CustomRequest {
+    return this.program.requests[step - FIRST_OWN];
+  }
+}
+
+function dataOf({ parts }: SetCell): OwnData {
+  return parts.own as OwnData;
+}
+
+function rowsOf(cell: SetCell, item: number): Rows {
+  return dataOf(cell).rows[item];
+}
+
+/** The row that a visit is about. Messages have numbers of their own, which are spread over the rows. */
+function rowOf({ ref }: Visit, rows: Rows): number {
+  return ref % 2 === 0 ? (ref / 2) % rows.version.length : rows.rowOf((ref - 1) / 2);
+}

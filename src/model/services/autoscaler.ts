@@ -1,0 +1,205 @@
+import { sum } from "d3-array";
+import type { Simulation } from "../../kernel/simulation.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import type { Fleet } from "./fleet.ts";
+
+/** A rule that adds and removes servers. */
+export interface ScalingTerms {
+  /** The resource that the rule watches: cores at work, or threads in use. */
+  readonly by: "cores" | "threads";
+  /** Share of the resource that should be in use. */
+  readonly target: number;
+  /** Requested cores of each server, of which `target` is a share; undefined: all its cores. */
+  readonly request: number | undefined;
+  readonly min: number;
+  readonly max: number;
+  /** Servers added at each check that finds too few, even while others are starting; undefined: as many as needed, or Kubernetes' rule. */
+  readonly add: number | undefined;
+  readonly everyMs: number;
+  /** A server is removed only if fewer servers would have been enough for this time [ms]. */
+  readonly calmMs: number;
+  /** A server is added only if more servers have been needed for this time [ms]. */
+  readonly waitMs: number;
+  /** A server that has been lost for this time is replaced; Infinity: never [ms]. */
+  readonly replaceMs: number;
+  /** Whether the rule says how to scale up or down, as Kubernetes' `behavior` does. */
+  readonly hasBehavior: boolean;
+  readonly up: Ceilings;
+  readonly down: Ceilings;
+}
+
+/** Limits on the changes in one direction. Each policy allows a number of servers, or a share of them, within a period. */
+interface Ceilings {
+  readonly policies: readonly { readonly servers: number; readonly share: number; readonly perMs: number }[];
+  readonly select: "max" | "min" | "disabled";
+}
+
+/** No change while utilisation is this close to the target, as a share of it. */
+const TOLERANCE = 0.1;
+
+/** Without any `behavior`, a check of Kubernetes at most doubles the servers, or raises them to this number. */
+const FIRST_SIZE = 4;
+
+/** Kubernetes' default for `behavior.scaleUp`, which it fills in only if there is a `behavior`. */
+const USUAL_GROWTH: Ceilings["policies"] = [
+  { servers: 4, share: 0, perMs: 15_000 },
+  { servers: 0, share: 1, perMs: 15_000 },
+];
+
+/**
+ * Keeps utilisation at its target, like Kubernetes' autoscaler: at each check it divides the amount in use by what each server
+ * should have in use. It adds servers after `waitMs`. It removes them only if fewer would have been enough for `calmMs`. Starting
+ * servers count as idle, and so do lost servers until they are replaced. With `request` it limits the growth, too. With `add` it
+ * works in steps, like AWS' simple scaling, and counts only servers that have started.
+ */
+export class Autoscaler {
+  private readonly options: {
+    sim: Simulation;
+    fleet: Fleet;
+    terms: ScalingTerms;
+    /** Cores or threads of each server, of which `target` is a share. */
+    capacity: number;
+    /** Cores or threads in use, and servers that got requests, summed since the last check [ms]. */
+    usedMs: () => number;
+    serversMs: () => number;
+    /** How many more servers the campuses that work may have; Infinity if only `max` limits them. */
+    room: () => number;
+    /** How many servers these campuses need to reach their own minimum. */
+    lack: () => number;
+    hasWorkingPlace: () => boolean;
+    /** Infinity for a server that is not lost [ms]. */
+    lostSinceMs: (server: number) => number;
+    name: string;
+    sink?: TimelineSink | undefined;
+  };
+  /** Numbers of servers that would have been enough at the latest checks. */
+  private enough: { atMs: number; count: number }[];
+  /** Servers that checks have added, or removed if negative. */
+  private readonly changes: { atMs: number; count: number }[] = [];
+  /** Whether the last check changed nothing, and no server was starting then. */
+  private wasSteady = true;
+  private hasMissed = false;
+  private readonly handler: number;
+
+  constructor(options: Autoscaler["options"]) {
+    this.options = options;
+    const { sim, terms, fleet } = options;
+    this.enough = [{ atMs: sim.now, count: fleet.size }];
+    this.handler = sim.register(() => this.look(), "autoscaler looks");
+    sim.post(sim.now + terms.everyMs, this.handler);
+  }
+
+  /** The rule's limits, as far as the campuses that work have room, and with the servers that they lack. */
+  private get limits(): { min: number; max: number } {
+    const { terms, fleet, room, lack } = this.options;
+    const max = Math.min(terms.max, fleet.size + room());
+    const lacking = lack();
+    const min = Math.max(terms.min, lacking > 0 ? fleet.all.length + lacking : 0);
+    return { min: Math.min(min, max), max };
+  }
+
+  private replaceLost(): void {
+    const { sim, fleet, terms, lostSinceMs, hasWorkingPlace, name, sink } = this.options;
+    if (terms.replaceMs === Number.POSITIVE_INFINITY || !hasWorkingPlace()) return;
+    const before = fleet.size;
+    const lost = fleet.discard((server) => lostSinceMs(server) + terms.replaceMs <= sim.now);
+    if (lost === 0) return;
+    fleet.resize(Math.max(fleet.size, Math.min(before, this.limits.max)));
+    this.wasSteady = false;
+    const servers = fleet.size - before;
+    const all = `${lost} failed server${lost > 1 ? "s" : ""}`;
+    const text =
+      servers === 0
+        ? `replaces ${all}`
+        : `removes ${all}, and can replace ${lost + servers} within its maximum`;
+    sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers });
+  }
+
+  private look(): void {
+    const { sim, fleet, terms, capacity, usedMs, serversMs, name, sink } = this.options;
+    const { target, add, everyMs } = terms;
+    sim.post(sim.now + everyMs, this.handler);
+    this.replaceLost();
+    const { min, max } = this.limits;
+    const inUse = usedMs() / everyMs / (capacity * target);
+    const running = serversMs() / everyMs;
+    const before = fleet.size;
+    const isNear = Math.abs(inUse / before - 1) <= TOLERANCE;
+    const needed =
+      add !== undefined && inUse > fleet.serving ? before + add : isNear ? before : Math.ceil(inUse);
+    const count = Math.min(max, Math.max(min, needed));
+    const wanted = this.allowedSize(count);
+    const isSteady = wanted === before && count <= before && fleet.serving === before;
+    if (isSteady && this.wasSteady) this.reportMissedOverload(inUse, running);
+    this.wasSteady = isSteady;
+    if (wanted === before) return;
+    fleet.resize(wanted);
+    const more = wanted - before;
+    this.changes.push({ atMs: sim.now, count: more });
+    // The utilisation that the series show leaves out servers that are still starting, but these may be the reason to stop others.
+    const share = Math.round((100 * inUse * target) / ((more > 0 && running) || before));
+    const change =
+      more > 0 ? `starts ${more} more server${more > 1 ? "s" : ""}` : `stops ${-more} of ${before} servers`;
+    const isForced = wanted === (more > 0 ? min : max) && (more > 0 ? needed < min : needed > max);
+    const limit =
+      more > 0 && wanted > terms.min
+        ? "a data centre is below its minimum"
+        : `its ${more > 0 ? "minimum" : "maximum"} is ${wanted}`;
+    const reason = isForced
+      ? limit
+      : `${share} % of its ${terms.request === undefined ? "" : "requested "}${terms.by} in use`;
+    const text = `${change}: ${reason}`;
+    sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers: more });
+  }
+
+  /**
+   * Reports once that the servers in use are above the target, while lost ones keep the mean of all below it.
+   *
+   * @param needed servers that the load would keep at the target
+   * @param running mean number of servers that got requests
+   */
+  private reportMissedOverload(needed: number, running: number): void {
+    const { sim, fleet, name, sink } = this.options;
+    const isMissed =
+      fleet.size < this.limits.max && Math.round(running) < fleet.size && needed > (1 + TOLERANCE) * running;
+    if (isMissed && !this.hasMissed) {
+      const text = "starts no server, because servers that get no requests count as idle";
+      sink?.({ atMs: sim.now, kind: "scaleMissed", part: name, text });
+    }
+    this.hasMissed ||= isMissed;
+  }
+
+  /** The size that waiting times and policies allow now, if `count` servers are needed. */
+  private allowedSize(count: number): number {
+    const { sim, fleet, terms } = this.options;
+    const { calmMs, waitMs, up, down } = terms;
+    const { min, max } = this.limits;
+    const within = (ms: number) => this.enough.filter(({ atMs }) => atMs > sim.now - ms);
+    const most = Math.max(count, ...within(calmMs).map((check) => check.count));
+    const least = Math.min(count, ...within(waitMs).map((check) => check.count));
+    this.enough = [...within(Math.max(calmMs, waitMs)), { atMs: sim.now, count }];
+    const { size } = fleet;
+    // No policy keeps a service outside its minimum and maximum.
+    if (most < size) return Math.max(most, Math.min(max, size - this.allowedChange(down, -1)));
+    const isOfKubernetes = terms.request !== undefined && terms.add === undefined;
+    const wanted = isOfKubernetes || waitMs > 0 ? Math.max(size, least) : most;
+    const policies = isOfKubernetes && up.policies.length === 0 ? USUAL_GROWTH : up.policies;
+    const allowed =
+      isOfKubernetes && !terms.hasBehavior
+        ? Math.max(size, FIRST_SIZE - size)
+        : this.allowedChange({ ...up, policies }, 1);
+    return Math.max(min, Math.min(wanted, size + Math.min(this.options.room(), allowed)));
+  }
+
+  /** How many servers may be added (1) or removed (-1) now. A policy counts from the size at the beginning of its period. */
+  private allowedChange({ policies, select }: Ceilings, direction: 1 | -1): number {
+    if (select === "disabled") return 0;
+    if (policies.length === 0) return Number.POSITIVE_INFINITY;
+    const { sim, fleet } = this.options;
+    const allowed = policies.map(({ servers, share, perMs }) => {
+      const changed = sum(this.changes, ({ atMs, count }) => (atMs > sim.now - perMs ? count : 0));
+      return servers + Math.ceil(share * (fleet.size - changed)) - direction * changed;
+    });
+    return Math.max(0, Math[select](...allowed));
+  }
+}

@@ -1,0 +1,90 @@
+import { type BreakerParams, CircuitBreaker } from "../overload/breaker.ts";
+import type { TimelineEntry, TimelineSink } from "../measure/timeline.ts";
+import type { Servers } from "./servers.ts";
+
+export interface BreakerTerms extends BreakerParams {
+  readonly per: "shard" | "service";
+  readonly location?: "server" | "shared" | undefined;
+}
+
+interface CallBreakersOptions {
+  /** Name of the link. */
+  name: string;
+  terms: BreakerTerms;
+  /** Shards of the called service. */
+  shards: number;
+  servers: Servers;
+  /** Traffic of a simulated server of the caller, in real servers. */
+  callerSize: number;
+  k: number;
+  sink: TimelineSink | undefined;
+}
+
+/** In place of the server that owns a breaker. */
+const ALL_SERVERS = -1;
+
+/** The breakers for the calls to one shard, or to the whole service. */
+interface Target {
+  readonly part: string;
+  readonly byServer: Map<number, CircuitBreaker>;
+  /** Whether the timeline says that calls are stopped. */
+  isStopped: boolean;
+}
+
+/** The circuit breakers of a link. If each calling server has its own, the timeline has the first that opens, and the last that closes. */
+export class CallBreakers {
+  private readonly options: CallBreakersOptions;
+  private readonly targets: readonly Target[];
+
+  constructor(options: CallBreakersOptions) {
+    const { name, terms, shards } = options;
+    const length = terms.per === "service" ? 1 : shards;
+    this.options = options;
+    this.targets = Array.from({ length }, (_, shard) => ({
+      part: length === 1 ? name : `${name}/${shard}`,
+      byServer: new Map(),
+      isStopped: false,
+    }));
+  }
+
+  /** The breaker for the calls of a server to a shard. */
+  of(server: number, shard: number): CircuitBreaker {
+    const target = this.targets[this.targets.length === 1 ? 0 : shard];
+    const owner = this.options.terms.location === "server" ? server : ALL_SERVERS;
+    return target.byServer.get(owner) ?? this.add(target, owner);
+  }
+
+  /** A server starts with closed breakers. */
+  serverStarts(server: number, atMs: number): void {
+    const what = "circuit breaker closes";
+    for (const target of this.targets)
+      if (target.byServer.delete(server) && target.isStopped)
+        this.record(target, {
+          atMs,
+          kind: "breaker",
+          part: target.part,
+          text: `${what}: the caller has restarted`,
+          what,
+        });
+  }
+
+  private add(target: Target, owner: number): CircuitBreaker {
+    const { terms, k, callerSize } = this.options;
+    const scaleK = owner === ALL_SERVERS ? k : Math.max(1, 1 / callerSize);
+    const breaker: CircuitBreaker = new CircuitBreaker(target.part, { ...terms, scaleK }, (entry) => {
+      if (breaker.isClosed === target.isStopped) this.record(target, entry);
+    });
+    target.byServer.set(owner, breaker);
+    return breaker;
+  }
+
+  private record(target: Target, entry: TimelineEntry): void {
+    const { servers, sink } = this.options;
+    const isRunning = (server: number) =>
+      server === ALL_SERVERS ||
+      (servers.away[server] === 0 && servers.members[servers.group[server]].includes(server));
+    const isStopped = [...target.byServer].some(([server, { isClosed }]) => !isClosed && isRunning(server));
+    if (isStopped !== target.isStopped) sink?.(entry);
+    target.isStopped = isStopped;
+  }
+}

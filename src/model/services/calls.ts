@@ -1,0 +1,630 @@
+import type { RandomStream } from "../../kernel/random.ts";
+import type { Simulation } from "../../kernel/simulation.ts";
+import { NOBODY } from "../../kernel/waiting-lines.ts";
+import type { CircuitBreaker } from "../overload/breaker.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import type { NamedDatabase } from "../databases/database.ts";
+import { CallDeadlines } from "../base/call-deadlines.ts";
+import { setOfOrder } from "../base/order-number.ts";
+import type { CallBreakers } from "./call-breakers.ts";
+import { type CallCache, NO_ENTRY } from "./call-cache.ts";
+import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
+import type { ServiceGraph } from "./graph.ts";
+import type { HealthChecks } from "./health-checks.ts";
+import { ConnectionPool, LOST, NO_CONNECTION, OK, ServiceLink, STOPPED, TIMED_OUT } from "./link.ts";
+import type { Partner } from "./partner.ts";
+import { PartnerCalls } from "./partner-calls.ts";
+import { callNumber, scattered } from "./scattered.ts";
+import type { Servers } from "./servers.ts";
+import { ANY_CAMPUS } from "./servers.ts";
+import {
+  BALANCED,
+  CANCELS,
+  CHECK,
+  COMMITS,
+  CONNECTED,
+  DEGRADED,
+  GONE,
+  LINGERS,
+  NO_ORDER,
+  OUTSIDE,
+  SILENT,
+  type Tasks,
+} from "./tasks.ts";
+
+interface CallsOptions {
+  sim: Simulation;
+  graph: ServiceGraph;
+  tasks: Tasks;
+  servers: Servers;
+  /** First group of each service. */
+  firstGroup: readonly number[];
+  /** Health checks of each service. */
+  checks: readonly (HealthChecks | undefined)[];
+  streams: readonly RandomStream[];
+  /** Draws pauses before retries. */
+  balancing: RandomStream;
+  partners: readonly Partner[];
+  /** By service: the database that it is, if any. */
+  databases: readonly (NamedDatabase | undefined)[];
+
+  /** Called when a task reaches its service. */
+  arrive: (task: number) => void;
+  /** Takes an answer over its path, to `deliver`; default: no path delays or loses it. */
+  sendBack: ((task: number, ending: number) => void) | undefined;
+  /** Whether a server in one location reaches a cache in another now. */
+  reaches: (from: number, to: number) => boolean;
+  /** Called when a task's caller gives up and tells the server. */
+  cancel: (task: number) => void;
+  /** Called when a call made by a task ends. */
+  heard: (caller: number, ending: number, isOptional: boolean, degraded: boolean, about: number) => void;
+  /** Called when a call from outside ends. */
+  ended: (slot: number, tag: number, ending: number, degraded: boolean, about: number) => void;
+  /** See `ServicesOptions`. */
+  patienceMs: number | undefined;
+  k: number;
+  sink: TimelineSink | undefined;
+}
+
+/**
+ * Calls from the caller's side: tries, retries, and how each call ends.
+ *
+ *     begin -> [cache] -> attempt -> [pool] -> [breaker] -> network -> `arrive`    the service works: `Work`
+ *                            |                                                                         |
+ *     `heard` or `ended` <- over, or leave: the caller gives up         <-------- network <-------- reply
+ *                            `- a bad answer, or none in time: attempt again, a limited number of times
+ */
+export class Calls {
+  readonly links: readonly ServiceLink[];
+  /** Limits on open connections, of the services that have one. */
+  readonly limits: readonly ConnectionLimit[];
+  readonly partners: PartnerCalls;
+  private readonly options: CallsOptions;
+  private readonly sim: Simulation;
+  private readonly graph: ServiceGraph;
+  private readonly tasks: Tasks;
+  private readonly checks: readonly (HealthChecks | undefined)[];
+  private readonly tryHandler: number;
+  private readonly arriveHandler: number;
+  private readonly answerHandler: number;
+  private readonly dueHandler: number;
+  /** Nearly all calls end long before their callers give up. Only those still open after a while need an event for it. */
+  private readonly ends: CallDeadlines | undefined;
+
+  constructor(options: CallsOptions) {
+    const { sim, graph, tasks, checks, partners, k, sink } = options;
+    this.options = options;
+    this.sim = sim;
+    this.graph = graph;
+    this.tasks = tasks;
+    this.checks = checks;
+    const { services } = graph;
+    tasks.closeConnection = (task) => this.closeConnection(task);
+    const limits = services.map((_, service) => this.limitOf(service));
+    this.limits = limits.filter((limit) => limit !== undefined);
+    this.links = graph.links.map((plan) => {
+      const to = services[plan.to];
+      const from = services[plan.from];
+      const limit = limits[plan.to];
+      const shards = to.servers.length;
+      return new ServiceLink({
+        sim,
+        plan,
+        name: from === undefined ? to.name : `${from.name} > ${to.name}`,
+        shards,
+        calledShare: plan.isFromAfar ? 1 : to.madeShare,
+        callers: from === undefined ? 1 : from.servers.reduce((sum, servers) => sum + servers, 0),
+        callerSize: from?.size ?? 1,
+        pool:
+          limit !== undefined
+            ? new LimitedPool(shards, plan, limit, from?.size ?? 1)
+            : plan.pool < Number.POSITIVE_INFINITY
+              ? new ConnectionPool(shards, plan)
+              : undefined,
+        tasks,
+        servers: options.servers,
+        due: (task) => this.leave(task, TIMED_OUT),
+        hedge: (task) => this.hedge(task),
+        k,
+        sink,
+      });
+    });
+    this.tryHandler = sim.register((task) => this.tryAgain(task), "service calls again");
+    this.arriveHandler = sim.register((task) => this.arrive(task), "call arrives at a service");
+    this.answerHandler = sim.register((task) => this.over(task, tasks.status[task]), "service answers");
+    this.dueHandler = sim.register((task) => {
+      // Another task may use the record by now, but with another deadline.
+      if (tasks.dueMs[task] === sim.now) this.leave(task, TIMED_OUT);
+    }, "call overdue");
+    const { patienceMs = Number.POSITIVE_INFINITY } = options;
+    // The event has to come before that of the client's own timeout, which `Attempts` schedules after half of it.
+    if (patienceMs < Number.POSITIVE_INFINITY)
+      this.ends = new CallDeadlines(
+        sim,
+        patienceMs / 4,
+        (task, version) => tasks.version[task] === version,
+        (task) => sim.post(Math.max(sim.now, tasks.dueMs[task]), this.dueHandler, task),
+      );
+    this.partners = new PartnerCalls({
+      sim,
+      tasks,
+      links: this.links,
+      partnerOf: Array.from(graph.serviceOf, (service) => partners[graph.services[service].partner ?? -1]),
+      serviceOf: graph.serviceOf,
+      answerHandler: this.answerHandler,
+    });
+  }
+
+  /** The limit on open connections to a service; undefined if it takes any number. */
+  private limitOf(service: number): ConnectionLimit | undefined {
+    const { sim, graph, servers, firstGroup, k, sink } = this.options;
+    const { maxConnections, name, size, servers: shards } = graph.services[service];
+    if (maxConnections === undefined) return undefined;
+    return new ConnectionLimit({
+      sim,
+      servers,
+      names: graph.services.map((service) => service.name),
+      name,
+      service,
+      database: this.options.databases[service],
+      isAfar: shards.map((count) => count === 0),
+      cellOf: (from, group) =>
+        graph.services[from].isInCells && graph.services[service].isInCells
+          ? group - firstGroup[from]
+          : undefined,
+      dismiss: (task) => this.over(task, LOST),
+      groups: shards.map((_, shard) => firstGroup[service] + shard),
+      each: maxConnections * size,
+      serve: (pool, server, shard) => {
+        const link = this.links.find((link) => link.pool === pool);
+        if (link !== undefined) this.serveWaiting(link, pool, server, shard);
+      },
+      k,
+      sink,
+    });
+  }
+
+  /** Sets when a caller outside gives up, whatever the link's timeout [ms]. */
+  setEnd(task: number, untilMs: number): void {
+    const { tasks, sim, ends } = this;
+    tasks.dueMs[task] = untilMs;
+    if (untilMs === Number.POSITIVE_INFINITY) return;
+    if (ends !== undefined && untilMs - sim.now > 2 * ends.lengthMs) ends.set(task, tasks.version[task]);
+    else sim.post(untilMs, this.dueHandler, task);
+  }
+
+  /** Starts a task's call to another service. */
+  from(caller: number, place: number): void {
+    const { tasks, graph } = this;
+    const task = tasks.take();
+    tasks.caller[task] = caller;
+    tasks.user[task] = tasks.user[caller];
+    tasks.about[task] = tasks.about[caller];
+    tasks.step[task] = tasks.step[caller];
+    tasks.isOfMessage[task] = tasks.isOfMessage[caller];
+    tasks.call[task] = callNumber(tasks.call[caller], place);
+    tasks.dueMs[task] = Number.POSITIVE_INFINITY;
+    tasks.entry[task] = place;
+    tasks.source[task] = graph.source[place];
+    tasks.origin[task] = this.options.servers.location[tasks.server[caller]];
+    this.begin(task, graph.which[place], graph.link[place], graph.shard[place]);
+  }
+
+  /** @param shard -1: the shard with the user's data */
+  begin(task: number, kind: number, linkNumber: number, shard: number): void {
+    const { tasks, graph } = this;
+    const link = this.links[linkNumber];
+    const service = graph.serviceOf[kind];
+    tasks.link[task] = linkNumber;
+    tasks.kind[task] = kind;
+    tasks.tries[task] = 0;
+    const { length: shards } = graph.services[service].servers;
+    tasks.group[task] =
+      this.options.firstGroup[service] + (shard < 0 ? this.shardOf(service, task) : shard % shards);
+    link.calls++;
+    link.waiting.change(0, 1, this.sim.now);
+    const { madeShare } = link;
+    if (madeShare < 1 && !this.streamOf(task).chance(madeShare)) {
+      this.endCall(task, link, STOPPED);
+      return;
+    }
+    if (link.cache !== undefined && this.isKept(task, link.cache)) {
+      this.endCall(task, link, OK);
+      return;
+    }
+    link.client.countFirstAttempt();
+    this.attempt(task);
+  }
+
+  /** Whether the caller's cache has the answer. */
+  private isKept(task: number, cache: CallCache): boolean {
+    const { tasks } = this;
+    const place = tasks.entry[task];
+    const isWrite = this.options.databases[this.graph.serviceOf[tasks.kind[task]]]?.writes(task);
+    const location = this.links[tasks.link[task]].plan.cache?.location;
+    const isSkipped =
+      isWrite || (location !== undefined && !this.options.reaches(tasks.origin[task], location));
+    const entry = isSkipped ? NO_ENTRY : cache.entryOf(tasks.user[task], place, this.graph.hit[place]);
+    tasks.entry[task] = entry;
+    return cache.answers(entry, this.callerIndex(tasks.caller[task]));
+  }
+
+  private shardOf(service: number, task: number): number {
+    const { servers, largest, isInCells } = this.graph.services[service];
+    const shards = servers.length;
+    if (shards === 1) return 0;
+    // Only the health check of a shared service belongs to no set.
+    if (isInCells && this.tasks.about[task] >= 0) return setOfOrder(this.tasks.about[task]);
+    const hash = scattered(this.tasks.user[task]);
+    if (largest === undefined) return hash % shards;
+    const place = hash / 2 ** 32;
+    return place < largest ? 0 : 1 + Math.floor(((place - largest) / (1 - largest)) * (shards - 1));
+  }
+
+  /**
+   * Random stream of the service that does the task. Each service has its own, so that services do not affect each other's random
+   * numbers.
+   */
+  private streamOf(task: number): RandomStream {
+    return this.options.streams[this.graph.serviceOf[this.tasks.kind[task]]];
+  }
+
+  /** Makes one try of a call. */
+  attempt(task: number): void {
+    const { tasks } = this;
+    const link = this.links[tasks.link[task]];
+    const nowMs = this.sim.now;
+    link.tries++;
+    tasks.tries[task] = tasks.tries[task] + 1;
+    tasks.calledMs[task] = nowMs;
+    tasks.server[task] = NOBODY;
+    const caller = tasks.caller[task];
+    const database = this.options.databases[link.plan.to];
+    if (database !== undefined && !link.plan.isFromAfar) database.route(task);
+    const first = tasks.twinOf(task);
+    if (first === NOBODY) {
+      this.setDeadline(task, link, caller, nowMs);
+      link.setHedge(task);
+    } else this.setEnd(task, tasks.dueMs[first]);
+    const { pool } = link;
+    if (pool === undefined) {
+      this.send(task, link);
+      return;
+    }
+    const from = this.callerIndex(caller);
+    const shard = this.shard(task);
+    const isConnected = this.connects(task, pool, caller);
+    pool.countAttempt(from, shard, isConnected);
+    if (isConnected) this.send(task, link);
+    else {
+      pool.crowded++;
+      if (!pool.waits) {
+        this.over(task, NO_CONNECTION);
+        return;
+      }
+      pool.join(from, shard, task, nowMs);
+      // No call will return a connection, so that callers which have given up would stay in the queue.
+      if (pool.isRefused(from, shard)) this.serveWaiting(link, pool, from, shard);
+    }
+  }
+
+  /** Makes a try that has no answer yet on another server, too. Both end when the caller would have given up the first. */
+  private hedge(task: number): void {
+    const { tasks } = this;
+    const caller = tasks.caller[task];
+    if (caller === GONE || tasks.isDead(caller)) return;
+    const second = tasks.takeNext(task);
+    tasks.tries[second] = tasks.tries[task] - 1;
+    tasks.flags[second] = tasks.flags[task] & CANCELS;
+    tasks.pair(task, second);
+    this.attempt(second);
+  }
+
+  /** Takes a connection from the pool of the caller's server; false if none is free. */
+  private connects(task: number, pool: ConnectionPool, caller: number): boolean {
+    const { tasks } = this;
+    const nowMs = this.sim.now;
+    const from = this.callerIndex(caller);
+    if (!pool.toEachServer) {
+      if (!pool.take(from, this.shard(task), nowMs)) return false;
+    } else {
+      const to = this.reachable(task, pool, from);
+      if (to === NOBODY) return false;
+      tasks.server[task] = to;
+    }
+    tasks.flags[task] = tasks.flags[task] | CONNECTED;
+    return true;
+  }
+
+  /**
+   * Takes a connection to the server that the balancer chooses. If none is free, it takes one to any other server, healthy
+   * servers first.
+   */
+  private reachable(task: number, pool: ConnectionPool, from: number): number {
+    const { tasks, graph } = this;
+    const { servers, balancing } = this.options;
+    const nowMs = this.sim.now;
+    const group = tasks.group[task];
+    const shard = this.shard(task);
+    const { choose, routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
+    const chosen = servers.choose(
+      group,
+      choose,
+      balancing,
+      NOBODY,
+      routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS,
+    );
+    if (chosen !== NOBODY && pool.takeTo(from, shard, chosen, nowMs)) return chosen;
+    for (const server of servers.open[group]) if (pool.takeTo(from, shard, server, nowMs)) return server;
+    for (const server of servers.members[group]) if (pool.takeTo(from, shard, server, nowMs)) return server;
+    return NOBODY;
+  }
+
+  setDeadline(task: number, link: ServiceLink, caller: number, nowMs: number): void {
+    const { tasks } = this;
+    const { timeoutMs, cancels } = link.plan;
+    const dueMs = nowMs + timeoutMs;
+    if (caller < 0) {
+      // `setEnd` has set when the access layer gives up.
+      if (dueMs >= tasks.dueMs[task]) return;
+      tasks.dueMs[task] = dueMs;
+      link.setDeadline(task);
+      return;
+    }
+    // A caller that stops when it is cancelled waits no longer than its own caller.
+    const callersMs = (tasks.flags[caller] & CANCELS) === 0 ? Number.POSITIVE_INFINITY : tasks.dueMs[caller];
+    if (cancels) tasks.flags[task] = tasks.flags[task] | CANCELS;
+    if (dueMs <= callersMs) {
+      tasks.dueMs[task] = dueMs;
+      link.setDeadline(task);
+    } else this.setEnd(task, Math.max(callersMs, nowMs));
+  }
+
+  /** Number of the calling server within its service; the access layer's servers share one pool. */
+  private callerIndex(caller: number): number {
+    return caller < 0 ? 0 : this.options.servers.index[this.tasks.server[caller]];
+  }
+
+  private shard(task: number): number {
+    const { tasks, graph } = this;
+    return tasks.group[task] - this.options.firstGroup[graph.serviceOf[tasks.kind[task]]];
+  }
+
+  private breakerOf(task: number, breakers: CallBreakers): CircuitBreaker {
+    return breakers.of(this.tasks.server[this.tasks.caller[task]], this.shard(task));
+  }
+
+  private send(task: number, link: ServiceLink): void {
+    if (link.breakers !== undefined && !this.breakerOf(task, link.breakers).admits(this.sim.now)) {
+      // Otherwise an open breaker would hide a failing service from the rungs that watch it.
+      this.countTry(task, false);
+      this.over(task, STOPPED);
+      return;
+    }
+    const { networkMs } = link;
+    const { survival } = link.troubles;
+    if (survival < 1 && !this.streamOf(task).chance(survival)) this.lose(task);
+    else if (networkMs > 0 && networkMs >= this.partners.timeoutMs(task)) this.lose(task);
+    else if (networkMs > 0) this.sim.post(this.sim.now + networkMs / 2, this.arriveHandler, task);
+    else this.arrive(task);
+  }
+
+  /** A call is lost on the way. */
+  private lose(task: number): void {
+    if (!this.partners.lose(task)) this.tasks.rest(task);
+  }
+
+  private arrive(task: number): void {
+    if (!this.partners.take(task)) this.options.arrive(task);
+  }
+
+  /** Sends the service's answer, good or bad. */
+  reply(task: number, ending: number): void {
+    const { sendBack } = this.options;
+    if (sendBack === undefined) this.deliver(task, ending, 0);
+    else sendBack(task, ending);
+  }
+
+  /** Ends a try when its answer has come over the link's network, and a path of `pathMs`. */
+  deliver(task: number, ending: number, pathMs: number): void {
+    const { networkMs } = this.links[this.tasks.link[task]];
+    if (networkMs === 0 && pathMs === 0) {
+      this.over(task, ending);
+      return;
+    }
+    this.tasks.status[task] = ending;
+    this.sim.post(this.sim.now + networkMs / 2 + pathMs, this.answerHandler, task);
+  }
+
+  /** Ends a try whose server has finished with it. The next try reuses its record. */
+  over(task: number, ending: number): void {
+    const { tasks } = this;
+    const caller = tasks.caller[task];
+    if (caller === GONE) {
+      tasks.free(task);
+      return;
+    }
+    const link = this.links[tasks.link[task]];
+    const twin = tasks.part(task);
+    // The slower try goes first, so that it does not remove the answer from the caller's cache.
+    if (twin !== NOBODY && ending === OK) this.withdraw(twin, link, caller, STOPPED);
+    this.close(task, link, caller, ending);
+    if (twin !== NOBODY && ending !== OK) {
+      // The other try may still succeed.
+      tasks.free(task);
+      return;
+    }
+    if (ending !== OK && this.triesAgain(task, link, caller)) {
+      tasks.endTry(task);
+      tasks.flags[task] = 0;
+      this.again(task, link);
+    } else this.endCall(task, link, ending);
+  }
+
+  /** Ends one of two tries of a hedged call. The caller waits for the other, or has its answer. */
+  private withdraw(task: number, link: ServiceLink, caller: number, ending: number): void {
+    const { tasks } = this;
+    this.leaveConnection(task, link, caller);
+    this.close(task, link, caller, ending);
+    const cancels = (tasks.flags[task] & CANCELS) !== 0;
+    tasks.abandon(task);
+    if (cancels) this.options.cancel(task);
+  }
+
+  /** Ends a try for its caller while the server may still work on it. */
+  leave(task: number, ending: number): void {
+    const { tasks } = this;
+    const caller = tasks.caller[task];
+    const link = this.links[tasks.link[task]];
+    if (tasks.part(task) !== NOBODY) {
+      this.withdraw(task, link, caller, ending);
+      return;
+    }
+    this.leaveConnection(task, link, caller);
+    this.close(task, link, caller, ending);
+    const cancels = (tasks.flags[task] & CANCELS) !== 0;
+    if (this.triesAgain(task, link, caller)) {
+      const next = tasks.takeNext(task);
+      tasks.abandon(task);
+      if (cancels) this.options.cancel(task);
+      this.again(next, link);
+      return;
+    }
+    const slot = tasks.slot[task];
+    const tag = tasks.tag[task];
+    tasks.abandon(task);
+    if (cancels) this.options.cancel(task);
+    this.notifyCaller(link, caller, slot, tag, ending, false, NO_ORDER);
+  }
+
+  /** Counts how a try ended, and gives its connection to the next waiting caller. */
+  close(task: number, link: ServiceLink, caller: number, ending: number): void {
+    const { tasks } = this;
+    link.endings[ending] = link.endings[ending] + 1;
+    if (ending === OK && !link.plan.isFromAfar) this.options.databases[link.plan.to]?.succeeded(task);
+    if ((tasks.flags[task] & BALANCED) !== 0) {
+      this.options.servers.openCalls[tasks.server[task]]--;
+      tasks.flags[task] &= ~BALANCED;
+    }
+    if (link.cache !== undefined) {
+      const server = this.callerIndex(caller);
+      if (ending === OK) link.cache.keep(tasks.entry[task], server);
+      else if (link.plan.cache?.lostByErrors) link.cache.drop(tasks.entry[task], server);
+    }
+    const checks = this.checks[link.plan.to];
+    // A call that a caller's breaker stopped says nothing about the server.
+    if (caller !== CHECK && ending !== STOPPED) {
+      this.countTry(task, ending === OK);
+      if (checks?.looksAtCalls === true) checks.called(tasks.server[task], ending);
+    }
+    if (link.breakers !== undefined && ending !== STOPPED && ending !== NO_CONNECTION)
+      this.breakerOf(task, link.breakers).report(ending === OK, tasks.calledMs[task], this.sim.now);
+    if ((tasks.flags[task] & CONNECTED) !== 0) this.disconnect(task, link, caller);
+  }
+
+  private countTry(task: number, isOk: boolean): void {
+    const { closed, failed } = this.options.servers;
+    closed[this.tasks.group[task]]++;
+    if (!isOk) failed[this.tasks.group[task]]++;
+  }
+
+  /** The caller closes the connection of a running call. A limited service keeps it until the call's work is done. */
+  private leaveConnection(task: number, { pool }: ServiceLink, caller: number): void {
+    const { tasks } = this;
+    const flags = tasks.flags[task];
+    if (!(pool instanceof LimitedPool) || (flags & (CONNECTED | SILENT)) !== CONNECTED) return;
+    if ((flags & CANCELS) === 0) {
+      pool.abandon(this.callerIndex(caller), this.shard(task));
+      tasks.flags[task] = flags | LINGERS;
+    } else if ((flags & COMMITS) !== 0) {
+      // A statement's timeout does not end a commit that waits for a replica, so its connection stays in use.
+      pool.blocked.set(task, this.callerIndex(caller));
+      tasks.flags[task] = (flags & ~CONNECTED) | LINGERS;
+    }
+  }
+
+  /** The work of an abandoned call is done, and its service closes the connection. */
+  private closeConnection(task: number): void {
+    const { pool } = this.links[this.tasks.link[task]];
+    if (pool instanceof LimitedPool) pool.closeAbandoned(task, this.shard(task), this.sim.now);
+  }
+
+  private disconnect(task: number, link: ServiceLink, caller: number): void {
+    const { tasks } = this;
+    const { pool } = link;
+    if (pool === undefined) return;
+    tasks.flags[task] = tasks.flags[task] & ~CONNECTED;
+    const server = this.callerIndex(caller);
+    const shard = this.shard(task);
+    pool.giveBack(server, shard, tasks.server[task], this.sim.now);
+    this.serveWaiting(link, pool, server, shard);
+  }
+
+  /** Gives free connections of a calling server to its waiting calls. */
+  private serveWaiting(link: ServiceLink, pool: ConnectionPool, server: number, shard: number): void {
+    const { tasks } = this;
+    const nowMs = this.sim.now;
+    for (let next = pool.first(server, shard); next !== NOBODY; next = pool.first(server, shard)) {
+      const waiting = tasks.caller[next];
+      const isWanted = waiting !== GONE && !tasks.isDead(waiting);
+      if (isWanted && !this.connects(next, pool, waiting)) return;
+      pool.leave(server, shard, nowMs);
+      if (isWanted) this.send(next, link);
+      else this.over(next, STOPPED);
+    }
+  }
+
+  private triesAgain(task: number, link: ServiceLink, caller: number): boolean {
+    const { tasks } = this;
+    if (caller >= 0 && (tasks.isDead(caller) || tasks.isCancelled(caller, this.sim.now))) return false;
+    // If operators have switched calls to the service off, there are no retries either.
+    return link.madeShare > 0 && link.client.triesAgain(tasks.tries[task]);
+  }
+
+  private again(task: number, link: ServiceLink): void {
+    const { balancing } = this.options;
+    const pauseMs = link.plan.pauseMs === 0 ? 0 : link.client.pauseMs(this.tasks.tries[task], balancing);
+    if (pauseMs === 0) this.attempt(task);
+    else this.sim.post(this.sim.now + pauseMs, this.tryHandler, task);
+  }
+
+  /** Makes the next try after the pause, unless the caller was lost meanwhile. */
+  private tryAgain(task: number): void {
+    const { tasks } = this;
+    if (tasks.isDead(tasks.caller[task])) {
+      tasks.server[task] = NOBODY;
+      this.over(task, LOST);
+    } else this.attempt(task);
+  }
+
+  /** Ends a call for good. The task is the record of its last try. */
+  private endCall(task: number, link: ServiceLink, ending: number): void {
+    const { tasks } = this;
+    const caller = tasks.caller[task];
+    const slot = tasks.slot[task];
+    const tag = tasks.tag[task];
+    const about = tasks.about[task];
+    const degraded = (tasks.flags[task] & DEGRADED) !== 0;
+    tasks.free(task);
+    this.notifyCaller(link, caller, slot, tag, ending, degraded, about);
+  }
+
+  private notifyCaller(
+    link: ServiceLink,
+    caller: number,
+    slot: number,
+    tag: number,
+    ending: number,
+    degraded: boolean,
+    about: number,
+  ): void {
+    const { isOptional, fallback } = link.plan;
+    link.waiting.change(0, -1, this.sim.now);
+    link.outcomes[ending] = link.outcomes[ending] + 1;
+    if (caller === OUTSIDE) this.options.ended(slot, tag, ending, degraded, about);
+    else if (caller === CHECK) this.checks[link.plan.to]?.answered(slot, ending);
+    else if (ending !== OK && fallback !== undefined && !this.tasks.isDead(caller))
+      this.from(caller, fallback);
+    else this.options.heard(caller, ending, isOptional, degraded, about);
+  }
+}

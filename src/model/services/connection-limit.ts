@@ -1,0 +1,447 @@
+import { sum } from "d3-array";
+import { enlarge } from "../../kernel/enlarge.ts";
+import type { Simulation } from "../../kernel/simulation.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import type { NamedDatabase } from "../databases/database.ts";
+import type { LinkPlan } from "./graph.ts";
+import { Gauges } from "./levels.ts";
+import { ConnectionPool } from "./link.ts";
+import type { Servers } from "./servers.ts";
+
+/** Time without use after which a pool closes a connection that it need not keep [ms]. */
+const IDLE_MS = 10_000;
+
+/** Absorbs rounding errors in the sum of connections. */
+const ROUNDING = 1e-6;
+
+interface ConnectionLimitOptions {
+  sim: Simulation;
+  servers: Servers;
+  /** Names of all services. */
+  names: readonly string[];
+  /** The limited service, and its groups of servers, one for each shard. */
+  name: string;
+  service: number;
+  groups: readonly number[];
+  /** By shard: whether its servers are in another region, which says how many connections this one may have. */
+  isAfar: readonly boolean[];
+  database: NamedDatabase | undefined;
+  /** The only shard that a group of a calling service uses, if both services are in cells. */
+  cellOf: (from: number, group: number) => number | undefined;
+  /** Fails a call that waits for a connection to an instance which its caller no longer uses. */
+  dismiss: (task: number) => void;
+  /** Connections that each simulated server takes. */
+  each: number;
+  /** Gives free connections of a calling server to its waiting calls. */
+  serve: (pool: LimitedPool, server: number, shard: number) => void;
+  /** One simulated call stands for k. */
+  k: number;
+  sink: TimelineSink | undefined;
+}
+
+/** A calling server with one of its pools. */
+interface Caller {
+  readonly pool: LimitedPool;
+  readonly server: number;
+}
+
+/**
+ * The open connections to a service whose servers take a limited number of them. Calling servers get connections in the order in which
+ * they start. If some are refused, they get theirs as soon as others close.
+ */
+export class ConnectionLimit {
+  readonly service: number;
+  /** By shard: attempts of this region's calls, and attempts for which the limit allowed no connection. */
+  readonly attempts: Float64Array;
+  readonly refusals: Float64Array;
+  private readonly options: ConnectionLimitOptions;
+  private readonly pools: LimitedPool[] = [];
+  private callers: Caller[] = [];
+  /** Open connections to each shard, in simulated servers of the callers. */
+  private readonly open: Float64Array;
+  /** By shard in another region: the connections that this region may have. */
+  private readonly allowed: Float64Array;
+  /** Whether a caller lacks connections, and whether `deal` is scheduled. */
+  private isShort = false;
+  private isDealing = false;
+  /** Whether connections were closed during `deal`. */
+  private hasClosed = false;
+  private isShrinking = false;
+  /** Number of servers without a connection that the timeline reports, by pool. */
+  private readonly reported = new Map<LimitedPool, number>();
+  private readonly dealHandler: number;
+  private readonly shrinkHandler: number;
+
+  constructor(options: ConnectionLimitOptions) {
+    this.options = options;
+    const { sim, groups, database } = options;
+    this.service = options.service;
+    this.allowed = new Float64Array(groups.length).fill(Number.POSITIVE_INFINITY);
+    if (database !== undefined) database.endpoints.changed = () => this.scheduleDeal();
+    this.open = new Float64Array(groups.length);
+    this.attempts = new Float64Array(groups.length);
+    this.refusals = new Float64Array(groups.length);
+    this.dealHandler = sim.register(() => this.deal(), "connections opened");
+    this.shrinkHandler = sim.register(() => this.shrink(), "idle connections closed");
+  }
+
+  add(pool: LimitedPool): void {
+    this.pools.push(pool);
+    if (pool.from < 0) this.callers.push({ pool, server: 0 });
+  }
+
+  /** Open connections to a shard. */
+  openTo(shard: number): number {
+    return this.open[shard];
+  }
+
+  /** Running servers of a shard. */
+  serversOf(shard: number): number {
+    const { servers, groups } = this.options;
+    return servers.serving.value[groups[shard]];
+  }
+
+  /** Whether a shard refuses connections because it is gone. That is told as the loss of the shard, not as a lack of connections. */
+  isGone(shard: number): boolean {
+    return !this.options.isAfar[shard] && this.serversOf(shard) === 0;
+  }
+
+  /** Connections that a shard takes. */
+  private limitOf(shard: number): number {
+    return this.options.isAfar[shard] ? this.allowed[shard] : this.options.each * this.serversOf(shard);
+  }
+
+  /** The connections that this region's callers have or lack to a shard. */
+  wanted(shard: number): number {
+    return sum(this.callers, ({ pool, server }) => pool.size * pool.wanted(server, shard));
+  }
+
+  /** Sets the connections that this region may have to a shard in another one. */
+  allow(shard: number, connections: number): void {
+    this.allowed[shard] = connections;
+    if (this.isShort || this.open[shard] > connections) this.scheduleDeal();
+  }
+
+  /** Keeps connections open for the pools of other regions. A shard that is down sets them no limit, because their calls fail here anyway. */
+  keepForOthers(shard: number, wanted: number): { kept: number; free: number } {
+    const kept = (this.pools.find(({ isFromAfar }) => isFromAfar) as LimitedPool).reserve(
+      shard,
+      Math.ceil(wanted - ROUNDING),
+    );
+    const free =
+      this.serversOf(shard) === 0
+        ? Number.POSITIVE_INFINITY
+        : Math.max(0, this.limitOf(shard) - this.open[shard]);
+    return { kept, free };
+  }
+
+  /** Whether a calling server uses a shard now. Of a database it uses only some instances. */
+  isCalled(pool: LimitedPool, server: number, shard: number): boolean {
+    if ((pool.cells[server] ?? shard) !== shard) return false;
+    return (
+      pool.from < 0 || (this.options.database?.isCalled(pool.from, pool.locations[server], shard) ?? true)
+    );
+  }
+
+  /** The share of a pool's servers that use a shard now. */
+  shareCalling(pool: LimitedPool, shard: number): number {
+    const own = this.callers.filter((caller) => caller.pool === pool);
+    return own.filter(({ server }) => this.isCalled(pool, server, shard)).length / Math.max(1, own.length);
+  }
+
+  /** Opens or closes connections of a simulated server that stands for `size` real ones. Returns the change that was possible. */
+  change(shard: number, by: number, size: number): number {
+    const free = Math.floor((this.limitOf(shard) - this.open[shard]) / size + ROUNDING);
+    const granted = Math.min(by, Math.max(0, free));
+    this.open[shard] = this.open[shard] + granted * size;
+    if (granted < by) {
+      if (!this.isShort) this.scheduleDeal();
+      this.isShort = true;
+    } else if (by < 0) {
+      this.hasClosed = true;
+      if (this.isShort) this.scheduleDeal();
+    }
+    if (by > 0 && !this.isShrinking) {
+      this.isShrinking = true;
+      this.options.sim.post(this.options.sim.now + IDLE_MS, this.shrinkHandler);
+    }
+    return granted;
+  }
+
+  /** A server of a calling service starts, and opens its pools. */
+  start(service: number, server: number, location: number, group: number): void {
+    for (const pool of this.pools.filter(({ from }) => from === service)) {
+      pool.locations[server] = location;
+      pool.cells[server] = this.options.cellOf(service, group);
+    }
+    for (const pool of this.pools)
+      if (
+        pool.from === service &&
+        !this.callers.some((caller) => caller.pool === pool && caller.server === server)
+      )
+        this.callers.push({ pool, server });
+    this.scheduleDeal();
+  }
+
+  /** A server of a calling service is gone, and its connections are closed. */
+  end(service: number, server: number): void {
+    const isGone = (caller: Caller) => caller.pool.from === service && caller.server === server;
+    const gone = this.callers.filter(isGone);
+    this.callers = this.callers.filter((caller) => !isGone(caller));
+    for (const { pool } of gone)
+      for (let shard = 0; shard < pool.shards; shard++) pool.resize(server, shard, 0);
+    this.scheduleDeal();
+  }
+
+  /** Gives connections to those that lack them, at the end of the current moment: several servers may start or stop at once. */
+  scheduleDeal(): void {
+    if (this.isDealing) return;
+    this.isDealing = true;
+    this.options.sim.post(this.options.sim.now, this.dealHandler);
+  }
+
+  private deal(): void {
+    this.hasClosed = false;
+    this.isShort = false;
+    for (let shard = 0; shard < this.open.length; shard++) {
+      this.dismissStranded(shard);
+      this.closeExcess(shard);
+      let isShort = false;
+      for (const { pool, server } of this.callers) if (!pool.fill(server, shard)) isShort = true;
+      for (const { pool, server } of this.callers) this.options.serve(pool, server, shard);
+      this.isShort ||= isShort;
+    }
+    this.isDealing = false;
+    if (this.hasClosed && this.isShort) this.scheduleDeal();
+    this.report();
+  }
+
+  private dismissStranded(shard: number): void {
+    const { sim, dismiss } = this.options;
+    for (const { pool, server } of this.callers)
+      while (pool.first(server, shard) >= 0 && !this.isCalled(pool, server, shard)) {
+        const task = pool.first(server, shard);
+        pool.leave(server, shard, sim.now);
+        dismiss(task);
+      }
+  }
+
+  /** If the service has lost servers, the callers that started last lose their idle connections. */
+  private closeExcess(shard: number): void {
+    for (const { pool, server } of this.callers.toReversed()) {
+      const excess = Math.ceil((this.open[shard] - this.limitOf(shard)) / pool.size - ROUNDING);
+      if (excess <= 0) return;
+      pool.close(server, shard, excess);
+    }
+  }
+
+  private shrink(): void {
+    this.isShrinking = false;
+    let canShrink = false;
+    for (const { pool, server } of this.callers)
+      for (let shard = 0; shard < pool.shards; shard++) if (pool.shrink(server, shard)) canShrink = true;
+    if (!canShrink || this.isShrinking) return;
+    this.isShrinking = true;
+    this.options.sim.post(this.options.sim.now + IDLE_MS, this.shrinkHandler);
+  }
+
+  /** Reports how many servers of each caller have no connection, whenever there are more of them or none any more. */
+  private report(): void {
+    const { sim, sink, k, name, names, database } = this.options;
+    const isTold = (shard: number) => database === undefined || !this.isGone(shard);
+    for (const pool of this.pools) {
+      const servers = this.callers.filter((caller) => caller.pool === pool).map(({ server }) => server);
+      const isLacking = (server: number) =>
+        this.open.some((_, shard) => isTold(shard) && pool.isRefused(server, shard));
+      const lacking = servers.filter(isLacking).length;
+      const before = this.reported.get(pool) ?? 0;
+      if (pool.from < 0 || (lacking > 0 && lacking <= before) || lacking === before) continue;
+      this.reported.set(pool, lacking);
+      const real = (count: number) => Math.round(count * pool.size * k);
+      const text =
+        lacking === 0
+          ? `every server has a connection to ${name} again`
+          : `no connection to ${name} on ${real(servers.length) === 1 ? "its only server" : `${real(lacking)} of its ${real(servers.length)} servers`}`;
+      sink?.({
+        atMs: sim.now,
+        kind: "connections",
+        part: names[pool.from] ?? "",
+        text,
+        to: name,
+        servers: real(lacking),
+      });
+    }
+  }
+}
+
+/**
+ * A pool of connections to a service that takes a limited number of them. Idle connections stay open, so the pool holds more than it
+ * uses. Callers without a pool open a connection for each call, and close it afterwards.
+ */
+export class LimitedPool extends ConnectionPool {
+  /** Number of the calling service; -1: the access layer. */
+  readonly from: number;
+  /** Real servers that each simulated calling server represents, at the run's scale. */
+  readonly size: number;
+  /** Whether the pool stands for the callers of all other regions. */
+  readonly isFromAfar: boolean;
+  /** By calling server: its campus, and its cell if it calls no other. */
+  readonly locations: number[] = [];
+  readonly cells: (number | undefined)[] = [];
+  /** The calling server of each abandoned task that still uses its connection. */
+  readonly blocked = new Map<number, number>();
+  /** By shard: connections in use, and those that stay open for other regions. */
+  readonly inUseTo: Gauges;
+  private readonly reserved: Int32Array;
+  readonly limit: ConnectionLimit;
+  private readonly min: number;
+  private readonly staysOpen: boolean;
+  /** By calling server and shard: open connections, and the most that were in use since `shrink`. */
+  private open = new Int32Array(64);
+  private most = new Int32Array(64);
+  /** Calling servers and shards that have no connection because one was refused. */
+  private readonly refused = new Set<number>();
+
+  constructor(shards: number, plan: LinkPlan, limit: ConnectionLimit, size: number) {
+    super(shards, plan);
+    this.from = plan.from;
+    this.isFromAfar = plan.isFromAfar === true;
+    this.inUseTo = new Gauges(shards);
+    this.reserved = new Int32Array(shards);
+    this.size = size;
+    this.limit = limit;
+    this.staysOpen = plan.pool < Number.POSITIVE_INFINITY;
+    this.min = this.staysOpen ? plan.poolMin : 0;
+    limit.add(this);
+  }
+
+  override take(server: number, shard: number, nowMs: number): boolean {
+    const isTaken = this.hasFree(server, shard) && super.take(server, shard, nowMs);
+    if (isTaken) this.inUseTo.change(shard, 1, nowMs);
+    return isTaken;
+  }
+
+  override takeTo(server: number, shard: number, called: number, nowMs: number): boolean {
+    const isTaken = this.hasFree(server, shard) && super.takeTo(server, shard, called, nowMs);
+    if (isTaken) this.inUseTo.change(shard, 1, nowMs);
+    return isTaken;
+  }
+
+  override giveBack(server: number, shard: number, called: number, nowMs: number): void {
+    super.giveBack(server, shard, called, nowMs);
+    this.inUseTo.change(shard, -1, nowMs);
+    if (!this.staysOpen)
+      this.resize(server, shard, Math.max(this.reserved[shard], this.used[server * this.shards + shard]));
+  }
+
+  /** Sets the connections that stay open for other regions. Returns how many are open. */
+  reserve(shard: number, count: number): number {
+    const at = this.placeOf(0, shard);
+    this.reserved[shard] = count;
+    this.resize(0, shard, Math.max(count, this.used[at]));
+    return this.open[at];
+  }
+
+  /** Connections of a calling server that stay open while they are idle. */
+  private idleMin(server: number, shard: number): number {
+    return this.limit.isCalled(this, server, shard)
+      ? this.min * this.placesIn(shard) + this.reserved[shard]
+      : 0;
+  }
+
+  /** Whether a connection is free. If all are in use, the pool opens another one. */
+  private hasFree(server: number, shard: number): boolean {
+    const at = this.placeOf(server, shard);
+    const wanted = this.used[at] + 1;
+    if (wanted > this.open[at] && (wanted > this.largest(shard) || !this.resize(server, shard, wanted)))
+      return false;
+    if (wanted > this.most[at]) this.most[at] = wanted;
+    return true;
+  }
+
+  protected override placeOf(server: number, shard: number): number {
+    const at = super.placeOf(server, shard);
+    if (at >= this.open.length) {
+      this.open = enlarge(this.open, 2 * at);
+      this.most = enlarge(this.most, 2 * at);
+    }
+    return at;
+  }
+
+  /** Largest number of connections of a calling server to a shard. */
+  private largest(shard: number): number {
+    return this.max * this.placesIn(shard);
+  }
+
+  /** Number of pools of a calling server to a shard. */
+  private placesIn(shard: number): number {
+    return this.toEachServer ? this.limit.serversOf(shard) : 1;
+  }
+
+  /** Opens or closes connections, as many as the limit allows. Returns whether the wanted number is open. */
+  resize(server: number, shard: number, wanted: number): boolean {
+    const at = this.placeOf(server, shard);
+    const open = this.open[at];
+    const granted = this.limit.change(shard, wanted - open, this.size);
+    this.open[at] = open + granted;
+    if (open + granted > 0 || wanted === 0) this.refused.delete(at);
+    else this.refused.add(at);
+    return open + granted >= wanted;
+  }
+
+  /** Opens the connections that a calling server keeps and those that its calls wait for. Returns whether all could be opened. */
+  fill(server: number, shard: number): boolean {
+    return this.resize(server, shard, this.wanted(server, shard));
+  }
+
+  wanted(server: number, shard: number): number {
+    const at = this.placeOf(server, shard);
+    const kept = this.idleMin(server, shard);
+    const wanted = Math.max(kept, this.open[at], this.used[at] + this.lengthOfQueue(server, shard));
+    return Math.min(wanted, Math.max(this.used[at], this.largest(shard)));
+  }
+
+  /** Closes connections that were not in use since the last time. Returns whether the pool can shrink further. */
+  shrink(server: number, shard: number): boolean {
+    const at = this.placeOf(server, shard);
+    const kept = Math.min(this.open[at], Math.max(this.idleMin(server, shard), this.most[at]));
+    this.most[at] = this.used[at];
+    this.resize(server, shard, kept);
+    return kept > this.idleMin(server, shard);
+  }
+
+  /** Closes idle connections, up to a number. */
+  close(server: number, shard: number, count: number): void {
+    const at = this.placeOf(server, shard);
+    this.resize(server, shard, Math.max(this.used[at], this.open[at] - count));
+  }
+
+  /** A caller closes a connection whose call is still running. The service has the connection open until the call's work is done. */
+  abandon(server: number, shard: number): void {
+    const at = this.placeOf(server, shard);
+    this.open[at] = this.open[at] - 1;
+  }
+
+  closeAbandoned(task: number, shard: number, nowMs: number): void {
+    const server = this.blocked.get(task);
+    if (server === undefined) this.limit.change(shard, -1, this.size);
+    else {
+      this.blocked.delete(task);
+      this.giveBack(server, shard, 0, nowMs);
+      this.limit.scheduleDeal();
+    }
+  }
+
+  override countAttempt(server: number, shard: number, isConnected: boolean): void {
+    const { limit } = this;
+    // The caller's own region has counted an attempt from afar.
+    if (!this.isFromAfar) limit.attempts[shard]++;
+    if (isConnected || limit.isGone(shard)) return;
+    const at = this.placeOf(server, shard);
+    if (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard)) limit.refusals[shard]++;
+  }
+
+  override isRefused(server: number, shard: number): boolean {
+    return this.refused.has(server * this.shards + shard);
+  }
+}

@@ -1,0 +1,188 @@
+import type { Distribution } from "../../kernel/distribution.ts";
+import type { ServerCounts } from "../../scenario/parts/access.ts";
+import type { OverloadParams } from "../overload/create-overload-control.ts";
+import type { ScalingTerms } from "./autoscaler.ts";
+import type { BreakerTerms } from "./call-breakers.ts";
+import type { StartTerms } from "./fleet.ts";
+import type { ServerChoice } from "./servers.ts";
+
+/** Verbs: what a step of a service's work does. */
+export const END = 0;
+/** Needs a thread and a core. */
+export const LOGIC = 1;
+/** Needs only a thread. */
+export const WAIT = 2;
+/** Calls another service and waits for the answer. */
+export const CALL = 3;
+/** Makes the calls that follow in parallel, and continues when all have ended. */
+export const ALL = 4;
+/** Only a share of the tasks does the steps that follow. */
+export const PART = 5;
+/** Sends a request to a set. */
+export const VISIT = 6;
+
+/** Waits until a lock ends. Work that needs a locked table starts here. */
+export const LOCKED = 7;
+/** The first step of a database's read, and the last one of its write. */
+export const READ = 8;
+export const COMMIT = 9;
+
+/** No limit on threads, cores or places. */
+export const UNLIMITED = 2 ** 30;
+
+/** Services that call each other. All their work is one list of steps; a *place* is an index into it. */
+export interface ServiceGraph {
+  readonly services: readonly ServicePlan[];
+  /** Links between callers and services. */
+  readonly links: readonly LinkPlan[];
+  /** By kind of work: the service that does it, and its first place, which is the last one (`LOCKED`) during a lock. */
+  readonly serviceOf: Int32Array;
+  readonly start: Int32Array;
+  /** By place: its verb, and the distribution of its duration. */
+  readonly verb: Uint8Array;
+  readonly law: readonly (Distribution | undefined)[];
+  /**
+   * By place: the called kind of work; for `ALL` and `PART`, the number of places inside; for `VISIT`, the first place in the
+   * program of the sets.
+   */
+  readonly which: Int32Array;
+  /** By place: the link that a call takes. */
+  readonly link: Int32Array;
+  /** By place: the shard that a call goes to; -1: that of the user. */
+  readonly shard: Int32Array;
+  /** By place: the `from` of a query, by its place in `READ_SOURCES`. */
+  readonly source: Uint8Array;
+  /** By place: the share of the tasks that do a part. */
+  readonly share: Float64Array;
+  /** By place: the share of the calls that the caller's cache answers; undefined: the cache's own. */
+  readonly hit: readonly (number | undefined)[];
+  /** By place: the named part that contains it, such as "front/adverts", or "". */
+  readonly part: readonly string[];
+}
+
+/** One service of a region. */
+export interface ServicePlan {
+  readonly name: string;
+  /** Servers of each shard. The user decides which shard a task needs. A database has a shard for each instance, with no server if that is in another region. */
+  readonly servers: readonly number[];
+  /** Whether the shards are cells, with the numbers of their sets. Those in other regions have no servers here. */
+  readonly isInCells?: boolean;
+  /** Share of the users whose data is in the first shard; default: all shards are equal. */
+  readonly largest?: number | undefined;
+  /** How many real servers each simulated server represents at the run's scale: about 1. */
+  readonly size: number;
+  /** Speed of a core, where a real one has 1. */
+  readonly coreSpeed: number;
+  /** Factor on the threads of a server. Work takes 1 / `coreSpeed` as long here, but waiting does not. */
+  readonly threadsSize: number;
+  /** Tasks that each server handles concurrently, waiting included. */
+  readonly threads: number;
+  /** Threads that each server reserves for each other server of its shard. */
+  readonly threadsPerPeer: number;
+  /** Open connections that each server takes from all callers together; undefined: no limit. */
+  readonly maxConnections?: number | undefined;
+  /** Cores of each server that can work at the same time, and how many it may use on average. A scaled database may have a part of a core. */
+  readonly cores: number;
+  readonly cpuLimit: number;
+  /** Whether threads take turns on the cores. Otherwise a core does one task after another. */
+  readonly takeTurns: boolean;
+  /** Core time for a piece of work grows with this power of the number of tasks per core: log2(1 + the key `crowding`). */
+  readonly crowding: number;
+  /** Tasks that may wait for a thread of each server. Further tasks are rejected. */
+  readonly queueMax: number;
+  /** Whether a rejected caller gets no answer and waits for its timeout. */
+  readonly drops: boolean;
+  readonly choose: ServerChoice;
+  readonly overload?: OverloadParams | undefined;
+  /** Share of the calls to the service that is made, in addition to each link's share. */
+  readonly madeShare: number;
+  readonly health?: HealthTerms | undefined;
+  readonly start: StartTerms;
+  /** Servers of each shard if the service had these servers, in all regions together or by place. */
+  readonly serversFor: (all: ServerCounts) => readonly number[];
+  readonly scaling?: ScalingTerms | undefined;
+  /** Number of the partner, if the service is a partner's. */
+  readonly partner?: number | undefined;
+  /** Which servers of the region get a call; undefined: all, and no call takes the delay between campuses. */
+  readonly routing?: "anyZone" | "sameZone" | undefined;
+  /** The link by which calls of other regions arrive; undefined if all regions have servers. */
+  readonly linkFromAfar?: number | undefined;
+}
+
+/** How a balancer detects failed servers. */
+export interface HealthTerms {
+  readonly everyMs: number;
+  readonly timeoutMs: number;
+  /** Consecutive failures that take a server out, and successes that bring it back. */
+  readonly failures: number;
+  readonly successes: number;
+  /** Maximum share of a shard's servers that may be out. If more fail, all get requests, or none does. */
+  readonly outMax: number;
+  readonly asksAll: boolean;
+  /** Whether a server that fails its checks is killed and restarted. */
+  readonly restarts: boolean;
+  /** Consecutive failed calls after which a server gets no calls, and for how long [ms]. */
+  readonly failedCalls: number;
+  readonly restMs: number;
+  /** Whether timeouts count as failed calls. */
+  readonly hearsTimeouts: boolean;
+  /** Only for pods: how long the servers of a lost node still get requests [ms]. */
+  readonly nodeGraceMs?: number | undefined;
+  /** Kind of work and link of a check that needs a thread like a request. The link has the timeout. */
+  readonly kind?: number | undefined;
+  readonly link?: number | undefined;
+}
+
+/** How one service, or the access layer, calls another. */
+export interface LinkPlan {
+  /** Number of the calling service; -1: the access layer. */
+  readonly from: number;
+  readonly to: number;
+  /** Share of the calls that is made. */
+  readonly madeShare: number;
+  /** How long a caller waits for a try, including its wait for a connection; Infinity: forever [ms]. */
+  readonly timeoutMs: number;
+  /** Maximum number of retries, and the pause before the first, which doubles each time [ms]. */
+  readonly retries: number;
+  readonly pauseMs: number;
+  /** Factor from one pause to the next; default 2. */
+  readonly backOff: number | undefined;
+  /** Share of the calls that may be retried in the long run; undefined: no such limit. */
+  readonly retryShare?: number | undefined;
+  /**
+   * Connections of each calling server to each shard, or to each of its servers, and whether callers wait for a free one or fail.
+   */
+  readonly pool: number;
+  /** Connections of a pool that stay open while idle. It matters if the called service has `maxConnections`. */
+  readonly poolMin: number;
+  readonly poolToEachServer: boolean;
+  readonly poolWaits: boolean;
+  readonly breaker?: BreakerTerms | undefined;
+  /** Time without an answer after which a try is also made on another server; Infinity: never [ms]. */
+  readonly hedgeMs: number;
+  /** The caller's cache: share of the calls that it answers, its number of entries, and whether each server has its own. */
+  readonly cache?:
+    | {
+        readonly hitShare: number;
+        readonly entries: number;
+        readonly lostByErrors: boolean;
+        readonly isInServers: boolean;
+        /** Whether it starts empty, because the caller's servers in this region get no calls while all parts work. */
+        readonly isCold?: boolean;
+        /** The campus of a separate cache, as `Paths` numbers it; undefined: it has no place. */
+        readonly location?: number | undefined;
+      }
+    | undefined;
+  /** Sizes of a call and of its answer on a line between regions [bytes]. */
+  readonly bytes?: { readonly up?: number | undefined; readonly down?: number | undefined } | undefined;
+  /** Whether the link only continues calls of another region, where they are counted. */
+  readonly isFromAfar?: boolean;
+  /** Round trip between the two services [ms]. */
+  readonly networkMs: number;
+  /** Whether the called service knows the caller's deadline, and stops at its next step after it. */
+  readonly cancels: boolean;
+  /** Whether the caller continues without the answer when the call fails. */
+  readonly isOptional: boolean;
+  /** Place of the call that the caller makes instead when the call fails; undefined: none. */
+  readonly fallback?: number;
+}

@@ -1,0 +1,213 @@
+import type { Simulation } from "../../kernel/simulation.ts";
+import { NOBODY } from "../../kernel/waiting-lines.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import type { HealthTerms } from "./graph.ts";
+import { OK, TIMED_OUT } from "./link.ts";
+import { PodStatus } from "./pod-status.ts";
+import type { Servers } from "./servers.ts";
+
+interface HealthChecksOptions {
+  sim: Simulation;
+  servers: Servers;
+  /** The groups whose servers are checked. */
+  groups: readonly number[];
+  terms: HealthTerms;
+  /** Name of the service. */
+  name: string;
+  /** Share of the interval by which all checks come earlier, 0..1. */
+  phase: number;
+  /** Sends a health check to a server. It calls `answered` or `unanswered`, now or later. */
+  ask: (server: number) => void;
+  /** Whether a server's machine is without power, or cannot be reached. */
+  isNodeLost: (server: number) => boolean;
+  /** Kills a server, and starts it again. */
+  restart: (server: number) => void;
+  /** Called when the last server of a group is taken out, and when the first is back. */
+  allOut: (group: number, isOut: boolean) => void;
+  sink?: TimelineSink | undefined;
+}
+
+/**
+ * A balancer's health checks of one service. A server that fails several in a row gets no requests until it has passed enough. If
+ * too many of a shard's servers would be out, all of them get requests, or none does, as the balancer is configured.
+ *
+ * Checks begin at a fixed rate, as in Kubernetes. A server has one check at a time, so a check that is due waits for the previous one.
+ */
+export class HealthChecks {
+  /** Checked servers, those taken out, and each server's consecutive failures or successes. */
+  private readonly checked = new Set<number>();
+  private readonly out = new Set<number>();
+  private readonly streak = new Map<number, number>();
+  /** Servers with a check under way, and those among them whose next check is due. */
+  private readonly asked = new Set<number>();
+  private readonly due = new Set<number>();
+  /** By server: when its unanswered check times out [ms]. */
+  private readonly timeoutsMs = new Map<number, number>();
+  /** Groups whose servers are all out. */
+  private readonly emptyGroups = new Set<number>();
+  /** Consecutive failed calls of each server, and servers that get no calls because of them. */
+  private readonly failedCalls = new Map<number, number>();
+  private readonly resting = new Set<number>();
+  /** Only for pods. */
+  private readonly pods: PodStatus | undefined;
+  /** Whether the timeline says that a server is out. */
+  private isAnyOut = false;
+  readonly looksAtCalls: boolean;
+  private readonly options: HealthChecksOptions;
+  private readonly handler: number;
+  private readonly askHandler: number;
+  private readonly timeoutHandler: number;
+
+  constructor(options: HealthChecksOptions) {
+    this.options = options;
+    const { sim, servers, groups, terms, phase } = options;
+    this.looksAtCalls = terms.failedCalls < Number.POSITIVE_INFINITY;
+    this.handler = sim.register((server) => this.check(server), "health check");
+    this.askHandler = sim.register((server) => this.ask(server), "delayed health check");
+    this.timeoutHandler = sim.register((server) => {
+      if (this.timeoutsMs.get(server) === sim.now) this.answered(server, TIMED_OUT);
+    }, "health check times out");
+    if (terms.nodeGraceMs !== undefined)
+      this.pods = new PodStatus({
+        sim,
+        servers,
+        groups,
+        phase,
+        graceMs: terms.nodeGraceMs,
+        isNodeLost: options.isNodeLost,
+        changed: (server) => {
+          this.deal(servers.group[server]);
+          this.report();
+        },
+      });
+    const all = groups.flatMap((group) => servers.members[group]);
+    // Evenly spread over the interval, so that servers are not checked simultaneously.
+    for (const [i, server] of all.entries()) {
+      const share = (i + 1) / all.length - phase;
+      this.begin(server, terms.everyMs * (share > 0 ? share : share + 1));
+    }
+  }
+
+  private begin(server: number, inMs: number): void {
+    const { sim, terms } = this.options;
+    this.checked.add(server);
+    if (terms.everyMs === Number.POSITIVE_INFINITY) return;
+    sim.post(sim.now + inMs, this.handler, server);
+  }
+
+  /** Number of servers that get no requests now. */
+  get outNow(): number {
+    return new Set([...this.out, ...this.resting, ...(this.pods?.notReady ?? [])]).size;
+  }
+
+  /** Records the outcome of a call to a server, or to `NOBODY`. */
+  called(server: number, ending: number): void {
+    if (server === NOBODY || this.resting.has(server)) return;
+    const { sim, terms, servers } = this.options;
+    if (ending === TIMED_OUT && !terms.hearsTimeouts) return;
+    const failed = ending === OK ? 0 : (this.failedCalls.get(server) ?? 0) + 1;
+    this.failedCalls.set(server, failed);
+    if (failed < terms.failedCalls) return;
+    this.failedCalls.delete(server);
+    this.resting.add(server);
+    this.deal(servers.group[server]);
+    this.report();
+    sim.callAt(sim.now + terms.restMs, () => {
+      this.resting.delete(server);
+      this.deal(servers.group[server]);
+      this.report();
+    });
+  }
+
+  /** Lets a health check wait for its timeout. */
+  unanswered(server: number): void {
+    if (this.timeoutsMs.has(server)) return;
+    const { sim, terms } = this.options;
+    this.timeoutsMs.set(server, sim.now + terms.timeoutMs);
+    sim.post(sim.now + terms.timeoutMs, this.timeoutHandler, server);
+  }
+
+  /** A frozen server that continues answers the check that waits for it, and a server that is lost closes its connection. */
+  serverChanged(server: number): void {
+    if (this.timeoutsMs.has(server) && this.options.terms.kind === undefined) this.options.ask(server);
+  }
+
+  /** Records the outcome of a health check. */
+  answered(server: number, ending: number): void {
+    const { sim, terms, servers, restart } = this.options;
+    this.timeoutsMs.delete(server);
+    if (!this.asked.delete(server)) return;
+    if (this.due.delete(server)) sim.post(sim.now, this.askHandler, server);
+    // The probes of a pod run on its node, and are lost with it.
+    if (this.pods !== undefined && this.options.isNodeLost(server)) return;
+    const isOut = this.out.has(server);
+    // Only outcomes that contradict the server's current state count.
+    const streak = (ending === OK) === isOut ? (this.streak.get(server) ?? 0) + 1 : 0;
+    this.streak.set(server, streak);
+    if (streak < (isOut ? terms.successes : terms.failures)) return;
+    this.streak.set(server, 0);
+    if (isOut) this.out.delete(server);
+    else {
+      this.out.add(server);
+      // The caller of this method still works with the server, so the restart comes in an event of its own.
+      if (terms.restarts) sim.callAt(sim.now, () => restart(server));
+    }
+    this.deal(servers.group[server]);
+    this.report();
+  }
+
+  private check(server: number): void {
+    const { sim, servers, terms } = this.options;
+    if (servers.isMember[server] === 0) {
+      this.forget(server);
+      return;
+    }
+    sim.post(sim.now + terms.everyMs, this.handler, server);
+    this.ask(server);
+  }
+
+  private ask(server: number): void {
+    if (this.asked.has(server)) this.due.add(server);
+    else if (this.checked.has(server)) {
+      this.asked.add(server);
+      this.options.ask(server);
+    }
+  }
+
+  /** A removed server starts without a history if it is added again. */
+  private forget(server: number): void {
+    for (const records of [this.checked, this.streak, this.asked, this.due, this.timeoutsMs])
+      records.delete(server);
+    if (this.out.delete(server)) this.report();
+  }
+
+  /** Updates the servers of a group that get requests. */
+  deal(group: number): void {
+    const { sim, servers, terms, allOut } = this.options;
+    const members = servers.members[group];
+    for (const server of members) if (!this.checked.has(server)) this.begin(server, terms.everyMs);
+    const open = members.filter(
+      (server) => !this.out.has(server) && !this.resting.has(server) && !this.pods?.notReady.has(server),
+    );
+    const isTooMany = open.length === 0 || members.length - open.length > terms.outMax * members.length;
+    const fallback = terms.asksAll ? [...members] : [];
+    servers.openTo(group, isTooMany ? fallback : open, sim.now);
+    const isEmpty = open.length === 0;
+    if (isEmpty === this.emptyGroups.has(group)) return;
+    if (isEmpty) this.emptyGroups.add(group);
+    else this.emptyGroups.delete(group);
+    allOut(group, isEmpty);
+  }
+
+  /** Reports the first server that is out, and the end of the last outage. */
+  private report(): void {
+    const { sim, sink, name } = this.options;
+    const isBack = this.outNow === 0;
+    if (isBack !== this.isAnyOut) return;
+    this.isAnyOut = !isBack;
+    const text = isBack
+      ? "all servers get requests again"
+      : "a server fails its health checks, and gets no requests";
+    sink?.({ atMs: sim.now, kind: isBack ? "unmask" : "mask", part: name, text });
+  }
+}

@@ -1,0 +1,294 @@
+import { enlarge } from "../../kernel/enlarge.ts";
+import type { Simulation } from "../../kernel/simulation.ts";
+import { WaitingLines } from "../../kernel/waiting-lines.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import { Impairments } from "../network/impairments.ts";
+import { Client, RetryBudget } from "../traffic/client.ts";
+import { CallDeadlines } from "../base/call-deadlines.ts";
+import { CallBreakers } from "./call-breakers.ts";
+import { CallCache } from "./call-cache.ts";
+import type { LinkPlan } from "./graph.ts";
+import { Gauges } from "./levels.ts";
+import type { Servers } from "./servers.ts";
+import type { Tasks } from "./tasks.ts";
+
+/** How a try ends. */
+export const OK = 0;
+/** The server's queue was full, or its overload control rejected the task. */
+export const REFUSED = 1;
+export const TIMED_OUT = 2;
+/** The caller's pool had no free connection. */
+export const NO_CONNECTION = 3;
+/** The caller's circuit breaker was open, or the caller made no call. */
+export const STOPPED = 4;
+/** No server was available, or the server was lost. */
+export const LOST = 5;
+/** The server returned an error: one of its own calls had failed, or it is faulty. */
+export const FAILED = 6;
+export const TRY_ENDINGS = [
+  "answered",
+  "refused",
+  "timedOut",
+  "noConnection",
+  "stopped",
+  "lost",
+  "failed",
+] as const;
+
+/** Retries that each calling server can save up. */
+const RETRY_BURST = 10;
+
+interface LinkOptions {
+  sim: Simulation;
+  plan: LinkPlan;
+  name: string;
+  /** Shards of the called service. */
+  shards: number;
+  /** Share of all calls to the service that is made. */
+  calledShare: number;
+  /** Number of calling servers. */
+  callers: number;
+  /** Traffic of a simulated server of the caller, in real servers. */
+  callerSize: number;
+  /** The pool of connections; undefined: no limit. */
+  pool: ConnectionPool | undefined;
+  tasks: Tasks;
+  servers: Servers;
+  /** Called when a task's caller gives up. */
+  due: (task: number) => void;
+  /** Called when a try has had no answer for `hedgeMs`. */
+  hedge: (task: number) => void;
+  /** One simulated call stands for k. */
+  k: number;
+  sink?: TimelineSink | undefined;
+}
+
+/** The connection from one service to another, with the caller's timeout, retries, pool, cache and breaker. */
+export class ServiceLink {
+  readonly name: string;
+  /** Operators can change these terms. */
+  plan: LinkPlan;
+  /** Share of all callers' calls to the service that is made. */
+  private calledShare: number;
+  /** Share of this caller's calls that is made. */
+  madeShare: number;
+  readonly client: Client;
+  readonly pool: ConnectionPool | undefined;
+  readonly cache: CallCache | undefined;
+  /** Current faults of the network between the two services. */
+  readonly troubles = new Impairments();
+  readonly breakers: CallBreakers | undefined;
+  /** Calls, and their tries. */
+  calls = 0;
+  tries = 0;
+  /** Numbers of tries and of whole calls, by ending (`TRY_ENDINGS`). */
+  readonly endings = new Float64Array(TRY_ENDINGS.length);
+  readonly outcomes = new Float64Array(TRY_ENDINGS.length);
+  /** Calls that wait for an answer. */
+  readonly waiting = new Gauges(1);
+  /** Requests that wait for a partner without a task, in addition to `waiting`. */
+  readonly asking = new Gauges(1);
+  private readonly sim: Simulation;
+  private readonly tasks: Tasks;
+  private readonly due: (task: number) => void;
+  private deadlines: CallDeadlines | undefined;
+  private readonly hedges: CallDeadlines | undefined;
+
+  constructor({
+    sim,
+    plan,
+    name,
+    shards,
+    calledShare,
+    callers,
+    callerSize,
+    pool,
+    tasks,
+    servers,
+    due,
+    hedge,
+    k,
+    sink,
+  }: LinkOptions) {
+    this.plan = plan;
+    this.calledShare = calledShare;
+    this.madeShare = plan.madeShare * calledShare;
+    this.name = name;
+    this.tasks = tasks;
+    this.sim = sim;
+    this.due = due;
+    const { timeoutMs, retries, pauseMs, backOff, retryShare, breaker, cache } = plan;
+    this.cache =
+      cache &&
+      new CallCache(
+        cache.hitShare,
+        Math.max(1, Math.round(cache.entries * (cache.isInServers ? callerSize : 1 / k))),
+        cache.isInServers,
+        cache.isCold,
+      );
+    const budget =
+      retryShare === undefined
+        ? undefined
+        : new RetryBudget({ share: retryShare, burst: RETRY_BURST * Math.max(1, callers) });
+    this.client = new Client(
+      { timeoutMs: [timeoutMs], retries, retryPause: pauseMs, backOff, jitter: 0.5, retryWhenBusy: true },
+      budget,
+    );
+    if (pool !== undefined) this.pool = pool;
+    this.breakers =
+      breaker && new CallBreakers({ name, terms: breaker, shards, servers, callerSize, k, sink });
+    this.deadlines = this.deadlinesAfter(timeoutMs, due);
+    this.hedges = this.deadlinesAfter(plan.hedgeMs, hedge);
+  }
+
+  /** @param due called for each task that has no answer after `ms` */
+  private deadlinesAfter(ms: number, due: (task: number) => void): CallDeadlines | undefined {
+    const { sim, tasks } = this;
+    if (ms === Number.POSITIVE_INFINITY) return undefined;
+    return new CallDeadlines(sim, ms, (task, version) => tasks.version[task] === version, due);
+  }
+
+  /** Changes the terms of all calls that begin from now on. */
+  change(terms: Partial<Pick<LinkPlan, "timeoutMs" | "pool" | "madeShare">>): void {
+    this.plan = { ...this.plan, ...terms };
+    this.madeShare = this.plan.madeShare * this.calledShare;
+    const { timeoutMs, pool } = terms;
+    // Calls under way keep their deadlines.
+    if (timeoutMs !== undefined) this.deadlines = this.deadlinesAfter(timeoutMs, this.due);
+    if (pool !== undefined && this.pool !== undefined) this.pool.resizeTo(pool, this.sim.now);
+  }
+
+  /** Whether all calls are made, and the network neither delays nor loses them. */
+  get isPlain(): boolean {
+    return this.madeShare === 1 && this.networkMs === 0 && this.troubles.survival === 1;
+  }
+
+  /** Current round trip of the network [ms]. */
+  get networkMs(): number {
+    return this.plan.networkMs + this.troubles.extraRttMs;
+  }
+
+  /** Changes the share of all callers' calls to the service that is made. */
+  make(share: number): void {
+    this.calledShare = share;
+    this.change({});
+  }
+
+  /** Schedules the second try of a hedged call. */
+  setHedge(task: number): void {
+    this.hedges?.set(task, this.tasks.version[task]);
+  }
+
+  /** Schedules the timeout of a task's try. */
+  setDeadline(task: number): void {
+    this.deadlines?.set(task, this.tasks.version[task]);
+  }
+}
+
+/**
+ * Connections of each server of one service to each shard of another, or to each of its servers. Callers queue for a connection,
+ * or fail.
+ */
+export class ConnectionPool {
+  readonly waits: boolean;
+  /** Maximum number of connections of each calling server to each shard, or server. */
+  max: number;
+  readonly shards: number;
+  readonly toEachServer: boolean;
+  /** Totals over all servers: connections in use, and callers that wait for one. */
+  readonly inUse = new Gauges(1);
+  readonly waiting = new Gauges(1);
+  /** `max` over time. */
+  readonly allowed = new Gauges(1);
+  /** Calls that found no free connection. */
+  crowded = 0;
+  /** By calling server and shard: connections in use, and tasks that wait for a connection. */
+  protected used = new Int32Array(64);
+  private readonly queue = new WaitingLines();
+  /** Connections in use, by calling and called server. */
+  private readonly usedTo = new Map<number, number>();
+
+  constructor(shards: number, { pool, poolWaits, poolToEachServer }: LinkPlan) {
+    this.max = pool;
+    this.allowed.change(0, pool, 0);
+    this.shards = shards;
+    this.waits = poolWaits;
+    this.toEachServer = poolToEachServer;
+  }
+
+  resizeTo(max: number, nowMs: number): void {
+    this.allowed.change(0, max - this.max, nowMs);
+    this.max = max;
+  }
+
+  /** Takes a connection to a shard; false if none is free. */
+  take(server: number, shard: number, nowMs: number): boolean {
+    const at = this.placeOf(server, shard);
+    const used = this.used[at];
+    if (used >= this.max) return false;
+    this.used[at] = used + 1;
+    this.inUse.change(0, 1, nowMs);
+    return true;
+  }
+
+  /** Takes a connection to a server of a shard; false if none is free. */
+  takeTo(server: number, shard: number, called: number, nowMs: number): boolean {
+    const to = server * SERVERS_MAX + called;
+    const usedTo = this.usedTo.get(to) ?? 0;
+    if (usedTo >= this.max) return false;
+    this.usedTo.set(to, usedTo + 1);
+    const at = this.placeOf(server, shard);
+    this.used[at] = this.used[at] + 1;
+    this.inUse.change(0, 1, nowMs);
+    return true;
+  }
+
+  /** Index of a calling server and a shard in `used`. */
+  protected placeOf(server: number, shard: number): number {
+    const at = server * this.shards + shard;
+    if (at >= this.used.length) this.used = enlarge(this.used, 2 * at);
+    return at;
+  }
+
+  /** Counts an attempt that has, or has not, got a connection. Only a called service with a limit keeps this count. */
+  countAttempt(_server: number, _shard: number, _isConnected: boolean): void {}
+
+  /** Whether a calling server has no connection to a shard, because the called service refused it. */
+  isRefused(_server: number, _shard: number): boolean {
+    return false;
+  }
+
+  giveBack(server: number, shard: number, called: number, nowMs: number): void {
+    this.inUse.change(0, -1, nowMs);
+    const at = server * this.shards + shard;
+    this.used[at] = this.used[at] - 1;
+    if (!this.toEachServer) return;
+    const to = server * SERVERS_MAX + called;
+    this.usedTo.set(to, (this.usedTo.get(to) ?? 0) - 1);
+  }
+
+  /** Adds a task to the queue for connections. */
+  join(server: number, shard: number, task: number, nowMs: number): void {
+    this.waiting.change(0, 1, nowMs);
+    this.queue.join(server * this.shards + shard, task);
+  }
+
+  /** Number of tasks that wait for a connection. */
+  protected lengthOfQueue(server: number, shard: number): number {
+    return this.queue.length(server * this.shards + shard);
+  }
+
+  /** The task that has waited longest for a connection, or -1. */
+  first(server: number, shard: number): number {
+    return this.queue.first(server * this.shards + shard);
+  }
+
+  /** Removes the task that has waited longest from the queue. */
+  leave(server: number, shard: number, nowMs: number): void {
+    this.waiting.change(0, -1, nowMs);
+    this.queue.take(server * this.shards + shard);
+  }
+}
+
+/** Upper limit on the servers of a run. */
+const SERVERS_MAX = 2 ** 24;

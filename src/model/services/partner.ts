@@ -1,0 +1,180 @@
+import type { Distribution } from "../../kernel/distribution.ts";
+import type { RandomStream } from "../../kernel/random.ts";
+import { COARSE_BURST } from "../../scenario/scale/partners.ts";
+import { Pool } from "../base/pool.ts";
+import { RateLimit } from "../base/rate-limit.ts";
+import { type FaultEffect, FaultSchedule } from "./fault-effect.ts";
+import { FAILED, OK, REFUSED, STOPPED, TIMED_OUT } from "./link.ts";
+
+interface PartnerOptions {
+  serviceMs: Distribution;
+  /** Maximum concurrent calls, and maximum calls a second; Infinity: no limit. */
+  connections: number;
+  ratePerS: number;
+  /** Calls beyond the rate limit that the partner accepts at once; default: none. */
+  burst?: number | undefined;
+  /** Whether the partner rejects further calls. Otherwise they wait. */
+  refuses?: boolean;
+  /** Timeout of a call, including its wait for a connection [ms]. */
+  timeoutMs: number;
+  /** Share of the calls that is made; default 1. */
+  madeShare?: number;
+  /** Whether a caller makes a batch of calls one after the other with one connection, until `release`; default: one call. */
+  hasBatches?: boolean;
+  /** One simulated call stands for k. */
+  k: number;
+  stream: RandomStream;
+}
+
+/**
+ * A third-party service. Only its limits and its response time are known, so the end of a call is known when it is made, and
+ * costs no event. Each region's edge, sender and queue consumers have an instance of their own.
+ */
+export class Partner {
+  calls = 0;
+  timedOut = 0;
+  failed = 0;
+  refused = 0;
+  /** Calls that were rejected, or timed out only because they had to wait for a connection. */
+  crowdedOut = 0;
+  waitedMs = 0;
+  /** Total time for which calls would hold connections if none had to wait [ms]. */
+  wantedMs = 0;
+  /** When the last call ended [ms], and its ending (`TRY_ENDINGS`). */
+  doneMs = -0;
+  ending = OK;
+  /** When the partner did the work, possibly after the timeout; Infinity: never [ms]. */
+  effectMs = -0;
+
+  readonly pool: Pool | undefined;
+  readonly limit: RateLimit | undefined;
+  /** Shares of the partner's connections and rate limit that these callers may use, and that others use. */
+  poolShare = 1;
+  limitShare = 1;
+  poolElsewhere = 0;
+  limitElsewhere = 0;
+  /** The connection of the current batch: since when it is needed [ms], for how long [ms], and its number of calls. */
+  private heldFromMs = -0;
+  private heldMs = -0;
+  private heldCalls = 0;
+  private readonly options: PartnerOptions;
+  private madeShare: number;
+  private readonly troubles = new FaultSchedule();
+
+  constructor(options: PartnerOptions) {
+    const { connections, ratePerS, k } = options;
+    this.options = options;
+    this.madeShare = options.madeShare ?? 1;
+    this.pool = connections < Number.POSITIVE_INFINITY ? new Pool({ servers: connections, k }) : undefined;
+    this.limit = ratePerS < Number.POSITIVE_INFINITY ? new RateLimit({ ratePerS, k }) : undefined;
+  }
+
+  /** Makes a call at `atMs`, which is known at `nowMs`. Its caller may give up before the partner's timeout. */
+  call(nowMs: number, atMs: number, patienceMs = Number.POSITIVE_INFINITY): void {
+    const { options, pool, limit } = this;
+    const { serviceMs, stream } = options;
+    if (this.madeShare < 1 && !stream.chance(this.madeShare)) {
+      this.ending = STOPPED;
+      this.doneMs = atMs;
+      this.effectMs = Number.POSITIVE_INFINITY;
+      return;
+    }
+    this.calls++;
+    if (options.refuses === true && this.isFull(nowMs, options.burst ?? 1)) {
+      this.refused++;
+      this.crowdedOut++;
+      this.ending = REFUSED;
+      this.doneMs = atMs;
+      this.effectMs = Number.POSITIVE_INFINITY;
+      return;
+    }
+    const timeoutMs = Math.min(options.timeoutMs, patienceMs);
+    const turnAfterMs = options.refuses === true || limit === undefined ? 0 : this.limitedMs(nowMs, limit);
+    let waitMs = turnAfterMs;
+    if (this.heldCalls === 0) waitMs += pool?.backlogMs(nowMs + waitMs) ?? 0;
+    const { slower, delayMs, failShare, silentShare } = this.troubles.at(nowMs + waitMs);
+    let neededMs = serviceMs.sample(stream) * slower + delayMs;
+    const draw = failShare + silentShare > 0 ? stream.uniform() : 1;
+    const fails = draw < failShare;
+    if (!fails && draw < failShare + silentShare) neededMs = Number.POSITIVE_INFINITY;
+    this.wantedMs += Math.min(neededMs, timeoutMs);
+    const isLate = waitMs + neededMs > timeoutMs;
+    this.ending = isLate ? TIMED_OUT : fails ? FAILED : OK;
+    this.doneMs = atMs + Math.min(waitMs + neededMs, timeoutMs);
+    // A caller that gives up while it waits for a connection never sends the call.
+    const hasTurn = waitMs < timeoutMs;
+    this.effectMs = hasTurn && !fails ? atMs + waitMs + neededMs : Number.POSITIVE_INFINITY;
+    this.waitedMs += Math.min(waitMs, timeoutMs);
+    if (isLate) {
+      this.timedOut++;
+      if (neededMs <= timeoutMs) this.crowdedOut++;
+    } else if (fails) this.failed++;
+    if (!hasTurn) return;
+    limit?.arrive(nowMs);
+    if (this.heldCalls++ === 0) this.heldFromMs = nowMs + turnAfterMs;
+    this.heldMs += Math.min(neededMs, timeoutMs - waitMs);
+    if (options.hasBatches !== true) this.release();
+  }
+
+  /** Ends a batch of calls, whose connection is free for other callers afterwards. */
+  release(): void {
+    if (this.heldCalls > 0) this.pool?.arrive(this.heldFromMs, this.heldMs, this.heldCalls);
+    this.heldMs = 0;
+    this.heldCalls = 0;
+  }
+
+  /** How long a call waits for its turn [ms]. With `burst`, the first calls after a pause do not wait. */
+  private limitedMs(nowMs: number, limit: RateLimit): number {
+    const { burst, k } = this.options;
+    if (burst === undefined) return limit.backlogMs(nowMs);
+    return Math.max(0, limit.backlogAt(nowMs) + 1 - Math.max(1, burst / k)) / limit.ratePerMs;
+  }
+
+  /** Whether the partner rejects a call now: its token bucket of size `burst` is empty, or its connections are in use. */
+  private isFull(nowMs: number, burst: number): boolean {
+    const { limit, pool, options } = this;
+    if (this.heldCalls === 0 && pool !== undefined && pool.backlogMs(nowMs) > 0) return true;
+    const places = Math.max(options.k === 1 ? 1 : COARSE_BURST, burst / options.k);
+    return limit !== undefined && limit.backlogAt(nowMs) > places - 1;
+  }
+
+  /** Loses a call on the way. Its caller waits for the timeout, as if the partner did not answer. */
+  lose(): void {
+    this.calls++;
+    this.timedOut++;
+  }
+
+  /** Timeout of a call, including its wait for a connection [ms]. */
+  get timeoutMs(): number {
+    return this.options.timeoutMs;
+  }
+
+  /** Sets the shares of the rate limit and of the connections that these callers may use. */
+  share(limitShare: number, poolShare: number, nowMs: number): void {
+    const { pool, limit, options } = this;
+    if (limit !== undefined) {
+      this.limitShare = limitShare;
+      this.limitElsewhere = 1 - limitShare;
+      limit.slow(nowMs, 1 / limitShare);
+    }
+    if (pool === undefined) return;
+    const connections = options.connections * poolShare;
+    const whole = Math.max(1, Math.round(connections));
+    this.poolShare = pool.isWhole ? whole / options.connections : poolShare;
+    this.poolElsewhere = 1 - poolShare;
+    if (!pool.isWhole || whole !== pool.capacity) pool.resize(pool.isWhole ? whole : connections, nowMs);
+  }
+
+  /** Sets the share of the calls that is made. Other calls fail at once. */
+  make(share: number): void {
+    this.madeShare = share;
+  }
+
+  /**
+   * Adds the effect of a fault for a period. It must be known in advance, because a call's duration depends on when it gets its
+   * connection.
+   */
+  impair(trouble: FaultEffect, fromMs: number, untilMs = Number.POSITIVE_INFINITY): void {
+    this.troubles.add(trouble, fromMs, untilMs);
+  }
+}

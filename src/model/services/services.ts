@@ -1,0 +1,652 @@
+import type { RandomStream } from "../../kernel/random.ts";
+import type { Simulation } from "../../kernel/simulation.ts";
+import { createOverloadControl } from "../overload/create-overload-control.ts";
+import type { Priorities } from "../overload/priorities.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import type { DatabaseHost, NamedDatabase } from "../databases/database.ts";
+import { counterIncrease } from "../measure/part-series.ts";
+import { orderNumber } from "../base/order-number.ts";
+import { audit } from "./audit.ts";
+import { Autoscaler } from "./autoscaler.ts";
+import type { CallCache } from "./call-cache.ts";
+import { Calls } from "./calls.ts";
+import { Cores } from "./cores.ts";
+import { LimitedCores } from "./cpu-limit.ts";
+import { Crossings, callsCrossPaths } from "./crossings.ts";
+import type { FaultEffect } from "./fault-effect.ts";
+import { Fleet } from "./fleet.ts";
+import { FrozenServers } from "./frozen.ts";
+import type { HealthTerms, ServiceGraph, ServicePlan } from "./graph.ts";
+import { HealthChecks } from "./health-checks.ts";
+import { FAILED, OK, type ServiceLink } from "./link.ts";
+import { loseServer } from "./loss.ts";
+import type { Partner } from "./partner.ts";
+import type { Placement } from "./placement.ts";
+import { CampusChoice } from "./placement.ts";
+import { ServerConnections } from "./server-connections.ts";
+import { Servers } from "./servers.ts";
+import { CANCELS, CHECK, NO_ORDER, OUTSIDE, Tasks } from "./tasks.ts";
+import { Work } from "./work.ts";
+
+export interface ServicesOptions {
+  sim: Simulation;
+  graph: ServiceGraph;
+  /** Default: all servers and callers are in one location. */
+  placement?: Placement;
+  /** Builds the database with this name; undefined for a plain service. */
+  databaseOf?: (name: string, host: DatabaseHost) => NamedDatabase | undefined;
+  /** By service: random stream for durations and chances of its tasks. */
+  streams: readonly RandomStream[];
+  /** Random stream for the choice of servers and for pauses before retries. */
+  balancing: RandomStream;
+  /** By service: the phase of its health checks, 0..1; default 0. */
+  checkPhases?: readonly number[];
+  /** See `drawOfRequest`. */
+  salt?: number;
+  /** Called when a call from outside ends; `slot` and `tag` are the caller's own. */
+  ended: (slot: number, tag: number, ending: number, degraded: boolean, about: number) => void;
+  /** Sends a task's request to a set, which answers with `visited`. */
+  visit?: (task: number, place: number, user: number, about: number, step: number, call: number) => void;
+  /** Partners, with this region's share of their limits. */
+  partners?: readonly Partner[];
+  /** By service: priorities for its overload control; default: all requests are equal. */
+  priorities?: readonly (Priorities | undefined)[];
+  /** Shortest time that clients wait for an answer [ms]. */
+  patienceMs?: number;
+  /** One simulated call stands for k; default 1. */
+  k?: number;
+  sink?: TimelineSink | undefined;
+}
+
+/**
+ * The services of one region, as other parts use them. `Calls` follows each call on the caller's side, `Work` does the servers'
+ * part.
+ */
+export class Services {
+  readonly graph: ServiceGraph;
+  readonly tasks = new Tasks();
+  readonly servers: Servers;
+  readonly cores: Cores;
+  readonly frozen: FrozenServers;
+  readonly calls: Calls;
+  /** By service: the database that it is, if any. */
+  readonly databases: readonly (NamedDatabase | undefined)[];
+  /** Only if a path can lose or delay calls. */
+  readonly crossings: Crossings | undefined;
+  private readonly placement: Placement | undefined;
+  private readonly campuses: CampusChoice | undefined;
+  /** By lost campus: its servers. */
+  private readonly lostWithCampus = new Map<number, number[]>();
+  /** Health checks, by service. */
+  readonly checks: (HealthChecks | undefined)[] = [];
+  /** Called when health checks have taken out the last server of a shard, and when the first is back. */
+  allOut: (service: number, shard: number, isOut: boolean) => void = () => {};
+  private readonly connections: ServerConnections;
+  /** By group: adds and removes servers. */
+  readonly fleets: readonly Fleet[];
+  /** First group of each service. A group is the servers of one shard. */
+  readonly firstGroup: readonly number[];
+  /** Current faults of whole groups. */
+  /** Groups of which a fault holds all servers down. */
+  private readonly lost: (readonly number[])[] = [];
+  private readonly troubles: { groups: readonly number[]; trouble: FaultEffect }[] = [];
+  /** By service: number of servers ever built. */
+  private readonly built: number[];
+  readonly sim: Simulation;
+  private readonly streams: readonly RandomStream[];
+  private readonly work: Work;
+
+  constructor(options: ServicesOptions) {
+    const { sim, graph, streams, balancing, ended, visit, k = 1, sink } = options;
+    this.sim = sim;
+    this.graph = graph;
+    this.streams = streams;
+    const { placement } = options;
+    this.placement = placement;
+    this.campuses =
+      placement && new CampusChoice(placement, graph, (service) => this.campusesOfFleet(service));
+    const crosses = placement !== undefined && callsCrossPaths(placement, graph);
+    const { services } = graph;
+    let groups = 0;
+    this.firstGroup = services.map(({ servers }) => {
+      groups += servers.length;
+      return groups - servers.length;
+    });
+    const peers = services.flatMap(({ servers, threadsPerPeer, size, threadsSize }) =>
+      // At a coarse scale, `threadsSize` multiplies the reserved threads, too.
+      servers.map(() => ({ threadsPerPeer: threadsSize * threadsPerPeer, size: size * k })),
+    );
+    this.servers = new Servers(groups, peers);
+    this.built = services.map(() => 0);
+    for (const [service, plan] of services.entries()) this.addServers(service, plan);
+    const { tasks, servers, firstGroup, checks } = this;
+    // Checking limits costs time, so it is done only where there is one.
+    const isLimited = services.some(({ cores, cpuLimit }) => cpuLimit < cores);
+    const CoresOfServers = isLimited ? LimitedCores : Cores;
+    this.cores = new CoresOfServers({ sim, tasks, servers, done: (task) => this.work.step(task) });
+    this.frozen = new FrozenServers({
+      tasks,
+      cores: this.cores,
+      admit: (task) => this.work.admit(task),
+      goOn: (task) => this.work.step(task),
+    });
+    servers.freezes = (server, isFrozen) => {
+      if (isFrozen) this.frozen.freeze(server);
+      else {
+        this.frozen.thaw(server);
+        checks[this.serviceOf(servers.group[server])]?.serverChanged(server);
+      }
+    };
+    servers.changesPace = (server, factorOf) =>
+      this.cores.changePace(server, (task) => factorOf(graph.part[tasks.place[task] - 1]));
+    this.databases = services.map(({ name }, service) =>
+      options.databaseOf?.(name, {
+        sim,
+        tasks,
+        firstGroup: firstGroup[service],
+        goOn: (task) => this.work.step(task),
+        lines: {
+          carry: (stream, to, bytes) => (this.crossings as Crossings).logLines.carry(stream, to, bytes),
+        },
+      }),
+    );
+    this.calls = new Calls({
+      databases: this.databases,
+      sim,
+      graph,
+      tasks,
+      servers,
+      firstGroup,
+      checks,
+      streams,
+      balancing,
+      partners: options.partners ?? [],
+      arrive: crosses ? (task) => this.crossings?.send(task) : (task) => this.work.arrive(task),
+      sendBack: crosses ? (task, ending) => this.crossings?.sendBack(task, ending) : undefined,
+      reaches: (from, to) => this.crossings?.connects(from, to, sim.now) ?? true,
+      cancel: (task) => this.work.cancel(task),
+      heard: (caller, ending, isOptional, degraded, about) =>
+        this.work.heard(caller, ending, isOptional, degraded, about),
+      ended,
+      patienceMs: options.patienceMs,
+      k,
+      sink,
+    });
+    this.work = new Work({
+      sim,
+      graph,
+      tasks,
+      servers,
+      cores: this.cores,
+      frozen: this.frozen,
+      databases: this.databases,
+      calls: this.calls,
+      streams,
+      balancing,
+      salt: options.salt ?? 0,
+      priorities: options.priorities ?? [],
+      visit: visit ?? ((task) => this.visited(task, FAILED, false, NO_ORDER)),
+    });
+    if (crosses)
+      this.crossings = new Crossings({
+        sim,
+        graph,
+        tasks,
+        servers,
+        calls: this.calls,
+        work: this.work,
+        firstGroup,
+        placement,
+      });
+    for (const [service, plan] of services.entries()) checks.push(this.healthChecks(service, plan, options));
+    this.connections = new ServerConnections({
+      sim,
+      servers,
+      limits: this.calls.limits,
+      serviceOf: (group) => this.serviceOf(group),
+    });
+    this.fleets = services.flatMap((plan, service) =>
+      plan.servers.map((_, shard) => this.fleet(service, shard)),
+    );
+    for (const [service, plan] of services.entries()) this.scale(service, plan, sink);
+  }
+
+  private serviceOf(group: number): number {
+    return this.firstGroup.findLastIndex((first) => first <= group);
+  }
+
+  private healthChecks(
+    service: number,
+    { name, servers, health }: ServicePlan,
+    { checkPhases, sink }: ServicesOptions,
+  ) {
+    if (health === undefined) return undefined;
+    return new HealthChecks({
+      sim: this.sim,
+      servers: this.servers,
+      groups: servers.map((_, shard) => this.firstGroup[service] + shard),
+      terms: health,
+      name,
+      phase: checkPhases?.[service] ?? 0,
+      allOut: (group, isOut) => this.allOut(service, group - this.firstGroup[service], isOut),
+      ask: (server) => this.check(service, server, health),
+      isNodeLost: (server) => this.isNodeLost(server),
+      restart: (server) => {
+        this.loseServer(server);
+        this.restoreServer(server);
+      },
+      sink,
+    });
+  }
+
+  private addServers(service: number, plan: ServicePlan): void {
+    for (const [shard, servers] of plan.servers.entries())
+      for (let i = 0; i < servers; i++)
+        this.servers.enter(this.addServer(service, shard, Number.NEGATIVE_INFINITY), this.sim.now);
+  }
+
+  /** Builds another server of a service, which gets no requests yet. */
+  private addServer(service: number, shard: number, builtMs = this.sim.now): number {
+    const plan = this.graph.services[service];
+    const { threadsSize, overload } = plan;
+    const index = this.built[service];
+    this.built[service] = index + 1;
+    // Whole threads, distributed so that the total equals that of the real servers.
+    const threadsUpTo = (servers: number) => Math.floor(servers * threadsSize * plan.threads);
+    const threads = threadsUpTo(index + 1) - threadsUpTo(index);
+    const terms = { ...plan, threads: Math.max(1, threads) };
+    const control = overload && createOverloadControl(overload);
+    const group = this.firstGroup[service] + shard;
+    const server = this.servers.add(group, index, terms, control);
+    const location = this.campuses?.next(service, shard, group, builtMs) ?? 0;
+    this.servers.location[server] = location;
+    this.lostWithCampus.get(location)?.push(server);
+    if (this.lostWithCampus.has(location)) this.servers.lose(server, 1, this.sim.now);
+    for (const { groups, trouble } of this.troubles)
+      if (groups.includes(group)) this.servers.impair(server, trouble);
+    for (const groups of this.lost) if (groups.includes(group)) this.servers.lose(server, 1, this.sim.now);
+    return server;
+  }
+
+  private fleet(service: number, shard: number): Fleet {
+    const plan = this.graph.services[service];
+    return new Fleet({
+      sim: this.sim,
+      servers: this.servers,
+      group: this.firstGroup[service] + shard,
+      terms: plan.start,
+      stream: this.streams[service],
+      build: () => this.addServer(service, shard),
+      isReusable: (server) =>
+        this.campuses?.takes(service, this.servers.location[server], this.sim.now) ?? true,
+      isDispensable: (server) => (this.campuses?.surplusIn(service, this.servers.location[server]) ?? 1) > 0,
+      started: (server) => {
+        for (const cache of this.cachesOf(service)) cache.serverStarts(this.servers.index[server]);
+        for (const { breakers } of this.links) breakers?.serverStarts(server, this.sim.now);
+      },
+      connections: this.connections,
+      deal: (group) => {
+        const checks = this.checks[service];
+        if (checks === undefined) this.servers.openTo(group, [...this.servers.members[group]], this.sim.now);
+        else checks.deal(group);
+        // A removed server frees threads that the others reserved for it.
+        if (plan.threadsPerPeer > 0)
+          for (const server of this.servers.members[group]) this.work.serveWaiting(server);
+      },
+    });
+  }
+
+  /** The campus of each server of a service without shards. */
+  private campusesOfFleet(service: number): number[] {
+    return this.fleets[this.firstGroup[service]].all.map((server) => this.servers.location[server]);
+  }
+
+  /** Whether a server's machine is without power, or cannot be reached. */
+  private isNodeLost(server: number): boolean {
+    return (
+      this.servers.isSilent(server) ||
+      this.lostWithCampus.has(this.servers.location[server]) ||
+      this.crossings?.reaches(server) === false
+    );
+  }
+
+  /** Since when a server is down, or isolated with its campus; Infinity if it is neither [ms]. */
+  private lostSinceMs(server: number): number {
+    const { servers, sim } = this;
+    const gone = this.placement?.paths.gone[servers.location[server]];
+    return Math.min(
+      servers.away[server] > 0 ? servers.awaySinceMs[server] : Number.POSITIVE_INFINITY,
+      gone?.at(sim.now) === 1 ? gone.sinceMs(sim.now) : Number.POSITIVE_INFINITY,
+    );
+  }
+
+  /** Starts the autoscaler of a service, if it has one. */
+  private scale(
+    service: number,
+    { name, scaling, cpuLimit, threads }: ServicePlan,
+    sink?: TimelineSink,
+  ): void {
+    if (scaling === undefined) return;
+    const { sim, servers } = this;
+    const group = this.firstGroup[service];
+    const [level, capacity] =
+      scaling.by === "cores" ? [servers.working, scaling.request ?? cpuLimit] : [servers.held, threads];
+    const usedMs = counterIncrease(() => level.sumMs(group, sim.now));
+    const serversMs = counterIncrease(() => servers.inUseMs(group, sim.now));
+    new Autoscaler({
+      sim,
+      fleet: this.fleets[group],
+      terms: scaling,
+      capacity,
+      usedMs,
+      serversMs,
+      room: () => this.campuses?.room(service, sim.now) ?? Number.POSITIVE_INFINITY,
+      lack: () => this.campuses?.lack(service, sim.now) ?? 0,
+      lostSinceMs: (server) => this.lostSinceMs(server),
+      hasWorkingPlace: () => this.campuses?.hasPresent(service, sim.now) ?? true,
+      name,
+      sink,
+    });
+  }
+
+  /**
+   * Makes a call from outside, now. `ended` gets the outcome, possibly before this returns.
+   *
+   * @param kind kind of work
+   * @param user decides the shards that have the data
+   * @param untilMs when the caller gives up [ms]
+   * @param cancels whether servers learn of that, and stop at their next step
+   * @param about the order or stock that the request is about, as sets number it
+   * @param step number of the request's step
+   * @param number distinguishes this call from others of the same user and step, but not from its own retries
+   * @param origin location of the caller; default: an access server
+   * @param shard for a call of another region: the shard that it has chosen
+   */
+  call(
+    kind: number,
+    user: number,
+    slot: number,
+    tag: number,
+    untilMs = Number.POSITIVE_INFINITY,
+    cancels = false,
+    about = NO_ORDER,
+    step = 0,
+    number = 0,
+    origin = -1,
+    shard = -1,
+    isOfMessage = false,
+  ): void {
+    const { tasks, calls, graph } = this;
+    const task = tasks.take();
+    tasks.about[task] = about;
+    tasks.step[task] = step;
+    tasks.isOfMessage[task] = isOfMessage ? 1 : 0;
+    tasks.call[task] = number;
+    tasks.caller[task] = OUTSIDE;
+    tasks.source[task] = 0;
+    tasks.slot[task] = slot;
+    tasks.tag[task] = tag;
+    tasks.user[task] = user;
+    calls.setEnd(task, untilMs);
+    if (cancels) tasks.flags[task] = CANCELS;
+    if (this.crossings !== undefined)
+      tasks.origin[task] = origin < 0 ? (this.placement as Placement).accessAt(this.sim.now) : origin;
+    const service = graph.serviceOf[kind];
+    // The first links are those of the access layer, one for each service.
+    calls.begin(task, kind, shard < 0 ? service : (graph.services[service].linkFromAfar as number), shard);
+  }
+
+  /** Continues a task after its visit to a set. See `Work.visited`. */
+  visited(task: number, ending: number, degraded: boolean, about: number): void {
+    this.work.visited(task, ending, degraded, about);
+  }
+
+  /**
+   * Calls a partner for a request, now. The outcome is known at once, so it needs no task, which saves a tenth of the request's
+   * simulation time. Undefined if a service does the work or the network is faulty: then use `call`.
+   */
+  callPartner(kind: number): Partner | undefined {
+    return this.calls.partners.callWithoutTask(kind);
+  }
+
+  /** Ends a call made with `ask`, after the answer or the timeout. */
+  endPartnerCall(kind: number): void {
+    this.calls.partners.endCallWithoutTask(kind);
+  }
+
+  /** Sends a health check to a server. It is answered at once, waits for a thread like a request, or gets no answer. */
+  private check(service: number, server: number, { kind, link }: HealthTerms): void {
+    const { tasks, servers } = this;
+    const checks = this.checks[service] as HealthChecks;
+    if (this.crossings?.reaches(server) === false) {
+      checks.unanswered(server);
+      return;
+    }
+    if (kind === undefined || link === undefined) {
+      const { away, failShare, silentShare } = servers;
+      const badShare = failShare[server] + silentShare[server];
+      const draw = away[server] + badShare > 0 ? this.streams[service].uniform() : 1;
+      if (away[server] > 0 || draw < failShare[server]) checks.answered(server, FAILED);
+      else if (draw < badShare) checks.unanswered(server);
+      else checks.answered(server, OK);
+      return;
+    }
+    const task = tasks.take();
+    tasks.caller[task] = CHECK;
+    tasks.slot[task] = server;
+    tasks.user[task] = server;
+    tasks.about[task] = this.graph.services[service].isInCells
+      ? orderNumber(servers.group[server] - this.firstGroup[service], 0)
+      : NO_ORDER;
+    tasks.step[task] = 0;
+    tasks.isOfMessage[task] = 0;
+    // No check is a retry of another.
+    tasks.call[task] = this.links[link].calls;
+    tasks.dueMs[task] = Number.POSITIVE_INFINITY;
+    tasks.link[task] = link;
+    tasks.kind[task] = kind;
+    tasks.tries[task] = 1;
+    tasks.group[task] = servers.group[server];
+    tasks.calledMs[task] = this.sim.now;
+    const to = this.links[link];
+    to.calls++;
+    to.tries++;
+    to.waiting.change(0, 1, this.sim.now);
+    this.calls.setDeadline(task, to, CHECK, this.sim.now);
+    this.work.arriveAt(task, server, service);
+  }
+
+  /** Links of the access layer and of each service to the services that they call. */
+  get links(): readonly ServiceLink[] {
+    return this.calls.links;
+  }
+
+  /** Contradictions between the counts of calls and threads, in words. */
+  audit(): string[] {
+    return audit(this.tasks, this.servers, this.links);
+  }
+
+  /** A server is lost with all its tasks. */
+  loseServer(server: number): void {
+    loseServer(this, server);
+    this.connections.end(server);
+    this.checks[this.serviceOf(this.servers.group[server])]?.serverChanged(server);
+  }
+
+  /** Removes one reason for a server's outage. After the last, it starts and is back, idle. */
+  restoreServer(server: number): void {
+    this.fleetOf(server).restore(server);
+  }
+
+  /** Sets the number of a service's servers in all regions together; default: as in the scenario. */
+  resize(service: number, all?: number): void {
+    const { servers, serversFor } = this.graph.services[service];
+    const first = this.firstGroup[service];
+    for (const [shard, count] of (all === undefined ? servers : serversFor(all)).entries())
+      if (count > 0) this.fleets[first + shard]?.resize(count);
+  }
+
+  /** Locks or unlocks a table that some of a service's kinds of work need. Each kind has its own waiting tasks. */
+  setLock(kinds: readonly number[], isLocked: boolean): void {
+    for (const kind of kinds)
+      if (isLocked) this.work.lock(kind);
+      else this.work.unlock(kind);
+  }
+
+  /** Sets the share of the tasks that does a part of the work; default: as in the scenario. */
+  doPart(part: string, share?: number): void {
+    this.work.doPart(part, share);
+  }
+
+  /** Lets a rung decide on a part of the work, such as "web/tips". */
+  leaveOut(part: string, isLeftOut: (shard: number) => boolean): void {
+    const first = this.firstGroup[this.graph.services.findIndex(({ name }) => part.startsWith(`${name}/`))];
+    this.work.leaveOut(part, (group) => isLeftOut(group - first));
+  }
+
+  /** Sets the share of all calls to a service that is made. */
+  make(name: string, share: number): void {
+    const { services } = this.graph;
+    for (const link of this.links)
+      if (services[link.plan.to]?.name === name && !link.plan.isFromAfar) link.make(share);
+  }
+
+  /** Caches in which a service keeps answers of others. */
+  cachesOf(service: number): CallCache[] {
+    return this.links.flatMap(({ plan, cache }) =>
+      plan.from === service && cache !== undefined ? [cache] : [],
+    );
+  }
+
+  /** Links from the access layer to each service, without health checks. */
+  get fromOutside(): readonly ServiceLink[] {
+    return this.links.slice(0, this.graph.services.length);
+  }
+
+  /** Whether a partner does this kind of work. */
+  isOfPartner(kind: number): boolean {
+    return this.calls.partners.isOfPartner(kind);
+  }
+
+  /** Link from one service to another. The access layer is any name that is no service. */
+  linkOf(from: string, to: string): ServiceLink | undefined {
+    const [caller, called] = [from, to].map((name) =>
+      this.graph.services.findIndex((service) => service.name === name),
+    );
+    return this.links.find(({ plan }) => plan.from === caller && plan.to === called);
+  }
+
+  /** The fleet to which a server belongs. */
+  fleetOf(server: number): Fleet {
+    return this.fleets[this.servers.group[server]];
+  }
+
+  /** Tasks that arrived at a service, and their total wait for threads [ms]. */
+  waitsFor(service: number): { came: number; waitedMs: number } {
+    const { came, waiting } = this.servers;
+    const first = this.firstGroup[service];
+    const groups = this.graph.services[service].servers.map((_, shard) => first + shard);
+    return {
+      came: groups.reduce((sum, group) => sum + came[group], 0),
+      waitedMs: groups.reduce((sum, group) => sum + waiting.sumMs(group, this.sim.now), 0),
+    };
+  }
+
+  /** Tasks that now wait for a thread or a core of a group's servers. */
+  waitingIn(group: number): number {
+    const { cores, servers } = this;
+    const onCores = servers.members[group].reduce((sum, server) => sum + cores.waitingOn(server), 0);
+    return servers.waiting.value[group] + onCores;
+  }
+
+  /** Groups of a service's first shards, without the cells of other regions; default: of all. */
+  groupsOf(service: number, shards = Number.POSITIVE_INFINITY): number[] {
+    const first = this.firstGroup[service];
+    const { servers, isInCells } = this.graph.services[service];
+    return servers
+      .flatMap((count, shard) => (isInCells && count === 0 ? [] : first + shard))
+      .slice(0, shards);
+  }
+
+  /** Adds the effect of a fault to all servers of some groups, including servers added later. */
+  impair(groups: readonly number[], trouble: FaultEffect): void {
+    this.troubles.push({ groups, trouble });
+    for (const server of this.builtIn(groups)) this.servers.impair(server, trouble);
+  }
+
+  /** Removes the effect of a fault. */
+  mend(groups: readonly number[], trouble: FaultEffect): void {
+    const at = this.troubles.findIndex((fault) => fault.groups === groups && fault.trouble === trouble);
+    this.troubles.splice(at, 1);
+    for (const server of this.builtIn(groups)) this.servers.mend(server, trouble);
+  }
+
+  /** Takes down all servers of some groups, including spare ones and servers added later. */
+  loseAll(groups: readonly number[]): void {
+    this.lost.push(groups);
+    for (const server of this.spareLast(groups)) this.loseServer(server);
+  }
+
+  /** Ends a fault that took down all servers of these groups. */
+  restoreAll(groups: readonly number[]): void {
+    this.lost.splice(this.lost.indexOf(groups), 1);
+    for (const server of this.spareLast(groups)) this.restoreServer(server);
+  }
+
+  private spareLast(groups: readonly number[]): Set<number> {
+    return new Set([...this.inTurn(groups), ...this.builtIn(groups)]);
+  }
+
+  /** Every server ever built in some groups. */
+  private builtIn(groups: readonly number[]): number[] {
+    return Array.from({ length: this.servers.count }, (_, server) => server).filter((server) =>
+      groups.includes(this.servers.group[server]),
+    );
+  }
+
+  /** Servers of a service, or of some of its groups, taken from each group in turn, and from one campus if it is given; default: all. */
+  someServers(
+    service: number,
+    groups = this.groupsOf(service),
+    count = Number.POSITIVE_INFINITY,
+    location?: number,
+  ): number[] {
+    return this.inTurn(groups)
+      .filter((server) => location === undefined || this.servers.location[server] === location)
+      .slice(0, count);
+  }
+
+  /** The servers in use of some groups, taken from each group in turn. */
+  private inTurn(groups: readonly number[]): number[] {
+    return groups
+      .flatMap((group) => this.servers.members[group].map((server, i) => ({ server, i })))
+      .sort((a, b) => a.i - b.i)
+      .map(({ server }) => server);
+  }
+
+  /** Takes down the caches and servers in a campus, including servers that are added later. */
+  loseCampus(location: number): void {
+    const lost = this.fleets
+      .flatMap(({ all }) => all)
+      .filter((server) => this.servers.location[server] === location);
+    this.lostWithCampus.set(location, [...lost]);
+    for (const server of lost) this.loseServer(server);
+    for (const cache of this.cachesIn(location)) cache.lose(1);
+  }
+
+  restoreCampus(location: number): void {
+    const lost = this.lostWithCampus.get(location) ?? [];
+    this.lostWithCampus.delete(location);
+    for (const server of lost) this.restoreServer(server);
+    for (const cache of this.cachesIn(location)) cache.restore(1);
+  }
+
+  private cachesIn(location: number): CallCache[] {
+    return this.links.flatMap(({ plan, cache }) => (plan.cache?.location === location && cache) || []);
+  }
+
+  /** The location of the server that works on a task; undefined if it has none. */
+  locationOf(task: number): number | undefined {
+    return this.servers.location[this.tasks.server[task]];
+  }
+}

@@ -1,0 +1,442 @@
+import type { Distribution } from "../../kernel/distribution.ts";
+import type { RandomStream } from "../../kernel/random.ts";
+import type { Simulation } from "../../kernel/simulation.ts";
+import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import type { Priorities } from "../overload/priorities.ts";
+import type { NamedDatabase } from "../databases/database.ts";
+import type { Calls } from "./calls.ts";
+import type { Cores } from "./cores.ts";
+import type { FrozenServers } from "./frozen.ts";
+import { ALL, CALL, COMMIT, LOCKED, LOGIC, PART, READ, type ServiceGraph, VISIT, WAIT } from "./graph.ts";
+import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "./link.ts";
+import { callNumber, drawOfRequest } from "./scattered.ts";
+import type { Servers } from "./servers.ts";
+import { ANY_CAMPUS } from "./servers.ts";
+import {
+  ACTIVE,
+  BALANCED,
+  CANCELS,
+  CHECK,
+  DEAD,
+  DEGRADED,
+  FROZEN,
+  GONE,
+  HOLDS,
+  HURT,
+  isFinal,
+  NO_ORDER,
+  type Tasks,
+} from "./tasks.ts";
+
+interface WorkOptions {
+  sim: Simulation;
+  graph: ServiceGraph;
+  tasks: Tasks;
+  servers: Servers;
+  cores: Cores;
+  calls: Calls;
+  /** By service: random stream for durations and chances of its tasks. */
+  streams: readonly RandomStream[];
+  /** Random stream for the choice of servers. */
+  balancing: RandomStream;
+  /** See `drawOfRequest`. */
+  salt: number;
+  /** By service: priorities for its overload control; default: all requests are equal. */
+  priorities: readonly (Priorities | undefined)[];
+  frozen: FrozenServers;
+  /** By service: the database that it is, if any. */
+  databases: readonly (NamedDatabase | undefined)[];
+
+  /** Sends a task's request to a set, which answers with `visited`. */
+  visit: (task: number, place: number, user: number, about: number, step: number, call: number) => void;
+}
+
+/**
+ * What servers do with their tasks. A task keeps its thread while it waits for a core or another service, so a slow service
+ * blocks the threads of its callers.
+ *
+ *     arrive -> server chosen -> [queue] -> thread -> step by step: logic, wait, calls of its own -> answer
+ */
+export class Work {
+  private readonly options: WorkOptions;
+  private readonly sim: Simulation;
+  private readonly graph: ServiceGraph;
+  private readonly tasks: Tasks;
+  private readonly servers: Servers;
+  private readonly calls: Calls;
+  private readonly streams: readonly RandomStream[];
+  /** By place: current share of the tasks that does a part of the work. */
+  private readonly doneShare: Float64Array;
+  /** By place of a part with a rung: whether a group of servers leaves it out now. */
+  private readonly rungs = new Map<number, (group: number) => boolean>();
+  /** By kind of work: tasks that wait until a lock ends. */
+  private readonly locked = new WaitingLines();
+  /** By locked kind of work: its first place, and the number of its locks. */
+  private readonly locks = new Map<number, { start: number; count: number }>();
+  private readonly waitedHandler: number;
+
+  constructor(options: WorkOptions) {
+    const { sim, graph, tasks, servers, calls, streams } = options;
+    this.options = options;
+    this.sim = sim;
+    this.graph = graph;
+    this.tasks = tasks;
+    this.servers = servers;
+    this.calls = calls;
+    this.streams = streams;
+    this.doneShare = graph.share.slice();
+    this.waitedHandler = sim.register((task) => this.step(task), "service waits");
+  }
+
+  /** Gives a task that reaches its service to a server. */
+  arrive(task: number): void {
+    const service = this.graph.serviceOf[this.tasks.kind[task]];
+    const server = this.serverFor(task, service);
+    if (server === NOBODY) this.calls.reply(task, LOST);
+    else this.arriveAt(task, server, service);
+  }
+
+  /** The server that the balancer chooses for a task, or `NOBODY`. The call is open there until its caller closes it. */
+  serverFor(task: number, service: number): number {
+    const { tasks, servers } = this;
+    const server = this.choose(task, service);
+    if (server !== NOBODY && tasks.caller[task] !== GONE) {
+      servers.openCalls[server]++;
+      tasks.flags[task] |= BALANCED;
+    }
+    return server;
+  }
+
+  private choose(task: number, service: number): number {
+    const { tasks, servers, graph } = this;
+    // A pool with connections to each server has already chosen the server.
+    if (tasks.server[task] !== NOBODY) return tasks.server[task];
+    // The second try of a hedged call goes to another server.
+    const first = tasks.twinOf(task);
+    const busy = first === NOBODY ? NOBODY : tasks.server[first];
+    const { choose, routing } = graph.services[service];
+    const campus = routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS;
+    return servers.choose(tasks.group[task], choose, this.options.balancing, busy, campus);
+  }
+
+  arriveAt(task: number, server: number, service: number): void {
+    const { tasks, servers } = this;
+    const nowMs = this.sim.now;
+    const group = tasks.group[task];
+    servers.came[group] = servers.came[group] + 1;
+    tasks.server[task] = server;
+    if (servers.away[server] !== 0) {
+      this.calls.reply(task, LOST);
+      return;
+    }
+    tasks.arrivedMs[task] = nowMs;
+    if (!this.worksBadly(task, server, this.streams[service])) this.admit(task);
+  }
+
+  /** Starts a task on its server, queues it, or rejects it. */
+  admit(task: number): void {
+    const { tasks, servers, graph } = this;
+    const nowMs = this.sim.now;
+    const server = tasks.server[task];
+    const group = tasks.group[task];
+    const service = graph.serviceOf[tasks.kind[task]];
+    const control = servers.controls[server];
+    if (
+      control !== undefined &&
+      !control.admit(nowMs, this.options.balancing, this.priorityOf(task, service))
+    ) {
+      servers.turnedAway[group] = servers.turnedAway[group] + 1;
+      this.refuse(task, group);
+    } else if (servers.busy[server] < servers.threads[server]) this.start(task, server);
+    else if (servers.queue.length(server) < servers.queueMax[server]) servers.join(server, task, nowMs);
+    else {
+      control?.gone(nowMs);
+      if (graph.services[service].drops) this.drop(task, group);
+      else this.refuse(task, group);
+    }
+  }
+
+  /** Priority of the request for which the task works. A health check has the highest priority. */
+  private priorityOf(task: number, service: number): number {
+    const { tasks } = this;
+    const priorities = this.options.priorities[service];
+    if (priorities === undefined || tasks.caller[task] === CHECK) return 0;
+    return priorities.of(tasks.step[task], NO_ORDER, tasks.user[task], this.sim.now);
+  }
+
+  private refuse(task: number, group: number): void {
+    this.servers.refused[group] = this.servers.refused[group] + 1;
+    this.calls.reply(task, REFUSED);
+  }
+
+  /** Discards a task without an answer, because the queue is full. */
+  private drop(task: number, group: number): void {
+    this.servers.refused[group] = this.servers.refused[group] + 1;
+    this.tasks.rest(task);
+  }
+
+  /** Whether a fault of the server fails the task, keeps it, or leaves it unanswered. */
+  private worksBadly(task: number, server: number, stream: RandomStream): boolean {
+    const failShare = this.servers.failShare[server];
+    const silentShare = this.servers.silentShare[server];
+    if (failShare === 0 && silentShare === 0) return false;
+    if (this.options.frozen.keeps(task)) return true;
+    const draw = stream.uniform();
+    if (draw >= failShare + silentShare) return false;
+    if (draw < failShare) this.calls.reply(task, FAILED);
+    else this.tasks.rest(task);
+    return true;
+  }
+
+  /** Gives a task a thread, unless the overload control drops it at the head of the queue. */
+  private start(task: number, server: number): void {
+    const { tasks, servers } = this;
+    const nowMs = this.sim.now;
+    const control = servers.controls[server];
+    if (control !== undefined) {
+      const waitMs = nowMs - tasks.arrivedMs[task];
+      if (control.drops(waitMs, nowMs)) {
+        control.gone(nowMs);
+        this.refuse(task, tasks.group[task]);
+        return;
+      }
+      control.observe(waitMs, nowMs);
+    }
+    servers.takeThread(server, 1, nowMs);
+    tasks.flags[task] = tasks.flags[task] | HOLDS;
+    tasks.place[task] = this.graph.start[tasks.kind[task]];
+    this.step(task);
+  }
+
+  /** Does the work of a task until it has to wait. */
+  step(task: number): void {
+    const { tasks, graph } = this;
+    for (;;) {
+      const flags = tasks.flags[task];
+      const server = tasks.server[task];
+      if ((flags & (DEAD | HURT | CANCELS | FROZEN)) !== 0 && this.stops(task, server, flags)) return;
+      const place = tasks.place[task];
+      tasks.place[task] = place + 1;
+      switch (graph.verb[place]) {
+        case LOGIC:
+          tasks.needMs[task] =
+            this.draw(task, place) * this.servers.coreMs[server] * this.slower(server, place);
+          this.options.cores.use(task, server);
+          return;
+        case WAIT: {
+          const waitMs = this.draw(task, place) * this.slower(server, place);
+          this.sim.post(this.sim.now + waitMs, this.waitedHandler, task);
+          return;
+        }
+        case VISIT: {
+          const { visit } = this.options;
+          visit(
+            task,
+            graph.which[place],
+            tasks.user[task],
+            tasks.about[task],
+            tasks.step[task],
+            callNumber(tasks.call[task], place),
+          );
+          return;
+        }
+        case CALL:
+          tasks.open[task] = 1;
+          tasks.flags[task] = flags | ACTIVE;
+          this.calls.from(task, place);
+          break;
+        case ALL:
+          this.callAll(task, place, flags);
+          break;
+        case READ:
+          this.options.databases[graph.serviceOf[tasks.kind[task]]]?.read(task);
+          continue;
+        case COMMIT:
+          if (this.options.databases[graph.serviceOf[tasks.kind[task]]]?.commit(task)) continue;
+          return;
+        case LOCKED:
+          this.locked.join(tasks.kind[task], task);
+          return;
+        case PART:
+          if (!this.doesPart(task, place)) tasks.place[task] = place + 1 + graph.which[place];
+          continue;
+        default:
+          this.end(task, server);
+          return;
+      }
+      tasks.flags[task] = tasks.flags[task] & ~ACTIVE;
+      if (tasks.open[task] > 0) return;
+    }
+  }
+
+  /** Whether a task stops early: its server is lost or frozen, its caller has given up, or a call has failed. */
+  private stops(task: number, server: number, flags: number): boolean {
+    const { tasks } = this;
+    if ((flags & DEAD) !== 0) {
+      // The server was lost during a call to a server that was lost with it. The task's caller does not know yet.
+      if (tasks.caller[task] !== GONE) this.calls.leave(task, LOST);
+      tasks.rest(task);
+    } else if ((flags & FROZEN) !== 0) this.options.frozen.keeps(task);
+    else if (tasks.isCancelled(task, this.sim.now)) this.finish(task, server, TIMED_OUT);
+    else if ((flags & HURT) !== 0) this.finish(task, server, isFinal(tasks.about[task]) ? OK : FAILED);
+    else return false;
+    return true;
+  }
+
+  private callAll(task: number, place: number, flags: number): void {
+    const { tasks, graph } = this;
+    const calls = graph.which[place];
+    tasks.open[task] = calls;
+    tasks.flags[task] = flags | ACTIVE;
+    for (let i = 1; i <= calls; i++) this.calls.from(task, place + i);
+    tasks.place[task] = place + 1 + calls;
+  }
+
+  /** Records the end of a task's call. The task continues, or fails, when all its calls have ended. */
+  heard(task: number, ending: number, isOptional: boolean, degraded: boolean, about: number): void {
+    const { tasks } = this;
+    let flags = tasks.flags[task];
+    if (ending !== OK) flags |= isOptional ? DEGRADED : HURT;
+    else if (degraded) flags |= DEGRADED;
+    if (ending === OK && about !== NO_ORDER) {
+      tasks.about[task] = about;
+      if (isFinal(about)) flags |= HURT;
+    }
+    tasks.flags[task] = flags;
+    const open = tasks.open[task] - 1;
+    tasks.open[task] = open;
+    if (open === 0 && (flags & ACTIVE) === 0) this.step(task);
+  }
+
+  /** Continues a task after its visit to a set, which says what the request is about now; a final reply ends the request. */
+  visited(task: number, ending: number, degraded: boolean, about: number): void {
+    const { tasks } = this;
+    if (ending === OK) tasks.about[task] = about;
+    const more = (ending !== OK || isFinal(about) ? HURT : 0) | (degraded ? DEGRADED : 0);
+    tasks.flags[task] = tasks.flags[task] | more;
+    this.step(task);
+  }
+
+  private streamOf(task: number): RandomStream {
+    return this.streams[this.graph.serviceOf[this.tasks.kind[task]]];
+  }
+
+  private draw(task: number, place: number): number {
+    return (this.graph.law[place] as Distribution).sample(this.streamOf(task));
+  }
+
+  /** Factor by which faults slow a place of a server's work. */
+  private slower(server: number, place: number): number {
+    const { slower, slowParts } = this.servers;
+    if (slowParts.size === 0) return slower[server];
+    return slower[server] * (slowParts.get(server)?.get(this.graph.part[place]) ?? 1);
+  }
+
+  /** Whether a task does a part of the work. If operators or a rung have switched the part off, the answer is degraded. */
+  private doesPart(task: number, place: number): boolean {
+    const { tasks } = this;
+    const doneShare = this.doneShare[place];
+    const share = Math.max(this.graph.share[place], doneShare);
+    // The need for a part belongs to the request, but a switch that is partly off decides on each attempt.
+    const isOn = share * this.streamOf(task).uniform() < doneShare;
+    const call = callNumber(tasks.call[task], place);
+    if (drawOfRequest(this.options.salt, tasks.user[task], tasks.step[task], call) >= share) return false;
+    if (isOn && this.rungs.get(place)?.(tasks.group[task]) !== true) return true;
+    tasks.flags[task] |= DEGRADED;
+    return false;
+  }
+
+  /** Locks a table that a kind of work needs: its tasks take a thread, and wait for the end of the lock before they begin. */
+  lock(kind: number): void {
+    const { start, verb } = this.graph;
+    const lock = this.locks.get(kind);
+    this.locks.set(kind, { start: lock?.start ?? start[kind], count: (lock?.count ?? 0) + 1 });
+    start[kind] = verb.length - 1;
+  }
+
+  /** Removes one of the locks. After the last, all waiting tasks begin. */
+  unlock(kind: number): void {
+    const { tasks, graph, locked } = this;
+    const { start = 0, count = 0 } = this.locks.get(kind) ?? {};
+    if (count > 1) {
+      this.locks.set(kind, { start, count: count - 1 });
+      return;
+    }
+    this.locks.delete(kind);
+    graph.start[kind] = start;
+    for (let left = locked.length(kind); left > 0; left--) {
+      const task = locked.take(kind);
+      tasks.place[task] = start;
+      this.step(task);
+    }
+  }
+
+  /** Sets the share of the tasks that does a part of the work; default: as in the scenario. */
+  doPart(part: string, share?: number): void {
+    const { graph, doneShare } = this;
+    for (const [place, verb] of graph.verb.entries())
+      if (verb === PART && graph.part[place] === part) doneShare[place] = share ?? graph.share[place];
+  }
+
+  /** Lets a rung decide on a part of the work. */
+  leaveOut(part: string, isLeftOut: (group: number) => boolean): void {
+    const { graph } = this;
+    for (const [place, verb] of graph.verb.entries())
+      if (verb === PART && graph.part[place] === part) this.rungs.set(place, isLeftOut);
+  }
+
+  /** Answers a task whose work is done, after the delay that faults add. */
+  private end(task: number, server: number): void {
+    const delayMs = this.servers.delayMs[server];
+    if (delayMs === 0) {
+      this.finish(task, server, OK);
+      return;
+    }
+    this.sim.callAt(this.sim.now + delayMs, () => {
+      if ((this.tasks.flags[task] & DEAD) === 0) this.finish(task, server, OK);
+      else this.tasks.rest(task);
+    });
+  }
+
+  /** Tells the server that a task's caller has given up. A wait, such as for a query, ends at once. */
+  cancel(task: number): void {
+    const { tasks, graph } = this;
+    const flags = tasks.flags[task];
+    const verb = graph.verb[tasks.place[task] - 1];
+    if ((flags & (HOLDS | FROZEN)) !== HOLDS || (verb !== WAIT && verb !== LOCKED)) return;
+    // The event for the end of the wait is still scheduled, or the task still waits for the end of a lock.
+    tasks.flags[task] = flags | DEAD;
+    this.release(task, tasks.server[task]);
+  }
+
+  /** Frees a task's thread and answers. */
+  private finish(task: number, server: number, ending: number): void {
+    // The thread goes to the next task in the queue before the answer can cause another call.
+    this.release(task, server);
+    this.calls.reply(task, ending);
+  }
+
+  private release(task: number, server: number): void {
+    const { tasks, servers, sim } = this;
+    tasks.flags[task] = tasks.flags[task] & ~(HOLDS | HURT);
+    servers.takeThread(server, -1, sim.now);
+    servers.controls[server]?.ended(sim.now - tasks.arrivedMs[task], sim.now);
+    this.serveWaiting(server);
+  }
+
+  /** Gives a server's free threads to waiting tasks. */
+  serveWaiting(server: number): void {
+    const { tasks, servers, sim } = this;
+    // A task that needs no time ends within `start`. This loop passes its thread on, without recursion.
+    if (servers.calling[server] === 1) return;
+    servers.calling[server] = 1;
+    while (servers.queue.length(server) > 0 && servers.busy[server] < servers.threads[server]) {
+      const task = servers.call(server, sim.now);
+      if (tasks.isCancelled(task, sim.now)) {
+        servers.controls[server]?.gone(sim.now);
+        this.calls.reply(task, TIMED_OUT);
+      } else this.start(task, server);
+    }
+    servers.calling[server] = 0;
+  }
+}

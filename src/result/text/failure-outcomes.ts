@@ -1,0 +1,26 @@
+import type { FailureVerdict } from "../ask/failure-verdicts.ts";
+
+interface OutcomeWords {
+  readonly heading: string;
+  /** A clause that follows the heading. */
+  readonly meaning: string;
+}
+
+/** The outcomes of a single failure as every output names them. The keys are the values of JSON and of `failures.accept[].as`. */
+export const OUTCOMES: Readonly<Record<FailureVerdict, OutcomeWords>> = {
+  "stays down": { heading: "No recovery", meaning: "the outage continues after the component is back" },
+  "loses data": { heading: "Data loss", meaning: "accepted writes or messages are lost permanently" },
+  spreads: { heading: "Cascading failure", meaning: "requests that do not need the component fail, too" },
+  "spare fails": {
+    heading: "Redundancy fails",
+    meaning: "the remaining components or the fallback do not cope",
+  },
+  "short gap": {
+    heading: "Brief errors",
+    meaning: "errors occur at first, but stop before the component is back",
+  },
+  "no spare": { heading: "No fallback", meaning: "requests that need the component fail until it is back" },
+  degrades: { heading: "Degraded", meaning: "responses are slow or incomplete, or messages are late" },
+  "no harm": { heading: "No impact", meaning: "users notice nothing" },
+  "not in use": { heading: "Not in use", meaning: "no traffic reaches the component, so nothing was tested" },
+};

@@ -1,0 +1,51 @@
+/** The only wording of a fault's size, for the texts of scenarios and of results. */
+import { durationText, factorText, percentText, wholeText } from "../number-text.ts";
+
+/** The keys of a fault in its scenario. */
+export type FaultKeys = Readonly<Record<string, unknown>>;
+
+/** "all calls", "30 % of calls" */
+export const portionText = (share: number, things: string): string =>
+  share === 1 ? `all ${things}` : `${percentText(share)} of ${things}`;
+
+export const timesSlower = (factor: number): string =>
+  `${Number.isInteger(factor) ? wholeText(factor) : factorText(factor)} times slower than normal`;
+
+const bandwidthLeft = (share: number): string | false =>
+  share < 1 && `${percentText(share)} of its bandwidth left`;
+
+/** What a fault with the key `share` does to that share. */
+const SHARES: Readonly<Record<string, (share: number) => string>> = {
+  loseMessages: (share) => `${portionText(share, "messages")} lost`,
+  duplicateMessages: (share) => `${portionText(share, "messages")} delivered twice`,
+  loseCallCache: (share) => `${portionText(share, "cache entries")} lost`,
+};
+
+/** The keys that set a fault's size. */
+const SIZES: Readonly<Record<string, (value: number, kind: string) => string | false>> = {
+  capacity: bandwidthLeft,
+  bandwidth: bandwidthLeft,
+  factor: timesSlower,
+  slower: timesSlower,
+  delay: (ms) => `calls take ${durationText(ms)} longer`,
+  lag: (ms) => `${durationText(ms)} of extra lag`,
+  extraDelay: (ms) => `${durationText(ms)} of extra delay`,
+  extraRtt: (ms) => `${durationText(ms)} of extra round-trip time`,
+  failures: (share) => `${portionText(share, "calls")} fail`,
+  silent: (share) => `${portionText(share, "calls")} get no response`,
+  loss: (share, kind) =>
+    kind === "degradeCalls" ? `${portionText(share, "calls")} dropped` : `${percentText(share)} packet loss`,
+  share: (share, kind) => SHARES[kind]?.(share) ?? false,
+  down: (ms) => `down for ${durationText(ms)}`,
+  up: (ms) => `then up for ${durationText(ms)}`,
+};
+
+/** "calls take 20 s longer"; empty for a fault without a size, such as a cut line. */
+export function faultSize(keys: FaultKeys): string {
+  const sizes = Object.entries(SIZES).flatMap(([key, textOf]) => {
+    const value = keys[key];
+    return (typeof value === "number" && value > 0 && textOf(value, String(keys.kind))) || [];
+  });
+  const only = typeof keys.part === "string" && sizes.length > 0 ? ` (only its work “${keys.part}”)` : "";
+  return `${sizes.join(", ")}${only}`;
+}

@@ -1,0 +1,409 @@
+import { transpose } from "d3-array";
+import { nextFaultMs } from "../../model/faults/incidents.ts";
+import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
+import {
+  BLAST_WINDOW_MS,
+  END_ANSWERED,
+  ENDS,
+  FIRST_CALL_FAILED,
+  INSIDE,
+  OUTSIDE,
+  UNSEEN,
+} from "../../model/measure/blast-counts.ts";
+import type { Latencies } from "../../model/measure/latencies.ts";
+import { missedBefore } from "../../model/access/access-layer.ts";
+import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import type { FaultHarm, Result } from "../../result/result.ts";
+import { isRemembered, isWithin } from "../../scenario/names.ts";
+import { wordsOf } from "../../scenario/parts/faults.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { WindowedCounts } from "../../stats/time-series.ts";
+import { collectSurvivors } from "./collect-survivors.ts";
+import { harmOfFault, isOutage } from "../fault-impact.ts";
+
+type Incidents = NonNullable<Result["incidents"]>;
+type Parts = Result["series"]["parts"];
+
+/** A route has recovered after this many seconds without an outage. */
+const CALM_WINDOWS = 10;
+
+/**
+ * The effect of each fault: when it was detected and avoided, when users had recovered, the affected requests, and which parts took over.
+ */
+export function collectIncidents(
+  world: WorldSnapshot,
+  series: Result["series"],
+  latencies: Latencies,
+): Incidents {
+  const { scenario, startMs, fromMs, k } = world.params;
+  const { parts } = series;
+  return world.incidents
+    .filter(
+      ({ atMs, untilMs }) =>
+        isWithin(atMs, untilMs, { fromMs, toMs: world.nowMs }) || isRemembered(scenario, atMs, fromMs),
+    )
+    .map((incident) => {
+      const { kind, part, text, atMs, untilMs } = incident;
+      const windows = mergedWindows(incident);
+      const sum = (column: number) =>
+        windows.reduce((total, window) => total + (window[column] as number), 0);
+      const sinceMs = findableFromMs(world, incident);
+      const moments = momentsOf(world, incident, sinceMs, parts);
+      const { avoidedAfterMs } = moments;
+      const late = lateMessages(world, incident);
+      const missed = withoutAccess(world, incident);
+      const update = updateDuration(world, incident);
+      // A rolling update has no end of its own. Its last server may still be slow for a while.
+      const warmMs = scenario.services?.[incident.service ?? ""]?.start.for ?? 0;
+      const endMs =
+        untilMs ?? (update.updatedAfterMs == null ? undefined : atMs + update.updatedAfterMs + warmMs);
+      const own = avoidedAfterMs === null ? windows.length : windowsUntilRerouted(world, incident, windows);
+      const harms = harmOfFault(
+        world,
+        { ...incident, ...(endMs !== undefined && { untilMs: endMs }) },
+        series,
+        {
+          rows: windows.slice(0, own),
+          missed,
+          late,
+          latencies,
+        },
+      );
+      return {
+        kind,
+        part,
+        text,
+        words: wordsOf(incident),
+        atMs,
+        untilMs: untilMs ?? null,
+        ...update,
+        ...moments,
+        recoveredAfterMs:
+          incident.counts.length === 0
+            ? endOfHarm(harms.unanswered ?? harms.harm, atMs, world.params)
+            : recovery(windows, own, Math.max(0, startMs - atMs)),
+        touched: {
+          requests: k * sum(INSIDE + FIRST_CALL_FAILED),
+          membersUnseen: k * sum(UNSEEN),
+          attemptsWithoutAccess: k * missed,
+          ...messagesLost(parts, world.params.fromMs, incident),
+          ...(part === "wallet"
+            ? { creditsLate: k * sumOf(late.find(({ queue }) => queue === part)?.counts) }
+            : {}),
+        },
+        ...harms,
+        blast: incident.counts.length === 0 ? null : blastOf(world, incident, windows),
+        survivors: collectSurvivors(
+          world,
+          incident,
+          avoidedAfterMs === null ? null : sinceMs + avoidedAfterMs,
+          parts,
+        ),
+      };
+    });
+}
+
+/** How long a rolling update took, until the last region and shard had only new servers. */
+function updateDuration(
+  { edges, params }: WorldSnapshot,
+  { kind, service = "", atMs }: IncidentSnapshot,
+): Pick<Incidents[number], "updatedAfterMs"> {
+  if (kind !== "restartServers") return {};
+  const place = Object.keys(params.scenario.services ?? {}).indexOf(service);
+  const spans = edges
+    .flatMap(({ services }) => services?.updates[place] ?? [])
+    .flatMap((updates) => updates.find((update) => update.atMs === atMs) ?? []);
+  if (spans.length === 0) return {};
+  const ends = spans.map(({ untilMs }) => untilMs ?? Number.POSITIVE_INFINITY);
+  const lastMs = Math.max(...ends);
+  return { updatedAfterMs: lastMs === Number.POSITIVE_INFINITY ? null : lastMs - atMs };
+}
+
+const sumOf = (counts: readonly number[] = []): number => counts.reduce((total, count) => total + count, 0);
+
+/**
+ * When a fault could first be detected. Failed calls reveal a broken set, so not before the traffic begins; hello messages reveal a broken
+ * line at any time.
+ */
+function findableFromMs({ params }: WorldSnapshot, { atMs, lines }: IncidentSnapshot): number {
+  return lines === undefined ? Math.max(atMs, params.startMs) : atMs;
+}
+
+/** Counts of all regions together, one row a second from the start of the fault. */
+function mergedWindows({ counts }: IncidentSnapshot): number[][] {
+  const regions = counts.map(WindowedCounts.of);
+  const rows = Math.max(0, ...regions.map(({ windows }) => windows));
+  const columns = regions[0]?.columns ?? 0;
+  return Array.from({ length: rows }, (_, row) =>
+    Array.from({ length: columns }, (_, column) =>
+      regions.reduce((total, windows) => total + windows.at(column, row), 0),
+    ),
+  );
+}
+
+const endedRequests = (window: readonly number[], side: number) =>
+  ENDS.reduce((total, _, end) => total + (window[side + end] as number), 0);
+
+/** Share of the requests that ended without an answer; 0 without any. */
+function unanswered(window: readonly number[], side: number): number {
+  const all = endedRequests(window, side);
+  return all > 0 ? 1 - (window[side + END_ANSWERED] as number) / all : 0;
+}
+
+/** Whether clearly more requests went unanswered inside the blast radius than outside. */
+const isAffected = (window: readonly number[]): boolean =>
+  isOutage(unanswered(window, INSIDE), unanswered(window, OUTSIDE));
+
+/**
+ * The number of seconds that belong to the fault of a line: until the backup route has ended the outage. A later outage belongs to the
+ * fault, too, as the backup may be too small, unless another fault came in between. Faults of other parts keep all seconds.
+ */
+function windowsUntilRerouted(
+  world: WorldSnapshot,
+  incident: IncidentSnapshot,
+  windows: readonly (readonly number[])[],
+): number {
+  const { lines, atMs } = incident;
+  const switchedMs = lines && latestEventMs(world, incident, ["switch"], [lines.route], "last");
+  if (switchedMs == null) return windows.length;
+  const windowOf = (ms: number) => Math.ceil((ms - atMs) / BLAST_WINDOW_MS);
+  const starts = world.incidents.filter((other) => other.atMs > atMs).map((other) => windowOf(other.atMs));
+  let end = windowOf(switchedMs) + CALM_WINDOWS;
+  for (let from = end; from < windows.length; from += CALM_WINDOWS) {
+    const to = from + CALM_WINDOWS;
+    if (end < from && starts.some((start) => start < to)) break;
+    if (isAffected(transpose<number>(windows.slice(from, to)).map((column) => sumOf(column)))) end = to;
+  }
+  return end;
+}
+
+/**
+ * End of the last affected second, without time before the traffic; 0 if there is none, null if the last second is affected.
+ *
+ * @param own number of the seconds that belong to the fault
+ */
+function recovery(windows: readonly (readonly number[])[], own: number, quietMs: number): number | null {
+  const last = windows.slice(0, own).findLastIndex(isAffected);
+  const lastSeen = windows.findLastIndex((window) => endedRequests(window, INSIDE) > 0);
+  return last >= 0 && last === lastSeen ? null : Math.max(0, (last + 1) * BLAST_WINDOW_MS - quietMs);
+}
+
+/** For a fault without a blast radius: the time until its last unanswered request; null if that came with the end of the traffic. */
+function endOfHarm(harm: FaultHarm, atMs: number, { startMs, toMs }: WorldSnapshot["params"]): number | null {
+  if (harm.kind !== "unanswered" || harm.count === 0) return 0;
+  const endMs = harm.fromMs + harm.counts.length * harm.windowMs;
+  return endMs >= toMs ? null : endMs - Math.max(atMs, startMs);
+}
+
+/** Requests that ended while the fault lasted, inside and outside its blast radius. */
+function blastOf(
+  world: WorldSnapshot,
+  { sets, atMs, untilMs }: IncidentSnapshot,
+  windows: readonly (readonly number[])[],
+): NonNullable<Incidents[number]["blast"]> {
+  const { k } = world.params;
+  const lasted = Math.ceil(((untilMs ?? world.nowMs) - atMs) / BLAST_WINDOW_MS);
+  const side = (first: number) => {
+    const [answered = 0, refused = 0, failed = 0, later = 0] = ENDS.map((_, end) =>
+      windows.slice(0, lasted).reduce((total, window) => total + (window[first + end] as number), 0),
+    );
+    const requests = answered + refused + failed + later;
+    return {
+      requests: k * requests,
+      answered: k * answered,
+      refused: k * refused,
+      later: k * later,
+      failed: k * failed,
+      availability: requests > 0 ? answered / requests : null,
+    };
+  };
+  const inside = side(INSIDE);
+  const outside = side(OUTSIDE);
+  const all = inside.requests + outside.requests;
+  const present = world.plan.sets.filter(({ joinsAtMs }) => joinsAtMs <= atMs);
+  const broken = present.filter(({ index }) => sets.includes(index));
+  return {
+    share: all > 0 ? inside.requests / all : null,
+    theory: sets.length > 0 ? broken.length / present.length : null,
+    inside,
+    outside,
+  };
+}
+
+function momentsOf(
+  world: WorldSnapshot,
+  incident: IncidentSnapshot,
+  sinceMs: number,
+  series: Parts,
+): Pick<Incidents[number], "foundAfterMs" | "avoidedAfterMs" | "returnedAfterMs" | "maskedSets"> {
+  const { atMs, lines } = incident;
+  const first = (kinds: readonly TimelineKind[], parts: readonly string[], isCounted?: IsCounted) =>
+    timeSince(sinceMs, latestEventMs(world, incident, kinds, parts, "first", isCounted));
+  const last = (kinds: readonly TimelineKind[], parts: readonly string[], isCounted?: IsCounted) =>
+    timeSince(atMs, latestEventMs(world, incident, kinds, parts, "last", isCounted));
+  if (lines !== undefined) {
+    return {
+      foundAfterMs: first(["detect"], lines.ids),
+      avoidedAfterMs: first(["switch"], [lines.route], (entry) => isWayOut(world, entry)),
+      returnedAfterMs: last(["switchBack"], [lines.route]),
+    };
+  }
+  const { sets, service } = incident;
+  const parts = service === undefined ? sets.map((set) => world.plan.sets[set]?.name ?? "") : [service];
+  // Servers that fail their checks later, or when a campus is lost, have another fault.
+  const lostCampuses = world.incidents.filter((other) => other.idcs !== undefined && other.atMs > atMs);
+  const endMs = Math.min(
+    incident.untilMs ?? Number.POSITIVE_INFINITY,
+    ...lostCampuses.map((other) => other.atMs),
+  );
+  const isOwn: IsCounted = (entry) => service === undefined || entry.atMs <= endMs;
+  const maskedSets = incident.cells.filter((set) => first(["mask"], [set], isOwn) !== null);
+  if (maskedSets.length > 0) {
+    const foundAfterMs = first(["mask"], maskedSets, isOwn);
+    const avoidedAfterMs = maskedSets.length === incident.cells.length ? foundAfterMs : null;
+    return { foundAfterMs, avoidedAfterMs, returnedAfterMs: last(["unmask"], maskedSets), maskedSets };
+  }
+  const maskedAfterMs = first(["mask"], parts, isOwn);
+  const isAsked = maskedAfterMs !== null && getsRequests(world, incident, sinceMs + maskedAfterMs, series);
+  // A later fault of another part may take the same servers out again, if their checks need that part.
+  const isOfLaterFault: IsCounted = (entry) =>
+    !isOwn(entry) && world.incidents.some((other) => other.atMs >= endMs && other.atMs <= entry.atMs);
+  const maskedAgainMs = latestEventMs(world, incident, ["mask"], parts, "first", isOfLaterFault);
+  const isBefore: IsCounted = (entry) => entry.atMs < (maskedAgainMs ?? Number.POSITIVE_INFINITY);
+  return {
+    foundAfterMs: first(["mask", "detect"], parts, isOwn),
+    avoidedAfterMs: isAsked ? null : maskedAfterMs,
+    returnedAfterMs: last(["unmask"], parts, isBefore) ?? last(["unmask"], parts),
+  };
+}
+
+/** Whether all servers of a faulty service got requests again before the fault ended, as they do if too many fail their health checks. */
+function getsRequests(
+  { params, nowMs }: WorldSnapshot,
+  { service, untilMs = nowMs }: IncidentSnapshot,
+  maskedMs: number,
+  { services = {} }: Parts,
+): boolean {
+  const own = Object.entries(services).flatMap(([part, { serversLeftOut = [] }]) =>
+    part.split(/[:/]/)[0] === service ? [serversLeftOut] : [],
+  );
+  const first = Math.ceil((maskedMs - params.fromMs) / PART_WINDOW_MS);
+  const end = Math.floor((untilMs - params.fromMs) / PART_WINDOW_MS);
+  return (own[0] ?? []).some((_, w) => w >= first && w < end && own.every((out) => out[w] === 0));
+}
+
+type IsCounted = (entry: TimelineEntry) => boolean;
+
+/** Whether a route switched to a working path. If all of its lines are cut, there is none. */
+function isWayOut({ incidents }: WorldSnapshot, { atMs: nowMs, to }: TimelineEntry): boolean {
+  return (
+    to !== null &&
+    !incidents.some(
+      ({ lines, atMs, untilMs = Number.POSITIVE_INFINITY }) =>
+        to !== undefined && lines?.ids.includes(to) === true && atMs <= nowMs && nowMs < untilMs,
+    )
+  );
+}
+
+function timeSince(sinceMs: number, atMs: number | null): number | null {
+  return atMs === null ? null : atMs - sinceMs;
+}
+
+/**
+ * When the last observer logged an event of these kinds [ms]; null if none did. For each part and observer, `which` selects the first
+ * event, or the last event before another fault of the part.
+ */
+function latestEventMs(
+  world: WorldSnapshot,
+  incident: IncidentSnapshot,
+  kinds: readonly TimelineKind[],
+  parts: readonly string[],
+  which: "first" | "last",
+  isCounted: IsCounted = () => true,
+): number | null {
+  const { atMs } = incident;
+  const times = parts.flatMap((part) => {
+    const nextMs = nextFaultMs(world.incidents, atMs, part);
+    return world.timelines.flatMap(({ entries }) => {
+      const seen = entries.filter(
+        (e) => e.part === part && kinds.includes(e.kind) && e.atMs >= atMs && e.atMs < nextMs && isCounted(e),
+      );
+      const entry = which === "first" ? seen[0] : seen.at(-1);
+      return entry === undefined ? [] : [entry.atMs];
+    });
+  });
+  return times.length === 0 ? null : Math.max(...times);
+}
+
+/** Attempts that found no access server in the campuses that this fault disabled. */
+function withoutAccess(world: WorldSnapshot, incident: IncidentSnapshot): number {
+  const { idcs = [], atMs } = incident;
+  return world.edges
+    .flatMap(({ access }) =>
+      access.clusters.map((cluster) =>
+        idcs.includes(cluster.idc)
+          ? missedBefore(cluster, nextFaultMs(world.incidents, atMs, cluster.idc)) -
+            missedBefore(cluster, atMs)
+          : 0,
+      ),
+    )
+    .reduce((total, missed) => total + missed, 0);
+}
+
+/** Messages that the links of the faulty carrier lost during the fault. */
+function messagesLost(
+  { carriers = {} }: Parts,
+  fromMs: number,
+  { part, atMs, untilMs = Number.POSITIVE_INFINITY }: IncidentSnapshot,
+): { messagesLost?: number } {
+  const lost = carriers[part]?.lostCount;
+  if (lost === undefined) return {};
+  const within = lost.filter((_, window) => {
+    const startMs = fromMs + window * PART_WINDOW_MS;
+    return startMs + PART_WINDOW_MS > atMs && startMs < untilMs;
+  });
+  return { messagesLost: within.reduce<number>((total, count) => total + (count ?? 0), 0) };
+}
+
+/**
+ * Late and missing messages, by part window in which they were due: of the fault's own queue until its next fault, otherwise of all queues
+ * without faults of their own, until no more messages are late.
+ */
+function lateMessages(world: WorldSnapshot, { part, atMs, untilMs }: IncidentSnapshot): LateMessages[] {
+  const { incidents, params, nowMs } = world;
+  const windowOf = (ms: number) => Math.max(0, Math.floor((ms - params.fromMs) / PART_WINDOW_MS));
+  const first = windowOf(atMs);
+  return queuesOf(world).flatMap(({ queue, counts }) => {
+    const faults = incidents.filter((other) => other.part === queue);
+    // Messages that were late before have another cause.
+    if (queue !== part && (faults.length > 0 || (counts[first - 1] ?? 0) > 0)) return [];
+    // Messages count when they are due, so those of an earlier fault may fall into the time of the next one.
+    const due = Math.floor(
+      (queuesByName(params.scenario.queues).get(queue)?.allowedLag ?? 0) / PART_WINDOW_MS,
+    );
+    const from = first + (queue === part && faults.some((other) => other.atMs < atMs) ? due : 0);
+    const next = faults.filter((other) => other.atMs > atMs).map((other) => windowOf(other.atMs) + due);
+    const over = counts.findIndex((count, w) => w > windowOf(untilMs ?? nowMs) && count === 0);
+    const end = queue === part ? Math.min(...next) : over < 0 ? counts.length : over;
+    return [{ queue, counts: counts.map((count, w) => (w < from || w >= end ? 0 : count)) }];
+  });
+}
+
+interface LateMessages {
+  readonly queue: string;
+  readonly counts: readonly number[];
+}
+
+/** Late messages of each queue, over all sets. */
+function queuesOf({ idcs }: WorldSnapshot): LateMessages[] {
+  const books = idcs.flatMap(({ cells }) => cells.flatMap((cell) => cell.books));
+  return [...new Set(books.map(({ name }) => name))].map((queue) => {
+    const all = books.flatMap(({ name, centre }) => (name === queue ? [centre.lateByWindow] : []));
+    const windows = Math.max(...all.map(({ length }) => length));
+    const counts = Array.from({ length: windows }, (_, w) =>
+      all.reduce((sum, late) => sum + (late[w] ?? 0), 0),
+    );
+    return { queue, counts };
+  });
+}

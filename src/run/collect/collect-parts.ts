@@ -1,0 +1,333 @@
+import { BACKLOGS } from "../../model/assembly/services.ts";
+import { COLUMNS, OFFERED } from "../../model/measure/step-counts.ts";
+import { SHAKE } from "../../model/base/step.ts";
+import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
+import type { Result, TimelineEvent } from "../../result/result.ts";
+import { queuesByName } from "../../scenario/parts/queues.ts";
+import { locationOfCampus } from "../../scenario/places/locations.ts";
+import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import { type CollectedDatabase, seriesOfDatabases } from "../databases/collect-databases.ts";
+
+type Parts = Result["series"]["parts"];
+
+/** The series of all parts, and the totals over several parts. */
+export function collectParts(world: WorldSnapshot, databases: readonly CollectedDatabase[]): Parts {
+  const regions: Parts[string] = {};
+  const parts: Parts = { regions };
+  for (const series of world.series) {
+    for (const [family, members] of series.values) {
+      if (family === BACKLOGS) continue;
+      const into = parts[family] ?? {};
+      parts[family] = into;
+      for (const [part, metrics] of members) into[part] = fullest(into[part], Object.fromEntries(metrics));
+    }
+  }
+  const refusing = Object.entries(parts.connections ?? {}).filter(([, { crowdedOutCount }]) =>
+    crowdedOutCount?.some(Boolean),
+  );
+  if (refusing.length > 0) parts.connections = Object.fromEntries(refusing);
+  else delete parts.connections;
+  for (const partners of [parts.partners ?? {}, parts.bank ?? {}, parts.connections ?? {}])
+    for (const [name, metrics] of Object.entries(partners)) partners[name] = withCrowdedOutShare(metrics);
+  const queues = parts.queues ?? {};
+  const windows = Math.max(
+    0,
+    ...Object.values(queues).map((queue) => queue.depth?.length ?? 0),
+    databases.length === 0 ? 0 : (Object.values(parts.services ?? {})[0]?.callsRps?.length ?? 0),
+  );
+  for (const edge of world.edges) regions[edge.name] = offeredShakes(world, edge, windows);
+  const books = [...queuesByName(world.params.scenario.queues).keys()];
+  for (const name of books) {
+    const sameBook = Object.entries(queues).filter(([queue]) => queue.endsWith(`/${name}`));
+    if (sameBook.length > 0)
+      queues[name] = totalOf(
+        sameBook.map(([, metrics]) => metrics),
+        windows,
+      );
+  }
+  parts.queues = queues;
+  const owed = Object.values(parts.money ?? {});
+  const overdueCredits = overdueRecords(world, "wallet", windows);
+  parts.money = {
+    all: { ...(owed.length > 0 ? owedOf(owed, windows) : {}), overdueCredits },
+  };
+  parts.books = Object.fromEntries(
+    books
+      .filter((name) => queues[name] !== undefined)
+      .map((name) => [
+        name,
+        { overdueCount: name === "wallet" ? overdueCredits : overdueRecords(world, name, windows) },
+      ]),
+  );
+  for (const { family, part, metrics } of seriesOfDatabases(databases, windows))
+    parts[family] = { ...parts[family], [part]: metrics };
+  const staleness = Object.values(parts.staleness ?? {});
+  if (staleness.length > 0) parts.staleness = { all: staleReads(staleness, windows) };
+  markMasks(world, parts.sets ?? {}, windows);
+  return parts;
+}
+
+type Metrics = Parts[string][string];
+
+/** Counts of the calls that each district makes to a partner. */
+const OF_CALLERS = ["calledCount", "crowdedOutCount"];
+
+/** Merges the series of a part that several districts use: it is as full as in the district where it is fullest. Their calls add up. */
+function fullest(there: Metrics | undefined, other: Metrics): Metrics {
+  if (there === undefined) return other;
+  const names = new Set([...Object.keys(there), ...Object.keys(other)]);
+  return Object.fromEntries(
+    Array.from(names, (name) => {
+      const [a, b] = [there[name], other[name]];
+      const merge = OF_CALLERS.includes(name) ? bothValues : higherValue;
+      return [name, a?.map((value, i) => merge(value, b?.[i] ?? null)) ?? b ?? []];
+    }),
+  );
+}
+
+/** Replaces the number of calls to a partner by the share of them that it had no room for. */
+function withCrowdedOutShare({ calledCount, crowdedOutCount = [], ...others }: Metrics): Metrics {
+  const crowdedOutShare = calledCount?.map((calls, i) => (calls ? (crowdedOutCount[i] ?? 0) / calls : null));
+  return crowdedOutShare === undefined ? others : { ...others, crowdedOutShare, crowdedOutCount };
+}
+
+const bothValues = (a: number | null, b: number | null): number => (a ?? 0) + (b ?? 0);
+
+const higherValue = (a: number | null, b: number | null): number | null =>
+  a === null ? b : b === null ? a : Math.max(a, b);
+
+/**
+ * First attempts of shakes by the window in which a region's handsets sent them. They are counted after the run, because at the end of a
+ * window the last attempts are still in transit.
+ */
+function offeredShakes({ params }: WorldSnapshot, edge: EdgeSnapshot, windows: number): Metrics {
+  const counts = edge.counts.map((requestCounts) => requestCounts.windows.column(SHAKE * COLUMNS + OFFERED));
+  const offeredShakesRps = Array.from({ length: windows }, (_, i) => {
+    const first = (params.fromMs + i * PART_WINDOW_MS) / STEP_WINDOW_MS;
+    const sent = counts.flatMap((column) => [
+      ...column.slice(first, first + PART_WINDOW_MS / STEP_WINDOW_MS),
+    ]);
+    return (1000 * params.k * sent.reduce((sum, count) => sum + count, 0)) / PART_WINDOW_MS;
+  });
+  return { offeredShakesRps };
+}
+
+/** Combines a metric of many parts window by window, starting from 0. Missing values count as 0. */
+function combineMetric(
+  parts: readonly Metrics[],
+  metric: string,
+  windows: number,
+  join: (a: number, b: number) => number,
+): number[] {
+  return Array.from({ length: windows }, (_, i) =>
+    parts.reduce((total, part) => join(total, part[metric]?.[i] ?? 0), 0),
+  );
+}
+
+function summed(parts: readonly Metrics[], metric: string, windows: number): number[] {
+  return combineMetric(parts, metric, windows, (a, b) => a + b);
+}
+
+/** The sum of all sets' queues; the age is the oldest of all. */
+function totalOf(queues: readonly Metrics[], windows: number): Metrics {
+  const publishedRps = summed(queues, "publishedRps", windows);
+  const refusedRps = summed(queues, "refusedRps", windows);
+  const isBounded = queues.some((queue) => queue.placesUtilisation !== undefined);
+  const refuses = queues.some((queue) => queue.refusedRps !== undefined);
+  return {
+    depth: summed(queues, "depth", windows),
+    ...(queues.some(({ ready }) => ready !== undefined) && { ready: summed(queues, "ready", windows) }),
+    publishedRps,
+    creditedRps: summed(queues, "creditedRps", windows),
+    oldestAgeMs: combineMetric(queues, "oldestAgeMs", windows, Math.max),
+    peakAgeMs: combineMetric(queues, "peakAgeMs", windows, Math.max),
+    utilisation: summed(queues, "utilisation", windows).map((sum) => sum / queues.length),
+    ...(isBounded && { placesUtilisation: combineMetric(queues, "placesUtilisation", windows, Math.max) }),
+    ...(refuses && {
+      refusedRps,
+      refusedShare: refusedRps.map((rate, i) => (rate > 0 ? rate / (rate + (publishedRps[i] ?? 0)) : 0)),
+    }),
+  };
+}
+
+/** Money and credits that were opened but not yet credited at the end of each window, over all campuses. */
+function owedOf(idcs: readonly Metrics[], windows: number): Metrics {
+  return {
+    owedFen: summed(idcs, "owedFen", windows),
+    owedCredits: summed(idcs, "owedCredits", windows),
+  };
+}
+
+/** Reads over all campuses, and the share of stale reads; null without reads. */
+function staleReads(idcs: readonly Metrics[], windows: number): Metrics {
+  const reads = summed(idcs, "reads", windows);
+  const stale = summed(idcs, "staleReads", windows);
+  const staleShare = reads.map((all, i) => (all > 0 ? (stale[i] as number) / all : null));
+  return { reads, staleReads: stale, oldReads: summed(idcs, "oldReads", windows), staleShare };
+}
+
+/** Records of a book missing for longer than allowed, at the end of each window. */
+function overdueRecords(world: WorldSnapshot, name: string, windows: number): number[] {
+  const all = new Array<number>(windows).fill(0);
+  for (const cell of world.idcs.flatMap((idc) => idc.cells)) {
+    const series = cell.books.find((book) => book.name === name)?.centre.overdue ?? [];
+    for (let i = 0; i < windows; i++) {
+      all[i] = (all[i] as number) + world.params.k * (series[i] ?? 0);
+    }
+  }
+  return all;
+}
+
+/** Share of each window in which a set was masked by its own region, the only one that creates orders there. */
+function markMasks(world: WorldSnapshot, sets: Parts[string], windows: number): void {
+  const masks = world.timelines.map(({ entries }) => withEnds(entries).filter(({ kind }) => kind === "mask"));
+  for (const { name, region } of world.plan.sets) {
+    const masked = new Array<number>(windows).fill(0);
+    for (const { part, atMs, untilMs } of masks[region] ?? []) {
+      const span = { fromMs: atMs, toMs: untilMs ?? Number.POSITIVE_INFINITY };
+      if (part === name) addSpan(masked, span, world.params.fromMs);
+    }
+    const metrics = sets[name];
+    if (metrics !== undefined) metrics.maskedShare = masked;
+  }
+}
+
+interface Span {
+  fromMs: number;
+  toMs: number;
+}
+
+function addSpan(windows: number[], span: Span, originMs: number): void {
+  for (let i = 0; i < windows.length; i++) {
+    const fromMs = originMs + i * PART_WINDOW_MS;
+    const overlapMs = Math.min(span.toMs, fromMs + PART_WINDOW_MS) - Math.max(span.fromMs, fromMs);
+    if (overlapMs > 0) windows[i] = (windows[i] as number) + overlapMs / PART_WINDOW_MS;
+  }
+}
+
+/** The entries of all logs, sorted by time, then by district. */
+export function mergeTimelines(logs: WorldSnapshot["timelines"]): TimelineEvent[] {
+  return logs.flatMap(({ entries }) => withEnds(entries)).sort((a, b) => a.atMs - b.atMs);
+}
+
+/** All events by time: phases, faults, masks, switches, rungs, and when all money had arrived. */
+export function collectTimeline(
+  world: WorldSnapshot,
+  failovers: NonNullable<Result["failovers"]>,
+  databases: readonly CollectedDatabase[],
+): TimelineEvent[] {
+  const { shakes, sends, own, fromMs } = world.params;
+  const curves = [shakes, sends, ...(own?.curves ?? [])];
+  const phases = curves
+    .flatMap((curve) => curve?.phases ?? [])
+    .map((phase): TimelineEvent => {
+      return { atMs: phase.fromMs, untilMs: phase.toMs, kind: "phase", part: phase.name, text: phase.name };
+    });
+  return [
+    ...phases,
+    ...mergeTimelines(world.timelines),
+    ...failoverEvents(failovers),
+    ...databases.flatMap(({ events }) => events),
+    ...moneyEvents(world),
+  ]
+    .filter(({ atMs, untilMs = atMs }) => (untilMs === null || untilMs >= fromMs) && atMs <= world.nowMs)
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+function moneyEvents(world: WorldSnapshot): TimelineEvent[] {
+  const centres = world.idcs.flatMap((idc) => idc.cells.map((cell) => cell.wallet.centre));
+  const wrong = centres.map(({ wrongFirstAtMs }) => wrongFirstAtMs).filter((atMs) => atMs !== null);
+  if (wrong.length === 0) return [];
+  const events: TimelineEvent[] = [
+    { atMs: Math.min(...wrong), kind: "moneyWrong", part: "wallet", text: "first late payment" },
+  ];
+  const right = centres.map(({ rightAgainAtMs }) => rightAgainAtMs).filter((atMs) => atMs !== null);
+  if (right.length === centres.length) {
+    events.push({
+      atMs: Math.max(...right),
+      kind: "moneyRight",
+      part: "wallet",
+      text: "all payments are correct again",
+    });
+  }
+  return events;
+}
+
+/** The parts and their locations, for the map. */
+export function collectTopology(world: WorldSnapshot): Result["topology"] {
+  const { scenario, plan } = world.params;
+  const nodes: Result["topology"]["nodes"] = [];
+  for (const region of scenario.regions) {
+    for (const { id, name } of scenario.carriers.entries) {
+      nodes.push({ id: `${region.id}/${id}`, kind: "carrier", name: name ?? id, in: region.id });
+    }
+  }
+  for (const { id, region } of plan.clusters) {
+    nodes.push({ id, kind: "cluster", name: id, in: scenario.regions[region]?.id ?? "" });
+  }
+  for (const { id, between } of scenario.lines) {
+    nodes.push({ id, kind: "line", name: id, in: between.join("-") });
+  }
+  for (const { id, region } of plan.idcs) {
+    nodes.push({ id, kind: "idc", name: id, in: scenario.regions[region]?.id ?? "" });
+  }
+  for (const { name, idc } of plan.sets) {
+    nodes.push({ id: name, kind: "set", name, in: plan.idcs[idc]?.id ?? "" });
+    for (let i = 0; i < scenario.sets.storage.replicas; i++) {
+      nodes.push({ id: `${name}/${i}`, kind: "replica", name: `${name}/${i}`, in: name });
+    }
+    for (const book of queuesByName(scenario.queues).keys()) {
+      const id = `${name}/${book}`;
+      nodes.push({ id, kind: "queue", name: id, in: name });
+    }
+  }
+  const servers = Object.keys(scenario.services ?? {}).map((name, service) => {
+    const locations = new Set(world.edges.flatMap(({ services }) => services?.locations[service] ?? []));
+    return [
+      name,
+      plan.idcs.map(({ id }) => id).filter((id) => locations.has(locationOfCampus(scenario, id))),
+    ];
+  });
+  return { nodes, ...(servers.length > 0 && { servers: Object.fromEntries(servers) }) };
+}
+
+type Failovers = NonNullable<Result["failovers"]>;
+
+/** All periods in which a replica group had no leader, by time. Afterwards the same copy may lead again. */
+export function collectFailovers(world: WorldSnapshot): Failovers {
+  return world.idcs
+    .flatMap(({ cells }) =>
+      cells.flatMap(({ parts: { name, replicas } }) =>
+        replicas.failovers.map(({ from, to, goneMs, detectedMs, servesMs }) => ({
+          set: name,
+          from: `${name}/${from}`,
+          to: `${name}/${to}`,
+          atMs: goneMs,
+          detectedAfterMs: detectedMs - goneMs,
+          servesAfterMs: servesMs - goneMs,
+        })),
+      ),
+    )
+    .sort((a, b) => a.atMs - b.atMs);
+}
+
+/** Failovers after which another copy led. */
+export function changesOfLeaders(failovers: Failovers): Failovers {
+  return failovers.filter(({ from, to }) => from !== to);
+}
+
+/** Failovers as events of the timeline: periods in which a set took no writes. */
+export function failoverEvents(failovers: Failovers): TimelineEvent[] {
+  return failovers.map(({ set, from, to, atMs, detectedAfterMs, servesAfterMs }) => ({
+    atMs,
+    untilMs: atMs + servesAfterMs,
+    kind: "failover",
+    part: set,
+    text:
+      from === to
+        ? `${to} is the primary again`
+        : `${to} replaces ${from} as the primary (failure detected after ${Math.round(detectedAfterMs)} ms)`,
+    what: from === to ? SAME_LEADER : OTHER_LEADER,
+  }));
+}

@@ -1,0 +1,218 @@
+import { quoted } from "../read/located.ts";
+import type { Clock } from "../units/clock.ts";
+import { parseZone } from "../units/zone.ts";
+import { findColumn, type TableColumn, tableColumns } from "./column.ts";
+import { loadTest } from "./load-test.ts";
+import { parseDate, parseTime } from "./parse-date.ts";
+import { type ExportedTable, readExport } from "./read-export.ts";
+import { startNotes, startTimes } from "./request-start.ts";
+import {
+  type DataTable,
+  type TableError,
+  type TableRow,
+  tableError,
+  type WrongMember,
+  wrongCell,
+  wrongFile,
+} from "./table.ts";
+import { isTime, PLAIN_NUMBER, readTimes } from "./times.ts";
+
+/** A table whose rows have a time, from the earliest to the latest. */
+export interface TimedTable extends ExportedTable {
+  /** Time of each row [ms from the start of the scenario]. */
+  readonly atMs: readonly number[];
+  /** Times of all rows, if these are only some of them. They show how long a single row lasts. */
+  readonly allAtMs?: readonly number[];
+  readonly timeColumn: TableColumn;
+  /** Whether the zone of the times is known; "none" if they count from the start. */
+  readonly zone: "known" | "unknown" | "none";
+  /** How far the clock of the dates is ahead of UTC [ms], if the dates name a zone. */
+  readonly aheadMs?: number | undefined;
+  /** Whether a row covers the time before it, and not the time until the next row. */
+  readonly isBefore: boolean;
+}
+
+/** How to read a file of measurements, from the keys next to `file` in a scenario or from an option. */
+export interface TableOptions {
+  /** Name of the column of times; undefined to choose it by the table. */
+  readonly time?: string | undefined;
+  /** Selects the rows with this text in a cell. */
+  readonly rows?: string | undefined;
+  /** The zone of times that name none: "+02:00". */
+  readonly zone?: string | undefined;
+  /** Whether a row covers the time after its time or before it. In a log it says the same of each request. */
+  readonly covers?: "after" | "before" | undefined;
+  /** Unit of the values, if the user names it. */
+  readonly unit?: string | undefined;
+  /** Unit of the durations in a log that names none. */
+  readonly tookUnit?: string | undefined;
+  /** Time of the first row [ms from the start]. */
+  readonly at?: number | undefined;
+  /** Quantile to compute from histograms; undefined for the number of requests. */
+  readonly quantile?: number | undefined;
+  /** Whether the text is a part of a log. The earliest request of the whole log is at `firstMs`. */
+  readonly isPart?: boolean;
+  readonly firstMs?: number | undefined;
+}
+
+/** Reads measured figures over time from any supported source. */
+export function readTimed(
+  text: string,
+  file: string,
+  clock: Clock,
+  options: TableOptions = {},
+): TimedTable | TableError | WrongMember {
+  const read = readExport(text, file, { ...options, word: options.rows });
+  if (!("from" in read)) return read;
+  if (read.isMoment)
+    return tableError(file, 1, {
+      why: "it contains a vector, the response to an instant query",
+      expected: "the response to a range query (/api/v1/query_range)",
+    });
+  const table = withoutRowNumbers(withDays(read));
+  const columns = tableColumns(table);
+  const timeColumn =
+    options.time === undefined ? timesIn(table, columns) : findColumn(options.time, columns, "time");
+  if (!("index" in timeColumn)) return timeColumn;
+  const { index, unit } = timeColumn;
+  const rows = table.rows.filter(({ cells }) => cells[index] !== "");
+  const times = readTimes(
+    rows.map(({ cells }) => cells[index] ?? ""),
+    clock,
+    {
+      unit,
+      aheadMs: options.zone === undefined ? undefined : parseZone(options.zone),
+      isShifted: options.at !== undefined,
+    },
+  );
+  if ("found" in times) {
+    const { text, ...wrong } = times;
+    const row = rows.find(({ cells }) => cells[index] === text) as TableRow;
+    return wrongCell(table, row, index, wrong);
+  }
+  const atMs = startTimes({ ...table, rows }, times.atMs, options);
+  const inOrder = inOrderOf(atMs, rows);
+  const shiftMs = options.at === undefined ? 0 : options.at - (options.firstMs ?? inOrder.atMs[0] ?? 0);
+  return {
+    ...table,
+    rows: inOrder.rows,
+    atMs: shiftMs === 0 ? inOrder.atMs : inOrder.atMs.map((at) => at + shiftMs),
+    timeColumn,
+    zone: shiftMs === 0 ? times.zone : "none",
+    aheadMs: times.aheadMs,
+    isBefore: (options.covers ?? (hasEnds(table) ? "before" : "after")) === "before",
+    notes: [...(table.notes ?? []), ...withoutTime(table, index), ...startNotes(table, options)],
+  };
+}
+
+/** Whether rows have the time at which they end, as in answers of Prometheus and in the output of sadf. */
+function hasEnds({ from, header }: ExportedTable): boolean {
+  return from === "Prometheus" || header?.cells.slice(1, 3).join() === "interval,timestamp";
+}
+
+/** Sorts the rows by time. Most files are in this order already. */
+function inOrderOf(atMs: readonly number[], rows: readonly TableRow[]): Pick<TimedTable, "atMs" | "rows"> {
+  if (atMs.every((at, i) => i === 0 || at >= (atMs[i - 1] ?? 0))) return { atMs, rows };
+  const order = atMs.map((_, i) => i).sort((a, b) => (atMs[a] ?? 0) - (atMs[b] ?? 0));
+  return { atMs: order.map((i) => atMs[i] ?? 0), rows: order.map((i) => rows[i] as TableRow) };
+}
+
+/** Notes rows that have numbers but no time, because they are skipped. */
+function withoutTime({ rows, file }: DataTable, index: number): string[] {
+  const untimed = rows.filter(({ cells }) => cells[index] === "" && cells.some((cell) => /\d/.test(cell)));
+  const [first] = untimed;
+  if (first === undefined) return [];
+  return [
+    `${file}:${first.line}: skipped ${untimed.length === 1 ? "a row" : `${untimed.length} rows`} without a time`,
+  ];
+}
+
+/** Names of columns of times, most reliable first. */
+const TIMES: readonly RegExp[] = [
+  /^_?time[ _]?stamp$|^_time$|^date[ _]?time$|^zeitstempel$/i,
+  /^(?:time|date|ts|when|zeit|uhrzeit|datum|heure|hora|fecha|ora|data|时间|日期|時間|日時)$/i,
+  /^(?:(?:created|started|received|requested|logged)(?:[ _]?at)?|(?:start|begin)[ _]?(?:time|date)?)$/i,
+];
+/** Names of columns that count the time from the start. */
+const FROM_START = /^(?:time|t|after|offset|elapsed|secs?|seconds?|mins?|minutes?|from)$/i;
+/** Names of durations. */
+const TOOK = /latenc|duration|response[ _-]?time|\bp\d\d/i;
+
+/**
+ * The column with times and a name such as "timestamp"; else the first with dates or times of day, preferably several; else the first
+ * that may count from the start.
+ */
+function timesIn(table: DataTable, columns: readonly TableColumn[]): TableColumn | WrongMember {
+  const test = loadTest(columns.map(({ name }) => name));
+  const ofTest = columns.find(({ name }) => name.toLowerCase() === test?.time);
+  if (ofTest !== undefined) return ofTest;
+  const times = columns.filter(({ index }) => isTime(firstCell(table, index)));
+  const varying = times.filter(({ index }) => {
+    const cell = firstCell(table, index);
+    return table.rows.some(({ cells }) => cells[index] !== "" && cells[index] !== cell);
+  });
+  const candidates = varying.length > 0 ? varying : times;
+  const isNumber = ({ index }: TableColumn) => PLAIN_NUMBER.test(firstCell(table, index));
+  const named = TIMES.map((names) => candidates.find(({ plainName }) => names.test(plainName)));
+  const found =
+    named.find((column) => column !== undefined) ?? candidates.find((column) => !isNumber(column));
+  if (found !== undefined) return found;
+  // A large number may be a time or not.
+  const first = columns.find(({ index }) => firstCell(table, index) !== "") ?? (columns[0] as TableColumn);
+  const fromStart = columns.find((column) => FROM_START.test(column.plainName) && isNumber(column));
+  const column = fromStart ?? (isNumber(first) ? first : (candidates[0] ?? first));
+  if (table.rows.length === 0 || !TOOK.test(column.name)) return column;
+  return noTimesError(`no column has times, and ${quoted(column.name)} contains durations`);
+}
+
+export const noTimesError = (why: string): WrongMember => wrongFile("a table with a column of times", why);
+
+/** Names of the column that numbers the rows, as spreadsheets and pandas add it. */
+const NUMBERS = /^(?:|#|n[or]?\.?|n°|index|id|row|unnamed: 0|lfd\.? ?nr\.?|序号)$/i;
+
+/** Empties the column that numbers the rows, which holds neither times nor measurements. */
+function withoutRowNumbers(table: ExportedTable): ExportedTable {
+  const { rows, header } = table;
+  const isNumbering = (name: string, index: number) =>
+    NUMBERS.test(name) &&
+    rows.length > 1 &&
+    rows.every(
+      ({ cells }, i) =>
+        /^\d{1,7}$/.test(cells[index] ?? "") && Number(cells[index]) === Number(rows[0]?.cells[index]) + i,
+    );
+  const numbering = header?.cells.findIndex(isNumbering) ?? -1;
+  if (header === undefined || numbering < 0 || header.cells.length < 2) return table;
+  const without = (row: TableRow): TableRow => ({
+    ...row,
+    cells: row.cells.map((cell, i) => (i === numbering ? "" : cell)),
+  });
+  return { ...table, header: without(header), rows: rows.map(without) };
+}
+
+function firstCell({ rows }: DataTable, index: number): string {
+  return rows.find(({ cells }) => cells[index] !== "")?.cells[index] ?? "";
+}
+
+/**
+ * Joins dates and times of day that stand in two columns. A date may stand only in the first of its rows. If each row has another date,
+ * the other column holds durations.
+ */
+function withDays(table: ExportedTable): ExportedTable {
+  const { rows, header } = table;
+  const first = (rows[0]?.cells ?? []).map((_, index) => firstCell(table, index));
+  const day = first.findIndex((cell) => (parseDate(cell, "dmy") ?? parseDate(cell, "mdy"))?.isDay);
+  const time = first.findIndex((cell) => parseTime(cell) !== undefined);
+  if (day < 0 || time < 0 || header === undefined) return table;
+  const days = rows.flatMap(({ cells }) => cells[day] || []);
+  if (new Set(days).size === rows.length) return table;
+  let last = "";
+  const joined = rows.map((row): TableRow => {
+    last = row.cells[day] || last;
+    const timeOfDay = row.cells[time] ?? "";
+    const whole = timeOfDay === "" ? "" : `${last} ${timeOfDay}`;
+    return { ...row, cells: row.cells.map((cell, i) => (i === day ? whole : i === time ? "" : cell)) };
+  });
+  // The column of times is empty now. Without its name, it is not searched for values.
+  const cells = header.cells.map((name, i) => (i === time ? "" : name));
+  return { ...table, header: { ...header, cells }, rows: joined };
+}

@@ -1,0 +1,43 @@
+import { sum } from "d3-array";
+import { msg, plainText } from "../../result/text/message.ts";
+import type { Need } from "../../result/parts/need.ts";
+import { conditionsOf, keysSentence, needsSentence, roundedUp } from "../../result/parts/needs.ts";
+import { serviceKey } from "../../result/service-key.ts";
+import { busyCores, type LoadEstimate, type PartLoad } from "../flow/flow.ts";
+import type { Scenario } from "../scenario.ts";
+import { serverCount } from "../services/work.ts";
+import { hasOnlyCustomRequests } from "../steps.ts";
+import { NO_LIMIT } from "../units/unit.ts";
+
+/** Notes on parts without a limit whose computed peak load is more than any machine can be assumed to handle. */
+export function notesOnOpenLimits(scenario: Scenario, flow: LoadEstimate): string[] {
+  if (!hasOnlyCustomRequests(scenario)) return [];
+  const { services = {}, sets } = scenario;
+  const perSet = (part: PartLoad) => sum(part.loads, ({ rateRps }) => rateRps) / sets.count;
+  const ofDatabase = [
+    ...(sets.storage.commits === NO_LIMIT
+      ? [{ key: "sets.storage.commits", most: perSet(flow.storage) }]
+      : []),
+    ...(sets.storage.reads === undefined ? [{ key: "sets.storage.reads", most: perSet(flow.reads) }] : []),
+  ];
+  const loads = [
+    ...Object.entries(services).flatMap(([name, service]) => {
+      const part = flow.services.get(name);
+      if (part === undefined || service.cores !== undefined) return [];
+      return [
+        {
+          key: `${serviceKey(name, services[name])}.cores`,
+          most: busyCores(part) / serverCount(service, scenario),
+        },
+      ];
+    }),
+    ...(sets.storage.workers === undefined ? ofDatabase : []),
+  ];
+  const parts = sets.count > 1 ? { parts: sets.count } : {};
+  const needs = loads.map(({ key, most }): Need => {
+    return { key, most: roundedUp(most), ...(key.startsWith("sets.") ? parts : {}) };
+  });
+  const open = conditionsOf(needs);
+  if (open.length === 0) return [];
+  return [plainText(msg`at the peak ${needsSentence(open, "would")}. ${keysSentence(open)}`)];
+}

@@ -1,0 +1,90 @@
+import { compileDistribution } from "../../kernel/compile-distribution.ts";
+import { countText, durationText } from "../../result/number-text.ts";
+import { estimateLoad, inPlaces } from "../flow/flow.ts";
+import { type KindOfNote, type WeighedNote, worstFirst } from "./kind-of-note.ts";
+import { ALLOWED_LAG, isBuiltIn, queueCount, queuesByName } from "../parts/queues.ts";
+import type { Scenario } from "../scenario.ts";
+import { callsOfService, serverCount } from "../services/work.ts";
+import { duration, NO_LIMIT } from "../units/unit.ts";
+
+/**
+ * Notes on consumers, by kind. One gives their total number, because `consumers` is per set, but dashboards show totals. Another counts
+ * consumers that have no partition to read. The last names batches whose messages are late before the batch is done.
+ */
+export function notesOnQueues(scenario: Scenario): KindOfNote[] {
+  const { queues } = scenario;
+  const own = [...queuesByName(queues)].filter(([name, spec]) => !isBuiltIn(name, spec));
+  const inSets = own.flatMap(([name, spec]): WeighedNote[] => {
+    const { consumers } = spec;
+    const count = queueCount(spec, scenario);
+    const text = `queues.${name}: ${countText(consumers)} consumers in each of ${countText(count)} sets, ${countText(consumers * count)} in all. For ${countText(consumers)} in all, set queues.${name}.consumers={all: ${consumers}}`;
+    return count === 1 ? [] : [{ text, weight: consumers * count }];
+  });
+  const withoutPartition = own.flatMap(([name, { consumers }]): WeighedNote[] => {
+    const set = (queues as unknown as Readonly<Record<string, { consumers: number | { all: number } }>>)[name]
+      ?.consumers;
+    const written = typeof set === "object" ? set.all : (set ?? consumers);
+    const text = `queues.${name}: only ${countText(consumers)} of ${countText(written)} consumers work, one for each partition. To use them all, set queues.${name}.partitions=${written}`;
+    return written === NO_LIMIT || written <= consumers ? [] : [{ text, weight: written / consumers }];
+  });
+  const longBatches = own.flatMap(([name, spec]): WeighedNote[] => {
+    const { batch, calls, serviceTime, allowedLag = NO_LIMIT } = spec;
+    const batchMs = batch.size * compileDistribution(serviceTime).mean;
+    const isPlain = batch.size === 1 || batch.serviceTime !== undefined || calls !== undefined;
+    const text = `queues.${name}: a full batch takes ${durationText(batchMs)}, ${countText(batch.size)} times the serviceTime of a message. For the time of a whole batch, set queues.${name}.batch.serviceTime`;
+    return isPlain || batchMs <= allowedLag ? [] : [{ text, weight: batchMs / allowedLag }];
+  });
+  return [inSets, withoutPartition, longBatches].map(worstFirst);
+}
+
+/** Messages are often late without any wait if their mean time of handling is this share of the allowed lag. */
+const SLOW = 0.5;
+
+/** Notes on queues whose messages take so long to handle that the default of `allowedLag` says nothing about their backlog. */
+export function notesOnSlowMessages(scenario: Scenario): string[] {
+  const lagMs = duration.parse(ALLOWED_LAG);
+  return [...queuesByName(scenario.queues)].flatMap(([name, { allowedLag, batch }]) => {
+    if (allowedLag !== lagMs || batch.size > 1) return [];
+    const heldMs = estimateLoad(scenario).queues.get(name)?.loads[0]?.heldMs ?? 0;
+    return heldMs < SLOW * allowedLag
+      ? []
+      : `queues.${name}: a message takes ${durationText(heldMs, 2)} on average without any wait, and is late after ${durationText(allowedLag)}. Set queues.${name}.allowedLag to the delay that you accept`;
+  });
+}
+
+/** Notes on partitions that any consumer reads, which is better than Kafka. */
+export const notesOnPartitions = ({ queues }: Scenario): string[] =>
+  [...queuesByName(queues)]
+    .filter(
+      ([, { consumersMax, partitions, readBy }]) =>
+        consumersMax !== undefined && partitions > 1 && readBy === "any",
+    )
+    .map(
+      ([name]) =>
+        `queues.${name}.partitions: any free consumer reads any partition. In Kafka, each partition waits for its own consumer: set queues.${name}.readBy=owner`,
+    );
+
+/** Consumers that are busy for at least this share of a service's cores would slow it down. */
+const BURDEN = 0.5;
+
+/** Notes on consumers whose work would burden a service that calls no others, such as a database, if it happened there. */
+export function notesOnConsumersApart(scenario: Scenario): string[] {
+  const { services = {}, queues } = scenario;
+  const called = Object.entries(services).flatMap(([name, service]) =>
+    service.cores === undefined || callsOfService(service).length > 0
+      ? []
+      : [{ name, cores: service.cores * serverCount(service, scenario) }],
+  );
+  const apart = [...queuesByName(queues)].filter(
+    ([name, spec]) => !isBuiltIn(name, spec) && spec.calls === undefined,
+  );
+  if (called.length === 0 || apart.length === 0) return [];
+  const { queues: parts } = estimateLoad(scenario);
+  return apart.flatMap(([name]) => {
+    const part = parts.get(name);
+    const busy = Math.min(1, inPlaces(part)) * (part?.places ?? 0);
+    const service = called.find(({ cores }) => busy >= BURDEN * cores);
+    if (service === undefined) return [];
+    return `queues.${name}: its consumers put no load on any service. If they use ${service.name}, for example, add their work to ${scenario.databases?.[service.name] ? `databases.${service.name}.writes` : `services.${service.name}.does`}, and name it in queues.${name}.calls`;
+  });
+}

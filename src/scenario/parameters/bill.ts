@@ -1,0 +1,65 @@
+import { sum } from "d3-array";
+import type { Bill } from "../../result/schema/bill.ts";
+import { PART_KINDS } from "../../result/parts/kinds.ts";
+import { withWrittenServices } from "../../result/service-key.ts";
+import { byKind } from "../by-kind.ts";
+import { effectsIn } from "../notes/idle-keys.ts";
+import { setCount } from "../names.ts";
+import { placesAt } from "./places-at.ts";
+import type { AnyScenario, Scenario } from "../scenario.ts";
+import { serverCount } from "../services/work.ts";
+import type { Price } from "../units/price.ts";
+
+/** The cost of a scenario's parts; undefined if it has no prices. */
+export function billOf(scenario: AnyScenario): Bill | undefined {
+  const parts = byKind<AnyScenario, Part[]>(scenario, {
+    architecture: (architecture) => [...partsOf(architecture), ...instancesIn(architecture)],
+    lab: ({ stations }) =>
+      stations.map(({ id, servers, copies, price }) => ({
+        of: `servers of ${id}`,
+        count: servers * copies,
+        price,
+      })),
+  });
+  const items = parts.flatMap(({ of, count, price }) =>
+    price === undefined ? [] : [{ of, count, each: price.amount, total: count * price.amount }],
+  );
+  const unit = parts.find(({ price }) => price !== undefined)?.price?.unit;
+  if (unit === undefined) return undefined;
+  return { unit, total: sum(items, ({ total }) => total), items };
+}
+
+interface Part {
+  of: string;
+  count: number;
+  price: Price | undefined;
+}
+
+/** Parts that no request uses are left out. Sets that join during the run cost money, too. */
+function partsOf(scenario: Scenario): Part[] {
+  const costs: Readonly<Record<string, Price | undefined>> = scenario.costs ?? {};
+  const hasEffect = effectsIn(scenario);
+  // A service without `servers` has some, too.
+  const services = Object.entries(withWrittenServices(scenario).services ?? {}).map(([name, service]) => [
+    name,
+    { ...service, servers: serverCount(service, scenario) },
+  ]);
+  const sized = { ...scenario, services: Object.fromEntries(services) };
+  const sizes = new Set(PART_KINDS.flatMap(({ larger }) => larger));
+  return [...sizes].flatMap(({ keys, price }): Part[] => {
+    if (price === undefined || !keys.some((path) => hasEffect(path))) return [];
+    const { key, of, each = 1, inEachSet = false, isLargest = false } = price;
+    const byKey = keys.map((path) => placesAt(sized, path));
+    const names = new Set(byKey.flat().map(({ name }) => name));
+    const total = sum(names, (part) => {
+      const counts = byKey.map((places) => sum(places, ({ name, value }) => (name === part ? value : 0)));
+      return isLargest ? Math.max(...counts) : sum(counts);
+    });
+    return [{ of, count: (total / each) * (inEachSet ? setCount(scenario) : 1), price: costs[key] }];
+  });
+}
+
+function instancesIn({ databases = {}, costs }: Scenario): Part[] {
+  const count = sum(Object.values(databases), ({ replicas }) => 1 + replicas.length);
+  return count === 0 ? [] : [{ of: "instances of databases", count, price: costs?.databaseInstance }];
+}

@@ -1,0 +1,182 @@
+import { sum } from "d3-array";
+import { listText } from "../../result/text/listed.ts";
+import { inOwnWords, PART_KINDS, type PartKind, type Size, withName } from "../../result/parts/kinds.ts";
+import { withWrittenServices, writtenKey } from "../../result/service-key.ts";
+import { billOf } from "./bill.ts";
+import { withDatabaseMachines } from "../databases/machines.ts";
+import { setCount } from "../names.ts";
+import type { ServerCounts } from "../parts/access.ts";
+import { queuesByName } from "../parts/queues.ts";
+import { byPlace } from "../places/surviving.ts";
+import { placesAt } from "./places-at.ts";
+import type { Scenario } from "../scenario.ts";
+import { isInCells } from "../services/shards.ts";
+import { firstServers, serverCount } from "../services/work.ts";
+import { hasOnlyCustomRequests } from "../steps.ts";
+import { NO_LIMIT } from "../units/unit.ts";
+
+/** A number or a size of a part in a scenario, which can be changed. */
+export interface SizeParameter {
+  /** Path for `--set`: "partners.provider.connections". */
+  readonly key: string;
+  /** Words that fit after "62 more" or "twice the": "connections to provider". */
+  readonly what: string;
+  readonly isCounted: boolean;
+  /** The current number, in the unit of the key; the total if each region has its own number. */
+  readonly count: number;
+  /** The kinds of parts that it enlarges, and their name; undefined for all names. */
+  readonly kinds: readonly PartKind[];
+  readonly name: string | undefined;
+  readonly size: Size;
+  /** Whether the maximum of a scaling rule grows only as far as the new number needs. Otherwise it grows in proportion. */
+  readonly keepsMax?: boolean;
+  /** For the servers of a service: the regions and campuses whose numbers stay as they are. */
+  readonly except?: readonly string[];
+}
+
+/** All sizes of a scenario's parts, in the order in which a request meets them. Unlimited parts are left out. */
+export function sizeParametersOf(written: Scenario): SizeParameter[] {
+  const scenario = withServers(written);
+  // Sizes that grow together are a single parameter.
+  const sizes = new Map(PART_KINDS.flatMap(({ larger }) => larger.map((size) => [size.what, size] as const)));
+  return [...sizes.values()].flatMap((size) => {
+    const [key] = size.keys;
+    // A database grows by the size of its machine, because only one instance takes writes.
+    const sized = key === "services.*.servers" ? withWrittenServices(scenario) : scenario;
+    const names = new Set(
+      placesAt(sized, key).flatMap(({ name, value }) =>
+        value === NO_LIMIT || size.except?.includes(name ?? "") ? [] : [name],
+      ),
+    );
+    return [...names].map((name): SizeParameter => {
+      const places = placesAt(scenario, key, name);
+      const hasStock = typeof scenario.items?.[name ?? ""]?.stock === "number";
+      const words = key === "items.*.count" && !hasStock ? "rows of *" : size.what;
+      return {
+        key: writtenKey(scenario, withName(key, name)),
+        what: withName(
+          hasOnlyCustomRequests(scenario)
+            ? inOwnWords(words, setCount(scenario) === 1 || isOfAllSets(name, scenario))
+            : words,
+          name,
+        ),
+        isCounted: size.isCounted,
+        count: places.reduce((sum, { value }) => sum + value, 0),
+        kinds: PART_KINDS.filter(({ larger }) => larger.some(({ what }) => what === size.what)),
+        name,
+        size,
+      };
+    });
+  });
+}
+
+/**
+ * A service without `servers` is a single machine that grows by threads or cores. It gets its number of servers as a size if neither helps:
+ * it has no more threads than cores, or a fault hits that one machine.
+ *
+ * @param only the name of the service; default: all
+ */
+function withServers(scenario: Scenario, only?: string): Scenario {
+  const isHit = (name: string) =>
+    scenario.faults.some((fault) => "servers" in fault && fault.servers === 1 && fault.service === name);
+  const some = Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
+    (only ?? name) === name &&
+    firstServers(service) === undefined &&
+    (Number(service.threads) <= Number(service.cores) || isHit(name))
+      ? [[name, { ...service, servers: serverCount(service, scenario) }] as const]
+      : [],
+  );
+  return some.length === 0
+    ? scenario
+    : { ...scenario, services: { ...scenario.services, ...Object.fromEntries(some) } };
+}
+
+/** The servers of a service in one region, if the scenario has a number for each region; otherwise the size as it is. */
+export function inRegion(scenario: Scenario, lever: SizeParameter, region: string): SizeParameter {
+  const key = `services.*.servers.${region}`;
+  const [place] = lever.key.endsWith(".servers") ? placesAt(scenario, key, lever.name) : [];
+  if (place === undefined || scenario.services?.[lever.name ?? ""]?.scaling !== undefined) return lever;
+  return {
+    ...lever,
+    what: `${lever.what} in ${region}`,
+    count: place.value,
+    size: { ...lever.size, keys: [key] },
+  };
+}
+
+/** The servers of a service outside some places; the size as it is if it has servers in none of them, or only there. */
+export function outside(scenario: Scenario, lever: SizeParameter, places: readonly string[]): SizeParameter {
+  const service = scenario.services?.[lever.name ?? ""];
+  if (service === undefined || lever.key !== `services.${lever.name}.servers` || isInCells(service))
+    return lever;
+  const all = Object.entries(
+    byPlace(scenario, service, firstServers(service) ?? serverCount(service, scenario)),
+  );
+  const left = all.filter(([place, count]) => count > 0 && !places.includes(place));
+  const count = sum(left, ([, servers]) => servers);
+  if (count === 0 || count === sum(all, ([, servers]) => servers)) return lever;
+  return {
+    ...lever,
+    what: `${lever.what} in ${listText(left.map(([place]) => place))}`,
+    count,
+    except: places,
+  };
+}
+
+/** The scenario with the numbers of a service's servers written by place. */
+function withPlaces(scenario: Scenario, name: string): Scenario {
+  const service = scenario.services?.[name];
+  if (service === undefined) return scenario;
+  const { servers, scaling } = service;
+  const placed = (counts: ServerCounts) => byPlace(scenario, service, counts);
+  const written = {
+    ...service,
+    ...(servers !== undefined && { servers: placed(servers) }),
+    ...(scaling && { scaling: { ...scaling, min: placed(scaling.min), max: placed(scaling.max) } }),
+  };
+  return { ...scenario, services: { ...scenario.services, [name]: written } };
+}
+
+const isOfAllSets = (name: string | undefined, { queues }: Scenario): boolean =>
+  queuesByName(queues).get(name ?? "")?.isShared === true;
+
+/** Further digits of a new amount are errors of rounding, which a printed command would show. */
+const DIGITS = 12;
+
+/** The scenario with another number. If each region has its own number, they keep their proportions. */
+export function resized(
+  scenario: Scenario,
+  { key: path, size, name, count, isCounted, keepsMax = false, except }: SizeParameter,
+  to: number,
+): Scenario {
+  const sized = path === `services.${name}.servers` ? withServers(scenario, name) : scenario;
+  const changed = structuredClone(except === undefined ? sized : withPlaces(sized, name ?? ""));
+  for (const key of size.keys) {
+    const all = path.startsWith("databases.") ? placesAt(changed, path) : placesAt(changed, key, name);
+    const places = all.filter(({ member }) => !except?.includes(member));
+    const isKept = keepsMax && key.endsWith(".scaling.max");
+    const from = isKept
+      ? Math.min(
+          to,
+          sum(places, ({ value }) => value),
+        )
+      : count;
+    for (const { value, put } of places) {
+      const more = (value * to) / from;
+      put(isCounted ? Math.max(Math.min(1, value), Math.round(more)) : Number(more.toPrecision(DIGITS)));
+    }
+  }
+  for (const { value, put } of size.shared === undefined ? [] : placesAt(changed, size.shared, name)) {
+    const each = Math.floor((value * count) / to);
+    // A single seat cannot be split.
+    if (each === 0) return scenario;
+    put(each);
+  }
+  return withDatabaseMachines(changed);
+}
+
+/** The additional cost of another number, by the scenario's own prices; undefined if it has none. */
+export function extraCost(scenario: Scenario, lever: SizeParameter, to: number): number | undefined {
+  const [now, then] = [billOf(scenario), billOf(resized(scenario, lever, to))];
+  return now === undefined || then === undefined ? undefined : then.total - now.total;
+}

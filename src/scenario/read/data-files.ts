@@ -1,0 +1,324 @@
+import { dirname, isAbsolute, join } from "node:path";
+import type { z } from "zod";
+import { nearest } from "../../result/text/nearest.ts";
+import { customNamesOf } from "../schema/custom-names.ts";
+import { CODE_PAGES, isEncoding } from "./decode-text.ts";
+import { regionIds } from "../defaults/defaults.ts";
+import { nearestFile } from "./extend.ts";
+import type { FilesRead } from "./files-read.ts";
+import { schemaAt } from "../schema/issues.ts";
+import {
+  childOf,
+  foundText,
+  type LocatedMap,
+  type Place,
+  plainValue,
+  quoted,
+  type SourceNode,
+} from "./located.ts";
+import type { Problem } from "../problem.ts";
+import { openData } from "./read-source.ts";
+import { leafOf, membersOf } from "../schema/schema-walk.ts";
+import {
+  type ReadDistribution,
+  readDistribution,
+  sampleEvenly,
+  VALUES_MAX,
+} from "../measurements/measured-distribution.ts";
+import type { DataText } from "../measurements/read-requests.ts";
+import type { TableError } from "../measurements/table.ts";
+import { TRAFFIC_EXPECTED, type TrafficContext, withTraffic } from "./traffic-file.ts";
+import type { Clock } from "../units/clock.ts";
+import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
+
+/** Maximum size of a table, except for logs and load tests [characters]. */
+const TABLE_SIZE_MAX = 20_000_000;
+
+/** A tree in which measured values replace their files. */
+interface TreeWithData {
+  node: SourceNode;
+  problems: Problem[];
+  /** All files that were read. */
+  files: string[];
+  /** Paths of files that gave no values. Their names are still in the tree. */
+  unread: PropertyKey[][];
+  /** Notes on skipped and changed parts of files. */
+  notes: string[];
+  /** Whether the zone of measured traffic is known, for each file with times of a clock. */
+  zones: Map<string, "known" | "unknown">;
+}
+
+/**
+ * Replaces `{file: latencies.csv, column: elapsed}` by the measured values wherever a distribution may stand. A path
+ * is relative to the file that contains it. Each value keeps its line, so that errors can be reported there.
+ */
+export function withDataFiles(
+  tree: SourceNode,
+  schema: z.core.$ZodType,
+  clock: Clock,
+  filesRead: FilesRead,
+): TreeWithData {
+  const reader = new DataReader(tree, schema, clock, filesRead);
+  const node = reader.replaced(tree, []);
+  const { zones, notes } = reader.found;
+  const [withZone, withoutZone] = (["known", "unknown"] as const).map(
+    (kind) => [...zones].find(([, zone]) => zone === kind)?.[0],
+  );
+  if (clock.aheadMs === undefined && withZone !== undefined && withoutZone !== undefined)
+    notes.push(
+      `${withZone} has times in UTC, but ${withoutZone} names no time zone: if its times are not in UTC, set "run.zone"`,
+    );
+  return { node, ...reader.found };
+}
+
+/** Keys for the file of a distribution. */
+const DISTRIBUTION_KEYS = ["file", "column", "rows"];
+
+const textOf = (node: SourceNode | undefined) => (node?.kind === "scalar" ? node.text : undefined);
+
+/** A problem with a whole file. */
+type WholeFile = { why: string; suggestion?: string | undefined };
+
+class DataReader {
+  readonly found: Omit<TreeWithData, "node"> = {
+    problems: [],
+    files: [],
+    unread: [],
+    notes: [],
+    zones: new Map(),
+  };
+  /** The request that uses each total. */
+  private readonly totals = new Map<string, string>();
+  private readonly tree: SourceNode;
+  private readonly schema: z.core.$ZodType;
+  private readonly clock: Clock;
+  private readonly filesRead: FilesRead;
+
+  constructor(tree: SourceNode, schema: z.core.$ZodType, clock: Clock, filesRead: FilesRead) {
+    this.tree = tree;
+    this.schema = schema;
+    this.clock = clock;
+    this.filesRead = filesRead;
+  }
+
+  replaced(node: SourceNode, path: PropertyKey[]): SourceNode {
+    if (node.kind === "scalar") return node;
+    if (node.kind === "list")
+      return { ...node, items: node.items.map((item, i) => this.replaced(item, [...path, i])) };
+    if (node.members.has("file")) {
+      const unit = this.unitAt(path);
+      if (unit !== undefined) return this.measured(node, path, unit);
+      const members = this.membersAt(path);
+      if (members?.measured !== undefined) return this.traffic(node, path);
+    }
+    const members = [...node.members].map(
+      ([key, { keyAt, value }]) => [key, { keyAt, value: this.replaced(value, [...path, key]) }] as const,
+    );
+    return { ...node, members: new Map(members) };
+  }
+
+  /** The unit of the distribution at or around a path; undefined if there is none. */
+  private unitAt(path: readonly PropertyKey[]): Unit<number> | undefined {
+    for (let length = 1; length <= path.length; length++) {
+      const leaf = leafOf(schemaAt(this.schema, this.tree, path.slice(0, length)));
+      if (leaf !== undefined) return unitOfDistribution(leaf.unit);
+    }
+    return undefined;
+  }
+
+  private membersAt(path: readonly PropertyKey[]) {
+    const schema = schemaAt(this.schema, this.tree, path);
+    return schema === undefined ? undefined : membersOf(schema, () => undefined);
+  }
+
+  /** Replaces a file of traffic by its rates. */
+  private traffic(node: LocatedMap, path: readonly PropertyKey[]): SourceNode {
+    const name = node.members.get("file")?.value;
+    if (name?.kind !== "scalar" || typeof name.value !== "string") return node;
+    const encoding = node.members.get("encoding")?.value;
+    const page = textOf(encoding);
+    if (encoding !== undefined && (page === undefined || !isEncoding(page))) {
+      const expected = "a code page such as windows-1251 or shift_jis";
+      this.found.problems.push(...badValue(encoding, { expected }).problems);
+      return node;
+    }
+    const source = this.textAt(name.value, name.at, page);
+    const step = String(path.at(-1));
+    const read = "first" in source ? this.trafficIn(source, node, step, name.value) : source;
+    if (read === undefined) return node;
+    if ("node" in read) {
+      this.found.notes.push(...read.notes, ...this.notesOnSharedTotal(source, read, step));
+      if (read.zone !== "none") this.found.zones.set(name.value, read.zone);
+      return read.node;
+    }
+    if ("problems" in read) this.found.problems.push(...read.problems);
+    else if ("why" in read)
+      this.found.problems.push(...badValue(name, { expected: TRAFFIC_EXPECTED, ...read }).problems);
+    else {
+      const wrong = node.members.get(read.member)?.value ?? name;
+      const unclear =
+        read.member === "column" && "first" in source ? this.whyUnclear(source, wrong) : undefined;
+      this.found.problems.push(...badValue(wrong, unclear ?? read.problem).problems);
+    }
+    return node;
+  }
+
+  /** A note if several kinds of requests each use the same total. */
+  private notesOnSharedTotal(
+    source: object,
+    { allOf }: { allOf?: string | undefined },
+    step: string,
+  ): string[] {
+    if (allOf === undefined || !("file" in source)) return [];
+    const key = `${source.file} ${allOf}`;
+    const earlierStep = this.totals.get(key);
+    this.totals.set(key, step);
+    if (earlierStep === undefined) return [];
+    return [
+      `${source.file}: ${earlierStep} and ${step} each get all of ${allOf}: to split it, set "times" next to "file"`,
+    ];
+  }
+
+  private trafficIn(source: DataText, node: LocatedMap, step: string, name: string) {
+    const context = this.contextOf(step, name);
+    const dependsOn = JSON.stringify([source.file, step, node.at, plainValue(node), context]);
+    return this.filesRead.traffic(dependsOn, () => withTraffic(node, source, step, context));
+  }
+
+  private contextOf(step: string, file: string): TrafficContext {
+    const traffic = childOf(this.tree, "traffic");
+    const curves = traffic?.kind === "map" ? [...traffic.members] : [];
+    const others = curves.filter(([name]) => name !== step);
+    const isShared = others.some(([, { value }]) => {
+      const [from, ...chosen] = ["file", "column", "rows"].map((key) => childOf(value, key));
+      return from?.kind === "scalar" && from.value === file && chosen.every((key) => key === undefined);
+    });
+    // Without duplicates, all requests have the same names, so that a log is read once for all of them.
+    const names = new Set([...others.map(([name]) => name), ...customNamesOf(this.tree).requests]);
+    return {
+      clock: this.clock,
+      regions: regionIds(this.tree),
+      others: [...names].filter((name) => name !== step && name !== "load"),
+      isShared,
+    };
+  }
+
+  private measured(node: LocatedMap, path: PropertyKey[], unit: Unit<number>): SourceNode {
+    const read = this.read(node, unit);
+    if ("problems" in read) {
+      this.found.problems.push(...read.problems);
+      this.found.unread.push(path);
+      return node;
+    }
+    const { at } = node;
+    const list: SourceNode = { kind: "list", items: read.items, at };
+    return { kind: "map", members: new Map([[read.name, { keyAt: at, value: list }]]), at };
+  }
+
+  private read(node: LocatedMap, unit: Unit<number>) {
+    const unknown = [...node.members].filter(([key]) => !DISTRIBUTION_KEYS.includes(key));
+    if (unknown.length > 0) return { problems: unknown.map(([key, { keyAt }]) => unknownKey(key, keyAt)) };
+    const [name, column, rows] = DISTRIBUTION_KEYS.map((key) => node.members.get(key)?.value);
+    const expected = "a file with a measured value on each line";
+    if (name?.kind !== "scalar" || typeof name.value !== "string")
+      return badValue(name ?? node, { expected });
+    for (const [key, what] of [
+      [column, "the name of a column"],
+      [rows, "a text that selects rows"],
+    ] as const)
+      if (key !== undefined && (key.kind !== "scalar" || key.value === null))
+        return badValue(key, { expected: what });
+    const source = this.textAt(name.value, name.at);
+    if ("why" in source) return badValue(name, { expected, ...source });
+    if ("problems" in source) return source;
+    const selection = { column: textOf(column), rows: textOf(rows) };
+    const dependsOn = JSON.stringify([source.file, unit.name, selection]);
+    const distribution = this.filesRead.distributions(dependsOn, () =>
+      limitValues(readDistribution(source, unit, selection), unit),
+    );
+    if ("member" in distribution)
+      return badValue(node.members.get(distribution.member)?.value ?? node, distribution.problem);
+    if ("problems" in distribution) return distribution;
+    if (distribution.items.length === 0) return badValue(name, { expected, why: "there is no value in it" });
+    this.found.notes.push(...distribution.notes);
+    return distribution;
+  }
+
+  /** A column may be missing only because the code page of its file is unknown. */
+  private whyUnclear(
+    { file, isLegacy }: DataText,
+    column: SourceNode,
+  ): Pick<Problem, "expected" | "why"> | undefined {
+    const wanted = textOf(column);
+    if (!isLegacy || wanted === undefined) return undefined;
+    const page = CODE_PAGES.find((name) => {
+      const read = openData(file, TABLE_SIZE_MAX, this.filesRead, name);
+      return "first" in read && read.first.slice(0, HEADER_MAX).includes(wanted);
+    });
+    const example =
+      page === undefined ? "its code page, such as encoding: windows-1251" : `encoding: ${page}`;
+    return {
+      expected: `a column of ${file}`,
+      why: `the file is not in UTF-8, so its letters are unclear. Save it as UTF-8, or add ${example}`,
+    };
+  }
+
+  private textAt(name: string, at: Place, encoding?: string): DataText | TableError | WholeFile {
+    // A flag has no line, and is in no folder.
+    const file = isAbsolute(name) || at.line === undefined ? name : join(dirname(at.file), name);
+    const source = openData(file, TABLE_SIZE_MAX, this.filesRead, encoding);
+    if ("problem" in source) {
+      const { problem } = source;
+      if (problem.line !== undefined) return { problems: [problem] };
+      const suggestion = nearestFile(file, name, this.filesRead);
+      return { why: `it ${problem.why}`, suggestion };
+    }
+    this.found.files.push(file);
+    return source;
+  }
+}
+
+/** The part of a table that has the names of its columns [characters]. */
+const HEADER_MAX = 10_000;
+
+function badValue(
+  node: SourceNode,
+  { expected, ...more }: Pick<Problem, "expected" | "why" | "suggestion">,
+): { problems: Problem[] } {
+  return {
+    problems: [{ kind: "bad-value", ...node.at, path: "", found: foundText(node), expected, ...more }],
+  };
+}
+
+function unknownKey(key: string, at: Place): Problem {
+  const suggestion = nearest(key, DISTRIBUTION_KEYS);
+  return {
+    kind: "unknown-key",
+    ...at,
+    path: "",
+    found: quoted(key),
+    expected: "file, column and rows",
+    suggestion,
+  };
+}
+
+/**
+ * At most 10,000 values that represent all, at even ranks of the sorted list. If some are no quantities, only these are returned, so that
+ * the schema reports them.
+ */
+function limitValues(distribution: ReadDistribution, unit: Unit<number>): ReadDistribution {
+  if (
+    !("items" in distribution) ||
+    distribution.name === "histogram" ||
+    distribution.items.length <= VALUES_MAX
+  )
+    return distribution;
+  const read = distribution.items.map((item) => ({
+    item,
+    value: item.kind === "scalar" ? unit.parse(String(item.value)) : { why: "" },
+  }));
+  const wrong = read.filter(({ value }) => !isQuantity(value));
+  if (wrong.length > 0) return { ...distribution, items: wrong.map(({ item }) => item) };
+  const sorted = read.sort((a, b) => Number(a.value) - Number(b.value));
+  return { ...distribution, items: sampleEvenly(sorted).map(({ item }) => item) };
+}

@@ -1,0 +1,71 @@
+import type { z } from "zod";
+import {
+  childOf,
+  type LocatedList,
+  type LocatedMap,
+  type LocatedMember,
+  type SourceNode,
+} from "./located.ts";
+import { discriminatorOf, elementOf, fallbackOf, leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
+
+type Schema = z.core.$ZodType;
+
+/**
+ * Merges `over` into `base`: maps are merged by key, `key: null` removes the key, lists whose elements have an id are
+ * merged by id, and everything else is replaced. Single values that are written as a map (a distribution) are replaced
+ * completely, as is a map whose `kind` changes. Every value keeps its position.
+ */
+export function mergeNodes(base: SourceNode, over: SourceNode, schema: Schema | undefined): SourceNode {
+  if (base.kind === "map" && over.kind === "map" && !replacedWhole(base, over, schema))
+    return mergedMaps(base, over, schema);
+  if (base.kind === "list" && over.kind === "list" && haveIds(base) && haveIds(over))
+    return mergedById(base, over, schema && elementOf(schema));
+  return over;
+}
+
+function replacedWhole(base: LocatedMap, over: LocatedMap, schema: Schema | undefined): boolean {
+  if (schema === undefined) return false;
+  if (leafOf(schema) !== undefined) return true;
+  const key = discriminatorOf(schema);
+  const kind = key === undefined ? undefined : wordAt(over, key);
+  // A base without a kind has the default kind.
+  return key !== undefined && kind !== undefined && kind !== (wordAt(base, key) ?? fallbackOf(schema));
+}
+
+function mergedMaps(base: LocatedMap, over: LocatedMap, schema: Schema | undefined): SourceNode {
+  const members = new Map<string, LocatedMember>(base.members);
+  const schemas = schema && membersOf(schema, (key) => wordAt(over, key) ?? wordAt(base, key));
+  for (const [key, member] of over.members) {
+    const below = base.members.get(key);
+    if (below === undefined) members.set(key, member);
+    else if (isNull(member.value)) members.delete(key);
+    else
+      members.set(key, { ...member, value: mergeNodes(below.value, member.value, ownMember(schemas, key)) });
+  }
+  return { kind: "map", members, at: over.at };
+}
+
+function mergedById(base: LocatedList, over: LocatedList, element: Schema | undefined): SourceNode {
+  const items = new Map(base.items.map((item) => [wordAt(item, "id"), item]));
+  for (const item of over.items) {
+    const below = items.get(wordAt(item, "id"));
+    items.set(wordAt(item, "id"), below === undefined ? item : mergeNodes(below, item, element));
+  }
+  return { kind: "list", items: [...items.values()], at: over.at };
+}
+
+/** Whether every element has a unique id. Lists with duplicates are not merged, so that the checks report them. */
+function haveIds({ items }: LocatedList): boolean {
+  const ids = new Set(items.map((item) => wordAt(item, "id")));
+  return items.length > 0 && ids.size === items.length && !ids.has(undefined);
+}
+
+function isNull(node: SourceNode): boolean {
+  return node.kind === "scalar" && node.value === null;
+}
+
+/** The text at a key of a map, or undefined. */
+export function wordAt(node: SourceNode, key: string): string | undefined {
+  const word = childOf(node, key);
+  return word?.kind === "scalar" && typeof word.value === "string" ? word.value : undefined;
+}

@@ -1,0 +1,152 @@
+import { Gunzip } from "fflate";
+import { decodeTable, type decodeText } from "./decode-text.ts";
+import type { Problem } from "../problem.ts";
+
+/** Some whole lines of a file, each ending with LF. */
+export interface TextPart {
+  readonly text: string;
+  /** Number of lines in the file before this part. */
+  readonly linesBefore: number;
+  /** Whether the letters may be wrong, because the code page is unknown. */
+  readonly isLegacy?: boolean;
+}
+
+/** Size of a read, and about the size of a part [bytes]. */
+const CHUNK = 1_000_000;
+/** Longest line. A file with a longer line is not a text file [bytes]. */
+const LINE_MAX = 100_000_000;
+
+/** Texts up to this length are not split [bytes]. */
+const SHORT = 4_000_000;
+
+/** Splits bytes in memory into chunks. */
+export function* piecesOf(bytes: Buffer): Generator<Buffer> {
+  if (bytes.length <= SHORT) yield bytes;
+  else for (let at = 0; at < bytes.length; at += CHUNK) yield bytes.subarray(at, at + CHUNK);
+}
+
+/**
+ * Splits a text into parts, and unpacks it if it is compressed with gzip. No part ends within quotes, because a table's cells may have
+ * line breaks.
+ *
+ * @param encoding the code page, if it is known
+ * @returns the reason if the rest cannot be read
+ */
+export function* textParts(
+  chunks: Iterable<Buffer>,
+  encoding?: string,
+): Generator<TextPart, Pick<Problem, "why" | "expected" | "line" | "column"> | undefined> {
+  let [left, linesBefore] = ["", 0];
+  // The last part includes the rest, so that a short text is a single part.
+  let ready: TextPart | undefined;
+  let decode: ((bytes: Buffer) => ReturnType<typeof decodeText>) | undefined;
+  let isLegacy = false;
+  try {
+    for (const bytes of wholeLines(unpacked(chunks))) {
+      decode ??=
+        bytes.length >= CHUNK && isWide(bytes)
+          ? wideDecoder(bytes)
+          : (table: Buffer) => decodeTable(table, encoding);
+      const decoded = decode(bytes);
+      isLegacy ||= "isLegacy" in decoded && decoded.isLegacy === true;
+      if ("why" in decoded) return { ...decoded, line: decoded.line + linesBefore };
+      const raw = left + decoded.text;
+      // The next chunk may begin with the line feed of this carriage return.
+      const cut = raw.endsWith("\r") ? "\r" : "";
+      const text = asLines(raw.slice(0, raw.length - cut.length));
+      if (text.includes("\0"))
+        return { why: "is not text: it contains a NUL byte", expected: "a table, or a log" };
+      const end = endOfRows(text);
+      left = text.slice(end) + cut;
+      if (end === 0) continue;
+      if (ready !== undefined) yield ready;
+      ready = { text: text.slice(0, end), linesBefore, isLegacy };
+      for (let at = text.indexOf("\n"); at >= 0 && at < end; at = text.indexOf("\n", at + 1)) linesBefore++;
+    }
+  } catch (error) {
+    if (!(error instanceof Error && "code" in error)) throw error;
+    // Errors of the gzip library have a number as code, errors of the disk a word.
+    return typeof error.code === "number"
+      ? { why: `cannot be unpacked: ${error.message}`, expected: "a whole file, compressed by gzip" }
+      : {
+          why: `cannot be read to its end (${error.code})`,
+          expected: "a file that does not change while it is read",
+        };
+  }
+  const text = `${ready?.text ?? ""}${asLines(left)}`;
+  if (text !== "") yield { text, linesBefore: ready?.linesBefore ?? 0, isLegacy };
+  return undefined;
+}
+
+/** Converts all line ends to LF. */
+export function asLines(text: string): string {
+  return text.replace(/\r\n?/g, "\n");
+}
+
+function* unpacked(chunks: Iterable<Buffer>): Generator<Buffer> {
+  let gunzip: Gunzip | undefined;
+  const ready: Uint8Array[] = [];
+  const taken = () =>
+    ready.splice(0).map(({ buffer, byteOffset, length }) => Buffer.from(buffer, byteOffset, length));
+  let isFirst = true;
+  for (const chunk of chunks) {
+    if (isFirst && chunk[0] === 0x1f && chunk[1] === 0x8b) gunzip = new Gunzip((data) => ready.push(data));
+    isFirst = false;
+    if (gunzip === undefined) yield chunk;
+    // Small steps, because text may be a thousand times as long as its compressed form.
+    else
+      for (let at = 0; at < chunk.length; at += PACKED_CHUNK) {
+        gunzip.push(chunk.subarray(at, at + PACKED_CHUNK));
+        yield* taken();
+      }
+  }
+  gunzip?.push(new Uint8Array(0), true);
+  yield* taken();
+}
+
+const PACKED_CHUNK = 64_000;
+
+/** Regroups chunks so that each ends with a whole line. */
+function* wholeLines(chunks: Iterable<Buffer>): Generator<Buffer> {
+  let held: Buffer[] = [];
+  let length = 0;
+  let isUtf16: boolean | undefined;
+  for (const chunk of chunks) {
+    held.push(chunk);
+    length += chunk.length;
+    if (length < CHUNK) continue;
+    const all = held.length === 1 ? chunk : Buffer.concat(held);
+    isUtf16 ??= isWide(all);
+    // UTF-16 is only cut between its units of two bytes. Its decoder accepts incomplete lines.
+    const end = isUtf16 ? all.length & ~1 : all.lastIndexOf(0x0a) + 1;
+    if (end === 0 && length > LINE_MAX) break;
+    if (end > 0) yield all.subarray(0, end);
+    held = end < all.length ? [all.subarray(end)] : [];
+    length = all.length - end;
+  }
+  if (length > 0) yield Buffer.concat(held);
+}
+
+/** Whether a text is in UTF-16: it has a byte order mark, or one of its first two bytes is 0. */
+function isWide([a, b]: Buffer): boolean {
+  return (a === 0xff && b === 0xfe) || (a === 0xfe && b === 0xff) || (a === 0) !== (b === 0);
+}
+
+/** Decodes UTF-16 chunks, which may end within a surrogate pair. */
+function wideDecoder([a]: Buffer): (bytes: Buffer) => { text: string } {
+  const isBig = a === 0xfe || a === 0;
+  const decoder = new TextDecoder("utf-16le");
+  return (bytes) => ({
+    text: decoder.decode(isBig ? Buffer.from(bytes).swap16() : bytes, { stream: true }),
+  });
+}
+
+/** Index of the last row's end. A line break within quotes does not end a row. */
+function endOfRows(text: string): number {
+  let isOpen = false;
+  let last = -1;
+  for (let at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1)) [isOpen, last] = [!isOpen, at];
+  const end = text.lastIndexOf("\n", isOpen ? last : text.length) + 1;
+  // A log may have an unclosed quote. Then all line breaks count.
+  return end < text.length / 2 ? text.lastIndexOf("\n") + 1 : end;
+}

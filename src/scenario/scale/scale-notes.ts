@@ -1,0 +1,213 @@
+import { sum } from "d3-array";
+import { compileDistribution } from "../../kernel/compile-distribution.ts";
+import { architectureOf } from "../by-kind.ts";
+import { serversByCarrier } from "../places/campus-weights.ts";
+import { busyCores, estimateLoad, inPlaces, type LoadEstimate } from "../flow/flow.ts";
+import { activeFaults } from "../names.ts";
+import { faultTarget, ofServers } from "../parts/faults.ts";
+import { queuesByName } from "../parts/queues.ts";
+import { coarsestScaleOfLinks } from "../places/links.ts";
+import { serversIn } from "../places/service-places.ts";
+import { ofPartners } from "./partners.ts";
+import { hasSpare, ofPool, placesFor, shortestGoalMs } from "./pools.ts";
+import { ofPrefetch, ofSingleConsumers } from "./queues.ts";
+import { ofCallingConsumers, ofServices } from "./services.ts";
+import type { AnyScenario, Fault, Scenario } from "../scenario.ts";
+import { hasNewOrders } from "../services/cells.ts";
+import { connectionDemands, exceedsLimit } from "../services/connections.ts";
+import { hasCells } from "../services/shards.ts";
+import { hasOnlyCustomRequests } from "../steps.ts";
+import { duration, scale } from "../units/unit.ts";
+
+/** Notes on parts of a scenario for which the scale is too coarse; none for a lab, which has no scale. */
+export function notesOnScale(scenario: AnyScenario, k?: number): string[] {
+  const architecture = architectureOf(scenario);
+  if (architecture === undefined) return [];
+  const ofPackets = hasOnlyCustomRequests(architecture)
+    ? []
+    : [...fetchNotes(architecture, k), ...maskNotes(architecture, k)];
+  return [...scaleNotes(architecture, k), ...ofPackets];
+}
+
+/** Minimum mean size of simulated access servers, each of which stands for all servers of a carrier in a region [servers]. */
+const SERVER_MIN = 0.1;
+/** Minimum capacity of a simulated set, in commits and requests per second. `COMMITS_USUAL` is assumed for a set without a limit. */
+const COMMITS_MIN = 10;
+const COMMITS_USUAL = 12_000;
+const REQUESTS_MIN = 30;
+/** Minimum `applyRate` of a simulated replica [1/s]. A backlog of twelve simulated writes counts as chance, and then lasts 120 ms at most. */
+const APPLIED_MIN = 100;
+
+/**
+ * The coarsest scale at which a verdict is valid: the simulated share of each part is large enough to have the same load as at a finer
+ * scale (docs/explanation/scale.md has the study). At a coarser scale, chance dominates.
+ */
+export function coarsestScale(scenario: Scenario): number {
+  const { commits, applyRate = Number.POSITIVE_INFINITY } = scenario.sets.storage;
+  const servers = serversByCarrier(scenario)
+    .filter((region) => sum(region) > 0)
+    .flat();
+  const flow = estimateLoad(scenario);
+  const coarsest = Math.min(
+    sum(servers) / servers.length / SERVER_MIN,
+    Math.min(commits, COMMITS_USUAL) / COMMITS_MIN,
+    applyRate / APPLIED_MIN,
+    ...(hasOnlyCustomRequests(scenario) ? [] : ofPackets(scenario)),
+    ...ofOwnRequests(scenario, flow),
+    ...ofServices(scenario, flow),
+    ...ofCallingConsumers(scenario),
+    ...ofPartners(scenario, flow),
+    ...ofSingleServers(scenario),
+    ...ofSingleConsumers(scenario),
+    ...ofPrefetch(scenario, flow),
+    // The mask of a cell depends on single requests: those in its window, and its probes.
+    ...(hasCells(scenario) && hasNewOrders(scenario) ? [1] : []),
+    ...(lacksConnections(scenario, flow) ? [1] : []),
+    ...ofWorkers(scenario, flow),
+    coarsestScaleOfLinks(scenario),
+  );
+  // A round number is easier to type.
+  return Math.max(1, coarsest > 100 ? 10 * Math.floor(coarsest / 10) : Math.floor(coarsest));
+}
+
+/** Maximum time that a simulated set may need for the simultaneous grabs of an average group [ms]. */
+const GROUP_MS = 400;
+/** Maximum share of the members' median reaction time that these grabs may take, because quick members arrive closer together. */
+const GROUP_SHARE_OF_REACTION = 0.1;
+
+/** Limits from packets, which are simulated with their whole group: even a set with less than one simulated server gets all its grabs. */
+function ofPackets({ sets: { logic }, packets: { group, reaction } }: Scenario): number[] {
+  const { mean } = compileDistribution(logic.serviceTime);
+  const grabs = Math.min(group.max, compileDistribution(group.members).mean) * group.taking;
+  const reactionMs = Math.round(compileDistribution(reaction).quantile(0.5));
+  const groupMs = Math.min(GROUP_MS, GROUP_SHARE_OF_REACTION * reactionMs);
+  return [
+    (logic.servers * 1000) / mean / REQUESTS_MIN,
+    (logic.servers * groupMs) / mean / Math.max(1, grabs),
+  ];
+}
+
+/** Limit from workers of access servers that wait with their requests, which are like threads of a service. */
+function ofWorkers({ access: { workers }, regions }: Scenario, { access }: LoadEstimate): number[] {
+  const load = inPlaces(access);
+  if (load === 0) return [];
+  if (!hasSpare(workers, load)) return [1];
+  return [access.places / regions.length / placesFor(load)];
+}
+
+/** Minimum number of simulated servers for a number of real ones, so that rounding changes it by a tenth at most. */
+const ROUNDED_MIN = 5;
+
+/** Limits from faults that hit only some servers of a service, because a simulated server stands for k of them. */
+function ofSingleServers(scenario: Scenario): number[] {
+  return Object.entries(scenario.services ?? {}).flatMap(([name, service]) =>
+    scenario.regions.flatMap(({ campuses }, region) => {
+      const servers = sum(serversIn(scenario, region, service));
+      return activeFaults(scenario)
+        .flatMap((fault) => serversHit(fault, name, servers, campuses))
+        .flatMap((hit) => (hit > 0 && Math.ceil(hit) < servers ? hit / ROUNDED_MIN : []));
+    }),
+  );
+}
+
+/** How many of a service's servers in a region a fault takes or adds at a time. */
+function serversHit(fault: Fault, service: string, servers: number, campuses: readonly string[]): number[] {
+  const { to, names } = faultTarget(fault);
+  if (to === "campus")
+    return campuses.some((campus) => names.includes(campus)) ? [servers / campuses.length] : [];
+  if (!("service" in fault) || fault.service !== service) return [];
+  if (fault.kind !== "restartServers") return "servers" in fault ? [fault.servers ?? servers] : [];
+  const { batches, maxSurge = "25%", maxUnavailable = "25%" } = fault;
+  return batches === undefined
+    ? [ofServers(maxSurge, servers), ofServers(maxUnavailable, servers)]
+    : [servers / batches];
+}
+
+/** Whether servers may get no connection. How many these are depends on whole servers, so a coarser scale shows something else. */
+export const lacksConnections = (scenario: Scenario, flow = estimateLoad(scenario)): boolean =>
+  connectionDemands(scenario, flow).some(exceedsLimit);
+
+/** Minimum number of simulated hot rows of an item. */
+const HOT_MIN = 6;
+
+/** Limits from the parts that the scenario's requests share: logic servers, queues and hot rows. */
+function ofOwnRequests(
+  { requests = {}, items = {}, sets, budgets, queues }: Scenario,
+  flow: LoadEstimate,
+): number[] {
+  if (Object.keys(requests).length === 0) return [];
+  const { logic } = flow;
+  const longestMs = Math.max(...logic.loads.map(({ workMs }) => workMs));
+  return [
+    ...ofPool(sets.logic.servers, longestMs, busyCores(logic) / logic.cores, shortestGoalMs(budgets)),
+    ...[...flow.queues].flatMap(([name, queue]) =>
+      ofPool(
+        queue.places,
+        queue.loads[0]?.heldMs ?? 0,
+        inPlaces(queue),
+        queuesByName(queues).get(name)?.allowedLag ?? shortestGoalMs(budgets),
+      ),
+    ),
+    ...Object.values(items).flatMap(({ hot }) => (hot === undefined ? [] : [hot.count / HOT_MIN])),
+  ];
+}
+
+/** A run uses a finer scale by itself if it takes at most this many times as long. */
+export const SLOWDOWN_MAX = 4;
+
+/** The scale to use instead of the scenario's, if that is slightly too coarse for a verdict; otherwise undefined. */
+export function finerScale(scenario: Scenario, k: number = scenario.run.scale): number | undefined {
+  const coarsest = coarsestScale(scenario);
+  return k > coarsest && k <= SLOWDOWN_MAX * coarsest ? coarsest : undefined;
+}
+
+/** A note if the scale is too coarse for a verdict. */
+export function scaleNotes(scenario: Scenario, k: number = scenario.run.scale): string[] {
+  const coarsest = coarsestScale(scenario);
+  return k <= coarsest ? [] : [tooCoarseText(k, coarsest)];
+}
+
+export function tooCoarseText(k: number, decisive: number): string {
+  return `scale ${scale.print(k)} is too coarse for a verdict, because random noise dominates its metrics: use ${scale.print(decisive)}`;
+}
+
+/** A note if a simulated message stands for more messages than consumers may prefetch. */
+export function fetchNotes({ queues, run }: Scenario, k: number = run.scale): string[] {
+  const { consumers, prefetch } = queues.wallet;
+  if (prefetch === undefined || consumers * prefetch >= k) return [];
+  const held = consumers * prefetch;
+  return [
+    `at scale ${scale.print(k)}, a simulated wallet message represents more than the ${held} messages that a set's consumers may prefetch, ` +
+      `so they prefetch too many: for prefetch: ${prefetch}, use ${scale.print(held)} or finer`,
+  ];
+}
+
+/**
+ * A note if a single packet could get a set masked. A packet's group is simulated completely, but meets only 1/k of a campus's capacity.
+ * While its sets process W ms of simultaneous grabs, a share 1 - timeout / W of their calls times out. If this share exceeds
+ * `sets.health.failures`, they are masked.
+ */
+export function maskNotes(
+  { regions, sets, packets, network, run }: Scenario,
+  k: number = run.scale,
+): string[] {
+  const { max, taking } = packets.group;
+  const { failures, maskedMax } = sets.health;
+  const grabs = Math.round(max * taking);
+  const campuses = regions.reduce(
+    (sum, { orders, campuses }) => sum + (orders === undefined ? campuses.length : 0),
+    0,
+  );
+  const setsPerCampus = Math.max(1, Math.floor(sets.count / campuses));
+  const workMs =
+    (grabs * compileDistribution(sets.logic.serviceTime).mean) / sets.logic.servers / setsPerCampus;
+  const allowedMs = network.callTimeout / (1 - failures);
+  if (workMs * k <= allowedMs || maskedMax === 0 || workMs === Number.POSITIVE_INFINITY) return [];
+  const allowedK = Math.floor(allowedMs / workMs);
+  const finer =
+    allowedK < 1 ? "no scale avoids this" : `to avoid this, use ${scale.print(allowedK)} or finer`;
+  return [
+    `at scale ${scale.print(k)}, the ${grabs} grabs of a group of ${max} are ${((workMs * k) / 1000).toFixed(1)} s of work for a data centre, ` +
+      `but calls time out after ${duration.print(network.callTimeout)}, so a single packet may get its sets masked: ${finer}`,
+  ];
+}

@@ -1,0 +1,179 @@
+import { formOf } from "../../findings/form/form.ts";
+import { titleOf } from "../../findings/form/title.ts";
+import { windowOf } from "../../analysis/ask/trials/base-run.ts";
+import { searchedEvents } from "../../analysis/ask/after-run/event-budget.ts";
+import { explain, type Wanted } from "../../analysis/ask/after-run/explain.ts";
+import { surveyFailures } from "../../analysis/ask/failures/survey.ts";
+import { memoryStore } from "../../analysis/ask/trials/memory-store.ts";
+import { Trials } from "../../analysis/ask/trials/trials.ts";
+import { runWithWorkRange } from "../../analysis/ask/after-run/work-range.ts";
+import type { Executor } from "../../analysis/execute/executor.ts";
+import { inProcess } from "../../analysis/execute/in-process.ts";
+import { withGoals } from "../../analysis/experiment/budgets.ts";
+import { labAnswer } from "../../result/lab/lab-summary.ts";
+import { runLab } from "../../run/lab/lab-run.ts";
+import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
+import { stripsWithCurves } from "../../report/missed/open-strips.ts";
+import { encodeResult } from "../../result/encode.ts";
+import { plainText } from "../../result/text/message.ts";
+import type { Result } from "../../result/result.ts";
+import { overloadMessage } from "../../run/settling/overload.ts";
+import { withOrigins } from "../../scenario/parameters/assumptions.ts";
+import { architectureOf, byKind } from "../../scenario/by-kind.ts";
+import type { FilesRead } from "../../scenario/read/files-read.ts";
+import { InputError } from "../../scenario/input-error.ts";
+import { liftedDefaultsOf } from "../../scenario/defaults/lifted-defaults.ts";
+import { loadAny, type ScenarioSource } from "../../scenario/load.ts";
+import { notesOfResult, notesOn } from "../../scenario/notes/notes.ts";
+import { formatProblem, type Problem } from "../../scenario/problem.ts";
+import { withoutPartsGivenUp } from "../../scenario/rungs.ts";
+import { coarsestScale } from "../../scenario/scale/scale-notes.ts";
+import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import type { AnswerPart, Findings, SystemTask, TextProblem } from "./messages.ts";
+import { pageScale } from "./page-scale.ts";
+import { possibleActions } from "./possible-actions.ts";
+import { timelineBars } from "./timeline.ts";
+
+/** Name of the text in messages of the engine. */
+const FILE = "system.yaml";
+
+/** Number of progress messages of a run. */
+const STEPS = 20;
+
+/** A system, and how to answer questions about it. */
+interface Question extends SystemTask {
+  readonly filesRead: FilesRead;
+  readonly signal: AbortSignal;
+  /** Called with each part of the answer. */
+  readonly tell: (part: AnswerPart) => void;
+}
+
+/** Simulates the system that a text describes, and looks for causes and fixes, as `hongbao run` does. */
+export async function answer(question: Question): Promise<void> {
+  const { text, filesRead, set = [], tell } = question;
+  const loaded = loadAny({ text, name: FILE, filesRead }, { set });
+  if (!loaded.ok) return tell({ kind: "problems", problems: loaded.problems.map(textProblem) });
+  await byKind<AnyScenario, Promise<void>>(loaded.scenario, {
+    architecture: (scenario) =>
+      question.wanted === "survey"
+        ? answerSurvey(scenario, question)
+        : answerSystem(scenario, loaded.source, question),
+    lab: (lab) => answerLab(lab, question),
+  });
+}
+
+async function answerSystem(scenario: Scenario, source: ScenarioSource, question: Question): Promise<void> {
+  const { wanted = "fixes", signal, tell } = question;
+  const scale = pageScale(scenario);
+  const window = windowOf(scenario, { k: scale.k, ...question.window });
+  const { k, fromMs, toMs } = window;
+  const ofResult = notesOfResult(scenario, source);
+  const notes = [
+    overloadMessage(withoutPartsGivenUp(scenario), window) ?? [],
+    notesOn(scenario, source),
+  ].flat();
+  tell({
+    kind: "read",
+    clock: { start: scenario.run.from, fromMs, toMs },
+    bars: timelineBars(scenario),
+    scale: { ...scale, k },
+    notes: notes.filter((note) => !ofResult.notes?.some(({ text }) => text === note)),
+    ...(wanted === "rehearsal" && { actions: possibleActions(scenario) }),
+  });
+  const options = {
+    ...window,
+    ...{ progressEveryMs: (toMs - fromMs) / STEPS, shouldStop: () => signal.aborted },
+    onProgress: ({ share }: { share: number }) => tell({ kind: "progress", step: "run", share }),
+  };
+  const simulated = {
+    ...withOrigins(await runWithWorkRange(scenario, options), scenario, source.tree),
+    ...ofResult,
+  };
+  if (signal.aborted) return;
+  const plain = asWritten(simulated);
+  tell({ kind: "result", result: plain, findings: findingsIn(plain) });
+  if (wanted !== "rehearsal") tell({ kind: "strips", markup: stripsWithCurves(plain) });
+  if (wanted !== "fixes") return;
+
+  const search = {
+    read: (set: readonly string[]) => withGoals(set.length === 0 ? scenario : scenarioWith(set, question)),
+    window: k === scenario.run.scale ? {} : { k },
+    defaults: liftedDefaultsOf(scenario, source.tree),
+    executor: withProgress(inProcess(), searchedEvents(simulated), tell),
+    signal,
+  };
+  const onStep: Wanted["onStep"] = (next, known) => {
+    if (next === "fixes" && known.reruns) tell({ kind: "causes", findings: findingsIn(asWritten(known)) });
+  };
+  const explained = await explain(simulated, search, { hasCauses: true, fixes: "some", onStep });
+  if (signal.aborted) return;
+  tell({ kind: "fixes", findings: findingsIn(asWritten(explained)) });
+}
+
+/** Breaks each part in turn, as `hongbao ask FILE failures` does. @throws InputError if that would take too long */
+async function answerSurvey(scenario: Scenario, question: Question): Promise<void> {
+  const { signal, tell } = question;
+  const { k, ownK } = pageScale(scenario);
+  const decidingK = coarsestScale(scenario);
+  if (k > ownK && k > decidingK)
+    throw new InputError(
+      `Testing every failure needs scale 1/${decidingK}, at which this traffic is too large for the page. Lower the traffic, shorten the run, or save the file and run “hongbao ask FILE failures”.`,
+    );
+  const read = (set: readonly string[]) => scenarioWith(set, question);
+  const trials = new Trials(
+    { sets: [], read, window: windowOf(scenario, { k }), seeds: [scenario.run.seed] },
+    { version: "", store: memoryStore(), executor: inProcess(), signal },
+  );
+  const onProgress = (done: number, total: number) => tell({ kind: "surveying", done, total });
+  tell({ kind: "survey", survey: await surveyFailures(trials, { onProgress }) });
+}
+
+/** @throws InputError if the system refuses the overrides */
+function scenarioWith(more: readonly string[], { text, filesRead, set = [] }: Question): Scenario {
+  const loaded = loadAny({ text, name: FILE, filesRead }, { set: [...set, ...more] });
+  const scenario = loaded.ok ? architectureOf(loaded.scenario) : undefined;
+  if (scenario !== undefined) return scenario;
+  throw new InputError((loaded.ok ? more : loaded.problems.map(formatProblem)).join(", "));
+}
+
+/** A result with the digits of its `result.json`. */
+const asWritten = (result: Result): Result => JSON.parse(encodeResult(result)) as Result;
+
+async function answerLab(lab: LabScenario, { signal, tell }: Question): Promise<void> {
+  const result = await runLab(lab, { shouldStop: () => signal.aborted });
+  if (!signal.aborted) tell({ kind: "lab", answer: labAnswer(result) });
+}
+
+const textProblem = (problem: Problem): TextProblem => ({
+  ...problem,
+  message: formatProblem(problem).replace(/^system\.yaml(?::\d+)*: /, ""),
+});
+
+function findingsIn(result: Result): Findings {
+  return {
+    headline: plainText(titleOf(result)),
+    goals: (result.goals ?? []).map(({ id, isKept }) => ({
+      ...{ id, isKept },
+      isByChance: result.missedByChance?.goals.includes(id) === true,
+    })),
+    form: formOf(result),
+  };
+}
+
+/** Adds the progress of all runs to an executor. */
+function withProgress(executor: Executor, eventsMax: number, tell: Question["tell"]): Executor {
+  let before = 0;
+  return {
+    ...executor,
+    async execute(tasks, options) {
+      let now = 0;
+      const onProgress = ({ events }: { events: number }): void => {
+        now = events;
+        tell({ kind: "progress", step: "search", share: Math.min(1, (before + now) / eventsMax) });
+      };
+      const outcomes = await executor.execute(tasks, { ...options, onProgress });
+      before += now;
+      return outcomes;
+    },
+  };
+}

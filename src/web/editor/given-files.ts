@@ -1,0 +1,28 @@
+import { basename, dirname, resolve } from "node:path";
+import type { Disk, FileBytes } from "../../scenario/read/disk.ts";
+import { tooLargeText } from "../../scenario/read/unreadable.ts";
+import { bytesOf } from "./file-content.ts";
+import { GIVEN_GALLERY, type GivenFiles } from "./messages.ts";
+
+/** Files that a page passes to the engine, instead of a disk. */
+export function givenFiles(files: GivenFiles): Disk {
+  const byPath = new Map(Object.entries(files).map(([name, file]) => [resolve(name), file]));
+  const read = (path: string): FileBytes => {
+    const file = byPath.get(path) ?? { why: "does not exist" };
+    return typeof file === "object" && "why" in file ? file : { bytes: Buffer.from(bytesOf(file)) };
+  };
+  return {
+    gallery: GIVEN_GALLERY,
+    read(path, sizeMax) {
+      const file = read(path);
+      if ("why" in file || file.bytes.length <= sizeMax) return file;
+      return { why: tooLargeText(file.bytes.length, sizeMax), isTooLarge: true };
+    },
+    chunksOf(path) {
+      const file = read(path);
+      return () => ("bytes" in file ? [file.bytes] : []);
+    },
+    namesIn: (folder) =>
+      [...byPath.keys()].filter((path) => dirname(path) === folder).map((path) => basename(path)),
+  };
+}

@@ -1,0 +1,61 @@
+import { parse } from "yaml";
+import { isJsonRecord } from "../../../../result/resolved.ts";
+import type { EditedText, Path } from "../../../../scenario/edit/edited-text.ts";
+import { freeName } from "./names.ts";
+
+/** Keys that name an element of a list, as in `--set budgets.browsing.min=99%`. */
+const NAMES = ["id", "name", "part", "kind"];
+
+/** What a changed setting does, for people who do not know its term. */
+const MEANINGS: readonly [setting: RegExp, meaning: string][] = [
+  [
+    /^services\.[^.]+\.calls\.[^.]+\.whenFull=fail$/,
+    "Calls above this limit fail at once, so that they do not delay other requests.",
+  ],
+  [/^services\.[^.]+\.queue=\d+$/, "A server whose queue is full refuses further requests at once."],
+];
+
+export const meaningOf = (sets: readonly string[]): string =>
+  MEANINGS.find(([setting]) => sets.some((text) => setting.test(text)))?.[1] ?? "";
+
+/** Writes changes into the file that have the form of `--set`: `services.shop.calls.provider.pool=12`. */
+export function applySets(file: EditedText, sets: readonly string[]): void {
+  for (const text of sets) {
+    const equals = text.indexOf("=");
+    const path = pathOf(file, text.slice(0, equals).split("."));
+    const value: unknown = parse(text.slice(equals + 1));
+    if (value === null) file.remove(path);
+    else file.set(path, value);
+  }
+}
+
+/** The path of a key as `--set` and messages write it, which name the elements of lists. */
+export function pathOf(file: EditedText, segments: readonly string[]): Path {
+  const path: (string | number)[] = [];
+  for (const segment of segments) {
+    const list = file.value(path);
+    const isNamed = (item: unknown) => isJsonRecord(item) && NAMES.some((name) => item[name] === segment);
+    const place = Array.isArray(list) ? list.findIndex(isNamed) : undefined;
+    path.push(place === undefined ? segment : place < 0 ? Number(segment) : place);
+  }
+  return path;
+}
+
+/** Lets services answer without a part if it fails or is slow. */
+export function goWithout(file: EditedText, callers: readonly string[], part: string): void {
+  for (const caller of callers) {
+    const terms = ["services", caller, "calls", part];
+    if (file.value([...terms, "timeout"]) === undefined) file.set([...terms, "timeout"], "1s");
+    file.set([...terms, "whenFailed"], "goOn");
+  }
+}
+
+/** Instead of skipping a partner that fails, a service puts the work into a queue, whose consumers call the partner later. */
+export function collectLater(file: EditedText, service: string, partner: string): void {
+  const [later, queue] = [freeName(file, `${partner}-later`), freeName(file, `${partner}-queue`)];
+  file.set(["queues", queue], { consumers: 16, serviceTime: "20ms", calls: partner });
+  // A payment that is collected some minutes later is not late.
+  if (file.value(["queues", "allowedLag"]) === undefined) file.set(["queues", "allowedLag"], "10min");
+  file.set(["services", later], { threads: "none", does: [{ publish: queue }] });
+  file.set(["services", service, "calls", partner, "whenFailed"], { call: later });
+}

@@ -1,0 +1,60 @@
+import { escaped } from "../../../result/text/escaped.ts";
+import { bytesOf } from "../file-content.ts";
+import { GIVEN_GALLERY, type GivenFiles } from "../messages.ts";
+
+/** Saves a file on the reader's computer. */
+export function download(content: BlobPart, name: string, type: string): void {
+  const href = URL.createObjectURL(new Blob([content], { type }));
+  Object.assign(document.createElement("a"), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 1000);
+}
+
+/** "Our shop" as "our-shop". */
+export const fileName = (name: string): string =>
+  name
+    .toLowerCase()
+    .replaceAll(/[^\p{L}\p{N}]+/gu, "-")
+    .replaceAll(/^-|-$/g, "") || "system";
+
+/** Saves a scenario, and the files that it needs unless they come with hongbao. Returns the paths of these files. */
+export function saveFiles(name: string, text: string, files: GivenFiles): string[] {
+  const own = fileName(name);
+  download(text, `${own}${`${own}.yaml` in files ? "-changed" : ""}.yaml`, "text/yaml");
+  const saved: string[] = [];
+  for (const [path, content] of Object.entries(files)) {
+    if (path.startsWith(`${GIVEN_GALLERY}/`) || (typeof content === "object" && "why" in content)) continue;
+    download(bytesOf(content), path.replace(/.*\//, ""), "application/octet-stream");
+    saved.push(path);
+  }
+  return saved;
+}
+
+/** What a saved page can contain: a system, or an evening to rehearse. */
+type Content = "own" | "rehearsal";
+
+/** The offline page with another system in it, or with an evening. */
+export function pageWith(source: string, text: string, content: Content = "own"): string {
+  const plain = source.replaceAll(/<meta name="hongbao-(?:file|own|rehearsal)"[^>]*>\n?/g, "");
+  return plain.replace(
+    "</head>",
+    () => `<meta name="hongbao-${content}" content="${escaped(text).replaceAll("\n", "&#10;")}">\n</head>`,
+  );
+}
+
+/** What a saved page contains. */
+export const ownText = (content: Content = "own"): string | undefined =>
+  document.querySelector<HTMLMetaElement>(`meta[name=hongbao-${content}]`)?.content;
+
+/** An SVG drawing as a PNG file, twice as sharp as on the screen. */
+export async function pngOf(svg: string): Promise<Blob> {
+  const image = new Image();
+  image.src = `data:image/svg+xml;charset=utf-8,${encodeURIComponent(svg)}`;
+  await image.decode();
+  const canvas = document.createElement("canvas");
+  canvas.width = 2 * image.width;
+  canvas.height = 2 * image.height;
+  canvas.getContext("2d")?.drawImage(image, 0, 0, canvas.width, canvas.height);
+  return new Promise((resolve, reject) => {
+    canvas.toBlob((blob) => (blob === null ? reject(new Error("The picture is too large.")) : resolve(blob)));
+  });
+}

@@ -1,0 +1,295 @@
+import { optionalCalls } from "../../../findings/first-screen/gone-without.ts";
+import { MapFigures } from "../../../report/map/figures.ts";
+import type { FailureRow } from "../../../result/ask/failures.ts";
+import { wholeText } from "../../../result/number-text.ts";
+import type { Result } from "../../../result/result.ts";
+import type { EditedText } from "../../../scenario/edit/edited-text.ts";
+import { allFailures, faultsAt } from "../../../scenario/failures/catalogue.ts";
+import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
+import { timelineBars } from "../timeline.ts";
+import { type Answer, drawAnswer } from "./answer-view.ts";
+import { applySets, collectLater } from "./changes/fixes.ts";
+import { byId } from "./dom.ts";
+import type { Draft } from "./draft.ts";
+import type { Engine } from "./engine.ts";
+import type { Timeline } from "./fault-bars.ts";
+import type { Notice } from "./notices.ts";
+import { lengthText, RunClock } from "./run-clock.ts";
+import { RunView } from "./run-view.ts";
+import { SurveyView } from "./survey-view.ts";
+import { drawVerdict, type Headline } from "./verdict-view.ts";
+
+const TYPING_MS = 250;
+const SEARCHING = "Looking for causes and fixes …";
+
+/** The newest run, and what is known about it. */
+interface Run extends Answer {
+  readonly figures: MapFigures;
+  readonly bars: readonly TimelineBar[];
+}
+
+/** What the views of a run ask of the page that edits the system. */
+export interface EditingPage {
+  readonly draft: Draft;
+  /** Edits the file if it stays valid, and else says why not. Returns whether the edit was accepted. */
+  change(edit: (file: EditedText) => void): boolean;
+  say(text: string): void;
+  /** Opens the panel of goals, by default without a chosen goal. */
+  chooseGoal(id?: string): void;
+  goWithout(part: string): void;
+  /** `place` is an index of `timelineBars(draft.scenario)`. */
+  chooseBar(place: number): void;
+  moveBar(place: number, at: string, length: string, to: string): void;
+  removeBar(place: number): void;
+  showProblems(problems: readonly TextProblem[]): void;
+  /** Draws the map and the panel again, because there is a new run, or people have moved to another moment. */
+  showMoment(cause: "run" | "seek"): void;
+}
+
+/** A failure that the page shows in the place of the file's faults. The file stays as it is. */
+type Preview = FailureRow;
+
+/** What the page shows beside the run. */
+interface Shown {
+  readonly timeline?: Timeline;
+  readonly strips?: string;
+  /** Strips arrive a moment after their run. */
+  readonly areStripsOld?: boolean;
+  readonly notes?: readonly string[];
+  readonly scale?: PageScale;
+  /** Takes the place of the verdict. */
+  readonly message?: (Headline & { readonly details?: readonly string[] }) | undefined;
+  /** What the engine is doing, or a hint. */
+  readonly activity?: string;
+}
+
+/** Simulates each state of the file, and shows the answer and the timeline. */
+export class Simulation {
+  run: Run | undefined;
+  /** The window of the run that the map shows. */
+  window = 0;
+  private readonly engine: Engine;
+  private readonly page: EditingPage;
+  private readonly runView: RunView;
+  private readonly survey: SurveyView;
+  private shown: Shown = {};
+  private preview: Preview | undefined;
+  /** The newest results of the file and of each preview, by the preview's id. The next result is compared with its own kind. */
+  private readonly results = new Map<string | undefined, Result>();
+  private typing: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(engine: Engine, page: EditingPage) {
+    this.engine = engine;
+    this.page = page;
+    this.runView = new RunView(page, (window) => this.seek(window));
+    this.survey = new SurveyView((row) => {
+      this.simulate(row);
+      byId("verdict").scrollIntoView({ block: "nearest" });
+    });
+  }
+
+  /** Forgets the run of the system before. */
+  begin(): void {
+    this.run = undefined;
+    this.shown = {};
+    this.results.clear();
+    this.survey.clear();
+  }
+
+  /** Called after each change of the file. The bars follow at once, so that a click never meets a fault that is gone. */
+  draftChanged(): void {
+    const { scenario } = this.page.draft;
+    if (scenario !== undefined) {
+      const { from, begin, to } = scenario.run;
+      const clock = new RunClock({ start: from, fromMs: begin, toMs: to });
+      this.shown = { ...this.shown, timeline: { clock, bars: timelineBars(scenario) } };
+    }
+    // A preview would hide a fault that the change has added.
+    this.simulate(undefined);
+  }
+
+  play(): void {
+    this.runView.play();
+  }
+
+  /** The old picture stays, paler, until the new one comes. @param k replaces the scale that the engine would choose */
+  private simulate(preview: Preview | undefined, k = preview?.k): void {
+    const { engine } = this;
+    const { text, files } = this.page.draft;
+    const window = {
+      ...(preview && { fromMs: preview.fromMs, toMs: preview.toMs }),
+      ...(k !== undefined && { k }),
+    };
+    const task = { text, files, window, set: preview?.set ?? [], wanted: preview ? "run" : "fixes" } as const;
+    this.preview = preview;
+    this.survey.show(this.page.draft, preview?.id);
+    this.runView.pause();
+    if (!engine.isReserved) engine.forget();
+    clearTimeout(this.typing);
+    this.typing = setTimeout(
+      () => engine.isReserved || engine.ask(task, (part) => this.show(part)),
+      TYPING_MS,
+    );
+    document.body.classList.add("old");
+    this.draw({ activity: "Simulating …", areStripsOld: true });
+  }
+
+  /** Shows a part of the engine's answer. */
+  private show(part: AnswerPart): void {
+    switch (part.kind) {
+      case "problems":
+        this.showProblems(part.problems);
+        break;
+      case "read": {
+        const { clock, bars, notes, scale } = part;
+        this.showProblems([]);
+        this.draw({
+          notes,
+          scale,
+          timeline: { clock: new RunClock(clock), bars, isFixed: this.preview !== undefined },
+        });
+        break;
+      }
+      case "progress": {
+        const activity = `${part.step === "run" ? "Simulating …" : SEARCHING} ${Math.round(100 * part.share)} %`;
+        if (activity !== this.shown.activity) this.draw({ activity });
+        break;
+      }
+      case "result":
+        this.showResult(part.result, part.findings);
+        break;
+      case "strips":
+        this.draw({ strips: part.markup, areStripsOld: false });
+        break;
+      case "causes":
+      case "fixes":
+        this.run &&= { ...this.run, findings: part.findings, isExplained: part.kind === "fixes" };
+        this.draw(part.kind === "fixes" ? { activity: hintOf(part.findings) } : {});
+        break;
+      case "lab":
+        this.showProblems([]);
+        document.body.classList.remove("old");
+        this.run = undefined;
+        this.shown = {};
+        this.draw({ message: part.answer });
+        break;
+      case "failed":
+        this.draw({
+          message: { headline: "The simulation failed.", tone: "bad", details: [part.message] },
+          activity: part.message,
+        });
+    }
+  }
+
+  private showProblems(problems: readonly TextProblem[]): void {
+    const [first, ...others] = problems;
+    this.page.showProblems(problems);
+    const where = first?.line === undefined ? "" : `Line ${first.line}: `;
+    byId("status").textContent =
+      `${where}${first?.message ?? ""}${others.length === 0 ? "" : ` (and ${others.length} more)`}`;
+    if (first === undefined) return;
+    const activity = this.run === undefined ? "" : "The map shows the last valid version.";
+    this.draw({ message: { headline: "The file has a problem.", tone: "bad" }, activity });
+  }
+
+  private showResult(result: Result, findings: Answer["findings"]): void {
+    const { preview } = this;
+    const figures = new MapFigures(result);
+    const { file } = this.page.draft;
+    const skipped = optionalCalls(result).filter(({ to }) => file.value(["partners", to]) !== undefined);
+    const { bars = [] } = this.shown.timeline ?? {};
+    const known = this.run?.bars ?? bars;
+    const added = bars.find(
+      (bar) => !known.some(({ text, fromMs }) => text === bar.text && fromMs === bar.fromMs),
+    );
+    const earlier = this.results.get(preview?.id);
+    this.run = { result, findings, earlier, skipped, figures, bars };
+    this.results.set(preview?.id, result);
+    this.window = firstWindow(figures, added);
+    document.body.classList.remove("old");
+    this.draw({ message: undefined, activity: preview === undefined ? SEARCHING : "" });
+    this.page.showMoment("run");
+    if (preview !== undefined) this.runView.play(this.window);
+  }
+
+  private draw(changes: Shown): void {
+    this.shown = { ...this.shown, ...changes };
+    const { page, run } = this;
+    const { message, notes = [], activity = "" } = this.shown;
+    const paragraphs = [String(page.draft.file.value(["description"]) ?? ""), ...(message?.details ?? [])];
+    drawVerdict(run, message, activity);
+    drawAnswer(
+      { answer: run, paragraphs, notes },
+      {
+        tryFix: (set) => page.change((file) => applySets(file, set)),
+        doLater: (service, partner) => page.change((file) => collectLater(file, service, partner)),
+        goWithout: (part) => page.goWithout(part),
+        chooseGoal: (id) => page.chooseGoal(id),
+        seek: (ms) => run && this.seek(run.figures.windowAt(ms)),
+      },
+    );
+    this.drawRun();
+  }
+
+  private drawRun(): void {
+    const notices = { preview: this.previewNotice(), scale: this.scaleNotice() };
+    this.runView.draw({ ...this.shown, figures: this.run?.figures, window: this.window, notices });
+  }
+
+  private previewNotice(): Notice | undefined {
+    const { preview } = this;
+    return (
+      preview && {
+        text: `${preview.label}. This failure is simulated alone, and your file is unchanged.`,
+        actions: {
+          "Add it to the file": () => this.addToFile(preview),
+          Back: () => this.simulate(undefined),
+        },
+      }
+    );
+  }
+
+  private addToFile({ id, atMs, forMs }: Preview): void {
+    const { scenario } = this.page.draft;
+    const failure = scenario && allFailures(scenario).find((one) => one.id === id);
+    const at = this.shown.timeline?.clock.text(atMs);
+    if (failure === undefined || at === undefined) return;
+    this.page.change((file) => {
+      for (const fault of faultsAt(failure, at, lengthText(forMs))) file.add(["faults"], fault);
+    });
+  }
+
+  private scaleNotice(): Notice | undefined {
+    const { k = 1, ownK = 1 } = this.shown.scale ?? {};
+    if (k <= ownK) return undefined;
+    return {
+      text: `This traffic is large, so it is scaled down: each simulated request represents ${wholeText(k)} real ones.`,
+      actions: {
+        [`Use scale 1/${ownK} (takes ${wholeText(Math.ceil(k / ownK))} times as long)`]: () =>
+          this.simulate(this.preview, ownK),
+      },
+    };
+  }
+
+  private seek(window: number): void {
+    this.window = window;
+    this.drawRun();
+    this.page.showMoment("seek");
+  }
+}
+
+/** The picture agrees with the headline: it shows the worst moment. But a fault that was just added is always in sight. */
+function firstWindow(figures: MapFigures, added: TimelineBar | undefined): number {
+  const worst = figures.worstWindow() ?? figures.busiestWindow();
+  if (added === undefined) return worst;
+  const { fromMs, toMs } = added;
+  const isDuring = figures.windowAt(fromMs) <= worst && worst <= figures.windowAt(toMs - 1);
+  return isDuring ? worst : figures.windowAt((fromMs + toMs) / 2);
+}
+
+function hintOf({ form: { tone, notes } }: Answer["findings"]): string {
+  // The page has no command line.
+  if (notes.some(({ code }) => code === "chance"))
+    return "To use another seed, set “seed” under “run” in the file.";
+  return tone === "good" ? "Click a component or an arrow to break or change it." : "";
+}

@@ -1,0 +1,122 @@
+import { stringify } from "yaml";
+import { compareSides, incompleteOf, type Side } from "../../analysis/check/compare/compare-sides.ts";
+import { drawReport } from "../../report/draw-report.ts";
+import { columnOf } from "../../report/what-if/column.ts";
+import { encodeResult } from "../../result/encode.ts";
+import type { Figure } from "../../result/figures/figure.ts";
+import { standardFigures } from "../../result/figures/standard-figures.ts";
+import type { Result } from "../../result/result.ts";
+import { simulate } from "../../run/simulate.ts";
+import { finerScale } from "../../scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+import { shortestFile } from "../../scenario/write/shortest.ts";
+import { writtenScenario } from "../../scenario/write/written.ts";
+import { changedScenario, namesOf, type Parameter, parameterAt } from "./question.ts";
+import type { SimulatedRun, Window, WorkerRequest } from "./worker-request.ts";
+
+/** Messages from the worker: its progress, then the answer or an error. */
+export type WorkerMessage = { share: number } | { done: Answer } | { failed: string };
+
+/** The answers to `check`, `file`, `names`, `parameter`, `run` and `draw`. */
+type Answer =
+  | { problems: string[]; yaml: string }
+  | { file: string }
+  | { names: string[] }
+  | { parameter: Parameter | undefined }
+  | SimulatedRun
+  | { page: string };
+
+export async function answer(asked: WorkerRequest, onShare: (share: number) => void): Promise<Answer> {
+  const { resolved, version, reruns } = asked.base;
+  switch (asked.ask) {
+    case "check": {
+      const changed = changedScenario(resolved, asked.sets);
+      if ("problems" in changed) return { problems: changed.problems, yaml: "" };
+      return { problems: [], yaml: yamlOf(changed.scenario, asked) };
+    }
+    case "file":
+      return { file: shortestFile(resolved) };
+    case "names":
+      return { names: namesOf(resolved) };
+    case "parameter":
+      return { parameter: parameterAt(resolved, asked.path) };
+    case "run": {
+      const changed = changedScenario(resolved, asked.sets);
+      if ("problems" in changed) throw new Error(changed.problems.join("\n"));
+      const { seed, sets } = asked;
+      // Without changes, the scale of the original run is kept.
+      const window = sets.length === 0 ? asked.window : decidingWindow(changed.scenario, asked.window);
+      const command = asked.command.replace(/ --scale 1\/[\d.]+/, ` --scale 1/${window.k}`);
+      const progress = {
+        progressEveryMs: 1000,
+        onProgress: (progress: { share: number }) => onShare(progress.share),
+      };
+      const { result, budgets } = await simulate(
+        changed.scenario,
+        { ...window, seed, ...progress },
+        { version },
+      );
+      const known = sets.length === 0 && reruns !== undefined ? { reruns } : {};
+      return ranOf({ ...result, ...known, command }, budgets);
+    }
+    case "draw":
+      // The page that shows the report has its style already.
+      return { page: pageOf(asked, version).replace("<style></style>", "") };
+  }
+}
+
+/** Like `hongbao run`, this uses a finer scale if the given one is a little too coarse for a verdict. */
+function decidingWindow(scenario: Scenario, window: Window): Window {
+  return { ...window, k: finerScale(scenario, window.k) ?? window.k };
+}
+
+/** A complete scenario file, which gives the same run without options. */
+function yamlOf(scenario: Scenario, { window, seed }: Extract<WorkerRequest, { ask: "check" }>): string {
+  const { k, fromMs, toMs } = decidingWindow(scenario, window);
+  const run = { ...scenario.run, seed, scale: k, begin: fromMs, to: toMs };
+  return stringify(writtenScenario({ ...scenario, run }));
+}
+
+function ranOf(result: Result, budgets: Figure[]): SimulatedRun {
+  const { seed, events, complete, incompleteBecause } = result;
+  const figures = standardFigures(result);
+  return {
+    result: encodeResult(result),
+    column: columnOf(result),
+    replication: { seed, events, complete, incompleteBecause, budgets, figures },
+  };
+}
+
+/** A report that compares two runs, like `hongbao compare --html`, or the report of a single run. */
+function pageOf({ before, after, sets }: Extract<WorkerRequest, { ask: "draw" }>, version: string): string {
+  const [first, changed] = [before[0], after[0]].map((ran) => ran && (JSON.parse(ran.result) as Result));
+  if (changed === undefined) throw new Error("there is nothing to draw");
+  const assets = { style: "", script: "" };
+  if (first === undefined) return drawReport(changed, {}, assets);
+  const sides = [sideOf(before, first, []), sideOf(after, changed, sets)] as const;
+  const pairs = { a: sides[0].replications, b: sides[1].replications, paired: true };
+  const several = after.length > 1 ? { comparison: compareSides(...sides, pairs, [], version) } : {};
+  return drawReport(changed, { before: first, ...several }, assets);
+}
+
+/** One side of a comparison, from its runs with several seeds. */
+function sideOf(runs: readonly SimulatedRun[], result: Result, sets: readonly string[]): Side {
+  const { scenario, engine, scale } = result;
+  const replications = runs.map(({ replication }) => replication);
+  return {
+    about: {
+      file: "FILE",
+      name: scenario.name,
+      description: scenario.description,
+      sha256: scenario.sha256,
+      flags: sets.flatMap((set) => ["--set", set]),
+      engine: engine.version,
+      k: scale.k,
+      seeds: replications.map(({ seed }) => seed),
+      incomplete: incompleteOf(replications),
+    },
+    scenario,
+    replications,
+    result,
+  };
+}

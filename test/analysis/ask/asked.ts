@@ -1,0 +1,14 @@
+import { answer } from "../../../src/analysis/ask/answer.ts";
+import type { Experiment } from "../../../src/analysis/ask/answer-details.ts";
+import type { AskResult } from "../../../src/result/ask/asked.ts";
+import type { Column } from "../../../src/result/schema/form.ts";
+
+/** The answer to a question, whose commands are only the overrides. */
+export const asked = (
+  question: Parameters<typeof answer>[0],
+  experiment: Pick<Experiment, "trials" | "scenario" | "alerts">,
+) => answer(question, { ...experiment, commandOf: (sets) => sets.join(" ") });
+
+/** The overrides of each column of a kind in the table "What if". */
+export const columnsOf = ({ form }: AskResult, kind: Column["kind"]): string[][] =>
+  (form?.columns ?? []).filter((column) => column.kind === kind).map(({ set }) => set);

@@ -1,0 +1,39 @@
+import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
+import { type CheckedLimit, checkLimit, recoveryLimit } from "../../../../src/analysis/ask/edge/recovery-limit.ts";
+import { disturbancesOf } from "../../../../src/analysis/ask/edge/trouble.ts";
+import { TroubleRuns } from "../../../../src/analysis/ask/edge/trouble-runs.ts";
+import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
+import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
+import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
+import type { Scenario } from "../../../../src/scenario/scenario.ts";
+import { recoversDirectly } from "./direct-run.ts";
+
+/** A limit of recovery, and whether the system recovers in direct runs on both sides of it; undefined where the answer is not sure. */
+export interface Compared {
+  readonly limit: CheckedLimit;
+  readonly below: boolean | undefined;
+  readonly above: boolean | undefined;
+}
+
+/** Finds the limit as `hongbao ask FILE edge` does, and compares it with direct runs under another seed. Undefined if the system is not well without trouble. */
+export async function comparedWithDirectRuns(
+  read: (sets: readonly string[]) => Scenario,
+): Promise<Compared | undefined> {
+  const scenario = read([]);
+  const window = windowOf(scenario);
+  const setup = { sets: [], read, window, seeds: ["0", "1", "2"] };
+  const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
+  const [disturbance] = disturbancesOf(scenario, window.fromMs, window.toMs);
+  if (disturbance === undefined) throw new Error("the scenario has no trouble");
+  const runs = new TroubleRuns(trials, disturbance, [], { left: 30 });
+  if (!(await runs.isWell())) return undefined;
+  const limit = await checkLimit(runs, await recoveryLimit(runs));
+  const how = { seed: "direct", k: window.k, afterMs: 2_400_000 + 1.5 * (limit.backAfterMs ?? 0) };
+  const direct = async (lastsMs: number | null, isSure: boolean) =>
+    lastsMs === null || !isSure ? undefined : recoversDirectly(scenario, disturbance, lastsMs, how);
+  return {
+    limit,
+    below: await direct(limit.below, limit.isBelowSure),
+    above: await direct(limit.above, limit.isAboveSure),
+  };
+}

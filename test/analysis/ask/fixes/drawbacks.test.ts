@@ -1,0 +1,53 @@
+import { expect, test } from "vitest";
+import { CureList } from "../../../../src/analysis/ask/fixes/fix-list.ts";
+import { drawbackOf } from "../../../../src/analysis/ask/fixes/drawbacks.ts";
+import type { Drawback } from "../../../../src/result/schema/trials.ts";
+import { sampleResult } from "../../../result/sample-result.ts";
+import { MISSED, type Script, scripted } from "../scripted.ts";
+
+const OUTAGE: Script = { a: MISSED, lost: 10_000 };
+
+test.each<[Drawback, before: Script, after: Script]>([
+  [{ kind: "breaksGoals", goals: ["b"] }, {}, { b: MISSED }],
+  [{ kind: "sellsLess" }, { sold: 1000, kept: 1000 }, { kept: 500 }],
+  [{ kind: "losesMessages" }, { messages: 9000 }, { messages: 9000, missing: 3000 }],
+  [{ kind: "staysDown" }, {}, { caveats: [{ kind: "unrecovered", text: "" }] }],
+  [{ kind: "moreUnanswered" }, {}, { lost: 20_000 }],
+  [{ kind: "moreLate" }, {}, { a: MISSED, lost: 9000, late: { wallet: 5000 } }],
+  [{ kind: "longWaits" }, {}, { waited: { shake: 6000 } }],
+])("A change is rejected for the drawback %j.", (drawback, before, after) => {
+  expect(drawbackOf(scripted({ ...OUTAGE, ...before }), scripted(after))).toEqual(drawback);
+});
+
+test.each<[string, Script]>([
+  ["late messages that miss no goal", { late: { wallet: 50_000 } }],
+  ["long waits of under half of the spared requests", { waited: { shake: 4000 } }],
+])("A change that ends an outage may cause %s.", (_, after) => {
+  expect(drawbackOf(scripted(OUTAGE), scripted(after))).toBeUndefined();
+});
+
+test("Requests that a change refuses on purpose do not count against it.", () => {
+  expect(drawbackOf(scripted(OUTAGE), scripted({ lost: 20_000 }), ["shake"])).toBeUndefined();
+});
+
+test("A rejected change replaces the candidate that it was tuned from, with its goals and its drawback.", () => {
+  const list = new CureList(scripted(OUTAGE), sampleResult());
+  const candidate = { what: "", sets: ["x=8"] };
+  const tuned = scripted({ b: MISSED }, ["x=2"]);
+  list.tried.add({ change: candidate, k: 1 });
+  expect(list.add(tuned, candidate)).toBe(false);
+  list.reject(tuned, candidate, [candidate]);
+  list.tried.add({ change: candidate, k: 1 });
+  expect(list.left).toEqual(["a"]);
+  expect(list.tried.beside([])).toMatchObject([
+    { change: { sets: ["x=2"] }, effect: { meets: ["a"], drawback: { kind: "breaksGoals" } } },
+  ]);
+});
+
+test("A part of an advised change is listed as tried only if it does harm alone.", () => {
+  const list = new CureList(scripted(OUTAGE), sampleResult());
+  for (const set of ["x=1", "z=1"]) list.tried.add({ change: { what: "", sets: [set] }, k: 1 });
+  list.reject(scripted({ b: MISSED }, ["y=1"]), { what: "" });
+  const listed = list.tried.beside([{ what: "", sets: ["x=1", "y=1"] }]);
+  expect(listed.flatMap(({ change }) => change.sets)).toEqual(["z=1", "y=1"]);
+});

@@ -1,0 +1,43 @@
+import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
+import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
+import { findOrder } from "../../../../src/analysis/capacity/order/find-order.ts";
+import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
+import type { Window } from "../../../../src/analysis/execute/task.ts";
+import { withRequired } from "../../../../src/analysis/experiment/budgets.ts";
+import { type Order, orderSchema, type Purpose } from "../../../../src/result/capacity/order.ts";
+import { seedsOf } from "../../../../src/result/seeds.ts";
+import { scenarioOf } from "../../../system/laws/small-night.ts";
+
+/** A server carries 10 requests a second, so the plan of 3 keeps 3.6 servers busy. */
+export const SHOP = `version: 1
+name: shop
+defaults: neutral
+run: {to: 40s, drain: 20s, scale: 1/1}
+client: {retries: 0}
+costs: {serviceServer: 50 EUR/month}
+traffic: {page: {background: [{from: 0s, to: 40s, rate: 12/s}]}}
+requests: {page: {does: [call: web]}}
+services: {web: {servers: 2, threads: 20, cores: 1, health: {every: 1s}, does: [logic: 100ms]}}
+budgets: [{id: up, figure: availability, min: 95%}]
+`;
+
+/** Runs of the shop with the overrides `sets`, and the command's own `flags`. */
+export const shopTrials = (sets: readonly string[], flags: readonly string[] = []) =>
+  new Trials<Window>(
+    {
+      sets: flags,
+      read: (more) => withRequired(scenarioOf(SHOP, [...sets, ...more])),
+      window: {},
+      seeds: seedsOf("1", 20),
+    },
+    { version: "test", store: memoryStore(), executor: inProcess() },
+  );
+
+/** The order for three times the traffic of the shop with these overrides. */
+export async function orderOf(...sets: string[]): Promise<Order> {
+  const trials = shopTrials(sets, ["traffic.load=3"]);
+  return orderSchema.parse(await findOrder(trials, 3, "hongbao capacity shop.yaml"));
+}
+
+export const choiceFor = ({ choices }: Order, purpose: Purpose) =>
+  choices.find(({ purposes }) => purposes.includes(purpose));

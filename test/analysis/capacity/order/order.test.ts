@@ -1,0 +1,286 @@
+import { expect, test } from "vitest";
+import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
+import { markOf, shareText } from "../../../../src/findings/capacity/order-table.ts";
+import { commonChoice, risksOf, risksTitle, workCases } from "../../../../src/findings/capacity/plan-notes.ts";
+import { TooCoarse } from "../../../../src/analysis/capacity/order/cells.ts";
+import { CASES, cellOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
+import { choiceFor, orderOf } from "./order-of.ts";
+
+const TWO_REGIONS = "regions=[{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
+
+test("Each purchase is the smallest for its case, and a queue that only a longer run would fill is not green.", async () => {
+  const order = await orderOf(
+    "client.timeout={wifi: 1min, cellular: 1min}",
+    "run.drain=1min",
+    "services.web.queue=10k",
+  );
+  const table = order.choices.map((choice) => [
+    choice.purposes,
+    costOf(choice),
+    ...CASES.map((kind) => cellOf(choice, kind)?.verdict),
+  ]);
+  expect(table).toEqual([
+    [["nothing"], 0, "overloaded", "overloaded", "missed"],
+    [["minimum"], 100, "met", "overloaded", "overloaded"],
+    [["reserve", "survives"], 150, "met", "met", "met"],
+  ]);
+  expect(order).toMatchObject({
+    recommended: 2,
+    assumption: { key: "services.web.does.0.logic", meanMs: 100 },
+  });
+  expect(cellOf(order.choices[2], "moreWork")?.seeds).toBeGreaterThanOrEqual(5);
+  expect(commonChoice(workCases(order))).toBeUndefined();
+  expect(optionRows(order).find(({ kind }) => kind === "utilisation")?.name).toContain("web");
+});
+
+test("A system that is large enough has a single choice, until the file asks for a larger reserve.", async () => {
+  const order = await orderOf("services.web.servers=7");
+  const { choices, recommended } = order;
+  expect(commonChoice(workCases(order))).toBe(choices[0]);
+  expect(choices).toMatchObject([{ purposes: ["nothing", "minimum", "reserve", "survives"], items: [] }]);
+  expect(recommended).toBe(0);
+  expect(choiceFor(await orderOf("services.web.servers=7", "reserve=100%"), "reserve")?.sets).toEqual([
+    "services.web.servers=8",
+  ]);
+});
+
+test("The spare of a single server is recommended only if the file demands it.", async () => {
+  const idle = ["services.web.servers=1", "services.web.cores=16"];
+  const [free, required] = [
+    await orderOf(...idle),
+    await orderOf(...idle, "failures={survive: [server/web/down]}"),
+  ];
+  for (const order of [free, required])
+    expect(order.choices[1]).toMatchObject({ purposes: ["survives"], sets: ["services.web.servers=2"] });
+  expect([free.recommended, required.recommended]).toEqual([0, 1]);
+  expect(markOf(required).tone).toBe("good");
+  expect(free.choices.map((choice) => risksTitle(free, choice))).toEqual([
+    "Remaining risk",
+    "Remaining risk",
+  ]);
+  expect(required.choices.map((choice) => risksTitle(required, choice))).toEqual([
+    "Open risk",
+    "Remaining risk",
+  ]);
+});
+
+test("If no purchase survives a required failure, no choice looks recommended, and each names an open risk.", async () => {
+  const order = await orderOf("services.web.servers=7", "failures={survive: [service/web/down]}");
+  expect(missesGate(order)).toBe(true);
+  expect(markOf(order).tone).toBe("bad");
+  for (const choice of order.choices) {
+    expect(risksOf(order, choice).join()).toContain("service/web/down");
+    expect(risksTitle(order, choice)).toBe("Open risk");
+  }
+});
+
+test("A cell shows the losses of the time that was judged, and apart from them those until then.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "services.web.health={every: 5s}",
+    "budgets.up.min=99%",
+  );
+  const [today] = order.choices;
+  const { verdict, lost, failure } = cellOf(today, "failure") ?? {};
+  expect({ verdict, judged: failure?.lost?.judged }).toEqual({ verdict: "met", judged: 0 });
+  expect(lost).toBeGreaterThan(0);
+  // The first 30 s have all losses of a run of 160 s.
+  expect((failure?.lost?.atFirst ?? 0) / (lost ?? 1)).toBeCloseTo(160 / 30, 0);
+  expect(optionRows(order).at(-1)).toMatchObject({
+    remarks: [expect.stringContaining("30 s")],
+    cells: [{ text: "met", errorRate: shareText(0) }],
+  });
+  expect(today && risksOf(order, today)[0]).toContain(shareText(failure?.lost?.atFirst ?? 0));
+});
+
+test("Only the region that lacks servers gets more, and no purchase saves users who cannot leave a lost campus.", async () => {
+  const order = await orderOf(
+    TWO_REGIONS,
+    "services.web.servers={east: 1, west: 8}",
+    "services.web.does.0.logic=70ms",
+  );
+  expect(choiceFor(order, "minimum")?.items).toMatchObject([
+    { region: "east", from: 1, to: 2, total: 9, cost: 50 },
+  ]);
+  expect(order.unmet).toMatchObject([
+    { purpose: "survives", command: expect.stringContaining(" failures ") },
+  ]);
+});
+
+test("Access servers that a file gives as one number go to the region with most users.", async () => {
+  const order = await orderOf(
+    TWO_REGIONS,
+    "regions.east.users=80%",
+    "regions.west.users=20%",
+    "services.web.cores=16",
+    "access={servers: 2, workers: 1, blocking: false, serviceTime: 45ms}",
+  );
+  expect(choiceFor(order, "minimum")?.sets).toEqual(["access.servers={east: 2, west: 1}"]);
+});
+
+test("A service, its database and a queue without a goal grow together, and pools shrink to fit the database.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 90ms, call: db/get, publish: mails]",
+    "services.web.calls={db: {pool: 10, whenFull: wait}}",
+    "databases={db: {cores: 1, maxConnections: 24, reads: {get: [logic: 35ms]}}}",
+    "queues={mails: {consumers: 1, serviceTime: 60ms}}",
+  );
+  expect(choiceFor(order, "minimum")?.sets).toEqual([
+    "services.web.servers=4",
+    "databases.db.cores=2",
+    "queues.mails.consumers=3",
+    "services.web.calls.db.pool=6",
+  ]);
+});
+
+test("Each cell gets the same number of servers.", async () => {
+  const order = await orderOf("sets.count=3", "services.web.shards=sets", "services.web.servers=3");
+  expect(choiceFor(order, "minimum")?.sets).toEqual(["services.web.servers=6"]);
+});
+
+test("A scaling rule gets a higher maximum, and keeps its minimum.", async () => {
+  const order = await orderOf(
+    "services.web.scaling={by: cores, target: 50%, min: 2, max: 3, every: 2s}",
+    "services.web.does.0.logic=90ms",
+  );
+  expect(choiceFor(order, "minimum")?.items).toMatchObject([
+    { key: "services.web.scaling.max", from: 3, to: 4, cost: 50 },
+  ]);
+});
+
+test("A scaling rule is paid for by its maximum, also if its minimum rises.", async () => {
+  const order = await orderOf(
+    "services.web.scaling={by: cores, target: 50%, min: 2, max: 3}",
+    "services.web.start={takes: 1min}",
+  );
+  expect(choiceFor(order, "minimum")?.items).toMatchObject([
+    { key: "services.web.scaling.min", from: 2, to: 4, cost: 0 },
+    { key: "services.web.servers", from: 2, to: 4, cost: 0, isImplied: true },
+    { key: "services.web.scaling.max", from: 3, to: 4, cost: 50 },
+  ]);
+});
+
+test("Nothing is ordered if a partner is full.", async () => {
+  const order = await orderOf(
+    "services.web.does=[logic: 100ms, call: bank]",
+    "partners={bank: {serviceTime: 10ms, limit: 25/s, whenFull: refuse}}",
+  );
+  expect(order).toMatchObject({
+    recommended: null,
+    choices: [{ items: [] }],
+    unmet: [{ purpose: "minimum", full: "external service bank" }],
+  });
+});
+
+test("If threads wait for a partner, the reserve is for more traffic.", async () => {
+  const order = await orderOf(
+    "services.web.threads=1",
+    "services.web.does=[logic: 1ms, call: bank]",
+    "partners={bank: {serviceTime: 95ms}}",
+  );
+  expect(order.assumption).toBeNull();
+  expect(choiceFor(order, "reserve")?.sets).toEqual(["services.web.servers=5"]);
+});
+
+test("Faults that no purchase helps against are left out, and the order says so.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "faults=[{kind: grayService, service: web, failures: 100%, at: 5s, for: 5s}]",
+  );
+  expect(order).toMatchObject({ withoutFaults: ["up"], recommended: 0 });
+});
+
+test("A failure that has to strike before the file's run begins has its losses counted, too.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "run.begin=60s",
+    "run.to=90s",
+    "traffic.page.background=[{from: 0s, to: 70s, rate: 12/s}, {from: 70s, to: 90s, rate: 2/s}]",
+  );
+  const { failure } = cellOf(order.choices[0], "failure") ?? {};
+  expect(failure?.lost).toBeDefined();
+});
+
+const LADDER = [
+  "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms]}]",
+  'ladder={window: 2s, rungs: [{name: extras, gives: web/extras, watches: web, "on": 80%, "off": 5%}]}',
+];
+
+test("If the recommended choice degrades answers, that is a risk, and the smallest purchase that ends it is a choice.", async () => {
+  const order = await orderOf(...LADDER);
+  const [today] = order.choices;
+  const share = shareText(cellOf(today, "planned")?.degraded ?? Number.NaN);
+  expect(today && risksOf(order, today)[0]).toContain(share);
+  for (const kind of CASES) expect(cellOf(today, kind)?.degraded).toBeGreaterThan(0.5);
+  expect(optionRows(order).find(({ kind }) => kind === "degradation")?.cells[0]?.text).toBe(share);
+  expect(cellOf(today, "planned")?.verdict).toBe("met");
+  expect({ recommended: order.recommended, rungs: today?.rungs }).toEqual({
+    recommended: 0,
+    rungs: ["extras"],
+  });
+
+  const full = choiceFor(order, "fullAnswers");
+  expect(cellOf(full, "planned")).toMatchObject({ verdict: "met", degraded: 0 });
+  const servers = full?.items[0]?.to ?? 0;
+  const [fewer, enough] = [
+    await orderOf(...LADDER, `services.web.servers=${servers - 1}`),
+    await orderOf(...LADDER, `services.web.servers=${servers}`),
+  ];
+  expect(choiceFor(fewer, "fullAnswers")?.sets).toEqual(full?.sets);
+  expect(choiceFor(enough, "fullAnswers")).toBeUndefined();
+});
+
+test("Full answers survive a required failure of a part that degraded answers do without.", async () => {
+  const order = await orderOf(
+    ...LADDER,
+    "services.web.does=[logic: 15ms, {part: extras, does: [logic: 60ms, call: search]}]",
+    "services.search={servers: 1, threads: 50, cores: 1, does: [logic: 1ms]}",
+    "failures={survive: [server/search/down]}",
+  );
+  const full = choiceFor(order, "fullAnswers");
+  expect(order.recommended).toBe(0);
+  expect(full?.sets).toContain("services.search.servers=2");
+  expect(cellOf(full, "planned")?.degraded).toBe(0);
+  expect(cellOf(full, "failure")?.verdict).toBe("met");
+});
+
+test("A partner at its limit is named, and no servers are bought against it.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "services.web.does=[logic: 50ms, call: hints]",
+    "services.web.calls={hints: {whenFailed: goOn, timeout: 300ms}}",
+    "partners={hints: {serviceTime: 20ms, limit: 20/s}}",
+  );
+  expect(order.choices).toHaveLength(1);
+  expect(order.unmet).toMatchObject([{ purpose: "fullAnswers", full: expect.stringContaining("hints") }]);
+});
+
+test("No purchase is offered against answers that a partner degrades.", async () => {
+  const order = await orderOf(
+    "services.web.servers=7",
+    "services.web.does=[logic: 50ms, call: hints]",
+    "services.web.calls={hints: {whenFailed: goOn, timeout: 100ms}}",
+    "partners={hints: {serviceTime: 1s}}",
+  );
+  expect(order).toMatchObject({
+    recommended: 0,
+    choices: [{ items: [] }],
+    unmet: [{ purpose: "fullAnswers" }],
+  });
+});
+
+test("A goal that runs are too short to prove is not green, and buys no servers.", async () => {
+  const { choices } = await orderOf(
+    "services.web.servers=7",
+    "budgets.up.min=99.9999%",
+    "traffic.page.background.0.rate=2/s",
+  );
+  expect(choices).toHaveLength(1);
+  expect(cellOf(choices[0], "planned")).toMatchObject({ verdict: "undecided", goals: ["up"] });
+});
+
+test("A scale that is far too coarse gives no order.", async () => {
+  await expect(orderOf("traffic.page.background.0.rate=100k/s", "run.scale=1/1000")).rejects.toThrow(
+    TooCoarse,
+  );
+});

@@ -1,0 +1,186 @@
+import { expect, test } from "vitest";
+import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
+import { itemsTable } from "../../../../src/findings/capacity/order-table.ts";
+import { orderAnswer } from "../../../../src/findings/capacity/order-words.ts";
+import { type Layout, Layouts, TODAY, withCounts } from "../../../../src/analysis/capacity/order/layout.ts";
+import { type Size, sizesOf } from "../../../../src/analysis/capacity/order/sizes.ts";
+import type { CapacityResult } from "../../../../src/result/capacity/capacity-result.ts";
+import { type Choice, type Order, orderSchema } from "../../../../src/result/capacity/order.ts";
+import { fittedTable } from "../../../../src/result/text/terminal-table.ts";
+import { stored } from "../../../findings/stored.ts";
+import { scenarioOf } from "../../../system/laws/small-night.ts";
+
+const GALA = `version: 1
+extends: next-gala.yaml
+access: {servers: {sz: 319, sh: 319}}
+sets: {count: 12, joins: [{at: "22:30", count: 2}], storage: {commits: 9k/s, reads: 50k/s, workers: {count: 64}}}
+`;
+
+const SHOP = `version: 1
+name: shop
+defaults: neutral
+run: {to: 40s}
+regions: [{id: eu, users: 100%, campuses: [a, b]}]
+costs: {serviceServer: 50 EUR/month}
+traffic: {page: {background: [{rate: 12/s}]}}
+requests: {page: {does: [call: web, call: api, call: search, call: mysql, publish: mails]}}
+services:
+  web: {servers: 2, threads: 20, cores: 1, does: [logic: 9ms, call: db/get], calls: {db: {pool: 10, whenFull: wait}}}
+  api: {servers: {a: 3, b: 1}, threads: 20, does: [logic: 9ms]}
+  search: {servers: 2, threads: 20, cores: 1, scaling: {by: cores, target: 50%, min: 2, max: 3}, does: [logic: 9ms]}
+  mysql: {threads: 20, cores: 2, does: [write: 1]}
+databases: {db: {primary: a, replicas: [{in: b}], cores: 1, maxConnections: 24, reads: {get: [logic: 5ms]}}}
+queues: {mails: {in: [a], consumers: {all: 2}, partitions: 4, serviceTime: 60ms}}
+`;
+
+/** How a buyer reads the name of a row. Only the printed words decide the key. */
+const KEYS: readonly [name: RegExp, key: string][] = [
+  [/^Access servers$/, "access.servers"],
+  [/^Access servers in Shenzhen$/, "access.servers.sz"],
+  [/^Access servers in Shanghai$/, "access.servers.sh"],
+  [/^Uplink of each carrier entry$/, "carriers.uplink.bandwidth"],
+  [/^Downlink of each carrier entry$/, "carriers.downlink.bandwidth"],
+  [/^Downlink of each entry of (\w+)$/, "carriers.entries.$1.downlink.bandwidth"],
+  [/^Bandwidth of (\S+) in each direction$/, "lines.$1.bandwidth"],
+  [/^(?:Sets|Databases)$/, "sets.count"],
+  [/^Sets that join at 22:30:00$/, "sets.joins.0.count"],
+  [/^Logic servers(?: in each set)?$/, "sets.logic.servers"],
+  [/^Commits a second of .+$/, "sets.storage.commits"],
+  [/^Reads a second of .+$/, "sets.storage.reads"],
+  [/^Workers of (?:each|the) database$/, "sets.storage.workers.count"],
+  [/^Consumers of (\w+) in each set$/, "queues.$1.consumers"],
+  [/^Consumers of (\w+)$/, "queues.$1.consumers.all"],
+  [/^Partitions of (\w+)$/, "queues.$1.partitions"],
+  [/^Servers of (\w+)(?: \(at the start\))?$/, "services.$1.servers"],
+  [/^Servers of (\w+) in (?:data centre )?(\w+)$/, "services.$1.servers.$2"],
+  [/^Servers of (\w+) \(scaling (min|max)imum\)$/, "services.$1.scaling.$2"],
+  [/^Cores in each server of db$/, "databases.db.cores"],
+  [/^Connections from each server of (\w+) to (\w+)$/, "services.$1.calls.$2.pool"],
+  [/^Cores in each server of (\w+)$/, "services.$1.cores"],
+  [/^Threads in each server of (\w+)$/, "services.$1.threads"],
+];
+
+/** The plan with today's system and one option. */
+function planOf(layouts: Layouts, layout: Layout): [Order, Choice] {
+  const choiceOf = (own: Layout): Choice => ({
+    purposes: [own === TODAY ? "nothing" : "minimum"],
+    ...{ items: layouts.itemsOf(own), sets: [...layouts.overridesOf(own)] },
+    ...{ busy: 0.5, fullAtPerSecond: null, cells: [], needs: [] },
+  });
+  const option = choiceOf(layout);
+  const order = orderSchema.parse({
+    ...{
+      load: 1,
+      growth: 1,
+      demand: null,
+      start: "",
+      goals: [],
+      bill: { unit: "EUR", total: 1 },
+      reserve: 0.2,
+    },
+    ...{ assumption: null, failures: { count: 0, isRequired: false, unjudged: [], untested: [] } },
+    ...{ choices: [choiceOf(TODAY), option], recommended: 1, unmet: [], next: null, runs: 0 },
+  });
+  return [order, order.choices[1] ?? option];
+}
+
+function layoutsOf(text: string): Layouts {
+  const read = (sets: readonly string[]) => scenarioOf(text, sets);
+  // The run only decides whether equal regions grow together.
+  return new Layouts(sizesOf(read([]), stored("shop")), read);
+}
+
+/** The overrides that the terminal's rows spell out. */
+function overridesIn(lines: readonly string[]): string[] {
+  const rows = lines.flatMap((line) => {
+    const [, name = "", value = ""] = /^(.+?)\s{2,}\S+\s→\s(\S+)/.exec(line) ?? [];
+    const [pattern, key = ""] = KEYS.find(([words]) => words.test(name)) ?? [];
+    return value === "" || value === "new"
+      ? []
+      : `${name.replace(pattern ?? "", key)}=${value.replaceAll(",", "")}`;
+  });
+  return [...new Set(rows)];
+}
+
+const larger = ({ today, unit }: Size): number => (unit === 0 ? 1.25 * today : 2 * today);
+
+test.each([
+  ["the gala", GALA, ["access", "sets", "queues", "lines", "carriers"]],
+  ["a shop", SHOP, ["access", "services", "databases", "sets", "queues", "carriers"]],
+])(
+  "A system built from the printed rows alone equals an option that enlarges all of %s.",
+  (_, text, sections) => {
+    const layouts = layoutsOf(text);
+    const [order, option] = planOf(layouts, withCounts(TODAY, layouts.sizes, larger));
+    const lines = fittedTable(itemsTable(order, option), "figures");
+    expect([...new Set(option.sets.map((set) => set.split(".")[0]))]).toEqual(sections);
+    expect(scenarioOf(text, overridesIn(lines)), lines.join("\n")).toEqual(scenarioOf(text, option.sets));
+  },
+);
+
+test("Carrier bandwidth is bought in both directions for each entry, and the headline has the number of the tables.", () => {
+  const layouts = layoutsOf(GALA);
+  const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
+  const [order, option] = planOf(
+    layouts,
+    withCounts(TODAY, sizes, () => 18e9),
+  );
+  expect(option.items).toMatchObject([
+    { key: "carriers.downlink.bandwidth", to: 18e9, copies: 6, addedText: "7.2Gbps" },
+    { key: "carriers.uplink.bandwidth", to: 9e9, copies: 6, addedText: "3.6Gbps" },
+  ]);
+  const { rows } = itemsTable(order, option);
+  expect(rows.join()).toMatch(/all 6.*7\.2Gbps.*all 6.*3\.6Gbps/);
+  const { headline } = orderAnswer({} as CapacityResult, order);
+  for (const text of [headline, rows.join(), optionRows(order)[0]?.cells[1]?.text])
+    expect(text).toContain("7.1 %");
+});
+
+test("The price of each logic server is that of one server, although every set gets it.", () => {
+  const layouts = layoutsOf(GALA);
+  const sizes = layouts.sizes.filter(({ key }) => key === "sets.logic.servers");
+  const [order, option] = planOf(
+    layouts,
+    withCounts(TODAY, sizes, ({ today }) => today + 1),
+  );
+  expect(option.items).toMatchObject([{ copies: 14, cost: 14 * 600 }]);
+  expect(itemsTable(order, option).rows[1]).toContain("600");
+});
+
+test("A plan of an older version, whose rows have no counts, still has its table and headline.", () => {
+  const [order, option] = planOf(layoutsOf(SHOP), new Map());
+  const item = {
+    key: "carriers.downlink.bandwidth",
+    what: "carrier bandwidth",
+    from: 8e9,
+    to: 9e9,
+    total: 8e9,
+  };
+  const older = { ...option, items: [{ ...item, texts: ["8Gbps", "9Gbps"], cost: null }] };
+  const opened = orderSchema.parse({ ...order, choices: [order.choices[0], older] });
+  expect(itemsTable(opened, opened.choices[1] ?? option).rows).toHaveLength(1);
+  expect(orderAnswer({} as CapacityResult, opened).headline).toContain("13 %");
+});
+
+test("An uplink that grows with the downlink is simulated and ordered as a round amount.", () => {
+  const layouts = layoutsOf(`${SHOP}carriers: {uplink: {bandwidth: 1Mbps}, downlink: {bandwidth: 1.2Mbps}}`);
+  const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
+  const [, { sets }] = planOf(
+    layouts,
+    withCounts(TODAY, sizes, () => 1.85e6),
+  );
+  expect(scenarioOf(SHOP, sets).carriers.uplink.bandwidth).toBe(1.542e6);
+});
+
+test("A carrier's own link is bought, too, and a link that no carrier uses has no row.", () => {
+  const text = `${SHOP}carriers: {entries: [{id: tele, wifi: 100%, cellular: 100%, downlink: {bandwidth: 2Mbps}}]}`;
+  const layouts = layoutsOf(text);
+  const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
+  const [order, option] = planOf(layouts, withCounts(TODAY, sizes, larger));
+  const rows = overridesIn(fittedTable(itemsTable(order, option), "figures"));
+  expect(rows.toSorted()).toEqual([
+    "carriers.entries.tele.downlink.bandwidth=2.5Mbps",
+    "carriers.uplink.bandwidth=125Gbps",
+  ]);
+  expect(option.sets).toEqual(expect.arrayContaining(rows));
+});

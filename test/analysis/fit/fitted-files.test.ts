@@ -1,0 +1,61 @@
+import { expect, test } from "vitest";
+import { ScenarioFiles } from "../../../src/analysis/fit/fitted-files.ts";
+import type { RequestTime } from "../../../src/analysis/fit/times.ts";
+
+const OWN = `extends: shop.measured.yaml
+services:
+  web: {cores: 2}
+  cart: {does: [wait: 5ms]}
+`;
+const MEASURED = `requests:
+  web: {spread: unknown, does: [call: web]}
+services:
+  web:
+    does:
+      - logic: {exponential: 4ms}
+      - wait: 30ms
+  cart:
+    does:
+      - wait: 9ms
+`;
+const timeOf = (service: string, index: number, kind: "logic" | "wait"): RequestTime => ({
+  ...{ path: ["services", service, "does", index, kind], kind, owner: service },
+});
+const [WEB_WORK, WEB, CART] = [
+  timeOf("web", 0, "logic"),
+  timeOf("web", 1, "wait"),
+  timeOf("cart", 0, "wait"),
+];
+const files = new ScenarioFiles([
+  { file: "shop.yaml", text: OWN },
+  { file: "shop.measured.yaml", text: MEASURED },
+]);
+
+test("a time is fitted in the file that sets it", () => {
+  const laws = new Map([WEB, CART].map((time) => [time, { median: 90, sigma: 0.3 }]));
+  const [own, measured] = files.withFitted({ laws, ranges: new Map() }, [], "a.csv");
+  expect(own?.after).toMatch(/cart: \{does: \[wait: \{lognormal/);
+  expect(measured?.after).toMatch(/- wait: \{lognormal.*fitted to a\.csv\n {2}cart:/);
+  expect(measured?.after).toContain("- wait: 9ms");
+});
+
+test("work that import measured is known", () => {
+  expect([WEB_WORK, WEB, CART].map((time) => files.isUnknown(time))).toEqual([false, true, true]);
+});
+
+test.for([
+  ["first", "requests: {web: {spread: unknown, does: []}}", "requests: {web: {does: []}}"],
+  ["last", "requests: {web: {does: [], spread: unknown}}", "requests: {web: {does: []}}"],
+  [
+    "in a line of its own",
+    "requests:\n  web:\n    does: []\n    spread: unknown\nservices: {}\n",
+    "requests:\n  web:\n    does: []\nservices: {}\n",
+  ],
+] as const)("a fit removes spread: unknown that stands %s", ([, text, expected]) => {
+  const [only] = new ScenarioFiles([{ file: "a.yaml", text }]).withFitted(
+    { laws: new Map(), ranges: new Map() },
+    ["web", "other"],
+    "a.csv",
+  );
+  expect(only?.after).toBe(expected);
+});

@@ -1,0 +1,57 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, test } from "vitest";
+import { formOf } from "../../src/findings/form/form.ts";
+import { NOTE_LEVELS } from "../../src/findings/form/note-codes.ts";
+import { findingRecords } from "../../src/findings/form/records.ts";
+import { formDocument } from "../../src/findings/form/tables.ts";
+import { EVENT_LABELS } from "../../src/findings/form/timeline.ts";
+import { titleOf } from "../../src/findings/form/title.ts";
+import { opening, summary } from "../../src/findings/summary.ts";
+import { markdownDocument } from "../../src/analysis/check/output/markdown-document.ts";
+import { explanationMarkup } from "../../src/report/form-markup.ts";
+import { plainText } from "../../src/result/text/message.ts";
+import type { Result } from "../../src/result/result.ts";
+import { ROOT } from "../house/sources.ts";
+import { STORED, stored } from "./stored.ts";
+
+const MEDIA: Readonly<Record<string, (result: Result) => string>> = {
+  terminal: (result) => summary(result, { colour: false }),
+  page: (result) => explanationMarkup(formOf(result)).text,
+  markdown: (result) => markdownDocument(formDocument(result)),
+  findings: (result) =>
+    findingRecords(result)
+      .map(({ text }) => `${text}\n`)
+      .join(""),
+};
+
+// After a change of words, renew the files with `npm run unit -- test/findings/wording -u`, and read the difference.
+test.each(STORED)("The title and the summary of %s have the words of their file.", async (name) => {
+  const result = stored(name);
+  await expect(`${plainText(titleOf(result))}\n\n${MEDIA.terminal?.(result)}`).toMatchFileSnapshot(
+    `stored/${name}.txt`,
+  );
+});
+
+test.each(["markdown", "findings"])("The shop as %s has the words of its file.", async (medium) => {
+  await expect(MEDIA[medium]?.(stored("shop"))).toMatchFileSnapshot(`stored/shop.${medium}.txt`);
+});
+
+test.each(Object.entries(MEDIA))("An interrupted answer is marked in the %s.", (_, draw) => {
+  const shop = stored("shop");
+  expect(draw(shop)).not.toContain("INCOMPLETE");
+  expect(draw({ ...shop, search: { ...shop.search, isInterrupted: true } })).toContain("INCOMPLETE");
+});
+
+test("The opening does not change with the search for causes and fixes.", () => {
+  const shop = stored("shop");
+  const { reruns, cures, search, ...run } = shop;
+  expect(opening(run, false)).toBe(opening(shop, false));
+});
+
+test("The reference has a paragraph on each code of a note, and names each entry of the timeline.", () => {
+  const page = readFileSync(join(ROOT, "docs/reference/answer.md"), "utf8");
+  const codes = [...page.matchAll(/^`(warning|note)\[(.+?)\]`: /gm)].map(([, level, code]) => [code, level]);
+  expect(Object.fromEntries(codes)).toEqual(NOTE_LEVELS);
+  expect(Object.values(EVENT_LABELS).filter((label) => !page.includes(`\`${label}\``))).toEqual([]);
+});

@@ -1,0 +1,165 @@
+import { expect, test } from "vitest";
+import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
+import type { Incident, Result } from "../../src/result/result.ts";
+import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
+import { run } from "../../src/run/run.ts";
+import { steady } from "../analysis/ask/small-system.ts";
+import { resultOf } from "../system/cases/small-result.ts";
+import { scenarioOf, smallNight } from "../system/laws/small-night.ts";
+
+const SHOP = `
+version: 1
+name: a shop whose store fails
+defaults: neutral
+run: {from: 2026-01-01 09:00, to: 2min, drain: 5s, scale: 1/1}
+traffic: {buy: {background: [{from: 0s, to: 2min, rate: 100/s}]}}
+services:
+  shop: {servers: 4, threads: 50, does: [call: store], calls: {store: {timeout: 5s}}}
+  store: {servers: 4, threads: 50, does: [wait: 10ms]}
+requests: {buy: {does: [call: shop]}}
+`;
+/** Calls fail five seconds later, when their callers give up. */
+const SILENT = '{kind: grayService, service: store, silent: 50%, at: "09:00:30", for: 20s}';
+/** Answers are lost all the time, and no more than usual during the second fault. */
+const LOSSY = '{kind: grayService, service: store, failures: 40%, at: "09:00:00"}';
+const HARMLESS = '{kind: grayService, service: shop, delay: 1ms, at: "09:01:00", for: 20s}';
+
+async function faultsOf(...faults: string[]): Promise<{ result: Result; incidents: Incident[] }> {
+  const result = await run(scenarioOf(SHOP, [`faults=[${faults.join(", ")}]`]));
+  return { result, incidents: result.incidents ?? [] };
+}
+
+const sum = (counts: readonly number[] = []) => counts.reduce((total, count) => total + count, 0);
+
+test("the harm of a fault is the number of unanswered requests from its beginning until ten seconds after its end", async () => {
+  const { result, incidents } = await faultsOf(SILENT);
+  const { refused, failed } = result.series.steps["buy" as "shake"];
+  const lost = sum(refused.slice(30, 60)) + sum(failed.slice(30, 60));
+  expect(lost).toBeGreaterThan(500);
+  expect(sum(failed.slice(52, 60))).toBeGreaterThan(0);
+  expect(incidents[0]?.harm).toMatchObject({ kind: "unanswered", of: "buy", count: lost });
+  expect(sum(incidents[0]?.harm?.counts)).toBe(lost);
+});
+
+test("a fault has no harm if no more requests fail than before", async () => {
+  const { result, incidents } = await faultsOf(LOSSY, HARMLESS);
+  const { refused, failed } = result.series.steps["buy" as "shake"];
+  expect(sum(refused.slice(60, 80)) + sum(failed.slice(60, 80))).toBeGreaterThan(20);
+  expect(incidents[1]?.harm?.count).toBe(0);
+});
+
+test("the harm of a fault that only slows answers down is the number of answers delayed by more than a second", async () => {
+  const slow = '{kind: grayService, service: store, delay: 2s, at: "09:00:30", for: 10s}';
+  const { incidents } = await faultsOf(slow);
+  expect(incidents[0]?.harm).toMatchObject({ kind: "slow" });
+  expect(incidents[0]?.harm?.count).toBeGreaterThan(400);
+  expect(incidents[0]?.harm?.count).toBeLessThanOrEqual(1100);
+});
+
+test("the harm of a cut line counts unanswered requests, and members who did not see a packet", async () => {
+  const cut = '{kind: cutLine, line: sz-sh-main, at: "20:00:20"}';
+  const { incidents = [] } = await run(smallNight(`faults=[${cut}]`));
+  const [{ harm, blast, touched } = {} as Incident] = incidents;
+  const { refused = 0, failed = 0, later = 0 } = blast?.inside ?? {};
+  expect(harm?.count).toBeGreaterThan(0);
+  expect(harm?.count).toBe(refused + failed + later + touched.membersUnseen);
+});
+
+test("the harm of a slow partner counts the messages that it delays", async () => {
+  const bank = `
+version: 1
+name: a bank whose clearing house is slow
+defaults: neutral
+run: {from: 2026-01-01 09:00, to: 5min, drain: 1min, scale: 1/1}
+traffic: {pay: {background: [{from: 0s, to: 5min, rate: 20/s}]}}
+partners: {clearing: {serviceTime: 20ms}}
+queues: {transfers: {calls: clearing, consumers: 4}}
+requests: {pay: {does: [publish: transfers]}}
+faults: [{kind: grayPartner, partner: clearing, delay: 2s, at: "09:01:00", for: 1min}]
+`;
+  const { incidents = [], books = {} } = await run(scenarioOf(bank));
+  expect(books.transfers?.late).toBeGreaterThan(0);
+  expect(incidents[0]?.harm).toMatchObject({ kind: "late", of: "transfers", count: books.transfers?.late });
+});
+
+test("the harm of a cut line ends when the backup has taken over, whatever fails later", async () => {
+  const cut = '{kind: cutLine, line: sz-sh-main, at: "20:00:05"}';
+  const down = '{kind: graySet, set: set-00, failures: 100%, at: "20:00:45", for: 10s}';
+  const [alone] = (await run(smallNight(`faults=[${cut}]`))).incidents ?? [];
+  const [first, second] = (await run(smallNight(`faults=[${cut}, ${down}]`))).incidents ?? [];
+  expect(second?.harm?.count).toBeGreaterThan(0);
+  expect(first?.harm).toEqual(alone?.harm);
+  expect(first?.recoveredAfterMs).toBeLessThan(10_000);
+});
+
+const SENDS = `
+version: 1
+name: sends
+run: {from: 2015-02-18 22:30, to: 3min, drain: 1min, scale: 1/1000}
+traffic: {send: {background: [{from: 0s, to: 3min, rate: 10.4k/s}]}}
+`;
+
+test("answers that are always slow are no harm of a fault with which the run begins", async () => {
+  const idle = scenarioOf(SENDS, ["faults=[{kind: cutLine, line: sz-sh-backup, at: 60s, for: 60s}]"]);
+  expect(faultHarmsOf(await run(idle, { fromMs: 60_000 }))).toEqual([]);
+});
+
+test("unanswered requests count beside a larger harm, and the recovery follows them", async () => {
+  const result = await run(
+    scenarioOf(SENDS, [
+      "faults=[{kind: grayPartner, partner: bank, silent: 100%, at: 30s, for: 60s}]",
+      "traffic.shake.background=[{from: 0s, to: 3min, rate: 100k/s}]",
+    ]),
+  );
+  expect(result.incidents?.[0]).toMatchObject({ harm: { kind: "late" }, unanswered: { of: "send" } });
+  expect(result.incidents?.[0]?.recoveredAfterMs).toBeGreaterThan(55_000);
+  expect(
+    faultHarmsOf(result)
+      .map(({ kind }) => kind)
+      .sort(),
+  ).toEqual(["late", "unanswered"]);
+});
+
+test("requests that overlapping faults have both counted stand once", async () => {
+  const { result, incidents } = await faultsOf(
+    SILENT,
+    '{kind: grayService, service: shop, failures: 90%, at: "09:00:45", for: 30s}',
+  );
+  const lost = unansweredRequests(result).value;
+  expect(sum(incidents.map(({ harm }) => harm?.count ?? 0))).toBeGreaterThan(lost);
+  expect(faultHarmsOf(result).map(({ faults, count }) => [faults.length, count.value])).toEqual([[2, lost]]);
+});
+
+const TWO_STORES = `client: {retries: 0}
+traffic: {see: ${steady(10, 2)}, book: ${steady(10, 2)}}
+requests: {see: {does: [call: rooms]}, book: {does: [call: ledger]}}
+services:
+  rooms: {servers: 2, threads: 50, health: {every: 2s}, does: [call: login]}
+  ledger: {servers: 2, threads: 50, health: {every: 2s}, does: [call: login]}
+  login: {servers: 2, threads: 50, does: [logic: 1ms]}`;
+
+test("the harm of a lasting fault ends with the recovery, whatever fails later", async () => {
+  const result = await resultOf(
+    `${TWO_STORES}
+faults:
+  - {kind: grayService, service: login, delay: 1ms, at: 5s}
+  - {kind: loseServers, service: rooms, servers: 1, at: 20s}
+  - {kind: loseServers, service: ledger, servers: 1, at: 70s}`,
+    "to: 2min",
+  );
+  const lost = ["see", "book"].map((step) => unansweredRequests(result, step).value);
+  expect(result.incidents?.map(({ harm }) => harm?.count)).toEqual([0, ...lost]);
+  expect(result.incidents?.[1]?.recoveredAfterMs).toBeLessThan(10_000);
+});
+
+test("requests stand once if one fault counts their type, and another fault counts all types", async () => {
+  const result = await resultOf(
+    `${TWO_STORES}
+faults:
+  - {kind: grayService, service: login, failures: 30%, at: 20s, for: 60s}
+  - {kind: loseServers, service: ledger, at: 15s, for: 90s}
+  - {kind: loseServers, service: rooms, at: 50s, for: 10s}`,
+    "to: 2min",
+  );
+  expect(faultHarmsOf(result).map(({ count }) => count.value)).toEqual([unansweredRequests(result).value]);
+});

@@ -1,0 +1,235 @@
+import { readFileSync } from "node:fs";
+import { describe, expect, test } from "vitest";
+import { runNotes } from "../../../src/findings/form/run-notes.ts";
+import type { CheckReport } from "../../../src/analysis/check/check-report.ts";
+import { checkMarkdown } from "../../../src/analysis/check/output/check-markdown.ts";
+import { checkText } from "../../../src/analysis/check/output/check-text.ts";
+import { checkAnnotations } from "../../../src/analysis/check/output/github.ts";
+import { checkJunit } from "../../../src/analysis/check/output/junit.ts";
+import { checkHtml } from "../../../src/cli/check/check-html.ts";
+import { renderReport } from "../../../src/report/report.ts";
+import { run } from "../../../src/run/run.ts";
+import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { scenarioOf } from "../laws/small-night.ts";
+import { checked, fileOf } from "./checked.ts";
+
+const read = (name: string, ...set: string[]) => scenarioOf(readFileSync(fileOf(name), "utf8"), set);
+
+const FORMATS = {
+  text: (report: CheckReport) => checkText(report, { colour: false }),
+  junit: checkJunit,
+  markdown: (report: CheckReport) => checkMarkdown(report).replaceAll("\\", ""),
+  github: checkAnnotations,
+  html: checkHtml,
+};
+
+const formatsWithout = (key: string, report: CheckReport): string[] =>
+  Object.entries(FORMATS).flatMap(([name, render]) => (render(report).includes(key) ? [] : name));
+
+const IN_SYNC = "queues.orders.brokers.minInsyncReplicas";
+const APPLY_RATE = "databases.db.replicas.0.applyRate";
+const DECIDED_BY = "sets.storage.failover.decidedBy";
+const SHORT_CUT = ["faults.0.at=10s", "faults.0.for=6s"];
+
+/** A file, the budgets with an assumption, its key, the overrides that state the real system, and those of healthy twins. */
+const CASES: [file: string, budgets: string[], key: string, real: string[] | undefined, twins: string[][]][] =
+  [
+    [
+      "follower",
+      ["up"],
+      IN_SYNC,
+      [`${IN_SYNC}=2`],
+      [["budgets.up.min=85%"], ["queues.orders.confirms=false"], ["budgets.up.when={from: 80s}"]],
+    ],
+    [
+      "poll-interval",
+      ["age", "once"],
+      "queues.rows.visibilityTimeout",
+      undefined,
+      [["queues.rows.batch.size=100"], ["queues.rows.visibilityTimeout=15min"]],
+    ],
+    [
+      "consumer-timeout",
+      ["once"],
+      "queues.videos.visibilityTimeout",
+      ["queues.videos.visibilityTimeout=30min"],
+      [["queues.videos.serviceTime=20min"], ["queues.videos.visibilityTimeout=2h"]],
+    ],
+    [
+      "prefetch",
+      ["age"],
+      "queues.mails.prefetch",
+      ["queues.mails.prefetch=2000"],
+      [["queues.mails.prefetch=1"], ["budgets.age.max=3min"], ["actions.0.at=20s"]],
+    ],
+    [
+      "burst-named",
+      ["fresh"],
+      APPLY_RATE,
+      [`${APPLY_RATE}=23/s`, "databases.db.replicas.1.applyRate=23/s"],
+      [["databases.db.writes.insert=[wait: 2ms]"], ["services.web.does.show.0.from=primary"]],
+    ],
+    [
+      "burst-sets",
+      ["fresh"],
+      "sets.storage.applyRate",
+      ["sets.storage.applyRate=23/s"],
+      [["sets.storage.applyRate=200/s"], ["traffic.save.background.1.rate=10/s"]],
+    ],
+    ["lost-named", ["kept"], "databases.db.ackTimeout", ["databases.db.ackTimeout=10s"], [SHORT_CUT]],
+    ["lost-sets", ["kept"], DECIDED_BY, [`${DECIDED_BY}=outside`], [SHORT_CUT, [`${DECIDED_BY}=copies`]]],
+    ["large-responses", ["smooth"], "network.resend", ["network.resend=tcp"], [["bytes.prepush=true"]]],
+  ];
+
+describe.each(CASES)("In %s,", (file, budgets, key, real, twins) => {
+  test("the pass names its assumption in every format", async () => {
+    const { code, assumed, report } = await checked(file);
+    expect([code, assumed]).toEqual([0, budgets.map((id) => `${id}: ${key}`)]);
+    expect(formatsWithout(key, report)).toEqual([]);
+  });
+
+  if (real)
+    test("the key turns the pass into a miss", async () => {
+      const { code, assumed } = await checked(file, ...real);
+      expect([code, assumed]).toEqual([1, []]);
+    });
+
+  test.each(twins.map((set) => [set]))("the twin with %j passes without an assumption", async (set) => {
+    const { code, assumed } = await checked(file, ...set);
+    expect([code, assumed]).toEqual([0, []]);
+  });
+});
+
+test("A run names an assumption in its result, its summary and its report.", async () => {
+  const result = await run(read("follower"));
+  expect(result.goals).toMatchObject([{ isKept: true, assumes: [{ key: IN_SYNC }] }]);
+  expect(runNotes(result)).toContainEqual(expect.objectContaining({ code: "assumption", goals: ["up"] }));
+  expect(renderReport(result)).toContain(IN_SYNC);
+});
+
+test("A row of the gate names an assumption that could break a budget after the time for its recovery.", async () => {
+  const gate = (within: string) =>
+    checked("follower", "faults=[]", `failures={survive: [broker], within: ${within}}`);
+  const { code, assumed, report } = await gate("2s");
+  expect([code, assumed]).toEqual([0, [`broker/orders/down: ${IN_SYNC}`]]);
+  expect(formatsWithout(IN_SYNC, report)).toEqual([]);
+  expect(await gate("20s")).toMatchObject({ code: 0, assumed: [] });
+});
+
+describe("A queue with partitions that loses most of its brokers", () => {
+  test("is undecided until the file says how many a write needs", async () => {
+    expect((await checked("in-sync")).code).toBe(3);
+    // Only the requests of the last 3 s live to see the brokers return.
+    const { code, estimate } = await checked("in-sync", `${IN_SYNC}=2`);
+    expect([code, estimate < 0.03]).toEqual([1, true]);
+    expect(await checked("in-sync", `${IN_SYNC}=1`)).toMatchObject({ code: 0, assumed: [] });
+  });
+
+  test("does not pass the gate", async () => {
+    const gate = ["faults=[]", "budgets.up.when=null", "failures={survive: [campus/b]}"];
+    expect((await checked("in-sync", ...gate, "queues.orders.in=[b, a]")).code).toBe(3);
+    expect((await checked("in-sync", ...gate)).code).toBe(0);
+  });
+
+  test.each([
+    ["if the lost data centre has only one broker", "faults.0.idc=b"],
+    ["before the fault", "budgets.up.when={to: 1min}"],
+    ["if no request waits for it", "queues.orders.confirms=false"],
+  ])("passes %s", async (_, set) => {
+    expect(await checked("in-sync", set)).toMatchObject({ code: 0, assumed: [] });
+  });
+});
+
+test("A budget on a database does not depend on a queue of the same name.", async () => {
+  const queue = "queues={db: {partitions: 3, brokers: {count: 3}}}";
+  const lost = [0, 1].map(
+    (broker) => `{kind: loseBroker, name: b${broker}, queue: db, broker: ${broker}, at: 5s}`,
+  );
+  const { goals } = await run(
+    read(
+      "slow-replay",
+      "run.to=30s",
+      queue,
+      `faults=[${lost}]`,
+      "requests.save.does=[call: app/save, publish: db]",
+    ),
+  );
+  expect(goals).toMatchObject([{ isKept: true }]);
+});
+
+test("A cluster of six brokers that loses three assumes six copies.", async () => {
+  const six = [`${IN_SYNC}=2`, "queues.orders.brokers.count=6"];
+  expect(await checked("in-sync", ...six)).toMatchObject({
+    code: 0,
+    assumed: ["up: queues.orders.brokers.count"],
+  });
+  const one = "faults=[{kind: loseBroker, queue: orders, broker: 0, at: 1min}]";
+  expect(await checked("in-sync", ...six, one)).toMatchObject({ code: 0, assumed: [] });
+});
+
+test.each([6, 1])(
+  "With in-sync replicas, all %i partitions wait for a lost broker until its failover.",
+  async (partitions) => {
+    const { code, estimate } = await checked(
+      "follower",
+      `${IN_SYNC}=2`,
+      `queues.orders.partitions=${partitions}`,
+    );
+    // Requests fail for 9 s less their timeout of 3 s, in a run of 120 s.
+    expect(estimate).toBeCloseTo(1 - 6 / 120, 1.7);
+    expect(code).toBe(1);
+  },
+);
+
+test.each([[`${IN_SYNC}=4`], [`${IN_SYNC}=2`, "queues.orders.partitions=none", "queues.orders.readBy=any"]])(
+  "In-sync replicas that a queue cannot have are an error: %s %s",
+  (...set) => expect(() => read("follower", ...set)).toThrow(/minInsyncReplicas/),
+);
+
+test("A set with a separate failover, but without a timeout, assumes that its primary waits.", async () => {
+  const { assumed } = await checked("lost-sets", `${DECIDED_BY}=outside`, "sets.storage.ackTimeout=null");
+  expect(assumed).toEqual(["kept: sets.storage.ackTimeout"]);
+});
+
+test.each([
+  [[]],
+  [
+    [
+      "queues.rows.calls=api",
+      "queues.rows.serviceTime=null",
+      "services={api: {servers: 3, threads: 1, does: [wait: 1s]}}",
+    ],
+  ],
+  [["faults=[{kind: stopConsumers, queue: rows, slower: 2, at: 9min}]"]],
+])("A message in a fetched batch ages until it is acknowledged, with %j.", async (set) => {
+  const { goals, books } = await run(read("batch-age", ...set));
+  expect(goals?.[0]?.isKept).toBe(false);
+  expect((goals?.[0]?.value ?? 0) / (books?.rows?.lagMs.max ?? 0)).toBeCloseTo(1, 1);
+});
+
+test("Batches that are acknowledged in time meet a budget on their age.", async () => {
+  expect(await checked("batch-age", "queues.rows.serviceTime=500ms")).toMatchObject({ code: 0, assumed: [] });
+});
+
+describe("A fault that slows a replica", () => {
+  const UNREAD = "services.app.does.show.0.from=primary";
+
+  test.each([[[]], [[UNREAD]]])("divides its applyRate, with %j", async (set) => {
+    const { code, estimate } = await checked("slow-replay", ...set);
+    expect([code, Math.abs(estimate - 180_000) < 10_000]).toEqual([1, true]);
+    expect(notesOn(read("slow-replay", ...set)).filter((note) => note.includes("applyRate"))).toEqual([]);
+  });
+
+  test("does no harm if the replica is still fast enough", async () => {
+    const fast = "databases.db.replicas.1.applyRate=200/s";
+    expect(await checked("slow-replay", fast)).toMatchObject({ code: 0, assumed: [] });
+  });
+
+  test("assumes instant replay if the replica has no applyRate", async () => {
+    const key = "databases.db.replicas.1.applyRate";
+    expect(await checked("slow-replay", `${key}=null`)).toMatchObject({
+      code: 0,
+      assumed: [`fresh: ${key}`],
+    });
+  });
+});

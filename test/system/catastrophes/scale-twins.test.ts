@@ -1,0 +1,112 @@
+// The same system at full size, and at the coarsest scale that gets a verdict.
+import { expect, test } from "vitest";
+import { run } from "../../../src/run/run.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { scenarioOf } from "../laws/small-night.ts";
+import { BASE, does, type Keys, merged } from "./systems.ts";
+
+const RATE = 1000;
+const LOAD = {
+  run: { to: "30s", drain: "40s" },
+  traffic: { get: { background: [{ from: "0s", to: "30s", rate: `${RATE}/s` }] } },
+  requests: { get: { timeout: "3s" } },
+};
+const WORK = [{ logic: "20ms" }];
+
+const partner = (keys: Keys) => ({
+  ...does({ call: "x" }),
+  partners: { x: { serviceTime: "20ms", ...keys } },
+});
+const service = (keys: Keys) => ({
+  ...does({ call: "x" }),
+  services: { x: { threads: "none", does: WORK, ...keys } },
+});
+const database = (keys: Keys) => ({
+  ...does({ call: "x/r" }),
+  databases: { x: { maxConnections: 2000, reads: { r: WORK }, ...keys } },
+});
+const viaLoops = (servers: number, terms: Keys, call = "x") => ({
+  ...does({ call: "web" }),
+  services: {
+    web: { servers, threads: "none", does: [{ call }], calls: { x: { timeout: "2s", ...terms } } },
+  },
+});
+const consuming = (keys: Keys) =>
+  merged(service({ servers: 200, threads: 20 }), does({ publish: "q" }), {
+    queues: { q: { calls: "x", ...keys } },
+  });
+const bucket = (rate: string) => ({ overload: { kind: "tokenBucket", rate, burst: 5 } });
+const FAILS = { whenFull: "fail" };
+const REFUSES = { whenFull: "refuse" };
+
+/** Each has one bottleneck, and the scale that it needs. Twenty calls are in progress on average. */
+const SYSTEMS: Record<string, readonly [k: number, file: Keys]> = {
+  "one pool": [1, merged(partner({}), viaLoops(1, { pool: 24, ...FAILS }))],
+  "many pools": [4, merged(partner({}), viaLoops(40, { pool: 1, ...FAILS }))],
+  "waiting pools": [4, merged(database({}), viaLoops(40, { pool: 2, whenFull: "wait" }, "x/r"))],
+  "two token buckets": [1, service({ servers: 2, ...bucket("200/s") })],
+  "many token buckets": [4, service({ servers: 42, ...bucket("10/s") })],
+  "concurrency limits": [4, service({ servers: 40, overload: { kind: "concurrencyLimit", limit: 1 } })],
+  "event loops": [4, service({ servers: 40, cores: 1 })],
+  "small shards": [1, service({ servers: 4, shards: 4, threads: 200 })],
+  "a database": [210, database({})],
+  "cores of a database": [13, database({ cores: 64 })],
+  "few cores of a database": [1, database({ cores: 24 })],
+  "threads of a database": [7, database({ threads: 100 })],
+  "connections of a database": [6, database({ maxConnections: 97 })],
+  "few connections of a database": [1, database({ maxConnections: 24 })],
+  "a partner's connections": [1, partner({ connections: 100 })],
+  "many connections of a partner": [4, partner({ connections: 480 })],
+  "a partner that refuses": [4, partner({ connections: 480, ...REFUSES })],
+  "a partner's rate limit": [1, partner({ limit: "1500/s", ...REFUSES })],
+  "a partner's large bucket": [10, partner({ limit: "600/s", burst: 120, ...REFUSES })],
+  "few consumers": [1, consuming({ consumers: 16 })],
+  "many consumers": [4, consuming({ consumers: 40 })],
+  "owners of partitions": [1, consuming({ consumers: 40, partitions: 40, readBy: "owner" })],
+};
+
+const TROUBLES = { none: { off: true, slower: 30 }, slow: { slower: 30 }, errors: { failures: "60%" } };
+
+function scenarioWith(file: Keys, trouble: Keys, k = 1) {
+  const part =
+    "partners" in file ? { kind: "grayPartner", partner: "x" } : { kind: "grayService", service: "x" };
+  const faults = [{ ...part, ...trouble, at: "8s", for: "10s" }];
+  return scenarioOf(JSON.stringify(merged(BASE, LOAD, file, { faults, run: { scale: `1/${k}` } })));
+}
+
+test("A few connections make calls wait below half load, which only the full size shows.", () => {
+  const coarsestAt = (rate: string, connections: number) => {
+    const traffic = { get: { background: [{ from: "0s", to: "30s", rate }] } };
+    const file = { ...partner({ serviceTime: "100ms", connections }), traffic };
+    return coarsestScale(scenarioWith(file, TROUBLES.none));
+  };
+  expect(coarsestAt("9/s", 2)).toBe(1);
+  expect([coarsestAt("0.5/s", 2), coarsestAt("90/s", 20)]).not.toContain(1);
+});
+
+/** The share of the work that is done in time, and its mean duration. */
+async function figuresOf(...args: Parameters<typeof scenarioWith>) {
+  const { books, totals, latencyMs } = await run(scenarioWith(...args));
+  const [queue, requests] = [books?.q, totals.get];
+  if (queue !== undefined)
+    return { good: 1 - (queue.late + queue.missing) / queue.owed, ms: queue.lagMs.mean ?? 0 };
+  return {
+    good: (requests?.answered.full ?? 0) / (requests?.offered ?? 0),
+    ms: latencyMs.get?.service.mean ?? 0,
+  };
+}
+
+/** Coarser runs have too few requests to compare them. */
+const COMPARED_MAX = 10;
+
+for (const [name, [needed, file]] of Object.entries(SYSTEMS))
+  test(`A scale that gets a verdict does not change ${name}.`, async () => {
+    expect.soft(coarsestScale(scenarioWith(file, TROUBLES.slow))).toBe(needed);
+    for (const [label, trouble] of Object.entries(TROUBLES)) {
+      const k = Math.min(COMPARED_MAX, coarsestScale(scenarioWith(file, trouble)));
+      if (k === 1) continue;
+      const [whole, scaled] = [await figuresOf(file, trouble), await figuresOf(file, trouble, k)];
+      expect.soft(Math.abs(scaled.good - whole.good), `${label} 1/${k}: share`).toBeLessThan(0.03);
+      expect.soft(Math.abs(scaled.ms / whole.ms - 1), `${label} 1/${k}: duration`).toBeLessThan(0.2);
+    }
+  });

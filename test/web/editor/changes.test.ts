@@ -1,0 +1,102 @@
+import { join } from "node:path";
+import { describe, expect, test } from "vitest";
+import { addCache, addPart } from "../../../src/web/editor/page/changes/add-part.ts";
+import {
+  cachedFor,
+  connect,
+  disconnect,
+  needsOf,
+  setCached,
+  setNeed,
+} from "../../../src/web/editor/page/changes/calls.ts";
+import { applySets, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
+import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
+import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
+import { loadAny } from "../../../src/scenario/load.ts";
+import { formatProblem } from "../../../src/scenario/problem.ts";
+import { ROOT } from "../../house/sources.ts";
+import { SHOP } from "./drafts.ts";
+
+const FOLDER = join(ROOT, "scenarios");
+
+const problemsIn = (text: string, name = "shop.yaml"): string[] => {
+  const loaded = loadAny({ text, name: join(FOLDER, name) });
+  return loaded.ok ? [] : loaded.problems.map(formatProblem);
+};
+
+function changed(text: string, ...changes: ((file: EditedText) => void)[]): EditedText {
+  const file = new EditedText(text);
+  for (const change of changes) change(file);
+  expect(problemsIn(file.text)).toEqual([]);
+  return file;
+}
+
+describe("what a click on the map writes into the file", () => {
+  test("a queue is for the rarest requests", () => {
+    const file = changed(SHOP, (file) => addPart(file, "queue", "mails", "shop"));
+    expect(file.value(["services", "shop", "does"])).toEqual({
+      browse: [{ logic: "10ms" }],
+      buy: [{ logic: "10ms" }, { publish: "mails" }],
+    });
+    expect(file.text).toContain("# orders");
+  });
+
+  test("a call that a kind of request does not need can be needed again", () => {
+    const shop = ["partners", "payments"] as const;
+    const file = changed(SHOP, (file) => addPart(file, "partner", "payments", "shop"));
+    expect(needsOf(file, "shop", "payments").map(({ isNeeded }) => isNeeded)).toEqual([false, true]);
+    setNeed(file, "shop", shop, "buy", false);
+    setNeed(file, "shop", shop, "browse", true);
+    expect(needsOf(file, "shop", "payments").map(({ isNeeded }) => isNeeded)).toEqual([true, false]);
+    expect(problemsIn(file.text)).toEqual([]);
+  });
+
+  test("a cache can answer only some requests", () => {
+    const file = changed(
+      SHOP,
+      (file) => addCache(file, "shop", ["databases", "database"]),
+      (file) => setCached(file, "shop", "database", "buy", false),
+    );
+    expect(file.value(["services", "shop", "does", "buy"])).toContainEqual({
+      call: "database/read",
+      hit: "0%",
+    });
+    const isCached = () => cachedFor(file, "shop", "database").map((request) => request.isCached);
+    expect(isCached()).toEqual([true, false]);
+    setCached(file, "shop", "database", "buy", true);
+    expect(isCached()).toEqual([true, true]);
+    expect(file.text).not.toContain("0%}");
+  });
+
+  test("a database gets a pool, which goes with the last call", () => {
+    const file = changed(SHOP, (file) => addPart(file, "database", "data", "shop"));
+    expect(file.value(["services", "shop", "calls", "data", "pool"])).toBe(10);
+    disconnect(file, ["services", "shop"], ["databases", "data"]);
+    expect(file.value(["services", "shop", "calls"])).toBeUndefined();
+    connect(file, ["services", "shop"], ["databases", "data"]);
+    expect(problemsIn(file.text)).toEqual([]);
+  });
+
+  test("a new name replaces the old one everywhere", () => {
+    const file = changed(
+      SHOP,
+      (file) => addPart(file, "partner", "payments", "shop"),
+      (file) => renamePart(file, ["requests", "buy"], "order"),
+      (file) => renamePart(file, ["services", "shop"], "store"),
+    );
+    expect(file.text).not.toMatch(/\bbuy\b|\bshop\b/);
+  });
+
+  test("a fix is written as --set would read it, and a partner that was skipped is called later", () => {
+    const file = changed(
+      SHOP,
+      (file) => addPart(file, "partner", "payments", "shop"),
+      (file) => applySets(file, ["services.shop.calls.payments.whenFailed=goOn", "budgets.all.min=95%"]),
+      (file) => collectLater(file, "shop", "payments"),
+    );
+    expect(file.value(["budgets", 0, "min"])).toBe("95%");
+    expect(file.value(["services", "shop", "calls", "payments"])).toEqual({
+      whenFailed: { call: "payments-later" },
+    });
+  });
+});

@@ -1,0 +1,160 @@
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { deflateRawSync } from "node:zlib";
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { answer } from "../../../src/web/editor/answer.ts";
+import type { AnswerPart } from "../../../src/web/editor/messages.ts";
+import { keyFigures } from "../../../src/web/editor/page/key-figures.ts";
+import { pageScale } from "../../../src/web/editor/page-scale.ts";
+import { run } from "../../../src/run/run.ts";
+import { FilesRead } from "../../../src/scenario/read/files-read.ts";
+import { loadAny } from "../../../src/scenario/load.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
+import { ROOT } from "../../house/sources.ts";
+import {
+  eventually,
+  fileIn,
+  PAGE,
+  press,
+  pressButton,
+  simulated,
+  useBrowser,
+  violations,
+} from "./browser.ts";
+
+const open = useBrowser();
+const openLink = (content: "system" | "rehearse", text: string, files = {}) =>
+  open({}, `${PAGE}#${content}/${deflateRawSync(JSON.stringify({ text, files })).toString("base64url")}`);
+
+const system = (rate: string, servers = 2) => `version: 1
+name: Small
+defaults: neutral
+run: {from: 2026-01-01 12:00, to: 5min}
+traffic: {visit: {background: [{from: 0s, to: 5min, rate: ${rate}}]}}
+requests: {visit: {does: [call: web]}}
+services: {web: {servers: ${servers}, cores: 2, threads: 100, does: [logic: 10ms]}}
+budgets: [{id: answered, figure: availability, min: 90%}]
+`;
+const WITH_FAULT = `${system("4/s")}faults: [{name: mine, kind: grayService, service: web, slower: 2, at: 4min, for: 10s}]\n`;
+
+function scenarioOf(text: string): Scenario {
+  const loaded = loadAny({ text, name: "small.yaml" });
+  return loaded.ok ? (loaded.scenario as Scenario) : expect.fail(JSON.stringify(loaded.problems));
+}
+const figure = (page: Page, kind: string) => page.locator(`[data-figure=${kind}] b`).innerText();
+
+test("only large traffic is scaled down, and if possible no further than a verdict allows", () => {
+  expect(pageScale(scenarioOf(system("1000/s")))).toEqual({ k: 1, ownK: 1 });
+  expect(pageScale(scenarioOf(system("1M/s")))).toEqual({ k: 2000, ownK: 1 });
+  const large = scenarioOf(system("20k/s", 200));
+  expect(pageScale(large).k).toBe(coarsestScale(large));
+  expect(pageScale(large).k).toBeGreaterThan(1);
+});
+
+test.each(["night.yaml", "spring-festival-2015.yaml"])("%s keeps the scale of hongbao run", (name) => {
+  const { k, ownK } = pageScale(scenarioOf(`version: 1\nextends: ${name}`));
+  expect(k).toBe(ownK);
+});
+
+test("a million requests a second get an answer, with the scale and the notes of validate", async () => {
+  const page = await openLink("system", system("1000000/s"));
+  await simulated(page);
+  expect(await page.innerText("[data-topic=scale]")).toContain("2,000");
+  expect(await page.innerText("#notes ul")).toContain("web");
+  expect(await page.getAttribute("#headline", "class")).toBe("bad");
+  expect(await fileIn(page)).toBe(system("1000000/s"));
+});
+
+test("the verdict stands once, above the latency, RTO and lost writes of the run", async () => {
+  const inGallery = (name: string) => readFileSync(join(ROOT, "scenarios", name), "utf8");
+  const text = inGallery("standby-region.yaml");
+  const result = await run(scenarioOf(text));
+  const { rtoMs, lostWrites } = result.databases?.db ?? {};
+  expect(lostWrites).toBeGreaterThan(0);
+  const page = await openLink("system", text, { "three-zones.yaml": inGallery("three-zones.yaml") });
+  await simulated(page);
+  expect(await figure(page, "lostWrites")).toBe(String(lostWrites));
+  expect(Number.parseFloat(await figure(page, "rto"))).toBeCloseTo((rtoMs ?? 0) / 1000, 0);
+  expect(await figure(page, "p99")).toBe(keyFigures(result).at(-1)?.text);
+  expect(await page.getByText(/budgets? (?:met|missed|undecided)/i).count()).toBe(1);
+  await eventually(() => page.locator("#strips .strip").count()).toBeGreaterThan(2);
+});
+
+test("an RTO is shown only for an outage of writes", async () => {
+  const runWith = (query: string, faults = "") =>
+    run(
+      scenarioOf(`${system("4/s").replace("logic: 10ms", `call: db/${query}`)}faults: [${faults}]
+regions: [{id: us, users: 50%, campuses: [a]}, {id: eu, users: 50%, campuses: [b]}]
+lines: [{id: sea, between: [us, eu], bandwidth: 1Gbps, delay: 40ms}]
+databases: {db: {reads: {get: [logic: 1ms]}, writes: {put: [logic: 1ms]}}}`),
+    );
+  const rtoOf = (...results: Parameters<typeof keyFigures>) =>
+    keyFigures(...results).find(({ kind }) => kind === "rto")?.value;
+  const fault = "{kind: loseRegion, region: us, at: 1min, for: 30s}";
+  const broken = await runWith("put", fault);
+  expect(rtoOf(broken)).toBeGreaterThan(25_000);
+  expect.soft(rtoOf(await runWith("put"))).toBeUndefined();
+  expect(rtoOf(await runWith("get", fault), broken)).toBeUndefined();
+});
+
+test("the survey plays a row with its figures, and the user's own fault stays", async () => {
+  const page = await openLink("system", WITH_FAULT);
+  await page.locator("#moments", { hasText: "“mine”" }).waitFor();
+  await pressButton(page, "Failures");
+  await press(page.locator("#start-survey"));
+  await page.locator("#survey progress").waitFor();
+  const row = page.locator('[data-failure="service/web/down"]');
+  await press(page.locator("#survey details", { has: row }).locator("summary"));
+  await press(row);
+  await simulated(page);
+  expect(await row.innerText()).toContain(` ${await figure(page, "unanswered")} errors`);
+  expect(await page.innerText("#faults")).not.toContain("mine");
+  expect(await fileIn(page)).toBe(WITH_FAULT);
+  expect(await violations(page)).toEqual([]);
+
+  await pressButton(page, "Back");
+  await simulated(page);
+  expect(await figure(page, "unanswered")).toBe("0");
+  await press(row);
+  await pressButton(page, "Add it to the file");
+  expect(scenarioOf(await fileIn(page)).faults).toMatchObject([
+    { name: "mine" },
+    { kind: "loseServers", service: "web" },
+  ]);
+  expect(await row.isDisabled()).toBe(true);
+});
+
+test("a survey that is stopped lists the failures that it has not run", async () => {
+  const work = new AbortController();
+  const parts: AnswerPart[] = [];
+  const tell = (part: AnswerPart) => {
+    parts.push(part);
+    if (part.kind === "surveying" && part.done >= 2) work.abort();
+  };
+  await answer({ text: WITH_FAULT, wanted: "survey", filesRead: new FilesRead(), signal: work.signal, tell });
+  const { rows, notRun } = parts.find((part) => part.kind === "survey")?.survey ?? expect.fail("no survey");
+  expect(rows.length).toBeGreaterThan(0);
+  expect(notRun.length).toBeGreaterThan(0);
+});
+
+test("a rehearsal's numbers stand beside their own labels, and its map has the servers that were added", async () => {
+  const page = await openLink("rehearse", WITH_FAULT);
+  const screen = page.locator("#rehearsal");
+  await pressButton(page, "8 servers");
+  await screen.getByRole("combobox").selectOption("10");
+  await eventually(() => screen.locator(".system-map").textContent()).toContain("8 servers");
+  await pressButton(page, "Pause");
+  // The boxes of the texts, because an element may be much wider than its text.
+  const [label, value, next] = await page.evaluate<{ left: number; right: number }[]>(
+    `[...document.querySelectorAll(".curve > :is(span, b)")].map((element) => {
+      const range = new Range();
+      range.selectNodeContents(element);
+      return range.getBoundingClientRect().toJSON();
+    })`,
+  );
+  if (!label || !value || !next) expect.fail("there is no dashboard");
+  expect(value.right).toBeGreaterThan(value.left);
+  expect(3 * (value.left - label.right)).toBeLessThan(next.left - value.right);
+});
