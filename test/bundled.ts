@@ -37,7 +37,7 @@ export default async function bundleForTests(): Promise<void> {
         groups: [
           // A report contains these functions as text, so they must keep their names.
           { name: "number-text", test: /dist[\\/]result[\\/]number-text\.js$/ },
-          { name: "simulation", test: /dist[\\/](?:lab[\\/])?(?:kernel|stats|model)[\\/]/ },
+          { name: "simulation", test: /dist[\\/](?:kernel|stats|model)[\\/]/ },
         ],
       },
     },

@@ -36,7 +36,7 @@ const SEARCHES = [
   "analysis/ask/rules",
   "analysis/ask/fixes/setting-changes",
   "analysis/ask/causes/why",
-  "cases/long-*",
+  "system/cases/long-*",
   "system/cases/random-systems",
   "system/limits/*",
 ];

@@ -3,8 +3,8 @@ import { basename, dirname } from "node:path";
 import { errorJunit } from "../analysis/check/output/junit.ts";
 import { EXIT } from "./exit-code.ts";
 import { failureOf } from "./failure.ts";
-import { isNoSuchFile } from "./input-error.ts";
 import { prepareFile, writeFiles } from "./files/output-folder.ts";
+import { isNoSuchFile } from "./input-error.ts";
 
 /**
  * If an error ends a check with exit code 2, writes it as the only case of the JUnit file, so that CI does not show the previous check. The

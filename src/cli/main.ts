@@ -1,6 +1,6 @@
 import { engineVersion } from "../result/engine-version.ts";
-import { FilesRead } from "../scenario/read/files-read.ts";
 import type { ScenarioInput } from "../scenario/load.ts";
+import { FilesRead } from "../scenario/read/files-read.ts";
 import type { Command } from "./command.ts";
 import { askCommand } from "./commands/ask.ts";
 import { baselineCommand } from "./commands/baseline.ts";
@@ -24,10 +24,10 @@ import { validateCommand } from "./commands/validate.ts";
 import { workerCommand } from "./commands/worker.ts";
 import type { Engine } from "./engine.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
+import { readScenarioInput, STDIN } from "./files/standard-input.ts";
 import { lazyEngine } from "./lazy-engine.ts";
 import { parse } from "./parser.ts";
 import { processTerminal } from "./terminal/process-terminal.ts";
-import { readScenarioInput, STDIN } from "./files/standard-input.ts";
 import { safeTerminal, type Terminal } from "./terminal/terminal.ts";
 
 export const COMMANDS: readonly Command[] = [

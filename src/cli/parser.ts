@@ -1,8 +1,8 @@
 import yargs, { type Argv } from "yargs";
 import { nearest } from "../result/text/nearest.ts";
 import { type Arguments, type Command, listOption } from "./command.ts";
-import { InputError } from "./input-error.ts";
 import { STDIN } from "./files/standard-input.ts";
+import { InputError } from "./input-error.ts";
 
 /** A parsed command line. */
 type Request =

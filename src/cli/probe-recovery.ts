@@ -1,7 +1,7 @@
-import { timeOfDay } from "../result/text/clock-text.ts";
 import { durationText, percentText, rateText } from "../result/number-text.ts";
-import type { RecoveryProbe } from "../result/schema/recovery-probe.ts";
 import type { Result } from "../result/result.ts";
+import type { RecoveryProbe } from "../result/schema/recovery-probe.ts";
+import { timeOfDay } from "../result/text/clock-text.ts";
 import { terminalTable } from "../result/text/terminal-table.ts";
 import { wrapped } from "../result/text/terminal-text.ts";
 import type { RunOptions } from "../run/run-options.ts";

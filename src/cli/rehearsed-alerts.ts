@@ -1,10 +1,10 @@
 import type { FiringAlert } from "../analysis/ask/alerts/firing.ts";
-import type { RehearsedRun } from "../web/editor/server/protocol.ts";
 import type { Result } from "../result/result.ts";
-import { alertInputs } from "./options/alert-inputs.ts";
+import type { RehearsedRun } from "../web/editor/server/protocol.ts";
 import { type Arguments, listOption } from "./command.ts";
 import { readText } from "./files/read-text.ts";
 import { architectureReader } from "./files/scenario-reader.ts";
+import { alertInputs } from "./options/alert-inputs.ts";
 
 /** Finds the alerts of `--alerts` that fire in a rehearsal. Wrong rules are refused before the page opens. */
 export async function rehearsedAlerts(

@@ -1,14 +1,3 @@
-import {
-  constant,
-  dividedBy,
-  type FormattedNumber,
-  joined,
-  minus,
-  msg,
-  type Sentence,
-  sumAt,
-  withText,
-} from "../result/text/message.ts";
 import { countText, percentText } from "../result/number-text.ts";
 import {
   type Headroom,
@@ -22,6 +11,17 @@ import type { PartLoad } from "../result/parts/part-loads.ts";
 import { wholeIn } from "../result/parts/whole.ts";
 import type { Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
+import {
+  constant,
+  dividedBy,
+  type FormattedNumber,
+  joined,
+  minus,
+  msg,
+  type Sentence,
+  sumAt,
+  withText,
+} from "../result/text/message.ts";
 import { judgementOf } from "./judgement.ts";
 
 /** The headroom of the whole system, in words. */

@@ -1,10 +1,10 @@
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../result/derived/losses.ts";
-import { dividedBy, plus, type SourcedNumber, sumAt } from "../result/text/message.ts";
+import { unansweredRequests } from "../result/derived/unanswered.ts";
 import { scenarioList, textMember } from "../result/resolved.ts";
 import type { Result, Step } from "../result/result.ts";
 import { coreStepsOf, hasPackets, stepsOf, stepsOfBudget } from "../result/steps.ts";
-import { unansweredRequests } from "../result/derived/unanswered.ts";
+import { dividedBy, plus, type SourcedNumber, sumAt } from "../result/text/message.ts";
 import { budgetIdOf } from "./first-screen/budget-words.ts";
 
 /** The requests that a report is about: those of the step that lost most, and of other steps that lost many. */

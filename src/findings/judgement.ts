@@ -1,12 +1,12 @@
 import { hasLateCredits, hasLateWithoutGoal, lateQueues } from "../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../result/derived/losses.ts";
-import { msg, type Sentence, sumAt, withText } from "../result/text/message.ts";
+import { unansweredRequests } from "../result/derived/unanswered.ts";
 import { keysSentence, needsTold, rareNeeds } from "../result/parts/needs.ts";
-import type { Tone } from "../result/text/report-table.ts";
 import type { Result } from "../result/result.ts";
 import { coreStepsOf, stepsOf } from "../result/steps.ts";
-import { unansweredRequests } from "../result/derived/unanswered.ts";
+import { msg, type Sentence, sumAt, withText } from "../result/text/message.ts";
+import type { Tone } from "../result/text/report-table.ts";
 import { budgetOf, figureOfGoal, isClaim, usedOf } from "./first-screen/budget-words.ts";
 import { type Impact, impactOf } from "./impact.ts";
 import { undeliveredText } from "./undelivered.ts";

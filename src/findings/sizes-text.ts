@@ -1,6 +1,6 @@
+import { factorText, wholeText } from "../result/number-text.ts";
 import type { Cure } from "../result/schema/fixes.ts";
 import { constant, dividedBy, joined, msg, type Sentence, withText } from "../result/text/message.ts";
-import { factorText, wholeText } from "../result/number-text.ts";
 
 /** "15 servers of web instead of 6, and twice the carrier bandwidth" */
 export function sizesText(

@@ -1,7 +1,7 @@
-import { withFile } from "../result/text/command-text.ts";
-import type { Explanation, Line } from "../result/schema/form.ts";
-import { cellText } from "../result/text/report-table.ts";
 import type { Result } from "../result/result.ts";
+import type { Explanation, Line } from "../result/schema/form.ts";
+import { withFile } from "../result/text/command-text.ts";
+import { cellText } from "../result/text/report-table.ts";
 import { COLOURS, fittedTable } from "../result/text/terminal-table.ts";
 import { plainLine, wrapped } from "../result/text/terminal-text.ts";
 import { describedIn } from "./first-screen/about.ts";

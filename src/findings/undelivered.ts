@@ -1,9 +1,9 @@
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../result/derived/loss-windows.ts";
-import { minus, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../result/text/message.ts";
 import { moneyText } from "../result/number-text.ts";
-import { roundedCountText } from "../result/text/people-text.ts";
 import type { Result } from "../result/result.ts";
 import { hasPackets } from "../result/steps.ts";
+import { minus, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../result/text/message.ts";
+import { roundedCountText } from "../result/text/people-text.ts";
 import { countIn } from "./form/cells.ts";
 
 /** Queues of the gala. */

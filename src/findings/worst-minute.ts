@@ -1,4 +1,8 @@
 import { offeredUntil, REPORTED_MIN } from "../result/derived/loss-windows.ts";
+import { lostIn, unansweredByWindow } from "../result/derived/unanswered.ts";
+import { percentText } from "../result/number-text.ts";
+import type { Result, Step } from "../result/result.ts";
+import { stepsOf } from "../result/steps.ts";
 import {
   constant,
   dividedBy,
@@ -11,11 +15,7 @@ import {
   times,
   withText,
 } from "../result/text/message.ts";
-import { percentText } from "../result/number-text.ts";
-import type { Result, Step } from "../result/result.ts";
-import { stepsOf } from "../result/steps.ts";
 import { typeName } from "../result/text/type-name.ts";
-import { lostIn, unansweredByWindow } from "../result/derived/unanswered.ts";
 
 const MINUTE_MS = 60_000;
 

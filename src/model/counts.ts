@@ -1,12 +1,12 @@
 import type { IdcDistrict } from "./assembly/idc-district.ts";
 import type { RegionEdge } from "./assembly/region-edge.ts";
 import { pick } from "./plain.ts";
+import { GrabCounts } from "./red-packets/storage/grab-engine.ts";
 import { TRY_ENDINGS } from "./services/link.ts";
 import type { Partner } from "./services/partner.ts";
 import type { Services } from "./services/services.ts";
-import type { SetCell } from "./sets/set-cell.ts";
-import { GrabCounts } from "./red-packets/storage/grab-engine.ts";
 import { READ_SOURCE } from "./sets/read-path.ts";
+import type { SetCell } from "./sets/set-cell.ts";
 
 /**
  * Counts of a region's edge since the run began. A new count needs its name here or in `setCounts`, and a description in `result/result.ts`.

@@ -1,5 +1,5 @@
-import { escaped } from "../result/text/escaped.ts";
 import { sha256 } from "../result/json/sha-256.ts";
+import { escaped } from "../result/text/escaped.ts";
 
 /** A piece of finished HTML. Only `html` and `raw` make one, so that a plain string can never reach the page unescaped. */
 export class Markup {

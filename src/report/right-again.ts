@@ -1,7 +1,7 @@
 import { hasLateCredits } from "../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
-import { constant, msg, type Sentence, sumAt, withText, withTimeText } from "../result/text/message.ts";
 import { countText, durationText } from "../result/number-text.ts";
+import { constant, msg, type Sentence, sumAt, withText, withTimeText } from "../result/text/message.ts";
 import type { View } from "./view.ts";
 
 /** The time at which no payment was late any more. A few late payments may be chance, and are ignored. */

@@ -1,13 +1,8 @@
 import type { z } from "zod";
-import {
-  LAB_RESULT_FORMAT,
-  LAB_RESULT_VERSION,
-  type LabResult,
-  labResultSchema,
-} from "./lab/lab-result.ts";
 import { brokenPlaces } from "./json/broken-places.ts";
 import { upgradedGoal } from "./json/older-budget-texts.ts";
 import { parseJson } from "./json/parse-json.ts";
+import { LAB_RESULT_FORMAT, LAB_RESULT_VERSION, type LabResult, labResultSchema } from "./lab/lab-result.ts";
 import { RESULT_FORMAT, RESULT_VERSION, type Result, resultSchema } from "./result.ts";
 
 /** Thrown if this version cannot read a text as a result. The message is to follow the name of the file: "is not JSON". */

@@ -1,4 +1,6 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
+import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
+import { maxSeedDifference } from "../result/derived/significance.ts";
 import { budgetFigure } from "../result/figures/budget-figures.ts";
 import {
   asksForGood,
@@ -11,9 +13,7 @@ import { metricNotesOf } from "../result/figures/metric-notes.ts";
 import { metricText } from "../result/figures/metric-text.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
 import { decisive, judgeable, type Shown, worstIn } from "../result/figures/worst.ts";
-import { REPORTED_MIN } from "../result/derived/loss-windows.ts";
 import type { Goal, Result } from "../result/result.ts";
-import { maxSeedDifference } from "../result/derived/significance.ts";
 import type { Budget } from "../scenario/scenario.ts";
 import { LogBinSum } from "../stats/log-bins.ts";
 import { observed } from "./observe/observe.ts";

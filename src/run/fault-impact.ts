@@ -10,8 +10,8 @@ import {
 } from "../model/measure/blast-counts.ts";
 import type { Latencies, LatencyWindows } from "../model/measure/latencies.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
-import type { FaultHarm, Incident, Result, Step } from "../result/result.ts";
 import { unansweredForChart } from "../result/derived/unanswered.ts";
+import type { FaultHarm, Incident, Result, Step } from "../result/result.ts";
 import { inPartWindows } from "./collect/collect-steps.ts";
 
 type Series = Result["series"];

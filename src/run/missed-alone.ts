@@ -1,7 +1,7 @@
 import type { WorldSnapshot } from "../model/world-snapshot.ts";
+import { maxSeedDifference } from "../result/derived/significance.ts";
 import type { Figure, Observation } from "../result/figures/figure.ts";
 import type { Result } from "../result/result.ts";
-import { maxSeedDifference } from "../result/derived/significance.ts";
 import type { Budget } from "../scenario/scenario.ts";
 import { comparedValue, isKeptWell } from "./budgets.ts";
 import { observeBudget } from "./observe/observe.ts";

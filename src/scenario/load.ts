@@ -1,15 +1,15 @@
 import { architectureOf } from "./by-kind.ts";
-import { checkTree, clockOf, findingProblem, schemaOf } from "./schema/check-tree.ts";
-import { withDataFiles } from "./read/data-files.ts";
 import { withDefaults } from "./defaults/defaults.ts";
+import { withHints } from "./hints/with-hints.ts";
+import { firstOfEach, type Problem, sortProblems } from "./problem.ts";
+import { withDataFiles } from "./read/data-files.ts";
 import { readExtended } from "./read/extend.ts";
 import { FilesRead } from "./read/files-read.ts";
-import { withHints } from "./hints/with-hints.ts";
 import type { SourceNode } from "./read/located.ts";
 import { withOverrides } from "./read/overrides.ts";
-import { firstOfEach, type Problem, sortProblems } from "./problem.ts";
 import { withReplaceHints } from "./read/replace.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
+import { checkTree, clockOf, findingProblem, schemaOf } from "./schema/check-tree.ts";
 
 /** The source of a scenario: a file, or a text with a name for messages, whose folder is where `extends` looks. */
 export type ScenarioInput = ({ file: string } | { text: string | Buffer; name: string }) & {

@@ -1,8 +1,8 @@
 import type { BusyFamily } from "../result/figures/part-levels.ts";
 import type { Span } from "../result/span.ts";
-import { clustersOfCampus } from "./places/campus-weights.ts";
 import { changesNothing, faultText } from "./parts/faults.ts";
 import { queuesByName } from "./parts/queues.ts";
+import { clustersOfCampus } from "./places/campus-weights.ts";
 import type { Action, Fault, Scenario } from "./scenario.ts";
 import { hasOnlyCustomRequests } from "./steps.ts";
 

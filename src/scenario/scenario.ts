@@ -1,8 +1,6 @@
 import { z } from "zod";
-import { type LabScenario, labSchema } from "./lab/lab-scenario.ts";
-import { type CustomNames, NO_NAMES } from "./schema/custom-names.ts";
 import { DEFAULTS } from "./defaults/defaults.ts";
-import { choice, enumLeaf, maybeText, text } from "./schema/leaf.ts";
+import { type LabScenario, labSchema } from "./lab/lab-scenario.ts";
 import { accessSchema } from "./parts/access.ts";
 import { actionsSchema, switchesSchema } from "./parts/actions.ts";
 import { bankSchema } from "./parts/bank.ts";
@@ -30,6 +28,8 @@ import { servicesSchema } from "./parts/services.ts";
 import { setsSchema } from "./parts/sets.ts";
 import { trafficSchema } from "./parts/traffic.ts";
 import { wordsSchema } from "./parts/words.ts";
+import { type CustomNames, NO_NAMES } from "./schema/custom-names.ts";
+import { choice, enumLeaf, maybeText, text } from "./schema/leaf.ts";
 
 /** Version of the file language that this hongbao reads. */
 export const SCENARIO_VERSION = 1;

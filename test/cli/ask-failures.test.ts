@@ -7,8 +7,8 @@ import { main } from "../../src/cli/main.ts";
 import { renderAskResult } from "../../src/report/ask/asked-report.ts";
 import { askedSchema } from "../../src/result/ask/asked.ts";
 import { decodeResult } from "../../src/result/decode.ts";
-import type { Step } from "../../src/result/result.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
+import type { Step } from "../../src/result/result.ts";
 import { SHOP, TWO_REGIONS } from "../analysis/ask/failures/surveyed.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 

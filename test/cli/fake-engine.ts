@@ -1,5 +1,5 @@
-import type { Engine, LoadedScenario } from "../../src/cli/engine.ts";
 import { inProcess } from "../../src/analysis/execute/in-process.ts";
+import type { Engine, LoadedScenario } from "../../src/cli/engine.ts";
 import { type Result, STEPS } from "../../src/result/result.ts";
 import { sampleResult } from "../result/sample-result.ts";
 

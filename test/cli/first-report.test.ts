@@ -2,10 +2,10 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
-import { formOf } from "../../src/findings/form/form.ts";
 import type { Engine } from "../../src/cli/engine.ts";
 import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { main } from "../../src/cli/main.ts";
+import { formOf } from "../../src/findings/form/form.ts";
 import type { Result } from "../../src/result/result.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
 

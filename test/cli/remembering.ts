@@ -1,7 +1,7 @@
-import type { Engine } from "../../src/cli/engine.ts";
-import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { perform } from "../../src/analysis/execute/perform.ts";
 import type { Task, TaskOutcome } from "../../src/analysis/execute/task.ts";
+import type { Engine } from "../../src/cli/engine.ts";
+import { lazyEngine } from "../../src/cli/lazy-engine.ts";
 import { remember } from "../../src/scenario/remember.ts";
 
 /**

@@ -2,11 +2,11 @@ import { expect, test } from "vitest";
 import { commandOn } from "../../src/findings/first-screen/next-question.ts";
 import { brief, formOf } from "../../src/findings/form/form.ts";
 import { storedExplanation } from "../../src/findings/form/records.ts";
+import type { Result } from "../../src/result/result.ts";
 import type { Cure } from "../../src/result/schema/fixes.ts";
 import { explanationSchema } from "../../src/result/schema/form.ts";
-import { cellText } from "../../src/result/text/report-table.ts";
-import type { Result } from "../../src/result/result.ts";
 import type { GoalEvidence } from "../../src/result/schema/trials.ts";
+import { cellText } from "../../src/result/text/report-table.ts";
 import { STORED, stored } from "./stored.ts";
 
 const shop = stored("shop");

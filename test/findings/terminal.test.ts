@@ -4,10 +4,10 @@ import { brief, formOf } from "../../src/findings/form/form.ts";
 import { openingLines } from "../../src/findings/form/opening-lines.ts";
 import { runTitle, whatIfTable } from "../../src/findings/form/tables.ts";
 import { withoutNeedlessIds } from "../../src/findings/form/without-ids.ts";
+import type { Result } from "../../src/result/result.ts";
 import { defaultTexts } from "../../src/result/schema/deciding-defaults.ts";
 import { type MissRow, rowText } from "../../src/result/schema/miss.ts";
 import { withoutRepeatedRows } from "../../src/result/text/repeated-rows.ts";
-import type { Result } from "../../src/result/result.ts";
 import { stored } from "./stored.ts";
 
 const night = stored("night");

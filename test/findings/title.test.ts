@@ -2,9 +2,9 @@ import { expect, test } from "vitest";
 import { goalWords } from "../../src/findings/first-screen/budget-words.ts";
 import { goalsTable } from "../../src/findings/form/tables.ts";
 import { titleOf } from "../../src/findings/form/title.ts";
-import { plainText } from "../../src/result/text/message.ts";
-import type { Result } from "../../src/result/result.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
+import type { Result } from "../../src/result/result.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { stored } from "./stored.ts";
 
 const night = stored("night");

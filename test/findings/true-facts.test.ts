@@ -1,14 +1,14 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
-import { momentsOf } from "../../src/findings/run/findings.ts";
-import { harmAtTimeOf } from "../../src/findings/run/impact-at-time.ts";
 import { faultGroupsOf } from "../../src/findings/first-screen/fault-groups.ts";
 import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
 import { reroutingOf } from "../../src/findings/form/reactions.ts";
 import { timelineOf } from "../../src/findings/form/timeline.ts";
+import { momentsOf } from "../../src/findings/run/findings.ts";
+import { harmAtTimeOf } from "../../src/findings/run/impact-at-time.ts";
 import { captionsOf } from "../../src/report/map/captions.ts";
-import { plainText } from "../../src/result/text/message.ts";
 import type { Incident, Result } from "../../src/result/result.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { steady } from "../analysis/ask/small-system.ts";
 import { resultOf } from "../system/cases/small-result.ts";
 import { stored } from "./stored.ts";

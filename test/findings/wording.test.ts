@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
+import { markdownDocument } from "../../src/analysis/check/output/markdown-document.ts";
 import { formOf } from "../../src/findings/form/form.ts";
 import { NOTE_LEVELS } from "../../src/findings/form/note-codes.ts";
 import { findingRecords } from "../../src/findings/form/records.ts";
@@ -8,10 +9,9 @@ import { formDocument } from "../../src/findings/form/tables.ts";
 import { EVENT_LABELS } from "../../src/findings/form/timeline.ts";
 import { titleOf } from "../../src/findings/form/title.ts";
 import { opening, summary } from "../../src/findings/summary.ts";
-import { markdownDocument } from "../../src/analysis/check/output/markdown-document.ts";
 import { explanationMarkup } from "../../src/report/form-markup.ts";
-import { plainText } from "../../src/result/text/message.ts";
 import type { Result } from "../../src/result/result.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { ROOT } from "../house/sources.ts";
 import { STORED, stored } from "./stored.ts";
 

@@ -4,21 +4,24 @@ import { group } from "d3-array";
 import { expect, test } from "vitest";
 import { occurrences, ROOT, sources } from "./sources.ts";
 
+/** Folders of src that only group other folders. */
+const GROUPS = ["analysis", "web"];
+
 /** The folders of src, and the folders that each may import. */
 const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   kernel: [],
   stats: [],
   result: [],
-  answer: ["result"],
+  findings: ["result"],
   scenario: ["kernel", "result"],
   model: ["kernel", "stats", "scenario", "result"],
   run: ["model", "kernel", "stats", "scenario", "result"],
-  execute: ["answer", "run", "scenario", "result"],
-  experiment: ["answer", "check", "execute", "run", "scenario", "result"],
-  ask: ["experiment", "answer", "check", "execute", "run", "scenario", "result", "stats"],
+  execute: ["findings", "run", "scenario", "result"],
+  experiment: ["findings", "check", "execute", "run", "scenario", "result"],
+  ask: ["experiment", "findings", "check", "execute", "run", "scenario", "result", "stats"],
   sweep: ["check", "execute", "scenario", "result", "kernel"],
   capacity: [
-    "answer",
+    "findings",
     "sweep",
     "ask",
     "experiment",
@@ -31,13 +34,13 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   ],
   fit: ["ask", "execute", "scenario", "result", "kernel", "stats"],
   import: ["run", "scenario", "result"],
-  check: ["answer", "result", "stats"],
-  report: ["answer", "result", "stats"],
+  check: ["findings", "result", "stats"],
+  report: ["findings", "result", "stats"],
   "what-if": ["check", "report", "run", "result", "scenario"],
-  open: ["answer", "what-if", "ask", "experiment", "execute", "report", "run", "result", "scenario"],
+  editor: ["findings", "what-if", "ask", "experiment", "execute", "report", "run", "result", "scenario"],
   cli: [
-    "answer",
-    "open",
+    "findings",
+    "editor",
     "capacity",
     "fit",
     "import",
@@ -54,7 +57,7 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
   build: ["what-if"],
   // The map of what a program can import.
   "index.ts": [
-    "answer",
+    "findings",
     "check",
     "report",
     "execute",
@@ -176,8 +179,8 @@ function importsOf(path: string, code: string): Import[] {
   });
 }
 
-/** The folder of src that contains a file, or the file itself if it is directly in src. Labs have the same folders. */
+/** The folder of src that contains a file, or the file itself if it is directly in src. In a group, it is the folder below. */
 function folderOf(path: string): string {
-  const [, folder = path, inLab = folder] = path.split("/");
-  return folder === "lab" ? inLab : folder;
+  const [, folder = path, inGroup = folder] = path.split("/");
+  return GROUPS.includes(folder) ? inGroup : folder;
 }

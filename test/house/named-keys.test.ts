@@ -4,7 +4,7 @@ import { allKeys, LAB } from "../../src/scenario/reference/key-list.ts";
 import { sources } from "./sources.ts";
 
 /** Code that recognises or writes overrides. A misspelt key compiles there, and switches its rule off in silence. */
-const FILES = ["ask", "answer", "capacity", "experiment", "result/parts"]
+const FILES = ["analysis/ask", "findings", "analysis/capacity", "analysis/experiment", "result/parts"]
   .flatMap((folder) => sources(`src/${folder}`))
   // These have patterns for metrics and figures.
   .filter(({ path }) => !/ask\/alerts\/|compare\/noticed/.test(path));

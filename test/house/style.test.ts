@@ -58,7 +58,7 @@ test("the simulator reads no wall clock and no chance but its own streams", () =
 });
 
 test("the digits of powers do not depend on the version of Node.js", () => {
-  const figures = source.filter(({ path }) => /^src\/(?:kernel|stats|model|run|scenario|lab)\//.test(path));
+  const figures = source.filter(({ path }) => /^src\/(?:kernel|stats|model|run|scenario)\//.test(path));
   // V8 computes powers of 2 and squares exactly. See kernel/power.ts.
   expect(occurrences(figures, /(?<!\b(?:2|2n|1024)) \*\* (?!2\b)|\bMath\.pow\b/)).toEqual([]);
 });
@@ -79,7 +79,9 @@ test("every package that package.json lets users install is imported from src", 
   ) as Record<"dependencies" | "peerDependencies", Record<string, string>>;
   const pattern = /\b(?:from|import|resolve)\s*\(?\s*"(@?\w[\w@./:-]*)"/g;
   // What these import is bundled, or only builds.
-  const run = source.filter(({ path }) => !/^src\/(?:build|what-if)\/.*\.js$|^src\/open\/page\//.test(path));
+  const run = source.filter(
+    ({ path }) => !/^src\/(?:build|web\/what-if)\/.*\.js$|^src\/web\/editor\/page\//.test(path),
+  );
   const imported = run.flatMap(({ code }) =>
     [...code.matchAll(pattern)].map(([, name = ""]) => packageOf(name)),
   );

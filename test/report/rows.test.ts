@@ -7,11 +7,11 @@ import { rowsIn, scaleOf } from "../../src/report/rows/rows-markup.ts";
 import { faults } from "../../src/report/sections/faults.ts";
 import { viewOf } from "../../src/report/view.ts";
 import { compareWithMeasured } from "../../src/result/measured/beside-measured.ts";
-import { plainText } from "../../src/result/text/message.ts";
 import type { Result } from "../../src/result/result.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
-import { scenarioOf } from "../system/laws/small-night.ts";
 import { load } from "../scenario/small.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
 import { fixtureResult, withSteps } from "./fixture.ts";
 
 const SMALL = { seconds: 1200, setCount: 2 };

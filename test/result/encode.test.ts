@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { canonicalJson, type Json } from "../../src/result/json/canonical-json.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { encodeResult } from "../../src/result/encode.ts";
+import { canonicalJson, type Json } from "../../src/result/json/canonical-json.ts";
 import type { Result } from "../../src/result/result.ts";
 import { sampleResult } from "./sample-result.ts";
 

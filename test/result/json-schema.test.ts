@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { jsonSchemaOf, resultJsonSchema } from "../../src/result/json-schema.ts";
 import { labResultSchema } from "../../src/result/lab/lab-result.ts";
 import { runLab } from "../../src/run/lab/lab-run.ts";
-import { jsonSchemaOf, resultJsonSchema } from "../../src/result/json-schema.ts";
 import { lab } from "../run/lab/lab-text.ts";
 import { sampleResult } from "./sample-result.ts";
 

@@ -1,6 +1,5 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { figureText, limitText, relativeText } from "../../src/result/text/figure-text.ts";
 import {
   countText,
   durationText,
@@ -11,6 +10,7 @@ import {
   rateText,
   sizeText,
 } from "../../src/result/number-text.ts";
+import { figureText, limitText, relativeText } from "../../src/result/text/figure-text.ts";
 
 describe("a number has three digits and a unit", () => {
   test.each([

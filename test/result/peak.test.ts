@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { peakOf } from "../../src/findings/first-screen/peak.ts";
 import { peakText } from "../../src/findings/form/verdict.ts";
-import { plainText } from "../../src/result/text/message.ts";
 import { customStep } from "../../src/result/steps.ts";
+import { plainText } from "../../src/result/text/message.ts";
 import { stored } from "../findings/stored.ts";
 import { resultOf } from "../system/cases/small-result.ts";
 

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import type { Attempts } from "../../src/result/schema/attempts.ts";
 import { csvText } from "../../src/result/csv/table.ts";
 import { tables } from "../../src/result/csv/tables.ts";
 import { encodeResult } from "../../src/result/encode.ts";
 import { simulatedFigure } from "../../src/result/measured/simulated-figure.ts";
 import type { Result } from "../../src/result/result.ts";
+import type { Attempts } from "../../src/result/schema/attempts.ts";
 import { run } from "../../src/run/run.ts";
 import { scenarioOf, smallNight } from "../system/laws/small-night.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
-import type { Incident, Result } from "../../src/result/result.ts";
 import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
+import type { Incident, Result } from "../../src/result/result.ts";
 import { run } from "../../src/run/run.ts";
 import { steady } from "../analysis/ask/small-system.ts";
 import { resultOf } from "../system/cases/small-result.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { missLines, missRows } from "../../src/findings/form/miss-rows.ts";
 import { perform } from "../../src/analysis/execute/perform.ts";
+import { missLines, missRows } from "../../src/findings/form/miss-rows.ts";
 import { run } from "../../src/run/run.ts";
 import { load } from "../scenario/small.ts";
 

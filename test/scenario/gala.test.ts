@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
-import { referenceScenario } from "../../src/scenario/parameters/assumptions.ts";
 import { loadAny, loadScenario } from "../../src/scenario/load.ts";
 import { setNames } from "../../src/scenario/names.ts";
+import { referenceScenario } from "../../src/scenario/parameters/assumptions.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 
 function gala() {

@@ -1,8 +1,8 @@
 import type { z } from "zod";
 import { compileDistribution } from "../../src/kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../src/kernel/distribution.ts";
-import { NAME } from "../../src/scenario/schema/leaf.ts";
 import { architectureSchema, type Scenario } from "../../src/scenario/scenario.ts";
+import { NAME } from "../../src/scenario/schema/leaf.ts";
 import {
   discriminatorOf,
   elementOf,

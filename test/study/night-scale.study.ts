@@ -2,8 +2,8 @@ import { extent, mean, range } from "d3-array";
 import { expect, test } from "vitest";
 import { countText, durationText, percentText } from "../../src/result/number-text.ts";
 import type { Result } from "../../src/result/result.ts";
-import { runArguments } from "../system/gallery/protections.ts";
 import { table } from "../manual/markdown.ts";
+import { runArguments } from "../system/gallery/protections.ts";
 import { resultOf, SEEDS } from "./command-result.ts";
 import { putTable } from "./put-table.ts";
 

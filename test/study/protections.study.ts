@@ -1,12 +1,18 @@
 import { writeFileSync } from "node:fs";
 import { extent, mean } from "d3-array";
 import { expect, test } from "vitest";
-import { sumAt } from "../../src/result/text/message.ts";
+import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
 import { countText } from "../../src/result/number-text.ts";
 import type { Result } from "../../src/result/result.ts";
-import { unansweredRequests } from "../../src/result/derived/unanswered.ts";
-import { commandWithout, PAGE, PROTECTIONS, type Protection, runArguments } from "../system/gallery/protections.ts";
+import { sumAt } from "../../src/result/text/message.ts";
 import { code, table } from "../manual/markdown.ts";
+import {
+  commandWithout,
+  PAGE,
+  PROTECTIONS,
+  type Protection,
+  runArguments,
+} from "../system/gallery/protections.ts";
 import { resultOf, SEEDS } from "./command-result.ts";
 import { worthChart } from "./protections-chart.ts";
 import { putTable } from "./put-table.ts";

@@ -1,9 +1,9 @@
 import { availableParallelism } from "node:os";
 import { expect, test } from "vitest";
 import { answer } from "../../src/analysis/ask/answer.ts";
+import type { QUESTIONS } from "../../src/analysis/ask/questions.ts";
 import { windowOf } from "../../src/analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../src/analysis/ask/trials/memory-store.ts";
-import type { QUESTIONS } from "../../src/analysis/ask/questions.ts";
 import { Trials } from "../../src/analysis/ask/trials/trials.ts";
 import { workerPool } from "../../src/analysis/execute/worker-pool.ts";
 import { withGoals } from "../../src/analysis/experiment/budgets.ts";

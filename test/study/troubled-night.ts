@@ -1,7 +1,7 @@
 import { createHash } from "node:crypto";
 import type { Result } from "../../src/result/result.ts";
-import type { Target } from "../../src/scenario/schema/leaf.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
+import type { Target } from "../../src/scenario/schema/leaf.ts";
 import { runWorld, scenarioOf } from "../system/laws/small-night.ts";
 
 /** Forty seconds in which much is too small and something of every kind breaks: most of what a scenario says matters there. */

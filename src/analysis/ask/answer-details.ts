@@ -1,8 +1,8 @@
 import type { AnswerFinding } from "../../findings/run/answer-text.ts";
 import type { Held, Tested } from "../../findings/run/limit-text.ts";
 import type { AskResult, Tried } from "../../result/ask/asked.ts";
-import type { CountByName } from "../../result/schema/people.ts";
 import type { Result } from "../../result/result.ts";
+import type { CountByName } from "../../result/schema/people.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { AlertInputs } from "./alerts/alerts.ts";
 import type { SurveyOptions } from "./failures/survey.ts";

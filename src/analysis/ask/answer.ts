@@ -1,13 +1,13 @@
 import { askedForm } from "../../findings/ask/asked-form.ts";
 import { type AnswerFinding, answerRecords } from "../../findings/run/answer-text.ts";
-import { addedGoals } from "../experiment/budgets.ts";
 import { ASKED_FORMAT, ASKED_VERSION, type AskResult } from "../../result/ask/asked.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { scenarioHash } from "../../scenario/write/canonical.ts";
-import { type Experiment, trialRecord } from "./answer-details.ts";
+import { addedGoals } from "../experiment/budgets.ts";
 import { closeGoalsOf } from "./after-run/close-budgets.ts";
+import { type Experiment, trialRecord } from "./answer-details.ts";
 import { doubtsAboutOwnRun, unluckyRuns } from "./doubts.ts";
 import { QUESTIONS } from "./questions.ts";
 

@@ -1,10 +1,10 @@
 import { sum } from "d3-array";
 import { sizesText } from "../../findings/sizes-text.ts";
+import { durationText } from "../../result/number-text.ts";
+import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import { listText } from "../../result/text/listed.ts";
 import { plainText } from "../../result/text/message.ts";
-import { durationText } from "../../result/number-text.ts";
-import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { allOf, type Condition, clauseText, conditionText } from "./condition.ts";
 
 /** New timeouts of some calls. A search may lengthen them, so their words take the time. */

@@ -1,5 +1,5 @@
-import { listText } from "../../result/text/listed.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
+import { listText } from "../../result/text/listed.ts";
 
 /** The kinds of conditions, with words that fit after "if". */
 const WORDS = {

@@ -5,11 +5,11 @@ import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { duration as durationUnit } from "../../scenario/units/unit.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
-import { SEEDS } from "./trials/base-run.ts";
+import { segmentOf } from "./causes/suspects.ts";
 import { slowdownText, troubleWords } from "./edge/words.ts";
 import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
+import { SEEDS } from "./trials/base-run.ts";
 import type { TrialOutcome } from "./trials/outcome.ts";
-import { segmentOf } from "./causes/suspects.ts";
 
 /** The shortest duration that is tried [ms]. */
 const SHORTEST_MS = 10;

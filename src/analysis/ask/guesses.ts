@@ -5,9 +5,9 @@ import { type NumberParameter, numberParametersOf } from "../../scenario/paramet
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
+import { withManySeeds } from "./doubts.ts";
 import { SEEDS } from "./trials/base-run.ts";
 import { type Screen, screenOf } from "./trials/coarse-scale.ts";
-import { withManySeeds } from "./doubts.ts";
 import { lossesOf } from "./trials/losses.ts";
 import { reducedHarms, type TrialOutcome } from "./trials/outcome.ts";
 import type { Trials } from "./trials/trials.ts";

@@ -1,10 +1,10 @@
 import { lossesOf } from "../../findings/run/outage.ts";
-import { timeOfDay } from "../../result/text/clock-text.ts";
-import { listText } from "../../result/text/listed.ts";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import type { Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { parametersOf } from "../../scenario/parameters/assumptions.ts";
 import { actionText, settingOfQueue } from "../../scenario/parts/actions.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";
@@ -12,9 +12,9 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Action, Scenario, Switch } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { duration, NO_LIMIT } from "../../scenario/units/unit.ts";
+import { faultsUnderSuspicion, type Suspect } from "./causes/suspects.ts";
 import type { SettingChange } from "./fixes/changes/change.ts";
 import { dispensableParts } from "./fixes/changes/essential-work.ts";
-import { faultsUnderSuspicion, type Suspect } from "./causes/suspects.ts";
 
 /** Default switches: factors on the handsets' pause, released packets, consumers and admitted requests. */
 const USUAL = { pause: 2, packets: 0.4, consumers: 4, admit: 0.7 };

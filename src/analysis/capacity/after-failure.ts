@@ -1,5 +1,12 @@
-import { windowOf } from "../ask/trials/base-run.ts";
+import { judgedGoals } from "../../result/ask/failures.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { aboutFile, commandText } from "../../result/text/command-text.ts";
+import { OUTCOMES } from "../../result/text/failure-outcomes.ts";
+import { listText } from "../../result/text/listed.ts";
+import type { RequiredFailure } from "../../scenario/failures/required.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
 import { Gate } from "../ask/failures/gate.ts";
+import { windowOf } from "../ask/trials/base-run.ts";
 import { Stopped, type Trials } from "../ask/trials/trials.ts";
 import { isJudged } from "../check/limit.ts";
 import type { Window } from "../execute/task.ts";
@@ -7,13 +14,6 @@ import type { GoalsState } from "../experiment/judge.ts";
 import { type LastingExperiment, type LastingPlan, LastingPlanner } from "../experiment/lasting.ts";
 import { plannedFlags, type Survival, survival } from "../experiment/survival.ts";
 import { SHIFTS_MS } from "../experiment/timing.ts";
-import { judgedGoals } from "../../result/ask/failures.ts";
-import { aboutFile, commandText } from "../../result/text/command-text.ts";
-import { OUTCOMES } from "../../result/text/failure-outcomes.ts";
-import { listText } from "../../result/text/listed.ts";
-import { seedsOf } from "../../result/seeds.ts";
-import type { RequiredFailure } from "../../scenario/failures/required.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
 import type { FailureCase } from "./failure-cases.ts";
 
 /** How a system fares after a failure. */

@@ -1,12 +1,12 @@
 import { max, maxIndex, range } from "d3-array";
-import { windowOf } from "../ask/trials/base-run.ts";
-import type { Window } from "../execute/task.ts";
 import type { Demand, DemandCurve } from "../../result/capacity/demand.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { outlineOf } from "../../scenario/checks/traffic.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
 import { curvesOf } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { windowOf } from "../ask/trials/base-run.ts";
+import type { Window } from "../execute/task.ts";
 
 const POINTS = 180;
 /** A rush lasts while the rate is above this share of its peak. */

@@ -1,9 +1,9 @@
 import { greatest, groups, sum } from "d3-array";
-import { lostServers } from "../experiment/lost-servers.ts";
 import { allFailures, type Failure, failuresNamed } from "../../scenario/failures/catalogue.ts";
 import { likenessOfRegion } from "../../scenario/failures/place-parts.ts";
 import { type RequiredFailure, requiredFailures } from "../../scenario/failures/required.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { lostServers } from "../experiment/lost-servers.ts";
 
 /** A failure that a limit or an order has to survive. */
 export interface FailureCase {

@@ -3,12 +3,6 @@ import { sharesOfLimit } from "../../findings/capacity/budget-used.ts";
 import { atText } from "../../findings/capacity/search-words.ts";
 import { nounAt } from "../../findings/capacity/size-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
-import type { Bracket } from "../ask/limit/bracket.ts";
-import { SearchAxis } from "../ask/limit/span.ts";
-import { SearchRuns } from "../ask/limit/tested.ts";
-import { overridesOf } from "../ask/trials/overrides.ts";
-import { SHORT_EVENTS } from "../check/decide.ts";
-import { crossing, hasFigure, isMeasured } from "../experiment/excess.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import {
   CAPACITY_FORMAT,
@@ -25,6 +19,12 @@ import { overloadsOf } from "../../run/settling/overload.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Range } from "../../scenario/units/range.ts";
+import type { Bracket } from "../ask/limit/bracket.ts";
+import { SearchAxis } from "../ask/limit/span.ts";
+import { SearchRuns } from "../ask/limit/tested.ts";
+import { overridesOf } from "../ask/trials/overrides.ts";
+import { SHORT_EVENTS } from "../check/decide.ts";
+import { crossing, hasFigure, isMeasured } from "../experiment/excess.ts";
 import { connectionsAssumed } from "./connections-assumed.ts";
 import { fittingRange } from "./fitting-range.ts";
 import { type LoadRange, usualLoads } from "./load-range.ts";

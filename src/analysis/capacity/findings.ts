@@ -1,21 +1,26 @@
-import { warningText } from "../../findings/run/caveat.ts";
 import { aloneText, partlyMet } from "../../findings/first-screen/alone-text.ts";
 import { goalWords } from "../../findings/first-screen/budget-words.ts";
 import { familyWord, partLabel } from "../../findings/first-screen/words.ts";
-import { resizeOverrides } from "../ask/fixes/lacking.ts";
+import { warningText } from "../../findings/run/caveat.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
 import type { Replication } from "../../result/figures/figure.ts";
-import { plainText } from "../../result/text/message.ts";
 import { countText } from "../../result/number-text.ts";
 import { inOwnWords, withName } from "../../result/parts/kinds.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
+import { plainText } from "../../result/text/message.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
-import { extraCost, resized, type SizeParameter, sizeParametersOf } from "../../scenario/parameters/levers.ts";
+import {
+  extraCost,
+  resized,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../scenario/parameters/levers.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import { resizeOverrides } from "../ask/fixes/lacking.ts";
 import { grownByRegion } from "./by-region.ts";
 import { busyByLoad, busyParts } from "./parts-full.ts";
 import type { SystemFindings } from "./seen.ts";

@@ -1,12 +1,12 @@
-import { SEEDS } from "../ask/trials/base-run.ts";
+import { LOAD } from "../../result/capacity/axis.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
 import { bracketOf } from "../ask/limit/bracket.ts";
 import { searchNear } from "../ask/limit/search.ts";
 import { SearchAxis } from "../ask/limit/span.ts";
 import { SearchRuns } from "../ask/limit/tested.ts";
+import { SEEDS } from "../ask/trials/base-run.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import type { Window } from "../execute/task.ts";
-import { LOAD } from "../../result/capacity/axis.ts";
-import { architectureOf } from "../../scenario/by-kind.ts";
 import { busyParts } from "./parts-full.ts";
 import { peakWindow } from "./peak.ts";
 import { measure, type SearchContext, trialsIn } from "./trying.ts";

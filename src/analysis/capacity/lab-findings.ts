@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
-import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { endOfRun, rateAt } from "../../run/settling/arrival-rates.ts";
+import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { SystemFindings } from "./seen.ts";
 
 /** A lab's load, and its arrivals a second at the end of the run. */

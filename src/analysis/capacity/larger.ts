@@ -1,4 +1,3 @@
-import { amountOf } from "../ask/fixes/sizing.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import {
   type Larger,
@@ -9,6 +8,7 @@ import {
 } from "../../result/capacity/system.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import { roundFigure } from "../../result/text/round-figure.ts";
+import { amountOf } from "../ask/fixes/sizing.ts";
 import type { SystemFindings } from "./seen.ts";
 import { type SearchContext, tryOnce } from "./trying.ts";
 

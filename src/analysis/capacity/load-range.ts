@@ -1,12 +1,12 @@
-import { SearchAxis } from "../ask/limit/span.ts";
-import { SearchRuns } from "../ask/limit/tested.ts";
-import { overridesOf } from "../ask/trials/overrides.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import { architectureOf, byKind } from "../../scenario/by-kind.ts";
 import { begunTogether } from "../../scenario/flow/rates.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
 import { parseRange, type Range } from "../../scenario/units/range.ts";
+import { SearchAxis } from "../ask/limit/span.ts";
+import { SearchRuns } from "../ask/limit/tested.ts";
+import { overridesOf } from "../ask/trials/overrides.ts";
 import { EVENTS_MAX, type Guess, guessLimit, loadWhenFull } from "./guess-limit.ts";
 import { labTraffic } from "./lab-findings.ts";
 import { measure, type SearchContext, tellKnown } from "./trying.ts";

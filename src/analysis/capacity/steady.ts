@@ -1,13 +1,13 @@
-import { SEEDS, windowOf } from "../ask/trials/base-run.ts";
-import { overridesOf } from "../ask/trials/overrides.ts";
-import { peakOf } from "../experiment/peaks.ts";
-import { secondsText } from "../experiment/runs.ts";
-import { fitsWindows } from "../experiment/window-budgets.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { SEEDS, windowOf } from "../ask/trials/base-run.ts";
+import { overridesOf } from "../ask/trials/overrides.ts";
+import { peakOf } from "../experiment/peaks.ts";
+import { secondsText } from "../experiment/runs.ts";
+import { fitsWindows } from "../experiment/window-budgets.ts";
 import { demandOf } from "./demand.ts";
 import { findLimit } from "./find-limit.ts";
 import { ABOVE_FULL, aroundFull, EVENTS_MAX, loadWhenFull } from "./guess-limit.ts";

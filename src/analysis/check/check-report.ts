@@ -1,7 +1,7 @@
 import { z } from "zod";
-import { decidingDefaultsSchema } from "../../result/schema/deciding-defaults.ts";
 import { FIGURE_UNITS } from "../../result/figures/figure.ts";
 import { metricNotesShape } from "../../result/figures/metric-notes.ts";
+import { decidingDefaultsSchema } from "../../result/schema/deciding-defaults.ts";
 import { gateVerdictSchema } from "../../result/schema/gate-verdict.ts";
 import { seenSchema } from "../../result/schema/miss.ts";
 import { assumesSchema } from "../../result/schema/verdict-assumption.ts";

@@ -1,10 +1,10 @@
 import { max as greatest } from "d3-array";
+import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import type { Figure, Observation, Replication } from "../../result/figures/figure.ts";
 import { metricNotesOf } from "../../result/figures/metric-notes.ts";
 import { metricText } from "../../result/figures/metric-text.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import { countedSlice, worstIn } from "../../result/figures/worst.ts";
-import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { percentText, wholeText } from "../../result/number-text.ts";
 import { seedText } from "../../result/text/seed-text.ts";
 import type { Bounds } from "./bounds.ts";

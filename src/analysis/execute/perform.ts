@@ -1,21 +1,21 @@
 import { caveatsOf, hasRetries, hasRetriesByUsers, mayRetryUnderStress } from "../../findings/run/caveat.ts";
-import { runLabObserved } from "../../run/lab/lab-run.ts";
-import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
-import { documentText } from "../../result/json/canonical-json.ts";
+import { peopleOf } from "../../result/derived/people-of.ts";
 import { encodeResult } from "../../result/encode.ts";
 import type { Caveat, Figure } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import { BUSY, hasServiceAbove } from "../../result/parts/part-loads.ts";
-import type { People } from "../../result/schema/people.ts";
-import { peopleOf } from "../../result/derived/people-of.ts";
 import type { Result } from "../../result/result.ts";
+import type { People } from "../../result/schema/people.ts";
 import { lostText } from "../../run/advance.ts";
 import { Interrupted, isInterrupted } from "../../run/interrupted.ts";
+import { runLabObserved } from "../../run/lab/lab-run.ts";
 import { RecoveryWatch } from "../../run/recovery/recovery-watch.ts";
 import { runObserved } from "../../run/run.ts";
 import type { ObserveOptions, RunOptions } from "../../run/run-options.ts";
 import { ScenarioFault } from "../../run/scenario-fault.ts";
 import { byKind } from "../../scenario/by-kind.ts";
+import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import type { Task, TaskOutcome, TaskProgress } from "./task.ts";
 

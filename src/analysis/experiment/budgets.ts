@@ -1,6 +1,5 @@
-import { isJudged } from "../check/limit.ts";
-import { BUDGET_FIGURES, budgetFigure } from "../../result/figures/budget-figures.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
+import { BUDGET_FIGURES, budgetFigure } from "../../result/figures/budget-figures.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { whyNoQuantile } from "../../scenario/budgets/unknown-spread.ts";
 import { byKind } from "../../scenario/by-kind.ts";
@@ -8,6 +7,7 @@ import { budgetsSchema } from "../../scenario/parts/budgets.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
 import { duration, share } from "../../scenario/units/unit.ts";
+import { isJudged } from "../check/limit.ts";
 
 /** Whether a budget demands good behaviour. A scenario that reproduces an outage may demand the failure. */
 function isGood({ figure, severity, max, min }: Budget): boolean {

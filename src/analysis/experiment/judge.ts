@@ -1,12 +1,13 @@
 /** Chooses the seeds of a search, and says whether they meet its goals. `survival.ts` does so for a part that stays broken. */
-import type { Verdict } from "../check/check-report.ts";
-import { Decision, needsAllSeeds, SHORT_EVENTS } from "../check/decide.ts";
-import { budgetFigures } from "../check/figures-of-runs.ts";
-import { FURTHER_LOOK, type Limit, LOOKS } from "../check/limit.ts";
+
 import type { GOAL_STATES } from "../../result/ask/failures.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import { isMissed, verdictOn } from "../../run/budgets.ts";
+import type { Verdict } from "../check/check-report.ts";
+import { Decision, needsAllSeeds, SHORT_EVENTS } from "../check/decide.ts";
+import { budgetFigures } from "../check/figures-of-runs.ts";
+import { FURTHER_LOOK, type Limit, LOOKS } from "../check/limit.ts";
 import { excessOf, hasFigure, type Judged, judgedOf } from "./excess.ts";
 
 export type GoalsState = (typeof GOAL_STATES)[number];

@@ -1,10 +1,10 @@
-import type { Task, Window } from "../execute/task.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { mergeOverrides, type Overrides } from "../../result/override-path.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { scale } from "../../scenario/units/unit.ts";
+import type { Task, Window } from "../execute/task.ts";
 
 export interface FinishedRun {
   readonly replication: Replication;

@@ -2,12 +2,12 @@
 import { greatest, max, mean } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
-import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-text.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { durationText, wholeText } from "../../result/number-text.ts";
 import { stuckQueues } from "../../result/parts/headroom.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-text.ts";
 import { isBeyondLimit, isMissed, verdictOn } from "../../run/budgets.ts";
 import { queueBehind } from "../../run/settling/waits.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";

@@ -1,7 +1,7 @@
-import { clockText, timeOfDay } from "../../result/text/clock-text.ts";
-import { listText } from "../../result/text/listed.ts";
 import { durationText, percentText, rateText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
+import { clockText, timeOfDay } from "../../result/text/clock-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { shareText } from "./crowding.ts";
 import { type Fit, isTrusted, type Range, TRUSTED } from "./fit-and-predict.ts";
 import type { Forecast, PredictedFigure, Verdict } from "./predict.ts";

@@ -1,6 +1,6 @@
-import type { Answer } from "../../result/schema/answer.ts";
 import type { Prediction } from "../../result/measured/prediction.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import type { Answer } from "../../result/schema/answer.ts";
 import type { Dashboard } from "./dashboard.ts";
 import { type Fit, isTrusted, type Range } from "./fit-and-predict.ts";
 import { predictedFigureTexts, spreadText, wantedText, worthText } from "./fit-text.ts";

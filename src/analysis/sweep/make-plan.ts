@@ -1,10 +1,10 @@
+import { SWEEP_PLAN_FORMAT, SWEEP_PLAN_VERSION, type SweepPlan } from "../../result/sweep/sweep-result.ts";
+import { limitsOf } from "../../scenario/budgets/limits-of.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
+import { scenarioHash } from "../../scenario/write/canonical.ts";
 import type { Job } from "../execute/finish.ts";
 import { jobOf } from "../execute/job-key.ts";
 import type { Window } from "../execute/task.ts";
-import { SWEEP_PLAN_FORMAT, SWEEP_PLAN_VERSION, type SweepPlan } from "../../result/sweep/sweep-result.ts";
-import { limitsOf } from "../../scenario/budgets/limits-of.ts";
-import { scenarioHash } from "../../scenario/write/canonical.ts";
-import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { PointValues } from "./design.ts";
 
 export interface PlannedSweep {

@@ -1,7 +1,5 @@
-import { type Estimate, estimateOf } from "../check/estimate.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { metricText } from "../../result/figures/metric-text.ts";
-import { roundFigure } from "../../result/text/round-figure.ts";
 import type { FinishedOutcome } from "../../result/sweep/finished-run.ts";
 import {
   SWEEP_FORMAT,
@@ -12,6 +10,8 @@ import {
   type SweepResult,
   type SweepRun,
 } from "../../result/sweep/sweep-result.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { type Estimate, estimateOf } from "../check/estimate.ts";
 
 /** Probability that the true value lies beyond one bound of a 95 % interval. */
 const ALPHA = 0.025;

@@ -1,12 +1,12 @@
-import { commandText, hongbao } from "../../result/text/command-text.ts";
 import type { Baseline } from "../../result/compare/baseline.ts";
 import { engineVersion } from "../../result/engine-version.ts";
+import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { type Arguments, textOption } from "../command.ts";
 import type { Runnable } from "../engine.ts";
-import { InputError } from "../input-error.ts";
 import { readText } from "../files/read-text.ts";
-import { fileWord } from "../repeat-command.ts";
+import { InputError } from "../input-error.ts";
 import { WINDOW_NAMES } from "../options/window-options.ts";
+import { fileWord } from "../repeat-command.ts";
 
 /** @throws InputError naming the file and what is wrong with it. */
 export async function readBaseline(file: string): Promise<Baseline> {

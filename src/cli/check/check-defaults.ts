@@ -1,8 +1,12 @@
-import { decidingDefaults, type MissedBudget, withDefaultsIn } from "../../analysis/ask/after-run/deciding-defaults.ts";
+import {
+  decidingDefaults,
+  type MissedBudget,
+  withDefaultsIn,
+} from "../../analysis/ask/after-run/deciding-defaults.ts";
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import type { GateOptions } from "./check-gate.ts";
 import type { Runnable } from "../engine.ts";
+import type { GateOptions } from "./check-gate.ts";
 
 /** Adds to each budget whose estimate is beyond its limit the defaults without which it is met, with the seed that the check shows. */
 export async function withDefaultsOfCheck(

@@ -1,7 +1,7 @@
-import { windowOf } from "../../analysis/ask/trials/base-run.ts";
 import { Gate } from "../../analysis/ask/failures/gate.ts";
 import { gateNotes, unjudgedIn } from "../../analysis/ask/failures/gate-row.ts";
 import { withProvoked } from "../../analysis/ask/failures/provoked.ts";
+import { windowOf } from "../../analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../analysis/ask/trials/memory-store.ts";
 import { type Store, Trials } from "../../analysis/ask/trials/trials.ts";
 import { type CheckedScenario, levelOf, type Policy } from "../../analysis/check/check-report.ts";

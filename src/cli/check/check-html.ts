@@ -1,5 +1,11 @@
 import type { CheckReport } from "../../analysis/check/check-report.ts";
-import { confidenceText, errorText, leftOutText, planText, runText } from "../../analysis/check/output/facts.ts";
+import {
+  confidenceText,
+  errorText,
+  leftOutText,
+  planText,
+  runText,
+} from "../../analysis/check/output/facts.ts";
 import { renderCheck } from "../../report/check/check-page.ts";
 import type { SeenRuns } from "./seen-misses.ts";
 

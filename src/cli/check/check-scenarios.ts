@@ -1,4 +1,3 @@
-import { warningText } from "../../findings/run/caveat.ts";
 import {
   allVerdicts,
   CHECK_FORMAT,
@@ -15,22 +14,23 @@ import { Decision } from "../../analysis/check/decide.ts";
 import { budgetFigures } from "../../analysis/check/figures-of-runs.ts";
 import { LOOKS, looksFor } from "../../analysis/check/limit.ts";
 import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
+import { warningText } from "../../findings/run/caveat.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import { asksForGood, type Replication } from "../../result/figures/figure.ts";
-import { msg, plainText } from "../../result/text/message.ts";
 import type { Need } from "../../result/parts/need.ts";
 import { conditionsOf, keysSentence, needsSentence } from "../../result/parts/needs.ts";
-import { runAmongText } from "../../result/text/seed-text.ts";
-import { seedsOf } from "../../result/seeds.ts";
 import { mergedAssumptions } from "../../result/schema/verdict-assumption.ts";
+import { seedsOf } from "../../result/seeds.ts";
+import { msg, plainText } from "../../result/text/message.ts";
+import { runAmongText } from "../../result/text/seed-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
-import type { GateOptions } from "./check-gate.ts";
 import type { Checkable, Runnable } from "../engine.ts";
-import { replayCommand } from "../repeat-command.ts";
-import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
 import { scaleOf } from "../options/window-options.ts";
+import { replayCommand } from "../repeat-command.ts";
+import type { GateOptions } from "./check-gate.ts";
+import { keepingMisses, type SeenRuns, withRows } from "./seen-misses.ts";
 
 interface CheckOptions extends GateOptions {
   /** Undefined for the default schedule. */

@@ -2,11 +2,11 @@ import { allVerdicts, type CheckReport, type Policy } from "../../analysis/check
 import { documentText } from "../../result/json/canonical-json.ts";
 import { type Arguments, flag } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { isStepSummary, repositoryPath } from "./github-step.ts";
-import { runFailure } from "../input-error.ts";
-import type { SeenRuns } from "./seen-misses.ts";
-import { mayColour, type Terminal } from "../terminal/terminal.ts";
 import { type Targets, writeTargets } from "../files/written-outputs.ts";
+import { runFailure } from "../input-error.ts";
+import { mayColour, type Terminal } from "../terminal/terminal.ts";
+import { isStepSummary, repositoryPath } from "./github-step.ts";
+import type { SeenRuns } from "./seen-misses.ts";
 
 /** File formats of a check, besides text and JSON. */
 export const CHECK_FORMATS = ["junit", "markdown", "html"] as const;

@@ -1,10 +1,10 @@
-import { missRows } from "../../findings/form/miss-rows.ts";
 import type { CheckedScenario, Judged } from "../../analysis/check/check-report.ts";
 import type { Executor } from "../../analysis/execute/executor.ts";
-import { commandText, hongbao } from "../../result/text/command-text.ts";
+import { missRows } from "../../findings/form/miss-rows.ts";
 import { decodeResult } from "../../result/decode.ts";
-import type { Seen } from "../../result/schema/miss.ts";
 import type { Result } from "../../result/result.ts";
+import type { Seen } from "../../result/schema/miss.ts";
+import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { worstFirst } from "../../result/text/verdict-table.ts";
 import { fileWord, replayCommand } from "../repeat-command.ts";
 

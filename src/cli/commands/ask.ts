@@ -1,10 +1,10 @@
 import { join } from "node:path";
-import { type ExperimentSetup, SEEDS_MAX } from "../../analysis/ask/trials/base-run.ts";
 import { QUESTIONS } from "../../analysis/ask/questions.ts";
+import { type ExperimentSetup, SEEDS_MAX } from "../../analysis/ask/trials/base-run.ts";
 import type { AskResult } from "../../result/ask/asked.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
-import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../options/alert-inputs.ts";
+import { noteUnjudgedGoals } from "../check/unjudged-budgets.ts";
 import {
   type Arguments,
   type Command,
@@ -21,17 +21,17 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { prepareFolder, writeFiles } from "../files/output-folder.ts";
-import { repeatCommand, replayCommand } from "../repeat-command.ts";
-import { reportLine } from "../report-line.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { architectureReader, scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
-import type { Terminal } from "../terminal/terminal.ts";
-import { noteUnjudgedGoals } from "../check/unjudged-budgets.ts";
+import { InputError } from "../input-error.ts";
+import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../options/alert-inputs.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { judgedWindow, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
+import { repeatCommand, replayCommand } from "../repeat-command.ts";
+import { reportLine } from "../report-line.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 import { withSearch } from "../with-runs.ts";
 
 const RUNS = "1000";

@@ -1,6 +1,8 @@
 import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
 import type { Baseline } from "../../result/compare/baseline.ts";
 import { SEEDS_MAX, seedsOf } from "../../result/seeds.ts";
+import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
+import { noteUnjudgedGate } from "../check/unjudged-budgets.ts";
 import {
   type Arguments,
   type Command,
@@ -13,13 +15,12 @@ import {
   setOption,
   textOption,
 } from "../command.ts";
-import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
 import type { Runnable } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError, runFailure } from "../input-error.ts";
 import { prepareFile } from "../files/output-folder.ts";
-import { noteUnjudgedGate } from "../check/unjudged-budgets.ts";
 import { writeUserFiles } from "../files/user-files.ts";
+import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
+import { InputError, runFailure } from "../input-error.ts";
 import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../options/verdict-options.ts";
 import {
   loadRunnable,
@@ -28,9 +29,8 @@ import {
   WINDOW_NAMES,
   WINDOW_OPTIONS,
 } from "../options/window-options.ts";
-import { withRuns } from "../with-runs.ts";
 import { runsAtATime, WORKERS } from "../options/workers-option.ts";
-import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
+import { withRuns } from "../with-runs.ts";
 
 const SEEDS = "5";
 const SEEDS_MIN = 5;

@@ -9,13 +9,14 @@ import type { Window } from "../../analysis/execute/task.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
-import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergeOverrides } from "../../result/override-path.ts";
 import { seedsOf } from "../../result/seeds.ts";
+import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
+import { noteUnjudgedGoals } from "../check/unjudged-budgets.ts";
 import {
   type Arguments,
   type Command,
@@ -31,17 +32,21 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { prepareFolder } from "../files/output-folder.ts";
-import { fileWord } from "../repeat-command.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
+import { InputError } from "../input-error.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import {
+  printDoubts,
+  printFinerScales,
+  refuseSetByOption,
+  WINDOW_OPTIONS,
+} from "../options/window-options.ts";
+import { fileWord } from "../repeat-command.ts";
 import type { VariedKey } from "../sweep/vary-option.ts";
 import type { Terminal } from "../terminal/terminal.ts";
-import { noteUnjudgedGoals } from "../check/unjudged-budgets.ts";
-import { printDoubts, printFinerScales, refuseSetByOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withSearch } from "../with-runs.ts";
 
 /** Maximum number of runs to search one range, and to search a mix of several. */

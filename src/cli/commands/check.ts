@@ -1,6 +1,8 @@
 import { isJudged, LOOKS, REPLICATIONS_MIN } from "../../analysis/check/limit.ts";
 import { SEEDS_MAX } from "../../result/seeds.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
+import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
+import type { SeenRuns } from "../check/seen-misses.ts";
 import {
   type Arguments,
   type Command,
@@ -12,17 +14,15 @@ import {
   setOption,
   textOption,
 } from "../command.ts";
-import { CHECK_FORMATS, deliverCheck, exitOfCheck } from "../check/deliver-check.ts";
 import type { Runnable } from "../engine.ts";
 import type { ExitCode } from "../exit-code.ts";
+import { FolderStore } from "../files/run-store.ts";
+import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
-import { FolderStore } from "../files/run-store.ts";
-import type { SeenRuns } from "../check/seen-misses.ts";
 import { declareVerdicts, policyOf } from "../options/verdict-options.ts";
 import { loadRunnable, printDoubts, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withRuns } from "../with-runs.ts";
-import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
 
 export const checkCommand: Command = {
   usage: "check <files..>",

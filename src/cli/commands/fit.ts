@@ -15,14 +15,14 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { prepareFolder, writeFiles } from "../files/output-folder.ts";
-import { MEASURED_OPTIONS, type Measurement, readMeasurement, spanOf } from "../measured/read-measured.ts";
 import { architectureReader, scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
-import type { Terminal } from "../terminal/terminal.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
+import { InputError } from "../input-error.ts";
+import { MEASURED_OPTIONS, type Measurement, readMeasurement, spanOf } from "../measured/read-measured.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import type { Terminal } from "../terminal/terminal.ts";
 import { withSearch } from "../with-runs.ts";
 
 const { measured: _, ...HOW_MEASURED } = MEASURED_OPTIONS;
@@ -75,7 +75,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   return withSearch(file, args, context, where, async ({ executor, signal, endProgress }) => {
     const { buildVersion } = await import("../../analysis/execute/build-version.ts");
     const { dashboardOf } = await import("../../analysis/fit/dashboard.ts");
-    const { fitAndPredict, isTrusted, MissingColumnsError } = await import("../../analysis/fit/fit-and-predict.ts");
+    const { fitAndPredict, isTrusted, MissingColumnsError } = await import(
+      "../../analysis/fit/fit-and-predict.ts"
+    );
     const { fitLines, spanText } = await import("../../analysis/fit/fit-text.ts");
     const { changedLines } = await import("../../analysis/fit/fitted-file.ts");
     const { ScenarioFiles } = await import("../../analysis/fit/fitted-files.ts");

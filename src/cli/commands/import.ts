@@ -3,10 +3,10 @@ import { basename, resolve } from "node:path";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { type Arguments, type Command, type Context, flag, listOption, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
 import { readText } from "../files/read-text.ts";
-import { fileWord } from "../repeat-command.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
+import { InputError } from "../input-error.ts";
+import { fileWord } from "../repeat-command.ts";
 
 /** Commands that save the files. No line is longer than 79 characters, because yargs would wrap it. */
 const HOW_TO_SAVE = `Save the last hour of your Prometheus, and the settings of your cluster:

@@ -12,10 +12,10 @@ import {
   wordOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
 import { readText } from "../files/read-text.ts";
-import { fileWord } from "../repeat-command.ts";
 import { readsScenario, readsYaml, writeUserFiles } from "../files/user-files.ts";
+import { InputError } from "../input-error.ts";
+import { fileWord } from "../repeat-command.ts";
 
 const CI_SERVERS = ["github"] as const;
 

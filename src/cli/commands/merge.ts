@@ -4,9 +4,9 @@ import { documentText } from "../../result/json/canonical-json.ts";
 import type { SweepPlan } from "../../result/sweep/sweep-result.ts";
 import { type Arguments, type Command, type Context, listOption, oneValue, textOption } from "../command.ts";
 import type { ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
 import { prepareFolder, writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
+import { InputError } from "../input-error.ts";
 
 export const mergeCommand: Command = {
   usage: "merge <folders..>",

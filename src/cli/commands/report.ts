@@ -14,11 +14,11 @@ import {
 } from "../command.ts";
 import type { Engine, ReportExtras } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
 import { prepareFile, writeFiles } from "../files/output-folder.ts";
-import { MEASURED_OPTIONS, measuredClock, measuredOption } from "../measured/read-measured.ts";
 import { readChecked, readScaleError } from "../files/read-printed.ts";
 import { readResult, readResultFile, resultAt } from "../files/read-result.ts";
+import { InputError } from "../input-error.ts";
+import { MEASURED_OPTIONS, measuredClock, measuredOption } from "../measured/read-measured.ts";
 import { otherThanSeed } from "../same-run.ts";
 
 export const reportCommand: Command = {

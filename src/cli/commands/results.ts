@@ -1,9 +1,9 @@
-import { documentText } from "../../result/json/canonical-json.ts";
 import type { AnyResult } from "../../result/diff/diff-results.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import { type Arguments, type Command, type Context, flag, knownWord, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
 import { readAnyResult } from "../files/read-result.ts";
+import { InputError } from "../input-error.ts";
 
 const ACTIONS = ["diff"] as const;
 

@@ -2,9 +2,9 @@ import { join } from "node:path";
 import type { Step, Wanted } from "../../analysis/ask/after-run/explain.ts";
 import { type Executor, Tally } from "../../analysis/execute/executor.ts";
 import type { TaskProgress } from "../../analysis/execute/task.ts";
+import type { Result } from "../../result/result.ts";
 import { ATTEMPT_LIMITS_MS } from "../../result/schema/attempt-limits.ts";
 import { hongbao } from "../../result/text/command-text.ts";
-import type { Result } from "../../result/result.ts";
 import type { RunOptions } from "../../run/run-options.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import {
@@ -22,18 +22,18 @@ import {
 } from "../command.ts";
 import type { Engine, Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
 import { prepareFolder, staleFiles, staleFilesText } from "../files/output-folder.ts";
-import { type ProgressLine, withProgress } from "../terminal/progress-line.ts";
-import { MEASURED_OPTIONS, type Measurement, measuredOption } from "../measured/read-measured.ts";
-import { repeatCommand } from "../repeat-command.ts";
-import { reportLine } from "../report-line.ts";
 import { nameOf } from "../files/standard-input.ts";
-import { mayColour, type Output, visible } from "../terminal/terminal.ts";
-import { finerText, runOptions, singleRunOptions, WINDOW_OPTIONS } from "../options/window-options.ts";
-import { workersOption } from "../options/workers-option.ts";
 import type { WrittenResult } from "../files/write-result.ts";
 import { prepareTargets, type Targets, targetsOf, writeTargets } from "../files/written-outputs.ts";
+import { InputError } from "../input-error.ts";
+import { MEASURED_OPTIONS, type Measurement, measuredOption } from "../measured/read-measured.ts";
+import { finerText, runOptions, singleRunOptions, WINDOW_OPTIONS } from "../options/window-options.ts";
+import { workersOption } from "../options/workers-option.ts";
+import { repeatCommand } from "../repeat-command.ts";
+import { reportLine } from "../report-line.ts";
+import { type ProgressLine, withProgress } from "../terminal/progress-line.ts";
+import { mayColour, type Output, visible } from "../terminal/terminal.ts";
 
 export const runCommand: Command = {
   usage: "run <file>",

@@ -1,8 +1,8 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import type { LabResult } from "../../result/lab/lab-result.ts";
 import { inPackage } from "../../result/engine-version.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { type Arguments, type Command, type Context, flag, QUIET } from "../command.ts";
 import type { Loaded, LoadedLab } from "../engine.ts";

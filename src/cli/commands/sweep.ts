@@ -1,13 +1,13 @@
 import { join } from "node:path";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import type { Job } from "../../analysis/execute/finish.ts";
+import type { PlannedSweep } from "../../analysis/sweep/make-plan.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { SweepRun } from "../../result/sweep/sweep-result.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
-import type { PlannedSweep } from "../../analysis/sweep/make-plan.ts";
 import {
   type Arguments,
   type Command,
@@ -23,11 +23,11 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
-import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { prepareFolder, writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { nameOf } from "../files/standard-input.ts";
+import { InputError } from "../input-error.ts";
+import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { refuseSetByOption, WINDOW_OPTIONS, windowOptions } from "../options/window-options.ts";
 import { type RunsContext, withRuns } from "../with-runs.ts";
 

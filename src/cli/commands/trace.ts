@@ -18,10 +18,10 @@ import {
 } from "../command.ts";
 import type { Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { InputError } from "../input-error.ts";
 import { prepareFile, writeFiles } from "../files/output-folder.ts";
-import { withProgress } from "../terminal/progress-line.ts";
+import { InputError } from "../input-error.ts";
 import { runOptions, singleRunOptions, timeOption, WINDOW_OPTIONS } from "../options/window-options.ts";
+import { withProgress } from "../terminal/progress-line.ts";
 
 export const traceCommand: Command = {
   usage: "trace <file>",

@@ -1,14 +1,14 @@
 import { readdir, stat } from "node:fs/promises";
 import { join } from "node:path";
 import { incompleteOf, type Side } from "../../analysis/check/compare/compare-sides.ts";
-import type { LabResult } from "../../result/lab/lab-result.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { fileProblem, InputError } from "../input-error.ts";
 import { readAnyResult } from "../files/read-result.ts";
 import { readText } from "../files/read-text.ts";
+import { fileProblem, InputError } from "../input-error.ts";
 import { otherThanSeed, windowDifference } from "../same-run.ts";
 
 type AnyResult = Result | LabResult;

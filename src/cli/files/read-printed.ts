@@ -1,12 +1,12 @@
 import type { z } from "zod";
-import type { MeasuredScale } from "../../findings/compare/measured-scale.ts";
 import type { CheckedScenario } from "../../analysis/check/check-report.ts";
+import type { MeasuredScale } from "../../findings/compare/measured-scale.ts";
 import { brokenPlaces } from "../../result/json/broken-places.ts";
 import { upgradedVerdict } from "../../result/json/older-budget-texts.ts";
 import type { Result } from "../../result/result.ts";
 import { InputError } from "../input-error.ts";
-import { readJson } from "./read-text.ts";
 import { isOfScenario } from "../same-run.ts";
+import { readJson } from "./read-text.ts";
 
 /**
  * The verdicts of `hongbao check --json` on the scenario of a result. If several scenarios of the file simulate the same, it prefers the

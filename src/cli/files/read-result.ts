@@ -1,8 +1,8 @@
 import { stat } from "node:fs/promises";
 import { join } from "node:path";
 import type { LabResult } from "../../result/lab/lab-result.ts";
-import { hongbao } from "../../result/text/command-text.ts";
 import type { Result } from "../../result/result.ts";
+import { hongbao } from "../../result/text/command-text.ts";
 import { fileProblem, InputError } from "../input-error.ts";
 import { readText } from "./read-text.ts";
 

@@ -3,11 +3,11 @@ import { access, stat } from "node:fs/promises";
 import { basename, dirname, resolve } from "node:path";
 import { promisify } from "node:util";
 import { BYTES_MAX, bytes } from "../../analysis/check/output/safe-text.ts";
-import { type Arguments, textOption } from "../command.ts";
 import { isStepSummary } from "../check/github-step.ts";
+import { type Arguments, textOption } from "../command.ts";
 import { fileProblem, InputError } from "../input-error.ts";
-import { isStream, prepareFile, writeFiles } from "./output-folder.ts";
 import type { Output, Terminal } from "../terminal/terminal.ts";
+import { isStream, prepareFile, writeFiles } from "./output-folder.ts";
 
 /** Unlike the function of the same name in node:fs/promises, it takes the number of an open file. */
 const append = promisify(appendFile);

@@ -2,9 +2,9 @@ import { writeFileSync } from "node:fs";
 import { type FileHandle, open, rename, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { fileProblem, InputError } from "../../cli/input-error.ts";
-import { flush, keepAccess, prepareFile, temporaryName } from "../files/output-folder.ts";
 import { type Cell, csvLines } from "../../result/csv/table.ts";
 import { LAB_REQUEST_COLUMNS, type LabRequest, labRequestRow } from "../../result/lab/lab-requests.ts";
+import { flush, keepAccess, prepareFile, temporaryName } from "../files/output-folder.ts";
 
 /** Rows buffered before they are written, so that a run of any length needs no more memory. */
 const BATCH_ROWS = 500;

@@ -3,6 +3,9 @@ import { type Arguments, type Context, flag, listOption, textOption } from "../.
 import type { LoadedLab } from "../../cli/engine.ts";
 import { EXIT, type ExitCode } from "../../cli/exit-code.ts";
 import { InputError } from "../../cli/input-error.ts";
+import { repeatCommand } from "../../cli/repeat-command.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
+import type { LabResult } from "../../result/lab/lab-result.ts";
 import {
   type OutputFile,
   prepareFolder,
@@ -10,11 +13,8 @@ import {
   staleFilesText,
   writeRun,
 } from "../files/output-folder.ts";
-import { withProgress } from "../terminal/progress-line.ts";
-import { repeatCommand } from "../../cli/repeat-command.ts";
 import { nameOf } from "../files/standard-input.ts";
-import { documentText } from "../../result/json/canonical-json.ts";
-import type { LabResult } from "../../result/lab/lab-result.ts";
+import { withProgress } from "../terminal/progress-line.ts";
 import { RequestsFile } from "./requests-file.ts";
 
 /** `hongbao run` of a lab: result.json, its tables, a page, and a summary. A lab has no clock and no scale. */

@@ -4,10 +4,10 @@ import { measuredLines } from "../../result/measured/measured-lines.ts";
 import type { MeasuredRun } from "../../result/measured/measured-run.ts";
 import { VOCABULARY } from "../../result/measured/simulated-figure.ts";
 import type { Result } from "../../result/result.ts";
-import { InputError } from "../input-error.ts";
 import { writeFiles } from "../files/output-folder.ts";
-import type { Measurement } from "./read-measured.ts";
+import { InputError } from "../input-error.ts";
 import type { Output } from "../terminal/terminal.ts";
+import type { Measurement } from "./read-measured.ts";
 
 /** Compares a result with measurements, for the report and for the terminal. */
 export function measuredBeside(result: Result, { file, columns, notes }: Measurement): MeasuredRun {

@@ -1,7 +1,6 @@
 import { group, range, sum } from "d3-array";
 import type { MeasuredColumn, Reading } from "../../result/measured/beside-measured.ts";
 import { isFigureWord } from "../../result/measured/simulated-figure.ts";
-import { formatProblem } from "../../scenario/problem.ts";
 import { findColumn, splitUnit, type TableColumn, tableColumns } from "../../scenario/measurements/column.ts";
 import { figureIn, labelsOf } from "../../scenario/measurements/figure.ts";
 import { arePartsOfRequest, containsWord, isGenericName } from "../../scenario/measurements/requests.ts";
@@ -10,6 +9,7 @@ import { type SeriesOver, seriesOver } from "../../scenario/measurements/series.
 import { combineSeries, type PeriodValue, rowPeriods } from "../../scenario/measurements/spans.ts";
 import type { TimedTable } from "../../scenario/measurements/timed-table.ts";
 import { isTime } from "../../scenario/measurements/times.ts";
+import { formatProblem } from "../../scenario/problem.ts";
 import { InputError } from "../input-error.ts";
 
 /** A second time column of hongbao's own tables, which is not a figure. */

@@ -1,7 +1,12 @@
 import { quantileSorted, range, sum } from "d3-array";
 import { answersMin } from "../../result/measured/simulated-figure.ts";
 import type { RequestLog } from "../../scenario/measurements/read-requests.ts";
-import { durationMsReader, durationReader, failureReader, inMs } from "../../scenario/measurements/request-fields.ts";
+import {
+  durationMsReader,
+  durationReader,
+  failureReader,
+  inMs,
+} from "../../scenario/measurements/request-fields.ts";
 import type { Counting } from "../../scenario/measurements/requests.ts";
 import type { TimedTable } from "../../scenario/measurements/timed-table.ts";
 

@@ -2,8 +2,8 @@ import type { AlertInputs } from "../../analysis/ask/alerts/alerts.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { duration, isQuantity } from "../../scenario/units/unit.ts";
 import { type Arguments, listOption, oneValue, textOption } from "../command.ts";
-import { InputError } from "../input-error.ts";
 import { readText } from "../files/read-text.ts";
+import { InputError } from "../input-error.ts";
 
 /** Prometheus' own example file scrapes this often, its operator for Kubernetes half as often, and Prometheus by default once a minute. */
 const EVERY = ["15s", "30s", "1min"];

@@ -1,8 +1,8 @@
-import { documentText } from "../../result/json/canonical-json.ts";
 import { sweepTables } from "../../result/csv/sweep.ts";
 import { csvText } from "../../result/csv/table.ts";
-import { firstRows } from "../../result/text/report-table.ts";
+import { documentText } from "../../result/json/canonical-json.ts";
 import type { SweepResult, SweepRun } from "../../result/sweep/sweep-result.ts";
+import { firstRows } from "../../result/text/report-table.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";
 import { clip } from "../../result/text/terminal-text.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";

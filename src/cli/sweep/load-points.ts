@@ -1,8 +1,8 @@
 import { overridesOf } from "../../analysis/ask/trials/overrides.ts";
-import type { ScenarioInput } from "../../scenario/load.ts";
-import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Axis } from "../../analysis/sweep/axis.ts";
 import type { PointValues } from "../../analysis/sweep/design.ts";
+import type { ScenarioInput } from "../../scenario/load.ts";
+import type { AnyScenario } from "../../scenario/scenario.ts";
 import { InputError } from "../input-error.ts";
 
 interface Point {

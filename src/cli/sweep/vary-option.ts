@@ -1,6 +1,6 @@
-import type { Range } from "../../scenario/units/range.ts";
 import { type Axis, parseAxis } from "../../analysis/sweep/axis.ts";
 import { type Design, type PointValues, pointsOf } from "../../analysis/sweep/design.ts";
+import type { Range } from "../../scenario/units/range.ts";
 import { type Arguments, countOption, listOption, textOption } from "../command.ts";
 import { InputError } from "../input-error.ts";
 

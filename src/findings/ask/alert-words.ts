@@ -1,6 +1,6 @@
 import type { AlertAnswer } from "../../result/ask/alerts.ts";
-import { listText } from "../../result/text/listed.ts";
 import { durationText } from "../../result/number-text.ts";
+import { listText } from "../../result/text/listed.ts";
 
 /** Alerts of the same name, such as a page and a ticket, with the label that tells them apart, or else their place. */
 export function withOwnNames(rules: readonly AlertAnswer[]): AlertAnswer[] {

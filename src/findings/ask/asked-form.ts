@@ -1,18 +1,18 @@
 import { sort } from "d3-array";
 import type { AskResult } from "../../result/ask/asked.ts";
-import type { Note } from "../../result/schema/form.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { joined, msg } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
-import { type AnswerFinding, answerRecords } from "../run/answer-text.ts";
+import type { Note } from "../../result/schema/form.ts";
+import { joined, msg } from "../../result/text/message.ts";
 import { faultName } from "../causes/fault-names.ts";
-import { findingsOf } from "../run/findings.ts";
-import { harmAtTimeOf, labelledCounts } from "../run/impact-at-time.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { countIn } from "../form/cells.ts";
 import { explanationOf } from "../form/form.ts";
 import { type NoteCode, note } from "../form/note-codes.ts";
 import { type FindingRecord, recordsOf, storedExplanation } from "../form/records.ts";
+import { type AnswerFinding, answerRecords } from "../run/answer-text.ts";
+import { findingsOf } from "../run/findings.ts";
+import { harmAtTimeOf, labelledCounts } from "../run/impact-at-time.ts";
 
 /** The codes of what a long search has found besides causes and fixes; default "search". */
 const CODES: Readonly<Partial<Record<AnswerFinding["kind"], NoteCode>>> = {

@@ -1,5 +1,6 @@
 import { greatest, max } from "d3-array";
 import { type FailureRow, isHarmedBystander, judgedGoals, NOTABLE_LOSS } from "../../result/ask/failures.ts";
+import { durationText, percentText } from "../../result/number-text.ts";
 import {
   budgetsAreText,
   omittedKeyTexts,
@@ -9,7 +10,6 @@ import {
 } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
-import { durationText, percentText } from "../../result/number-text.ts";
 import { amountText, errorRateText, type ShownRow, shownSteps } from "./failure-tables.ts";
 
 /** The sentence on the error rate of each request type during a failure; empty without errors. */

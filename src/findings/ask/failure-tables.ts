@@ -1,11 +1,11 @@
 import { groups, max, sort } from "d3-array";
 import { needsAttention } from "../../result/ask/failure-verdicts.ts";
 import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
+import { countText, durationText, wholeText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { roundedSecondsText, secondsRangeText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import { countText, durationText, wholeText } from "../../result/number-text.ts";
 import type { ReportTable, Tone } from "../../result/text/report-table.ts";
 
 const REQUIRE_FALLBACK =

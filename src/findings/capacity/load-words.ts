@@ -1,14 +1,14 @@
-import type { Answer } from "../../result/schema/answer.ts";
-import { costText } from "../../result/schema/bill.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { BUSY_MIN, type Larger, type System, type SystemPart } from "../../result/capacity/system.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
-import { changedCommand } from "../../result/text/command-text.ts";
-import { listText } from "../../result/text/listed.ts";
-import { capitalised, plainText } from "../../result/text/message.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { conditionsOf, keysSentence, needsSentence, rareNeeds } from "../../result/parts/needs.ts";
+import type { Answer } from "../../result/schema/answer.ts";
+import { costText } from "../../result/schema/bill.ts";
+import { changedCommand } from "../../result/text/command-text.ts";
+import { listText } from "../../result/text/listed.ts";
+import { capitalised, plainText } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import {
   comparisonText,

@@ -1,5 +1,5 @@
-import { amountText, costText } from "../../result/schema/bill.ts";
 import type { MixResult, TriedMix } from "../../result/capacity/mix-result.ts";
+import { amountText, costText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
 import type { ReportTable } from "../../result/text/report-table.ts";
 import { terminalTable } from "../../result/text/terminal-table.ts";

@@ -1,5 +1,4 @@
 import { sum } from "d3-array";
-import { amountText } from "../../result/schema/bill.ts";
 import {
   CASES,
   type Choice,
@@ -10,9 +9,10 @@ import {
   type OrderCell,
   type OrderItem,
 } from "../../result/capacity/order.ts";
+import { durationText } from "../../result/number-text.ts";
+import { amountText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
-import { durationText } from "../../result/number-text.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import {
   addedBy,

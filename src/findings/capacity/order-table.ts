@@ -1,5 +1,4 @@
 import { sum } from "d3-array";
-import { amountText } from "../../result/schema/bill.ts";
 import {
   type Choice,
   costOf,
@@ -9,9 +8,10 @@ import {
   type OrderItem,
   type Purpose,
 } from "../../result/capacity/order.ts";
+import { percentText } from "../../result/number-text.ts";
+import { amountText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
-import { percentText } from "../../result/number-text.ts";
 import type { ReportTable, Tone } from "../../result/text/report-table.ts";
 
 export const PURPOSE_NAMES: Readonly<Record<Purpose, string>> = {

@@ -1,5 +1,4 @@
 import { groups, sum } from "d3-array";
-import { amountText, costText } from "../../result/schema/bill.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import {
   type Choice,
@@ -11,8 +10,9 @@ import {
   type Order,
   type OrderItem,
 } from "../../result/capacity/order.ts";
-import { listText } from "../../result/text/listed.ts";
 import { percentText } from "../../result/number-text.ts";
+import { amountText, costText } from "../../result/schema/bill.ts";
+import { listText } from "../../result/text/listed.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import {
   addedBy,

@@ -13,12 +13,12 @@ import {
   PURCHASE_FACTOR_MAX,
 } from "../../result/capacity/order.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
-import { timeOfDay } from "../../result/text/clock-text.ts";
-import { listText } from "../../result/text/listed.ts";
-import { capitalised, plainText } from "../../result/text/message.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { needsSentence } from "../../result/parts/needs.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { listText } from "../../result/text/listed.ts";
+import { capitalised, plainText } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { graceText } from "./option-rows.ts";
 import { caseName, letterOf, recommendedOf, shareText } from "./order-table.ts";

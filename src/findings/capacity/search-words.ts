@@ -1,13 +1,13 @@
-import type { Answer } from "../../result/schema/answer.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
 import type { System } from "../../result/capacity/system.ts";
 import type { TooCoarse } from "../../result/capacity/too-coarse.ts";
-import { budgetText } from "../../result/text/figure-text.ts";
-import { capitalised } from "../../result/text/message.ts";
 import { countText, durationText, factorText, percentText } from "../../result/number-text.ts";
 import { inOwnWords } from "../../result/parts/kinds.ts";
+import type { Answer } from "../../result/schema/answer.ts";
+import { budgetText } from "../../result/text/figure-text.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { countWithDigits } from "../../result/text/people-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { brokenThroughout } from "./budget-used.ts";

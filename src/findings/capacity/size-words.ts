@@ -1,7 +1,7 @@
-import { amountText } from "../../result/schema/bill.ts";
 import type { SystemPart } from "../../result/capacity/system.ts";
 import { countText, percentText, wholeText } from "../../result/number-text.ts";
 import { sizeAt, withName } from "../../result/parts/kinds.ts";
+import { amountText } from "../../result/schema/bill.ts";
 
 /** Finds the counted noun in the words of a size: "connections to provider". */
 const COUNTED = /^(.*?\b(?:gateway|server|set|thread|connection|worker|consumer|row|core))s\b(.*)$/;

@@ -1,10 +1,10 @@
-import type { Answer } from "../../result/schema/answer.ts";
-import { amountText, costText } from "../../result/schema/bill.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
-import { listText } from "../../result/text/listed.ts";
 import { percentText } from "../../result/number-text.ts";
+import type { Answer } from "../../result/schema/answer.ts";
+import { amountText, costText } from "../../result/schema/bill.ts";
+import { listText } from "../../result/text/listed.ts";
 import { brokenThroughout, sharesOfLimit } from "./budget-used.ts";
 import {
   atText,

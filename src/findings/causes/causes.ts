@@ -1,7 +1,7 @@
-import { listText } from "../../result/text/listed.ts";
-import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { losesMessages, peopleOf } from "../../result/derived/people-of.ts";
+import { suspectsOf } from "../../result/json/older-reruns.ts";
 import type { Result } from "../../result/result.ts";
+import { listText } from "../../result/text/listed.ts";
 import { faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { compareRerun, savedBy, savedLike } from "../run/comparison.ts";
 import { comparisonOf, type Finding } from "../run/finding.ts";

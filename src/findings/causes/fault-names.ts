@@ -1,7 +1,7 @@
 import { group as groupBy } from "d3-array";
+import type { Result } from "../../result/result.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { plainText, type Sentence } from "../../result/text/message.ts";
-import type { Result } from "../../result/result.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { culprit, faultClause, faultWordsIn } from "../first-screen/fault-words.ts";
 import { partLabel } from "../first-screen/words.ts";

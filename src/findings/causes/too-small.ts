@@ -1,11 +1,11 @@
 import { sum } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
 import { EXPLAINED } from "../../result/derived/losses.ts";
-import type { Sentence } from "../../result/text/message.ts";
 import { suspectsOf } from "../../result/json/older-reruns.ts";
 import { pathOf } from "../../result/override-path.ts";
-import type { Rerun } from "../../result/schema/reruns.ts";
 import type { Result } from "../../result/result.ts";
+import type { Rerun } from "../../result/schema/reruns.ts";
+import { listText } from "../../result/text/listed.ts";
+import type { Sentence } from "../../result/text/message.ts";
 import { type Comparison, harmIn, isMinor, savedBy, savedLike, weightOf } from "../run/comparison.ts";
 import type { FindingOf } from "../run/finding.ts";
 import { isHiddenLimit, shortageText } from "../run/shortage.ts";

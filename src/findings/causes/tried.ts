@@ -1,17 +1,17 @@
 import { sum } from "d3-array";
 import { WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { suspectsOf } from "../../result/json/older-reruns.ts";
-import type { Rerun } from "../../result/schema/reruns.ts";
 import { textMember } from "../../result/resolved.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
+import type { Rerun } from "../../result/schema/reruns.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { budgetOf, figureOfGoal } from "../first-screen/budget-words.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { faultId } from "../first-screen/fault-words.ts";
-import { budgetOf, figureOfGoal } from "../first-screen/budget-words.ts";
+import { requests, windowAt } from "../moments/moment.ts";
 import { type Comparison, isMinor, isRefuted, isUselessWithOtherSeed } from "../run/comparison.ts";
 import { areManyRequests } from "../run/count-text.ts";
-import { requests, windowAt } from "../moments/moment.ts";
 
 /** Changes are each enough alone, or harm only together, if leaving out single ones saves less than this share of what leaving out all saves. */
 export const TOGETHER = 0.5;

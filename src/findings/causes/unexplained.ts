@@ -1,8 +1,12 @@
 import { sum } from "d3-array";
-import { isLatenessAllowed, isLatenessWithinGoals, lateMessageCount } from "../../result/derived/late-messages.ts";
+import {
+  isLatenessAllowed,
+  isLatenessWithinGoals,
+  lateMessageCount,
+} from "../../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import type { Result } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import type { Result } from "../../result/result.ts";
 import { budgetIdOf } from "../first-screen/budget-words.ts";
 import { accountsOf } from "../run/accounts.ts";
 import { savedBy } from "../run/comparison.ts";

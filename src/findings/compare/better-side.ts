@@ -1,13 +1,13 @@
 import { groups, sort } from "d3-array";
-import { inPlainWords } from "../../result/lab/lab-figures.ts";
-import type { Answer } from "../../result/schema/answer.ts";
 import type { Comparison } from "../../result/compare/comparison.ts";
 import { ABSENT } from "../../result/compare/scenario-changes.ts";
-import { figureText } from "../../result/text/figure-text.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { withNotes } from "../../result/figures/metric-text.ts";
-import { capitalised } from "../../result/text/message.ts";
+import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import { percentText } from "../../result/number-text.ts";
+import type { Answer } from "../../result/schema/answer.ts";
+import { figureText } from "../../result/text/figure-text.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { clip } from "../../result/text/terminal-text.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import {

@@ -1,10 +1,10 @@
-import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import {
   type ComparedFigure,
   type ComparedSide,
   type Comparison,
   MOVE_SIGNS,
 } from "../../result/compare/comparison.ts";
+import { inPlainWords } from "../../result/lab/lab-figures.ts";
 import { changeIntervalText, changeText, figureText, relativeText } from "../../result/text/figure-text.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import { firstRows, type ReportDocument, type ReportTable } from "../../result/text/report-table.ts";

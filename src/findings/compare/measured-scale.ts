@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { type ComparedFigure, comparedFigureSchema, leftOutSchema } from "../../result/compare/comparison.ts";
-import { figureText, signedPercentText } from "../../result/text/figure-text.ts";
 import { durationText } from "../../result/number-text.ts";
+import { figureText, signedPercentText } from "../../result/text/figure-text.ts";
 import type { ReportTable } from "../../result/text/report-table.ts";
 
 export const MEASURED_SCALE_FORMAT = "hongbao-scale";

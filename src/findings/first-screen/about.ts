@@ -1,6 +1,6 @@
-import { setsOf } from "../../result/text/command-text.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { setsOf } from "../../result/text/command-text.ts";
 
 const ABOUT_MAX = 160;
 const GAME = "Viewers of a TV gala shake their phones to win a packet of money.";

@@ -1,9 +1,9 @@
-import { figureText, limitText, sliceText } from "../../result/text/figure-text.ts";
 import { REQUEST_METRICS } from "../../result/figures/metric-text.ts";
-import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import { figureText, limitText, sliceText } from "../../result/text/figure-text.ts";
+import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { typeName } from "../../result/text/type-name.ts";
 import { budgetOf, figureOfGoal } from "./budget-words.ts";
 

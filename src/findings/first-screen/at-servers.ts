@@ -1,7 +1,7 @@
-import { type FormattedNumber, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { type FormattedNumber, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
 
 /** A latency as users see it, and as a dashboard measures it: without the network between users and servers. */
 interface Times {

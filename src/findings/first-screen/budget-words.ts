@@ -1,17 +1,17 @@
-import { figureText, limitText, roughFigureText } from "../../result/text/figure-text.ts";
+import { hasRedeliveries } from "../../result/derived/late-messages.ts";
+import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../../result/derived/loss-windows.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { countsUnanswered, STOPPED_QUEUE } from "../../result/figures/metric-notes.ts";
-import { hasRedeliveries } from "../../result/derived/late-messages.ts";
-import { listText } from "../../result/text/listed.ts";
-import { REPORTED_MIN, windowsOf, windowsWithLosses } from "../../result/derived/loss-windows.ts";
-import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import { BUSY, hasServiceAbove } from "../../result/parts/part-loads.ts";
-import { roundedCountText } from "../../result/text/people-text.ts";
 import { type JsonRecord, scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Incident, Result, Step } from "../../result/result.ts";
 import { coreStepsOf, customStep, hasPackets, stepsOfBudget } from "../../result/steps.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { figureText, limitText, roughFigureText } from "../../result/text/figure-text.ts";
+import { listText } from "../../result/text/listed.ts";
+import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
+import { roundedCountText } from "../../result/text/people-text.ts";
 import { countIn } from "../form/cells.ts";
 import { calledFault, faultId } from "./fault-words.ts";
 

@@ -1,5 +1,5 @@
-import type { Result, Step } from "../../result/result.ts";
 import { lostInCrowd } from "../../result/derived/unanswered.ts";
+import type { Result, Step } from "../../result/result.ts";
 
 /** A step's requests over time by how they ended, in columns wide enough for a chart. Requests in flight at the end are in none. */
 export interface Columns {

@@ -1,8 +1,8 @@
 import { takesCampuses } from "../../result/derived/lost-places.ts";
-import { constant, msg, type Sentence, sumAt } from "../../result/text/message.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { constant, msg, type Sentence, sumAt } from "../../result/text/message.ts";
 import { timeText } from "./at-servers.ts";
 
 type Failover = NonNullable<Result["failovers"]>[number];

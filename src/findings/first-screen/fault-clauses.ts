@@ -1,5 +1,5 @@
-import { faultSize, portionText } from "../../result/text/fault-size.ts";
 import type { JsonRecord } from "../../result/resolved.ts";
+import { faultSize, portionText } from "../../result/text/fault-size.ts";
 
 /** The forms of each verb that a clause has in braces: plural, past, and the plural of the past if it differs. */
 const VERBS: Readonly<Record<string, readonly [string, string, string?]>> = {

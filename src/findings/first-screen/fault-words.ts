@@ -1,10 +1,10 @@
-import type { FaultKeys } from "../../result/text/fault-size.ts";
-import { capitalised } from "../../result/text/message.ts";
 import { kind, OLDER } from "../../result/json/older-fault-words.ts";
 import { type JsonRecord, scenarioList, scenarioValue, shardsIn, textMember } from "../../result/resolved.ts";
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
 import { serversOf } from "../../result/servers.ts";
 import { hasPackets } from "../../result/steps.ts";
+import type { FaultKeys } from "../../result/text/fault-size.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { conjugated, FAULT_CLAUSES, type Tense, unstatedSize } from "./fault-clauses.ts";
 import { carrierLabel, partLabel, regionName } from "./words.ts";
 

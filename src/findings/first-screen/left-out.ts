@@ -1,4 +1,6 @@
 import { greatest, max } from "d3-array";
+import type { Result, Step } from "../../result/result.ts";
+import { stepsOf } from "../../result/steps.ts";
 import {
   constant,
   dividedBy,
@@ -7,8 +9,6 @@ import {
   type SourcedNumber,
   sumAt,
 } from "../../result/text/message.ts";
-import type { Result, Step } from "../../result/result.ts";
-import { stepsOf } from "../../result/steps.ts";
 import { failuresOf, optionalCalls } from "./gone-without.ts";
 import { partLabel } from "./words.ts";
 

@@ -1,8 +1,8 @@
-import { timeOfDay } from "../../result/text/clock-text.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { plainText } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { plainText } from "../../result/text/message.ts";
 import { clip } from "../../result/text/terminal-text.ts";
 import { columnsOf } from "./columns.ts";
 import { requestNoun } from "./words.ts";

@@ -1,10 +1,10 @@
-import { aboutFile, changedCommand, commandText, optionsOf } from "../../result/text/command-text.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import { aboutFile, changedCommand, commandText, optionsOf } from "../../result/text/command-text.ts";
+import { judgementOf } from "../judgement.ts";
 import { blockedThreadsText } from "../run/blocked-threads.ts";
 import { saturatedAtEndText } from "../run/saturated-at-end.ts";
-import { judgementOf } from "../judgement.ts";
 import { figureOfGoal, isClaim } from "./budget-words.ts";
 
 /** A command about the scenario of a result. It repeats the options of the run, except a seed and a scale that the file sets anyway. */

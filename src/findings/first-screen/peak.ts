@@ -1,8 +1,8 @@
 import { greatest, least, median, quantile, range, sum } from "d3-array";
 import { WINDOW_MS, windowsOf } from "../../result/derived/loss-windows.ts";
-import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
-import type { Result, Step } from "../../result/result.ts";
 import type { Spell } from "../../result/derived/spells.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { constant, dividedBy, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 
 /** The period of 1 to 10 s in which requests of some steps were offered at the highest rate. Every output takes its peak from here. */
 export interface Peak {

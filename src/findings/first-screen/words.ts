@@ -1,7 +1,7 @@
-import type { Sentence } from "../../result/text/message.ts";
 import { isJsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
+import type { Sentence } from "../../result/text/message.ts";
 import { typeName } from "../../result/text/type-name.ts";
 
 /** The scenario's own word for a step, part or group of users, or "". */

@@ -1,9 +1,14 @@
-import { type FormattedNumber, type Sentence, type SourcedNumber, withText } from "../../result/text/message.ts";
+import { isRoughCount, scaledCountText } from "../../result/derived/significance.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
+import type { Result } from "../../result/result.ts";
+import {
+  type FormattedNumber,
+  type Sentence,
+  type SourcedNumber,
+  withText,
+} from "../../result/text/message.ts";
 import { approximateCountText, countWithDigits, roundedCountText } from "../../result/text/people-text.ts";
 import type { ReportCell } from "../../result/text/report-table.ts";
-import type { Result } from "../../result/result.ts";
-import { isRoughCount, scaledCountText } from "../../result/derived/significance.ts";
 
 /**
  * A count of requests or messages, with the digits that its samples carry, and marked if they are few. Not for parts, faults or goals, which are not scaled.

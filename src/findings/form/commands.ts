@@ -1,6 +1,6 @@
-import { changedCommand } from "../../result/text/command-text.ts";
-import type { Column, Explanation } from "../../result/schema/form.ts";
 import type { Result } from "../../result/result.ts";
+import type { Column, Explanation } from "../../result/schema/form.ts";
+import { changedCommand } from "../../result/text/command-text.ts";
 import { commandOn, nextQuestion } from "../first-screen/next-question.ts";
 import { present } from "./cells.ts";
 

@@ -1,15 +1,15 @@
 import { min, range, sum } from "d3-array";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { countsUnanswered, STOPPED_QUEUE } from "../../result/figures/metric-notes.ts";
-import type { Note } from "../../result/schema/form.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
+import type { Note } from "../../result/schema/form.ts";
 import { hasPackets, stepsOf, stepsOfBudget } from "../../result/steps.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { budgetIdOf, budgetOf, countsCopies, figureOfGoal } from "../first-screen/budget-words.ts";
 import { hasClosedClients } from "../run/closed-clients.ts";
 import { areManyRequests } from "../run/count-text.ts";
 import { isBeyond, slowAnswers } from "../run/slow-answers.ts";
-import { budgetIdOf, budgetOf, countsCopies, figureOfGoal } from "../first-screen/budget-words.ts";
 import { present } from "./cells.ts";
 import { note } from "./note-codes.ts";
 

@@ -1,5 +1,5 @@
-import { minus, msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
+import { minus, msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import { placeName } from "../first-screen/words.ts";
 import { countIn, lasting } from "./cells.ts";
 

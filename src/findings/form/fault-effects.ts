@@ -1,12 +1,12 @@
 import { messagesOf } from "../../result/figures/metric-text.ts";
-import { constant, maxAt, msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { count, inNumber } from "../run/count-text.ts";
-import { harmAtTimeOf } from "../run/impact-at-time.ts";
+import { constant, maxAt, msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import { failoverText, isUnusedSet } from "../first-screen/failover-text.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
+import { count, inNumber } from "../run/count-text.ts";
+import { harmAtTimeOf } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
 import { faultHarmsOf } from "./fault-impacts.ts";
 import { hasReplicaFault, hits, incidentsOf, maskingOf, queueLagOf, reroutingOf } from "./reactions.ts";

@@ -1,9 +1,19 @@
 import { bisectLeft, cumsum, greatest, sort, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { constant, type FormattedNumber, msg, plus, type Sentence, sumAt } from "../../result/text/message.ts";
+import { lostIn } from "../../result/derived/unanswered.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import { hasPackets, usedSteps } from "../../result/steps.ts";
-import { lostIn } from "../../result/derived/unanswered.ts";
+import {
+  constant,
+  type FormattedNumber,
+  msg,
+  plus,
+  type Sentence,
+  sumAt,
+} from "../../result/text/message.ts";
+import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { windowAt } from "../moments/moment.ts";
+import { oncePerResult } from "../once.ts";
 import { inNumber } from "../run/count-text.ts";
 import {
   type HarmAtTime,
@@ -13,9 +23,6 @@ import {
   labelledCounts,
   outcomeCounts,
 } from "../run/impact-at-time.ts";
-import { windowAt } from "../moments/moment.ts";
-import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { oncePerResult } from "../once.ts";
 import { countIn, lasting } from "./cells.ts";
 
 /** What users suffered from the start of a fault until the recovery. Only a run without the fault proves it to be the cause. */

@@ -1,7 +1,7 @@
-import type { Explanation, Note, Row } from "../../result/schema/form.ts";
 import type { Result } from "../../result/result.ts";
-import { findingsOf, firstOf } from "../run/findings.ts";
+import type { Explanation, Note, Row } from "../../result/schema/form.ts";
 import { judgementOf } from "../judgement.ts";
+import { findingsOf, firstOf } from "../run/findings.ts";
 import { commandsOf, type NextCommand } from "./commands.ts";
 import { besideLines, harmLines } from "./impact.ts";
 import { missLines } from "./miss-rows.ts";

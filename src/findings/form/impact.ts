@@ -1,6 +1,12 @@
 import { greatest } from "d3-array";
-import type { Line } from "../../result/schema/form.ts";
 import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/derived/people-of.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import type { Line } from "../../result/schema/form.ts";
+import { hasPackets, usedSteps } from "../../result/steps.ts";
 import {
   constant,
   dividedBy,
@@ -13,23 +19,17 @@ import {
   times,
   withText,
 } from "../../result/text/message.ts";
-import { allowedLagMs } from "../../result/parts/part-loads.ts";
-import { type LatencyLimit, repeatedMessages, slowerThan } from "../../result/derived/people-of.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
-import { scenarioValue } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
-import { hasPackets, usedSteps } from "../../result/steps.ts";
 import { typeName } from "../../result/text/type-name.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { cameBack, serviceMissing } from "../first-screen/left-out.ts";
+import { partLabel, requestNoun } from "../first-screen/words.ts";
+import { judgementOf } from "../judgement.ts";
 import { sumOf } from "../run/accounts.ts";
 import { hasRetriesByUsers } from "../run/caveat.ts";
 import { inNumber } from "../run/count-text.ts";
 import { harmAtTimeOf, messagesOf, SLOW_MS, UNSEEN_LABEL } from "../run/impact-at-time.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
-import { faultGroupsOf } from "../first-screen/fault-groups.ts";
-import { cameBack, serviceMissing } from "../first-screen/left-out.ts";
-import { partLabel, requestNoun } from "../first-screen/words.ts";
-import { judgementOf } from "../judgement.ts";
 import { lossWords } from "../undelivered.ts";
 import { countIn, lasting, percent, present } from "./cells.ts";
 

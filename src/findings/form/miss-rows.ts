@@ -1,9 +1,10 @@
 import { groups, sort } from "d3-array";
-import { timeOfDay } from "../../result/text/clock-text.ts";
-import { budgetText } from "../../result/text/figure-text.ts";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
+import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
+import { PART_KINDS } from "../../result/parts/kinds.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import type { Goal, Result } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
-import { plainText } from "../../result/text/message.ts";
 import {
   type FullParts,
   MISS_LABELS,
@@ -12,19 +13,25 @@ import {
   rowsKey,
   rowText,
 } from "../../result/schema/miss.ts";
-import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
-import { PART_KINDS } from "../../result/parts/kinds.ts";
-import { withoutRepeatedRows } from "../../result/text/repeated-rows.ts";
-import { scenarioList, scenarioValue } from "../../result/resolved.ts";
-import type { Goal, Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { customStep } from "../../result/steps.ts";
-import { kinds } from "../run/count-text.ts";
-import { LOST_AT } from "../moments/lost-at.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { budgetText } from "../../result/text/figure-text.ts";
+import { plainText } from "../../result/text/message.ts";
+import { withoutRepeatedRows } from "../../result/text/repeated-rows.ts";
+import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../first-screen/budget-words.ts";
 import { type FaultGroup, faultGroupOf, faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { faultStatement } from "../first-screen/fault-words.ts";
-import { budgetOf, figureOfGoal, stepsOfGoal, usedOf } from "../first-screen/budget-words.ts";
-import { databaseWords, familyWord, partLabel, placeName, regionName, requestNoun } from "../first-screen/words.ts";
+import {
+  databaseWords,
+  familyWord,
+  partLabel,
+  placeName,
+  regionName,
+  requestNoun,
+} from "../first-screen/words.ts";
+import { LOST_AT } from "../moments/lost-at.ts";
+import { kinds } from "../run/count-text.ts";
 import { present } from "./cells.ts";
 import { incidentsOf } from "./reactions.ts";
 

@@ -1,7 +1,7 @@
-import type { Explanation, Line } from "../../result/schema/form.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { sumAt } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
+import type { Explanation, Line } from "../../result/schema/form.ts";
+import { sumAt } from "../../result/text/message.ts";
 import { faultHarmsOf } from "./fault-impacts.ts";
 
 /** Lines whose counts the table of requests has, too. */

@@ -1,17 +1,17 @@
 import { bisectLeft, bisectRight, cumsum, range, sum } from "d3-array";
-import type { Line } from "../../result/schema/form.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { constant, dividedBy, minus, msg, plus, sumAt, withTimeText } from "../../result/text/message.ts";
-import type { Result } from "../../result/result.ts";
 import { withoutStrays } from "../../result/derived/spells.ts";
+import type { Result } from "../../result/result.ts";
+import type { Line } from "../../result/schema/form.ts";
 import { customStep } from "../../result/steps.ts";
+import { constant, dividedBy, minus, msg, plus, sumAt, withTimeText } from "../../result/text/message.ts";
+import { isWorse, judgementOf } from "../judgement.ts";
+import { startOf, windowAt } from "../moments/moment.ts";
 import { kinds, SHARE_MIN } from "../run/count-text.ts";
 import type { FindingOf } from "../run/finding.ts";
-import { startOf, windowAt } from "../moments/moment.ts";
 import { lossesOf } from "../run/outage.ts";
 import { endsByWindow, offeredIn } from "../run/outage-times.ts";
-import { isWorse, judgementOf } from "../judgement.ts";
 import { percent } from "./cells.ts";
 import { goalsWithMiss } from "./miss-rows.ts";
 

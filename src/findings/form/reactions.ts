@@ -1,5 +1,7 @@
 /** How soon the system reacted to a fault, and how far it fell behind. The timeline and the strips of a report both show these figures. */
 import { greatest, groups } from "d3-array";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Incident, Result } from "../../result/result.ts";
 import {
   constant,
   type FormattedNumber,
@@ -9,10 +11,8 @@ import {
   sumAt,
   withTimeText,
 } from "../../result/text/message.ts";
-import { scenarioValue } from "../../result/resolved.ts";
-import type { Incident, Result } from "../../result/result.ts";
-import { eventAt } from "../moments/moment.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
+import { eventAt } from "../moments/moment.ts";
 import { lasting } from "./cells.ts";
 
 export const incidentsOf = ({ incidents = [] }: Result, { places }: FaultGroup): Incident[] =>

@@ -1,9 +1,9 @@
 import { sort } from "d3-array";
-import { timeOfDay } from "../../result/text/clock-text.ts";
+import type { Result } from "../../result/result.ts";
 import type { Column, Explanation, Note, StoredExplanation } from "../../result/schema/form.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
 import { capitalised, plainText } from "../../result/text/message.ts";
 import { cellText, type ReportCell } from "../../result/text/report-table.ts";
-import type { Result } from "../../result/result.ts";
 import type { FindingOf } from "../run/finding.ts";
 import { asSentence, present } from "./cells.ts";
 import { formOf } from "./form.ts";

@@ -1,6 +1,5 @@
+import { ROUGH_BELOW, ROUGH_MARK } from "../../result/derived/significance.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
-import type { Note } from "../../result/schema/form.ts";
-import { msg } from "../../result/text/message.ts";
 import { wholeText } from "../../result/number-text.ts";
 import {
   conditionsOf,
@@ -11,15 +10,16 @@ import {
 } from "../../result/parts/needs.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
-import { seedName } from "../../result/text/seed-text.ts";
-import { ROUGH_BELOW, ROUGH_MARK } from "../../result/derived/significance.ts";
-import { hasPackets } from "../../result/steps.ts";
+import type { Note } from "../../result/schema/form.ts";
 import { passAssumptionText } from "../../result/schema/verdict-assumption.ts";
-import { caveatsOf } from "../run/caveat.ts";
-import { growingQueueText } from "../run/saturated-at-end.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { msg } from "../../result/text/message.ts";
+import { seedName } from "../../result/text/seed-text.ts";
 import { aloneMetricText } from "../first-screen/alone-text.ts";
 import { figureOfGoal, isClaim } from "../first-screen/budget-words.ts";
 import { judgementOf } from "../judgement.ts";
+import { caveatsOf } from "../run/caveat.ts";
+import { growingQueueText } from "../run/saturated-at-end.ts";
 import { undeliveredText } from "../undelivered.ts";
 import { present } from "./cells.ts";
 import { countingNotes } from "./counting-notes.ts";

@@ -1,9 +1,9 @@
+import type { Result } from "../../result/result.ts";
 import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaults.ts";
 import type { Line } from "../../result/schema/form.ts";
-import type { Result } from "../../result/result.ts";
 import type { SearchEnd } from "../../result/schema/trials.ts";
-import type { Finding } from "../run/finding.ts";
 import { partLabel } from "../first-screen/words.ts";
+import type { Finding } from "../run/finding.ts";
 import { triedText, UNTRIED } from "../trial-text.ts";
 import { goalsWithMiss } from "./miss-rows.ts";
 import { isRejected, meetsAll } from "./trials.ts";

@@ -1,6 +1,7 @@
 import { greatest, sort } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import type { Result } from "../../result/result.ts";
+import { listText } from "../../result/text/listed.ts";
 import {
   type FormattedNumber,
   joined,
@@ -9,12 +10,11 @@ import {
   type SourcedNumber,
   withTimeText,
 } from "../../result/text/message.ts";
-import type { Result } from "../../result/result.ts";
+import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { kinds, SHARE_MIN } from "../run/count-text.ts";
 import type { FindingOf, Moment } from "../run/finding.ts";
 import { momentsOf } from "../run/findings.ts";
 import { lossesOf } from "../run/outage.ts";
-import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { countIn, percent, present } from "./cells.ts";
 import { databaseEntries } from "./database-entries.ts";
 import { effectsOf } from "./fault-effects.ts";

@@ -1,13 +1,13 @@
 import { mean } from "d3-array";
-import { billLines } from "../../result/schema/bill.ts";
-import { timeOfDay } from "../../result/text/clock-text.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
+import { scaledCountText } from "../../result/derived/significance.ts";
 import { countText, durationText, moneyText, percentText } from "../../result/number-text.ts";
 import { pairText } from "../../result/parts/kinds.ts";
 import { hasScaling } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
-import { scaledCountText } from "../../result/derived/significance.ts";
+import { billLines } from "../../result/schema/bill.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
 import { clip, clipMiddle } from "../../result/text/terminal-text.ts";
 import { timesOf, timeText } from "../first-screen/at-servers.ts";
 import { faultHarmsOf } from "./fault-impacts.ts";

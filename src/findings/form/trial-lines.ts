@@ -1,7 +1,7 @@
+import type { Result } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
 import { joined, msg, type SourcedNumber, withTimeText } from "../../result/text/message.ts";
 import type { ReportCell } from "../../result/text/report-table.ts";
-import type { Result } from "../../result/result.ts";
 import { isMinorCause } from "../run/finding.ts";
 import { drawbackText } from "../trial-text.ts";
 import { budgetsText, present } from "./cells.ts";

@@ -1,14 +1,15 @@
-import { costText } from "../../result/schema/bill.ts";
-import type { Cure } from "../../result/schema/fixes.ts";
-import type { Caveat } from "../../result/figures/figure.ts";
-import { countsUnanswered } from "../../result/figures/metric-notes.ts";
-import type { Note } from "../../result/schema/form.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { constant, msg } from "../../result/text/message.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import type { Caveat } from "../../result/figures/figure.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { overridesAt } from "../../result/override-path.ts";
 import type { Goal, Result } from "../../result/result.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { costText } from "../../result/schema/bill.ts";
+import type { Cure } from "../../result/schema/fixes.ts";
+import type { Note } from "../../result/schema/form.ts";
+import { constant, msg } from "../../result/text/message.ts";
+import { budgetOf } from "../first-screen/budget-words.ts";
 import { endlessCallsText } from "../run/blocked-threads.ts";
 import type { Measure } from "../run/comparison.ts";
 import { keptConnectionsText, refusedServersText } from "../run/connections-text.ts";
@@ -25,7 +26,6 @@ import {
   unevenServersText,
   whyTimeoutText,
 } from "../run/side-effect-text.ts";
-import { budgetOf } from "../first-screen/budget-words.ts";
 import { countIn, present } from "./cells.ts";
 import { ONLY_ANSWERS } from "./counting-notes.ts";
 import { note } from "./note-codes.ts";

@@ -1,9 +1,9 @@
+import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import type { Column } from "../../result/schema/form.ts";
-import { capitalised } from "../../result/text/message.ts";
 import type { Rerun } from "../../result/schema/reruns.ts";
-import type { Result } from "../../result/result.ts";
 import type { Evidence, TriedChange } from "../../result/schema/trials.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { type Account, accountAt, accountOfCure, accountsOf } from "../run/accounts.ts";
 import { comparisonOf, type Finding, type FindingOf } from "../run/finding.ts";
 

@@ -1,10 +1,10 @@
-import type { Cell, Explanation, Line } from "../../result/schema/form.ts";
-import { msg, type Sentence } from "../../result/text/message.ts";
 import type { Goal, Result, Step } from "../../result/result.ts";
+import type { Cell, Explanation, Line } from "../../result/schema/form.ts";
 import { hasPackets, usedSteps } from "../../result/steps.ts";
-import { kinds, perSecond } from "../run/count-text.ts";
+import { msg, type Sentence } from "../../result/text/message.ts";
 import { peakOf } from "../first-screen/peak.ts";
 import { judgementOf } from "../judgement.ts";
+import { kinds, perSecond } from "../run/count-text.ts";
 import { quotedList } from "./cells.ts";
 
 export type GoalState = NonNullable<Cell["state"]>;

@@ -1,9 +1,9 @@
 import { max, min } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { msg, sumAt } from "../../result/text/message.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { msg, sumAt } from "../../result/text/message.ts";
 import { failuresOf, optionalCalls } from "../first-screen/gone-without.ts";
 import { serviceMissing } from "../first-screen/left-out.ts";
 import { countIn } from "../form/cells.ts";

@@ -3,6 +3,13 @@ import { withFacts } from "../../result/derived/event-facts.ts";
 import { hasLateCredits, lateCredits } from "../../result/derived/late-messages.ts";
 import type { Window } from "../../result/derived/loss-windows.ts";
 import { takesCampuses } from "../../result/derived/lost-places.ts";
+import { countText, durationText } from "../../result/number-text.ts";
+import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
+import { pairText } from "../../result/parts/kinds.ts";
+import { scenarioValue } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { mergedSpans } from "../../result/span.ts";
+import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
   countAt,
@@ -14,13 +21,6 @@ import {
   withText,
   withTimeText,
 } from "../../result/text/message.ts";
-import { countText, durationText } from "../../result/number-text.ts";
-import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
-import { pairText } from "../../result/parts/kinds.ts";
-import { scenarioValue } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
-import { mergedSpans } from "../../result/span.ts";
-import { hasPackets } from "../../result/steps.ts";
 import { countIn } from "../form/cells.ts";
 import { keepsConnections } from "../run/connections-text.ts";
 import { count, lateWords } from "../run/count-text.ts";

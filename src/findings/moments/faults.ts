@@ -1,6 +1,12 @@
 import { groups } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { countText, durationText, percentText } from "../../result/number-text.ts";
+import { PART_KINDS } from "../../result/parts/kinds.ts";
+import { scenarioList, scenarioValue } from "../../result/resolved.ts";
+import type { Incident, Result } from "../../result/result.ts";
+import { serversOf } from "../../result/servers.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { listText } from "../../result/text/listed.ts";
 import {
   constant,
   dividedBy,
@@ -14,13 +20,7 @@ import {
   sumAt,
   withText,
 } from "../../result/text/message.ts";
-import { countText, durationText, percentText } from "../../result/number-text.ts";
-import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
-import { scenarioList, scenarioValue } from "../../result/resolved.ts";
-import type { Incident, Result } from "../../result/result.ts";
-import { serversOf } from "../../result/servers.ts";
-import { hasPackets } from "../../result/steps.ts";
 import {
   faultStatement,
   faultsOf,

@@ -1,7 +1,7 @@
 import { REPORTED_SHARE_MIN } from "../../result/derived/loss-windows.ts";
-import { msg, type Sentence } from "../../result/text/message.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { msg, type Sentence } from "../../result/text/message.ts";
 import { partLabel } from "../first-screen/words.ts";
 import type { Moment } from "../run/finding.ts";
 import { eventAt, moment, startOf } from "./moment.ts";

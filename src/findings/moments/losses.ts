@@ -6,12 +6,19 @@ import {
   windowsWithLosses,
 } from "../../result/derived/loss-windows.ts";
 import { lossShareText } from "../../result/derived/losses.ts";
-import { constant, minus, msg, type SourcedNumber, withText, withTimeText } from "../../result/text/message.ts";
+import { unansweredForChart } from "../../result/derived/unanswered.ts";
 import { countText, percentText } from "../../result/number-text.ts";
-import { roundedCountText } from "../../result/text/people-text.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { unansweredForChart } from "../../result/derived/unanswered.ts";
+import {
+  constant,
+  minus,
+  msg,
+  type SourcedNumber,
+  withText,
+  withTimeText,
+} from "../../result/text/message.ts";
+import { roundedCountText } from "../../result/text/people-text.ts";
 import { countIn } from "../form/cells.ts";
 import type { FindingOf, Moment } from "../run/finding.ts";
 import { lossesOf } from "../run/outage.ts";

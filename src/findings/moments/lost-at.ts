@@ -1,7 +1,7 @@
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { msg, type Sentence, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
+import { msg, type Sentence, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { endsOf } from "./moment.ts";
 
 /** A place where requests fail: the families of parts there, and a sentence. */

@@ -1,4 +1,6 @@
 import type { Window } from "../../result/derived/loss-windows.ts";
+import type { Result } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
   dividedBy,
@@ -11,8 +13,6 @@ import {
   times,
   withTimeText,
 } from "../../result/text/message.ts";
-import type { Result } from "../../result/result.ts";
-import { hasPackets } from "../../result/steps.ts";
 import { databaseWords } from "../first-screen/words.ts";
 import { type Moment, ROLES } from "../run/finding.ts";
 

@@ -1,18 +1,12 @@
 import { greatest, groups, max, range } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
-import { listText } from "../../result/text/listed.ts";
-import { REPORTED_MIN, REPORTED_SHARE_MIN, WINDOW_MS, type Window } from "../../result/derived/loss-windows.ts";
-import { LOSS_SHARES, lossShareText } from "../../result/derived/losses.ts";
 import {
-  countAt,
-  dividedBy,
-  maxAt,
-  msg,
-  type Sentence,
-  type SourcedNumber,
-  sumAt,
-  withText,
-} from "../../result/text/message.ts";
+  REPORTED_MIN,
+  REPORTED_SHARE_MIN,
+  WINDOW_MS,
+  type Window,
+} from "../../result/derived/loss-windows.ts";
+import { LOSS_SHARES, lossShareText } from "../../result/derived/losses.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import {
   blockingCallees,
@@ -23,20 +17,25 @@ import {
 } from "../../result/parts/bottlenecks.ts";
 import { hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import { pairText } from "../../result/parts/kinds.ts";
-import {
-  allowedLagMs,
-  FULL,
-  type PartLoad,
-  partLoads,
-  wasSaturated,
-} from "../../result/parts/part-loads.ts";
+import { allowedLagMs, FULL, type PartLoad, partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
 import { scenarioList, scenarioValue, shardsIn, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { listText } from "../../result/text/listed.ts";
+import {
+  countAt,
+  dividedBy,
+  maxAt,
+  msg,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../../result/text/message.ts";
 import { databaseWords, partLabel } from "../first-screen/words.ts";
-import { timesText } from "../sizes-text.ts";
 import type { Moment } from "../run/finding.ts";
+import { timesText } from "../sizes-text.ts";
 import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
 import { RETRIES_MIN } from "./traffic.ts";
 

@@ -1,7 +1,7 @@
-import { listText } from "../../result/text/listed.ts";
-import { maxAt, msg, withText } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { listText } from "../../result/text/listed.ts";
+import { maxAt, msg, withText } from "../../result/text/message.ts";
 import type { Moment } from "../run/finding.ts";
 import { moment, startOf } from "./moment.ts";
 

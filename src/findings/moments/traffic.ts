@@ -6,6 +6,11 @@ import {
   type Window,
   windowsOf,
 } from "../../result/derived/loss-windows.ts";
+import { isSignificant } from "../../result/derived/significance.ts";
+import { factorText } from "../../result/number-text.ts";
+import { scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { hasPackets, stepsOf } from "../../result/steps.ts";
 import {
   constant,
   dividedBy,
@@ -16,11 +21,6 @@ import {
   sumAt,
   withText,
 } from "../../result/text/message.ts";
-import { factorText } from "../../result/number-text.ts";
-import { scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
-import type { Result, Step } from "../../result/result.ts";
-import { isSignificant } from "../../result/derived/significance.ts";
-import { hasPackets, stepsOf } from "../../result/steps.ts";
 import { requestNoun } from "../first-screen/words.ts";
 import { hasClosedClients } from "../run/closed-clients.ts";
 import { perSecond } from "../run/count-text.ts";

@@ -1,5 +1,9 @@
 import { lateMessageCount } from "../../result/derived/late-messages.ts";
 import { LONG_MS } from "../../result/derived/loss-windows.ts";
+import { latencyLimits, repeatedMessages, slowerThan } from "../../result/derived/people-of.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
   dividedBy,
@@ -10,10 +14,6 @@ import {
   sumAt,
   times,
 } from "../../result/text/message.ts";
-import { latencyLimits, repeatedMessages, slowerThan } from "../../result/derived/people-of.ts";
-import type { Result, Step } from "../../result/result.ts";
-import { hasPackets } from "../../result/steps.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
 
 /** Reads the counts of a run by kind of requests. Undefined if an older result lacks them. */

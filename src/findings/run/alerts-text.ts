@@ -1,8 +1,8 @@
 import { groups } from "d3-array";
 import { type AlertAnswer, type AlertsAnswer, dependsOnScrapes } from "../../result/ask/alerts.ts";
+import { durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import { durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { alertRows } from "../ask/alert-lines.ts";
 import { scrapesText, withOwnNames } from "../ask/alert-words.ts";
 

@@ -1,9 +1,9 @@
 import type { AskResult } from "../../result/ask/asked.ts";
+import { durationText, percentText } from "../../result/number-text.ts";
+import type { Result } from "../../result/result.ts";
 import type { Cure } from "../../result/schema/fixes.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised, plainText } from "../../result/text/message.ts";
-import { durationText, percentText } from "../../result/number-text.ts";
-import type { Result } from "../../result/result.ts";
 import { noteText } from "../form/note-codes.ts";
 import { effectText, noteRecord } from "../form/records.ts";
 import { chanceNote } from "../form/run-notes.ts";

@@ -1,9 +1,9 @@
 import { max, min } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { LOSS_SHARES, lossShareText } from "../../result/derived/losses.ts";
-import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { endsOf } from "../moments/moment.ts";
 
 /** Minimum number of windows after a fault, and the share of threads by which each window must exceed twice the usual share. */

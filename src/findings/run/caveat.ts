@@ -1,17 +1,25 @@
 import { greatest, min } from "d3-array";
-import type { Caveat } from "../../result/figures/figure.ts";
 import { queuesWithGoal } from "../../result/derived/late-messages.ts";
 import { RECOVERY_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { constant, minus, msg, plainText, type Sentence, sumAt, withText } from "../../result/text/message.ts";
+import { repeatedMessages } from "../../result/derived/people-of.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import type { Caveat } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import { BUSY, FULL, hasServiceAbove } from "../../result/parts/part-loads.ts";
-import { repeatedMessages } from "../../result/derived/people-of.ts";
-import { roundedCountText } from "../../result/text/people-text.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { coreStepsOf, hasPackets, stepsOfBudget } from "../../result/steps.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import {
+  constant,
+  minus,
+  msg,
+  plainText,
+  type Sentence,
+  sumAt,
+  withText,
+} from "../../result/text/message.ts";
+import { roundedCountText } from "../../result/text/people-text.ts";
 import { failuresOf, optionalCalls } from "../first-screen/gone-without.ts";
 import { mostReduced } from "../first-screen/left-out.ts";
 import { requestNoun } from "../first-screen/words.ts";
@@ -20,8 +28,8 @@ import { undeliveredText } from "../undelivered.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { partOf } from "./count-text.ts";
 import { cutOffText } from "./cut-off.ts";
-import { endOfFault } from "./impact-at-time.ts";
 import { idleFaultText } from "./idle-fault.ts";
+import { endOfFault } from "./impact-at-time.ts";
 import { saturatedAtEndText } from "./saturated-at-end.ts";
 import { standstillText } from "./standstill.ts";
 import { unmeasuredText } from "./unmeasured.ts";

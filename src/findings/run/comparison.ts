@@ -1,11 +1,11 @@
 import { sum } from "d3-array";
 import { isLatenessAllowed } from "../../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { constant, type Key, minus, type SourcedNumber } from "../../result/text/message.ts";
-import type { OtherSeed } from "../../result/schema/people.ts";
 import { isOnlyRepeating, type LatencyLimit } from "../../result/derived/people-of.ts";
 import type { Result, Step } from "../../result/result.ts";
+import type { OtherSeed } from "../../result/schema/people.ts";
 import { stepsOf } from "../../result/steps.ts";
+import { constant, type Key, minus, type SourcedNumber } from "../../result/text/message.ts";
 import {
   type Account,
   accountAt,

@@ -1,8 +1,8 @@
-import { msg, type Sentence } from "../../result/text/message.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { serversInOverride, serversOf } from "../../result/servers.ts";
+import { msg, type Sentence } from "../../result/text/message.ts";
 
 /** Whether calls that time out keep their connections, so that their pool opens further ones. */
 export function keepsConnections(result: Result, from: string, to: string): boolean {

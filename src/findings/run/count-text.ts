@@ -1,9 +1,9 @@
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
 import { countText, wholeText } from "../../result/number-text.ts";
-import { countWithDigits, roundedCountText } from "../../result/text/people-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { msg, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
+import { countWithDigits, roundedCountText } from "../../result/text/people-text.ts";
 import { typeName } from "../../result/text/type-name.ts";
 import { ownRequestNoun, requestNoun } from "../first-screen/words.ts";
 import { countIn } from "../form/cells.ts";

@@ -1,7 +1,7 @@
-import type { Cure } from "../../result/schema/fixes.ts";
-import type { FormattedNumber, Sentence, SourcedNumber } from "../../result/text/message.ts";
 import type { Step } from "../../result/result.ts";
+import type { Cure } from "../../result/schema/fixes.ts";
 import type { Span } from "../../result/span.ts";
+import type { FormattedNumber, Sentence, SourcedNumber } from "../../result/text/message.ts";
 import { type Comparison, isMinor } from "./comparison.ts";
 
 /** The questions that findings answer, in the order of every medium: what happened, why, what would help, and when each thing happened. */

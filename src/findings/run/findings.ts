@@ -1,8 +1,9 @@
 import { group } from "d3-array";
 import type { Result } from "../../result/result.ts";
-import { oncePerResult } from "../once.ts";
 import { causes } from "../causes/causes.ts";
 import { goalsLeft } from "../causes/unexplained.ts";
+import { moments } from "../moments/moments.ts";
+import { oncePerResult } from "../once.ts";
 import {
   comparisonOf,
   type Finding,
@@ -11,7 +12,6 @@ import {
   QUESTIONS,
   type Question,
 } from "./finding.ts";
-import { moments } from "../moments/moments.ts";
 import { lossesOf } from "./outage.ts";
 import { remedies } from "./remedies.ts";
 

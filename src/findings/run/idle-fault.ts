@@ -1,5 +1,5 @@
-import { msg, type Sentence } from "../../result/text/message.ts";
 import type { Incident, Result } from "../../result/result.ts";
+import { msg, type Sentence } from "../../result/text/message.ts";
 import { partLabel } from "../first-screen/words.ts";
 
 /** "no request needed the database during its fault": goals that were met say nothing about the fault of a part that nobody uses. */

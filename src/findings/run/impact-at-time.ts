@@ -1,5 +1,8 @@
 import { groups, sum } from "d3-array";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
+import { durationText } from "../../result/number-text.ts";
+import type { FaultHarm, Result, Step } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
 import {
   constant,
   joined,
@@ -11,14 +14,11 @@ import {
   sumAt,
   withText,
 } from "../../result/text/message.ts";
-import { durationText } from "../../result/number-text.ts";
-import type { FaultHarm, Result, Step } from "../../result/result.ts";
-import { hasPackets } from "../../result/steps.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
 import { partLabel, requestNoun } from "../first-screen/words.ts";
 import { present } from "../form/cells.ts";
-import { inNumber, lateWords } from "./count-text.ts";
 import { requests, windowAt } from "../moments/moment.ts";
+import { inNumber, lateWords } from "./count-text.ts";
 
 /** The user was told to come back later, got no answer, or was never shown the packet of a group. */
 type Outcome = "postponed" | "unanswered" | "unseen";

@@ -1,12 +1,12 @@
 import { pairs, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { dividedBy, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
-import type { Result, Step } from "../../result/result.ts";
 import { type Spell, spellsOf, withoutStrays } from "../../result/derived/spells.ts";
-import { hasPackets } from "../../result/steps.ts";
 import { lostIn, unansweredByWindow } from "../../result/derived/unanswered.ts";
-import { TENTH } from "./count-text.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { hasPackets } from "../../result/steps.ts";
+import { dividedBy, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { startOf, windowAt } from "../moments/moment.ts";
+import { TENTH } from "./count-text.ts";
 
 /** Maximum number of spells that a sentence names. */
 const SPELLS_MAX = 2;

@@ -1,14 +1,14 @@
 import { cumsum, maxIndex, range, sum } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { constant, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
-import type { Result, Step } from "../../result/result.ts";
 import { type Spell, worstPartOf } from "../../result/derived/spells.ts";
-import { coreStepsOf, hasPackets, stepsOf } from "../../result/steps.ts";
 import { lostIn, unansweredRequests } from "../../result/derived/unanswered.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { coreStepsOf, hasPackets, stepsOf } from "../../result/steps.ts";
+import { constant, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
+import { startOf, windowAt } from "../moments/moment.ts";
 import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
-import { startOf, windowAt } from "../moments/moment.ts";
 import {
   ALIKE,
   answeredIn,

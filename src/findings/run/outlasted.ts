@@ -1,9 +1,9 @@
 import { greatest } from "d3-array";
 import { RECOVERY_MS, WINDOW_MS } from "../../result/derived/loss-windows.ts";
-import { maxAt, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { scenarioList } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
+import { maxAt, plus, type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { endOfFault } from "./impact-at-time.ts";
 import { hasLastingOutage, isAfterTraffic, lossesOf } from "./outage.ts";
 

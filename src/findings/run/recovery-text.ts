@@ -1,5 +1,5 @@
-import { listText } from "../../result/text/listed.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { roundedCountText } from "../../result/text/people-text.ts";
 
 export interface OverloadedPart {

@@ -1,6 +1,6 @@
-import type { Cure } from "../../result/schema/fixes.ts";
-import type { Result } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import type { Result } from "../../result/result.ts";
+import type { Cure } from "../../result/schema/fixes.ts";
 import { sizesText } from "../sizes-text.ts";
 import { compareCure, isRefuted, isUselessWithOtherSeed, savedBy } from "./comparison.ts";
 import type { Finding, FindingOf } from "./finding.ts";

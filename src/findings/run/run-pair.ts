@@ -1,8 +1,8 @@
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { minus, type SourcedNumber } from "../../result/text/message.ts";
 import type { LatencyLimit } from "../../result/derived/people-of.ts";
-import type { Result, Step } from "../../result/result.ts";
 import { isSignificant } from "../../result/derived/significance.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { minus, type SourcedNumber } from "../../result/text/message.ts";
 import { type Account, sumOf } from "./accounts.ts";
 import { slowAnswers } from "./slow-answers.ts";
 /** A difference below this share of what a sentence is about is not worth a word. */

@@ -1,11 +1,11 @@
 import { mean, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
-import { msg, type Sentence } from "../../result/text/message.ts";
 import { CROWDED, consumerSkew, LAST_WINDOWS, stuckQueues } from "../../result/parts/headroom.ts";
 import { FULL, partLoads } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { msg, type Sentence } from "../../result/text/message.ts";
 import { partLabel } from "../first-screen/words.ts";
 import { blockedThreadsText } from "./blocked-threads.ts";
 import { hasClosedClients } from "./closed-clients.ts";

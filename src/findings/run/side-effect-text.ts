@@ -1,12 +1,12 @@
 import { least } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
-import { constant, msg, type Sentence, withText } from "../../result/text/message.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { overridesAt } from "../../result/override-path.ts";
 import { scenarioList, scenarioValue, shardsIn } from "../../result/resolved.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { listText } from "../../result/text/listed.ts";
+import { constant, msg, type Sentence, withText } from "../../result/text/message.ts";
 import { regionName } from "../first-screen/words.ts";
 import { neverReturn } from "./blocked-threads.ts";
 import { kinds } from "./count-text.ts";

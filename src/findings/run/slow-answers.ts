@@ -1,8 +1,8 @@
-import { countsUnanswered } from "../../result/figures/metric-notes.ts";
-import { type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { type LatencyLimit, latencyLimits } from "../../result/derived/people-of.ts";
-import type { Goal, Result } from "../../result/result.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { countsUnanswered } from "../../result/figures/metric-notes.ts";
+import type { Goal, Result } from "../../result/result.ts";
+import { type SourcedNumber, sumAt } from "../../result/text/message.ts";
 import { budgetIdOf, budgetOf } from "../first-screen/budget-words.ts";
 import { areManyRequests } from "./count-text.ts";
 

@@ -1,13 +1,13 @@
 import { greatest, max, median, sum } from "d3-array";
 import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import { minus, msg, type Sentence, withText, withTimeText } from "../../result/text/message.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
-import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { minus, msg, type Sentence, withText, withTimeText } from "../../result/text/message.ts";
 import { requestNoun } from "../first-screen/words.ts";
-import { hasClosedClients } from "./closed-clients.ts";
 import { startOf, windowAt } from "../moments/moment.ts";
+import { hasClosedClients } from "./closed-clients.ts";
 
 /** A standstill lasts at least this long [ms], and would usually have had this many answers. */
 const [LASTS_MS, ANSWERS_MIN] = [3000, 30];

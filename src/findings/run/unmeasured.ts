@@ -1,8 +1,8 @@
 import { BUSY, highestLevel, loadOf } from "../../result/figures/part-levels.ts";
-import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
 
 import { goalsText } from "./verdict-text.ts";

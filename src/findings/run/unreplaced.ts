@@ -1,7 +1,7 @@
-import { msg, type Sentence } from "../../result/text/message.ts";
 import { hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
+import { msg, type Sentence } from "../../result/text/message.ts";
 
 /** A goal is missed while an autoscaler keeps lost servers, and the other servers are too few. */
 export function unreplacedText(result: Result): Sentence | undefined {

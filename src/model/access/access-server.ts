@@ -2,10 +2,10 @@ import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { FcfsStation } from "../../kernel/station.ts";
 import { type CountedWindows, WindowedCounts } from "../../stats/time-series.ts";
+import { SHAKE } from "../base/step.ts";
+import { REFUSED_BY_ACCESS, REFUSED_BY_ADMISSION, REFUSED_BY_LADDER } from "../measure/step-counts.ts";
 import type { OverloadControl } from "../overload/overload-control.ts";
 import type { Priorities } from "../overload/priorities.ts";
-import { REFUSED_BY_ACCESS, REFUSED_BY_ADMISSION, REFUSED_BY_LADDER } from "../measure/step-counts.ts";
-import { SHAKE } from "../base/step.ts";
 import type { BurstBacklog } from "./burst-backlog.ts";
 import type { Release } from "./release.ts";
 

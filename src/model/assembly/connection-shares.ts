@@ -1,8 +1,8 @@
 import { sum } from "d3-array";
 import type { Federation } from "../../kernel/federation.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import type { ConnectionLimit } from "../services/connection-limit.ts";
 import type { Services } from "../services/services.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 
 /** Time between two announcements of a region's connections [ms]. */
 const ANNOUNCE_MS = 1000;

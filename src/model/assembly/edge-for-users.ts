@@ -1,10 +1,10 @@
-import type { TimelineSink } from "../measure/timeline.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { Router } from "../masking/router.ts";
-import type { StepParts } from "../red-packets/packet-step.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
 import type { PlannedSet } from "../parameters/plan.ts";
-import type { SharedQueues } from "./shared-queues.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import type { StepParts } from "../red-packets/packet-step.ts";
+import type { SharedQueues } from "./shared-queues.ts";
 
 /** What users need of their region's edge. */
 export interface EdgeForUsers extends StepParts {

@@ -1,6 +1,6 @@
 import type { CarrierEntry } from "../carriers/carrier.ts";
-import type { RegionEdge } from "./region-edge.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import type { RegionEdge } from "./region-edge.ts";
 
 type Evening = WorldParams["scenario"]["carriers"]["entries"][number]["evening"];
 

@@ -2,14 +2,14 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { Cache } from "../sets/cache.ts";
 import { CasEngine } from "../red-packets/storage/cas-engine.ts";
-import type { Database } from "../sets/database.ts";
 import { DbEngine } from "../red-packets/storage/db-engine.ts";
 import { FifoEngine } from "../red-packets/storage/fifo-engine.ts";
 import type { Ledger } from "../red-packets/storage/ledger.ts";
 import type { PacketEngine } from "../red-packets/storage/packet-engine.ts";
 import type { PacketStore } from "../red-packets/storage/packet-store.ts";
+import type { Cache } from "../sets/cache.ts";
+import type { Database } from "../sets/database.ts";
 
 interface GrabEngineOptions {
   sim: Simulation;

@@ -3,14 +3,14 @@ import { openStream } from "../../kernel/random.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { retriesOf, timeoutOf, triesForMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { RequestTable } from "../base/request-table.ts";
 import { ACCESS_TYPES, WIFI } from "../carriers/access-type.ts";
 import { accessOf } from "../carriers/path-mix.ts";
-import type { RequestTable } from "../base/request-table.ts";
-import { Client, type ClientPolicy, RetryBudget } from "../traffic/client.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import { ComeBack, OpenLater, ShakeAgain } from "../red-packets/come-back.ts";
 import type { ShakeGap } from "../red-packets/coming-shakes.ts";
 import type { Journey } from "../requests/journey.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
+import { Client, type ClientPolicy, RetryBudget } from "../traffic/client.ts";
 
 /** How long a handset, or a client in the data centre, waits for the answer to one attempt, by access type [ms]. */
 export function timeoutsMs({ wifi, cellular }: Scenario["client"]["timeout"]): number[] {

@@ -1,12 +1,12 @@
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { timeoutOf } from "../../scenario/patience.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import type { BrokerCluster } from "../queues/broker-cluster.ts";
 import { Confirmations } from "../queues/confirmations.ts";
 import type { Outbox } from "../queues/outbox.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 import { queueBrokers } from "./queue-brokers.ts";
 import { FIRST_SET } from "./shared-queues.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 
 /**
  * The confirmations for the publishers of a district; undefined if no queue has `confirms`.

@@ -1,10 +1,10 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { NOTICED, shortestGoalMs } from "../../scenario/scale/pools.ts";
-import { NOWHERE, type Path } from "../network/paths.ts";
 import { NO_REGION, Stream, type StreamLines } from "../lines/stream.ts";
-import type { QueuePlaces } from "../places/queue-places.ts";
+import { NOWHERE, type Path } from "../network/paths.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import type { QueuePlaces } from "../places/queue-places.ts";
 
 /** The messages of a publisher for a queue. */
 interface Connection {

@@ -1,9 +1,9 @@
 import { range } from "d3-array";
 import type { Federation } from "../../kernel/federation.ts";
-import { MovedRequests } from "../requests/custom/moved-requests.ts";
-import { usersEnteringAt } from "../places/moved-users.ts";
-import type { RegionEdge } from "./region-edge.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import { usersEnteringAt } from "../places/moved-users.ts";
+import { MovedRequests } from "../requests/custom/moved-requests.ts";
+import type { RegionEdge } from "./region-edge.ts";
 
 /** Lets own requests follow their users, if any users move. */
 export function moveRequests(

@@ -7,6 +7,9 @@ import { hasReplicasAbroad } from "../../scenario/places/locations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { Steps } from "../network/step-function.ts";
+import type { PlannedSet } from "../parameters/plan.ts";
+import type { OwnParams, WorldParams } from "../parameters/world-params.ts";
+import { usersEnteringAt } from "../places/moved-users.ts";
 import { IdempotencyStore } from "../requests/custom/idempotency-store.ts";
 import { hotIn, rowsIn } from "../requests/custom/item-plan.ts";
 import type { OwnData } from "../requests/custom/own-data.ts";
@@ -14,12 +17,9 @@ import type { OwnRequestsOptions } from "../requests/custom/own-requests.ts";
 import type { Program } from "../requests/custom/program.ts";
 import { NONE, READ } from "../requests/custom/program.ts";
 import { Rows } from "../requests/custom/rows.ts";
-import { usersEnteringAt } from "../places/moved-users.ts";
 import type { Database } from "../sets/database.ts";
 import { Arrivals } from "../traffic/arrivals.ts";
-import type { PlannedSet } from "../parameters/plan.ts";
 import { curveIn } from "./traffic-curve.ts";
-import type { OwnParams, WorldParams } from "../parameters/world-params.ts";
 
 /**
  * Number of pages of a set that requests read repeatedly. A cache that was lost is warm once most of them have been

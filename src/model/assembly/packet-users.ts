@@ -1,24 +1,24 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { GOLDEN, QuasiRandomDraws, SILVER } from "../../kernel/even-draws.ts";
 import { openStream, type RandomStream } from "../../kernel/random.ts";
-import type { Partner } from "../services/partner.ts";
 import { OrderKeys } from "../base/ring.ts";
-import { Arrivals } from "../traffic/arrivals.ts";
-import { Crowd } from "../traffic/crowd.ts";
-import type { Curve } from "../traffic/curve.ts";
-import { TransitArrivals } from "../traffic/transit-arrivals.ts";
+import { keptShares } from "../parameters/world-params.ts";
 import { Grabbing } from "../red-packets/grab.ts";
 import { NewPacket } from "../red-packets/new-packet.ts";
 import { Opening } from "../red-packets/open.ts";
 import { Send } from "../red-packets/send.ts";
 import { Shake } from "../red-packets/shake.ts";
 import { Sharing } from "../red-packets/share.ts";
+import type { Partner } from "../services/partner.ts";
+import { Arrivals } from "../traffic/arrivals.ts";
+import { Crowd } from "../traffic/crowd.ts";
+import type { Curve } from "../traffic/curve.ts";
+import { TransitArrivals } from "../traffic/transit-arrivals.ts";
 import { type EdgeForUsers, trafficShare, userShare } from "./edge-for-users.ts";
 import { cumulative, makePopulation, shareMix, usersAtScale } from "./edge-parts.ts";
 import { makeOpenLater, makeShakeAgain, shakeGaps } from "./handsets.ts";
 import { makeBank } from "./partners.ts";
 import { curveIn } from "./traffic-curve.ts";
-import { keptShares } from "../parameters/world-params.ts";
 
 /** Parameters of new packets, both won and sent. */
 interface PacketMaking {

@@ -1,10 +1,10 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { estimateLoad, type PartLoad, utilisationOf } from "../../scenario/flow/flow.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import type { Partner } from "../services/partner.ts";
 import { LEAST_SHARE, PartnerShare } from "../services/partner-share.ts";
 import type { IdcDistrict } from "./idc-district.ts";
 import type { RegionEdge } from "./region-edge.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 
 /** Time between two announcements of a caller's demand, and delay until other callers receive them [ms]. */
 const SHARE_MS = 1000;

@@ -4,8 +4,8 @@ import { activeFaults } from "../../scenario/names.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isBuiltInBank } from "../../scenario/steps.ts";
-import { Partner } from "../services/partner.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import { Partner } from "../services/partner.ts";
 
 type PartnerSpec = NonNullable<Scenario["partners"]>[string];
 

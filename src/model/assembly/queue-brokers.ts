@@ -1,9 +1,9 @@
 import { activeFaults } from "../../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
-import { BrokerCluster, CRASHED, HUNG, UP } from "../queues/broker-cluster.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import { BrokerCluster, CRASHED, HUNG, UP } from "../queues/broker-cluster.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 

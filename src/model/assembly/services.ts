@@ -14,10 +14,11 @@ import {
 } from "../../scenario/places/service-places.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
 import { serverCount } from "../../scenario/services/work.ts";
-import { overloadParams } from "../overload/create-overload-control.ts";
-import type { TimelineSink } from "../measure/timeline.ts";
 import { NamedDatabase } from "../databases/database.ts";
 import { counterIncrease, PartRecorder, type PartSeries } from "../measure/part-series.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import { overloadParams } from "../overload/create-overload-control.ts";
+import { makePriorities, type WorldParams } from "../parameters/world-params.ts";
 import { AccessCampuses } from "../places/access-campuses.ts";
 import { compileServices, type ServersAtScale } from "../services/compile.ts";
 import { LimitedPool } from "../services/connection-limit.ts";
@@ -27,7 +28,6 @@ import type { Placement, ServicePlace } from "../services/placement.ts";
 import type { Servers } from "../services/servers.ts";
 import { Services, type ServicesOptions } from "../services/services.ts";
 import { timeoutsByStep } from "./handsets.ts";
-import { makePriorities, type WorldParams } from "../parameters/world-params.ts";
 
 /** Family of series that the result leaves out: the calls that wait for a thread or a core of a service. */
 export const BACKLOGS = "backlogs";

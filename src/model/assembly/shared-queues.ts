@@ -1,11 +1,11 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import type { StreamLines } from "../lines/stream.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
+import type { QueuePlaces } from "../places/queue-places.ts";
 import type { BackOffice } from "../queues/back-office.ts";
 import type { Outbox } from "../queues/outbox.ts";
-import type { StreamLines } from "../lines/stream.ts";
-import type { QueuePlaces } from "../places/queue-places.ts";
 import { MessageStreams } from "./message-streams.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 
 /** The set whose books include the queues that all sets share. */
 export const FIRST_SET = 0;

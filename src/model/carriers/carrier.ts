@@ -1,9 +1,14 @@
 import type { RandomStream } from "../../kernel/random.ts";
-import { ACCESS_TYPES, type AccessType } from "./access-type.ts";
 import { type Impairment, Impairments } from "../network/impairments.ts";
 import { Link } from "../network/link.ts";
+import {
+  furtherRoundsMs,
+  RETRANSMIT_MAX_MS,
+  RETRANSMIT_MIN_MS,
+  retransmissionMs,
+} from "../network/retransmission.ts";
+import { ACCESS_TYPES, type AccessType } from "./access-type.ts";
 import { accessOf, halfMsOf, PathMix } from "./path-mix.ts";
-import { furtherRoundsMs, RETRANSMIT_MAX_MS, RETRANSMIT_MIN_MS, retransmissionMs } from "../network/retransmission.ts";
 
 /** Quantile at which an unbounded distribution of round trip times is cut off. */
 const ROUND_TRIP_QUANTILE_MAX = 1 - 1e-9;

@@ -3,8 +3,8 @@ import { accessToDatabase, readsAfterWrites } from "../../scenario/databases/rer
 import { READ_SOURCES } from "../../scenario/parts/services.ts";
 import { kindsCalled } from "../../scenario/services/work.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
-import { HURT } from "../services/tasks.ts";
 import { FIRST_OWN } from "../base/step.ts";
+import { HURT } from "../services/tasks.ts";
 import { Endpoints } from "./endpoints.ts";
 import { emptyJournal, NO_STEP } from "./journal.ts";
 import { Primary, type PrimaryOptions } from "./primary.ts";

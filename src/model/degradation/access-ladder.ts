@@ -1,12 +1,12 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { coresOf } from "../../scenario/places/campus-weights.ts";
-import { Ladder } from "./ladder.ts";
-import type { TimelineSink } from "../measure/timeline.ts";
-import { counterIncrease } from "../measure/part-series.ts";
 import type { AccessLayer } from "../access/access-layer.ts";
 import { AccessRungs, type AccessServer } from "../access/access-server.ts";
-import { movingMean, movingRatio, rungParams, takeRungsByHand } from "./ladder-look.ts";
+import { counterIncrease } from "../measure/part-series.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import { Ladder } from "./ladder.ts";
+import { movingMean, movingRatio, rungParams, takeRungsByHand } from "./ladder-look.ts";
 
 /**
  * The ladder of a region's access servers. All servers switch off the same features, based on their mean load. In the real system, the

@@ -2,12 +2,12 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { orderOf, planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import { Ladder, type RungParams } from "./ladder.ts";
-import type { TimelineSink } from "../measure/timeline.ts";
-import { growthRatio } from "../measure/part-series.ts";
-import type { SetCell } from "../sets/set-cell.ts";
 import { type Load, limitLoad, poolLoad } from "../assembly/watch/loads.ts";
+import { growthRatio } from "../measure/part-series.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import type { SetCell } from "../sets/set-cell.ts";
+import { Ladder, type RungParams } from "./ladder.ts";
 
 /** Figures for rungs besides the load; `RungTrigger` refers to them by index. */
 export const FIGURES = ["queueWait", "failures", "queueDepth"] as const;

@@ -2,11 +2,11 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import { planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
-import type { Ladder } from "./ladder.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
-import type { Services } from "../services/services.ts";
-import { makeLadder, takeRungsByHand } from "./ladder-look.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import type { Services } from "../services/services.ts";
+import type { Ladder } from "./ladder.ts";
+import { makeLadder, takeRungsByHand } from "./ladder-look.ts";
 
 /** The ladders for the parts of a region's services, and for the parts of requests that make calls. Each cell has its own. */
 export class ServiceLadders {

@@ -3,8 +3,8 @@ import { activeActions } from "../../scenario/names.ts";
 import { actionText } from "../../scenario/parts/actions.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
-import { FaultSchedule } from "./fault-schedule.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
+import { FaultSchedule } from "./fault-schedule.ts";
 
 /**
  * Calls `change` whenever an operator's action begins or ends. If several actions change a setting, the last one is in force. When it ends,

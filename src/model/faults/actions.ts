@@ -1,12 +1,12 @@
 import { type NamedSetting, namedSetting } from "../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
+import type { IdcDistrict } from "../assembly/idc-district.ts";
+import type { RegionEdge } from "../assembly/region-edge.ts";
 import { preferLine } from "../places/route-ends.ts";
 import type { CallSpec } from "../services/compile.ts";
 import type { ServiceLink } from "../services/link.ts";
 import { followActions } from "./actions-in-force.ts";
-import type { IdcDistrict } from "../assembly/idc-district.ts";
-import type { RegionEdge } from "../assembly/region-edge.ts";
 
 /** An operator's action that changes one setting. */
 type ActionOn<Setting extends Action["set"]> = Extract<Action, { set: Setting }>;

@@ -8,16 +8,16 @@ import type { Fault } from "../../scenario/scenario.ts";
 import { namedShard } from "../../scenario/services/shards.ts";
 import { kindsCalled } from "../../scenario/services/work.ts";
 import { isBuiltInBank } from "../../scenario/steps.ts";
-import { FaultSchedule } from "./fault-schedule.ts";
+import type { IdcDistrict } from "../assembly/idc-district.ts";
+import type { RegionEdge } from "../assembly/region-edge.ts";
 import type { Impairment } from "../network/impairments.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import type { FaultEffect } from "../services/fault-effect.ts";
 import type { Services } from "../services/services.ts";
 import type { SetCell } from "../sets/set-cell.ts";
+import { FaultSchedule } from "./fault-schedule.ts";
 import { followPlacesAtCampus, followPlacesAtEdge } from "./follow-places.ts";
-import type { IdcDistrict } from "../assembly/idc-district.ts";
-import type { RegionEdge } from "../assembly/region-edge.ts";
 import { ReplicaFaults } from "./replica-faults.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 
 /**
  * Schedules the scenario's faults in the districts that they affect. Each district changes its own parts, at the same

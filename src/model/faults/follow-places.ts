@@ -1,16 +1,16 @@
 import { locationOfCampus } from "../../scenario/places/locations.ts";
-import type { Book } from "../queues/book.ts";
-import { CRASHED, HUNG } from "../queues/broker-cluster.ts";
-import { NOWHERE } from "../network/paths.ts";
-import { turnsOf } from "../network/step-function.ts";
-import { breakLines } from "../places/line-troubles.ts";
-import { reachOfReplicas } from "../places/replica-places.ts";
-import type { SetCell } from "../sets/set-cell.ts";
 import type { IdcDistrict } from "../assembly/idc-district.ts";
 import { queueBrokers } from "../assembly/queue-brokers.ts";
 import type { RegionEdge } from "../assembly/region-edge.ts";
-import type { ReplicaFaults } from "./replica-faults.ts";
+import { NOWHERE } from "../network/paths.ts";
+import { turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import { breakLines } from "../places/line-troubles.ts";
+import { reachOfReplicas } from "../places/replica-places.ts";
+import type { Book } from "../queues/book.ts";
+import { CRASHED, HUNG } from "../queues/broker-cluster.ts";
+import type { SetCell } from "../sets/set-cell.ts";
+import type { ReplicaFaults } from "./replica-faults.ts";
 
 /** Lets the lines, access servers and services of a region follow the losses of places. */
 export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTroubles }: WorldParams): void {

@@ -5,8 +5,8 @@ import { campusesTakenBy, linesBetween } from "../../scenario/places/locations.t
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
 import { BlastCounts } from "../measure/blast-counts.ts";
-import { regionsCutOff } from "../places/make-paths.ts";
 import type { SitePlan } from "../parameters/plan.ts";
+import { regionsCutOff } from "../places/make-paths.ts";
 
 /** How long after the end of a fault its effects are counted [ms]. */
 const AFTERMATH_MS = 600_000;

@@ -1,6 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
-import { NO_NODE, Ring } from "../base/ring.ts";
 import type { LabStationPlan } from "../../scenario/lab/lab-scenario.ts";
+import { NO_NODE, Ring } from "../base/ring.ts";
 
 /** The stations to choose from, numbered from 0. */
 export interface ChoosableStations {

@@ -2,11 +2,11 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../kernel/distribution.ts";
 import { openStream, type RandomStream } from "../../kernel/random.ts";
 import { Table } from "../../kernel/table.ts";
-import { FutureFigures } from "../overload/future-figures.ts";
 import { GilbertElliott } from "../../model/network/gilbert-elliott.ts";
 import { Link } from "../../model/network/link.ts";
 import { RETRANSMISSIONS_MAX, retransmissionMs } from "../../model/network/retransmission.ts";
 import type { LabLinkPlan } from "../../scenario/lab/lab-scenario.ts";
+import { FutureFigures } from "../overload/future-figures.ts";
 import type { LabClock } from "./lab-clock.ts";
 import { type LostHow, RequestStats, replaceByGrowth } from "./passage.ts";
 

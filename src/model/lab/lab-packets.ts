@@ -1,7 +1,7 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import { openStream, type RandomStream } from "../../kernel/random.ts";
-import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
 import type { LabPacketsPlan } from "../../scenario/lab/lab-scenario.ts";
+import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
 import type { LabClock } from "./lab-clock.ts";
 import type { LabSet } from "./lab-set.ts";
 import { type LostHow, RequestStats, replaceByGrowth } from "./passage.ts";

@@ -2,14 +2,14 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { makeGrabEngine } from "../../model/assembly/grab-engines.ts";
-import { Database, LogFlush } from "../sets/database.ts";
+import type { LabSetPlan } from "../../scenario/lab/lab-scenario.ts";
+import { RateLimit } from "../base/rate-limit.ts";
 import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
 import { Ledger } from "../red-packets/storage/ledger.ts";
 import type { PacketEngine } from "../red-packets/storage/packet-engine.ts";
 import { PacketStore } from "../red-packets/storage/packet-store.ts";
-import { RateLimit } from "../base/rate-limit.ts";
 import { ReplicaGroup } from "../replicas/replica-group.ts";
-import type { LabSetPlan } from "../../scenario/lab/lab-scenario.ts";
+import { Database, LogFlush } from "../sets/database.ts";
 
 /** Receives the outcome of a call, and when the answer is ready [ms]. */
 type OutcomeCallback = (outcome: GrabOutcome, doneAtMs: number) => void;

@@ -4,21 +4,6 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
-import type { BlastCounts } from "../measure/blast-counts.ts";
-import type { ChainCounts } from "../measure/chain-counts.ts";
-import type { Line } from "./line.ts";
-import {
-  USE_ANSWERS,
-  USE_CALLS,
-  USE_COPIES,
-  USE_KEEP_ALIVE,
-  USE_PROBES,
-  USE_SHOWN,
-  USE_TRANSIT,
-} from "./line.ts";
-import { furtherRoundsMs, RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
-import { NO_PATH } from "./route.ts";
-import type { Steps } from "../network/step-function.ts";
 import type { Directory } from "../base/mail.ts";
 import {
   address,
@@ -41,8 +26,23 @@ import {
   stepOf,
   toRegion,
 } from "../base/mail.ts";
+import type { BlastCounts } from "../measure/blast-counts.ts";
+import type { ChainCounts } from "../measure/chain-counts.ts";
+import { furtherRoundsMs, RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
+import type { Steps } from "../network/step-function.ts";
+import type { Line } from "./line.ts";
+import {
+  USE_ANSWERS,
+  USE_CALLS,
+  USE_COPIES,
+  USE_KEEP_ALIVE,
+  USE_PROBES,
+  USE_SHOWN,
+  USE_TRANSIT,
+} from "./line.ts";
 import { NO_LINE, RegionLines, type WayTo } from "./region-lines.ts";
 import { firstStamp, nextStamp, pauseMsOf, Resends, untilMsOf } from "./resends.ts";
+import { NO_PATH } from "./route.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 

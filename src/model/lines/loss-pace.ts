@@ -1,6 +1,6 @@
 import { roundBytes } from "../../scenario/places/tcp.ts";
-import type { Line } from "./line.ts";
 import { meanRoundMs } from "../network/retransmission.ts";
+import type { Line } from "./line.ts";
 
 /** Holds a stream over one TCP connection to the rate that the loss of a line allows. The bytes of one round leave without a wait. */
 export class LossPace {

@@ -1,8 +1,8 @@
 import { Inbox, MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { M_ON_LINE, toRegion } from "../base/mail.ts";
 import { RETRANSMISSIONS_MAX, RETRANSMIT_MAX_MS, RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
 import type { Steps } from "../network/step-function.ts";
-import { M_ON_LINE, toRegion } from "../base/mail.ts";
 import type { RegionLines } from "./region-lines.ts";
 
 /**

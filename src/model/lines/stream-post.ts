@@ -2,8 +2,8 @@ import type { Federation } from "../../kernel/federation.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { type Line, USE_TRANSIT } from "./line.ts";
 import { LossPace } from "./loss-pace.ts";
-import { RETRY_MS, type Stream, type StreamLines } from "./stream.ts";
 import type { RegionLines } from "./region-lines.ts";
+import { RETRY_MS, type Stream, type StreamLines } from "./stream.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 

@@ -1,8 +1,8 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { furtherRounds } from "../../scenario/places/tcp.ts";
-import { LossPace } from "./loss-pace.ts";
 import type { Path } from "../network/paths.ts";
 import { meanRoundMs } from "../network/retransmission.ts";
+import { LossPace } from "./loss-pace.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
 

@@ -1,6 +1,6 @@
 import { InvariantError } from "../../kernel/invariant.ts";
-import { type CallRule, CallWindow, ruleForEvenFailures } from "../overload/call-window.ts";
 import type { TimelineKind, TimelineSink } from "../measure/timeline.ts";
+import { type CallRule, CallWindow, ruleForEvenFailures } from "../overload/call-window.ts";
 
 export interface HealthParams extends CallRule {
   /**

@@ -1,6 +1,6 @@
-import { Health, type HealthParams } from "./health.ts";
-import type { TimelineSink } from "../measure/timeline.ts";
 import { NO_NODE, type Ring, ringOf, shareOfKey } from "../base/ring.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import { Health, type HealthParams } from "./health.ts";
 
 interface RouterParams {
   /** A set's name in the timeline, which should include the observer: "set-03 seen from sz". */

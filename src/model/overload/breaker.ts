@@ -1,5 +1,5 @@
-import { type CallRule, CallWindow } from "./call-window.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
+import { type CallRule, CallWindow } from "./call-window.ts";
 
 export interface BreakerParams extends CallRule {
   /** Failed calls in a row at which the breaker opens. Default: the share of failed calls in the window decides. */

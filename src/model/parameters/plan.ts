@@ -1,10 +1,10 @@
-import { clusterServers, clustersOfCampus } from "../../scenario/places/campus-weights.ts";
 import { homesOfSets, setNames } from "../../scenario/names.ts";
+import { clusterServers, clustersOfCampus } from "../../scenario/places/campus-weights.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
+import { EVERY_ENTRY } from "../access/access-layer.ts";
 import { ACCESS_TYPES } from "../carriers/access-type.ts";
 import { entryWeights } from "../carriers/carrier.ts";
-import { EVERY_ENTRY } from "../access/access-layer.ts";
 
 /** One access cluster: where it is and how many real servers it has. */
 export interface PlannedCluster {

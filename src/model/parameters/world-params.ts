@@ -4,18 +4,18 @@ import type { Overload } from "../../scenario/parts/overload.ts";
 import { remember } from "../../scenario/remember.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { priorityOf, stepNames } from "../../scenario/steps.ts";
-import { Priorities } from "../overload/priorities.ts";
+import { SEND, SHAKE } from "../base/step.ts";
+import { TabulatedLaw } from "../base/tabulated-law.ts";
 import type { Topology } from "../databases/topology.ts";
 import type { Paths } from "../network/paths.ts";
 import type { Steps } from "../network/step-function.ts";
-import type { ItemPlan } from "../requests/custom/item-plan.ts";
-import type { Program } from "../requests/custom/program.ts";
+import { Priorities } from "../overload/priorities.ts";
 import type { LineTrouble } from "../places/line-troubles.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
 import type { Legs } from "../replicas/replica-group.ts";
-import { TabulatedLaw } from "../base/tabulated-law.ts";
+import type { ItemPlan } from "../requests/custom/item-plan.ts";
+import type { Program } from "../requests/custom/program.ts";
 import type { Curve } from "../traffic/curve.ts";
-import { SEND, SHAKE } from "../base/step.ts";
 import type { SitePlan } from "./plan.ts";
 
 /** Data from which all districts of a world are built. */

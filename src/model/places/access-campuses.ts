@@ -1,7 +1,7 @@
 import { locationOfCampus } from "../../scenario/places/locations.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
-import type { Paths } from "../network/paths.ts";
 import { servesEntry } from "../access/access-layer.ts";
+import type { Paths } from "../network/paths.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 
 /** The campuses in which a region's access servers stand. */
 export class AccessCampuses {

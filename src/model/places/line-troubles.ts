@@ -4,9 +4,9 @@ import type { Span } from "../../result/span.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { linesBetween } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
+import type { WayTo } from "../lines/region-lines.ts";
 import type { Impairment } from "../network/impairments.ts";
 import type { Steps } from "../network/step-function.ts";
-import type { WayTo } from "../lines/region-lines.ts";
 
 /** A period in which one direction of a line is cut or degraded. */
 export interface LineTrouble extends Span {

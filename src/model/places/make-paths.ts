@@ -1,9 +1,9 @@
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { campusesTakenBy, locationOfCampus, regionsOfLocations } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 import { Paths } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import { lineTroublesOf } from "./line-troubles.ts";
 import type { NetworkParams } from "./route-ends.ts";
 import { RoutePaths } from "./route-paths.ts";

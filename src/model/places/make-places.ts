@@ -1,9 +1,9 @@
 import { min } from "d3-array";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { campusesOfSets, regionOfCampus } from "../../scenario/places/locations.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 import { type Rehearsed, Topology } from "../databases/topology.ts";
 import { NOWHERE } from "../network/paths.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import { makePaths } from "./make-paths.ts";
 import { placesOfQueues } from "./queue-places.ts";
 import { placesOfSets } from "./set-places.ts";

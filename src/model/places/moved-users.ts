@@ -4,8 +4,8 @@ import { reachOfSteps } from "../../scenario/failures/reach.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 
 /**
  * The share of one region's users that enters at `host`, over time. The users of a region that is gone move after `access.elsewhere`, and

@@ -1,7 +1,7 @@
 import { range } from "d3-array";
-import type { WorldParams } from "../parameters/world-params.ts";
 import { CUT } from "../network/paths.ts";
 import { during, turnsOf } from "../network/step-function.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 import type { CopyPlaces } from "../replicas/replica-delays.ts";
 import { locationsOfReplicas } from "./set-places.ts";
 

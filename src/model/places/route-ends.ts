@@ -1,14 +1,14 @@
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
-import type { WorldParams } from "../parameters/world-params.ts";
-import type { TimelineLog } from "../measure/timeline.ts";
 import { IncomingLine, Line } from "../lines/line.ts";
-import { PathProbes } from "../lines/path-probes.ts";
-import { Route } from "../lines/route.ts";
-import { during } from "../network/step-function.ts";
 import { HELLO, type LinePost } from "../lines/line-post.ts";
+import { PathProbes } from "../lines/path-probes.ts";
 import type { WayTo } from "../lines/region-lines.ts";
+import { Route } from "../lines/route.ts";
+import type { TimelineLog } from "../measure/timeline.ts";
+import { during } from "../network/step-function.ts";
+import type { WorldParams } from "../parameters/world-params.ts";
 
 /** What the network of a world is built from. */
 export type NetworkParams = Pick<WorldParams, "scenario" | "seed" | "k" | "endMs" | "lineTroubles">;

@@ -1,10 +1,10 @@
 import { bisectRight, sum } from "d3-array";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { IncomingLine } from "../lines/line.ts";
+import type { WayTo } from "../lines/region-lines.ts";
 import { CUT, Path, SWITCHING } from "../network/paths.ts";
 import { RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
-import type { WayTo } from "../lines/region-lines.ts";
 import { rehearseRoutes } from "./rehearse-routes.ts";
 import type { NetworkParams } from "./route-ends.ts";
 

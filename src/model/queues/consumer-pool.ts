@@ -1,5 +1,5 @@
-import { InFlight } from "../overload/in-flight.ts";
 import { Pool } from "../base/pool.ts";
+import { InFlight } from "../overload/in-flight.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
 type ConsumerOptions = Pick<MessageQueueOptions, "consumers" | "k" | "prefetch" | "fetch" | "partner">;

@@ -1,8 +1,8 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { RequestTable } from "../base/request-table.ts";
-import type { Journey } from "../requests/journey.ts";
 import { OPEN, SHAKE } from "../base/step.ts";
+import type { Journey } from "../requests/journey.ts";
 import { NOT_REFUSED } from "../requests/step-workflow.ts";
 
 interface ComeBackOptions {

@@ -1,10 +1,10 @@
 import type { RandomStream } from "../../kernel/random.ts";
-import { GRANTED } from "../measure/step-counts.ts";
+import { GRAB } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
+import { GRANTED } from "../measure/step-counts.ts";
 import type { AttemptDraw } from "../traffic/crowd.ts";
 import type { Opening } from "./open.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
-import { GRAB } from "../base/step.ts";
 
 /**
  * Grab: reserve a share. A group member requests a share of the packet, and the set answers at once whether one is left. A member

@@ -1,8 +1,8 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import { OPEN } from "../base/step.ts";
 import type { OpenLater } from "./come-back.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
-import { OPEN } from "../base/step.ts";
 
 interface OpeningOptions {
   /** Time from the answer to a grab until the user opens the share [ms]. */

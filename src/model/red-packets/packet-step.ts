@@ -1,10 +1,10 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { AccessServer } from "../access/access-server.ts";
+import { setOfOrder } from "../base/order-number.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import type { Journey } from "../requests/journey.ts";
-import { setOfOrder } from "../base/order-number.ts";
-import type { SetCalls } from "../sets/set-calls.ts";
 import type { StepWorkflow } from "../requests/step-workflow.ts";
+import type { SetCalls } from "../sets/set-calls.ts";
 
 /** Parts of a region that all steps use. */
 export interface StepParts {

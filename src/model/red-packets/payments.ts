@@ -1,8 +1,8 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { RequestTable } from "../base/request-table.ts";
 import { OK } from "../services/link.ts";
 import type { Partner } from "../services/partner.ts";
-import type { RequestTable } from "../base/request-table.ts";
 
 /** Settings for payments of access servers at the bank. */
 export interface PaymentTerms {

@@ -1,13 +1,13 @@
 import type { RandomStream } from "../../kernel/random.ts";
-import { FAILED_PARTNER, SENT } from "../measure/step-counts.ts";
-import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { AccessServer } from "../access/access-server.ts";
+import { SEND } from "../base/step.ts";
+import type { CarrierEntry } from "../carriers/carrier.ts";
+import { FAILED_PARTNER, SENT } from "../measure/step-counts.ts";
 import type { Arrivals } from "../traffic/arrivals.ts";
 import type { NewPacket } from "./new-packet.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
 import { Payments, type PaymentTerms } from "./payments.ts";
 import type { Sharing } from "./share.ts";
-import { SEND } from "../base/step.ts";
 
 /** The senders of personal packets on one carrier entry. */
 interface Senders {

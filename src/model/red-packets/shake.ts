@@ -1,10 +1,14 @@
 import type { RandomStream } from "../../kernel/random.ts";
+import type { AccessLayer } from "../access/access-layer.ts";
+import type { AccessServer } from "../access/access-server.ts";
+import { SHAKE } from "../base/step.ts";
+import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { RequestCounts } from "../measure/step-counts.ts";
 import { BEGUN, DEGRADED, FULL, NO_LUCK, OFFERED, WON } from "../measure/step-counts.ts";
 import type { AnswerTally, ShakeTally } from "../measure/tallies.ts";
-import type { CarrierEntry } from "../carriers/carrier.ts";
-import type { AccessLayer } from "../access/access-layer.ts";
-import type { AccessServer } from "../access/access-server.ts";
+import { DEGRADED_ANSWER, FULL_ANSWER } from "../requests/dropped-answers.ts";
+import type { Feed } from "../requests/step-workflow.ts";
+import { FED_FORWARD_MAX_MS } from "../requests/step-workflow.ts";
 import type { Client } from "../traffic/client.ts";
 import type { Phase } from "../traffic/curve.ts";
 import type { ShakeAgain } from "./come-back.ts";
@@ -25,13 +29,9 @@ import {
   USER,
   WORK_MS,
 } from "./coming-shakes.ts";
-import { DEGRADED_ANSWER, FULL_ANSWER } from "../requests/dropped-answers.ts";
 import type { NewPacket } from "./new-packet.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
 import type { Sharing } from "./share.ts";
-import { SHAKE } from "../base/step.ts";
-import type { Feed } from "../requests/step-workflow.ts";
-import { FED_FORWARD_MAX_MS } from "../requests/step-workflow.ts";
 
 interface ShakeOptions {
   newPacket: NewPacket;

@@ -1,7 +1,7 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { QuasiRandomDraws } from "../../kernel/even-draws.ts";
-import { PacketStep, type StepParts } from "./packet-step.ts";
 import { SHARE } from "../base/step.ts";
+import { PacketStep, type StepParts } from "./packet-step.ts";
 
 interface SharingOptions {
   /** By step that creates the packet: number of shares that the owner keeps. */

@@ -1,10 +1,10 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import { FAILED_TIMEOUT } from "../measure/step-counts.ts";
-import { accessOf } from "../carriers/path-mix.ts";
-import type { RequestTable } from "../base/request-table.ts";
-import type { Client } from "../traffic/client.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
+import type { RequestTable } from "../base/request-table.ts";
+import { accessOf } from "../carriers/path-mix.ts";
+import { FAILED_TIMEOUT } from "../measure/step-counts.ts";
+import type { Client } from "../traffic/client.ts";
 
 interface AttemptsOptions {
   sim: Simulation;

@@ -1,10 +1,10 @@
 import type { Federation } from "../../kernel/federation.ts";
-import type { ChainCounts } from "../measure/chain-counts.ts";
-import type { RequestTable } from "../base/request-table.ts";
-import type { IdleConnections } from "./idle-connections.ts";
-import type { LinePost } from "../lines/line-post.ts";
 import type { Directory } from "../base/mail.ts";
 import { fromRegion, HANDSHAKE, M_SET, M_SLOT, M_TAG, M_TRIPS, stepOf, TRIP } from "../base/mail.ts";
+import type { RequestTable } from "../base/request-table.ts";
+import type { LinePost } from "../lines/line-post.ts";
+import type { ChainCounts } from "../measure/chain-counts.ts";
+import type { IdleConnections } from "./idle-connections.ts";
 
 /** Where a step's logic runs, and its number of round trips to the order's data: 1 if it runs next to them. */
 interface StepLogic {

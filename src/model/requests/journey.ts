@@ -2,6 +2,13 @@ import type { Distribution } from "../../kernel/distribution.ts";
 import type { PrefetchReads } from "../../kernel/foresight.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { AccessLayer } from "../access/access-layer.ts";
+import type { AccessServer } from "../access/access-server.ts";
+import type { BlockingWorkers } from "../access/blocking-workers.ts";
+import type { RequestTable } from "../base/request-table.ts";
+import { FIRST_OWN, GRAB, OPEN, SEND, SHAKE, SHARE } from "../base/step.ts";
+import type { CarrierEntry } from "../carriers/carrier.ts";
+import { DIRECT_PATH } from "../carriers/direct-entry.ts";
 import type { ChainCounts } from "../measure/chain-counts.ts";
 import type { RequestCounts } from "../measure/step-counts.ts";
 import {
@@ -15,16 +22,9 @@ import {
   TOLD_LATER,
 } from "../measure/step-counts.ts";
 import type { Tallies } from "../measure/tallies.ts";
-import type { CarrierEntry } from "../carriers/carrier.ts";
-import { DIRECT_PATH } from "../carriers/direct-entry.ts";
-import type { AccessLayer } from "../access/access-layer.ts";
-import type { AccessServer } from "../access/access-server.ts";
-import type { BlockingWorkers } from "../access/blocking-workers.ts";
-import type { RequestTable } from "../base/request-table.ts";
 import type { Client } from "../traffic/client.ts";
 import { Attempts } from "./attempts.ts";
 import { BUSY_PAGE, DEGRADED_ANSWER, DroppedAnswers, ERROR_PAGE, FULL_ANSWER } from "./dropped-answers.ts";
-import { FIRST_OWN, GRAB, OPEN, SEND, SHAKE, SHARE } from "../base/step.ts";
 import type { Feed, NeededServices, StepWorkflow } from "./step-workflow.ts";
 import { FED_FORWARD_MAX_MS, NOT_REFUSED } from "./step-workflow.ts";
 

@@ -2,13 +2,6 @@ import type { Federation } from "../../kernel/federation.ts";
 import type { PrefetchReads } from "../../kernel/foresight.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import type { ChainCounts } from "../measure/chain-counts.ts";
-import type { RequestTable } from "../base/request-table.ts";
-import type { Crowd } from "../traffic/crowd.ts";
-import { CallChain, type CallChainParams, CallTrips } from "./call-trips.ts";
-import type { CampusGate } from "../sets/campus-gate.ts";
-import type { IdleConnections } from "./idle-connections.ts";
-import type { LinePost } from "../lines/line-post.ts";
 import type { Directory } from "../base/mail.ts";
 import {
   address,
@@ -47,10 +40,17 @@ import {
   TRIP_BACK,
   toRegion,
 } from "../base/mail.ts";
-import type { RemoteCalls } from "./remote-calls.ts";
-import type { SetCalls } from "../sets/set-calls.ts";
-import type { Showings } from "../red-packets/showings.ts";
+import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN, SEND, SHARE } from "../base/step.ts";
+import type { LinePost } from "../lines/line-post.ts";
+import type { ChainCounts } from "../measure/chain-counts.ts";
+import type { Showings } from "../red-packets/showings.ts";
+import type { CampusGate } from "../sets/campus-gate.ts";
+import type { SetCalls } from "../sets/set-calls.ts";
+import type { Crowd } from "../traffic/crowd.ts";
+import { CallChain, type CallChainParams, CallTrips } from "./call-trips.ts";
+import type { IdleConnections } from "./idle-connections.ts";
+import type { RemoteCalls } from "./remote-calls.ts";
 
 /**
  * A region's edge as a post office. Calls and answers between the region's access servers and sets are delivered directly.

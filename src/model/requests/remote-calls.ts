@@ -1,16 +1,16 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
-import type { Paths } from "../network/paths.ts";
+import { fromRegion, kindOf, M_DUE, SERVICE_CALL, SERVICE_REPLY, stepOf } from "../base/mail.ts";
+import { orderNumber } from "../base/order-number.ts";
+import type { LinePost } from "../lines/line-post.ts";
 import type { StreamLines } from "../lines/stream.ts";
+import type { Paths } from "../network/paths.ts";
 import type { WayAbroad } from "../services/crossings.ts";
 import type { LinkPlan } from "../services/graph.ts";
 import { TIMED_OUT } from "../services/link.ts";
 import { callNumber } from "../services/scattered.ts";
 import type { Services } from "../services/services.ts";
 import { CANCELS, DEGRADED, OUTSIDE } from "../services/tasks.ts";
-import type { LinePost } from "../lines/line-post.ts";
-import { fromRegion, kindOf, M_DUE, SERVICE_CALL, SERVICE_REPLY, stepOf } from "../base/mail.ts";
-import { orderNumber } from "../base/order-number.ts";
 
 /** Slots of requests are not negative, so those of calls from other districts cannot be mistaken for them. */
 const slotOf = (number: number): number => -1 - number;

@@ -1,12 +1,12 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { AccessServer } from "../access/access-server.ts";
+import type { RequestTable } from "../base/request-table.ts";
+import { FIRST_OWN } from "../base/step.ts";
 import { FAILED_SERVICE, REFUSED_BY_SERVICE } from "../measure/step-counts.ts";
 import { OK, REFUSED, TIMED_OUT } from "../services/link.ts";
 import type { Services } from "../services/services.ts";
-import type { AccessServer } from "../access/access-server.ts";
-import type { RequestTable } from "../base/request-table.ts";
 import type { Journey } from "./journey.ts";
-import { FIRST_OWN } from "../base/step.ts";
 import type { NeededServices } from "./step-workflow.ts";
 
 /** Parts that a caller of services needs. */

@@ -1,5 +1,5 @@
-import { type BreakerParams, CircuitBreaker } from "../overload/breaker.ts";
 import type { TimelineEntry, TimelineSink } from "../measure/timeline.ts";
+import { type BreakerParams, CircuitBreaker } from "../overload/breaker.ts";
 import type { Servers } from "./servers.ts";
 
 export interface BreakerTerms extends BreakerParams {

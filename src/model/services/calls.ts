@@ -1,11 +1,11 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
-import type { CircuitBreaker } from "../overload/breaker.ts";
-import type { TimelineSink } from "../measure/timeline.ts";
-import type { NamedDatabase } from "../databases/database.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
 import { setOfOrder } from "../base/order-number.ts";
+import type { NamedDatabase } from "../databases/database.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import type { CircuitBreaker } from "../overload/breaker.ts";
 import type { CallBreakers } from "./call-breakers.ts";
 import { type CallCache, NO_ENTRY } from "./call-cache.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";

@@ -1,8 +1,8 @@
 import { sum } from "d3-array";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import type { TimelineSink } from "../measure/timeline.ts";
 import type { NamedDatabase } from "../databases/database.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
 import type { LinkPlan } from "./graph.ts";
 import { Gauges } from "./levels.ts";
 import { ConnectionPool } from "./link.ts";

@@ -1,8 +1,8 @@
 import { pairs, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
-import { turnsOf } from "../network/step-function.ts";
 import type { StreamLines } from "../lines/stream.ts";
+import { turnsOf } from "../network/step-function.ts";
 import type { Calls } from "./calls.ts";
 import type { ServiceGraph } from "./graph.ts";
 import { LOST } from "./link.ts";

@@ -1,10 +1,10 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { WaitingLines } from "../../kernel/waiting-lines.ts";
+import { CallDeadlines } from "../base/call-deadlines.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import { Impairments } from "../network/impairments.ts";
 import { Client, RetryBudget } from "../traffic/client.ts";
-import { CallDeadlines } from "../base/call-deadlines.ts";
 import { CallBreakers } from "./call-breakers.ts";
 import { CallCache } from "./call-cache.ts";
 import type { LinkPlan } from "./graph.ts";

@@ -1,11 +1,11 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import { createOverloadControl } from "../overload/create-overload-control.ts";
-import type { Priorities } from "../overload/priorities.ts";
-import type { TimelineSink } from "../measure/timeline.ts";
+import { orderNumber } from "../base/order-number.ts";
 import type { DatabaseHost, NamedDatabase } from "../databases/database.ts";
 import { counterIncrease } from "../measure/part-series.ts";
-import { orderNumber } from "../base/order-number.ts";
+import type { TimelineSink } from "../measure/timeline.ts";
+import { createOverloadControl } from "../overload/create-overload-control.ts";
+import type { Priorities } from "../overload/priorities.ts";
 import { audit } from "./audit.ts";
 import { Autoscaler } from "./autoscaler.ts";
 import type { CallCache } from "./call-cache.ts";

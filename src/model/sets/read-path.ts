@@ -1,7 +1,7 @@
-import type { Cache } from "./cache.ts";
-import type { Workers } from "./database.ts";
 import type { RateLimit } from "../base/rate-limit.ts";
 import type { ReplicaGroup } from "../replicas/replica-group.ts";
+import type { Cache } from "./cache.ts";
+import type { Workers } from "./database.ts";
 
 /** Source of an answer. `shared`: an identical read in progress. `none`: no source answered. */
 export const READ_SOURCE = { cache: 0, backupCache: 1, replica: 2, primary: 3, shared: 4, none: 5 } as const;

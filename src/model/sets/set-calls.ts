@@ -1,7 +1,23 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import type { CalleeBreakers } from "../overload/callee-breakers.ts";
-import type { CalleeLevels } from "../overload/callee-levels.ts";
+import type { AccessRungs } from "../access/access-server.ts";
+import type { CallDeadlines } from "../base/call-deadlines.ts";
+import {
+  GIVEN_UP,
+  LATER,
+  levelsOf,
+  NONE_LEFT,
+  NOT_THERE,
+  OK,
+  PACKET_BUSY,
+  SET_BUSY,
+  UNAVAILABLE,
+  waitOf,
+} from "../base/mail.ts";
+import { setOfOrder } from "../base/order-number.ts";
+import type { RequestTable } from "../base/request-table.ts";
+import { FIRST_OWN, GRAB, SEND, SHAKE, SHARE } from "../base/step.ts";
+import type { Router } from "../masking/router.ts";
 import type { BlastCounts } from "../measure/blast-counts.ts";
 import {
   END_ANSWERED,
@@ -29,25 +45,9 @@ import {
   TOLD_LATER,
   WON,
 } from "../measure/step-counts.ts";
-import type { AccessRungs } from "../access/access-server.ts";
-import type { RequestTable } from "../base/request-table.ts";
-import type { Router } from "../masking/router.ts";
-import type { CallDeadlines } from "../base/call-deadlines.ts";
+import type { CalleeBreakers } from "../overload/callee-breakers.ts";
+import type { CalleeLevels } from "../overload/callee-levels.ts";
 import type { Journey } from "../requests/journey.ts";
-import {
-  GIVEN_UP,
-  LATER,
-  levelsOf,
-  NONE_LEFT,
-  NOT_THERE,
-  OK,
-  PACKET_BUSY,
-  SET_BUSY,
-  UNAVAILABLE,
-  waitOf,
-} from "../base/mail.ts";
-import { setOfOrder } from "../base/order-number.ts";
-import { FIRST_OWN, GRAB, SEND, SHAKE, SHARE } from "../base/step.ts";
 
 /** Parts and settings of a region's calls to sets. */
 interface SetCallsOptions {

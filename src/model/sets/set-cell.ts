@@ -1,23 +1,23 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { Pool } from "../base/pool.ts";
+import type { RateLimit } from "../base/rate-limit.ts";
 import type { Ladder } from "../degradation/ladder.ts";
 import type { OverloadControl } from "../overload/overload-control.ts";
 import type { Priorities } from "../overload/priorities.ts";
 import type { BackOffice } from "../queues/back-office.ts";
 import type { Book } from "../queues/book.ts";
-import type { OwnData } from "../requests/custom/own-data.ts";
-import type { Cache } from "./cache.ts";
-import type { LogFlush, Workers } from "./database.ts";
 import type { GrabEngine } from "../red-packets/storage/grab-engine.ts";
 import type { Ledger } from "../red-packets/storage/ledger.ts";
 import type { PacketStore } from "../red-packets/storage/packet-store.ts";
-import type { Pool } from "../base/pool.ts";
-import type { RateLimit } from "../base/rate-limit.ts";
-import type { ReadPath } from "./read-path.ts";
 import type { ReplicaGroup } from "../replicas/replica-group.ts";
-import { Sessions } from "./sessions.ts";
 import { type Recorder, Staleness } from "../replicas/staleness.ts";
+import type { OwnData } from "../requests/custom/own-data.ts";
+import type { Cache } from "./cache.ts";
+import type { LogFlush, Workers } from "./database.ts";
 import type { GrayFailures } from "./gray-failures.ts";
+import type { ReadPath } from "./read-path.ts";
+import { Sessions } from "./sessions.ts";
 
 /** Parts that a rung of the ladder can give up. */
 type LadderFeature = "avatars" | "details" | "lists" | "credit" | "share" | "open" | "grab";

@@ -1,10 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { PrefetchReads } from "../../kernel/foresight.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
-import type { SetWork, Visit } from "../requests/custom/set-work.ts";
-import type { SetCell } from "./set-cell.ts";
-import type { PacketStore } from "../red-packets/storage/packet-store.ts";
-import type { FanOut } from "../red-packets/fan-out.ts";
 import {
   address,
   callOf,
@@ -27,8 +23,12 @@ import {
   stepOf,
 } from "../base/mail.ts";
 import { packetOfOrder } from "../base/order-number.ts";
-import type { SetService } from "./set-service.ts";
 import { FIRST_OWN, GRAB, OPEN, SHARE } from "../base/step.ts";
+import type { FanOut } from "../red-packets/fan-out.ts";
+import type { PacketStore } from "../red-packets/storage/packet-store.ts";
+import type { SetWork, Visit } from "../requests/custom/set-work.ts";
+import type { SetCell } from "./set-cell.ts";
+import type { SetService } from "./set-service.ts";
 
 /** A call without an answer yet: the caller's region, request and tag. */
 interface Waiting {

@@ -1,10 +1,4 @@
 import type { Simulation } from "../../kernel/simulation.ts";
-import type { SetCell } from "./set-cell.ts";
-import { drawAmountFen } from "../red-packets/storage/amount.ts";
-import type { GrabOutcome } from "../red-packets/storage/grab-engine.ts";
-import { GRAB_OUTCOME } from "../red-packets/storage/grab-engine.ts";
-import type { ReadSource } from "./read-path.ts";
-import { READ_SOURCE } from "./read-path.ts";
 import {
   GIVEN_UP,
   LATER,
@@ -20,6 +14,12 @@ import {
 } from "../base/mail.ts";
 import { orderNumber, packetOfOrder, userOfMember } from "../base/order-number.ts";
 import { GRAB, OPEN, SEND, SHAKE } from "../base/step.ts";
+import { drawAmountFen } from "../red-packets/storage/amount.ts";
+import type { GrabOutcome } from "../red-packets/storage/grab-engine.ts";
+import { GRAB_OUTCOME } from "../red-packets/storage/grab-engine.ts";
+import type { ReadSource } from "./read-path.ts";
+import { READ_SOURCE } from "./read-path.ts";
+import type { SetCell } from "./set-cell.ts";
 
 /** A call that waits in a database, and when it came in [ms]. */
 interface PendingCall {

@@ -1,5 +1,4 @@
 import { MESSAGE_FIELDS } from "../../kernel/inbox.ts";
-import type { Line } from "../lines/line.ts";
 import {
   CALL,
   fromRegion,
@@ -23,8 +22,9 @@ import {
   toRegion,
   UNAVAILABLE,
 } from "../base/mail.ts";
-import type { World } from "../world.ts";
+import type { Line } from "../lines/line.ts";
 import { around } from "../measure/around.ts";
+import type { World } from "../world.ts";
 import { addTraceEvent, addTraceSpan, type Draft, type DraftOf } from "./story-book.ts";
 
 /** Meaning of a set's answer, by status. */

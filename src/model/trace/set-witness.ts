@@ -1,12 +1,12 @@
 import type { IdcDistrict } from "../assembly/idc-district.ts";
-import { KEEP, LOGIC, PUBLISH, TAKE } from "../requests/custom/program.ts";
-import type { SetCell } from "../sets/set-cell.ts";
-import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
-import { READ_SOURCE, type ReadSource } from "../sets/read-path.ts";
 import { fromRegion, LATER, M_SLOT, M_TAG, PENDING, UNAVAILABLE } from "../base/mail.ts";
+import { around } from "../measure/around.ts";
+import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
+import { KEEP, LOGIC, PUBLISH, TAKE } from "../requests/custom/program.ts";
+import { READ_SOURCE, type ReadSource } from "../sets/read-path.ts";
+import type { SetCell } from "../sets/set-cell.ts";
 import { callNumber } from "../sets/set-service.ts";
 import type { World } from "../world.ts";
-import { around } from "../measure/around.ts";
 import {
   addTraceEvent,
   addTraceSpan,

@@ -1,5 +1,5 @@
-import type { RegionEdge } from "../assembly/region-edge.ts";
 import type { AccessServer } from "../access/access-server.ts";
+import type { RegionEdge } from "../assembly/region-edge.ts";
 import { around } from "../measure/around.ts";
 import { addTraceEvent, addTraceSpan, type Draft, msText, type Turn } from "./story-book.ts";
 

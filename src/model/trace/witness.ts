@@ -1,12 +1,12 @@
-import { DEGRADED, FAILURES, OUTCOMES, REFUSERS, type RequestCounts } from "../measure/step-counts.ts";
-import { ACCESS_TYPES } from "../carriers/access-type.ts";
-import { accessOf, pathOf } from "../carriers/path-mix.ts";
-import { OK } from "../services/link.ts";
-import { OUTSIDE } from "../services/tasks.ts";
 import { packetOfOrder, setOfOrder } from "../base/order-number.ts";
 import { FIRST_OWN, SEND, SHAKE } from "../base/step.ts";
-import type { World } from "../world.ts";
+import { ACCESS_TYPES } from "../carriers/access-type.ts";
+import { accessOf, pathOf } from "../carriers/path-mix.ts";
 import { around } from "../measure/around.ts";
+import { DEGRADED, FAILURES, OUTCOMES, REFUSERS, type RequestCounts } from "../measure/step-counts.ts";
+import { OK } from "../services/link.ts";
+import { OUTSIDE } from "../services/tasks.ts";
+import type { World } from "../world.ts";
 import { MailWitness } from "./mail-witness.ts";
 import { watchSets } from "./set-witness.ts";
 import {

@@ -1,7 +1,7 @@
 import { fateText, mixAnswer, mixTable, mixText } from "../../findings/capacity/mix-words.ts";
 import { partText } from "../../findings/capacity/size-words.ts";
-import { amountText, costText } from "../../result/schema/bill.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
+import { amountText, costText } from "../../result/schema/bill.ts";
 import { html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";

@@ -1,8 +1,8 @@
 import { sharesOfLimit } from "../../findings/capacity/budget-used.ts";
 import { busyText, missAt, numbersOf, valueTexts } from "../../findings/capacity/search-words.ts";
 import { goalsText } from "../../findings/run/verdict-text.ts";
-import { costText } from "../../result/schema/bill.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { costText } from "../../result/schema/bill.ts";
 import { capitalised } from "../../result/text/message.ts";
 import type { Markup } from "../markup.ts";
 import { share } from "../words.ts";

@@ -1,5 +1,10 @@
 import type { Answer } from "../../result/schema/answer.ts";
-import { type GateVerdict, isAccepted, type JudgedGate, notJudgedText } from "../../result/schema/gate-verdict.ts";
+import {
+  type GateVerdict,
+  isAccepted,
+  type JudgedGate,
+  notJudgedText,
+} from "../../result/schema/gate-verdict.ts";
 import { shorten } from "../safe-text.ts";
 import { counted, listText } from "../words.ts";
 

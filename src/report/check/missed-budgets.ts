@@ -1,6 +1,6 @@
+import type { Result } from "../../result/result.ts";
 import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaults.ts";
 import { NO_PROOF, type Seen } from "../../result/schema/miss.ts";
-import type { Result } from "../../result/result.ts";
 import { runAmongText, seedOptionText } from "../../result/text/seed-text.ts";
 import { type BudgetVerdict, budgetWords } from "../../result/text/verdict-table.ts";
 import { confidenceIntervalText } from "../../result/text/verdict-text.ts";

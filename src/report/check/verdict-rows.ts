@@ -1,11 +1,11 @@
 import { groups } from "d3-array";
-import { acceptLines } from "../../result/text/accept-entry.ts";
 import { defaultLines } from "../../result/schema/deciding-defaults.ts";
-import { failuresByRule, gateDetails, gateState } from "../../result/text/gate-text.ts";
 import type { JudgedGate } from "../../result/schema/gate-verdict.ts";
 import { MISS_LABELS, rowText, type Seen } from "../../result/schema/miss.ts";
-import type { Tone } from "../../result/text/report-table.ts";
 import { assumptionLines } from "../../result/schema/verdict-assumption.ts";
+import { acceptLines } from "../../result/text/accept-entry.ts";
+import { failuresByRule, gateDetails, gateState } from "../../result/text/gate-text.ts";
+import type { Tone } from "../../result/text/report-table.ts";
 import {
   type BudgetVerdict,
   budgetWords,

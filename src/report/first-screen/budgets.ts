@@ -1,7 +1,5 @@
 import { smallestOf } from "../../findings/causes/context.ts";
-import type { Finding, FindingOf } from "../../findings/run/finding.ts";
 import { aloneText } from "../../findings/first-screen/alone-text.ts";
-import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
 import {
   budgetIdOf,
   figureOfGoal,
@@ -9,7 +7,13 @@ import {
   goalWords,
   isClaim,
 } from "../../findings/first-screen/budget-words.ts";
+import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
+import type { Finding, FindingOf } from "../../findings/run/finding.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { countText, percentText } from "../../result/number-text.ts";
+import { scenarioList, textMember } from "../../result/resolved.ts";
+import type { Goal, Result } from "../../result/result.ts";
+import { passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import {
   constant,
   countAt,
@@ -20,10 +24,6 @@ import {
   sumAt,
   withText,
 } from "../../result/text/message.ts";
-import { countText, percentText } from "../../result/number-text.ts";
-import { scenarioList, textMember } from "../../result/resolved.ts";
-import type { Goal, Result } from "../../result/result.ts";
-import { passAssumptionText } from "../../result/schema/verdict-assumption.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { sentence } from "../sentence.ts";

@@ -1,5 +1,5 @@
-import { findingsOf } from "../../findings/run/findings.ts";
 import { explanationOf } from "../../findings/form/form.ts";
+import { findingsOf } from "../../findings/run/findings.ts";
 import { answerHeader } from "../answer.ts";
 import { html, type Markup } from "../markup.ts";
 import { withGoalStrips } from "../missed/budget-strip.ts";

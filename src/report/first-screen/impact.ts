@@ -2,10 +2,10 @@ import { approximateCountIn, countIn, percent } from "../../findings/form/cells.
 import { brief } from "../../findings/form/form.ts";
 import { type Harm, harmCount, harmsOf, isFew } from "../../findings/form/impact.ts";
 import { isMissRow } from "../../findings/form/miss-rows.ts";
-import type { Explanation, Line } from "../../result/schema/form.ts";
-import { dividedBy, msg, type Sentence } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
+import type { Explanation, Line } from "../../result/schema/form.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { dividedBy, msg, type Sentence } from "../../result/text/message.ts";
 import { linesMarkup, notesMarkup } from "../form-markup.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";

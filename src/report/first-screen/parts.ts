@@ -3,6 +3,16 @@ import { commandOn, nextQuestion } from "../../findings/first-screen/next-questi
 import { familyWord, partLabel, placeName } from "../../findings/first-screen/words.ts";
 import { queueLagOf } from "../../findings/form/reactions.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
+import { durationText, percentText } from "../../result/number-text.ts";
+import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
+import type { PartKind } from "../../result/parts/kinds.ts";
+import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
+import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
+import { outOfConnections } from "../../result/parts/refused-connections.ts";
+import { scenarioValue, shardsIn } from "../../result/resolved.ts";
+import type { Result } from "../../result/result.ts";
+import { serversOf } from "../../result/servers.ts";
+import { hasPackets } from "../../result/steps.ts";
 import { listText } from "../../result/text/listed.ts";
 import {
   capitalised,
@@ -14,16 +24,6 @@ import {
   times,
   withText,
 } from "../../result/text/message.ts";
-import { durationText, percentText } from "../../result/number-text.ts";
-import { type Headroom, hasNoHeadroom, isGrowing } from "../../result/parts/headroom.ts";
-import type { PartKind } from "../../result/parts/kinds.ts";
-import { defaultLimits, usedWithoutLimit } from "../../result/parts/needs.ts";
-import { FULL, wasSaturated } from "../../result/parts/part-loads.ts";
-import { outOfConnections } from "../../result/parts/refused-connections.ts";
-import { scenarioValue, shardsIn } from "../../result/resolved.ts";
-import type { Result } from "../../result/result.ts";
-import { serversOf } from "../../result/servers.ts";
-import { hasPackets } from "../../result/steps.ts";
 import { html, type Markup } from "../markup.ts";
 import { rooms } from "../sections/capacity.ts";
 import { sentence } from "../sentence.ts";

@@ -3,6 +3,10 @@ import { timesOf, timeText } from "../../findings/first-screen/at-servers.ts";
 import { requestNoun } from "../../findings/first-screen/words.ts";
 import { countIn, percent } from "../../findings/form/cells.ts";
 import { REPORTED_MIN, windowsOf } from "../../result/derived/loss-windows.ts";
+import { lostIn, unansweredRequests } from "../../result/derived/unanswered.ts";
+import { percentText } from "../../result/number-text.ts";
+import type { Result, Step } from "../../result/result.ts";
+import { usedSteps } from "../../result/steps.ts";
 import {
   capitaliseSentence,
   constant,
@@ -13,10 +17,6 @@ import {
   sumAt,
   withText,
 } from "../../result/text/message.ts";
-import { percentText } from "../../result/number-text.ts";
-import type { Result, Step } from "../../result/result.ts";
-import { usedSteps } from "../../result/steps.ts";
-import { lostIn, unansweredRequests } from "../../result/derived/unanswered.ts";
 import { html, type Markup } from "../markup.ts";
 import { sentence } from "../sentence.ts";
 import { tableMarkup } from "../table-markup.ts";

@@ -1,8 +1,8 @@
 import { ticks } from "d3-array";
-import { clockText } from "../../result/text/clock-text.ts";
 import type { Prediction, Wait } from "../../result/measured/prediction.ts";
 import { durationText, rateText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
+import { clockText } from "../../result/text/clock-text.ts";
 import { html, type Markup, raw, swatch } from "../markup.ts";
 
 /** The sizes of the picture on a desk and on a phone. Text has the same size on both [px]. */

@@ -1,9 +1,9 @@
 import { group, max, mean, sum } from "d3-array";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
+import { unansweredForChart } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { stepsOf } from "../../result/steps.ts";
-import { unansweredForChart } from "../../result/derived/unanswered.ts";
 import type { Condition } from "./condition.ts";
 import type { MapArrow, MapNode } from "./diagram.ts";
 import { faultConditions, regionOfSet, setNames } from "./faults.ts";

@@ -1,6 +1,6 @@
-import { endsOf } from "../../findings/moments/moment.ts";
 import { isUnusedSet } from "../../findings/first-screen/failover-text.ts";
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
+import { endsOf } from "../../findings/moments/moment.ts";
 import { type EventWithFacts, withFacts } from "../../result/derived/event-facts.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";

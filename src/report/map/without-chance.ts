@@ -1,6 +1,6 @@
 import { LOSS_SHARES } from "../../result/derived/losses.ts";
-import type { Result } from "../../result/result.ts";
 import { significant } from "../../result/derived/significance.ts";
+import type { Result } from "../../result/result.ts";
 import type { Load } from "./figures.ts";
 
 /** A smaller count of simulated events is within twice its error of none. */

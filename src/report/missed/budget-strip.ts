@@ -1,11 +1,11 @@
 import { extent, greatest } from "d3-array";
 import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
 import { goalsWithMiss, missRows } from "../../findings/form/miss-rows.ts";
+import type { Goal, Result } from "../../result/result.ts";
+import { MISS_LABELS, type MissCurve } from "../../result/schema/miss.ts";
+import type { Span } from "../../result/span.ts";
 import { figureText, limitText, roughFigureText, sliceText } from "../../result/text/figure-text.ts";
 import type { Sentence } from "../../result/text/message.ts";
-import { MISS_LABELS, type MissCurve } from "../../result/schema/miss.ts";
-import type { Goal, Result } from "../../result/result.ts";
-import type { Span } from "../../result/span.ts";
 import type { RunStrips } from "../strips/choose.ts";
 import type { Column, Fact, Lane, Strip } from "../strips/strip.ts";
 import { withNbsp } from "../words.ts";

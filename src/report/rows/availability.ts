@@ -1,12 +1,19 @@
 import { max, range, sum } from "d3-array";
 import { countIn } from "../../findings/form/cells.ts";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
-import { dividedBy, plus, type Sentence, type SourcedNumber, sumAt, withText } from "../../result/text/message.ts";
+import { unansweredForChart, unansweredRequests } from "../../result/derived/unanswered.ts";
 import { countText, factorText, percentText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { usedSteps } from "../../result/steps.ts";
-import { unansweredForChart, unansweredRequests } from "../../result/derived/unanswered.ts";
+import {
+  dividedBy,
+  plus,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../../result/text/message.ts";
 import { html } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { lengthMs } from "../strips/columns.ts";

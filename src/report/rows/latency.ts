@@ -1,10 +1,10 @@
 import { count, extent } from "d3-array";
 import { answersMin } from "../../result/measured/simulated-figure.ts";
-import { type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Result, Step } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { usedSteps } from "../../result/steps.ts";
+import { type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { html } from "../markup.ts";
 import type { View } from "../view.ts";
 import { inPartWindows, otherRunKeys, otherRuns, peakOf, topOf } from "./curves.ts";

@@ -1,10 +1,10 @@
 import { groups } from "d3-array";
 import { countIn } from "../../findings/form/cells.ts";
-import { maxAt, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { hasPackets } from "../../result/steps.ts";
+import { maxAt, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { html } from "../markup.ts";
 import type { View } from "../view.ts";
 import { duration } from "../words.ts";

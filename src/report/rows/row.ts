@@ -1,6 +1,6 @@
-import type { Sentence } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
+import type { Sentence } from "../../result/text/message.ts";
 import type { Markup } from "../markup.ts";
 
 /** A value for each window from `fromMs` on; null without a sample. */

@@ -1,7 +1,7 @@
 import { groups } from "d3-array";
-import { plainText } from "../../result/text/message.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
+import { plainText } from "../../result/text/message.ts";
 import type { Clock } from "../clock.ts";
 import { textWidth } from "../first-screen/text-width.ts";
 import { html, type Markup, percent, swatch } from "../markup.ts";

@@ -1,5 +1,7 @@
 import { aloneText } from "../../findings/first-screen/alone-text.ts";
 import { commandOn } from "../../findings/first-screen/next-question.ts";
+import { scenarioList } from "../../result/resolved.ts";
+import type { Goal } from "../../result/result.ts";
 import { figureText, limitText, sliceText } from "../../result/text/figure-text.ts";
 import {
   type FormattedNumber,
@@ -10,8 +12,6 @@ import {
   withTimeText,
 } from "../../result/text/message.ts";
 import { firstRows, type ReportTable, type Tone } from "../../result/text/report-table.ts";
-import { scenarioList } from "../../result/resolved.ts";
-import type { Goal } from "../../result/result.ts";
 import { verdictDetails, verdictTable } from "../../result/text/verdict-table.ts";
 import { html, type Markup } from "../markup.ts";
 import { folded, tableMarkup } from "../table-markup.ts";

@@ -1,11 +1,11 @@
-import { partsText } from "../../findings/moments/faults.ts";
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { ownFaultName } from "../../findings/first-screen/fault-words.ts";
+import { partsText } from "../../findings/moments/faults.ts";
+import { durationText } from "../../result/number-text.ts";
+import type { Incident, Result } from "../../result/result.ts";
 import { cellAt, memberTable } from "../../result/text/member-table.ts";
 import { msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
-import { durationText } from "../../result/number-text.ts";
 import type { ReportCell } from "../../result/text/report-table.ts";
-import type { Incident, Result } from "../../result/result.ts";
 import { badges } from "../first-screen/badges.ts";
 import { html, type Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";

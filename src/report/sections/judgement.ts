@@ -1,8 +1,8 @@
 import { titleOf } from "../../findings/form/title.ts";
 import { judgementOf } from "../../findings/judgement.ts";
-import { msg, plainText, type Sentence } from "../../result/text/message.ts";
 import type { Result, Step } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
+import { msg, plainText, type Sentence } from "../../result/text/message.ts";
 import { shorten } from "../safe-text.ts";
 import type { View } from "../view.ts";
 

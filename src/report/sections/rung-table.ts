@@ -1,8 +1,8 @@
 import { sort } from "d3-array";
 import { countIn } from "../../findings/form/cells.ts";
+import { countText } from "../../result/number-text.ts";
 import { cellAt, membersAt, memberTable } from "../../result/text/member-table.ts";
 import { sumAt } from "../../result/text/message.ts";
-import { countText } from "../../result/number-text.ts";
 import { html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";

@@ -1,7 +1,7 @@
 import { titleOf } from "../../findings/form/title.ts";
-import { plainText } from "../../result/text/message.ts";
 import type { Step } from "../../result/result.ts";
 import { hasPackets, stepsOf } from "../../result/steps.ts";
+import { plainText } from "../../result/text/message.ts";
 import type { Markup } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";

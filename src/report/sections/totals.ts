@@ -1,11 +1,11 @@
 import { countIn } from "../../findings/form/cells.ts";
+import { countText, durationText, moneyText } from "../../result/number-text.ts";
+import { hasScaling } from "../../result/resolved.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
+import { hasPackets } from "../../result/steps.ts";
 import { membersAt, memberTable, schemaTable } from "../../result/text/member-table.ts";
 import { msg, sumAt, withText } from "../../result/text/message.ts";
-import { countText, durationText, moneyText } from "../../result/number-text.ts";
 import { firstRows, type ReportTable } from "../../result/text/report-table.ts";
-import { hasScaling } from "../../result/resolved.ts";
-import { hasPackets } from "../../result/steps.ts";
 import { html, type Markup } from "../markup.ts";
 import { rightAgain } from "../right-again.ts";
 import { resultFigure, sentence, warmUp } from "../sentence.ts";

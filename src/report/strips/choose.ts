@@ -1,13 +1,13 @@
 import { max, sort, sum } from "d3-array";
+import { budgetOf, figureOfGoal } from "../../findings/first-screen/budget-words.ts";
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultId } from "../../findings/first-screen/fault-words.ts";
-import { budgetOf, figureOfGoal } from "../../findings/first-screen/budget-words.ts";
 import { faultHarmsOf } from "../../findings/form/fault-impacts.ts";
 import { incidentsOf } from "../../findings/form/reactions.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { plainText } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { plainText } from "../../result/text/message.ts";
 import { breakerStrips } from "./kinds/breakers.ts";
 import { databaseStrips, leaderStrips } from "./kinds/failover.ts";
 import { lagStrips } from "./kinds/lag.ts";

@@ -1,7 +1,7 @@
 import { max, min, range, sort, sum } from "d3-array";
 import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
-import { capitalised, plainText, type Sentence } from "../../result/text/message.ts";
 import type { Span } from "../../result/span.ts";
+import { capitalised, plainText, type Sentence } from "../../result/text/message.ts";
 import { textWidth } from "../first-screen/text-width.ts";
 import { type Box, type LaneShape, shareOf } from "./shapes.ts";
 import type { Label, Tone } from "./strip.ts";

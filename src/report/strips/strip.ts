@@ -1,7 +1,7 @@
 import type { FaultGroup } from "../../findings/first-screen/fault-groups.ts";
-import type { FormattedNumber, Sentence } from "../../result/text/message.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import type { FormattedNumber, Sentence } from "../../result/text/message.ts";
 
 /** What a colour means, in the order in which areas are stacked. */
 export const TONES = ["context", "served", "degraded", "late", "lost", "waiting"] as const;

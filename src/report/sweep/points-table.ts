@@ -1,6 +1,6 @@
+import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { figureText } from "../../result/text/figure-text.ts";
 import type { ReportTable } from "../../result/text/report-table.ts";
-import type { SweepResult } from "../../result/sweep/sweep-result.ts";
 import { clip } from "../../result/text/terminal-text.ts";
 import { bestPoint } from "./best-point.ts";
 

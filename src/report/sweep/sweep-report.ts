@@ -1,6 +1,6 @@
 import { extent } from "d3-array";
-import { firstRows } from "../../result/text/report-table.ts";
 import type { SweepResult } from "../../result/sweep/sweep-result.ts";
+import { firstRows } from "../../result/text/report-table.ts";
 import { startDrawing } from "../drawing/draw.ts";
 import { drawnFigure } from "../drawing/figure.ts";
 import { html } from "../markup.ts";

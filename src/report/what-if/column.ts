@@ -1,10 +1,10 @@
 import { titleOf } from "../../findings/form/title.ts";
 import { judgementOf } from "../../findings/judgement.ts";
-import { figureText, limitText } from "../../result/text/figure-text.ts";
-import { plainText } from "../../result/text/message.ts";
 import { percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { stepsOf } from "../../result/steps.ts";
+import { figureText, limitText } from "../../result/text/figure-text.ts";
+import { plainText } from "../../result/text/message.ts";
 
 /** A figure of a run in a table that compares runs. */
 interface Cell {

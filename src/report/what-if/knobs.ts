@@ -2,11 +2,11 @@ import { groups } from "d3-array";
 import { type FaultGroup, faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultWordsIn } from "../../findings/first-screen/fault-words.ts";
 import { incidentsOf } from "../../findings/form/reactions.ts";
-import { capitalised } from "../../result/text/message.ts";
 import { hasNoHeadroom } from "../../result/parts/headroom.ts";
 import { withName } from "../../result/parts/kinds.ts";
 import type { Result } from "../../result/result.ts";
 import { writtenKey } from "../../result/service-key.ts";
+import { capitalised } from "../../result/text/message.ts";
 import { rooms } from "../sections/capacity.ts";
 import type { View } from "../view.ts";
 

@@ -1,6 +1,6 @@
-import { aboutFile, commandText } from "../../result/text/command-text.ts";
 import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
+import { aboutFile, commandText } from "../../result/text/command-text.ts";
 import type { WhatIfAssets } from "../assets.ts";
 import type { Clock } from "../clock.ts";
 import { hashSource, html, jsonForScript, type Markup, raw, SCRIPT_END } from "../markup.ts";

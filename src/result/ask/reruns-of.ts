@@ -1,7 +1,7 @@
 import { olderRerunText } from "../json/older-reruns.ts";
+import type { Result } from "../result.ts";
 import type { People } from "../schema/people.ts";
 import type { Rerun } from "../schema/reruns.ts";
-import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
 import type { AskResult } from "./asked.ts";
 import { suspectsText } from "./suspects-text.ts";

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { billSchema } from "../schema/bill.ts";
 import { needSchema } from "../parts/need.ts";
+import { billSchema } from "../schema/bill.ts";
 import { demandSchema } from "./demand.ts";
 
 const positive = z.number().positive();

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { brokenPlaces } from "../json/broken-places.ts";
 import { FIGURE_UNITS } from "../figures/figure.ts";
+import { brokenPlaces } from "../json/broken-places.ts";
 import { parseJson } from "../json/parse-json.ts";
 
 export const BASELINE_FORMAT = "hongbao-baseline";

@@ -1,8 +1,8 @@
-import { clockText } from "../text/clock-text.ts";
 import { fullAt } from "../parts/full-at.ts";
 import { headroomByPart, headroomFactor } from "../parts/headroom.ts";
 import { kindText, type PartKind } from "../parts/kinds.ts";
 import type { Result } from "../result.ts";
+import { clockText } from "../text/clock-text.ts";
 import { type Cell, type Table, tableOf } from "./table.ts";
 
 /** Figures of the whole run for single parts. Tables without rows are left out. */

@@ -1,6 +1,6 @@
-import { clockText } from "../text/clock-text.ts";
 import type { Result } from "../result.ts";
 import { stepsOf } from "../steps.ts";
+import { clockText } from "../text/clock-text.ts";
 import type { Cell, Table } from "./table.ts";
 
 /** The results of each step's requests, with a row for each window and step, in real-world units. */

@@ -1,8 +1,8 @@
 import { attemptSeries } from "../derived/attempt-series.ts";
-import { clockText } from "../text/clock-text.ts";
 import { countsOf } from "../derived/counts.ts";
 import type { Quantiles, Result, Step, StepCounts } from "../result.ts";
 import { hasPackets, stepsOf } from "../steps.ts";
+import { clockText } from "../text/clock-text.ts";
 import { header, unitOf } from "./header.ts";
 import { partTotalsTables } from "./part-totals.ts";
 import { stepsTable } from "./steps.ts";

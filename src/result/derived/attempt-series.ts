@@ -1,5 +1,5 @@
-import type { Attempts } from "../schema/attempts.ts";
 import type { Result } from "../result.ts";
+import type { Attempts } from "../schema/attempts.ts";
 
 type Metrics = Result["series"]["parts"][string][string];
 

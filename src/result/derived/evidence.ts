@@ -1,8 +1,8 @@
 import type { Caveat } from "../figures/figure.ts";
-import type { People } from "../schema/people.ts";
-import { peopleOf } from "./people-of.ts";
 import type { Goal, Result } from "../result.ts";
+import type { People } from "../schema/people.ts";
 import type { Evidence, GoalEvidence } from "../schema/trials.ts";
+import { peopleOf } from "./people-of.ts";
 
 type Verdict = Pick<Goal, "id" | "value" | "min" | "max" | "isKept" | "unsettled">;
 

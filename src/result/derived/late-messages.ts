@@ -1,9 +1,9 @@
 import { budgetFigure } from "../figures/budget-figures.ts";
-import { REPORTED_MIN } from "./loss-windows.ts";
-import { plus, type SourcedNumber, sumAt } from "../text/message.ts";
 import { scenarioList, scenarioValue, textMember } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
+import { plus, type SourcedNumber, sumAt } from "../text/message.ts";
+import { REPORTED_MIN } from "./loss-windows.ts";
 
 /** Whether enough simulated credits were late or missing to report it. */
 export function hasLateCredits({ money, scale }: Result): boolean {

@@ -1,11 +1,11 @@
 import { sum } from "d3-array";
-import { LONG_MS, windowsWithLosses } from "./loss-windows.ts";
-import { pathText, plus, type SourcedNumber, sumAt } from "../text/message.ts";
-import type { People } from "../schema/people.ts";
 import { scenarioList, textMember } from "../resolved.ts";
 import type { HistogramJson, Result, Step } from "../result.ts";
-import { isClearlyMore } from "./significance.ts";
+import type { People } from "../schema/people.ts";
 import { stepsOf } from "../steps.ts";
+import { pathText, plus, type SourcedNumber, sumAt } from "../text/message.ts";
+import { LONG_MS, windowsWithLosses } from "./loss-windows.ts";
+import { isClearlyMore } from "./significance.ts";
 
 export function peopleOf(result: Result): People {
   const { totals, money, books = {}, items = {} } = result;

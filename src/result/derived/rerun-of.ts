@@ -1,7 +1,7 @@
-import { evidenceOf, judgedRun } from "./evidence.ts";
-import type { Rerun } from "../schema/reruns.ts";
 import type { Result } from "../result.ts";
+import type { Rerun } from "../schema/reruns.ts";
 import { coreStepsOf, hasPackets, stepsOf } from "../steps.ts";
+import { evidenceOf, judgedRun } from "./evidence.ts";
 import { unansweredForChart, unansweredRequests } from "./unanswered.ts";
 
 /** Summary of another run, to chart next to this one. */

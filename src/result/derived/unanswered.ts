@@ -1,5 +1,5 @@
-import { plus, type SourcedNumber, sumAt } from "../text/message.ts";
 import type { Result, Step } from "../result.ts";
+import { plus, type SourcedNumber, sumAt } from "../text/message.ts";
 
 /**
  * Requests without an answer: refused, failed, or still waiting when the run ended.

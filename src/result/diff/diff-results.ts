@@ -1,5 +1,5 @@
-import type { LabResult } from "../lab/lab-result.ts";
 import { type ScenarioChange, scenarioChanges } from "../compare/scenario-changes.ts";
+import type { LabResult } from "../lab/lab-result.ts";
 import { isJsonRecord } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { simulationHash } from "../simulation-hash.ts";

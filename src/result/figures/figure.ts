@@ -1,8 +1,8 @@
 import { z } from "zod";
 import { needSchema } from "../parts/need.ts";
 import { peopleSchema } from "../schema/people.ts";
-import type { Span } from "../span.ts";
 import { assumesSchema } from "../schema/verdict-assumption.ts";
+import type { Span } from "../span.ts";
 import { metricNotesShape } from "./metric-notes.ts";
 
 /**

@@ -1,5 +1,5 @@
-import { timesText } from "../text/figure-text.ts";
 import { percentText } from "../../result/number-text.ts";
+import { timesText } from "../text/figure-text.ts";
 import type { ReportTable } from "../text/report-table.ts";
 import { clip } from "../text/terminal-text.ts";
 import type { LabAdvice, LabResult } from "./lab-result.ts";

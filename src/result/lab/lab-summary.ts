@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
+import { countText, durationText, percentText } from "../../result/number-text.ts";
 import type { Answer } from "../schema/answer.ts";
 import { listText } from "../text/listed.ts";
-import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { terminalTable } from "../text/terminal-table.ts";
 import { clip } from "../text/terminal-text.ts";
 import { adviceTable } from "./advice-table.ts";

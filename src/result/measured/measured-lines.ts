@@ -1,6 +1,6 @@
+import { countText, durationText, percentText, rateText } from "../number-text.ts";
 import { timeOfDay } from "../text/clock-text.ts";
 import { relativeText } from "../text/figure-text.ts";
-import { countText, durationText, percentText, rateText } from "../number-text.ts";
 import type { ReportTable } from "../text/report-table.ts";
 import { terminalTable } from "../text/terminal-table.ts";
 import { clip } from "../text/terminal-text.ts";

@@ -1,11 +1,11 @@
-import { attemptSeries } from "../derived/attempt-series.ts";
 import { unitOf } from "../csv/header.ts";
+import { attemptSeries } from "../derived/attempt-series.ts";
 import { lastPartWindow } from "../derived/last-window.ts";
-import { nearest } from "../text/nearest.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result, Step } from "../result.ts";
 import { serversOf } from "../servers.ts";
 import { stepsOf } from "../steps.ts";
+import { nearest } from "../text/nearest.ts";
 import { type KnownQuantiles, mergedQuantile } from "./merged-quantile.ts";
 
 /** A simulated figure over time, by the name that a measurement uses. */

@@ -1,7 +1,7 @@
 import { withFacts } from "../derived/event-facts.ts";
-import { maxAt, type SourcedNumber } from "../text/message.ts";
 import { shardsIn } from "../resolved.ts";
 import type { Result } from "../result.ts";
+import { maxAt, type SourcedNumber } from "../text/message.ts";
 import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "./headroom.ts";
 import type { PartKind } from "./kinds.ts";
 import { FULL, type PartLoad } from "./part-loads.ts";

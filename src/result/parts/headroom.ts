@@ -1,9 +1,9 @@
 import { mean as meanOf } from "d3-array";
 import { lastPartWindow } from "../derived/last-window.ts";
-import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../text/message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
 import { hasPackets } from "../steps.ts";
+import { constant, dividedBy, type SourcedNumber, sumAt, times } from "../text/message.ts";
 import { allowedLagMs, FULL, type PartLoad, partLoads } from "./part-loads.ts";
 
 /** Windows of parts, as a half-open range. */

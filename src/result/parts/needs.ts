@@ -1,7 +1,15 @@
-import { constant, joined, msg, type Sentence, type SourcedNumber, sumAt, withText } from "../text/message.ts";
 import { countText, durationText } from "../number-text.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
+import {
+  constant,
+  joined,
+  msg,
+  type Sentence,
+  type SourcedNumber,
+  sumAt,
+  withText,
+} from "../text/message.ts";
 import type { Need } from "./need.ts";
 
 /** Words for a need: "the database handles 900 writes a second", "it would have to handle 90,000 writes a second". */

@@ -1,7 +1,7 @@
 import { REPORTED_MIN, REPORTED_SHARE_MIN } from "../derived/loss-windows.ts";
-import { type SourcedNumber, sumAt } from "../text/message.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
+import { type SourcedNumber, sumAt } from "../text/message.ts";
 import { PART_KINDS, type PartKind } from "./kinds.ts";
 
 type Values = readonly (number | null)[];

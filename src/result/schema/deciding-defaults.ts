@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { figureText } from "../text/figure-text.ts";
 import type { FigureUnit } from "../figures/figure.ts";
+import { figureText } from "../text/figure-text.ts";
 import { listText } from "../text/listed.ts";
 
 const liftedDefaultSchema = z.strictObject({

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { MISS_KINDS } from "./miss.ts";
 import type { ReportCell } from "../text/report-table.ts";
+import { MISS_KINDS } from "./miss.ts";
 
 const names = z.array(z.string());
 

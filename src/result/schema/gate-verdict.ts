@@ -2,8 +2,8 @@ import { z } from "zod";
 import { FAILURE_VERDICTS } from "../ask/failure-verdicts.ts";
 import { REACTIONS } from "../ask/failures.ts";
 import { listText } from "../text/listed.ts";
-import { assumesSchema } from "./verdict-assumption.ts";
 import { type BudgetVerdict, VERDICTS } from "../text/verdict-table.ts";
+import { assumesSchema } from "./verdict-assumption.ts";
 
 /** The verdict of the failure gate on a single failure. */
 export const gateVerdictSchema = z.strictObject({

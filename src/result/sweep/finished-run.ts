@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { canonicalJson, type Json } from "../json/canonical-json.ts";
 import { replicationSchema } from "../figures/figure.ts";
+import { canonicalJson, type Json } from "../json/canonical-json.ts";
 
 const FORMAT = "hongbao-run";
 const VERSION = 1;

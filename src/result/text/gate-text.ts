@@ -1,12 +1,12 @@
 import { groups } from "d3-array";
+import { wholeText } from "../number-text.ts";
+import { type GateVerdict, isAccepted } from "../schema/gate-verdict.ts";
+import { assumptionLines } from "../schema/verdict-assumption.ts";
 import { acceptLines, HOW_TO_ACCEPT } from "./accept-entry.ts";
 import { OUTCOMES } from "./failure-outcomes.ts";
 import { omittedKeyTexts, reactionsText, secondsRangeText } from "./failure-text.ts";
 import { figureText } from "./figure-text.ts";
-import { type GateVerdict, isAccepted } from "../schema/gate-verdict.ts";
-import { wholeText } from "../number-text.ts";
 import type { Tone } from "./report-table.ts";
-import { assumptionLines } from "../schema/verdict-assumption.ts";
 import { LOOKS } from "./verdict-table.ts";
 
 const STATES = { fail: "FAILED", "no data": "no data", undecided: "undecided", pass: "passed" } as const;

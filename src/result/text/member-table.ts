@@ -1,11 +1,11 @@
-import { countsOf } from "../derived/counts.ts";
 import { unitOf } from "../csv/header.ts";
-import { figureText } from "./figure-text.ts";
+import { countsOf } from "../derived/counts.ts";
 import type { FigureUnit } from "../figures/figure.ts";
+import type { Result } from "../result.ts";
+import { figureText } from "./figure-text.ts";
 import { listText } from "./listed.ts";
 import { joined, sumAt, withText, withTimeText } from "./message.ts";
 import type { ReportCell, ReportTable } from "./report-table.ts";
-import type { Result } from "../result.ts";
 
 type Path = readonly (string | number)[];
 

@@ -1,5 +1,5 @@
-import { timeOfDay } from "./clock-text.ts";
 import type { Result } from "../result.ts";
+import { timeOfDay } from "./clock-text.ts";
 
 /**
  * A number and its source: the formula that gives it from `result.json`, so that readers can check every sentence.

@@ -1,6 +1,10 @@
+import type { FigureUnit } from "../figures/figure.ts";
+import type { MetricNotes } from "../figures/metric-notes.ts";
 import { inPlainWords } from "../lab/lab-figures.ts";
-import { timeOfDay } from "./clock-text.ts";
+import { countText, durationText, percentText } from "../number-text.ts";
 import type { DecidingDefaults } from "../schema/deciding-defaults.ts";
+import { assumptionLines, type WithAssumptions } from "../schema/verdict-assumption.ts";
+import { timeOfDay } from "./clock-text.ts";
 import {
   distanceText,
   distinctDigits,
@@ -9,13 +13,9 @@ import {
   intervalText,
   limitText,
 } from "./figure-text.ts";
-import type { FigureUnit } from "../figures/figure.ts";
-import type { MetricNotes } from "../figures/metric-notes.ts";
 import { listText } from "./listed.ts";
-import { countText, durationText, percentText } from "../number-text.ts";
 import type { ReportTable } from "./report-table.ts";
 import { runAmongText } from "./seed-text.ts";
-import { assumptionLines, type WithAssumptions } from "../schema/verdict-assumption.ts";
 
 export const VERDICTS = ["pass", "fail", "undecided", "no data"] as const;
 

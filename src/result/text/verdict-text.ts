@@ -1,8 +1,8 @@
-import { inPlainWords } from "../lab/lab-figures.ts";
-import { budgetText } from "./figure-text.ts";
 import { STOPPED_QUEUE } from "../figures/metric-notes.ts";
-import { capitalised } from "./message.ts";
+import { inPlainWords } from "../lab/lab-figures.ts";
 import { percentText } from "../number-text.ts";
+import { budgetText } from "./figure-text.ts";
+import { capitalised } from "./message.ts";
 import {
   type BudgetVerdict,
   budgetWords,

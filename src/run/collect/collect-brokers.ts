@@ -1,7 +1,7 @@
 import { sort } from "d3-array";
 import { queueBrokers } from "../../model/assembly/queue-brokers.ts";
-import { type BrokerCluster, UP } from "../../model/queues/broker-cluster.ts";
 import { Steps, turnsOf } from "../../model/network/step-function.ts";
+import { type BrokerCluster, UP } from "../../model/queues/broker-cluster.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Result } from "../../result/result.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";

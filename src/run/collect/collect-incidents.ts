@@ -1,6 +1,6 @@
 import { transpose } from "d3-array";
+import { missedBefore } from "../../model/access/access-layer.ts";
 import { nextFaultMs } from "../../model/faults/incidents.ts";
-import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import {
   BLAST_WINDOW_MS,
   END_ANSWERED,
@@ -11,7 +11,7 @@ import {
   UNSEEN,
 } from "../../model/measure/blast-counts.ts";
 import type { Latencies } from "../../model/measure/latencies.ts";
-import { missedBefore } from "../../model/access/access-layer.ts";
+import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import { isRemembered, isWithin } from "../../scenario/names.ts";
@@ -19,8 +19,8 @@ import { wordsOf } from "../../scenario/parts/faults.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
-import { collectSurvivors } from "./collect-survivors.ts";
 import { harmOfFault, isOutage } from "../fault-impact.ts";
+import { collectSurvivors } from "./collect-survivors.ts";
 
 type Incidents = NonNullable<Result["incidents"]>;
 type Parts = Result["series"]["parts"];

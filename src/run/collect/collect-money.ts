@@ -1,14 +1,14 @@
 import { NO_SET } from "../../model/counts.ts";
 import { times, totalOf } from "../../model/measure/totals.ts";
-import { SINCE_BINS, sinceFromMs } from "../../model/replicas/staleness.ts";
 import type { PaymentCounts } from "../../model/red-packets/payments.ts";
+import { SINCE_BINS, sinceFromMs } from "../../model/replicas/staleness.ts";
 import type { BookSnapshot, SetSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Result } from "../../result/result.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { Histogram } from "../../stats/histogram.ts";
+import type { CollectedDatabase } from "../databases/collect-databases.ts";
 import { collectBrokers } from "./collect-brokers.ts";
 import { quantilesOf } from "./collect-steps.ts";
-import type { CollectedDatabase } from "../databases/collect-databases.ts";
 
 type SinceWriteBins = NonNullable<Result["staleness"]["sinceWrite"]>;
 

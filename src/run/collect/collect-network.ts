@@ -1,8 +1,8 @@
 import { sum } from "d3-array";
-import { times, totalOf } from "../../model/measure/totals.ts";
-import { LINE_USES } from "../../model/lines/line.ts";
-import type { ShowingCounts } from "../../model/red-packets/showings.ts";
 import { SHAKE } from "../../model/base/step.ts";
+import { LINE_USES } from "../../model/lines/line.ts";
+import { times, totalOf } from "../../model/measure/totals.ts";
+import type { ShowingCounts } from "../../model/red-packets/showings.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { Result } from "../../result/result.ts";
 import { perStep } from "./collect-steps.ts";

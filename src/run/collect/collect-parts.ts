@@ -1,6 +1,6 @@
 import { BACKLOGS } from "../../model/assembly/services.ts";
-import { COLUMNS, OFFERED } from "../../model/measure/step-counts.ts";
 import { SHAKE } from "../../model/base/step.ts";
+import { COLUMNS, OFFERED } from "../../model/measure/step-counts.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";

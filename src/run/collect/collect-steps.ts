@@ -1,4 +1,4 @@
-import type { WorldParams } from "../../model/parameters/world-params.ts";
+import { GRAB, OPEN } from "../../model/base/step.ts";
 import type { Latencies, LatencyWindows } from "../../model/measure/latencies.ts";
 import {
   ATTEMPTS,
@@ -14,7 +14,7 @@ import {
   REFUSERS,
   type RequestCounts,
 } from "../../model/measure/step-counts.ts";
-import { GRAB, OPEN } from "../../model/base/step.ts";
+import type { WorldParams } from "../../model/parameters/world-params.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { LONG_MS } from "../../result/derived/loss-windows.ts";
 import type { Quantiles, Result, Step, StepCounts as StepTotals } from "../../result/result.ts";

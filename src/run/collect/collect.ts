@@ -1,6 +1,7 @@
 import { mean, sum } from "d3-array";
 import { latencyGrid } from "../../model/assembly/watch/latency-grid.ts";
-import { joinsOf } from "../../model/parameters/plan.ts";
+import { ringOf } from "../../model/base/ring.ts";
+import { OPEN, SEND, SHAKE } from "../../model/base/step.ts";
 import { NO_SET } from "../../model/counts.ts";
 import { Latencies } from "../../model/measure/latencies.ts";
 import {
@@ -13,20 +14,22 @@ import {
   WON,
 } from "../../model/measure/step-counts.ts";
 import { meanOf, times, totalOf } from "../../model/measure/totals.ts";
-import { ringOf } from "../../model/base/ring.ts";
-import { OPEN, SEND, SHAKE } from "../../model/base/step.ts";
+import { joinsOf } from "../../model/parameters/plan.ts";
 import type { LadderSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { type Join, RESULT_FORMAT, RESULT_VERSION, type Result } from "../../result/result.ts";
+import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
 import { assumptionsOf } from "../../scenario/parameters/assumptions.ts";
 import { billOf } from "../../scenario/parameters/bill.ts";
-import { recordOf } from "../../scenario/write/canonical.ts";
-import { meanMs, timesNeeded } from "../../scenario/flow/times.ts";
 import { ownTimeout } from "../../scenario/patience.ts";
 import { planOfRung } from "../../scenario/rungs.ts";
 import { coarsestScale, scaleNotes } from "../../scenario/scale/scale-notes.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import { recordOf } from "../../scenario/write/canonical.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
+import { collectDatabases } from "../databases/collect-databases.ts";
+import { forgottenFaults } from "../settling/earlier-faults.ts";
+import { withoutPackets } from "../without-packets.ts";
 import { collectIncidents } from "./collect-incidents.ts";
 import { collectBank, collectBooks, collectMoney, collectStaleness } from "./collect-money.ts";
 import { collectNeeds } from "./collect-needs.ts";
@@ -49,9 +52,6 @@ import {
   longWaits,
   membersUnseen,
 } from "./collect-steps.ts";
-import { collectDatabases } from "../databases/collect-databases.ts";
-import { forgottenFaults } from "../settling/earlier-faults.ts";
-import { withoutPackets } from "../without-packets.ts";
 
 /** Creates the Result of a finished simulation. Districts are merged in a fixed order. */
 export function collect(

@@ -1,8 +1,8 @@
-import { roundFigure } from "../../result/text/round-figure.ts";
-import { mser5 } from "../../stats/mser.ts";
 import type { LabSource } from "../../model/lab/lab-source.ts";
 import type { ResponseBlocks } from "../../model/lab/passage.ts";
 import type { LabAdvice, LabEstimate } from "../../result/lab/lab-result.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { mser5 } from "../../stats/mser.ts";
 
 /** The precision that advice on a run's length aims at: half of the 95 % interval, as a share of the mean. */
 const WANTED = 0.01;

@@ -1,6 +1,6 @@
 import { type Figure, samplesForQuantile } from "../../result/figures/figure.ts";
-import type { LabSettling } from "../../run/settling/settling.ts";
 import { labFigure } from "../../result/lab/lab-figures.ts";
+import type { LabSettling } from "../../run/settling/settling.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import { type LabTallies, type LabTally, momentOf } from "./lab-tally.ts";
 

@@ -1,14 +1,8 @@
-import { engineVersion } from "../../result/engine-version.ts";
-import type { Figure } from "../../result/figures/figure.ts";
-import { durationText } from "../../result/number-text.ts";
-import { roundFigure } from "../../result/text/round-figure.ts";
-import { isStandstill, type NoDelay, standstillFault } from "../../run/scenario-fault.ts";
-import { LabSettling } from "../../run/settling/settling.ts";
-import { recordOf } from "../../scenario/write/canonical.ts";
-import { tQuantile } from "../../stats/student.ts";
 import type { LabSource } from "../../model/lab/lab-source.ts";
 import { LabWorld, type Quantity } from "../../model/lab/lab-world.ts";
 import type { PassageEnd } from "../../model/lab/passage.ts";
+import { engineVersion } from "../../result/engine-version.ts";
+import type { Figure } from "../../result/figures/figure.ts";
 import { unitOfFigure } from "../../result/lab/lab-figures.ts";
 import type { LabRequest } from "../../result/lab/lab-requests.ts";
 import {
@@ -20,7 +14,13 @@ import {
   type LabResult,
   type LabSeries,
 } from "../../result/lab/lab-result.ts";
+import { durationText } from "../../result/number-text.ts";
+import { roundFigure } from "../../result/text/round-figure.ts";
+import { isStandstill, type NoDelay, standstillFault } from "../../run/scenario-fault.ts";
+import { LabSettling } from "../../run/settling/settling.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
+import { recordOf } from "../../scenario/write/canonical.ts";
+import { tQuantile } from "../../stats/student.ts";
 import { LabAdviceTally, noWarmup } from "./lab-advice.ts";
 import { labBudgets, labStandardFigures } from "./lab-observe.ts";
 import { LabTallies, type LabTally, momentOf } from "./lab-tally.ts";

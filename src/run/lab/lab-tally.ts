@@ -1,8 +1,3 @@
-import type { Observation } from "../../result/figures/figure.ts";
-import { histogramTimes } from "../../result/figures/histogram-times.ts";
-import { duration } from "../../scenario/units/unit.ts";
-import { Histogram } from "../../stats/histogram.ts";
-import { meanInterval } from "../../stats/interval.ts";
 import type { LabLink } from "../../model/lab/lab-link.ts";
 import type { LabPackets } from "../../model/lab/lab-packets.ts";
 import type { LabReplicaGroup } from "../../model/lab/lab-replica-group.ts";
@@ -10,6 +5,8 @@ import type { LabSource } from "../../model/lab/lab-source.ts";
 import type { LabStation } from "../../model/lab/lab-station.ts";
 import type { LabWorld } from "../../model/lab/lab-world.ts";
 import type { RequestStats, Times } from "../../model/lab/passage.ts";
+import type { Observation } from "../../result/figures/figure.ts";
+import { histogramTimes } from "../../result/figures/histogram-times.ts";
 import {
   figureAt,
   GROUP_FIGURES,
@@ -21,6 +18,9 @@ import {
 } from "../../result/lab/lab-figures.ts";
 import type { LabEstimate, LabPart } from "../../result/lab/lab-result.ts";
 import { type LabScenario, packetsOf } from "../../scenario/lab/lab-scenario.ts";
+import { duration } from "../../scenario/units/unit.ts";
+import { Histogram } from "../../stats/histogram.ts";
+import { meanInterval } from "../../stats/interval.ts";
 
 const QUANTILES = { p50: 0.5, p90: 0.9, p95: 0.95, p99: 0.99, p999: 0.999 } as const;
 

@@ -1,11 +1,11 @@
 /** Closed clients send nothing while they wait, so an outage that blocks them for good costs only one request for each. */
 import { sum } from "d3-array";
 import type { RequestCounts } from "../../model/measure/step-counts.ts";
-import type { Figure } from "../../result/figures/figure.ts";
 import { LONG_MS } from "../../result/derived/loss-windows.ts";
+import { significantCount } from "../../result/derived/significance.ts";
+import type { Figure } from "../../result/figures/figure.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Step } from "../../result/result.ts";
-import { significantCount } from "../../result/derived/significance.ts";
 import type { Span } from "../../result/span.ts";
 import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import { curvesOf, isOfClosedClients } from "../../scenario/parts/traffic.ts";

@@ -1,9 +1,9 @@
 import { max } from "d3-array";
-import { figureText } from "../../result/text/figure-text.ts";
-import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
 import { LONG_MS, REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
+import { figureText } from "../../result/text/figure-text.ts";
 import { inStepWindows } from "../../scenario/budgets/budget-span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { comparedValue, isKeptWell, isMissed } from "../budgets.ts";

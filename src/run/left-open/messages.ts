@@ -1,8 +1,8 @@
 /** Doubts about messages. Those that a healthy queue is handling when the run ends are neither missing nor wrong. */
 import { max, mean, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
-import { countText } from "../../result/number-text.ts";
 import { significantCount } from "../../result/derived/significance.ts";
+import { countText } from "../../result/number-text.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";

@@ -1,7 +1,7 @@
 /** Doubts about requests that wait for `confirms`. Their wait is computed in advance, from the path to the brokers. */
 import { max, sum } from "d3-array";
-import { countText } from "../../result/number-text.ts";
 import { significantCount } from "../../result/derived/significance.ts";
+import { countText } from "../../result/number-text.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";

@@ -1,9 +1,9 @@
 /** Doubts about databases and their replicas. */
 
 import { greatest } from "d3-array";
-import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
+import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";

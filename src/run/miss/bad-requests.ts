@@ -1,9 +1,9 @@
 import { greatest, range, sort, sum } from "d3-array";
-import type { Observation } from "../../result/figures/figure.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { type Spell, spellsOf, worstPartOf } from "../../result/derived/spells.ts";
+import type { Observation } from "../../result/figures/figure.ts";
 import type { MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
-import { type Spell, spellsOf, worstPartOf } from "../../result/derived/spells.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { LogBinSum } from "../../stats/log-bins.ts";
 import { observeLatency, observeRequests } from "../observe/observe-requests.ts";

@@ -1,10 +1,10 @@
 import { greatest, max, range, sum } from "d3-array";
+import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { highestLevel } from "../../result/figures/part-levels.ts";
-import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
-import type { MissCurve } from "../../result/schema/miss.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import type { MissCurve } from "../../result/schema/miss.ts";
 import { inPartWindows } from "../../scenario/budgets/budget-span.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";

@@ -1,9 +1,9 @@
 import { range } from "d3-array";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import type { Figure } from "../../result/figures/figure.ts";
-import type { Miss, MissCurve, MissPeriod } from "../../result/schema/miss.ts";
 import { partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import type { Miss, MissCurve, MissPeriod } from "../../result/schema/miss.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import { canReach } from "../../scenario/failures/fault-reach.ts";
 import { faultTarget } from "../../scenario/parts/faults.ts";

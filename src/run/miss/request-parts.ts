@@ -1,10 +1,10 @@
 import { greatest, groups, mean, range, rollups, sort, sum } from "d3-array";
-import type { FullParts, MissPeriod } from "../../result/schema/miss.ts";
 import { blockingCallees, callerOf } from "../../result/parts/bottlenecks.ts";
 import { CROWDED } from "../../result/parts/headroom.ts";
 import { type PartLoad, partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
 import { refusingParts } from "../../result/parts/refused-connections.ts";
 import type { Result, Step } from "../../result/result.ts";
+import type { FullParts, MissPeriod } from "../../result/schema/miss.ts";
 import type { Span } from "../../result/span.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";

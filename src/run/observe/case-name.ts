@@ -2,13 +2,14 @@
  * Names of budgets as JUnit cases. CI systems keep the history of a case by its name, so these words never change, nor may
  * the descriptions of the counts that a budget can name. Readers see the names of `metric-name.ts`.
  */
-import { timeOfDay } from "../../result/text/clock-text.ts";
+
 import { countsOf } from "../../result/derived/counts.ts";
 import type { MetricNotes } from "../../result/figures/metric-notes.ts";
-import { listText } from "../../result/text/listed.ts";
-import { durationText } from "../../result/number-text.ts";
 import { olderNotesText } from "../../result/json/older-budget-texts.ts";
+import { durationText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { quantileText } from "../../scenario/budgets/quantile-text.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { share } from "../../scenario/units/unit.ts";

@@ -1,4 +1,3 @@
-import { timeOfDay } from "../../result/text/clock-text.ts";
 import { countsOf } from "../../result/derived/counts.ts";
 import {
   correctAgainMetric,
@@ -13,10 +12,11 @@ import {
   utilisationMetric,
   withNotes,
 } from "../../result/figures/metric-text.ts";
-import { listText } from "../../result/text/listed.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import { coreStepsOf, GROUP_TEXTS, isAllCore } from "../../result/steps.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { typeName } from "../../result/text/type-name.ts";
 import { quantileText } from "../../scenario/budgets/quantile-text.ts";
 import { faultInWords } from "../../scenario/names.ts";

@@ -1,9 +1,9 @@
 /** Queues that hold messages when the run ends, and have no working broker or consumer, and no repair to come. */
 import { greatest, sum } from "d3-array";
 import { queueBrokers } from "../../model/assembly/queue-brokers.ts";
-import { UP } from "../../model/queues/broker-cluster.ts";
 import { NOWHERE } from "../../model/network/paths.ts";
 import type { Steps } from "../../model/network/step-function.ts";
+import { UP } from "../../model/queues/broker-cluster.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";

@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { power } from "../../kernel/power.ts";
+import { Ring } from "../../model/base/ring.ts";
 import { RING_POINTS } from "../../model/lab/choice.ts";
 import type {
   LabLinkPlan,
@@ -8,7 +9,6 @@ import type {
   LabStationPlan,
 } from "../../scenario/lab/lab-scenario.ts";
 import type { LabStep, PlainLabStep } from "../../scenario/lab/path.ts";
-import { Ring } from "../../model/base/ring.ts";
 import { changes, endOfRun, rateAt, scatterOf } from "./arrival-rates.ts";
 
 /** Arrival rate and capacity of a station or link with an unlimited queue at the end of the run [1/s]. */

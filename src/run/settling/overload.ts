@@ -5,17 +5,17 @@ import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
-import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
 import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, type OfferedLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import { operationsOf } from "../../scenario/flow/operations.ts";
 import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
+import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
 import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
+import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
-import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
 import {
   callsOfAccess,
   callsOfService,

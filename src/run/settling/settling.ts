@@ -1,4 +1,5 @@
 import type { LabWorld } from "../../model/lab/lab-world.ts";
+import type { Figure } from "../../result/figures/figure.ts";
 import {
   type LabBudget,
   type LabScenario,
@@ -6,7 +7,6 @@ import {
   packetsOf,
 } from "../../scenario/lab/lab-scenario.ts";
 import { stopsOf } from "../../scenario/lab/path.ts";
-import type { Figure } from "../../result/figures/figure.ts";
 import { changes, endOfRun, scatterOf } from "./arrival-rates.ts";
 import { type Demand, demandsOf } from "./demand.ts";
 import { overloadText, ratesApart } from "./overload.ts";

@@ -1,6 +1,6 @@
 import type { Hop, RequestTrace } from "../../model/trace/story.ts";
-import { clockText } from "../../result/text/clock-text.ts";
 import { durationText } from "../../result/number-text.ts";
+import { clockText } from "../../result/text/clock-text.ts";
 
 /**
  * Traces as text: a line with the request and how it ended, then a line for each hop.

@@ -1,6 +1,6 @@
-import { makeSitePlan } from "../../model/parameters/plan.ts";
-import { FAILURES, type OUTCOMES, REFUSERS } from "../../model/measure/step-counts.ts";
 import { ACCESS_TYPES } from "../../model/carriers/access-type.ts";
+import { FAILURES, type OUTCOMES, REFUSERS } from "../../model/measure/step-counts.ts";
+import { makeSitePlan } from "../../model/parameters/plan.ts";
 import { ENDINGS, type RequestTrace } from "../../model/trace/story.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps, stepNames } from "../../scenario/steps.ts";

@@ -1,6 +1,6 @@
 import type { Figure, Replication } from "../../result/figures/figure.ts";
-import { checkAny } from "../schema/check-tree.ts";
 import type { AnyScenario } from "../scenario.ts";
+import { checkAny } from "../schema/check-tree.ts";
 
 /** Prefix for the ids of another scenario's budgets. It cannot occur in a file, where ids have no spaces. */
 const MARK = "of B ";

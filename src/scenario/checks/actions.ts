@@ -1,8 +1,8 @@
 import { nearest } from "../../result/text/nearest.ts";
-import { customNamesIn } from "../schema/custom-names.ts";
-import { quoted } from "../read/located.ts";
 import { namedSetting, namedSettings, settingOfQueue } from "../parts/actions.ts";
+import { quoted } from "../read/located.ts";
 import type { Action, Scenario, Switch } from "../scenario.ts";
+import { customNamesIn } from "../schema/custom-names.ts";
 import { hasNewOrders } from "../services/cells.ts";
 import { needsSets } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";

@@ -1,9 +1,9 @@
-import { customNamesIn } from "../schema/custom-names.ts";
-import { choiceText } from "../schema/leaf.ts";
 import { homesOfSets, idcIds, setNames } from "../names.ts";
 import { neededOf } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { Fault, Scenario } from "../scenario.ts";
+import { customNamesIn } from "../schema/custom-names.ts";
+import { choiceText } from "../schema/leaf.ts";
 import { ACCESS, callsOfAccess, callsOfService, listsOf } from "../services/work.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 

@@ -1,13 +1,13 @@
 import type { z } from "zod";
-import { type LabScenario, packetsOf } from "../lab/lab-scenario.ts";
 import { architectureOf, byKind } from "../by-kind.ts";
-import { type ArchitectureTarget, type LabTarget, type Target, targetNoun } from "../schema/leaf.ts";
-import { quoted } from "../read/located.ts";
+import { type LabScenario, packetsOf } from "../lab/lab-scenario.ts";
 import { faultNames, idcIds, setNames } from "../names.ts";
 import { BANK } from "../parts/bank.ts";
 import { isBuiltIn, QUEUES, queuesByName } from "../parts/queues.ts";
 import { curvesOf } from "../parts/traffic.ts";
+import { quoted } from "../read/located.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
+import { type ArchitectureTarget, type LabTarget, type Target, targetNoun } from "../schema/leaf.ts";
 import { elementOf, isPair, leafOf, membersOf, ownMember, shorthandOf } from "../schema/schema-walk.ts";
 import { ACCESS } from "../services/work.ts";
 import { hasOnlyCustomRequests, reportedSteps } from "../steps.ts";

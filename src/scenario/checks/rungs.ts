@@ -1,6 +1,6 @@
-import { choiceText } from "../schema/leaf.ts";
 import { planOfRung, type Rung, watchable } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
+import { choiceText } from "../schema/leaf.ts";
 import { badReference, contradiction, type Finding, type KeyPath } from "./finding.ts";
 
 /** A ladder stores its rungs in the bits of a number. */

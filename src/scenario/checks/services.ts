@@ -3,10 +3,10 @@ import { withWrittenServices } from "../../result/service-key.ts";
 import { queryKind } from "../databases/queries.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { callsOf } from "../flow/operations.ts";
-import { quoted } from "../read/located.ts";
 import type { ServiceWork } from "../parts/services.ts";
 import { campusesOfCache, regionOfCampus } from "../places/locations.ts";
 import { namedServers } from "../places/service-places.ts";
+import { quoted } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import {
   callsOfKinds,

@@ -1,7 +1,7 @@
 import { bisectLeft, bisectRight, greatestIndex, min, sum } from "d3-array";
 import { power } from "../../kernel/power.ts";
-import { timeOfDay } from "../../result/text/clock-text.ts";
 import { countText, rateText } from "../../result/number-text.ts";
+import { timeOfDay } from "../../result/text/clock-text.ts";
 import { meanMs } from "../flow/times.ts";
 import { curvesOf } from "../parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario.ts";

@@ -1,8 +1,8 @@
 import { least } from "d3-array";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
+import { ALLOWED_LAG } from "../parts/queues.ts";
 import { childOf, type SourceNode } from "../read/located.ts";
 import { wordAt } from "../read/merge.ts";
-import { ALLOWED_LAG } from "../parts/queues.ts";
 import { duration, isQuantity } from "../units/unit.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { z } from "zod";
-import { impliedLag } from "./allowed-lag.ts";
+import { PLACES_MAX } from "../parts/regions.ts";
 import {
   childOf,
   defaultList,
@@ -13,9 +13,9 @@ import {
   type SourceNode,
 } from "../read/located.ts";
 import { mergeNodes, wordAt } from "../read/merge.ts";
-import { queueNames, withOnlyQueue } from "./only-queue.ts";
-import { PLACES_MAX } from "../parts/regions.ts";
 import { leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
+import { impliedLag } from "./allowed-lag.ts";
+import { queueNames, withOnlyQueue } from "./only-queue.ts";
 
 /**
  * Adds the defaults that depend on the tree: those of `defaults: neutral`, and the lines and routes between its own regions. The schema

@@ -1,5 +1,5 @@
-import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import { withBatches } from "../parts/queues.ts";
+import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
 

@@ -1,7 +1,7 @@
 import type { LiftedDefault } from "../../result/schema/deciding-defaults.ts";
+import { activeFaults } from "../names.ts";
 import { eachValue, parametersOf, writtenPaths } from "../parameters/assumptions.ts";
 import type { SourceNode } from "../read/located.ts";
-import { activeFaults } from "../names.ts";
 import type { Scenario } from "../scenario.ts";
 import { usesOf } from "./used-values.ts";
 

@@ -1,9 +1,9 @@
 import { withWrittenServices } from "../../result/service-key.ts";
 import { operationsOf, type WorkStep } from "../flow/operations.ts";
-import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import { activeFaults } from "../names.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { usualCallTimeout } from "../patience.ts";
+import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import { kindsOfWork } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";

@@ -1,5 +1,5 @@
-import { effectsIn } from "../notes/idle-keys.ts";
 import { activeFaults } from "../names.ts";
+import { effectsIn } from "../notes/idle-keys.ts";
 import { queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { needsSets } from "../services/work.ts";

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { accessServers } from "../places/campus-weights.ts";
 import type { Overload } from "../parts/overload.ts";
+import { accessServers } from "../places/campus-weights.ts";
 import type { Scenario } from "../scenario.ts";
 import { mostServers, serverCount } from "../services/work.ts";
 import { ADMIT_ALL, type Admission } from "./admission.ts";

@@ -1,6 +1,14 @@
 import { listText } from "../../result/text/listed.ts";
 import { flowText, itemText, scalarText } from "../edit/flow-text.ts";
-import { keysOf, locatedAt, nodeAt, pathText, plainValue, type SourceNode, withValue } from "../read/located.ts";
+import {
+  keysOf,
+  locatedAt,
+  nodeAt,
+  pathText,
+  plainValue,
+  type SourceNode,
+  withValue,
+} from "../read/located.ts";
 
 /** Keys, and places in lists, from the top of the file to a value. */
 export type Path = readonly (string | number)[];

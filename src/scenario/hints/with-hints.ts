@@ -1,4 +1,5 @@
 import { isLabTree } from "../by-kind.ts";
+import type { Problem } from "../problem.ts";
 import {
   childOf,
   foundText,
@@ -10,7 +11,6 @@ import {
   withValue,
 } from "../read/located.ts";
 import { wordAt } from "../read/merge.ts";
-import type { Problem } from "../problem.ts";
 import { editsText, type Path, set, withEdit } from "./edit.ts";
 import { hasWord, OTHER_WORDS, type OtherWord } from "./other-words.ts";
 import { type Hint, recordOf, valueAt, type Written, wordOf } from "./written.ts";

@@ -1,9 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { limitsIncrease } from "../../result/compare/increase-limits.ts";
-import { badReference, contradiction, type Finding, type KeyPath } from "../../scenario/checks/finding.ts";
-import { checkOverload, checkPrices } from "../../scenario/checks/limits.ts";
-import { WAIT_CONTROLS } from "../../scenario/parts/overload.ts";
 import {
   FIGURES_OVER_TIME,
   GROUP_FIGURES,
@@ -15,6 +12,9 @@ import {
   STATION_FIGURES,
   unitOfFigure,
 } from "../../result/lab/lab-figures.ts";
+import { badReference, contradiction, type Finding, type KeyPath } from "../../scenario/checks/finding.ts";
+import { checkOverload, checkPrices } from "../../scenario/checks/limits.ts";
+import { WAIT_CONTROLS } from "../../scenario/parts/overload.ts";
 import type { ExactValue } from "./exact.ts";
 import {
   type LabLinkPlan,

@@ -1,6 +1,4 @@
 import { z } from "zod";
-import { enumLeaf, type Meta, parsed, positive, quantity, reference } from "../schema/leaf.ts";
-import { duration, isQuantity, type NotAQuantity, share } from "../../scenario/units/unit.ts";
 import {
   GROUP_FIGURES,
   type LabFigure,
@@ -9,6 +7,8 @@ import {
   SOURCE_FIGURES,
   STATION_FIGURES,
 } from "../../result/lab/lab-figures.ts";
+import { duration, isQuantity, type NotAQuantity, share } from "../../scenario/units/unit.ts";
+import { enumLeaf, type Meta, parsed, positive, quantity, reference } from "../schema/leaf.ts";
 
 const LAB_FIGURE_NAMES = [
   ...new Set<LabFigure>([

@@ -1,15 +1,4 @@
 import { z } from "zod";
-import { distribution } from "../schema/distribution.ts";
-import {
-  assumed,
-  enumLeaf,
-  flag,
-  identifier,
-  maybeText,
-  positive,
-  quantity,
-  text,
-} from "../schema/leaf.ts";
 import { confidence, rises } from "../../scenario/parts/budgets.ts";
 import { burstsSchema } from "../../scenario/parts/carriers.ts";
 import { priceOf } from "../../scenario/parts/costs.ts";
@@ -18,6 +7,8 @@ import { overloadSchema } from "../../scenario/parts/overload.ts";
 import { seed } from "../../scenario/parts/run.ts";
 import { databaseMembers } from "../../scenario/parts/storage.ts";
 import { bandwidth, count, duration, factor, rate, share, size } from "../../scenario/units/unit.ts";
+import { distribution } from "../schema/distribution.ts";
+import { assumed, enumLeaf, flag, identifier, maybeText, positive, quantity, text } from "../schema/leaf.ts";
 import { knownValue, labExactSchema, labFigureMembers } from "./exact.ts";
 import { CHOICES, labPathSchema } from "./path.ts";
 import { labReplicaGroupsSchema } from "./replica-groups.ts";

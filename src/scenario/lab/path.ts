@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { assumed, enumLeaf, positive, quantity, reference } from "../schema/leaf.ts";
 import { count, share } from "../../scenario/units/unit.ts";
+import { assumed, enumLeaf, positive, quantity, reference } from "../schema/leaf.ts";
 
 /** How a request chooses among several stations. */
 export const CHOICES = ["random", "inTurn", "twoChoices", "ring"] as const;

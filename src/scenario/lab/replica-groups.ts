@@ -1,7 +1,7 @@
 import { z } from "zod";
+import { count, duration } from "../../scenario/units/unit.ts";
 import { distribution } from "../schema/distribution.ts";
 import { assumed, enumLeaf, flag, identifier, positive, quantity } from "../schema/leaf.ts";
-import { count, duration } from "../../scenario/units/unit.ts";
 
 const leg = (what: string) => distribution(duration, what);
 const copies = (what: string) => positive(count, what, { max: 64 });

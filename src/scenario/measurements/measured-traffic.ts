@@ -1,6 +1,6 @@
 import { max, median, pairs, sum } from "d3-array";
-import { nearest } from "../../result/text/nearest.ts";
 import { durationText } from "../../result/number-text.ts";
+import { nearest } from "../../result/text/nearest.ts";
 import { listedNames } from "../checks/finding.ts";
 import { quoted } from "../read/located.ts";
 import type { Clock } from "../units/clock.ts";

@@ -1,9 +1,9 @@
 import { isActiveFault } from "../names.ts";
-import type { KindOfNote } from "./kind-of-note.ts";
 import { totalOf } from "../parts/access.ts";
 import { faultTarget } from "../parts/faults.ts";
 import type { Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";
+import type { KindOfNote } from "./kind-of-note.ts";
 
 /** Notes on faults, by kind. */
 export const notesOnFaults = (scenario: Scenario): KindOfNote[] => [

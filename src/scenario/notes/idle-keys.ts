@@ -1,15 +1,15 @@
-import { listText } from "../../result/text/listed.ts";
 import { serviceKey } from "../../result/service-key.ts";
+import { listText } from "../../result/text/listed.ts";
 import { outlineOf } from "../checks/traffic.ts";
-import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
-import type { KindOfNote } from "./kind-of-note.ts";
 import { WAIT_CONTROLS } from "../parts/overload.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic, usesCarriers } from "../parts/traffic.ts";
+import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import { needsSets, uncalledServices } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { partsInUse } from "../tested/parts-in-use.ts";
+import type { KindOfNote } from "./kind-of-note.ts";
 
 /** The limit of the built-in queues. */
 const LAG_KEY = "queues.allowedLag";

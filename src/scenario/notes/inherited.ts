@@ -2,8 +2,8 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { durationText, moneyText, percentText, rateText } from "../../result/number-text.ts";
 import type { KeyPath } from "../checks/finding.ts";
 import { peakRps } from "../checks/traffic.ts";
-import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import { usesCarriers } from "../parts/traffic.ts";
+import { isWritten, nodeAt, type SourceNode } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import { NETWORK_TYPES, type Networks, networkQuantileMs } from "../users-networks.ts";
 

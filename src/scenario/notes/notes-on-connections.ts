@@ -1,7 +1,7 @@
 import { sort, sum } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
 import { countText } from "../../result/number-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
+import { listText } from "../../result/text/listed.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import type { Scenario } from "../scenario.ts";
 import {

@@ -1,9 +1,8 @@
 import { greatest } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
 import { percentText } from "../../result/number-text.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
+import { listText } from "../../result/text/listed.ts";
 import type { ScenarioSource } from "../load.ts";
-import { childOf, isWritten } from "../read/located.ts";
 import { activeFaults, isActiveFault } from "../names.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
 import { customTraffic } from "../parts/traffic.ts";
@@ -18,6 +17,7 @@ import {
 } from "../places/locations.ts";
 import { isCalledFromAfar, namedCampuses, serversIn } from "../places/service-places.ts";
 import { furtherRounds, roundBytes } from "../places/tcp.ts";
+import { childOf, isWritten } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import type { ServiceSpec } from "../services/work.ts";

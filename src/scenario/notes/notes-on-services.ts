@@ -6,9 +6,9 @@ import { cachedShare } from "../databases/queries.ts";
 import { busyCores, busyPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
 import type { ScenarioSource } from "../load.ts";
-import { isWritten, nodeAt } from "../read/located.ts";
 import { customTraffic } from "../parts/traffic.ts";
 import { hostOf, serversIn } from "../places/service-places.ts";
+import { isWritten, nodeAt } from "../read/located.ts";
 import type { Scenario } from "../scenario.ts";
 import { shardCount, shardsCalledBy } from "../services/shards.ts";
 import {

@@ -3,9 +3,9 @@ import { silencesIn } from "../flow/silence.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { generousTimeoutMs, hasTimeout } from "../patience.ts";
 import type { Scenario } from "../scenario.ts";
-import { callGraphOf } from "./notes-on-waiting.ts";
 import { serviceOf } from "../services/work.ts";
 import { duration, NO_LIMIT } from "../units/unit.ts";
+import { callGraphOf } from "./notes-on-waiting.ts";
 
 const advice = (scenario: Scenario, to: string, key: string): string =>
   `set ${key}.timeout=${duration.print(generousTimeoutMs(scenario, to))}`;

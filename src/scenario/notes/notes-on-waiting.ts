@@ -2,7 +2,6 @@ import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
-import { accessServers, serversByCarrier } from "../places/campus-weights.ts";
 import { peakRps } from "../checks/traffic.ts";
 import { admittedLoad, withinBuckets } from "../flow/admitted-load.ts";
 import { busiestOf, loadsByRegion, type PlacedLoad } from "../flow/busiest-region.ts";
@@ -16,8 +15,8 @@ import { type KindOfNote, type WeighedNote, worstFirst } from "../notes/kind-of-
 import { totalOf } from "../parts/access.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
 import { generousTimeoutsIn, hasTimeout, triesOfUser } from "../patience.ts";
+import { accessServers, serversByCarrier } from "../places/campus-weights.ts";
 import type { Scenario } from "../scenario.ts";
-import { duration } from "../units/unit.ts";
 import { PERIOD_MS, timeWithLimit } from "../services/cpu-limit.ts";
 import { notesOnGivenUp } from "../services/given-up.ts";
 import { lentThreads } from "../services/lent-threads.ts";
@@ -31,6 +30,7 @@ import {
   serverCount,
   serviceOf,
 } from "../services/work.ts";
+import { duration } from "../units/unit.ts";
 
 type Terms = NonNullable<ServiceSpec["calls"][string]>;
 

@@ -2,33 +2,25 @@ import type { Result } from "../../result/result.ts";
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
-import { notesOnFaults, notesOnFlushed } from "./fault-notes.ts";
+import { notesOnAssumedCache } from "../defaults/omitted-keys.ts";
 import { admittedLoad } from "../flow/admitted-load.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
-import { notesOnIdle } from "./idle-keys.ts";
-import { notesOnDefaults } from "./inherited.ts";
 import type { ScenarioSource } from "../load.ts";
-import { notesOnAssumedCache } from "../defaults/omitted-keys.ts";
-import { notesOnOpenLimits } from "./open-limits.ts";
-import {
-  notesOnConsumersApart,
-  notesOnPartitions,
-  notesOnQueues,
-  notesOnSlowMessages,
-} from "./queue-notes.ts";
 import { notesOnScale } from "../scale/scale-notes.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { notesOnCallsToShards } from "../services/calls-to-shards.ts";
+import { notesOnUntested } from "../tested/untested.ts";
+import { notesOnFaults, notesOnFlushed } from "./fault-notes.ts";
+import { notesOnIdle } from "./idle-keys.ts";
+import { notesOnDefaults } from "./inherited.ts";
+import { type KindOfNote, lineFor } from "./kind-of-note.ts";
+import { notesOnClosedClients } from "./notes-on-clients.ts";
 import {
   notesOnConnections,
   notesOnGrowingPools,
   notesOnThreadsAsConnections,
   notesOnUpdates,
 } from "./notes-on-connections.ts";
-import { notesOnWaiting, notesOnWorkers } from "./notes-on-waiting.ts";
-import { notesOnUntested } from "../tested/untested.ts";
-import { type KindOfNote, lineFor } from "./kind-of-note.ts";
-import { notesOnClosedClients } from "./notes-on-clients.ts";
 import { notesOnDatabases } from "./notes-on-databases.ts";
 import { notesOnFailover } from "./notes-on-failover.ts";
 import { notesOnNetworks } from "./notes-on-networks.ts";
@@ -48,7 +40,15 @@ import {
 import { notesOnSize } from "./notes-on-size.ts";
 import { notesOnBlockedConsumers, notesOnBlockedPools } from "./notes-on-timeouts.ts";
 import { notesOnTraps } from "./notes-on-traps.ts";
+import { notesOnWaiting, notesOnWorkers } from "./notes-on-waiting.ts";
 import { notesOnWalletBudgets } from "./notes-on-wallet-budgets.ts";
+import { notesOnOpenLimits } from "./open-limits.ts";
+import {
+  notesOnConsumersApart,
+  notesOnPartitions,
+  notesOnQueues,
+  notesOnSlowMessages,
+} from "./queue-notes.ts";
 
 /** Where a note appears, in addition to `validate`: before a run, in its summary as a warning or as a default, or with the verdicts of `check`. */
 type NotePlace = "run" | "summary" | "defaults" | "check";

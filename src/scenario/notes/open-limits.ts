@@ -1,8 +1,8 @@
 import { sum } from "d3-array";
-import { msg, plainText } from "../../result/text/message.ts";
 import type { Need } from "../../result/parts/need.ts";
 import { conditionsOf, keysSentence, needsSentence, roundedUp } from "../../result/parts/needs.ts";
 import { serviceKey } from "../../result/service-key.ts";
+import { msg, plainText } from "../../result/text/message.ts";
 import { busyCores, type LoadEstimate, type PartLoad } from "../flow/flow.ts";
 import type { Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";

@@ -1,11 +1,11 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { estimateLoad, inPlaces } from "../flow/flow.ts";
-import { type KindOfNote, type WeighedNote, worstFirst } from "./kind-of-note.ts";
 import { ALLOWED_LAG, isBuiltIn, queueCount, queuesByName } from "../parts/queues.ts";
 import type { Scenario } from "../scenario.ts";
 import { callsOfService, serverCount } from "../services/work.ts";
 import { duration, NO_LIMIT } from "../units/unit.ts";
+import { type KindOfNote, type WeighedNote, worstFirst } from "./kind-of-note.ts";
 
 /**
  * Notes on consumers, by kind. One gives their total number, because `consumers` is per set, but dashboards show totals. Another counts

@@ -2,17 +2,18 @@ import { z } from "zod";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { countText, rateText } from "../../result/number-text.ts";
 import type { Assumption, Result } from "../../result/result.ts";
-import { schemaOfRead } from "../schema/check-tree.ts";
 import type { KeyPath } from "../checks/finding.ts";
 import { type MeasuredTraffic, measuredSize } from "../checks/traffic.ts";
 import { NEUTRAL_PARTS, withDefaults } from "../defaults/defaults.ts";
+import { usesOf } from "../defaults/used-values.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
-import { type LeafRecord, NAME } from "../schema/leaf.ts";
-import { isWritten, locatedAt, nodeAt, plainValue, type SourceNode } from "../read/located.ts";
 import { printServers, type ServerCounts } from "../parts/access.ts";
 import type { ShareCounts } from "../parts/share-counts.ts";
+import { isWritten, locatedAt, nodeAt, plainValue, type SourceNode } from "../read/located.ts";
 import { remember } from "../remember.ts";
 import { architectureSchema, SCENARIO_VERSION, type Scenario, type TrafficCurve } from "../scenario.ts";
+import { schemaOfRead } from "../schema/check-tree.ts";
+import { type LeafRecord, NAME } from "../schema/leaf.ts";
 import { defaultOf, elementOf, leafOf, membersOf } from "../schema/schema-walk.ts";
 import { type Clock, parseDateTime, printMoment } from "../units/clock.ts";
 import { plainDecimal } from "../units/decimal.ts";
@@ -26,7 +27,6 @@ import {
   unitNamed,
   unitOfDistribution,
 } from "../units/unit.ts";
-import { usesOf } from "../defaults/used-values.ts";
 
 /**
  * Every parameter of a scenario with its meaning, its reliability and its source, in the order of the file language. A value is "yours" if the

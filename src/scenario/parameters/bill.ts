@@ -1,14 +1,14 @@
 import { sum } from "d3-array";
-import type { Bill } from "../../result/schema/bill.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
+import type { Bill } from "../../result/schema/bill.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { byKind } from "../by-kind.ts";
-import { effectsIn } from "../notes/idle-keys.ts";
 import { setCount } from "../names.ts";
-import { placesAt } from "./places-at.ts";
+import { effectsIn } from "../notes/idle-keys.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";
 import type { Price } from "../units/price.ts";
+import { placesAt } from "./places-at.ts";
 
 /** The cost of a scenario's parts; undefined if it has no prices. */
 export function billOf(scenario: AnyScenario): Bill | undefined {

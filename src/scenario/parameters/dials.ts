@@ -1,9 +1,9 @@
 import type { DistributionSpec } from "../../kernel/distribution.ts";
-import { eachValue, percentile99 } from "./assumptions.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
-import type { LeafRecord } from "../schema/leaf.ts";
 import type { Scenario } from "../scenario.ts";
+import type { LeafRecord } from "../schema/leaf.ts";
 import { NO_LIMIT, share, type Unit, unitNamed, unitOfDistribution } from "../units/unit.ts";
+import { eachValue, percentile99 } from "./assumptions.ts";
 
 /** A number or a distribution in a scenario, which can be multiplied. */
 export interface NumberParameter {

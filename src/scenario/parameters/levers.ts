@@ -1,19 +1,19 @@
 import { sum } from "d3-array";
-import { listText } from "../../result/text/listed.ts";
 import { inOwnWords, PART_KINDS, type PartKind, type Size, withName } from "../../result/parts/kinds.ts";
 import { withWrittenServices, writtenKey } from "../../result/service-key.ts";
-import { billOf } from "./bill.ts";
+import { listText } from "../../result/text/listed.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
 import { setCount } from "../names.ts";
 import type { ServerCounts } from "../parts/access.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { byPlace } from "../places/surviving.ts";
-import { placesAt } from "./places-at.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells } from "../services/shards.ts";
 import { firstServers, serverCount } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { NO_LIMIT } from "../units/unit.ts";
+import { billOf } from "./bill.ts";
+import { placesAt } from "./places-at.ts";
 
 /** A number or a size of a part in a scenario, which can be changed. */
 export interface SizeParameter {

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { z } from "zod";
+import { addProblem } from "../problem.ts";
 import { distribution } from "../schema/distribution.ts";
 import {
   assumed,
@@ -15,7 +16,6 @@ import {
   read,
   role,
 } from "../schema/leaf.ts";
-import { addProblem } from "../problem.ts";
 import { type Count, count, duration, durationOrNone, isQuantity, share } from "../units/unit.ts";
 import { overloadSchema } from "./overload.ts";
 

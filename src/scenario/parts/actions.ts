@@ -1,6 +1,16 @@
 import { z } from "zod";
 import { type CustomNames, NO_NAMES } from "../schema/custom-names.ts";
-import { enumLeaf, flag, leaf, positive, quantity, reference, refersTo, text, whatIf } from "../schema/leaf.ts";
+import {
+  enumLeaf,
+  flag,
+  leaf,
+  positive,
+  quantity,
+  reference,
+  refersTo,
+  text,
+  whatIf,
+} from "../schema/leaf.ts";
 import { count, duration, rate, share } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 

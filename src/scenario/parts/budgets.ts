@@ -2,8 +2,9 @@ import { z } from "zod";
 import { COUNT_PATHS, queueOfCount } from "../../result/derived/counts.ts";
 import { BUDGET_FIGURES, type BudgetFigureName } from "../../result/figures/budget-figures.ts";
 import { BUSY, HURTABLE } from "../../result/figures/part-levels.ts";
-import { nearest } from "../../result/text/nearest.ts";
 import { STEPS, type Step } from "../../result/result.ts";
+import { nearest } from "../../result/text/nearest.ts";
+import { addProblem } from "../problem.ts";
 import {
   choiceText,
   enumLeaf,
@@ -17,7 +18,6 @@ import {
   type Target,
   text,
 } from "../schema/leaf.ts";
-import { addProblem } from "../problem.ts";
 import { count, duration, factor, money, rate, share, type Unit } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 import { QUEUES } from "./queues.ts";

@@ -1,8 +1,8 @@
 import { z } from "zod";
+import { remember } from "../remember.ts";
 import { type CustomNames, mapOf } from "../schema/custom-names.ts";
 import { distribution } from "../schema/distribution.ts";
 import { assumed, enumLeaf, flag, lifted, positive, quantity, reference, role } from "../schema/leaf.ts";
-import { remember } from "../remember.ts";
 import { count, duration, rate, size, sizeOrNone } from "../units/unit.ts";
 import { serviceMembers, threadLimit, workRange } from "./services.ts";
 

@@ -1,6 +1,15 @@
 import { z } from "zod";
 import { distribution } from "../schema/distribution.ts";
-import { assumed, choice, enumLeaf, type LeafMeta, lifted, positive, quantity, role } from "../schema/leaf.ts";
+import {
+  assumed,
+  choice,
+  enumLeaf,
+  type LeafMeta,
+  lifted,
+  positive,
+  quantity,
+  role,
+} from "../schema/leaf.ts";
 import { count, duration } from "../units/unit.ts";
 
 /** The key of a grab engine, with its description and the source of that. */

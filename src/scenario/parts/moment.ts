@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { leaf, type Meta } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
+import { leaf, type Meta } from "../schema/leaf.ts";
 import { CLOCK_EXPECTED, type Clock, DEFAULT_CLOCK, parseMoment } from "../units/clock.ts";
 import { duration, isQuantity, type Ms } from "../units/unit.ts";
 

@@ -1,6 +1,16 @@
 import { z } from "zod";
-import { assumed, choice, enumLeaf, type LeafMeta, leaf, positive, quantity, read, role } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
+import {
+  assumed,
+  choice,
+  enumLeaf,
+  type LeafMeta,
+  leaf,
+  positive,
+  quantity,
+  read,
+  role,
+} from "../schema/leaf.ts";
 import { count, duration, rate, share } from "../units/unit.ts";
 
 const published = (source: string) => (description: string) =>

@@ -1,5 +1,5 @@
-import { leaf, positive, read } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
+import { leaf, positive, read } from "../schema/leaf.ts";
 import { factor, isQuantity, rate, share } from "../units/unit.ts";
 
 /** A value of `traffic.load`, and the number of requests in the busiest second at this load. */

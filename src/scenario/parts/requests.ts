@@ -1,8 +1,8 @@
 import { z } from "zod";
+import { addProblem } from "../problem.ts";
 import { type CustomNames, calledNames, customName, mapOf, unknownName } from "../schema/custom-names.ts";
 import { distribution } from "../schema/distribution.ts";
 import { enumLeaf, flag, leaf, type Meta, positive, quantity, read, role, text } from "../schema/leaf.ts";
-import { addProblem } from "../problem.ts";
 import { count, duration, durationOrNone, quantityOfMany, rate, share, size } from "../units/unit.ts";
 import { backOff } from "./client.ts";
 import { partKind } from "./part-kind.ts";

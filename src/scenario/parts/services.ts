@@ -1,5 +1,8 @@
 import { z } from "zod";
 import { isJsonRecord } from "../../result/resolved.ts";
+import { addProblem } from "../problem.ts";
+import { quoted } from "../read/located.ts";
+import { remember } from "../remember.ts";
 import {
   type CustomNames,
   calledNames,
@@ -29,9 +32,6 @@ import {
   role,
   text,
 } from "../schema/leaf.ts";
-import { quoted } from "../read/located.ts";
-import { addProblem } from "../problem.ts";
-import { remember } from "../remember.ts";
 import {
   type Count,
   cores,

@@ -1,6 +1,6 @@
 import { z } from "zod";
-import { leaf, type Meta, quantityJsonSchema, read } from "../schema/leaf.ts";
 import { addProblem } from "../problem.ts";
+import { leaf, type Meta, quantityJsonSchema, read } from "../schema/leaf.ts";
 import { type Count, count, isQuantity, type Share, share } from "../units/unit.ts";
 
 /** Numbers of shares of a packet, each with its probability; a single entry if the file gives a single number. */

@@ -1,7 +1,16 @@
 import { z } from "zod";
 import { type CustomNames, withNames } from "../schema/custom-names.ts";
 import { distribution } from "../schema/distribution.ts";
-import { assumed, enumLeaf, type LeafMeta, leaf, positive, quantity, reference, text } from "../schema/leaf.ts";
+import {
+  assumed,
+  enumLeaf,
+  type LeafMeta,
+  leaf,
+  positive,
+  quantity,
+  reference,
+  text,
+} from "../schema/leaf.ts";
 import { count, duration, factor, rate } from "../units/unit.ts";
 import { momentLeaf } from "./moment.ts";
 import { zone } from "./zone.ts";

@@ -1,12 +1,24 @@
 import { dirname, isAbsolute, join } from "node:path";
 import type { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
-import { customNamesOf } from "../schema/custom-names.ts";
-import { CODE_PAGES, isEncoding } from "./decode-text.ts";
 import { regionIds } from "../defaults/defaults.ts";
+import {
+  type ReadDistribution,
+  readDistribution,
+  sampleEvenly,
+  VALUES_MAX,
+} from "../measurements/measured-distribution.ts";
+import type { DataText } from "../measurements/read-requests.ts";
+import type { TableError } from "../measurements/table.ts";
+import type { Problem } from "../problem.ts";
+import { customNamesOf } from "../schema/custom-names.ts";
+import { schemaAt } from "../schema/issues.ts";
+import { leafOf, membersOf } from "../schema/schema-walk.ts";
+import type { Clock } from "../units/clock.ts";
+import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
+import { CODE_PAGES, isEncoding } from "./decode-text.ts";
 import { nearestFile } from "./extend.ts";
 import type { FilesRead } from "./files-read.ts";
-import { schemaAt } from "../schema/issues.ts";
 import {
   childOf,
   foundText,
@@ -16,20 +28,8 @@ import {
   quoted,
   type SourceNode,
 } from "./located.ts";
-import type { Problem } from "../problem.ts";
 import { openData } from "./read-source.ts";
-import { leafOf, membersOf } from "../schema/schema-walk.ts";
-import {
-  type ReadDistribution,
-  readDistribution,
-  sampleEvenly,
-  VALUES_MAX,
-} from "../measurements/measured-distribution.ts";
-import type { DataText } from "../measurements/read-requests.ts";
-import type { TableError } from "../measurements/table.ts";
 import { TRAFFIC_EXPECTED, type TrafficContext, withTraffic } from "./traffic-file.ts";
-import type { Clock } from "../units/clock.ts";
-import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
 
 /** Maximum size of a table, except for logs and load tests [characters]. */
 const TABLE_SIZE_MAX = 20_000_000;

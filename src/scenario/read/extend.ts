@@ -1,14 +1,14 @@
 import { basename, dirname, isAbsolute, relative, resolve } from "node:path";
 import type { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
+import type { Problem } from "../problem.ts";
+import { SCENARIO_VERSION } from "../scenario.ts";
 import type { FilesRead } from "./files-read.ts";
 import { foundText, type LocatedMap, placeOf, quoted, type SourceNode } from "./located.ts";
 import { mergeNodes } from "./merge.ts";
 import { parseYaml } from "./parse-yaml.ts";
-import type { Problem } from "../problem.ts";
 import { checkSize, readSource } from "./read-source.ts";
 import { replaceProblem, withoutReplaced } from "./replace.ts";
-import { SCENARIO_VERSION } from "../scenario.ts";
 
 /** A scenario file, merged with all files that it extends. */
 interface ExtendedScenario {

@@ -1,10 +1,10 @@
 import { resolve } from "node:path";
-import { DISK, type Disk, type FileBytes } from "./disk.ts";
-import type { ParsedYaml } from "./parse-yaml.ts";
-import type { Problem } from "../problem.ts";
-import { remember } from "../remember.ts";
 import type { ReadDistribution } from "../measurements/measured-distribution.ts";
 import type { DataText } from "../measurements/read-requests.ts";
+import type { Problem } from "../problem.ts";
+import { remember } from "../remember.ts";
+import { DISK, type Disk, type FileBytes } from "./disk.ts";
+import type { ParsedYaml } from "./parse-yaml.ts";
 import type { ReadTraffic } from "./traffic-file.ts";
 
 /**

@@ -1,12 +1,19 @@
 import type { z } from "zod";
 import {
+  discriminatorOf,
+  elementOf,
+  fallbackOf,
+  leafOf,
+  membersOf,
+  ownMember,
+} from "../schema/schema-walk.ts";
+import {
   childOf,
   type LocatedList,
   type LocatedMap,
   type LocatedMember,
   type SourceNode,
 } from "./located.ts";
-import { discriminatorOf, elementOf, fallbackOf, leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
 
 type Schema = z.core.$ZodType;
 

@@ -1,5 +1,14 @@
 import type { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
+import type { Problem } from "../problem.ts";
+import {
+  defaultOf,
+  discriminatorOf,
+  elementOf,
+  leafOf,
+  membersOf,
+  ownMember,
+} from "../schema/schema-walk.ts";
 import {
   defaultList,
   type LocatedMember,
@@ -10,8 +19,6 @@ import {
 } from "./located.ts";
 import { wordAt } from "./merge.ts";
 import { parseYaml } from "./parse-yaml.ts";
-import type { Problem } from "../problem.ts";
-import { defaultOf, discriminatorOf, elementOf, leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
 
 type Schema = z.core.$ZodType;
 

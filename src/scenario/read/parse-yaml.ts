@@ -15,10 +15,10 @@ import {
   type YAMLMap,
   type YAMLSeq,
 } from "yaml";
-import { type LocatedMember, type LocatedScalar, type Place, quoted, type SourceNode } from "./located.ts";
-import { oddSign, TAB_INDENT, trimBlanks, withPlainBlanks, withPlainSigns } from "./odd-text.ts";
 import type { Problem, ProblemKind } from "../problem.ts";
 import { unitOfBoth } from "../units/unit.ts";
+import { type LocatedMember, type LocatedScalar, type Place, quoted, type SourceNode } from "./located.ts";
+import { oddSign, TAB_INDENT, trimBlanks, withPlainBlanks, withPlainSigns } from "./odd-text.ts";
 import { depthOf } from "./yaml-depth.ts";
 import { slipAt } from "./yaml-slips.ts";
 

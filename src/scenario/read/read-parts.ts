@@ -1,6 +1,6 @@
 import { Gunzip } from "fflate";
-import { decodeTable, type decodeText } from "./decode-text.ts";
 import type { Problem } from "../problem.ts";
+import { decodeTable, type decodeText } from "./decode-text.ts";
 
 /** Some whole lines of a file, each ending with LF. */
 export interface TextPart {

@@ -1,8 +1,8 @@
+import type { DataText } from "../measurements/read-requests.ts";
+import type { Problem } from "../problem.ts";
 import { decodeText } from "./decode-text.ts";
 import { FilesRead } from "./files-read.ts";
-import type { Problem } from "../problem.ts";
 import { asLines, piecesOf, type TextPart, textParts } from "./read-parts.ts";
-import type { DataText } from "../measurements/read-requests.ts";
 import { tooLargeText, whyUnreadable } from "./unreadable.ts";
 
 /** Maximum size of a scenario file [bytes]; the whole gala takes 6 kB. */

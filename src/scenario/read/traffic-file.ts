@@ -1,9 +1,5 @@
 import { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
-import { type LocatedMap, locatedAt, type Place, plainValue, quoted, type SourceNode } from "./located.ts";
-import type { TextContext } from "../parts/moment.ts";
-import { measuredMembers } from "../parts/traffic.ts";
-import { complaintOf, type Problem } from "../problem.ts";
 import {
   type CountedTraffic,
   countedTraffic,
@@ -17,8 +13,12 @@ import { mergeRates } from "../measurements/merge-rates.ts";
 import { type DataText, type RequestLog, readMeasured } from "../measurements/read-requests.ts";
 import type { TableError, WrongMember } from "../measurements/table.ts";
 import type { TableOptions, TimedTable } from "../measurements/timed-table.ts";
+import type { TextContext } from "../parts/moment.ts";
+import { measuredMembers } from "../parts/traffic.ts";
+import { complaintOf, type Problem } from "../problem.ts";
 import { type Clock, printDateTime } from "../units/clock.ts";
 import { plainDecimal } from "../units/decimal.ts";
+import { type LocatedMap, locatedAt, type Place, plainValue, quoted, type SourceNode } from "./located.ts";
 
 export type ReadTraffic =
   | ({

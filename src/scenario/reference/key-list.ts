@@ -1,12 +1,19 @@
 import { group } from "d3-array";
 import type { z } from "zod";
-import { labSchema } from "../lab/lab-scenario.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
-import { EXTENDS, REPLACE } from "../schema/json-schema.ts";
-import { type LeafRecord, NAME, targetNoun } from "../schema/leaf.ts";
+import { labSchema } from "../lab/lab-scenario.ts";
 import { remember } from "../remember.ts";
 import { architectureSchema, SCENARIO_VERSION } from "../scenario.ts";
-import { defaultOf, discriminatorOf, exampleOf, fallbackOf, leafOf, unwrapped } from "../schema/schema-walk.ts";
+import { EXTENDS, REPLACE } from "../schema/json-schema.ts";
+import { type LeafRecord, NAME, targetNoun } from "../schema/leaf.ts";
+import {
+  defaultOf,
+  discriminatorOf,
+  exampleOf,
+  fallbackOf,
+  leafOf,
+  unwrapped,
+} from "../schema/schema-walk.ts";
 import { FAULT_EFFECTS } from "./fault-effects.ts";
 import { type Defaults, defaultsOf, ELEMENT, NAMED, valueText } from "./key-defaults.ts";
 

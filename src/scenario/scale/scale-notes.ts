@@ -1,23 +1,23 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { architectureOf } from "../by-kind.ts";
-import { serversByCarrier } from "../places/campus-weights.ts";
 import { busyCores, estimateLoad, inPlaces, type LoadEstimate } from "../flow/flow.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget, ofServers } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
+import { serversByCarrier } from "../places/campus-weights.ts";
 import { coarsestScaleOfLinks } from "../places/links.ts";
 import { serversIn } from "../places/service-places.ts";
-import { ofPartners } from "./partners.ts";
-import { hasSpare, ofPool, placesFor, shortestGoalMs } from "./pools.ts";
-import { ofPrefetch, ofSingleConsumers } from "./queues.ts";
-import { ofCallingConsumers, ofServices } from "./services.ts";
 import type { AnyScenario, Fault, Scenario } from "../scenario.ts";
 import { hasNewOrders } from "../services/cells.ts";
 import { connectionDemands, exceedsLimit } from "../services/connections.ts";
 import { hasCells } from "../services/shards.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { duration, scale } from "../units/unit.ts";
+import { ofPartners } from "./partners.ts";
+import { hasSpare, ofPool, placesFor, shortestGoalMs } from "./pools.ts";
+import { ofPrefetch, ofSingleConsumers } from "./queues.ts";
+import { ofCallingConsumers, ofServices } from "./services.ts";
 
 /** Notes on parts of a scenario for which the scale is too coarse; none for a lab, which has no scale. */
 export function notesOnScale(scenario: AnyScenario, k?: number): string[] {

@@ -1,5 +1,4 @@
 import type { z } from "zod";
-import { checkLab } from "../lab/check-lab.ts";
 import { withUsualSpellings } from "../budgets/with-usual-spellings.ts";
 import { byKind } from "../by-kind.ts";
 import { checkScenario } from "../checks/check.ts";
@@ -8,10 +7,13 @@ import { checkFailures } from "../checks/failures.ts";
 import type { Finding } from "../checks/finding.ts";
 import { checkReferences } from "../checks/references.ts";
 import { inheritedNames } from "../checks/requests.ts";
-import { type CustomNames, customNamesIn, customNamesOf } from "./custom-names.ts";
 import { withDatabaseMachines } from "../databases/machines.ts";
 import { withDependentDefaults } from "../defaults/dependent-defaults.ts";
-import { problemsOf, schemaAt } from "./issues.ts";
+import { withOmittedKeys } from "../defaults/omitted-keys.ts";
+import { withWholeRun } from "../defaults/whole-run.ts";
+import { checkLab } from "../lab/check-lab.ts";
+import type { TextContext } from "../parts/moment.ts";
+import type { Problem } from "../problem.ts";
 import {
   foundText,
   locatedAt,
@@ -22,17 +24,15 @@ import {
   type SourceNode,
   withValue,
 } from "../read/located.ts";
-import { withOmittedKeys } from "../defaults/omitted-keys.ts";
-import type { TextContext } from "../parts/moment.ts";
-import type { Problem } from "../problem.ts";
 import { remember } from "../remember.ts";
 import { type Action, type AnyScenario, type Switch, scenarioSchema } from "../scenario.ts";
-import { exampleOf, leafOf } from "./schema-walk.ts";
 import { withCallsToShards } from "../services/calls-to-shards.ts";
 import { type Clock, DEFAULT_CLOCK, parseDateTime, parseMoment } from "../units/clock.ts";
 import { isQuantity } from "../units/unit.ts";
 import { parseZone } from "../units/zone.ts";
-import { withWholeRun } from "../defaults/whole-run.ts";
+import { type CustomNames, customNamesIn, customNamesOf } from "./custom-names.ts";
+import { problemsOf, schemaAt } from "./issues.ts";
+import { exampleOf, leafOf } from "./schema-walk.ts";
 
 type CheckOutcome = { scenario: AnyScenario } | { problems: Problem[] };
 

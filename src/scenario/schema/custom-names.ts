@@ -1,12 +1,12 @@
 import { sort } from "d3-array";
 import { z } from "zod";
-import { nearest } from "../../result/text/nearest.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
-import { leaf, type Meta, read } from "./leaf.ts";
-import { childOf, plainValue, type SourceNode } from "../read/located.ts";
+import { nearest } from "../../result/text/nearest.ts";
 import { addProblem } from "../problem.ts";
+import { childOf, plainValue, type SourceNode } from "../read/located.ts";
 import { remember } from "../remember.ts";
+import { leaf, type Meta, read } from "./leaf.ts";
 
 /**
  * The names that a scenario defines for its requests, services and other parts. The schema is built for these names, so that it

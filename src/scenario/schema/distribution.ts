@@ -5,11 +5,11 @@ import {
   lognormalFromMedianP99,
 } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
-import { nearest } from "../../result/text/nearest.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
-import { acceptsBareNumber, leaf, type Meta, quantityJsonSchema, read } from "./leaf.ts";
+import { nearest } from "../../result/text/nearest.ts";
 import { addProblem, type Complaint } from "../problem.ts";
 import { factor, isQuantity, quantityOfMany, share, type Unit } from "../units/unit.ts";
+import { acceptsBareNumber, leaf, type Meta, quantityJsonSchema, read } from "./leaf.ts";
 
 /**
  * Names of distributions. A lognormal distribution has a median and 99th percentile, a mean and standard deviation, or a median and

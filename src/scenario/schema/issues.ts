@@ -1,9 +1,7 @@
 import { z } from "zod";
 import { listText } from "../../result/text/listed.ts";
 import { nearest } from "../../result/text/nearest.ts";
-import { helpfulKeys } from "./custom-names.ts";
-import { listedSections, listedValues } from "./gala-words.ts";
-import { choiceText } from "./leaf.ts";
+import { complaintOf, type Problem } from "../problem.ts";
 import {
   foundText,
   keyPlaceOf,
@@ -15,7 +13,9 @@ import {
   type SourceNode,
 } from "../read/located.ts";
 import { whyOdd } from "../read/odd-text.ts";
-import { complaintOf, type Problem } from "../problem.ts";
+import { helpfulKeys } from "./custom-names.ts";
+import { listedSections, listedValues } from "./gala-words.ts";
+import { choiceText } from "./leaf.ts";
 import { elementOf, leafOf, membersOf, ownMember } from "./schema-walk.ts";
 
 type Schema = z.core.$ZodType;

@@ -1,11 +1,11 @@
 import { z } from "zod";
-import { labSchema } from "../lab/lab-scenario.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
+import { labSchema } from "../lab/lab-scenario.ts";
+import { architectureSchema } from "../scenario.ts";
+import { duration, money, quantityOfMany, size } from "../units/unit.ts";
 import { distributionDefinition, distributionJsonSchema } from "./distribution.ts";
 import { NAME } from "./leaf.ts";
-import { architectureSchema } from "../scenario.ts";
 import { leafOf } from "./schema-walk.ts";
-import { duration, money, quantityOfMany, size } from "../units/unit.ts";
 
 type Schema = Record<string, unknown>;
 

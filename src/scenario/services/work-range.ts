@@ -1,7 +1,7 @@
 import { extent, sum } from "d3-array";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
-import { listText } from "../../result/text/listed.ts";
 import { durationText } from "../../result/number-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { logicMs, operationsOf } from "../flow/operations.ts";
 import type { Scenario } from "../scenario.ts";

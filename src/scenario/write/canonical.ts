@@ -1,6 +1,6 @@
 import { canonicalJson, type Json } from "../../result/json/canonical-json.ts";
-import type { Result } from "../../result/result.ts";
 import { sha256Hex } from "../../result/json/sha-256.ts";
+import type { Result } from "../../result/result.ts";
 import type { AnyScenario } from "../scenario.ts";
 
 /** The scenario as JSON with sorted keys: the same scenario gives the same text, however its file is written. */

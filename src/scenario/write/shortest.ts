@@ -1,8 +1,8 @@
 import { stringify } from "yaml";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
-import { scenarioHash } from "./canonical.ts";
 import { flowText, scalarText } from "../edit/flow-text.ts";
 import { loadScenario } from "../load.ts";
+import { scenarioHash } from "./canonical.ts";
 import { writtenScenario } from "./written.ts";
 
 /** Keys that describe a system, in the order that people expect. Each of their parts has its own line. */

@@ -1,11 +1,11 @@
 import type { z } from "zod";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
-import { customNamesIn } from "../schema/custom-names.ts";
 import { budgetsSchema } from "../parts/budgets.ts";
 import type { TextContext } from "../parts/moment.ts";
 import type { ShareCounts } from "../parts/share-counts.ts";
 import { architectureSchema, type Budget } from "../scenario.ts";
+import { customNamesIn } from "../schema/custom-names.ts";
 import { elementOf, leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
 import { DEFAULT_CLOCK, parseDateTime, printDateTime } from "../units/clock.ts";
 import { plainDecimal } from "../units/decimal.ts";

@@ -1,8 +1,8 @@
-import type { Form } from "../../findings/form/form.ts";
 import type { Window } from "../../analysis/execute/task.ts";
-import type { Answer as Verdict } from "../../result/schema/answer.ts";
+import type { Form } from "../../findings/form/form.ts";
 import type { FailureSurvey } from "../../result/ask/failures.ts";
 import type { Goal, Result } from "../../result/result.ts";
+import type { Answer as Verdict } from "../../result/schema/answer.ts";
 import type { Problem } from "../../scenario/problem.ts";
 import type { FileContent } from "./file-content.ts";
 

@@ -1,10 +1,10 @@
 import { switchesOf } from "../../analysis/ask/switches.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
-import { parametersOf } from "../../scenario/parameters/assumptions.ts";
-import { customNamesIn } from "../../scenario/schema/custom-names.ts";
 import { setNames } from "../../scenario/names.ts";
+import { parametersOf } from "../../scenario/parameters/assumptions.ts";
 import { actionText, namedSetting, namedSettings } from "../../scenario/parts/actions.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
+import { customNamesIn } from "../../scenario/schema/custom-names.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import { type Ms, NO_LIMIT } from "../../scenario/units/unit.ts";
 import type { PossibleAction } from "./messages.ts";

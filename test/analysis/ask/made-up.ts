@@ -6,9 +6,9 @@ import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import type { Goal, Result } from "../../../src/result/result.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { ratio, runOf } from "../capacity/made-up.ts";
-import { scenarioOf } from "../../system/laws/small-night.ts";
 import { sampleResult } from "../../result/sample-result.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
+import { ratio, runOf } from "../capacity/made-up.ts";
 
 /** Requests of a made-up run. */
 const ALL = 100_000;

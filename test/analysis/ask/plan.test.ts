@@ -5,8 +5,8 @@ import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { scenarioOf } from "../../system/laws/small-night.ts";
 import { sampleResult } from "../../result/sample-result.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 import { asked } from "./asked.ts";
 import { madeUpTrials } from "./made-up.ts";
 

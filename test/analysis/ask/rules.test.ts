@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
 import { causesOfRun } from "../../../src/analysis/ask/causes/causes-of-run.ts";
 import { why } from "../../../src/analysis/ask/causes/find-causes.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
+import { momentsOf } from "../../../src/findings/run/findings.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { asked, columnsOf } from "./asked.ts";

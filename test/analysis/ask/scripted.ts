@@ -1,8 +1,8 @@
 import { TrialOutcome } from "../../../src/analysis/ask/trials/outcome.ts";
 import type { Replication } from "../../../src/result/figures/figure.ts";
 import type { People } from "../../../src/result/schema/people.ts";
-import { ratio, runOf } from "../capacity/made-up.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
+import { ratio, runOf } from "../capacity/made-up.ts";
 
 const REQUESTS = 100_000;
 

@@ -6,12 +6,15 @@ import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { jobKey } from "../../../src/analysis/execute/job-key.ts";
 import { queueAddress } from "../../../src/analysis/execute/queue/address.ts";
 import { connect } from "../../../src/analysis/execute/queue/connect.ts";
-import { type QueueExecutorOptions, queueExecutor } from "../../../src/analysis/execute/queue/queue-executor.ts";
+import {
+  type QueueExecutorOptions,
+  queueExecutor,
+} from "../../../src/analysis/execute/queue/queue-executor.ts";
 import { type QueueWorkerOptions, queueWorker } from "../../../src/analysis/execute/queue/queue-worker.ts";
 import type { Task } from "../../../src/analysis/execute/task.ts";
+import { HANG_MS } from "../../platform.ts";
 import { lab } from "../../run/lab/lab-text.ts";
 import { smallNight } from "../../system/laws/small-night.ts";
-import { HANG_MS } from "../../platform.ts";
 import { RedisServer } from "./redis-server.ts";
 
 const WORKER = new URL("../../../dist/analysis/execute/worker.js", import.meta.url);

@@ -6,8 +6,8 @@ import { afterAll } from "vitest";
 import { checkReportSchema } from "../../../src/analysis/check/check-report.ts";
 import { main } from "../../../src/cli/main.ts";
 import { capacityResultSchema } from "../../../src/result/capacity/capacity-result.ts";
-import { optionsOf, setsOf } from "../../../src/result/text/command-text.ts";
 import { decodeResult } from "../../../src/result/decode.ts";
+import { optionsOf, setsOf } from "../../../src/result/text/command-text.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";
 
 const setFlags = (sets: readonly string[]) => sets.flatMap((set) => ["--set", set]);

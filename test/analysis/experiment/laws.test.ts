@@ -1,8 +1,8 @@
 // Two laws of survival, on small systems with a queue and a replica whose sizes lie around what a failure needs.
 import { range } from "d3-array";
 import { expect, test } from "vitest";
-import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
 import { Gate } from "../../../src/analysis/ask/failures/gate.ts";
+import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { failureLimits } from "../../../src/analysis/capacity/failure-limits.ts";

@@ -3,6 +3,8 @@ import { finish, type Job, type RunStore } from "../../../src/analysis/execute/f
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { jobKey } from "../../../src/analysis/execute/job-key.ts";
 import type { Task, TaskOutcome } from "../../../src/analysis/execute/task.ts";
+import { makePlan } from "../../../src/analysis/sweep/make-plan.ts";
+import { tabulate } from "../../../src/analysis/sweep/tabulate.ts";
 import { sweepTables } from "../../../src/result/csv/sweep.ts";
 import { csvText } from "../../../src/result/csv/table.ts";
 import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
@@ -12,8 +14,6 @@ import {
   type FinishedOutcome,
 } from "../../../src/result/sweep/finished-run.ts";
 import { sweepResultSchema } from "../../../src/result/sweep/sweep-result.ts";
-import { makePlan } from "../../../src/analysis/sweep/make-plan.ts";
-import { tabulate } from "../../../src/analysis/sweep/tabulate.ts";
 import { figureOf, level, ratio } from "../check/figure-of.ts";
 import { desk } from "./desk.ts";
 

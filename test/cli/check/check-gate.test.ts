@@ -4,11 +4,11 @@ import { join } from "node:path";
 import { XMLParser } from "fast-xml-parser";
 import { afterAll, expect, test } from "vitest";
 import { checkReportSchema } from "../../../src/analysis/check/check-report.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
-import { main } from "../../../src/cli/main.ts";
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import type { TaskOutcome } from "../../../src/analysis/execute/task.ts";
+import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
+import { main } from "../../../src/cli/main.ts";
 import { checkAnswer } from "../../../src/report/check/check-answer.ts";
 import { type FakeTerminal, fakeTerminal } from "../fake-terminal.ts";
 

@@ -15,7 +15,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { afterEach, beforeEach, expect, test } from "vitest";
-import { prepareFile, prepareFolder, temporaryName, writeFiles } from "../../../src/cli/files/output-folder.ts";
+import {
+  prepareFile,
+  prepareFolder,
+  temporaryName,
+  writeFiles,
+} from "../../../src/cli/files/output-folder.ts";
 import { IS_UNIX } from "../../platform.ts";
 
 let folder = "";

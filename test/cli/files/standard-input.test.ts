@@ -2,9 +2,9 @@ import { existsSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
+import { nameOf, STDIN } from "../../../src/cli/files/standard-input.ts";
 import { main } from "../../../src/cli/main.ts";
 import { replayCommand } from "../../../src/cli/repeat-command.ts";
-import { nameOf, STDIN } from "../../../src/cli/files/standard-input.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
 const DESK = `version: 1

@@ -7,7 +7,7 @@ import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
 import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
-const ROOT = fileURLToPath(new URL("../..", import.meta.url));
+const ROOT = fileURLToPath(new URL("../../..", import.meta.url));
 const LAB = join(ROOT, "scenarios/lab/mm1.yaml");
 
 let folder = "";

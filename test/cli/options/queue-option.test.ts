@@ -1,7 +1,7 @@
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { openQueue } from "../../../src/cli/options/open-executor.ts";
 import { queueAddress } from "../../../src/analysis/execute/queue/address.ts";
 import { connect } from "../../../src/analysis/execute/queue/connect.ts";
+import { openQueue } from "../../../src/cli/options/open-executor.ts";
 import { RedisServer } from "../../analysis/execute/redis-server.ts";
 import { smallNight } from "../../system/laws/small-night.ts";
 import { fakeTerminal } from "../fake-terminal.ts";

@@ -2,8 +2,8 @@ import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { ROOT } from "../../house/sources.ts";
 import { DESK } from "../../analysis/sweep/desk.ts";
+import { ROOT } from "../../house/sources.ts";
 
 export const BIN = join(ROOT, "bin/hongbao.js");
 

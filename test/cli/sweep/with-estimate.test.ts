@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { withEstimate } from "../../../src/cli/sweep/with-estimate.ts";
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import type { Task } from "../../../src/analysis/execute/task.ts";
+import { withEstimate } from "../../../src/cli/sweep/with-estimate.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
 /** The messages of a search with these steps, each of whose runs takes `eachMs` of CPU time. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { goalWords } from "../../../src/findings/first-screen/budget-words.ts";
 import { titleOf } from "../../../src/findings/form/title.ts";
-import { plainText } from "../../../src/result/text/message.ts";
 import { percentText } from "../../../src/result/number-text.ts";
+import { plainText } from "../../../src/result/text/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 

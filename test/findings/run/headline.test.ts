@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
+import { formOf } from "../../../src/findings/form/form.ts";
 import { compareCure, compareRerun } from "../../../src/findings/run/comparison.ts";
 import { findingsOf } from "../../../src/findings/run/findings.ts";
-import { formOf } from "../../../src/findings/form/form.ts";
 import { peopleOf } from "../../../src/result/derived/people-of.ts";
-import { cellText } from "../../../src/result/text/report-table.ts";
-import type { Rerun } from "../../../src/result/schema/reruns.ts";
 import type { Result } from "../../../src/result/result.ts";
+import type { Rerun } from "../../../src/result/schema/reruns.ts";
+import { cellText } from "../../../src/result/text/report-table.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { factsOfRun } from "../../system/cases/facts.ts";
 import { sampleResult } from "../../result/sample-result.ts";
+import { factsOfRun } from "../../system/cases/facts.ts";
 
 test.each([
   ["of one kind, while it saves others", { shake: 0, send: 5000 }, ["unanswered send"]],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { momentsOf } from "../../../src/findings/run/findings.ts";
-import { plainText } from "../../../src/result/text/message.ts";
 import type { Incident, Result } from "../../../src/result/result.ts";
+import { plainText } from "../../../src/result/text/message.ts";
 import { sampleResult } from "../../result/sample-result.ts";
 
 const SECONDS = 300;

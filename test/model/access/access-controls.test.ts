@@ -4,13 +4,13 @@ import type { Distribution } from "../../../src/kernel/distribution.ts";
 import { QueueStation } from "../../../src/kernel/queue-station.ts";
 import { openStream, RandomStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
+import { AccessRungs, AccessServer } from "../../../src/model/access/access-server.ts";
+import { createRelease } from "../../../src/model/access/create-release.ts";
 import {
   createOverloadControl,
   type OverloadParams,
 } from "../../../src/model/overload/create-overload-control.ts";
 import { Priorities } from "../../../src/model/overload/priorities.ts";
-import { AccessRungs, AccessServer } from "../../../src/model/access/access-server.ts";
-import { createRelease } from "../../../src/model/access/create-release.ts";
 import { expectMean } from "../../kernel/expect-mean.ts";
 
 interface Size {

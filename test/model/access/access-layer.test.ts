@@ -1,11 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { createOverloadControl } from "../../../src/model/overload/create-overload-control.ts";
-import { Priorities } from "../../../src/model/overload/priorities.ts";
 import { AccessLayer, type ClusterSnapshot, missedBefore } from "../../../src/model/access/access-layer.ts";
 import { AccessRungs, AccessServer } from "../../../src/model/access/access-server.ts";
 import { createRelease } from "../../../src/model/access/create-release.ts";
+import { createOverloadControl } from "../../../src/model/overload/create-overload-control.ts";
+import { Priorities } from "../../../src/model/overload/priorities.ts";
 
 function server(name: string, rateRps = 0): AccessServer {
   return new AccessServer({

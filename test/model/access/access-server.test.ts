@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { createOverloadControl } from "../../../src/model/overload/create-overload-control.ts";
-import { Priorities } from "../../../src/model/overload/priorities.ts";
 import { AccessRungs, AccessServer } from "../../../src/model/access/access-server.ts";
 import { BurstBacklog } from "../../../src/model/access/burst-backlog.ts";
 import { createRelease } from "../../../src/model/access/create-release.ts";
+import { createOverloadControl } from "../../../src/model/overload/create-overload-control.ts";
+import { Priorities } from "../../../src/model/overload/priorities.ts";
 import { type CountedWindows, WindowedCounts } from "../../../src/stats/time-series.ts";
 
 const tenMs = compileDistribution({ kind: "constant", value: 10 });

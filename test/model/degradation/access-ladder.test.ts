@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/kernel/simulation.ts";
+import type { AccessLayer } from "../../../src/model/access/access-layer.ts";
 import { AccessLadder } from "../../../src/model/degradation/access-ladder.ts";
 import type { WorldParams } from "../../../src/model/parameters/world-params.ts";
-import type { AccessLayer } from "../../../src/model/access/access-layer.ts";
 import { smallNight } from "../../system/laws/small-night.ts";
 
 const PAGES =

@@ -1,9 +1,9 @@
 import { describe, expect, it } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
-import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 import { IncomingLine, Line } from "../../../src/model/lines/line.ts";
 import { NO_PATH, Route, type RouteLine, type RouteParams } from "../../../src/model/lines/route.ts";
+import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 
 interface World {
   sim: Simulation;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from "vitest";
-import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 import { NO_NODE } from "../../../src/model/base/ring.ts";
 import { Router } from "../../../src/model/masking/router.ts";
+import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 
 const HEALTH = {
   window: 1000,

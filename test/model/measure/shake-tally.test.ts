@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
+import { SHAKE } from "../../../src/model/base/step.ts";
 import { DEGRADED, FULL, NO_LUCK } from "../../../src/model/measure/step-counts.ts";
 import { Tallies } from "../../../src/model/measure/tallies.ts";
-import { SHAKE } from "../../../src/model/base/step.ts";
 import { said } from "./said.ts";
 
 const GRID = { fromMs: 0, client: [1000, 1000, 1000, 1000, 1000], service: [500, 500, 500, 500, 500] };

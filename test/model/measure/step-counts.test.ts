@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { GRAB, OPEN, SHAKE } from "../../../src/model/base/step.ts";
 import {
   BEGUN,
   COLUMNS,
@@ -14,7 +15,6 @@ import {
   REFUSERS,
   RequestCounts,
 } from "../../../src/model/measure/step-counts.ts";
-import { GRAB, OPEN, SHAKE } from "../../../src/model/base/step.ts";
 
 const at = (counts: RequestCounts, step: number, column: number) =>
   counts.windows.column(step * COLUMNS + column);

@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
-import { CircuitBreaker } from "../../../src/model/overload/breaker.ts";
 import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
+import { CircuitBreaker } from "../../../src/model/overload/breaker.ts";
 
 const PARAMS = { window: 10_000, minCalls: 20, failures: 0.5, open: 5000, probes: 1 };
 const CALL_MS = 100;

@@ -4,10 +4,6 @@ import { openStream } from "../../../src/kernel/random.ts";
 import { AccessType } from "../../../src/model/carriers/access-type.ts";
 import { CarrierEntry } from "../../../src/model/carriers/carrier.ts";
 import { accessOf, halfMsOf } from "../../../src/model/carriers/path-mix.ts";
-import { Client } from "../../../src/model/traffic/client.ts";
-import { Curve } from "../../../src/model/traffic/curve.ts";
-import { Population } from "../../../src/model/traffic/population.ts";
-import { TransitArrivals } from "../../../src/model/traffic/transit-arrivals.ts";
 import {
   ANSWER_RESENT,
   BACK_MS,
@@ -20,6 +16,10 @@ import {
   USER,
   WORK_MS,
 } from "../../../src/model/red-packets/coming-shakes.ts";
+import { Client } from "../../../src/model/traffic/client.ts";
+import { Curve } from "../../../src/model/traffic/curve.ts";
+import { Population } from "../../../src/model/traffic/population.ts";
+import { TransitArrivals } from "../../../src/model/traffic/transit-arrivals.ts";
 
 const CURVE = new Curve({
   backgrounds: [{ fromMs: 0, toMs: 30_000, rateRps: 300 }],

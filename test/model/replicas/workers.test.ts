@@ -1,9 +1,9 @@
 import { describe, expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
+import { RateLimit } from "../../../src/model/base/rate-limit.ts";
 import { Cache } from "../../../src/model/sets/cache.ts";
 import { Database, Workers } from "../../../src/model/sets/database.ts";
-import { RateLimit } from "../../../src/model/base/rate-limit.ts";
 import { ReadPath } from "../../../src/model/sets/read-path.ts";
 import { ms, threeCopies } from "./three-copies.ts";
 

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { scenarioOf } from "../../system/laws/small-night.ts";
 import { messages } from "../../scenario/small.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
 import { served } from "./served.ts";
 
 const PROXY = `

@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { Cache } from "../../../src/model/sets/cache.ts";
 import { RateLimit } from "../../../src/model/base/rate-limit.ts";
+import { Cache } from "../../../src/model/sets/cache.ts";
 import { READ_SOURCE, ReadPath } from "../../../src/model/sets/read-path.ts";
 import { failoverAfter } from "../../system/laws/failover-after.ts";
 import { threeCopies } from "../replicas/three-copies.ts";

@@ -1,8 +1,12 @@
 import { expect, test } from "vitest";
 import { formOf } from "../../../src/findings/form/form.ts";
 import { judgementOf } from "../../../src/findings/judgement.ts";
+import {
+  unansweredByWindow,
+  unansweredForChart,
+  unansweredRequests,
+} from "../../../src/result/derived/unanswered.ts";
 import type { Result } from "../../../src/result/result.ts";
-import { unansweredByWindow, unansweredForChart, unansweredRequests } from "../../../src/result/derived/unanswered.ts";
 import { sampleResult } from "../sample-result.ts";
 
 /** Half of the shakes still waited when the run ended, which older releases left out of every share. */

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { compareWithMeasured, type MeasuredColumn } from "../../../src/result/measured/beside-measured.ts";
 import { mergedQuantile } from "../../../src/result/measured/merged-quantile.ts";
-import { runWith } from "../../system/lines/three-regions.ts";
 import { fixtureResult } from "../../report/fixture.ts";
+import { runWith } from "../../system/lines/three-regions.ts";
 
 const night = fixtureResult({ seconds: 6600, setCount: 4 });
 const { offered, failed } = night.series.steps.shake;

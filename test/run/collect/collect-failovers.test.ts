@@ -1,6 +1,10 @@
 import { expect, test } from "vitest";
 import type { WorldSnapshot } from "../../../src/model/world-snapshot.ts";
-import { changesOfLeaders, collectFailovers, failoverEvents } from "../../../src/run/collect/collect-parts.ts";
+import {
+  changesOfLeaders,
+  collectFailovers,
+  failoverEvents,
+} from "../../../src/run/collect/collect-parts.ts";
 
 test("a replica that is elected again after a failure is reported as leading again, not as a change of leaders", () => {
   const times = { goneMs: 1000, detectedMs: 1700, servesMs: 3000 };

@@ -1,13 +1,13 @@
 import { expect, test } from "vitest";
-import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 import { END_ANSWERED, END_FAILED, FIRST_CALL_FAILED } from "../../../src/model/measure/blast-counts.ts";
 import type { Latencies } from "../../../src/model/measure/latencies.ts";
+import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
 import { World } from "../../../src/model/world.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { collectIncidents } from "../../../src/run/collect/collect-incidents.ts";
 import { run } from "../../../src/run/run.ts";
-import { scenarioOf, smallNight } from "../../system/laws/small-night.ts";
 import { fixtureResult } from "../../report/fixture.ts";
+import { scenarioOf, smallNight } from "../../system/laws/small-night.ts";
 
 /** A world that does not run. Each test writes into it what is supposed to have happened. */
 function worldWith(faults: string, { fromMs = 0, warmUpMs = 0, set = [] as string[] } = {}): World {

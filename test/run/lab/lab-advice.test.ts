@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import { adviceTable } from "../../../src/result/lab/advice-table.ts";
 import type { LabResult } from "../../../src/result/lab/lab-result.ts";
-import { runLab } from "../../../src/run/lab/lab-run.ts";
 import { terminalTable } from "../../../src/result/text/terminal-table.ts";
+import { runLab } from "../../../src/run/lab/lab-run.ts";
 import { readLab } from "../../system/theory/lab-cases.ts";
 import { lab } from "./lab-text.ts";
 

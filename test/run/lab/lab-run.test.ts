@@ -1,10 +1,10 @@
 import { describe, expect, test } from "vitest";
+import { csvText } from "../../../src/result/csv/table.ts";
 import { labResultSchema } from "../../../src/result/lab/lab-result.ts";
 import { knownValuesTable } from "../../../src/result/lab/lab-rows.ts";
 import { labSummary } from "../../../src/result/lab/lab-summary.ts";
 import { labTables } from "../../../src/result/lab/lab-tables.ts";
 import { judgeExact, labTwin, runLab } from "../../../src/run/lab/lab-run.ts";
-import { csvText } from "../../../src/result/csv/table.ts";
 import { lab } from "./lab-text.ts";
 
 const STORE = `

@@ -2,8 +2,8 @@ import { readdirSync } from "node:fs";
 import { expect, test } from "vitest";
 import { demandsOf } from "../../../src/run/settling/demand.ts";
 import { overloadsOf } from "../../../src/run/settling/overload.ts";
-import { lab } from "../lab/lab-text.ts";
 import { readLab } from "../../system/theory/lab-cases.ts";
+import { lab } from "../lab/lab-text.ts";
 
 const DESK = "stations: [{id: desk, service: {exponential: 10ms}}]";
 const asked = (arrivals: string, more = "", parts = DESK) =>

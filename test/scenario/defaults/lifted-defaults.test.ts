@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { parametersOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { liftedDefaultsOf } from "../../../src/scenario/defaults/lifted-defaults.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
+import { parametersOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { keyName } from "../../../src/scenario/reference/key-defaults.ts";
 import { allKeys, isKindKey } from "../../../src/scenario/reference/key-list.ts";
 import { load, SMALL } from "../small.ts";

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { formatProblem } from "../../../src/scenario/problem.ts";
 import { trafficIn } from "../../../src/scenario/measurements/measured-traffic.ts";
 import { prometheusTable } from "../../../src/scenario/measurements/prometheus.ts";
 import { readTimed } from "../../../src/scenario/measurements/timed-table.ts";
+import { formatProblem } from "../../../src/scenario/problem.ts";
 
 function read(data: object, more: object = {}, quantile?: number) {
   const table = prometheusTable(JSON.stringify({ status: "success", data, ...more }), "t.json", quantile);

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { notesOnIdle } from "../../../src/scenario/notes/idle-keys.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
+import { notesOnIdle } from "../../../src/scenario/notes/idle-keys.ts";
 import { SMALL } from "../small.ts";
 
 const OWN = `version: 1

@@ -1,13 +1,13 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { run } from "../../../src/run/run.ts";
-import { notesOnDefaults } from "../../../src/scenario/notes/inherited.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
+import { notesOnDefaults } from "../../../src/scenario/notes/inherited.ts";
 import { load, SMALL, small } from "../small.ts";
 
 /** The notes on a scenario's defaults, without the words that all notes share. */
 function rulers(text: string, set: readonly string[] = []): string[] {
-  const name = fileURLToPath(new URL("../../scenarios/under-test.yaml", import.meta.url));
+  const name = fileURLToPath(new URL("../../../scenarios/under-test.yaml", import.meta.url));
   const loaded = loadScenario({ text, name }, { set });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   return notesOnDefaults(loaded.scenario, loaded.source.tree).map((note) =>

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { notesOnIdle } from "../../../src/scenario/notes/idle-keys.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
+import { notesOnIdle } from "../../../src/scenario/notes/idle-keys.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
 
 function system(name: string, ...set: string[]) {

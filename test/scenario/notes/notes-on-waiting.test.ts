@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { openStream } from "../../../src/kernel/random.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
-import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { notesOnWaiting, notesOnWorkers } from "../../../src/scenario/notes/notes-on-waiting.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { served } from "../../model/services/served.ts";
 
 interface Rates {

@@ -1,5 +1,9 @@
 import { expect, test } from "vitest";
-import { notesOnConsumersApart, notesOnQueues, notesOnSlowMessages } from "../../../src/scenario/notes/queue-notes.ts";
+import {
+  notesOnConsumersApart,
+  notesOnQueues,
+  notesOnSlowMessages,
+} from "../../../src/scenario/notes/queue-notes.ts";
 import { steady, system } from "../../analysis/ask/small-system.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { load, SMALL, small } from "../small.ts";

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
+import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { load, SMALL } from "../small.ts";
 
 const GALA = readFileSync("scenarios/spring-festival-2015.yaml", "utf8");

@@ -2,12 +2,12 @@ import { mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { measuredSize, notesOnTraffic } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { formatProblem } from "../../../src/scenario/problem.ts";
 import { rowsOfRequest } from "../../../src/scenario/measurements/requests.ts";
 import type { TimedTable } from "../../../src/scenario/measurements/timed-table.ts";
+import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
+import { formatProblem } from "../../../src/scenario/problem.ts";
 import { load } from "../small.ts";
 
 /** The gala's evening, with the shakes of a file. */

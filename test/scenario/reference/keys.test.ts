@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { keysText } from "../../../src/scenario/reference/keys.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { allKeys, isKindKey } from "../../../src/scenario/reference/key-list.ts";
+import { keysText } from "../../../src/scenario/reference/keys.ts";
 
 const text = (place: string): string => keysText(place).lines.join("\n");
 

@@ -1,12 +1,12 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
-import { runNotes } from "../../../src/findings/form/run-notes.ts";
 import type { CheckReport } from "../../../src/analysis/check/check-report.ts";
 import { checkMarkdown } from "../../../src/analysis/check/output/check-markdown.ts";
 import { checkText } from "../../../src/analysis/check/output/check-text.ts";
 import { checkAnnotations } from "../../../src/analysis/check/output/github.ts";
 import { checkJunit } from "../../../src/analysis/check/output/junit.ts";
 import { checkHtml } from "../../../src/cli/check/check-html.ts";
+import { runNotes } from "../../../src/findings/form/run-notes.ts";
 import { renderReport } from "../../../src/report/report.ts";
 import { run } from "../../../src/run/run.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";

@@ -1,10 +1,10 @@
 import { fileURLToPath } from "node:url";
 import { allVerdicts, checkReportSchema } from "../../../src/analysis/check/check-report.ts";
-import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
-import { main } from "../../../src/cli/main.ts";
 import type { Executor } from "../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import type { TaskOutcome } from "../../../src/analysis/execute/task.ts";
+import { lazyEngine } from "../../../src/cli/lazy-engine.ts";
+import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";
 
 export const fileOf = (name: string): string => fileURLToPath(new URL(`files/${name}.yaml`, import.meta.url));

@@ -1,7 +1,7 @@
-import { SEEDS_MAX, windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
 import { explain } from "../../../src/analysis/ask/after-run/explain.ts";
-import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
 import type { QUESTIONS } from "../../../src/analysis/ask/questions.ts";
+import { SEEDS_MAX, windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
+import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";

@@ -2,9 +2,9 @@ import { formOf } from "../../../src/findings/form/form.ts";
 import { outagesOf } from "../../../src/findings/form/outages.ts";
 import { stateOf } from "../../../src/findings/form/verdict.ts";
 import type { AskResult } from "../../../src/result/ask/asked.ts";
+import type { Result } from "../../../src/result/result.ts";
 import type { Cell, Column, Explanation } from "../../../src/result/schema/form.ts";
 import { cellText, type ReportCell } from "../../../src/result/text/report-table.ts";
-import type { Result } from "../../../src/result/result.ts";
 
 /** What a case can expect of a run. Times are seconds of the scenario. */
 export function factsOfRun(result: Result) {

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
-import type { Cell, Explanation, Row } from "../../../src/result/schema/form.ts";
 import type { Result, Step } from "../../../src/result/result.ts";
+import type { Cell, Explanation, Row } from "../../../src/result/schema/form.ts";
 import { run } from "../../../src/run/run.ts";
 import type { Read } from "./ask.ts";
 

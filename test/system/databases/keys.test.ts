@@ -1,15 +1,15 @@
 import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
-import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
 import { databaseChanges } from "../../../src/analysis/ask/fixes/changes/databases.ts";
+import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
 import { systemOfScenario } from "../../../src/report/map/system.ts";
 import { oldData } from "../../../src/report/rows/old-data.ts";
 import { viewOf } from "../../../src/report/view.ts";
 import { run } from "../../../src/run/run.ts";
-import { billOf } from "../../../src/scenario/parameters/bill.ts";
-import { sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
+import { billOf } from "../../../src/scenario/parameters/bill.ts";
+import { sizeParametersOf } from "../../../src/scenario/parameters/levers.ts";
 import { writtenScenario } from "../../../src/scenario/write/written.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 import { LOSE_PRIMARY, SHOP, shop } from "./small-shop.ts";

@@ -1,14 +1,14 @@
 import { range } from "d3-array";
 import { describe, expect, test } from "vitest";
-import { missRows } from "../../../src/findings/form/miss-rows.ts";
-import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
 import { Gate } from "../../../src/analysis/ask/failures/gate.ts";
 import { gateNotes } from "../../../src/analysis/ask/failures/gate-row.ts";
-import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
 import { databaseChanges } from "../../../src/analysis/ask/fixes/changes/databases.ts";
+import { windowOf } from "../../../src/analysis/ask/trials/base-run.ts";
+import { memoryStore } from "../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { SHIFTS_MS } from "../../../src/analysis/experiment/timing.ts";
+import { missRows } from "../../../src/findings/form/miss-rows.ts";
 import { conditionsOf, isOfPromotion } from "../../../src/result/parts/needs.ts";
 import { seedsOf } from "../../../src/result/seeds.ts";
 import { run } from "../../../src/run/run.ts";

@@ -1,11 +1,11 @@
 import { rollup } from "d3-array";
 import { expect, test } from "vitest";
-import { caveatsOf } from "../../../src/findings/run/caveat.ts";
-import { sizeCandidates } from "../../../src/analysis/ask/fixes/size-candidates.ts";
-import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
 import { settingChanges } from "../../../src/analysis/ask/fixes/changes/changes.ts";
+import { resizeOverrides } from "../../../src/analysis/ask/fixes/lacking.ts";
+import { sizeCandidates } from "../../../src/analysis/ask/fixes/size-candidates.ts";
 import { Layouts, TODAY, withCounts } from "../../../src/analysis/capacity/order/layout.ts";
 import { sizesOf } from "../../../src/analysis/capacity/order/sizes.ts";
+import { caveatsOf } from "../../../src/findings/run/caveat.ts";
 import { run } from "../../../src/run/run.ts";
 import { idcIds } from "../../../src/scenario/names.ts";
 import { serversIn } from "../../../src/scenario/places/service-places.ts";

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
-import { COLUMNS, OFFERED } from "../../../src/model/measure/step-counts.ts";
 import { FIRST_OWN } from "../../../src/model/base/step.ts";
+import { COLUMNS, OFFERED } from "../../../src/model/measure/step-counts.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { expectLawful } from "../laws/expect-lawful.ts";

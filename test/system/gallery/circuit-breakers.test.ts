@@ -4,8 +4,8 @@ import { withFacts } from "../../../src/result/derived/event-facts.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
-import { runWorld } from "../laws/small-night.ts";
 import { withoutFacts } from "../../result/without-facts.ts";
+import { runWorld } from "../laws/small-night.ts";
 import { atMs } from "./town.ts";
 
 function cities(...set: string[]): Result {

@@ -1,12 +1,12 @@
 import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
-import { formOf } from "../../../src/findings/form/form.ts";
 import { curesOfRun } from "../../../src/analysis/ask/fixes/fixes-of-run.ts";
 import { inProcess } from "../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../src/analysis/experiment/budgets.ts";
+import { formOf } from "../../../src/findings/form/form.ts";
+import { unansweredRequests } from "../../../src/result/derived/unanswered.ts";
 import type { Result, Step } from "../../../src/result/result.ts";
 import { stepsOf } from "../../../src/result/steps.ts";
-import { unansweredRequests } from "../../../src/result/derived/unanswered.ts";
 import { run } from "../../../src/run/run.ts";
 import { InputError } from "../../../src/scenario/input-error.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";

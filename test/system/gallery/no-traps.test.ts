@@ -2,10 +2,10 @@ import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { architectureOf } from "../../../src/scenario/by-kind.ts";
-import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
 import { notesOnSize } from "../../../src/scenario/notes/notes-on-size.ts";
 import { notesOnTraps } from "../../../src/scenario/notes/notes-on-traps.ts";
+import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import { ROOT } from "../../house/sources.ts";
 
 const FOLDER = join(ROOT, "scenarios");

@@ -1,8 +1,8 @@
 import { readFileSync } from "node:fs";
 import { mean, range } from "d3-array";
 import { expect, test } from "vitest";
-import type { Result } from "../../../src/result/result.ts";
 import { unansweredRequests } from "../../../src/result/derived/unanswered.ts";
+import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../laws/small-night.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { withFacts } from "../../../src/result/derived/event-facts.ts";
-import { runWorld } from "../laws/small-night.ts";
 import { withoutFacts } from "../../result/without-facts.ts";
+import { runWorld } from "../laws/small-night.ts";
 import { atMs, townOf } from "./town.ts";
 
 const DOWN_MS = atMs("22:33:30");

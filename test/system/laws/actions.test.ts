@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { momentsOf } from "../../../src/findings/run/findings.ts";
-import { plainText } from "../../../src/result/text/message.ts";
 import type { Result } from "../../../src/result/result.ts";
+import { plainText } from "../../../src/result/text/message.ts";
 import { expectLawful } from "./expect-lawful.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 

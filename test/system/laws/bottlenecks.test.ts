@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { momentsOf } from "../../../src/findings/run/findings.ts";
-import { brokeFirst } from "../../../src/findings/moments/broke-first.ts";
 import { smallestHeadroom } from "../../../src/findings/headroom-left.ts";
-import { plainText } from "../../../src/result/text/message.ts";
+import { brokeFirst } from "../../../src/findings/moments/broke-first.ts";
+import { momentsOf } from "../../../src/findings/run/findings.ts";
 import type { Result } from "../../../src/result/result.ts";
+import { plainText } from "../../../src/result/text/message.ts";
 import { run } from "../../../src/run/run.ts";
 import { BOTTLENECKS } from "./bottlenecks.ts";
 import { scenarioOf } from "./small-night.ts";

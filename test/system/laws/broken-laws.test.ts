@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { Federation } from "../../../src/kernel/federation.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
+import { OPEN, SEND } from "../../../src/model/base/step.ts";
 import { Health } from "../../../src/model/masking/health.ts";
 import {
   COLUMNS,
@@ -11,7 +12,6 @@ import {
   SENT,
 } from "../../../src/model/measure/step-counts.ts";
 import type { Book } from "../../../src/model/queues/book.ts";
-import { OPEN, SEND } from "../../../src/model/base/step.ts";
 import type { World } from "../../../src/model/world.ts";
 import { brokenLaws } from "../../../src/run/broken-laws.ts";
 import { collect } from "../../../src/run/collect/collect.ts";

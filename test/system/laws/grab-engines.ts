@@ -2,17 +2,17 @@ import { compileDistribution } from "../../../src/kernel/compile-distribution.ts
 import type { DistributionSpec } from "../../../src/kernel/distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
-import { Cache } from "../../../src/model/sets/cache.ts";
+import { RateLimit } from "../../../src/model/base/rate-limit.ts";
 import { CasEngine } from "../../../src/model/red-packets/storage/cas-engine.ts";
-import { Database } from "../../../src/model/sets/database.ts";
 import { DbEngine } from "../../../src/model/red-packets/storage/db-engine.ts";
 import { FifoEngine } from "../../../src/model/red-packets/storage/fifo-engine.ts";
 import { GRAB_OUTCOME, type GrabOutcome } from "../../../src/model/red-packets/storage/grab-engine.ts";
 import { Ledger } from "../../../src/model/red-packets/storage/ledger.ts";
 import type { PacketEngine } from "../../../src/model/red-packets/storage/packet-engine.ts";
 import { PacketStore } from "../../../src/model/red-packets/storage/packet-store.ts";
-import { RateLimit } from "../../../src/model/base/rate-limit.ts";
 import { ReplicaGroup } from "../../../src/model/replicas/replica-group.ts";
+import { Cache } from "../../../src/model/sets/cache.ts";
+import { Database } from "../../../src/model/sets/database.ts";
 import { failoverAfter } from "./failover-after.ts";
 
 export type EngineName = "fifo" | "db" | "cas";

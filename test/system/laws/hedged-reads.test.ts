@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { Cache } from "../../../src/model/sets/cache.ts";
 import { RateLimit } from "../../../src/model/base/rate-limit.ts";
-import { ReadPath } from "../../../src/model/sets/read-path.ts";
 import { ReplicaGroup } from "../../../src/model/replicas/replica-group.ts";
+import { Cache } from "../../../src/model/sets/cache.ts";
+import { ReadPath } from "../../../src/model/sets/read-path.ts";
 import { failoverAfter } from "./failover-after.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 

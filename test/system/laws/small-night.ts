@@ -3,10 +3,10 @@ import { World } from "../../../src/model/world.ts";
 import { mergeOverrides } from "../../../src/result/override-path.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { collect } from "../../../src/run/collect/collect.ts";
-import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import { InputError } from "../../../src/scenario/input-error.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
+import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 
 /** The gala's architecture with two minutes of a thousandth of its traffic: every part is passed through. */
@@ -33,7 +33,7 @@ budgets: []
 
 /** A scenario from a text that may extend the gallery's files; a test fails with its problems. */
 export function scenarioOf(text: string, set: readonly string[] = [], filesRead = new FilesRead()): Scenario {
-  const name = fileURLToPath(new URL("../../scenarios/under-test.yaml", import.meta.url));
+  const name = fileURLToPath(new URL("../../../scenarios/under-test.yaml", import.meta.url));
   // A test may set anew what its helper sets for all tests. The command line refuses that as a mistake.
   const loaded = loadScenario({ text, name, filesRead }, { set: mergeOverrides([], set) });
   if (!loaded.ok) throw new InputError(loaded.problems.map(formatProblem).join("\n"));

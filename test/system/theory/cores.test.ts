@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
 import type { Step } from "../../../src/result/result.ts";
 import { expectMean } from "../../kernel/expect-mean.ts";
-import { runWorld, scenarioOf } from "../laws/small-night.ts";
 import { type Served, served } from "../../model/services/served.ts";
+import { runWorld, scenarioOf } from "../laws/small-night.ts";
 
 const SECONDS = 100;
 

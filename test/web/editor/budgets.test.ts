@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import { answer } from "../../../src/web/editor/answer.ts";
 import type { AnswerPart } from "../../../src/web/editor/messages.ts";
-import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 
 /** The findings of a system when its run has ended, and after the search. */
 async function findingsOf(system: string) {

@@ -1,5 +1,8 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
+import { loadAny } from "../../../src/scenario/load.ts";
+import { formatProblem } from "../../../src/scenario/problem.ts";
 import { addCache, addPart } from "../../../src/web/editor/page/changes/add-part.ts";
 import {
   cachedFor,
@@ -11,9 +14,6 @@ import {
 } from "../../../src/web/editor/page/changes/calls.ts";
 import { applySets, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
-import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
-import { loadAny } from "../../../src/scenario/load.ts";
-import { formatProblem } from "../../../src/scenario/problem.ts";
 import { ROOT } from "../../house/sources.ts";
 import { SHOP } from "./drafts.ts";
 

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { expect, test } from "vitest";
+import { loadAny } from "../../../src/scenario/load.ts";
+import { FilesRead } from "../../../src/scenario/read/files-read.ts";
+import { scenarioHash } from "../../../src/scenario/write/canonical.ts";
 import { bytesOf, contentOf, type FileContent } from "../../../src/web/editor/file-content.ts";
 import { givenFiles } from "../../../src/web/editor/given-files.ts";
 import type { GivenFiles } from "../../../src/web/editor/messages.ts";
 import { sharedSystem, sharedText } from "../../../src/web/editor/page/shared-system.ts";
-import { scenarioHash } from "../../../src/scenario/write/canonical.ts";
-import { FilesRead } from "../../../src/scenario/read/files-read.ts";
-import { loadAny } from "../../../src/scenario/load.ts";
 import { ROOT } from "../../house/sources.ts";
 
 const GALLERY = join(ROOT, "scenarios");

@@ -1,13 +1,13 @@
 import { describe, expect, test } from "vitest";
+import { systemOfResult } from "../../../src/report/map/system.ts";
+import { run } from "../../../src/run/run.ts";
+import { idcIds } from "../../../src/scenario/names.ts";
+import { count, duration, rate, share } from "../../../src/scenario/units/unit.ts";
 import { serversByPlace } from "../../../src/web/editor/page/changes/servers.ts";
 import { Draft, type ValidDraft } from "../../../src/web/editor/page/draft.ts";
 import type { Action } from "../../../src/web/editor/page/fields/controls.ts";
 import { typedValue } from "../../../src/web/editor/page/fields/typed-values.ts";
 import { additionsTo } from "../../../src/web/editor/page/panel/additions.ts";
-import { systemOfResult } from "../../../src/report/map/system.ts";
-import { run } from "../../../src/run/run.ts";
-import { idcIds } from "../../../src/scenario/names.ts";
-import { count, duration, rate, share } from "../../../src/scenario/units/unit.ts";
 import { fromGallery, GALLERY, panelIn, SHOP, valid } from "./drafts.ts";
 
 type Step = (draft: ValidDraft) => Action | undefined;

@@ -2,12 +2,12 @@ import { history, undo } from "@codemirror/commands";
 import { EditorState } from "@codemirror/state";
 import { groups } from "d3-array";
 import { expect, test } from "vitest";
+import { InputError } from "../../../src/scenario/input-error.ts";
 import type { ValidDraft } from "../../../src/web/editor/page/draft.ts";
 import type { Action, Field } from "../../../src/web/editor/page/fields/controls.ts";
 import { additionsTo } from "../../../src/web/editor/page/panel/additions.ts";
 import { panelOf } from "../../../src/web/editor/page/panel/panels.ts";
 import { replacement } from "../../../src/web/editor/page/replacement.ts";
-import { InputError } from "../../../src/scenario/input-error.ts";
 import { fromGallery, panelIds, valid } from "./drafts.ts";
 
 const EDITS = 100;

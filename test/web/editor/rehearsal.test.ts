@@ -4,6 +4,13 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { rehearsedAlerts } from "../../../src/cli/rehearsed-alerts.ts";
 import { openStream } from "../../../src/kernel/random.ts";
+import type { Result } from "../../../src/result/result.ts";
+import { run } from "../../../src/run/run.ts";
+import { architectureOf } from "../../../src/scenario/by-kind.ts";
+import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
+import { allFailures, faultsAt } from "../../../src/scenario/failures/catalogue.ts";
+import { loadAny } from "../../../src/scenario/load.ts";
+import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import { answer } from "../../../src/web/editor/answer.ts";
 import type { AnswerPart } from "../../../src/web/editor/messages.ts";
 import { Draft } from "../../../src/web/editor/page/draft.ts";
@@ -13,13 +20,6 @@ import { Evening, type Played, unanswered } from "../../../src/web/editor/page/r
 import { possibleSecrets, withoutFaults } from "../../../src/web/editor/page/rehearsal/secret.ts";
 import { RunClock } from "../../../src/web/editor/page/run-clock.ts";
 import { possibleActions } from "../../../src/web/editor/possible-actions.ts";
-import type { Result } from "../../../src/result/result.ts";
-import { run } from "../../../src/run/run.ts";
-import { architectureOf } from "../../../src/scenario/by-kind.ts";
-import { EditedText } from "../../../src/scenario/edit/edited-text.ts";
-import { allFailures, faultsAt } from "../../../src/scenario/failures/catalogue.ts";
-import { FilesRead } from "../../../src/scenario/read/files-read.ts";
-import { loadAny } from "../../../src/scenario/load.ts";
 import { randomSystem } from "../../analysis/ask/contradictions/random-system.ts";
 import { ROOT } from "../../house/sources.ts";
 

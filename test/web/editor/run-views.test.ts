@@ -3,15 +3,15 @@ import { join } from "node:path";
 import { deflateRawSync } from "node:zlib";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { run } from "../../../src/run/run.ts";
+import { loadAny } from "../../../src/scenario/load.ts";
+import { FilesRead } from "../../../src/scenario/read/files-read.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { answer } from "../../../src/web/editor/answer.ts";
 import type { AnswerPart } from "../../../src/web/editor/messages.ts";
 import { keyFigures } from "../../../src/web/editor/page/key-figures.ts";
 import { pageScale } from "../../../src/web/editor/page-scale.ts";
-import { run } from "../../../src/run/run.ts";
-import { FilesRead } from "../../../src/scenario/read/files-read.ts";
-import { loadAny } from "../../../src/scenario/load.ts";
-import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
-import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { ROOT } from "../../house/sources.ts";
 import {
   eventually,

@@ -11,8 +11,8 @@ import { encodeResult } from "../../../src/result/encode.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioHash } from "../../../src/scenario/write/canonical.ts";
-import { scenarioOf as loaded } from "../../system/laws/small-night.ts";
 import { launch } from "../../report/chromium.ts";
+import { scenarioOf as loaded } from "../../system/laws/small-night.ts";
 import { tinyNight } from "./tiny-night.ts";
 
 const axe = readFileSync(createRequire(import.meta.url).resolve("axe-core/axe.min.js"), "utf8");

@@ -1,8 +1,8 @@
 import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { SEEDS_MAX } from "../trials/base-run.ts";
 import { missedByChanceIn, OFTEN, whyUnsettled } from "../doubts.ts";
+import { SEEDS_MAX } from "../trials/base-run.ts";
 import { ownOutcome } from "../trials/losses.ts";
 import type { Trials } from "../trials/trials.ts";
 

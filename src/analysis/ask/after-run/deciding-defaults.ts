@@ -1,12 +1,12 @@
-import { isBeyond } from "../../../findings/run/slow-answers.ts";
 import { isClaim } from "../../../findings/first-screen/budget-words.ts";
-import type { DecidingDefaults, LiftedDefault } from "../../../result/schema/deciding-defaults.ts";
+import { isBeyond } from "../../../findings/run/slow-answers.ts";
 import type { Replication } from "../../../result/figures/figure.ts";
 import type { Goal, Result } from "../../../result/result.ts";
+import type { DecidingDefaults, LiftedDefault } from "../../../result/schema/deciding-defaults.ts";
 import { verdictOn } from "../../../run/budgets.ts";
 import { InputError } from "../../../scenario/input-error.ts";
-import { searchedEvents } from "./event-budget.ts";
 import type { SearchSetup } from "../trials/search-setup.ts";
+import { searchedEvents } from "./event-budget.ts";
 
 /** A budget whose metric is beyond its limit with this seed. */
 export interface MissedBudget extends Pick<Goal, "id" | "max" | "min"> {

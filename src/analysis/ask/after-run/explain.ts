@@ -1,14 +1,14 @@
 import type { Result } from "../../../result/result.ts";
 import type { Search } from "../../../result/schema/trials.ts";
 import { causesOfRun } from "../causes/causes-of-run.ts";
-import { refutedCures } from "../fixes/tried-changes.ts";
 import { curesOfRun } from "../fixes/fixes-of-run.ts";
-import { withDecidingDefaults } from "./deciding-defaults.ts";
+import { refutedCures } from "../fixes/tried-changes.ts";
 import { memoryStore } from "../trials/memory-store.ts";
-import { withOtherSeeds } from "./other-seeds.ts";
 import { RunLog } from "../trials/run-log.ts";
 import { type SearchSetup, trialsOf } from "../trials/search-setup.ts";
 import { Stopped } from "../trials/trials.ts";
+import { withDecidingDefaults } from "./deciding-defaults.ts";
+import { withOtherSeeds } from "./other-seeds.ts";
 import { withVerdictOfSeeds } from "./verdict-of-seeds.ts";
 import { wentWrong } from "./went-wrong.ts";
 

@@ -2,13 +2,13 @@ import { hasRetries } from "../../../findings/run/caveat.ts";
 import { comparisonOf, type Finding } from "../../../findings/run/finding.ts";
 import { findingsOf, firstFindings } from "../../../findings/run/findings.ts";
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
+import type { Result } from "../../../result/result.ts";
 import type { Cure } from "../../../result/schema/fixes.ts";
 import type { Rerun } from "../../../result/schema/reruns.ts";
-import type { Result } from "../../../result/result.ts";
-import { SEEDS_AT_LIMIT } from "../trials/base-run.ts";
 import { besideUnchanged, oftenMissedIn, unluckySeeds, withUnluckySeed } from "../doubts.ts";
-import { seedsForChance } from "./event-budget.ts";
+import { SEEDS_AT_LIMIT } from "../trials/base-run.ts";
 import { type SearchSetup, seedsFrom, trialsOf } from "../trials/search-setup.ts";
+import { seedsForChance } from "./event-budget.ts";
 
 /** Number of other seeds with which the first causes and fixes are tried again, by the events of the run: larger systems get fewer. */
 const OTHER_SEEDS = [

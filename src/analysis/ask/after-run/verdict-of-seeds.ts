@@ -1,11 +1,11 @@
+import { judgementOf } from "../../../findings/judgement.ts";
 import { mayBeLuckyRun } from "../../../findings/run/caveat.ts";
 import { isBeyond } from "../../../findings/run/slow-answers.ts";
-import { judgementOf } from "../../../findings/judgement.ts";
 import type { Goal, Result } from "../../../result/result.ts";
 import { missedByChanceIn } from "../doubts.ts";
-import { seedsForChance } from "./event-budget.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { type SearchSetup, seedsFrom, trialsOf } from "../trials/search-setup.ts";
+import { seedsForChance } from "./event-budget.ts";
 
 /**
  * Tries the goals that a run does not miss with other seeds, if retries, a warning, a busy service or a close figure leave doubts. A goal

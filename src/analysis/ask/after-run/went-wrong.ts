@@ -2,12 +2,12 @@ import { lastPartWindow } from "../../../result/derived/last-window.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
-import { sumAt } from "../../../result/text/message.ts";
-import { FULL } from "../../../result/parts/part-loads.ts";
 import { repeatedMessages } from "../../../result/derived/people-of.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { FULL } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { coreStepsOf, hasPackets } from "../../../result/steps.ts";
-import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { sumAt } from "../../../result/text/message.ts";
 
 /**
  * Whether a goal is missed, many requests of some kind went unanswered, or some did and a longer run may fare worse. Messages count if they are

@@ -1,9 +1,9 @@
 import { max } from "d3-array";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Task } from "../../execute/task.ts";
 import { rateAt } from "../../experiment/traffic.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
-import { SEEDS } from "../trials/base-run.ts";
 import { runOf } from "../edge/trouble.ts";
+import { SEEDS } from "../trials/base-run.ts";
 import type { Trials } from "../trials/trials.ts";
 import type { AlertStates } from "./alert-states.ts";
 import { type Candidate, candidatesOf, limitsFor, type RuleInputs } from "./candidates.ts";

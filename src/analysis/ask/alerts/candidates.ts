@@ -1,5 +1,5 @@
-import { ATTEMPT_LIMITS_MS } from "../../../result/schema/attempt-limits.ts";
 import type { Result } from "../../../result/result.ts";
+import { ATTEMPT_LIMITS_MS } from "../../../result/schema/attempt-limits.ts";
 import { whyNoSeries } from "./conditions.ts";
 import type { Labels } from "./labels.ts";
 import type { Metrics } from "./metrics.ts";

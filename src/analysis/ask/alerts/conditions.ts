@@ -1,5 +1,5 @@
-import { nearest } from "../../../result/text/nearest.ts";
 import { parseJson } from "../../../result/json/parse-json.ts";
+import { nearest } from "../../../result/text/nearest.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import { isStatusLabel, type Labels } from "./labels.ts";
 import { conditionText, isNamed, type Matcher, passes, type Selector } from "./promql.ts";

@@ -1,7 +1,7 @@
 import { least, max, sum } from "d3-array";
-import { peakRateOf, rateAt } from "../../experiment/traffic.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { peakRateOf, rateAt } from "../../experiment/traffic.ts";
 import type { RecordedRun } from "./day.ts";
 import { perSecond } from "./levels.ts";
 import type { LostRequests } from "./lost-requests.ts";

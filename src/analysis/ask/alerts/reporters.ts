@@ -1,6 +1,6 @@
 import { mean, range, sum } from "d3-array";
-import type { Attempts } from "../../../result/schema/attempts.ts";
 import type { Result } from "../../../result/result.ts";
+import type { Attempts } from "../../../result/schema/attempts.ts";
 import { serversOf } from "../../../result/servers.ts";
 import type { Role } from "./labels.ts";
 import { partsOf } from "./levels.ts";

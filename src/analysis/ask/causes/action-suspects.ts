@@ -1,6 +1,6 @@
-import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { percentText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
+import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { actionText } from "../../../scenario/parts/actions.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";

@@ -1,15 +1,15 @@
 import { rerunsOf } from "../../../result/ask/reruns-of.ts";
-import type { Rerun } from "../../../result/schema/reruns.ts";
 import type { Result } from "../../../result/result.ts";
+import type { Rerun } from "../../../result/schema/reruns.ts";
 import type { SearchEnd } from "../../../result/schema/trials.ts";
 import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
-import { trialRecord } from "../answer-details.ts";
 import { eventsForCauses } from "../after-run/event-budget.ts";
-import { why } from "./find-causes.ts";
-import { type SearchSetup, trialsOf } from "../trials/search-setup.ts";
-import { faultsUnderSuspicion } from "./suspects.ts";
-import { RunFailed, RunLimitError } from "../trials/trials.ts";
 import { wentWrong } from "../after-run/went-wrong.ts";
+import { trialRecord } from "../answer-details.ts";
+import { type SearchSetup, trialsOf } from "../trials/search-setup.ts";
+import { RunFailed, RunLimitError } from "../trials/trials.ts";
+import { why } from "./find-causes.ts";
+import { faultsUnderSuspicion } from "./suspects.ts";
 import { triesOf } from "./why.ts";
 
 /** Searches for causes after a failed run, within its event budget. `hongbao ask why` searches longer and is more certain. */

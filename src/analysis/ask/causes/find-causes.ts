@@ -9,15 +9,16 @@ import type { Span } from "../../../result/span.ts";
 import { stepsOf } from "../../../result/steps.ts";
 import type { LossLimit } from "../../../run/run-options.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { actionsUnderSuspicion } from "./action-suspects.ts";
-import { SEEDS } from "../trials/base-run.ts";
-import { type Causes, causesOf, groupsOf, oneByOne, sameGroup } from "./causes.ts";
-import { coarseScale, provingScale } from "../trials/coarse-scale.ts";
 import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "../fixes/halved-impact.ts";
-import { lossesOfOne, ownOutcome } from "../trials/losses.ts";
 import { faultsAtOnset, fullWithoutFault } from "../fixes/observed-parts.ts";
+import { SEEDS } from "../trials/base-run.ts";
+import { coarseScale, provingScale } from "../trials/coarse-scale.ts";
+import { lossesOfOne, ownOutcome } from "../trials/losses.ts";
 import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { keyOf } from "../trials/overrides.ts";
+import type { Trials } from "../trials/trials.ts";
+import { actionsUnderSuspicion } from "./action-suspects.ts";
+import { type Causes, causesOf, groupsOf, oneByOne, sameGroup } from "./causes.ts";
 import {
   balancersUnderSuspicion,
   coldCachesUnderSuspicion,
@@ -42,7 +43,6 @@ import {
 } from "./suspects.ts";
 import { explainHarm, hidesSecondFault, smallestGroup, type Together } from "./together.ts";
 import { longRequestsUnderSuspicion, trafficUnderSuspicion } from "./traffic-suspects.ts";
-import type { Trials } from "../trials/trials.ts";
 import { longWorkUnderSuspicion, slowCallsUnderSuspicion } from "./work-suspects.ts";
 
 /** If a finding is not confirmed, the search is repeated at a scale this many times as fine. */

@@ -1,10 +1,10 @@
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
-import { listText } from "../../../result/text/listed.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
-import { sumAt } from "../../../result/text/message.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
+import { listText } from "../../../result/text/listed.ts";
+import { sumAt } from "../../../result/text/message.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { needsSets, serviceOf } from "../../../scenario/services/work.ts";

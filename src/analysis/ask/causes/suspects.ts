@@ -1,7 +1,5 @@
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
-import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
-import { listText } from "../../../result/text/listed.ts";
 import { durationText, percentText, wholeText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { bottlenecks } from "../../../result/parts/bottlenecks.ts";
@@ -9,22 +7,17 @@ import { isGrowing } from "../../../result/parts/headroom.ts";
 import { outOfConnections } from "../../../result/parts/refused-connections.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
+import { timeOfDay } from "../../../result/text/clock-text.ts";
+import { listText } from "../../../result/text/listed.ts";
 import { harmfulScaleDowns } from "../../../run/settling/scale-down.ts";
-import { type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import { isActiveFault, isRemembered, isWithin } from "../../../scenario/names.ts";
+import { type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import { serversOverride } from "../../../scenario/parts/access.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { usualMs } from "../../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
 import { serviceOf } from "../../../scenario/services/work.ts";
 import { faultNoun, namedFault } from "../edge/words.ts";
-import {
-  limitsExceededBy,
-  partsWithoutHeadroom,
-  resizeOverrides,
-  shieldedParts,
-  undersizedParameters,
-} from "../fixes/lacking.ts";
 import { shortTimeouts, TOO_SHORT } from "../fixes/changes/blocking-calls.ts";
 import { shortVisibility } from "../fixes/changes/consumers.ts";
 import { servicesWithCpuLimit } from "../fixes/changes/cpu-limits.ts";
@@ -33,6 +26,13 @@ import { shortHolds } from "../fixes/changes/holds.ts";
 import { queuesWithPoison } from "../fixes/changes/queues-and-retries.ts";
 import { cappedServices, idleScalingRules, partsScaled } from "../fixes/changes/scaling-and-health.ts";
 import { shortQueues } from "../fixes/changes/short-queues.ts";
+import {
+  limitsExceededBy,
+  partsWithoutHeadroom,
+  resizeOverrides,
+  shieldedParts,
+  undersizedParameters,
+} from "../fixes/lacking.ts";
 import { slowReturnMs } from "../slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */

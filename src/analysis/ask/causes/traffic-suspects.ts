@@ -1,13 +1,13 @@
 import { groups, sum } from "d3-array";
 import { slowAnswers } from "../../../findings/run/slow-answers.ts";
-import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { factorText } from "../../../result/number-text.ts";
-import { roundedCountText } from "../../../result/text/people-text.ts";
 import type { Result, Step } from "../../../result/result.ts";
 import { stepsOf } from "../../../result/steps.ts";
-import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { timeOfDay } from "../../../result/text/clock-text.ts";
+import { roundedCountText } from "../../../result/text/people-text.ts";
 import { meanMs, timesNeeded } from "../../../scenario/flow/times.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../../scenario/scenario.ts";

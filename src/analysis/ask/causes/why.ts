@@ -1,24 +1,24 @@
+import { brokeFirst } from "../../../findings/moments/broke-first.ts";
 import { type AnswerFinding, growingIn } from "../../../findings/run/answer-text.ts";
 import { hasRetries } from "../../../findings/run/caveat.ts";
 import { comparisonOf } from "../../../findings/run/finding.ts";
 import { findingsOf, momentsOf } from "../../../findings/run/findings.ts";
-import { brokeFirst } from "../../../findings/moments/broke-first.ts";
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
 import { rerunsOf } from "../../../result/ask/reruns-of.ts";
 import { suspectsRunText } from "../../../result/ask/suspects-text.ts";
-import { joined, plainText } from "../../../result/text/message.ts";
 import type { Result } from "../../../result/result.ts";
+import { joined, plainText } from "../../../result/text/message.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { type AnswerDetails, type Experiment, trialRecord } from "../answer-details.ts";
-import { SEEDS, SEEDS_AT_LIMIT } from "../trials/base-run.ts";
-import { undecidedIn } from "../doubts.ts";
 import { seedsForChance } from "../after-run/event-budget.ts";
-import { type Why, type Without, why } from "./find-causes.ts";
+import { wentWrong } from "../after-run/went-wrong.ts";
+import { type AnswerDetails, type Experiment, trialRecord } from "../answer-details.ts";
+import { undecidedIn } from "../doubts.ts";
+import { SEEDS, SEEDS_AT_LIMIT } from "../trials/base-run.ts";
 import { reducedHarms } from "../trials/outcome.ts";
+import { type Trials, unlessRunLimit } from "../trials/trials.ts";
+import { type Why, type Without, why } from "./find-causes.ts";
 import type { Suspect } from "./suspects.ts";
 import { goalsMetIn } from "./together.ts";
-import { type Trials, unlessRunLimit } from "../trials/trials.ts";
-import { wentWrong } from "../after-run/went-wrong.ts";
 
 /** The run with its causes, and the goals that the search could not judge. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {

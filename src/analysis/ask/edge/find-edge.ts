@@ -4,23 +4,23 @@ import { hasRetries } from "../../../findings/run/caveat.ts";
 import { areManyRequests } from "../../../findings/run/count-text.ts";
 import type { OverloadedPart } from "../../../findings/run/recovery-text.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
-import { plus, sumAt } from "../../../result/text/message.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { pathOf } from "../../../result/override-path.ts";
 import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { CROWDED } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
-import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { plus, sumAt } from "../../../result/text/message.ts";
 import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { SEEDS } from "../trials/base-run.ts";
-import { harmsQuietDay } from "../fixes/quiet-day.ts";
+import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
 import { regressedGoals } from "../fixes/drawbacks.ts";
+import { harmsQuietDay } from "../fixes/quiet-day.ts";
 import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
+import { SEEDS } from "../trials/base-run.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
-import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
 import type { Trials } from "../trials/trials.ts";
 import {
   type CheckedLimit,

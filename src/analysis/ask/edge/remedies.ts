@@ -6,9 +6,9 @@ import { extraCost } from "../../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { changeText } from "../change.ts";
 import type { Condition } from "../condition.ts";
-import { resizeOverrides, undersizedParameters } from "../fixes/lacking.ts";
 import type { SettingChange } from "../fixes/changes/change.ts";
 import { settingChanges } from "../fixes/changes/changes.ts";
+import { resizeOverrides, undersizedParameters } from "../fixes/lacking.ts";
 import { conditionOf } from "../fixes/sizing.ts";
 
 /** A change that may move the limit of recovery. */

@@ -1,9 +1,9 @@
 import { hasLastingOutage, lossesOf } from "../../../findings/run/outage.ts";
-import { goingOn } from "../../experiment/traffic.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import type { Result } from "../../../result/result.ts";
 import { steadyMs } from "../../../run/recovery/recovered.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { goingOn } from "../../experiment/traffic.ts";
 import type { Trials } from "../trials/trials.ts";
 
 const failsAtEnd = (result: Result): boolean =>

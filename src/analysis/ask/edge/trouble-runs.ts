@@ -1,4 +1,3 @@
-import type { Task } from "../../execute/task.ts";
 import type { Recovery, Replication } from "../../../result/figures/figure.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
@@ -8,6 +7,7 @@ import { queueOverload } from "../../../run/settling/overload.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Task } from "../../execute/task.ts";
 import { TrialOutcome } from "../trials/outcome.ts";
 import type { Trials } from "../trials/trials.ts";
 import { type Disturbance, disturbancesOf, ownRunWith, runOf } from "./trouble.ts";

@@ -1,10 +1,10 @@
 import { greatest, groups } from "d3-array";
-import { peakRateOf, type Round, rateAt, rateIn } from "../../experiment/traffic.ts";
 import { mergedSpans } from "../../../result/span.ts";
 import { searchSteadyMs } from "../../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../../scenario/names.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
+import { peakRateOf, type Round, rateAt, rateIn } from "../../experiment/traffic.ts";
 
 const SECOND_MS = 1000;
 /** Time before the fault; longer for systems that must first scale up [ms]. */

@@ -1,8 +1,8 @@
-import { mentions } from "../../../findings/run/mentions.ts";
 import { faultWords } from "../../../findings/first-screen/fault-words.ts";
+import { mentions } from "../../../findings/run/mentions.ts";
+import { percentText } from "../../../result/number-text.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { listText } from "../../../result/text/listed.ts";
-import { percentText } from "../../../result/number-text.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { grayText } from "../../../scenario/parts/fault-texts.ts";
 import { faultTarget, faultText, wordsOf } from "../../../scenario/parts/faults.ts";

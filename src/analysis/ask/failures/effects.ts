@@ -1,4 +1,12 @@
 import { max, range, rollups, sum } from "d3-array";
+import { BAR_MS, type FailureRow, judgedGoals } from "../../../result/ask/failures.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { isOfPromotion } from "../../../result/parts/needs.ts";
+import type { Result, Step, TimelineEvent } from "../../../result/result.ts";
+import type { Span } from "../../../result/span.ts";
+import { stepsOf } from "../../../result/steps.ts";
+import { isAmong, type Reach } from "../../../scenario/failures/reach.ts";
+import { isOfClosedClients } from "../../../scenario/parts/traffic.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
 import {
   beyondChance,
@@ -20,14 +28,6 @@ import {
   isUndecided,
   tooQuietFor,
 } from "../../experiment/window-budgets.ts";
-import { BAR_MS, type FailureRow, judgedGoals } from "../../../result/ask/failures.ts";
-import { isOfPromotion } from "../../../result/parts/needs.ts";
-import type { Result, Step, TimelineEvent } from "../../../result/result.ts";
-import type { Span } from "../../../result/span.ts";
-import { stepsOf } from "../../../result/steps.ts";
-import { unansweredRequests } from "../../../result/derived/unanswered.ts";
-import { isAmong, type Reach } from "../../../scenario/failures/reach.ts";
-import { isOfClosedClients } from "../../../scenario/parts/traffic.ts";
 import { effectsOnGoals } from "./provoked.ts";
 
 export type Effects = Pick<

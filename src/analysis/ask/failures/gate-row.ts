@@ -1,14 +1,14 @@
 import { MISSED_ANYWAY, OTHER_PEAK, otherStarts } from "../../../findings/ask/failure-tables.ts";
-import type { GateRun, MissingRun } from "../../check/judge-failure.ts";
-import type { Survival } from "../../experiment/survival.ts";
-import { SHIFTS_MS } from "../../experiment/timing.ts";
 import { type FailureRow, type FailureSurvey, NOTABLE_LOSS } from "../../../result/ask/failures.ts";
+import { durationText } from "../../../result/number-text.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { secondsRangeText } from "../../../result/text/failure-text.ts";
 import { listText } from "../../../result/text/listed.ts";
-import { durationText } from "../../../result/number-text.ts";
 import type { RequiredFailure } from "../../../scenario/failures/required.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import type { GateRun, MissingRun } from "../../check/judge-failure.ts";
+import type { Survival } from "../../experiment/survival.ts";
+import { SHIFTS_MS } from "../../experiment/timing.ts";
 import { stillUnjudged } from "./survey.ts";
 import { isSurvived, worstLoss } from "./verdict.ts";
 

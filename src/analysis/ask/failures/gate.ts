@@ -1,19 +1,19 @@
-import { type GateRun, judgeFailure, type MissingRun } from "../../check/judge-failure.ts";
-import { LastingPlanner } from "../../experiment/lasting.ts";
-import { prepare, survival } from "../../experiment/survival.ts";
-import { SHIFTS_MS } from "../../experiment/timing.ts";
-import { TOO_QUIET } from "../../experiment/window-budgets.ts";
 import {
   type FailureRow,
   type FailureSurvey,
   judgedGoals,
   verdictCommand,
 } from "../../../result/ask/failures.ts";
-import { budgetsAreText, undecidedBudgetsText } from "../../../result/text/failure-text.ts";
 import type { GateVerdict } from "../../../result/schema/gate-verdict.ts";
-import { listText } from "../../../result/text/listed.ts";
 import { mergedAssumptions } from "../../../result/schema/verdict-assumption.ts";
+import { budgetsAreText, undecidedBudgetsText } from "../../../result/text/failure-text.ts";
+import { listText } from "../../../result/text/listed.ts";
 import type { RequiredFailure } from "../../../scenario/failures/required.ts";
+import { type GateRun, judgeFailure, type MissingRun } from "../../check/judge-failure.ts";
+import { LastingPlanner } from "../../experiment/lasting.ts";
+import { prepare, survival } from "../../experiment/survival.ts";
+import { SHIFTS_MS } from "../../experiment/timing.ts";
+import { TOO_QUIET } from "../../experiment/window-budgets.ts";
 import type { Trials } from "../trials/trials.ts";
 import { type GateRow, labelled } from "./gate-row.ts";
 import type { ProvokingRow } from "./provoked.ts";

@@ -1,4 +1,3 @@
-import type { FailureExperiment } from "../../experiment/failure.ts";
 import { instancesHit, instancesOf } from "../../../scenario/databases/instances.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { campusesTakenBy } from "../../../scenario/places/locations.ts";
@@ -6,6 +5,7 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { callsOfAccess, callsOfService } from "../../../scenario/services/work.ts";
 import { homesInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
 import { NO_LIMIT } from "../../../scenario/units/unit.ts";
+import type { FailureExperiment } from "../../experiment/failure.ts";
 import type { Effects } from "./effects.ts";
 import { worstLoss } from "./verdict.ts";
 

@@ -1,14 +1,14 @@
 import { greatest, sum } from "d3-array";
+import type { FailureRow } from "../../../result/ask/failures.ts";
+import type { Result } from "../../../result/result.ts";
+import { exposedDatabases } from "../../../result/schema/exposure.ts";
+import { countsAllLostWrites, isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
+import type { Budget, Scenario } from "../../../scenario/scenario.ts";
 import type { Verdict } from "../../check/check-report.ts";
 import { marginOf } from "../../check/judge.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
 import { takesPrimary } from "../../experiment/left-to-gate.ts";
 import { provokedId } from "../../experiment/window-budgets.ts";
-import type { FailureRow } from "../../../result/ask/failures.ts";
-import { exposedDatabases } from "../../../result/schema/exposure.ts";
-import type { Result } from "../../../result/result.ts";
-import { countsAllLostWrites, isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
-import type { Budget, Scenario } from "../../../scenario/scenario.ts";
 
 type Provoked = NonNullable<FailureRow["provoked"]>[number];
 

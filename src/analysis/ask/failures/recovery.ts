@@ -1,8 +1,8 @@
+import type { FailureRow } from "../../../result/ask/failures.ts";
 import type { Task } from "../../execute/task.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
 import type { FinishedRun } from "../../experiment/runs.ts";
 import { JUDGED_MS, WATCH_MS } from "../../experiment/timing.ts";
-import type { FailureRow } from "../../../result/ask/failures.ts";
 import { runOf } from "../edge/trouble.ts";
 import type { Effects } from "./effects.ts";
 

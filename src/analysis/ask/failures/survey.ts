@@ -1,4 +1,11 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
+import { type FailureRow, type FailureSurvey, judgedGoals } from "../../../result/ask/failures.ts";
+import type { Overrides } from "../../../result/override-path.ts";
+import { hongbao } from "../../../result/text/command-text.ts";
+import { flowText } from "../../../scenario/edit/flow-text.ts";
+import { allFailures, type Failure, surveyedFailures } from "../../../scenario/failures/catalogue.ts";
+import { reachOfSteps } from "../../../scenario/failures/reach.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
 import { LastingPlanner } from "../../experiment/lasting.ts";
 import { Peaks, tooEarlyText } from "../../experiment/peaks.ts";
@@ -6,13 +13,6 @@ import { completeRun, type FinishedRun, flagsOf, secondsText } from "../../exper
 import { prepare, survival } from "../../experiment/survival.ts";
 import { timingOf } from "../../experiment/timing.ts";
 import { dependsOnTraffic, goalsThat, isMissed, notJudgedIn } from "../../experiment/window-budgets.ts";
-import { type FailureRow, type FailureSurvey, judgedGoals } from "../../../result/ask/failures.ts";
-import { hongbao } from "../../../result/text/command-text.ts";
-import type { Overrides } from "../../../result/override-path.ts";
-import { flowText } from "../../../scenario/edit/flow-text.ts";
-import { allFailures, type Failure, surveyedFailures } from "../../../scenario/failures/catalogue.ts";
-import { reachOfSteps } from "../../../scenario/failures/reach.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Trials } from "../trials/trials.ts";
 import { type Effects, effectsOf, hasRequests, stepsWithTraffic } from "./effects.ts";
 import { omittedKeys } from "./omitted-keys.ts";

@@ -1,7 +1,16 @@
 import { max, sort } from "d3-array";
+import {
+  FAILURE_VERDICTS,
+  type FailureVerdict,
+  needsAttention,
+} from "../../../result/ask/failure-verdicts.ts";
+import {
+  type FailureRow,
+  isHarmedBystander,
+  judgedGoals,
+  NOTABLE_LOSS,
+} from "../../../result/ask/failures.ts";
 import type { Survival } from "../../experiment/survival.ts";
-import { FAILURE_VERDICTS, type FailureVerdict, needsAttention } from "../../../result/ask/failure-verdicts.ts";
-import { type FailureRow, isHarmedBystander, judgedGoals, NOTABLE_LOSS } from "../../../result/ask/failures.ts";
 import type { Effects } from "./effects.ts";
 
 type Judged = Effects & Pick<FailureRow, "hasSpare" | "unused" | "recovery">;

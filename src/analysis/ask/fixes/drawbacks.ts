@@ -2,8 +2,8 @@ import { sum } from "d3-array";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
 import type { Drawback, TriedChange } from "../../../result/schema/trials.ts";
-import { halvesHarm } from "./halved-impact.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
+import { halvesHarm } from "./halved-impact.ts";
 
 /**
  * The harm for which a change is not advised. Undefined if it does none.

@@ -3,10 +3,10 @@ import { serviceKey } from "../../../result/service-key.ts";
 import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
 import { extraCost, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import { SEEDS } from "../trials/base-run.ts";
-import { resizeOverrides } from "./lacking.ts";
 import { isDatabase } from "./changes/essential-work.ts";
-import { amountOf, BOUGHT_MAX, sizeEdit, sizeOf } from "./sizing.ts";
 import type { CureSearch } from "./fix-list.ts";
+import { resizeOverrides } from "./lacking.ts";
+import { amountOf, BOUGHT_MAX, sizeEdit, sizeOf } from "./sizing.ts";
 
 /** Utilisation at the peak of a service with some headroom. */
 const BUSY = 0.7;

@@ -4,23 +4,16 @@ import type { Result } from "../../../result/result.ts";
 import { billOf } from "../../../scenario/parameters/bill.ts";
 import { coarsestScale } from "../../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { SEEDS } from "../trials/base-run.ts";
 import { type Change, combined, isUnconditional } from "../change.ts";
+import { SEEDS } from "../trials/base-run.ts";
 import { finestFor } from "../trials/coarse-scale.ts";
-import { MOST_ANSWERED_GOAL } from "./halved-impact.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { missingTimeouts } from "./changes/blocking-calls.ts";
 import type { SettingChange } from "./changes/change.ts";
-import {
-  ALIKE,
-  leastFirst,
-  type SettingFix,
-  setsIfLonger,
-  settingFixes,
-  wayOf,
-} from "./changes/fixes.ts";
+import { ALIKE, leastFirst, type SettingFix, setsIfLonger, settingFixes, wayOf } from "./changes/fixes.ts";
 import { withGenerousTimeouts } from "./changes/generous-timeouts.ts";
 import { type CureSearch, unchangedAt } from "./fix-list.ts";
+import { MOST_ANSWERED_GOAL } from "./halved-impact.ts";
 import { addIfHarmless, degradesForGood, harmsQuietDay } from "./quiet-day.ts";
 
 /** A quick search tries changes without a price at a scale that allows this many runs, and uses this share of all runs for them. */

@@ -1,15 +1,19 @@
+import { isClearlyMore } from "../../../result/derived/significance.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { pathOf } from "../../../result/override-path.ts";
-import { isClearlyMore } from "../../../result/derived/significance.ts";
 import type { Drawback } from "../../../result/schema/trials.ts";
-import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../trials/base-run.ts";
 import { type Change, editsOf, isUnconditional, type SizeEdit } from "../change.ts";
-import { effectOf, isRegression } from "./drawbacks.ts";
-import { type IsKept, lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
-import { limitsExceededBy, poolsToMatch } from "./lacking.ts";
+import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../trials/base-run.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { ALIKE } from "./changes/fixes.ts";
 import { partsHit } from "./changes/trouble.ts";
+import { effectOf, isRegression } from "./drawbacks.ts";
+import { type CureList, type CureSearch, type Found, unchangedAt } from "./fix-list.ts";
+import { type IsKept, lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
+import { limitsExceededBy, poolsToMatch } from "./lacking.ts";
+import { harmsQuietDay } from "./quiet-day.ts";
+import { leavesOverload, NEARLY_PAID } from "./rank.ts";
+import { sizeCandidates } from "./size-candidates.ts";
 import {
   advisedAmount,
   type Closeness,
@@ -23,10 +27,6 @@ import {
   sizeEdit,
   sizeOf,
 } from "./sizing.ts";
-import { type CureList, type CureSearch, type Found, unchangedAt } from "./fix-list.ts";
-import { harmsQuietDay } from "./quiet-day.ts";
-import { leavesOverload, NEARLY_PAID } from "./rank.ts";
-import { sizeCandidates } from "./size-candidates.ts";
 
 /** Precision of the search for the smallest sufficient size at the scenario's own scale. */
 const QUICK = { around: [1.1, 1.5, 2.5], close: 1.2, seeds: SEEDS };

@@ -2,23 +2,23 @@ import { sum } from "d3-array";
 import { warningText } from "../../../findings/run/caveat.ts";
 import { compareCure } from "../../../findings/run/comparison.ts";
 import { TENTH } from "../../../findings/run/count-text.ts";
-import type { Cure } from "../../../result/schema/fixes.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
-import { hasPackets, stepsOf } from "../../../result/steps.ts";
+import type { Cure } from "../../../result/schema/fixes.ts";
 import type { KindOfChange } from "../../../result/schema/trials.ts";
+import { hasPackets, stepsOf } from "../../../result/steps.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type Change, changeRecord, type Description } from "../change.ts";
-import { drawbackOf, effectOf, isRegression } from "./drawbacks.ts";
-import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { keyOf } from "../trials/overrides.ts";
+import type { Trials } from "../trials/trials.ts";
 import type { SettingChange } from "./changes/change.ts";
 import type { PartialFix, SettingFix } from "./changes/fixes.ts";
+import { drawbackOf, effectOf, isRegression } from "./drawbacks.ts";
+import { type IsKept, keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
 import type { Lever, ResizeFix } from "./sizing.ts";
-import type { Trials } from "../trials/trials.ts";
 import { TriedChanges } from "./tried-changes.ts";
 
 /** A change that meets goals, or answers most of the unanswered requests. */

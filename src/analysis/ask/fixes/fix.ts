@@ -2,24 +2,24 @@ import { type AnswerFinding, remedyFindings } from "../../../findings/run/answer
 import { goalsText } from "../../../findings/run/verdict-text.ts";
 import { sizesText } from "../../../findings/sizes-text.ts";
 import { UNTRIED } from "../../../findings/trial-text.ts";
-import { plainText } from "../../../result/text/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Search } from "../../../result/schema/trials.ts";
+import { plainText } from "../../../result/text/message.ts";
+import { wentWrong } from "../after-run/went-wrong.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import { changeText } from "../change.ts";
 import { conditionText } from "../condition.ts";
-import type { Found } from "./fix-list.ts";
-import { cure, quickCures } from "./find-fixes.ts";
-import { hasSmallerSize, isRepeatOf } from "./rank.ts";
-import { isProven, refutedCures } from "./tried-changes.ts";
 import { undecidedIn } from "../doubts.ts";
-import { keyOf, shareKey } from "../trials/overrides.ts";
 import { riskyFindings } from "../settings/setting-ranges.ts";
 import { rangesData } from "../settings/setting-words.ts";
-import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
+import { keyOf, shareKey } from "../trials/overrides.ts";
 import { unlessRunLimit } from "../trials/trials.ts";
-import { wentWrong } from "../after-run/went-wrong.ts";
+import { cure, quickCures } from "./find-fixes.ts";
+import type { Found } from "./fix-list.ts";
+import { hasSmallerSize, isRepeatOf } from "./rank.ts";
+import { advisedAmount, type ResizeFix, sizeOf } from "./sizing.ts";
+import { isProven, refutedCures } from "./tried-changes.ts";
 
 /** Changes that meet missed goals, cheapest first, in the words of the run's report. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {

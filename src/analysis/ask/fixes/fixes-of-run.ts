@@ -1,23 +1,23 @@
 import { triedText } from "../../../findings/trial-text.ts";
-import type { Executor } from "../../execute/executor.ts";
-import { CURED_EVENTS, type Cure } from "../../../result/schema/fixes.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result, Tried } from "../../../result/result.ts";
+import { CURED_EVENTS, type Cure } from "../../../result/schema/fixes.ts";
 import type { Search, TriedChange } from "../../../result/schema/trials.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { CureList, type Found as FoundCure } from "./fix-list.ts";
-import { type Cures, quickCures } from "./find-fixes.ts";
-import { triedRecord } from "./tried-changes.ts";
-import { drawbackOf, effectOf } from "./drawbacks.ts";
+import type { Executor } from "../../execute/executor.ts";
 import { limitForFixes, seedsForChance } from "../after-run/event-budget.ts";
+import { wentWrong } from "../after-run/went-wrong.ts";
 import { missedIn } from "../trials/budgets.ts";
 import { memoryStore } from "../trials/memory-store.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { type SearchSetup, seedsFrom, trialsOf } from "../trials/search-setup.ts";
-import { onsetOfLosses } from "./changes/trouble.ts";
-import { type ResizeFix, Sizing } from "./sizing.ts";
 import { Trials } from "../trials/trials.ts";
-import { wentWrong } from "../after-run/went-wrong.ts";
+import { onsetOfLosses } from "./changes/trouble.ts";
+import { drawbackOf, effectOf } from "./drawbacks.ts";
+import { type Cures, quickCures } from "./find-fixes.ts";
+import { CureList, type Found as FoundCure } from "./fix-list.ts";
+import { type ResizeFix, Sizing } from "./sizing.ts";
+import { triedRecord } from "./tried-changes.ts";
 
 /** For runs with more events, fixes are searched on the minutes in which their losses begin, and this many are confirmed on the whole run. */
 const LONG = { events: 5e6, confirmed: 2 };

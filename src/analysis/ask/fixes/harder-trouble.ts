@@ -4,8 +4,8 @@ import { isActiveFault } from "../../../scenario/names.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { AnyScenario, Scenario } from "../../../scenario/scenario.ts";
 import { duration, rate } from "../../../scenario/units/unit.ts";
-import { shorterTimeoutsIn } from "./changes/generous-timeouts.ts";
 import { segmentOf, withoutFaults } from "../causes/suspects.ts";
+import { shorterTimeoutsIn } from "./changes/generous-timeouts.ts";
 
 /** Factor on the duration of a harder trouble. */
 export const LONGER = 1.5;

@@ -1,12 +1,23 @@
 import { sum } from "d3-array";
 import type { Overrides } from "../../../result/override-path.ts";
-import { type Headroom, hasLittleHeadroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
+import {
+  type Headroom,
+  hasLittleHeadroom,
+  hasNoHeadroom,
+  headroomByPart,
+} from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
-import { parametersOf } from "../../../scenario/parameters/assumptions.ts";
-import { busyCores, busyPlaces, estimateLoad, type PartLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
-import { resized, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
+import {
+  busyCores,
+  busyPlaces,
+  estimateLoad,
+  type PartLoad,
+  utilisationOf,
+} from "../../../scenario/flow/flow.ts";
 import { activeFaults } from "../../../scenario/names.ts";
+import { parametersOf } from "../../../scenario/parameters/assumptions.ts";
+import { resized, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import {
   type ConnectionDemand,

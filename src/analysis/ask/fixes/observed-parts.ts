@@ -1,6 +1,6 @@
-import type { MissPeriod } from "../../../result/schema/miss.ts";
 import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
+import type { MissPeriod } from "../../../result/schema/miss.ts";
 
 const periodsOf = ({ goals = [] }: Result): MissPeriod[] =>
   goals.flatMap(({ isKept, miss }) => (isKept === false ? (miss?.periods ?? []) : []));

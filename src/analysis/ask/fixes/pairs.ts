@@ -2,16 +2,16 @@ import { least, sort, sum } from "d3-array";
 import { isWithin } from "../../../findings/causes/tried.ts";
 import { mergeOverrides } from "../../../result/override-path.ts";
 import { extraCost } from "../../../scenario/parameters/levers.ts";
-import { SEEDS } from "../trials/base-run.ts";
 import { type Change, combined, sizesOf } from "../change.ts";
-import { isRegression } from "./drawbacks.ts";
-import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
-import { resizeOverrides } from "./lacking.ts";
+import { SEEDS } from "../trials/base-run.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { haveSameKeys, shareKey } from "../trials/overrides.ts";
-import { advisedAmount, type Lever, MORE, MOST, Sizing, sizeEdit, sizeOf } from "./sizing.ts";
+import { isRegression } from "./drawbacks.ts";
 import type { AddPair, CureList, CureSearch, Found } from "./fix-list.ts";
+import { keptOrSpared, lossOf, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
+import { resizeOverrides } from "./lacking.ts";
 import { addIfHarmless } from "./quiet-day.ts";
+import { advisedAmount, type Lever, MORE, MOST, Sizing, sizeEdit, sizeOf } from "./sizing.ts";
 
 /** Adds two changes as they are. */
 export async function addTogether(

@@ -1,11 +1,11 @@
 import { sum } from "d3-array";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
+import { isClearlyMore } from "../../../result/derived/significance.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
-import { isClearlyMore } from "../../../result/derived/significance.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
 import { withoutFaults } from "../causes/suspects.ts";
 import { trafficUnderSuspicion } from "../causes/traffic-suspects.ts";
+import type { TrialOutcome } from "../trials/outcome.ts";
 import type { CureList, CureSearch } from "./fix-list.ts";
 
 /** Changes that apply only while the trouble lasts, or to the fault itself. */

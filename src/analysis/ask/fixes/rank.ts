@@ -1,8 +1,8 @@
 import { groups, sum } from "d3-array";
 import { isWithin } from "../../../findings/causes/tried.ts";
-import type { Caveat } from "../../../result/figures/figure.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
+import type { Caveat } from "../../../result/figures/figure.ts";
 import { silencesIn } from "../../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../../scenario/parts/services.ts";
 import { isUnconditional, sizesOf } from "../change.ts";
@@ -11,8 +11,8 @@ import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { haveSameKeys, keyOf } from "../trials/overrides.ts";
 import { NEARLY } from "./changes/fixes.ts";
 import { partsHit } from "./changes/trouble.ts";
-import type { ResizeFix } from "./sizing.ts";
 import type { CureList, CureSearch, Found } from "./fix-list.ts";
+import type { ResizeFix } from "./sizing.ts";
 
 /** Share that a larger size may leave, because it costs money. */
 export const NEARLY_PAID = 0.15;

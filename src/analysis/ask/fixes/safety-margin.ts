@@ -1,8 +1,8 @@
 import { SEEDS_MAX } from "../trials/base-run.ts";
 import { isRegression } from "./drawbacks.ts";
-import { advisedAmount, Sizing } from "./sizing.ts";
 import { type CureSearch, cureRecord, type Found } from "./fix-list.ts";
 import { harmsQuietDay } from "./quiet-day.ts";
+import { advisedAmount, Sizing } from "./sizing.ts";
 
 /** Factors on a size that was too small for some seeds. */
 const MARGINS = [1.2, 1.5];

@@ -5,8 +5,8 @@ import { onlyIf } from "../condition.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import { badServerChanges, failedCallChanges } from "./changes/partial-failures.ts";
 import { whollyHit } from "./changes/trouble.ts";
-import { Sizing } from "./sizing.ts";
 import type { CureSearch } from "./fix-list.ts";
+import { Sizing } from "./sizing.ts";
 
 /**
  * Gives a service a second server if a fault hits its only one. Until health checks notice, half of the calls still go to the bad server, so

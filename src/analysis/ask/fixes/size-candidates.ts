@@ -1,13 +1,18 @@
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
 import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
-import { inRegion, outside, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import { activeFaults } from "../../../scenario/names.ts";
+import {
+  inRegion,
+  outside,
+  type SizeParameter,
+  sizeParametersOf,
+} from "../../../scenario/parameters/levers.ts";
 import { lostPlaces, survivingServers } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { serverCount } from "../../../scenario/services/work.ts";
-import { limitsExceededBy, shieldedParts, undersizedParameters } from "./lacking.ts";
 import { partsHit } from "./changes/trouble.ts";
+import { limitsExceededBy, shieldedParts, undersizedParameters } from "./lacking.ts";
 import { advisableSizes, amountOf, type Lever, lastResorts, MORE, MOST } from "./sizing.ts";
 
 /** Networks, access servers and databases that are less busy at their peak are not enlarged. */

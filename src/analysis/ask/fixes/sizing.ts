@@ -1,27 +1,27 @@
-import type { Cure } from "../../../result/schema/fixes.ts";
+import { isClearlyMore } from "../../../result/derived/significance.ts";
 import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
-import { isClearlyMore } from "../../../result/derived/significance.ts";
+import type { Cure } from "../../../result/schema/fixes.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { callsOfService, serverCount } from "../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
-import { SEEDS, type Trial } from "../trials/base-run.ts";
 import { fewest } from "../causes/causes.ts";
 import { type Change, editsOf, type SizeEdit } from "../change.ts";
 import { allOf, type Condition, onlyIf } from "../condition.ts";
-import { type IsKept, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
-import { onlyBuffers, poolsToMatch, resizeOverrides } from "./lacking.ts";
 import { halve } from "../limit/edge.ts";
+import { SEEDS, type Trial } from "../trials/base-run.ts";
 import { lossesOf } from "../trials/losses.ts";
 import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
-import { safeFactor } from "./safe-size.ts";
+import { RunLimitError, type Trials, unlessRunLimit } from "../trials/trials.ts";
 import { missingTimeouts } from "./changes/blocking-calls.ts";
 import { isDatabase } from "./changes/essential-work.ts";
 import { areAllSetsHit, partsBeyondHelp, partsSlowed } from "./changes/trouble.ts";
-import { RunLimitError, type Trials, unlessRunLimit } from "../trials/trials.ts";
+import { type IsKept, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
+import { onlyBuffers, poolsToMatch, resizeOverrides } from "./lacking.ts";
+import { safeFactor } from "./safe-size.ts";
 
 /** Factors by which sizes are enlarged: the second if the first does not help. */
 export const [MORE, MOST] = [4, 16];

@@ -1,9 +1,9 @@
 import { listText } from "../../../result/text/listed.ts";
 import type { Fault } from "../../../scenario/scenario.ts";
+import { withoutFaults } from "../causes/suspects.ts";
 import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { standbysOf } from "./changes/partners.ts";
 import { whollyHit } from "./changes/trouble.ts";
-import { withoutFaults } from "../causes/suspects.ts";
 import type { CureSearch, Found } from "./fix-list.ts";
 
 /**

@@ -1,13 +1,13 @@
 import { sum } from "d3-array";
-import type { Cure } from "../../../result/schema/fixes.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
-import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
+import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
+import type { Cure } from "../../../result/schema/fixes.ts";
 import { withUnluckySeed } from "../doubts.ts";
-import { harderTrouble, slowdowns } from "./harder-trouble.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
 import type { CureSearch, Found } from "./fix-list.ts";
+import { harderTrouble, slowdowns } from "./harder-trouble.ts";
 
 type Search = Pick<CureSearch, "trials" | "scenario">;
 

@@ -1,12 +1,12 @@
 import { remedies } from "../../../findings/run/remedies.ts";
-import type { Cure } from "../../../result/schema/fixes.ts";
 import type { Result } from "../../../result/result.ts";
+import type { Cure } from "../../../result/schema/fixes.ts";
 import type { TriedChange } from "../../../result/schema/trials.ts";
 import { type Change, changeText, sizesOf } from "../change.ts";
 import { conditionText } from "../condition.ts";
-import type { Effect } from "./drawbacks.ts";
 import { keyOf } from "../trials/overrides.ts";
 import type { Trials } from "../trials/trials.ts";
+import type { Effect } from "./drawbacks.ts";
 
 /** A change that was run at scale 1/k. A size that was only run together with others has no effect of its own. */
 interface Attempt {

@@ -1,15 +1,15 @@
 import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { warningText } from "../../../findings/run/caveat.ts";
 import type { Tested } from "../../../findings/run/limit-text.ts";
-import { listText } from "../../../result/text/listed.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
 import { factorText, percentText } from "../../../result/number-text.ts";
+import { listText } from "../../../result/text/listed.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "../answer-details.ts";
+import { faultsUnderSuspicion } from "../causes/suspects.ts";
 import { OWN_RUN } from "../doubts.ts";
-import { MOST, type Room, roomOf, type UncoveredHarm } from "./find-headroom.ts";
 import type { Bracket } from "../limit/bracket.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
-import { faultsUnderSuspicion } from "../causes/suspects.ts";
+import { MOST, type Room, roomOf, type UncoveredHarm } from "./find-headroom.ts";
 
 /** A limit this close to the current load counts as equal. */
 const NEAR = 0.05;

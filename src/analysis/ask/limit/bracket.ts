@@ -1,6 +1,6 @@
+import { tQuantile } from "../../../stats/student.ts";
 import { jackknifeError } from "../../check/bounds.ts";
 import { crossing, hasFigure, type Judged } from "../../experiment/excess.ts";
-import { tQuantile } from "../../../stats/student.ts";
 import type { SearchRuns } from "./tested.ts";
 
 /** Two neighbouring values between which the first budget breaks, and the estimated limit. */

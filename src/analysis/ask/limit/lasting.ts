@@ -1,10 +1,10 @@
+import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { warningText } from "../../../findings/run/caveat.ts";
-import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { durationText } from "../../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
-import { SEEDS, SEEDS_MAX } from "../trials/base-run.ts";
 import type { TroubleWords } from "../edge/words.ts";
+import { SEEDS, SEEDS_MAX } from "../trials/base-run.ts";
 import { seedsToConfirm, type TrialOutcome } from "../trials/outcome.ts";
 import { findEdge, twoDigits } from "./edge.ts";
 

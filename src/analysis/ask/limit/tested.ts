@@ -1,4 +1,7 @@
 import { mean } from "d3-array";
+import type { MixResult } from "../../../result/capacity/mix-result.ts";
+import type { Replication } from "../../../result/figures/figure.ts";
+import { metricText } from "../../../result/figures/metric-text.ts";
 import type { Limit } from "../../check/limit.ts";
 import {
   type Excess,
@@ -9,9 +12,6 @@ import {
   type Reading,
 } from "../../experiment/excess.ts";
 import { screen } from "../../experiment/judge.ts";
-import type { MixResult } from "../../../result/capacity/mix-result.ts";
-import type { Replication } from "../../../result/figures/figure.ts";
-import { metricText } from "../../../result/figures/metric-text.ts";
 import { stateOf } from "../trials/budgets.ts";
 import type { SearchAxis } from "./span.ts";
 

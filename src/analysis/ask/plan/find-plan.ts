@@ -1,12 +1,12 @@
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { faultsUnderSuspicion, type Suspect } from "../causes/suspects.ts";
+import { withManySeeds } from "../doubts.ts";
+import { beginOfFault, switchesOf, switchOverrides, type Thrown } from "../switches.ts";
 import { SEEDS, SEEDS_MAX } from "../trials/base-run.ts";
 import { coarseScale } from "../trials/coarse-scale.ts";
-import { withManySeeds } from "../doubts.ts";
 import { ownOutcome } from "../trials/losses.ts";
 import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
-import { faultsUnderSuspicion, type Suspect } from "../causes/suspects.ts";
-import { beginOfFault, switchesOf, switchOverrides, type Thrown } from "../switches.ts";
 import type { Trials } from "../trials/trials.ts";
 import { type Combination, combine } from "./combine.ts";
 import { type Effect, effectOf, faresWorse, isHelp, WORTH } from "./effect.ts";

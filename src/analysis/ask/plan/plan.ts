@@ -1,19 +1,19 @@
+import { effectText } from "../../../findings/form/records.ts";
 import { type AnswerFinding, remedyFindings } from "../../../findings/run/answer-text.ts";
 import type { FindingOf } from "../../../findings/run/finding.ts";
 import { harmful, remedies } from "../../../findings/run/remedies.ts";
 import { messagesText } from "../../../findings/run/switch-text.ts";
-import { effectText } from "../../../findings/form/records.ts";
-import { timeOfDay } from "../../../result/text/clock-text.ts";
-import type { Cure } from "../../../result/schema/fixes.ts";
-import { listText } from "../../../result/text/listed.ts";
 import type { Result } from "../../../result/result.ts";
+import type { Cure } from "../../../result/schema/fixes.ts";
+import { timeOfDay } from "../../../result/text/clock-text.ts";
+import { listText } from "../../../result/text/listed.ts";
 import type { Switch } from "../../../scenario/scenario.ts";
 import { notesOnGivenUp } from "../../../scenario/services/given-up.ts";
 import type { AnswerDetails, Experiment } from "../answer-details.ts";
 import type { Description } from "../change.ts";
 import { cureRecord } from "../fixes/fix-list.ts";
-import type { TrialOutcome } from "../trials/outcome.ts";
 import { combinedText, switchText, thrownText } from "../switches.ts";
+import type { TrialOutcome } from "../trials/outcome.ts";
 import { findPlan, type SwitchEffect } from "./find-plan.ts";
 
 /** Which switches to use and until when, which do harm, and which have no effect. */

@@ -6,11 +6,11 @@ import type { Span } from "../../../result/span.ts";
 import { activeActions } from "../../../scenario/names.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../../../scenario/scenario.ts";
-import { disturbancesOf } from "../edge/trouble.ts";
-import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import type { Suspect } from "../causes/suspects.ts";
-import { beginOf, type Thrown, troubleOf } from "../switches.ts";
 import { trafficPartsOf } from "../causes/traffic-suspects.ts";
+import { disturbancesOf } from "../edge/trouble.ts";
+import { beginOf, type Thrown, troubleOf } from "../switches.ts";
+import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { effectOf, isAsGood, isHelp, WORTH } from "./effect.ts";
 
 /** The times at which operators may act, in whole seconds [ms]. */

@@ -1,3 +1,4 @@
+import type { Result } from "../../../result/result.ts";
 import {
   RECOVERY_FORMAT,
   RECOVERY_VERSION,
@@ -5,7 +6,6 @@ import {
   type RecoveryTry,
   type Trigger,
 } from "../../../result/schema/recovery-probe.ts";
-import type { Result } from "../../../result/result.ts";
 import { coreStepsOf } from "../../../result/steps.ts";
 import { isBad } from "../../../run/recovery/recovered.ts";
 import { activeFaults } from "../../../scenario/names.ts";

@@ -1,24 +1,24 @@
 import { group, groups, least } from "d3-array";
 import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
-import { listText } from "../../../result/text/listed.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
-import type { Overrides } from "../../../result/override-path.ts";
 import { isClearlyMore } from "../../../result/derived/significance.ts";
-import { type NumberParameter, numberParametersOf } from "../../../scenario/parameters/dials.ts";
+import type { Overrides } from "../../../result/override-path.ts";
+import { listText } from "../../../result/text/listed.ts";
 import { estimateLoad } from "../../../scenario/flow/flow.ts";
+import { type NumberParameter, numberParametersOf } from "../../../scenario/parameters/dials.ts";
 import { usualMs } from "../../../scenario/patience.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit } from "../../../scenario/services/connections.ts";
+import { withManySeeds } from "../doubts.ts";
+import { TOO_SHORT } from "../fixes/changes/blocking-calls.ts";
+import { onlyBuffers } from "../fixes/lacking.ts";
+import { harmsQuietDay } from "../fixes/quiet-day.ts";
+import { findEdge } from "../limit/edge.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import { type Screen, screenOf } from "../trials/coarse-scale.ts";
-import { harmsQuietDay } from "../fixes/quiet-day.ts";
-import { withManySeeds } from "../doubts.ts";
-import { onlyBuffers } from "../fixes/lacking.ts";
-import { findEdge } from "../limit/edge.ts";
 import { lossesOf, withMissesOfRun } from "../trials/losses.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
-import { TOO_SHORT } from "../fixes/changes/blocking-calls.ts";
 import type { Trials } from "../trials/trials.ts";
 
 /** Factors on the current value. */

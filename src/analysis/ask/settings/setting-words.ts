@@ -1,7 +1,7 @@
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Description } from "../change.ts";
-import type { Range } from "./setting-ranges.ts";
 import { conditionOf } from "../fixes/sizing.ts";
+import type { Range } from "./setting-ranges.ts";
 
 /** Files have "2s" where sentences have "2 s". */
 const spaced = (text: string): string => text.replace(/(?<=(?:^| )[\d.]+)(?=(?:ms|s|min|h)\b)/g, " ");

@@ -3,15 +3,15 @@ import { triedText } from "../../../findings/trial-text.ts";
 import { pathOf } from "../../../result/override-path.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type AnswerDetails, type Experiment, heldAt } from "../answer-details.ts";
+import { drawbackOf, effectOf } from "../fixes/drawbacks.ts";
+import { quickCures } from "../fixes/find-fixes.ts";
 import { remedyOf, tryOf } from "../fixes/fix.ts";
 import { cureRecord, type Found } from "../fixes/fix-list.ts";
-import { quickCures } from "../fixes/find-fixes.ts";
 import { harmsQuietDay } from "../fixes/quiet-day.ts";
 import { inOtherTroubles, withManyRuns } from "../fixes/stress-tests.ts";
-import { drawbackOf, effectOf } from "../fixes/drawbacks.ts";
+import type { Trials } from "../trials/trials.ts";
 import { isRetry, riskyFindings, settings } from "./setting-ranges.ts";
 import { amountText, betterValueText, rangesData, tunedChange } from "./setting-words.ts";
-import type { Trials } from "../trials/trials.ts";
 
 /** Settings that would meet missed goals, then the ranges in which the others meet all goals. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {

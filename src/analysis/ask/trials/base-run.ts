@@ -1,7 +1,7 @@
-import type { Window } from "../../execute/task.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { LossLimit } from "../../../run/run-options.ts";
 import type { AnyScenario, Scenario } from "../../../scenario/scenario.ts";
+import type { Window } from "../../execute/task.ts";
 
 /** Number of seeds that must agree on an answer. */
 export const SEEDS = 3;

@@ -1,14 +1,14 @@
 import { mean } from "d3-array";
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
-import type { Limit } from "../../check/limit.ts";
-import { type Excess, excessOf, hasFigure, type Judged, judgedOf } from "../../experiment/excess.ts";
-import type { Replication } from "../../../result/figures/figure.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import type { Replication } from "../../../result/figures/figure.ts";
 import type { Result } from "../../../result/result.ts";
 import { coreStepsOf } from "../../../result/steps.ts";
-import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Limit } from "../../check/limit.ts";
+import { type Excess, excessOf, hasFigure, type Judged, judgedOf } from "../../experiment/excess.ts";
 
 /** Whether a goal is met. `edge`: seeds disagree. `unseen`: too few samples to judge. */
 export type GoalState = "kept" | "missed" | "edge" | "unseen";

@@ -1,17 +1,17 @@
 import { sum } from "d3-array";
+import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { isBeyond } from "../../../findings/run/slow-answers.ts";
 import { goalsText } from "../../../findings/run/verdict-text.ts";
-import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
-import { type Excess, hasFigure } from "../../experiment/excess.ts";
+import { LONG_MS, REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { losesMessages, peopleOf } from "../../../result/derived/people-of.ts";
 import type { Caveat, Replication } from "../../../result/figures/figure.ts";
 import { unsettledIn } from "../../../result/figures/unsettled.ts";
-import { LONG_MS, REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
-import type { CountByName, OtherSeed, People } from "../../../result/schema/people.ts";
-import { losesMessages, peopleOf } from "../../../result/derived/people-of.ts";
 import type { Result } from "../../../result/result.ts";
+import type { CountByName, OtherSeed, People } from "../../../result/schema/people.ts";
 import { isBeyondLimit, isMissed, isTooClose } from "../../../run/budgets.ts";
 import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
 import type { AnyScenario, Budget, Scenario } from "../../../scenario/scenario.ts";
+import { type Excess, hasFigure } from "../../experiment/excess.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX, type Trial } from "./base-run.ts";
 import { type GoalState, missedIn, readingsOf, stateOf } from "./budgets.ts";
 

@@ -1,5 +1,3 @@
-import type { Window } from "../../execute/task.ts";
-import { judgedOf } from "../../experiment/excess.ts";
 import { evidenceOf, type JudgedRun } from "../../../result/derived/evidence.ts";
 import type { Replication } from "../../../result/figures/figure.ts";
 import type { Overrides } from "../../../result/override-path.ts";
@@ -7,6 +5,8 @@ import type { Evidence } from "../../../result/schema/trials.ts";
 import { verdictOn } from "../../../run/budgets.ts";
 import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
 import type { AnyScenario } from "../../../scenario/scenario.ts";
+import type { Window } from "../../execute/task.ts";
+import { judgedOf } from "../../experiment/excess.ts";
 import { keyOf } from "./overrides.ts";
 
 /** A change at a scale, in a part of the run. */

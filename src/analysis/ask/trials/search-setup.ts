@@ -1,10 +1,10 @@
-import type { Executor } from "../../execute/executor.ts";
-import type { Window } from "../../execute/task.ts";
-import type { LiftedDefault } from "../../../result/schema/deciding-defaults.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import type { Result } from "../../../result/result.ts";
+import type { LiftedDefault } from "../../../result/schema/deciding-defaults.ts";
 import { seedsOf } from "../../../result/seeds.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Executor } from "../../execute/executor.ts";
+import type { Window } from "../../execute/task.ts";
 import { SEEDS_MAX, windowOf } from "./base-run.ts";
 import { memoryStore } from "./memory-store.ts";
 import type { RunLog } from "./run-log.ts";

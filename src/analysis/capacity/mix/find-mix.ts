@@ -1,10 +1,15 @@
-import { SearchRuns } from "../../ask/limit/tested.ts";
-import { overridesOf } from "../../ask/trials/overrides.ts";
-import { hasFigure } from "../../experiment/excess.ts";
-import { MIX_FORMAT, MIX_VERSION, type MixResult, type TriedMix } from "../../../result/capacity/mix-result.ts";
+import {
+  MIX_FORMAT,
+  MIX_VERSION,
+  type MixResult,
+  type TriedMix,
+} from "../../../result/capacity/mix-result.ts";
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
+import { SearchRuns } from "../../ask/limit/tested.ts";
+import { overridesOf } from "../../ask/trials/overrides.ts";
+import { hasFigure } from "../../experiment/excess.ts";
 import { goalsOf } from "../findings.ts";
 import { busyParts } from "../parts-full.ts";
 import { measure, overloads, type SearchContext, tableOf } from "../trying.ts";

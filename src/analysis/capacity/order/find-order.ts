@@ -1,15 +1,20 @@
 import { sort } from "d3-array";
 import { PURPOSE_NAMES } from "../../../findings/capacity/order-table.ts";
-import type { Trials } from "../../ask/trials/trials.ts";
-import type { Window } from "../../execute/task.ts";
-import { isDegraded, NEXT_COMMANDS, type Order, PURCHASE_FACTOR_MAX } from "../../../result/capacity/order.ts";
+import {
+  isDegraded,
+  NEXT_COMMANDS,
+  type Order,
+  PURCHASE_FACTOR_MAX,
+} from "../../../result/capacity/order.ts";
 import { hasNoHeadroom } from "../../../result/parts/headroom.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
-import { billOf } from "../../../scenario/parameters/bill.ts";
 import { begunTogether } from "../../../scenario/flow/rates.ts";
+import { billOf } from "../../../scenario/parameters/bill.ts";
 import { DEFAULT_RESERVE } from "../../../scenario/parts/plan.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import type { Trials } from "../../ask/trials/trials.ts";
+import type { Window } from "../../execute/task.ts";
 import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";

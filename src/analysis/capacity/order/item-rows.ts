@@ -1,8 +1,8 @@
 import type { OrderItem } from "../../../result/capacity/order.ts";
-import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { pathOf } from "../../../result/override-path.ts";
-import { eachValue } from "../../../scenario/parameters/assumptions.ts";
+import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { setCount } from "../../../scenario/names.ts";
+import { eachValue } from "../../../scenario/parameters/assumptions.ts";
 import { type ServerCounts, totalOf } from "../../../scenario/parts/access.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";

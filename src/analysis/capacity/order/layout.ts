@@ -1,15 +1,15 @@
 import { sum } from "d3-array";
-import { resizeOverrides } from "../../ask/fixes/lacking.ts";
 import { isScalingMinimum, type OrderItem } from "../../../result/capacity/order.ts";
 import { mergeOverrides, type Overrides, pathOf } from "../../../result/override-path.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
-import { billOf } from "../../../scenario/parameters/bill.ts";
 import { estimateLoad } from "../../../scenario/flow/flow.ts";
 import { setCount } from "../../../scenario/names.ts";
+import { billOf } from "../../../scenario/parameters/bill.ts";
 import { distributeByShares } from "../../../scenario/places/distribute.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit, fittingPools } from "../../../scenario/services/connections.ts";
 import { serverCount } from "../../../scenario/services/work.ts";
+import { resizeOverrides } from "../../ask/fixes/lacking.ts";
 import { type ItemRow, rowsAt, serversRow, withRoundAmount } from "./item-rows.ts";
 import type { Place, Size } from "./sizes.ts";
 

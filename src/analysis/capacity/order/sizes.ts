@@ -1,16 +1,16 @@
 import { least, max, sum } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
-import { isDatabase } from "../../ask/fixes/changes/essential-work.ts";
 import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
-import { clustersOfCampus, serversByCarrier } from "../../../scenario/places/campus-weights.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
 import { totalOf } from "../../../scenario/parts/access.ts";
+import { clustersOfCampus, serversByCarrier } from "../../../scenario/places/campus-weights.ts";
 import { namedCampuses, serversIn } from "../../../scenario/places/service-places.ts";
 import { byPlace } from "../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { type ServiceSpec, serverCount } from "../../../scenario/services/work.ts";
+import { isDatabase } from "../../ask/fixes/changes/essential-work.ts";
 import { namedText } from "../findings.ts";
 
 /** Servers in a region, or in a campus that the file names. */

@@ -1,3 +1,7 @@
+import type { OrderCell } from "../../../result/capacity/order.ts";
+import { seedsOf } from "../../../result/seeds.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
+import { workRangeOf } from "../../../scenario/services/work-range.ts";
 import type { Trials } from "../../ask/trials/trials.ts";
 import type { Task, Window } from "../../execute/task.ts";
 import { excessOf, hasFigure } from "../../experiment/excess.ts";
@@ -10,10 +14,6 @@ import {
   screen,
 } from "../../experiment/judge.ts";
 import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
-import type { OrderCell } from "../../../result/capacity/order.ts";
-import { seedsOf } from "../../../result/seeds.ts";
-import type { Scenario } from "../../../scenario/scenario.ts";
-import { workRangeOf } from "../../../scenario/services/work-range.ts";
 
 /**
  * What it takes to call goals met. `guess`: the first seed meets them. `clear`: it does so beyond doubt, or else a check passes.

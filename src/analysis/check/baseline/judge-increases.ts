@@ -1,10 +1,10 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
-import { inPlainWords } from "../../../result/lab/lab-figures.ts";
 import type { BaselineFigure } from "../../../result/compare/baseline.ts";
 import { limitsIncrease } from "../../../result/compare/increase-limits.ts";
 import type { Figure, Replication } from "../../../result/figures/figure.ts";
 import { metricText } from "../../../result/figures/metric-text.ts";
 import { unsettledIn } from "../../../result/figures/unsettled.ts";
+import { inPlainWords } from "../../../result/lab/lab-figures.ts";
 import type { Verdict } from "../check-report.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
 import { decided, finite, inTheLongRun, marginOf, samplesOf, unlessUntested } from "../judge.ts";

@@ -1,7 +1,7 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
-import { canonicalJson, type Json } from "../../../result/json/canonical-json.ts";
 import type { BaselineFigure } from "../../../result/compare/baseline.ts";
 import type { Replication } from "../../../result/figures/figure.ts";
+import { canonicalJson, type Json } from "../../../result/json/canonical-json.ts";
 import { jackknifed } from "../estimate.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
 import type { Limit } from "../limit.ts";

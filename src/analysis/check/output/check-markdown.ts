@@ -1,11 +1,11 @@
 import { inPlainWords } from "../../../result/lab/lab-figures.ts";
-import { acceptLines } from "../../../result/text/accept-entry.ts";
 import { defaultLines } from "../../../result/schema/deciding-defaults.ts";
-import { failuresByRule, gateDetails, gateState } from "../../../result/text/gate-text.ts";
 import { type JudgedGate, notJudgedText } from "../../../result/schema/gate-verdict.ts";
 import { MISS_LABELS, type MissRow } from "../../../result/schema/miss.ts";
-import { plainLine } from "../../../result/text/terminal-text.ts";
 import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
+import { acceptLines } from "../../../result/text/accept-entry.ts";
+import { failuresByRule, gateDetails, gateState } from "../../../result/text/gate-text.ts";
+import { plainLine } from "../../../result/text/terminal-text.ts";
 import { budgetWords, LOOKS, worstFirst } from "../../../result/text/verdict-table.ts";
 import { verdictSentence } from "../../../result/text/verdict-text.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";

@@ -1,11 +1,11 @@
 import { inPlainWords } from "../../../result/lab/lab-figures.ts";
-import { acceptLines } from "../../../result/text/accept-entry.ts";
 import { defaultLines } from "../../../result/schema/deciding-defaults.ts";
+import { isGateFirst, type JudgedGate, WITHOUT_FAILURES } from "../../../result/schema/gate-verdict.ts";
+import { MISS_LABELS, type MissRow, rowText } from "../../../result/schema/miss.ts";
+import { acceptLines } from "../../../result/text/accept-entry.ts";
 import { failureLine } from "../../../result/text/failure-line.ts";
 import { failuresByRule, gateDetails, gateState } from "../../../result/text/gate-text.ts";
-import { isGateFirst, type JudgedGate, WITHOUT_FAILURES } from "../../../result/schema/gate-verdict.ts";
 import { indentedLines } from "../../../result/text/indented-lines.ts";
-import { MISS_LABELS, type MissRow, rowText } from "../../../result/schema/miss.ts";
 import type { Tone } from "../../../result/text/report-table.ts";
 import { COLOURS, terminalTable } from "../../../result/text/terminal-table.ts";
 import { columnsOf, plainLine, wrapped } from "../../../result/text/terminal-text.ts";

@@ -1,6 +1,6 @@
-import { figureText } from "../../../result/text/figure-text.ts";
-import { MISS_LABELS, type MissRow, rowsKey, rowText } from "../../../result/schema/miss.ts";
 import { percentText, wholeText } from "../../../result/number-text.ts";
+import { MISS_LABELS, type MissRow, rowsKey, rowText } from "../../../result/schema/miss.ts";
+import { figureText } from "../../../result/text/figure-text.ts";
 import { withoutRepeatedRows } from "../../../result/text/repeated-rows.ts";
 import { runAmongText } from "../../../result/text/seed-text.ts";
 import {

@@ -1,7 +1,7 @@
 import { defaultLines } from "../../../result/schema/deciding-defaults.ts";
+import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
 import { gateMessageLines } from "../../../result/text/gate-text.ts";
 import { plainLine } from "../../../result/text/terminal-text.ts";
-import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
 import { reasonTexts } from "../../../result/text/verdict-table.ts";
 import { verdictSentence } from "../../../result/text/verdict-text.ts";
 import {

@@ -1,11 +1,11 @@
+import type { FigureUnit } from "../../../result/figures/figure.ts";
 import { inPlainWords } from "../../../result/lab/lab-figures.ts";
+import { percentText } from "../../../result/number-text.ts";
 import { defaultLines } from "../../../result/schema/deciding-defaults.ts";
+import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
 import { escaped } from "../../../result/text/escaped.ts";
 import { marginText } from "../../../result/text/figure-text.ts";
-import type { FigureUnit } from "../../../result/figures/figure.ts";
 import { gateMessageLines, outcomeTexts } from "../../../result/text/gate-text.ts";
-import { percentText } from "../../../result/number-text.ts";
-import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
 import { reasonTexts } from "../../../result/text/verdict-table.ts";
 import {
   allVerdicts,

@@ -1,13 +1,8 @@
 import { range } from "d3-array";
 import type { Attempts } from "../../../result/schema/attempts.ts";
-import type { RegionEdge } from "../region-edge.ts";
 import { History } from "../../databases/history.ts";
 import { ownLagOf } from "../../databases/measures.ts";
-import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "../../services/link.ts";
-import { CHECK } from "../../services/tasks.ts";
 import { around } from "../../measure/around.ts";
-import type { World } from "../../world.ts";
-import { type Process, RunningServers } from "./running-servers.ts";
 import {
   FAILED_ACCESS,
   FAILED_CALL,
@@ -17,6 +12,11 @@ import {
   FAILURES,
   REFUSERS,
 } from "../../measure/step-counts.ts";
+import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "../../services/link.ts";
+import { CHECK } from "../../services/tasks.ts";
+import type { World } from "../../world.ts";
+import type { RegionEdge } from "../region-edge.ts";
+import { type Process, RunningServers } from "./running-servers.ts";
 
 const SECOND_MS = 1000;
 /** The part that counts what users get: the access servers. */

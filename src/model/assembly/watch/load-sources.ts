@@ -2,16 +2,16 @@ import { sum } from "d3-array";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { campusesOfQueue, regionOfCampus } from "../../../scenario/places/locations.ts";
 import type { Watched } from "../../../scenario/rungs.ts";
+import { movingMean, movingRatio, troubleMeters } from "../../degradation/ladder-look.ts";
 import { counterIncrease } from "../../measure/part-series.ts";
+import type { WorldParams } from "../../parameters/world-params.ts";
 import type { Book } from "../../queues/book.ts";
 import type { Gauges } from "../../services/levels.ts";
 import type { Services } from "../../services/services.ts";
 import type { IdcDistrict } from "../idc-district.ts";
-import { movingMean, movingRatio, troubleMeters } from "../../degradation/ladder-look.ts";
-import { type Load, loadOf } from "./loads.ts";
 import type { RegionEdge } from "../region-edge.ts";
 import { FIRST_SET } from "../shared-queues.ts";
-import type { WorldParams } from "../../parameters/world-params.ts";
+import { type Load, loadOf } from "./loads.ts";
 
 /** A piece of a watched part that one district can measure: a shard in a region, a set, or a set's queue. */
 export interface LoadSource {

@@ -1,7 +1,7 @@
-import { counterIncrease } from "../../measure/part-series.ts";
-import type { Partner } from "../../services/partner.ts";
 import { Pool } from "../../base/pool.ts";
 import type { RateLimit } from "../../base/rate-limit.ts";
+import { counterIncrease } from "../../measure/part-series.ts";
+import type { Partner } from "../../services/partner.ts";
 
 /** Mean utilisation during the last windowMs, 0..1. */
 export type Load = (windowMs: number) => number;

@@ -3,11 +3,11 @@ import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { NO_LIMIT } from "../../../scenario/units/unit.ts";
 import { DemandMeter } from "../../measure/needs.ts";
 import { counterIncrease } from "../../measure/part-series.ts";
+import type { WorldParams } from "../../parameters/world-params.ts";
 import { UNLIMITED } from "../../services/graph.ts";
 import type { Partner } from "../../services/partner.ts";
 import type { IdcDistrict } from "../idc-district.ts";
 import { RegionEdge } from "../region-edge.ts";
-import type { WorldParams } from "../../parameters/world-params.ts";
 
 /** The demand for parts of a district that the scenario does not limit. */
 export function needsOf(district: RegionEdge | IdcDistrict, { scenario, k }: WorldParams): DemandMeter {

@@ -1,6 +1,6 @@
 import type { Attempts } from "../../../result/schema/attempts.ts";
-import type { Services } from "../../services/services.ts";
 import { around } from "../../measure/around.ts";
+import type { Services } from "../../services/services.ts";
 
 /** A service with more servers counts as a single server, because each server would need series of its own. */
 const SERVERS_MAX = 50;

@@ -1,9 +1,11 @@
-import { coresOf } from "../../../scenario/places/campus-weights.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { BANK } from "../../../scenario/parts/bank.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
+import { coresOf } from "../../../scenario/places/campus-weights.ts";
 import { isBuiltInBank } from "../../../scenario/steps.ts";
-import { counterIncrease, PartRecorder, type PartSeries } from "../../measure/part-series.ts";
+import type { AccessCluster } from "../../access/access-layer.ts";
+import type { AccessServer } from "../../access/access-server.ts";
+import type { BlockingWorkers } from "../../access/blocking-workers.ts";
 import type { Detour } from "../../carriers/carrier.ts";
 import {
   LINE_USES,
@@ -14,18 +16,16 @@ import {
   USE_PROBES,
   USE_TRANSIT,
 } from "../../lines/line.ts";
+import { counterIncrease, PartRecorder, type PartSeries } from "../../measure/part-series.ts";
+import type { WorldParams } from "../../parameters/world-params.ts";
 import type { Partner } from "../../services/partner.ts";
-import type { AccessCluster } from "../../access/access-layer.ts";
-import type { AccessServer } from "../../access/access-server.ts";
-import type { BlockingWorkers } from "../../access/blocking-workers.ts";
 import type { SetCell } from "../../sets/set-cell.ts";
 import { totalsOfLanes } from "../access-lanes.ts";
 import { eveningsOf } from "../evenings.ts";
 import type { IdcDistrict } from "../idc-district.ts";
-import { type Load, loadOf, partnerLoad } from "./loads.ts";
 import { RegionEdge } from "../region-edge.ts";
 import { watchServices } from "../services.ts";
-import type { WorldParams } from "../../parameters/world-params.ts";
+import { type Load, loadOf, partnerLoad } from "./loads.ts";
 
 /** Utilisation of a part without a limit. Programs that read the series expect its column. */
 const NEVER_FULL: Load = () => 0;

@@ -4,8 +4,8 @@ import { hostOf } from "../../../scenario/places/service-places.ts";
 import { orderOf, planOfRung, type RungPlan } from "../../../scenario/rungs.ts";
 import type { Ladder } from "../../degradation/ladder.ts";
 import { FIGURES } from "../../degradation/ladder-look.ts";
-import { type Districts, type LoadSource, sourcesOf } from "./load-sources.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
+import { type Districts, type LoadSource, sourcesOf } from "./load-sources.ts";
 
 interface PlacedLadder {
   readonly ladder: Ladder;

@@ -1,7 +1,7 @@
 import { enlarge } from "../../../kernel/enlarge.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
-import { drawAmountFen } from "./amount.ts";
 import type { Database } from "../../sets/database.ts";
+import { drawAmountFen } from "./amount.ts";
 import { GRAB_OUTCOME, GrabCounts, type GrabEngine, type GrabOutcome } from "./grab-engine.ts";
 import type { Ledger } from "./ledger.ts";
 import type { PacketStore } from "./packet-store.ts";

@@ -3,8 +3,8 @@ import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
 import { Table } from "../../../kernel/table.ts";
 import { NOBODY, WaitingLines } from "../../../kernel/waiting-lines.ts";
-import type { TransactionCounts } from "./grab-engine.ts";
 import { BURST_REQUESTS, Pool } from "../../base/pool.ts";
+import type { TransactionCounts } from "./grab-engine.ts";
 import { NO_ROW, RowLocks } from "./row-locks.ts";
 
 export interface TransactionsOptions {

@@ -1,11 +1,11 @@
 import { enlarge } from "../../../kernel/enlarge.ts";
+import { orderNumber, setOfOrder } from "../../base/order-number.ts";
+import { FIRST_OWN } from "../../base/step.ts";
 import { END_ANSWERED, END_FAILED, END_REFUSED } from "../../measure/blast-counts.ts";
+import type { StepParts } from "../../red-packets/packet-step.ts";
 import { LOST, OK, REFUSED, STOPPED, TIMED_OUT } from "../../services/link.ts";
 import type { Services } from "../../services/services.ts";
-import { orderNumber, setOfOrder } from "../../base/order-number.ts";
-import type { StepParts } from "../../red-packets/packet-step.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
-import { FIRST_OWN } from "../../base/step.ts";
 import type { Program } from "./program.ts";
 
 interface CellCallsOptions extends StepParts {

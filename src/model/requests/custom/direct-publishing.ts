@@ -1,8 +1,8 @@
 import { range } from "d3-array";
 import type { RandomStream } from "../../../kernel/random.ts";
+import { FIRST_OWN } from "../../base/step.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { Outbox } from "../../queues/outbox.ts";
-import { FIRST_OWN } from "../../base/step.ts";
 import { type IdempotencyStore, keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { Program } from "./program.ts";
 import { PUBLISH } from "./program.ts";

@@ -1,9 +1,9 @@
 import { enlarge } from "../../../kernel/enlarge.ts";
 import type { Federation } from "../../../kernel/federation.ts";
+import { FIRST_OWN } from "../../base/step.ts";
 import type { Steps } from "../../network/step-function.ts";
 import { scattered } from "../../services/scattered.ts";
 import type { Journey, Travellers } from "../journey.ts";
-import { FIRST_OWN } from "../../base/step.ts";
 
 /** In place of a home region: the request is that of a closed client, who never moves. */
 export const STAYS = -1;

@@ -1,23 +1,14 @@
 import { ConstantLaw } from "../../../kernel/laws.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
+import { LATER, NONE_LEFT, NOT_THERE, OK, SET_BUSY, SILENT, TOO_LATE, UNAVAILABLE } from "../../base/mail.ts";
+import { orderNumber, packetOfOrder } from "../../base/order-number.ts";
+import { FIRST_OWN } from "../../base/step.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { Outbox } from "../../queues/outbox.ts";
 import { callNumber, drawOfRequest } from "../../services/scattered.ts";
-import type { SetCell } from "../../sets/set-cell.ts";
 import { READ_SOURCE } from "../../sets/read-path.ts";
-import {
-  LATER,
-  NONE_LEFT,
-  NOT_THERE,
-  OK,
-  SET_BUSY,
-  SILENT,
-  TOO_LATE,
-  UNAVAILABLE,
-} from "../../base/mail.ts";
-import { orderNumber, packetOfOrder } from "../../base/order-number.ts";
-import { FIRST_OWN } from "../../base/step.ts";
+import type { SetCell } from "../../sets/set-cell.ts";
 import { keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { OwnData } from "./own-data.ts";
 import type { CustomRequest, Program } from "./program.ts";

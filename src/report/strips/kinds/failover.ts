@@ -3,10 +3,10 @@ import { partLabel, placeName } from "../../../findings/first-screen/words.ts";
 import { countIn, lasting, present } from "../../../findings/form/cells.ts";
 import { hits } from "../../../findings/form/reactions.ts";
 import { OUTAGE_MIN_MS } from "../../../result/derived/loss-windows.ts";
-import { msg, sumAt } from "../../../result/text/message.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
+import { msg, sumAt } from "../../../result/text/message.ts";
 import {
   type Bars,
   barLanes,

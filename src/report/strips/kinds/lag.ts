@@ -1,11 +1,14 @@
 import { greatest, groups, max, sort } from "d3-array";
-import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { countIn, lasting } from "../../../findings/form/cells.ts";
 import { harmsOf } from "../../../findings/form/impact.ts";
 import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
+import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { allowedLagMs } from "../../../result/parts/part-loads.ts";
+import type { Result } from "../../../result/result.ts";
+import { hasPackets } from "../../../result/steps.ts";
 import {
   type FormattedNumber,
   maxAt,
@@ -14,9 +17,6 @@ import {
   sumAt,
   withTimeText,
 } from "../../../result/text/message.ts";
-import { allowedLagMs } from "../../../result/parts/part-loads.ts";
-import type { Result } from "../../../result/result.ts";
-import { hasPackets } from "../../../result/steps.ts";
 import {
   combined,
   extentOf,

@@ -1,9 +1,9 @@
 import { greatest, median, quantile, sort } from "d3-array";
 import { requestNoun } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
-import { msg, sumAt } from "../../../result/text/message.ts";
 import type { Result, Step } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
+import { msg, sumAt } from "../../../result/text/message.ts";
 import { inTone, levelsOf, wholeRun } from "../columns.ts";
 import type { EventStrip, Fact, Lane } from "../strip.ts";
 

@@ -1,15 +1,15 @@
 import { greatest, groups } from "d3-array";
-import { count } from "../../../findings/run/count-text.ts";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { faultsOf } from "../../../findings/first-screen/fault-words.ts";
 import { regionName } from "../../../findings/first-screen/words.ts";
 import { hits, maskingOf } from "../../../findings/form/reactions.ts";
+import { count } from "../../../findings/run/count-text.ts";
 import { takesCampuses } from "../../../result/derived/lost-places.ts";
-import { constant, msg, type Sentence } from "../../../result/text/message.ts";
 import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
+import { constant, msg, type Sentence } from "../../../result/text/message.ts";
 import { type Interval, intervals } from "../../spans.ts";
 import {
   clippedRates,

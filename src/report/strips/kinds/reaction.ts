@@ -1,11 +1,11 @@
 import { greatest } from "d3-array";
-import { count } from "../../../findings/run/count-text.ts";
-import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { incidentsOf, isDuring } from "../../../findings/form/reactions.ts";
-import { constant, type FormattedNumber, type Sentence } from "../../../result/text/message.ts";
+import { count } from "../../../findings/run/count-text.ts";
+import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
+import { constant, type FormattedNumber, type Sentence } from "../../../result/text/message.ts";
 import { extentOf } from "../columns.ts";
 import type { Fact } from "../strip.ts";
 

@@ -3,10 +3,10 @@ import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts"
 import { partLabel, regionName } from "../../../findings/first-screen/words.ts";
 import { percent } from "../../../findings/form/cells.ts";
 import { reroutingOf } from "../../../findings/form/reactions.ts";
-import { maxAt, msg } from "../../../result/text/message.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
+import { maxAt, msg } from "../../../result/text/message.ts";
 import { clippedRates, highestOf, inTone, lengthMs, overlaps, spanOf, wholeRun } from "../columns.ts";
 import type { EventStrip, Lane, StripSource } from "../strip.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";

@@ -1,9 +1,9 @@
 import { greatest, least, pairs, sort } from "d3-array";
-import { inNumber } from "../../../findings/run/count-text.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting } from "../../../findings/form/cells.ts";
-import { constant, msg, sumAt, withText } from "../../../result/text/message.ts";
+import { inNumber } from "../../../findings/run/count-text.ts";
 import { wholeText } from "../../../result/number-text.ts";
+import { constant, msg, sumAt, withText } from "../../../result/text/message.ts";
 import { type ServerCount, serverCounts } from "../../server-counts.ts";
 import type { Fact, Label, StripSource } from "../strip.ts";
 

@@ -1,15 +1,19 @@
 import { greatest, groups, max, pairs, range, sort, sum } from "d3-array";
-import { kinds, perSecond } from "../../../findings/run/count-text.ts";
-import { momentsOf } from "../../../findings/run/findings.ts";
-import { rungOffText } from "../../../findings/moments/events.ts";
 import { type Columns, columnsOf } from "../../../findings/first-screen/columns.ts";
 import { degradedAnswers, missingFeatureText, mostReduced } from "../../../findings/first-screen/left-out.ts";
 import { peakOf } from "../../../findings/first-screen/peak.ts";
 import { countIn, lasting, percent, present } from "../../../findings/form/cells.ts";
 import { harmCount, isFew } from "../../../findings/form/impact.ts";
 import { judgementOf } from "../../../findings/judgement.ts";
+import { rungOffText } from "../../../findings/moments/events.ts";
+import { kinds, perSecond } from "../../../findings/run/count-text.ts";
+import { momentsOf } from "../../../findings/run/findings.ts";
 import { REPORTED_SHARE_MIN, windowsWithLosses } from "../../../result/derived/loss-windows.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
+import { unansweredForChart, unansweredRequests } from "../../../result/derived/unanswered.ts";
+import type { Result, Step } from "../../../result/result.ts";
+import { mergedSpans, type Span } from "../../../result/span.ts";
+import { hasPackets, usedSteps } from "../../../result/steps.ts";
 import {
   capitaliseSentence,
   constant,
@@ -22,10 +26,6 @@ import {
   sumAt,
   withText,
 } from "../../../result/text/message.ts";
-import type { Result, Step } from "../../../result/result.ts";
-import { mergedSpans, type Span } from "../../../result/span.ts";
-import { hasPackets, usedSteps } from "../../../result/steps.ts";
-import { unansweredForChart, unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { intervals, rungSpans } from "../../spans.ts";
 import { type Bars, barLanes, highestOf, lengthMs, totalOf } from "../columns.ts";
 import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";

@@ -1,11 +1,11 @@
 import { greatest } from "d3-array";
 import { countIn } from "../../../findings/form/cells.ts";
 import { OUTAGE_MIN_MS } from "../../../result/derived/loss-windows.ts";
-import { constant } from "../../../result/text/message.ts";
+import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { usedSteps } from "../../../result/steps.ts";
-import { unansweredRequests } from "../../../result/derived/unanswered.ts";
+import { constant } from "../../../result/text/message.ts";
 
 /** A figure that people watch while they change a system. Less is better. */
 export interface KeyFigure {

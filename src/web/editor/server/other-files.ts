@@ -1,8 +1,8 @@
 import { realpathSync, statSync } from "node:fs";
 import { dirname, join, relative, sep } from "node:path";
+import { loadAny } from "../../../scenario/load.ts";
 import { DISK, type Disk, type FileBytes } from "../../../scenario/read/disk.ts";
 import { FilesRead } from "../../../scenario/read/files-read.ts";
-import { loadAny } from "../../../scenario/load.ts";
 import { GIVEN_GALLERY } from "../messages.ts";
 import type { OtherFile } from "./protocol.ts";
 

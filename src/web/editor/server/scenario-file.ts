@@ -1,9 +1,9 @@
 import { createHash } from "node:crypto";
 import { existsSync, readFileSync, readlinkSync, realpathSync, type Stats, statSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
+import { formatProblem } from "../../../scenario/problem.ts";
 import { DISK } from "../../../scenario/read/disk.ts";
 import { parseYaml } from "../../../scenario/read/parse-yaml.ts";
-import { formatProblem } from "../../../scenario/problem.ts";
 import { whyUnreadable } from "../../../scenario/read/unreadable.ts";
 import { type FileText, fileText, writtenLike } from "../file-text.ts";
 import { writeKeepingAccess } from "./write-file.ts";

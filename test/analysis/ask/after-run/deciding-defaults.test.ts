@@ -1,13 +1,17 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { runNotes } from "../../../../src/findings/form/run-notes.ts";
-import { decidingDefaults, narrowDown, withDecidingDefaults } from "../../../../src/analysis/ask/after-run/deciding-defaults.ts";
-import { lazyEngine } from "../../../../src/cli/lazy-engine.ts";
+import {
+  decidingDefaults,
+  narrowDown,
+  withDecidingDefaults,
+} from "../../../../src/analysis/ask/after-run/deciding-defaults.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
+import { lazyEngine } from "../../../../src/cli/lazy-engine.ts";
+import { runNotes } from "../../../../src/findings/form/run-notes.ts";
+import type { Result } from "../../../../src/result/result.ts";
 import type { LiftedDefault } from "../../../../src/result/schema/deciding-defaults.ts";
 import { cellText } from "../../../../src/result/text/report-table.ts";
-import type { Result } from "../../../../src/result/result.ts";
 import { run } from "../../../../src/run/run.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
 

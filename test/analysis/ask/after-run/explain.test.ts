@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { changeText, timeoutEdit } from "../../../../src/analysis/ask/change.ts";
 import { explain, type Wanted } from "../../../../src/analysis/ask/after-run/explain.ts";
-import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
+import { changeText, timeoutEdit } from "../../../../src/analysis/ask/change.ts";
 import { withGenerousTimeouts } from "../../../../src/analysis/ask/fixes/changes/generous-timeouts.ts";
+import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
 import { run } from "../../../../src/run/run.ts";

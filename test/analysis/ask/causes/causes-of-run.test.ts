@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { findingsOf } from "../../../../src/findings/run/findings.ts";
 import { causesOfRun } from "../../../../src/analysis/ask/causes/causes-of-run.ts";
 import type { Executor } from "../../../../src/analysis/execute/executor.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
+import { findingsOf } from "../../../../src/findings/run/findings.ts";
 import type { Result } from "../../../../src/result/result.ts";
 import { run } from "../../../../src/run/run.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { curesOfRun } from "../../../../src/analysis/ask/fixes/fixes-of-run.ts";
 import { faultsUnderSuspicion, partsUnderSuspicion } from "../../../../src/analysis/ask/causes/suspects.ts";
+import { curesOfRun } from "../../../../src/analysis/ask/fixes/fixes-of-run.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
 import { run } from "../../../../src/run/run.ts";
-import { scenarioOf, smallNight } from "../../../system/laws/small-night.ts";
 import { sampleResult } from "../../../result/sample-result.ts";
+import { scenarioOf, smallNight } from "../../../system/laws/small-night.ts";
 
 test("Each saturated resource of a set is a separate suspect, even if more sets would relieve all of them.", () => {
   const { series } = sampleResult();

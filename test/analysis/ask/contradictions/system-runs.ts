@@ -1,5 +1,5 @@
-import type { Result } from "../../../../src/result/result.ts";
 import { unansweredRequests } from "../../../../src/result/derived/unanswered.ts";
+import type { Result } from "../../../../src/result/result.ts";
 import { run } from "../../../../src/run/run.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
 

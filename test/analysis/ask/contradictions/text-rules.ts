@@ -1,15 +1,15 @@
-import { momentsOf } from "../../../../src/findings/run/findings.ts";
 import { formOf } from "../../../../src/findings/form/form.ts";
 import { titleOf } from "../../../../src/findings/form/title.ts";
 import { judgementOf } from "../../../../src/findings/judgement.ts";
+import { momentsOf } from "../../../../src/findings/run/findings.ts";
 import { REPORTED_MIN } from "../../../../src/result/derived/loss-windows.ts";
-import { plainText, type Sentence } from "../../../../src/result/text/message.ts";
+import { unansweredRequests } from "../../../../src/result/derived/unanswered.ts";
 import type { Result } from "../../../../src/result/result.ts";
 import { stepsOf } from "../../../../src/result/steps.ts";
-import { unansweredRequests } from "../../../../src/result/derived/unanswered.ts";
+import { plainText, type Sentence } from "../../../../src/result/text/message.ts";
 import { run } from "../../../../src/run/run.ts";
-import { scenarioOf } from "../../../system/laws/small-night.ts";
 import { workOut } from "../../../report/formula.ts";
+import { scenarioOf } from "../../../system/laws/small-night.ts";
 import type { Examined } from "./examined.ts";
 
 type Rule = (system: Examined) => Promise<readonly string[]>;

@@ -6,9 +6,9 @@ import type { Executor } from "../../../../src/analysis/execute/executor.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
 import { encodeResult } from "../../../../src/result/encode.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
-import { ratio, runOf } from "../../capacity/made-up.ts";
-import { scenarioOf } from "../../../system/laws/small-night.ts";
 import { sampleResult } from "../../../result/sample-result.ts";
+import { scenarioOf } from "../../../system/laws/small-night.ts";
+import { ratio, runOf } from "../../capacity/made-up.ts";
 import { asked } from "../asked.ts";
 
 const SHOP = `version: 1

@@ -1,5 +1,5 @@
-import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
 import { type SurveyOptions, surveyFailures } from "../../../../src/analysis/ask/failures/survey.ts";
+import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { CureList } from "../../../../src/analysis/ask/fixes/fix-list.ts";
 import { drawbackOf } from "../../../../src/analysis/ask/fixes/drawbacks.ts";
+import { CureList } from "../../../../src/analysis/ask/fixes/fix-list.ts";
 import type { Drawback } from "../../../../src/result/schema/trials.ts";
 import { sampleResult } from "../../../result/sample-result.ts";
 import { MISSED, type Script, scripted } from "../scripted.ts";

@@ -2,8 +2,8 @@ import { expect, test } from "vitest";
 import { settingChanges } from "../../../../src/analysis/ask/fixes/changes/changes.ts";
 import { withGoals } from "../../../../src/analysis/experiment/budgets.ts";
 import type { TimelineEntry } from "../../../../src/model/measure/timeline.ts";
-import { scenarioOf } from "../../../system/laws/small-night.ts";
 import { sampleResult } from "../../../result/sample-result.ts";
+import { scenarioOf } from "../../../system/laws/small-night.ts";
 import { asked } from "../asked.ts";
 import { type MadeUp, madeUpTrials } from "../made-up.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
 import { harmsQuietDay } from "../../../../src/analysis/ask/fixes/quiet-day.ts";
+import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
 import { inProcess } from "../../../../src/analysis/execute/in-process.ts";

@@ -7,8 +7,8 @@ import {
   steadyRps,
   withLoad,
 } from "../../../../src/analysis/ask/probe/recovery.ts";
-import type { RecoveryTry } from "../../../../src/result/schema/recovery-probe.ts";
 import type { Result } from "../../../../src/result/result.ts";
+import type { RecoveryTry } from "../../../../src/result/schema/recovery-probe.ts";
 import type { Scenario } from "../../../../src/scenario/scenario.ts";
 import { smallNight } from "../../../system/laws/small-night.ts";
 

@@ -1,8 +1,13 @@
 import { expect, test } from "vitest";
+import { TooCoarse } from "../../../../src/analysis/capacity/order/cells.ts";
 import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
 import { markOf, shareText } from "../../../../src/findings/capacity/order-table.ts";
-import { commonChoice, risksOf, risksTitle, workCases } from "../../../../src/findings/capacity/plan-notes.ts";
-import { TooCoarse } from "../../../../src/analysis/capacity/order/cells.ts";
+import {
+  commonChoice,
+  risksOf,
+  risksTitle,
+  workCases,
+} from "../../../../src/findings/capacity/plan-notes.ts";
 import { CASES, cellOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
 

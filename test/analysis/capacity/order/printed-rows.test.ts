@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { type Layout, Layouts, TODAY, withCounts } from "../../../../src/analysis/capacity/order/layout.ts";
+import { type Size, sizesOf } from "../../../../src/analysis/capacity/order/sizes.ts";
 import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
 import { itemsTable } from "../../../../src/findings/capacity/order-table.ts";
 import { orderAnswer } from "../../../../src/findings/capacity/order-words.ts";
-import { type Layout, Layouts, TODAY, withCounts } from "../../../../src/analysis/capacity/order/layout.ts";
-import { type Size, sizesOf } from "../../../../src/analysis/capacity/order/sizes.ts";
 import type { CapacityResult } from "../../../../src/result/capacity/capacity-result.ts";
 import { type Choice, type Order, orderSchema } from "../../../../src/result/capacity/order.ts";
 import { fittedTable } from "../../../../src/result/text/terminal-table.ts";

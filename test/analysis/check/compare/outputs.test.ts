@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { comparisonDocument, figuresTable } from "../../../../src/findings/compare/comparison-document.ts";
 import { markdownDocument } from "../../../../src/analysis/check/output/markdown-document.ts";
+import { comparisonDocument, figuresTable } from "../../../../src/findings/compare/comparison-document.ts";
 import { renderComparison } from "../../../../src/report/compare/compare-report.ts";
 import { comparisonSchema } from "../../../../src/result/compare/comparison.ts";
 import { changeText, relativeText } from "../../../../src/result/text/figure-text.ts";

@@ -1,7 +1,7 @@
 import { group, max } from "d3-array";
 import { REPORTED_SHARE_MIN } from "../../../../result/derived/loss-windows.ts";
-import { maxAt } from "../../../../result/text/message.ts";
 import type { Result } from "../../../../result/result.ts";
+import { maxAt } from "../../../../result/text/message.ts";
 import { estimateLoad, utilisationOf } from "../../../../scenario/flow/flow.ts";
 import { callsOf } from "../../../../scenario/flow/operations.ts";
 import { quantileMs } from "../../../../scenario/flow/times.ts";
@@ -14,8 +14,8 @@ import type { Scenario } from "../../../../scenario/scenario.ts";
 import { callsForRequests, type ServiceSpec, serviceOf } from "../../../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../../../scenario/units/unit.ts";
 import { type TimeoutEdit, timeoutEdit } from "../../change.ts";
-import { partsWithoutHeadroom } from "../lacking.ts";
 import { twoDigits } from "../../limit/edge.ts";
+import { partsWithoutHeadroom } from "../lacking.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
 
 /** A timeout should be this many times the usual response time, but at most this much longer [ms]. */

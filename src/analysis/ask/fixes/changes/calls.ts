@@ -1,9 +1,9 @@
 import { groups } from "d3-array";
-import { listText } from "../../../../result/text/listed.ts";
 import { durationText, percentText, wholeText } from "../../../../result/number-text.ts";
 import type { Overrides } from "../../../../result/override-path.ts";
 import type { Result } from "../../../../result/result.ts";
 import { serviceKey } from "../../../../result/service-key.ts";
+import { listText } from "../../../../result/text/listed.ts";
 import { generousTimeoutMs, hasTimeout } from "../../../../scenario/patience.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { lentThreads } from "../../../../scenario/services/lent-threads.ts";

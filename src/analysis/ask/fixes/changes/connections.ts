@@ -1,9 +1,9 @@
 import { sum } from "d3-array";
-import { listText } from "../../../../result/text/listed.ts";
 import { wholeText } from "../../../../result/number-text.ts";
 import { outOfConnections } from "../../../../result/parts/refused-connections.ts";
 import type { Result } from "../../../../result/result.ts";
 import { serviceKey } from "../../../../result/service-key.ts";
+import { listText } from "../../../../result/text/listed.ts";
 import { estimateLoad } from "../../../../scenario/flow/flow.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import {

@@ -1,10 +1,16 @@
 import { isDatabaseName } from "../../../../result/database-name.ts";
-import { customNamesIn } from "../../../../scenario/schema/custom-names.ts";
 import { traverseCalls } from "../../../../scenario/flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../../../../scenario/flow/operations.ts";
 import { meanMs, timesNeeded } from "../../../../scenario/flow/times.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
-import { asksSet, callsOfKinds, kindsOfWork, listsOf, serviceOf } from "../../../../scenario/services/work.ts";
+import { customNamesIn } from "../../../../scenario/schema/custom-names.ts";
+import {
+  asksSet,
+  callsOfKinds,
+  kindsOfWork,
+  listsOf,
+  serviceOf,
+} from "../../../../scenario/services/work.ts";
 
 /** Whether requests are made for the sake of some work: it changes data or calls a partner, directly or through further calls. */
 export function isEssential(

@@ -3,12 +3,12 @@ import { type Overrides, pathOf } from "../../../../result/override-path.ts";
 import type { Drawback } from "../../../../result/schema/trials.ts";
 import { fewest } from "../../causes/causes.ts";
 import { combined, isUnconditional } from "../../change.ts";
-import type { TriedChanges } from "../tried-changes.ts";
-import { drawbackOf, effectOf, isRegression, sellsLess } from "../drawbacks.ts";
-import { type IsKept, MOST_ANSWERED_GOAL } from "../halved-impact.ts";
 import type { TrialOutcome } from "../../trials/outcome.ts";
 import { shareKey } from "../../trials/overrides.ts";
 import type { Trials } from "../../trials/trials.ts";
+import { drawbackOf, effectOf, isRegression, sellsLess } from "../drawbacks.ts";
+import { type IsKept, MOST_ANSWERED_GOAL } from "../halved-impact.ts";
+import type { TriedChanges } from "../tried-changes.ts";
 import type { SettingChange } from "./change.ts";
 
 /** A minimal group of free changes that meets goals. */

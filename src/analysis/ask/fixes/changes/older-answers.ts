@@ -1,5 +1,5 @@
-import { listText } from "../../../../result/text/listed.ts";
 import type { Result } from "../../../../result/result.ts";
+import { listText } from "../../../../result/text/listed.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { callsChangeData } from "../../../../scenario/services/work.ts";
 import { share } from "../../../../scenario/units/unit.ts";

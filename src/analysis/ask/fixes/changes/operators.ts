@@ -1,13 +1,13 @@
-import { peakRateOf } from "../../../experiment/traffic.ts";
-import { timeOfDay } from "../../../../result/text/clock-text.ts";
 import { durationText, wholeText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
+import { timeOfDay } from "../../../../result/text/clock-text.ts";
 import { curvesOf } from "../../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { rate } from "../../../../scenario/units/unit.ts";
+import { peakRateOf } from "../../../experiment/traffic.ts";
 import { actionsUnderSuspicion } from "../../causes/action-suspects.ts";
-import { onlyIf } from "../../condition.ts";
 import { jobsIn, withOnlyTraffic } from "../../causes/traffic-suspects.ts";
+import { onlyIf } from "../../condition.ts";
 import type { SettingChange } from "./change.ts";
 import { gentlerRollouts } from "./rollouts.ts";
 import { slowerStarts } from "./waiting-rooms.ts";

@@ -1,8 +1,8 @@
 import { max } from "d3-array";
-import { listText } from "../../../../result/text/listed.ts";
 import { takesCampuses } from "../../../../result/derived/lost-places.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
+import { listText } from "../../../../result/text/listed.ts";
 import { activeFaults } from "../../../../scenario/names.ts";
 import { usersTimeout } from "../../../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../../../scenario/scenario.ts";

@@ -4,7 +4,12 @@ import { roundedUp } from "../../../../result/parts/needs.ts";
 import type { Result } from "../../../../result/result.ts";
 import { queuesByName } from "../../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
-import { callsChangeData, callsOfAccess, callsOfService, serviceOf } from "../../../../scenario/services/work.ts";
+import {
+  callsChangeData,
+  callsOfAccess,
+  callsOfService,
+  serviceOf,
+} from "../../../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../../../scenario/units/unit.ts";
 import { timeoutEdit } from "../../change.ts";
 import { onlyIf } from "../../condition.ts";

@@ -1,7 +1,7 @@
-import { sumAt } from "../../../../result/text/message.ts";
 import { durationText, wholeText } from "../../../../result/number-text.ts";
 import { hasNoHeadroom, headroomByPart } from "../../../../result/parts/headroom.ts";
 import type { Result } from "../../../../result/result.ts";
+import { sumAt } from "../../../../result/text/message.ts";
 import { type QueueSpec, queuesByName } from "../../../../scenario/parts/queues.ts";
 import { retriesOf, usualCallTimeout } from "../../../../scenario/patience.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";

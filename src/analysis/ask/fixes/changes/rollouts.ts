@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
-import { timeOfDay } from "../../../../result/text/clock-text.ts";
 import { durationText } from "../../../../result/number-text.ts";
+import { timeOfDay } from "../../../../result/text/clock-text.ts";
 import { estimateLoad } from "../../../../scenario/flow/flow.ts";
 import { callsOf } from "../../../../scenario/flow/operations.ts";
 import { isActiveFault } from "../../../../scenario/names.ts";
@@ -9,9 +9,9 @@ import type { Fault, Scenario } from "../../../../scenario/scenario.ts";
 import { shardsHit } from "../../../../scenario/services/shards.ts";
 import { serverCount, serviceOf } from "../../../../scenario/services/work.ts";
 import { duration } from "../../../../scenario/units/unit.ts";
+import { segmentOf } from "../../causes/suspects.ts";
 import { changeText, editsOf } from "../../change.ts";
 import { onlyIf } from "../../condition.ts";
-import { segmentOf } from "../../causes/suspects.ts";
 import type { SettingChange } from "./change.ts";
 
 /** A migration may hold a lock for this long without harm [ms]. */

@@ -1,13 +1,13 @@
-import { listText } from "../../../../result/text/listed.ts";
 import { takesCampuses } from "../../../../result/derived/lost-places.ts";
 import { durationText, percentText } from "../../../../result/number-text.ts";
 import type { Overrides } from "../../../../result/override-path.ts";
 import type { Result } from "../../../../result/result.ts";
 import { withWrittenServices } from "../../../../result/service-key.ts";
+import { listText } from "../../../../result/text/listed.ts";
 import { harmfulScaleDowns } from "../../../../run/settling/scale-down.ts";
 import { busyCores, busyPlaces, estimateLoad } from "../../../../scenario/flow/flow.ts";
-import { sizeParametersOf } from "../../../../scenario/parameters/levers.ts";
 import { activeFaults } from "../../../../scenario/names.ts";
+import { sizeParametersOf } from "../../../../scenario/parameters/levers.ts";
 import { type ServerCounts, serversOverride } from "../../../../scenario/parts/access.ts";
 import { raisedTo, survivingHosts, survivingServers } from "../../../../scenario/places/surviving.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";

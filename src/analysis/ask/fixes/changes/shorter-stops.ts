@@ -3,8 +3,8 @@ import { durationText } from "../../../../result/number-text.ts";
 import { isActiveFault } from "../../../../scenario/names.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { duration } from "../../../../scenario/units/unit.ts";
-import { onlyIf } from "../../condition.ts";
 import { segmentOf } from "../../causes/suspects.ts";
+import { onlyIf } from "../../condition.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Consumers that start again sooner, if they stand still for longer than a goal lets messages wait. No number of consumers meets that goal. */

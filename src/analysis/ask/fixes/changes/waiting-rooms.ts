@@ -1,11 +1,11 @@
 import { groups, max } from "d3-array";
-import { timeOfDay } from "../../../../result/text/clock-text.ts";
 import { lateQueues } from "../../../../result/derived/late-messages.ts";
 import { REPORTED_MIN } from "../../../../result/derived/loss-windows.ts";
-import { maxAt } from "../../../../result/text/message.ts";
+import { unansweredRequests } from "../../../../result/derived/unanswered.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
-import { unansweredRequests } from "../../../../result/derived/unanswered.ts";
+import { timeOfDay } from "../../../../result/text/clock-text.ts";
+import { maxAt } from "../../../../result/text/message.ts";
 import { estimateLoad, partsOfFlow, utilisationOf } from "../../../../scenario/flow/flow.ts";
 import { curvesOf, customTraffic, endOfRound } from "../../../../scenario/parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../../../../scenario/scenario.ts";

@@ -6,8 +6,8 @@ import type { ValidDraft } from "../draft.ts";
 import { type Field, removal } from "../fields/controls.ts";
 import { fieldAt, fieldsAt } from "../fields/schema-fields.ts";
 import { newReplica } from "./additions.ts";
-import { needsSections } from "./calls.ts";
 import { databaseGoals } from "./budgets.ts";
+import { needsSections } from "./calls.ts";
 import { allKeys, type Panel } from "./panel.ts";
 import { namedPart, workFields } from "./parts.ts";
 

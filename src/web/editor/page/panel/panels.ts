@@ -1,9 +1,9 @@
 import type { ValidDraft } from "../draft.ts";
 import type { ChosenTime } from "../fields/controls.ts";
+import { goalPanel, goalsPanel } from "./budgets.ts";
 import { callPanel } from "./calls.ts";
 import { databasePanel, replicaPanel } from "./databases.ts";
 import { breakSections, faultList, faultPanel } from "./faults.ts";
-import { goalPanel, goalsPanel } from "./budgets.ts";
 import { accessPanel, carrierPanel, setPanel, systemPanel } from "./infrastructure.ts";
 import type { Panel } from "./panel.ts";
 import { partnerPanel, queuePanel, servicePanel, usersPanel } from "./parts.ts";

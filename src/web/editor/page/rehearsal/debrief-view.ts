@@ -1,7 +1,7 @@
 import { windowsOf } from "../../../../result/derived/loss-windows.ts";
-import { roundedCountText } from "../../../../result/text/people-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { groupTotals } from "../../../../result/steps.ts";
+import { roundedCountText } from "../../../../result/text/people-text.ts";
 import { html, svg, type TemplateResult } from "../dom.ts";
 import type { BestPlan, Effect } from "./debrief.ts";
 import { type Evening, unanswered } from "./evening.ts";

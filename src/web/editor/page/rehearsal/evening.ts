@@ -1,8 +1,8 @@
 import type { SystemParts } from "../../../../report/map/parts.ts";
 import { systemOfResult } from "../../../../report/map/system.ts";
+import { unansweredRequests } from "../../../../result/derived/unanswered.ts";
 import type { Result } from "../../../../result/result.ts";
 import { stepsOf } from "../../../../result/steps.ts";
-import { unansweredRequests } from "../../../../result/derived/unanswered.ts";
 import { EditedText } from "../../../../scenario/edit/edited-text.ts";
 import type { GivenFiles, PossibleAction, TimelineBar } from "../../messages.ts";
 import { inheritedValue } from "../changes/inherited.ts";
