@@ -83,7 +83,8 @@ function withProgressLine(line: ProgressLine, executor: Executor, isSearch: bool
       const index = lists.push({ done: 0, tasks: runs.length, share: 0, events: 0 }) - 1;
       const onProgress = (progress: ListProgress) => {
         lists[index] = progress;
-        const [done, tasks] = [sum((list) => list.done), sum((list) => list.tasks)];
+        const done = sum((list) => list.done);
+        const tasks = sum((list) => list.tasks);
         const worked = sum((list) => list.share * list.tasks);
         const events = sum((list) => list.events);
         line.update(

@@ -36,7 +36,8 @@ interface RoomLeft {
 
 /** The smallest headroom of any part, with the run's faults. None if a goal is missed. */
 export function smallestHeadroom(result: Result): RoomLeft {
-  const [inAll, whole] = [headroomByPart(result), withoutFaults(result)];
+  const inAll = headroomByPart(result);
+  const whole = withoutFaults(result);
   const [fullest] = inAll;
   if (fullest === undefined)
     return { short: ["No data"], why: ["no component had any load"], isEstimate: false };

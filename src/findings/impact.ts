@@ -32,7 +32,9 @@ export function impactOf(result: Result): Impact {
   const offered = sumOf((other) => sumAt(result, "totals", other, "offered"));
   const lost = withUnseen(sumOf((other) => unansweredRequests(result, other)));
   return {
-    ...{ step, lost, share: dividedBy(lost, withUnseen(offered)) },
+    step,
+    lost,
+    share: dividedBy(lost, withUnseen(offered)),
     steps: stepsOf(result).filter((other) => steps.includes(other)),
   };
 }

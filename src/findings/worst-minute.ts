@@ -43,7 +43,8 @@ export function worstMinute(result: Result): WorstMinute | undefined {
     const end = Math.min(trafficEnd, offeredUntil(result, step));
     const lost = unansweredByWindow(result, step);
     const windows = Math.min(full.length, Math.max(1, Math.round(MINUTE_MS / series.stepWindowMs)));
-    let [good, bad] = [0, 0];
+    let good = 0;
+    let bad = 0;
     let usual: { good: number; span: Minute } = { good: 0, span: [0, windows] };
     for (let w = 0; w < full.length; w++) {
       good += (full[w] ?? 0) + (degraded[w] ?? 0);
@@ -67,7 +68,8 @@ export function worstMinute(result: Result): WorstMinute | undefined {
     names.map((name) => sumAt(result, "series", "steps", step, name, within)).reduce(plus);
   const startOf = (window: number) =>
     plus(sumAt(result, "series", "fromMs"), times(constant(window), sumAt(result, "series", "stepWindowMs")));
-  const [answered, lost] = [sum(["full", "degraded"], answeredIn), lostIn(result, step, span)];
+  const answered = sum(["full", "degraded"], answeredIn);
+  const lost = lostIn(result, step, span);
   return {
     step,
     answered: dividedBy(answered, plus(answered, lost)),

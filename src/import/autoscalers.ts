@@ -193,7 +193,8 @@ function settingsOf(spec: Fields): Settings {
     ...spec.parts("metrics").map(metricIn),
   ];
   return {
-    ...{ min: spec.number("minReplicas") || 1, max: spec.number("maxReplicas") },
+    min: spec.number("minReplicas") || 1,
+    max: spec.number("maxReplicas"),
     metrics: metrics.length === 0 ? [USUAL] : metrics,
     ...behaviorsOf(spec),
   };
@@ -206,7 +207,8 @@ function settingsOfKeda(spec: Fields): Settings {
   // A cluster prints an empty map here.
   advanced.part("scalingModifiers");
   return {
-    ...{ min: spec.number("minReplicaCount") || 1, max: spec.number("maxReplicaCount") ?? 100 },
+    min: spec.number("minReplicaCount") || 1,
+    max: spec.number("maxReplicaCount") ?? 100,
     metrics: spec.parts("triggers").map(metricOfTrigger),
     ...behaviorsOf(advanced.part("horizontalPodAutoscalerConfig").skip("name")),
   };
@@ -227,7 +229,8 @@ function metricIn(metric: Fields): Metric {
   const target = own.part("target").skip("type");
   const percent = target.number("averageUtilization") ?? own.number("targetAverageUtilization");
   return {
-    ...{ name, container: own.text("container") },
+    name,
+    container: own.text("container"),
     share: percent === undefined ? undefined : percent / 100,
     cores: (target.read("averageValue", coresIn) ?? own.read("targetAverageValue", coresIn)) || undefined,
   };

@@ -126,9 +126,14 @@ function callsOf(parts: readonly Part[], period: Period): MeasuredCalls {
   // Some users save only the durations. Their counts are the numbers of calls.
   const count = total("calls") || total("answers") || total("waits");
   const types = new Set(parts.map(({ type }) => type));
-  const [waitMs, tookMs] = [mean(total("waitMs"), total("waits")), mean(total("tookMs"), total("answers"))];
+  const waitMs = mean(total("waitMs"), total("waits"));
+  const tookMs = mean(total("tookMs"), total("answers"));
   return {
-    ...{ from, to, count, failed: total("failed"), waitMs },
+    from,
+    to,
+    count,
+    failed: total("failed"),
+    waitMs,
     // If the called system was not measured, its time is the caller's wait.
     tookMs: tookMs ?? waitMs,
     isMessage: types.has("messaging_system"),
@@ -139,8 +144,15 @@ function callsOf(parts: readonly Part[], period: Period): MeasuredCalls {
 /** The requests to a service of which only the calls were measured. */
 function assumedRequests({ from, own }: { from: string; own: readonly MeasuredCalls[] }): MeasuredCalls {
   return {
-    ...{ from: undefined, to: from, count: max(own, ({ count }) => count) ?? 0, failed: 0 },
-    ...{ waitMs: undefined, tookMs: undefined, isMessage: false, isUnseen: false, isAssumed: true },
+    from: undefined,
+    to: from,
+    count: max(own, ({ count }) => count) ?? 0,
+    failed: 0,
+    waitMs: undefined,
+    tookMs: undefined,
+    isMessage: false,
+    isUnseen: false,
+    isAssumed: true,
   };
 }
 
@@ -158,7 +170,10 @@ function mergedOutside(
     const count = sum(own, (call) => call.count);
     return {
       ...(own[0] as MeasuredCalls),
-      ...{ from: undefined, waitMs: undefined, count, failed: sum(own, ({ failed }) => failed) },
+      from: undefined,
+      waitMs: undefined,
+      count,
+      failed: sum(own, ({ failed }) => failed),
       tookMs: sum(own, (call) => call.count * (call.tookMs ?? 0)) / count || undefined,
     };
   });
@@ -217,7 +232,8 @@ function graphParts(counters: readonly Counter[], isInMs: boolean): Measured {
   // Older Collectors save one counter under two labels, failed="true" and failed="false".
   const parts = mergeCounters(own, ["failed"]).flatMap((counter): Part[] => {
     const { connection_type: type = "" } = counter.labels;
-    const [client, server] = [nameOf(counter.labels, "client"), nameOf(counter.labels, "server")];
+    const client = nameOf(counter.labels, "client");
+    const server = nameOf(counter.labels, "server");
     const [, total, side, unit, suffix] = GRAPH.exec(counter.name) ?? [];
     const from = client === "" || (client === USER && type !== "") ? undefined : client;
     if (server === "") return [];
@@ -241,7 +257,8 @@ function istioParts(counters: readonly Counter[]): Measured {
   const callees = new Set(own.flatMap(({ labels }) => (labels.reporter === "source" ? [] : pairOf(labels))));
   const parts = own.flatMap((counter): Part[] => {
     const { labels } = counter;
-    const [from, to] = [nameOf(labels, "source"), nameOf(labels, "destination")];
+    const from = nameOf(labels, "source");
+    const to = nameOf(labels, "destination");
     if (to === undefined) return [];
     const isCaller = labels.reporter === "source";
     const [, total, suffix] = ISTIO.exec(counter.name) ?? [];
@@ -263,7 +280,8 @@ function istioParts(counters: readonly Counter[]): Measured {
   });
   const namespaces = own.flatMap(({ labels }) =>
     (["source", "destination"] as const).flatMap((side): [string, string][] => {
-      const [name, namespace] = [nameOf(labels, side), labels[`${side}_workload_namespace`]];
+      const name = nameOf(labels, side);
+      const namespace = labels[`${side}_workload_namespace`];
       return name === undefined || namespace === undefined || UNKNOWN.test(namespace)
         ? []
         : [[name, namespace]];
@@ -284,7 +302,8 @@ function withKnownCallers(parts: readonly Part[], period: Period): readonly Part
     const unknown = own.filter(({ from }) => from === undefined);
     const named = [...group(own, ({ from }) => from)].filter(([from]) => from !== undefined);
     const unheard = named.filter(([, all]) => grown(all, "answers") === 0).flatMap(([, all]) => all);
-    const [total, explained] = [grown(unknown, "calls"), grown(unheard, "calls")];
+    const total = grown(unknown, "calls");
+    const explained = grown(unheard, "calls");
     if (total === 0 || explained === 0) return own;
     // The called service measured how long the requests of these callers took.
     const callers = [...new Set(unheard.map(({ from }) => from))];

@@ -106,7 +106,8 @@ function objectsIn(json: unknown, file: string): Manifest[] {
     {
       // A Service of Knative has servers of its own, unlike one of Kubernetes.
       kind: String(apiVersion).startsWith("serving.knative.dev/") ? `Knative ${kind}` : kind,
-      ...{ name, file: basename(file) },
+      name,
+      file: basename(file),
       namespace: typeof namespace === "string" ? namespace : undefined,
       spec: partAt(json, "spec"),
       status: partAt(json, "status"),

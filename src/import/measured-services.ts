@@ -56,7 +56,10 @@ export function measuredServices(traffic: Traffic): {
       (call) => call.from === undefined || call.isMessage || cut.includes(call),
     );
     return {
-      ...{ name, requests, latencyMs, rate: requests / secondsOf(period) },
+      name,
+      requests,
+      latencyMs,
+      rate: requests / secondsOf(period),
       entering: sum(entering, ({ count }) => count),
       messages: sum(entering, ({ count, isMessage }) => (isMessage ? count : 0)),
       isAssumed: incoming.some((call) => call.isAssumed),

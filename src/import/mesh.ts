@@ -118,7 +118,8 @@ function limitsOf(route: Fields): Omit<CallLimits, "host" | "file"> {
   const retries = Math.min(attempts, inTime);
   const isCutShort = whole !== undefined && (retries + 1) * (timeoutMs ?? 0) > whole;
   return {
-    ...{ ...timeout, ...(retries === 0 ? {} : { retries: Math.min(RETRIES_MAX, retries) }) },
+    ...timeout,
+    ...(retries === 0 ? {} : { retries: Math.min(RETRIES_MAX, retries) }),
     unused: [
       ...(retries < attempts
         ? [
@@ -164,7 +165,8 @@ function poolOf(
     const limit = pool.part(part).read(key, (value) => (typeof value === "number" ? value : undefined));
     return limit !== undefined && limit > 0 && limit < UNLIMITED ? limit : Number.POSITIVE_INFINITY;
   };
-  const [written, requests] = [limitIn("tcp", "maxConnections"), limitIn("http", "http2MaxRequests")];
+  const written = limitIn("tcp", "maxConnections");
+  const requests = limitIn("http", "http2MaxRequests");
   const protocols = protocolsOf(fullHost(host, namespace), manifests);
   const [hasHttp1, hasHttp2] = [HTTP1, HTTP2].map((kind) => protocols.some((one) => kind.test(one)));
   const isHttp2 =
@@ -177,7 +179,9 @@ function poolOf(
   // Calls wait for a connection, unless Istio lets only a few wait, or limits the number of all calls.
   const whenFull = connections <= requests && !isQueueShort ? "wait" : "fail";
   return {
-    ...{ host, file, ...(spec.has("trafficPolicy") && { rule: { kind, name } }) },
+    host,
+    file,
+    ...(spec.has("trafficPolicy") && { rule: { kind, name } }),
     ...(most === Number.POSITIVE_INFINITY ? {} : { pool: most, whenFull }),
     unused: [
       ...(connections === written

@@ -59,12 +59,20 @@ export function modelOf({ services }: System, traffic: Traffic | undefined): Mod
     return {
       ...times,
       coresAtPeak: perServer * times.workMs,
-      ...{ name: nameOf(name), from: service, rate, latencyMs, fitted: [], hasSpread: false },
+      name: nameOf(name),
+      from: service,
+      rate,
+      latencyMs,
+      fitted: [],
+      hasSpread: false,
       request: RESERVED.includes(nameOf(name)) ? `${nameOf(name)}${OF_REQUEST}` : nameOf(name),
       threads: isUnseen ? undefined : Math.max(1, Math.ceil(busy / THREADS)) * THREADS,
       entering: ((traffic?.peak ?? 1) * entering) / seconds,
       calls: calls.map(({ to, times, count, waitMs = 0, tookMs = 0 }) => ({
-        ...{ to: nameOf(to), times, count, waitMs },
+        to: nameOf(to),
+        times,
+        count,
+        waitMs,
         limits: services.find((called) => called.name === to)?.limits,
         networkMs: Math.max(0, waitMs - tookMs),
       })),
@@ -83,7 +91,8 @@ function scenarioNames(names: readonly string[]): ReadonlyMap<string, string> {
       const letters = name.replace(/[^\p{L}\p{M}\p{N}_-]+/gu, "-").replace(/^(?!\p{L})/u, "at-");
       const plain = isYamlWord(letters) ? `service-${letters}` : letters;
       const short = [...plain].slice(0, NAME_MAX - OF_REQUEST.length - 3).join("");
-      let [own, number] = [short, 2];
+      let own = short;
+      let number = 2;
       while (taken.has(own)) own = `${short}-${number++}`;
       taken.add(own);
       return [name, own];

@@ -74,8 +74,12 @@ export function podGroupsIn(manifests: readonly Manifest[]): PodGroup[] {
     const { labels, spec: pod } = first;
     return [
       {
-        ...{ ...placeOf(first), name: ownerName(first), labels, pod },
-        ...{ replicas: own.length, listed: own.length },
+        ...placeOf(first),
+        name: ownerName(first),
+        labels,
+        pod,
+        replicas: own.length,
+        listed: own.length,
       },
     ];
   });

@@ -30,7 +30,8 @@ export function probesOf(
       const fields = fieldsNamed(container, /Probe$/);
       return { container: String(container.name), fields, ...delaysOf(fields) };
     });
-  const [initial, regular] = [read(pod.initContainers), read(pod.containers)];
+  const initial = read(pod.initContainers);
+  const regular = read(pod.containers);
   const all = [...initial, ...regular];
   // A container begins when the initial containers before it have started.
   const startS =

@@ -93,7 +93,9 @@ function useOf(counters: readonly Counter[], period: Period): PodUse {
   }));
   const pod = labels.pod ?? labels.pod_name ?? "";
   return {
-    ...{ pod, namespace: labels.namespace, cluster: labels.cluster },
+    pod,
+    namespace: labels.namespace,
+    cluster: labels.cluster,
     cores: coresOf(containers.length > 0 ? containers : counters),
     share: Math.min(1, secondsOf(periodOf(within)) / secondsOf(period)),
     containers: rollup(containers, coresOf, containerOf),

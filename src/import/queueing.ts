@@ -64,7 +64,8 @@ function latencies(result: Result, services: readonly ModelService[]): ReadonlyM
   return new Map(
     services.flatMap(({ name, threads, from }): [string, number][] => {
       const { threadsUtilisation = [], callsRps = [] } = parts[name] ?? {};
-      const [busy, rate] = [mean(numbers(threadsUtilisation)), mean(numbers(callsRps))];
+      const busy = mean(numbers(threadsUtilisation));
+      const rate = mean(numbers(callsRps));
       if (threads === undefined || busy === undefined || !rate) return [];
       return [[name, (1000 * busy * threads * (from.workload?.servers ?? 1)) / rate]];
     }),

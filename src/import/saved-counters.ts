@@ -254,7 +254,8 @@ export const growth = (before: number, value: number): number => (value < before
  */
 export function increase({ readings }: Counter, { fromMs, toMs }: Period): number {
   const within = readings.filter(([at]) => at >= fromMs && at <= toMs);
-  const [first, last] = [within[0]?.[0] ?? 0, within.at(-1)?.[0] ?? 0];
+  const first = within[0]?.[0] ?? 0;
+  const last = within.at(-1)?.[0] ?? 0;
   const grown = sum(pairs(within), ([[, before], [, value]]) => growth(before, value));
   const stepMs = (last - first) / (within.length - 1);
   const missing = [first - fromMs, toMs - last].filter((ms) => ms <= MISSING_STEPS * stepMs);

@@ -57,7 +57,9 @@ export function systemOf(
   const services = found.map((name): SystemService => {
     const workload = workloadOf.get(name) ?? workloads.find((workload) => workload.name === name);
     return {
-      ...{ name, workload, usedCores: undefined },
+      name,
+      workload,
+      usedCores: undefined,
       measured: measured.find((service) => service.name === name),
       limits: joinedLimits(limits.filter(({ host }) => leadsTo(host, { name, workload }))),
     };
@@ -170,7 +172,9 @@ function usedCores(
     const suffix = `_${space}`;
     const plain = service.name.endsWith(suffix) ? service.name.slice(0, -suffix.length) : service.name;
     return (service.workload?.deployments ?? [plain]).map((deployment) => ({
-      ...{ deployment, space, name: service.name },
+      deployment,
+      space,
+      name: service.name,
       container: service.workload?.containers.get(deployment),
     }));
   });
@@ -233,7 +237,13 @@ function idleAutoscalers(manifests: readonly Manifest[], workloads: readonly Wor
 
 /** Kinds of manifests that the model uses. */
 const USED: readonly string[] = [
-  ...["Pod", "ReplicaSet", "Service", "LimitRange", "Node", "VirtualService", "DestinationRule"],
+  "Pod",
+  "ReplicaSet",
+  "Service",
+  "LimitRange",
+  "Node",
+  "VirtualService",
+  "DestinationRule",
 ];
 
 /** Routes, traffic policies and autoscalers matter to the model, even if import cannot read their kind. */

@@ -139,7 +139,13 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
   const isMeasured = servers !== (replicas ?? 1) && counted !== undefined && heldAt === undefined;
   return {
     name: ownName,
-    ...{ namespace, space, cores, scaling, file, aliases, deployments: [name] },
+    namespace,
+    space,
+    cores,
+    scaling,
+    file,
+    aliases,
+    deployments: [name],
     containers: new Map(main === undefined ? [] : [[name, main]]),
     sidecars: containers.others,
     servers: isIdle || replicas === 0 ? 0 : servers,
@@ -224,6 +230,7 @@ function joinedScaling(a: Workload, b: Workload): Scaling | undefined {
   const scaling = a.scaling ?? b.scaling;
   if (scaling === undefined) return undefined;
   const limits = ({ servers, scaling: own }: Workload) => own ?? { min: servers, max: servers };
-  const [one, other] = [limits(a), limits(b)];
+  const one = limits(a);
+  const other = limits(b);
   return { ...scaling, min: one.min + other.min, max: one.max + other.max };
 }

@@ -29,7 +29,8 @@ const isWhole = (budget: JsonRecord): boolean =>
 function recountGoal(result: Result, goal: Goal, { figure, steps, answers }: JsonRecord): Goal {
   const named = stepsOf(result).filter((step) => Array.isArray(steps) && steps.includes(step));
   const group = typeof steps === "string" && steps in GROUPS ? GROUPS[steps as Group](result) : named;
-  let [offered, part] = [0, 0];
+  let offered = 0;
+  let part = 0;
   for (const step of group) {
     const { offered: all, answered, failed, inFlight } = result.totals[step];
     const lost = Object.values(failed).reduce((sum, count) => sum + count, inFlight);

@@ -82,7 +82,9 @@ export function harmOfFault(
   const lost: Harm = isMet
     ? {
         kind: 2 * putOff > sum(met) ? "putOff" : "unanswered",
-        ...{ fromMs: atMs, windowMs: BLAST_WINDOW_MS, counts: real(met) },
+        fromMs: atMs,
+        windowMs: BLAST_WINDOW_MS,
+        counts: real(met),
       }
     : unanswered(run, ownSpan, isFaulty, hasGrown);
   // An attempt that found no server may have been the last one of its request.
@@ -173,7 +175,8 @@ function hasRecovered(series: Series, sinceMs: number, byMs: number): boolean {
   // The window in which a later fault begins has that fault's losses.
   const recent = justBefore(byMs - ((byMs - series.fromMs) % series.stepWindowMs));
   if (recent[0] < sinceMs) return false;
-  const [before, share] = [justBefore(sinceMs), lostShare(series, recent)];
+  const before = justBefore(sinceMs);
+  const share = lostShare(series, recent);
   const hasEnded =
     !hasGrown(share, lostShare(series, before)) ||
     share < (1 - NEARLY_ALL) * lostShare(series, [sinceMs, recent[1]]);

@@ -24,7 +24,8 @@ export function networkQuantileMs(networks: Networks, quantile: number): number 
       ({ users, law, lost, retransmit }) =>
         users * ((1 - lost) * law.cdf(ms) + lost * law.cdf(ms - retransmit)),
     );
-  let [low, high] = [0, 60_000];
+  let low = 0;
+  let high = 60_000;
   while (high - low > 1) {
     const middle = (low + high) / 2;
     if (usersWithin(middle) < quantile * allUsers) low = middle;

@@ -234,7 +234,8 @@ export class Histogram {
   static fromJSON(json: HistogramJson): Histogram {
     const histogram = new Histogram();
     for (let i = 0; i < json.bins.length; i += 2) {
-      const [bin, count] = [json.bins[i], json.bins[i + 1]];
+      const bin = json.bins[i];
+      const count = json.bins[i + 1];
       if (bin >= 0 && bin < BINS) histogram.bins[bin] = count;
       else {
         histogram.far ??= new FarBins();

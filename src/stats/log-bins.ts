@@ -134,7 +134,9 @@ export class LogBinSum {
     const rank = p * this.total * (1 - 1e-15);
     let sum = this.zeros;
     if (sum > 0 && sum >= rank) return 0;
-    let [place, count, before] = [0, 0, 0];
+    let place = 0;
+    let count = 0;
+    let before = 0;
     visitBins(this.counts, this.far, (bin, inBin) => {
       place = bin;
       count = inBin;

@@ -32,7 +32,8 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function search(name: string, text: string, ...words: string[]) {
-  const [file, out] = [join(folder, `${name}.yaml`), join(folder, name)];
+  const file = join(folder, `${name}.yaml`);
+  const out = join(folder, name);
   writeFileSync(file, text);
   const terminal = fakeTerminal();
   const code = await main(
@@ -99,7 +100,8 @@ test.each([
   ["size", []],
   ["mix", ["--vary", "services.api.servers=1..2"]],
 ])("The search for a %s warns at the top that it has not tested failures.survive.", async (name, words) => {
-  const [file, out] = [join(folder, `${name}.yaml`), join(folder, name)];
+  const file = join(folder, `${name}.yaml`);
+  const out = join(folder, name);
   const shop = SMALL_SHOP.replace(
     "100ms]}",
     "100ms, call: api]}, api: {servers: 1, threads: 9, does: [logic: 1ms]}",
@@ -116,7 +118,10 @@ test("An order does not draw today's limit above a plan that overloads a queue w
   const { found, page } = await search(
     "queue",
     `${SMALL_SHOP.replace("logic: 100ms", "logic: 30ms, publish: mails")}queues: {mails: {consumers: 1, serviceTime: 60ms}}`,
-    ...["--plan", "2", "--runs", "16"],
+    "--plan",
+    "2",
+    "--runs",
+    "16",
   );
   expect(found.limit?.low.number).toBeGreaterThan(2);
   expect(found.order?.choices[0]?.cells[0]?.verdict).toBe("overloaded");

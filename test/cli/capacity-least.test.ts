@@ -26,7 +26,8 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function searched(range: string) {
-  const [terminal, out] = [fakeTerminal(), join(folder, range)];
+  const terminal = fakeTerminal();
+  const out = join(folder, range);
   const options = ["--quiet", "--workers", "1", "--out", out, "--vary", `services.shop.servers=${range}`];
   const exitCode = await main(["capacity", join(folder, "shop.yaml"), ...options], terminal);
   return { exitCode, stdout: terminal.printed.stdout, page: readFileSync(join(out, "report.html"), "utf8") };

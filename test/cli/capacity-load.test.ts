@@ -13,7 +13,8 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 async function search(name: string, services: string, rate = "50/s", load = 1) {
-  const [file, out] = [join(folder, `${name}.yaml`), join(folder, name)];
+  const file = join(folder, `${name}.yaml`);
+  const out = join(folder, name);
   writeFileSync(
     file,
     `version: 1

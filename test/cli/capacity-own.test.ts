@@ -73,7 +73,8 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 test.each(SYSTEMS)(
   "%s is full first, at some %i requests a second: terminal, page and JSON say so, and the recommended size meets all budgets",
   async (first, perSecond, next, text) => {
-    const [file, out] = [join(folder, "system.yaml"), join(folder, first.replaceAll(" ", "-"))];
+    const file = join(folder, "system.yaml");
+    const out = join(folder, first.replaceAll(" ", "-"));
     const head = "version: 1\nname: own\ndefaults: neutral\nclient: {retries: 0}\n";
     writeFileSync(file, `${head}run: {to: 30s, drain: 5s, scale: 1/1}${text}\n`);
     const terminal = fakeTerminal();

@@ -8,15 +8,24 @@ const ADVISED = {
   members: {
     cures: [
       {
-        ...{ goals: ["fast"], set: ["access.servers=720"], unanswered: 0, unansweredBy: {} },
+        goals: ["fast"],
+        set: ["access.servers=720"],
+        unanswered: 0,
+        unansweredBy: {},
         more: [{ what: "access servers", isCounted: true, from: 638, to: 720, tooFew: 700 }],
       },
     ],
   },
   tries: [
     {
-      ...{ what: "access servers", from: 638, to: 720, countable: true },
-      ...{ missed: 0, lost: 0, late: 0, isEnough: true },
+      what: "access servers",
+      from: 638,
+      to: 720,
+      countable: true,
+      missed: 0,
+      lost: 0,
+      late: 0,
+      isEnough: true,
     },
   ],
 };

@@ -56,7 +56,8 @@ test("report accepts a folder in place of the result.json in it", async () => {
 });
 
 test("report --compare A B draws A as before and B as after", async () => {
-  const [a, b] = [written("before.json", { seed: "a" }), written("after.json", { seed: "b" })];
+  const a = written("before.json", { seed: "a" });
+  const b = written("after.json", { seed: "b" });
   const { stderr } = await hongbao("report", "--compare", a, b);
   expect(stderr).toBe(`Wrote ${join(folder, "comparison.html")}\n`);
   expect(drawn[0]?.extras?.before?.seed).toBe("a");

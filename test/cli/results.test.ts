@@ -47,7 +47,9 @@ stations: [{id: desk, service: {exponential: 1s}}]
 }
 
 test("results diff exits with 0 if two results are equal; otherwise it exits with 1 and prints the difference", async () => {
-  const [a, b, c] = [result("a"), result("b"), result("c", { seed: "other", events: 5 })];
+  const a = result("a");
+  const b = result("b");
+  const c = result("c", { seed: "other", events: 5 });
   expect(await hongbao("results", "diff", a, join(b, ".."))).toMatchObject({
     code: 0,
     stdout: expect.stringMatching(/^Identical: all \d+ values match\.\n$/),
@@ -65,11 +67,9 @@ test("results diff --json prints the differences as JSON", async () => {
 });
 
 test("results diff compares two results of labs, but refuses one of a lab with one of an architecture", async () => {
-  const [a, again, b] = [
-    await lab("a"),
-    await lab("again"),
-    await lab("b", "--set", "stations.desk.servers=2"),
-  ];
+  const a = await lab("a");
+  const again = await lab("again");
+  const b = await lab("b", "--set", "stations.desk.servers=2");
   expect((await hongbao("results", "diff", a, again)).code).toBe(0);
   const { code, stdout } = await hongbao("results", "diff", a, b);
   expect(code).toBe(1);

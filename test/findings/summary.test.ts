@@ -59,12 +59,10 @@ test("the summary of a custom system has the server-side latency; that of the ga
   const latencyMs = { buy: { client: times(42, 289), service: times(2.13, 9.04) } };
   const { series } = busyNight();
   const own = {
-    ...{
-      ...busyNight(),
-      steps: [{ name: "buy", core: true }],
-      totals: { buy: { ...shake, attempts: shake.offered } },
-      latencyMs,
-    },
+    ...busyNight(),
+    steps: [{ name: "buy", core: true }],
+    totals: { buy: { ...shake, attempts: shake.offered } },
+    latencyMs,
     series: { ...series, steps: { buy: series.steps.shake } },
   } as unknown as Result;
   const latencyLine = /^Server-side p50 \/ p99: (.*)$/m;

@@ -41,13 +41,16 @@ const policy = fc.record({ type: fc.constantFrom("Pods", "Percent"), value: coun
 const name = fc.constantFrom("shop", "true", "constructor", "x-shop", "9 lives", "a\nb: c", "toString");
 const manifests = fc
   .record({
-    ...{ name, file: fc.constantFrom("k8s.yaml", "a\nversion: 9 #.yaml") },
+    name,
+    file: fc.constantFrom("k8s.yaml", "a\nversion: 9 #.yaml"),
     kind: fc.constantFrom("Deployment", "StatefulSet", "DaemonSet", "Rollout", "ReplicaSet"),
     replicas: count,
     containers: fc.array(container, { maxLength: 3 }),
     initContainers: fc.array(container, { maxLength: 1 }),
     scaler: fc.record({
-      ...{ minReplicas: count, maxReplicas: count, targetCPUUtilizationPercentage: count },
+      minReplicas: count,
+      maxReplicas: count,
+      targetCPUUtilizationPercentage: count,
       metrics: fc.option(fc.array(metric, { maxLength: 2 })),
       behavior: fc.option(
         fc.record({ scaleUp: fc.record({ policies: fc.array(policy, { maxLength: 2 }) }) }),

@@ -131,7 +131,11 @@ test("Kubernetes, its first version and KEDA give the same policies", async () =
     manifests("ScaledObject"),
   ])
     expect(parse((await importFiles({ "k8s.yaml": file })).text).services.api.scaling).toEqual({
-      ...{ min: 1, max: 20, target: "70%", request: 0.25, calm: "60s" },
+      min: 1,
+      max: 20,
+      target: "70%",
+      request: 0.25,
+      calm: "60s",
       up: { policies: [{ servers: 10, per: "180s" }], select: "min", wait: "30s" },
       down: { policies: [{ share: "10%", per: "60s" }], select: "disabled" },
     });

@@ -157,7 +157,12 @@ describe("a database", () => {
 
 test("messages are no requests, and their receiver is part of the system", async () => {
   const mails: MadeUpCalls = {
-    ...{ from: "cart", to: "mailer", count: 120, waitMs: 1, tookMs: 9, type: "messaging_system" },
+    from: "cart",
+    to: "mailer",
+    count: 120,
+    waitMs: 1,
+    tookMs: 9,
+    type: "messaging_system",
   };
   const mailer = `${deployment("mailer").split("---")[0]}---\n`;
   const { stdout } = await imported({ calls: [...SHOP_CALLS, mails], manifests: [...MANIFESTS, mailer] });

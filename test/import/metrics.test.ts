@@ -69,7 +69,12 @@ describe("calls between services", () => {
   test("the times of messages do not count as exchanged", () => {
     const mails = ["a", "b", "c", "d", "e", "f", "g", "h", "i", "j", "k", "l", "m", "n", "o", "p"].map(
       (to) => ({
-        ...{ from: "web", to, count: 9, waitMs: 1, tookMs: 50, type: "messaging_system" },
+        from: "web",
+        to,
+        count: 9,
+        waitMs: 1,
+        tookMs: 50,
+        type: "messaging_system",
       }),
     );
     expect(trafficOf(answer(graphSeries([...SHOP_CALLS, ...mails]))).notes).toEqual([]);
@@ -157,8 +162,11 @@ describe("calls between services", () => {
 
   test("versions behind one Service are one service, and equal names of two namespaces are two", () => {
     const labels = (workload: string, space: string, service: string) => ({
-      ...{ reporter: "destination", response_code: "200", source_workload: "gateway" },
-      ...{ destination_workload: workload, destination_workload_namespace: space },
+      reporter: "destination",
+      response_code: "200",
+      source_workload: "gateway",
+      destination_workload: workload,
+      destination_workload_namespace: space,
       destination_service_name: service,
     });
     const found = servicesOf(
@@ -207,14 +215,12 @@ describe("processor use", () => {
 
   test("the nearest pod of a service shares a word with it, or most letters", () => {
     const pods = ["mail-service", "web", "prices"].map((name) => ({
-      ...{
-        pod: `${name}-5f6585d649-fnmft`,
-        namespace: "shop",
-        cluster: undefined,
-        cores: 1,
-        share: 1,
-        containers: new Map(),
-      },
+      pod: `${name}-5f6585d649-fnmft`,
+      namespace: "shop",
+      cluster: undefined,
+      cores: 1,
+      share: 1,
+      containers: new Map(),
     }));
     const near = ["web-service", "price", "billing"].map((name) => nearestPod(name, pods)?.split("-")[0]);
     expect(near).toEqual(["web", "prices", undefined]);

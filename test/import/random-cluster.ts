@@ -57,7 +57,9 @@ export function randomCluster(seed: number): RandomCluster {
     );
 
   const own = NAMES.map((name, i) => {
-    const [workMs, waitMs, limit] = [between(1, 10), between(2, 30), oneOf([0.25, 0.5, 1, 2])];
+    const workMs = between(1, 10);
+    const waitMs = between(2, 30);
+    const limit = oneOf([0.25, 0.5, 1, 2]);
     const busy = ((rates[i] ?? 0) * workMs) / 1000;
     return { name, workMs, waitMs, limit, servers: Math.ceil(busy / (limit * between(0.05, 0.25))) };
   });
@@ -101,9 +103,18 @@ export function randomCluster(seed: number): RandomCluster {
     const hasSidecar = isSo(0.4);
     const cores = ((rates[i] ?? 0) * workMs) / 1000 / servers;
     return {
-      ...{ name, form, scaler, hasLimit, hasSidecar, servers },
+      name,
+      form,
+      scaler,
+      hasLimit,
+      hasSidecar,
+      servers,
       truth: {
-        ...{ name, servers, workMs, cores: hasLimit ? limit : undefined, latencyMs: latencies[i] ?? 0 },
+        name,
+        servers,
+        workMs,
+        cores: hasLimit ? limit : undefined,
+        latencyMs: latencies[i] ?? 0,
         calls: new Map(
           calls.flatMap((callers, to) => (callers[i] ? [[NAMES[to] as string, callers[i]] as const] : [])),
         ),

@@ -25,7 +25,8 @@ test("the first draws of many seeds have a mean of 0.5, as uniform draws do", ()
 });
 
 test("two series of draws with different steps meet in all combinations almost equally often", () => {
-  const [a, b] = [draws(320, "a"), draws(320, "b", SILVER)];
+  const a = draws(320, "a");
+  const b = draws(320, "b", SILVER);
   const quarters = new Array<number>(16).fill(0);
   for (let i = 0; i < 1600; i++) add(quarters, 4 * Math.floor(4 * a.next()) + Math.floor(4 * b.next()));
   for (const count of quarters) expect(Math.abs(count - 100)).toBeLessThan(15);

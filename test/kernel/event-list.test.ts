@@ -133,9 +133,15 @@ describe("EventList", () => {
     const EVENTS = 200_000;
     const timeOf = new Float64Array(EVENTS);
     const fate = new Uint8Array(EVENTS);
-    const [PENDING, FIRED, CANCELLED] = [1, 2, 3];
+    const PENDING = 1;
+    const FIRED = 2;
+    const CANCELLED = 3;
     const idOf = new Float64Array(EVENTS);
-    let [pushed, lastMs, lastTie, disorder, wrong] = [0, 0, -1, 0, 0];
+    let pushed = 0;
+    let lastMs = 0;
+    let lastTie = -1;
+    let disorder = 0;
+    let wrong = 0;
     const pop = (): void => {
       if (!list.pop()) return;
       const tie = list.arg;
@@ -173,7 +179,9 @@ describe("EventList", () => {
     const list = new EventList(4);
     const stream = openStream("event list", "leaps");
     const fired = new Uint8Array(200_000);
-    let [pushed, lastMs, disorder] = [0, 0, 0];
+    let pushed = 0;
+    let lastMs = 0;
+    let disorder = 0;
     for (let round = 0; round < 40; round++) {
       // All at one moment, or within a millionth of a microsecond, or spread over a second.
       const spanMs = [0, 1e-9, 1000][round % 3] as number;

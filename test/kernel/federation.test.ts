@@ -106,7 +106,8 @@ describe("Federation", () => {
 
   test("a district that schedules an event in another group, instead of sending a message, causes an error", () => {
     const fed = new Federation({ districts: 2, lookaheadMs: 1, groups: [0, 1] });
-    const [a, b] = [fed.district(0), fed.district(1)];
+    const a = fed.district(0);
+    const b = fed.district(1);
     const nothing = b.register(() => {});
     b.at(5, nothing);
     a.at(

@@ -106,7 +106,8 @@ export function budgetsPage(): string[] {
   const latency = keys.filter(({ path }) => path[KIND] === "figure=latency");
   // Limits and periods are described once. Each figure keeps a row with the type of its limits, and one for each way to give a period.
   const brief = keys.flatMap((key, i): Key[] => {
-    const [name, at] = [key.path[KIND + 1] ?? "", key.path.slice(0, KIND + 1)];
+    const name = key.path[KIND + 1] ?? "";
+    const at = key.path.slice(0, KIND + 1);
     if (isLimit(key))
       return name === "max" ? [{ ...key, path: [...at, "max`, `min"], meaning: "[Limits](#limits)" }] : [];
     if (!isPeriod(key)) return [key];

@@ -56,7 +56,8 @@ for (const [what, words] of commands)
       process.chdir(cwd);
     }
     execFileSync(process.execPath, [BIN, ...words, "--out", "bundle"], { cwd: folder, stdio: "ignore" });
-    const [modules, bundle] = [written("modules"), written("bundle")];
+    const modules = written("modules");
+    const bundle = written("bundle");
     expect(Object.keys(bundle).length).toBeGreaterThan(2);
     expect(Object.keys(bundle)).toEqual(Object.keys(modules));
     for (const [name, text] of Object.entries(bundle)) expect(text === modules[name], name).toBe(true);

@@ -4,21 +4,37 @@ import { alertsPicture } from "../../src/report/ask/alerts-picture.ts";
 import type { AlertAnswer, AlertsAnswer } from "../../src/result/ask/alerts.ts";
 
 const alert = (changes: Partial<AlertAnswer>): AlertAnswer => ({
-  ...{ name: "Errors", place: "rules.yml:3", severity: null, verdict: "fires", conditions: [], why: null },
-  ...{ firesAfterMs: [60_000, 70_000], lostBefore: 30, wouldFireAfterMs: null },
-  ...{ pending: [[75_000, 105_000]], firing: [[120_000, 165_000]] },
+  name: "Errors",
+  place: "rules.yml:3",
+  severity: null,
+  verdict: "fires",
+  conditions: [],
+  why: null,
+  firesAfterMs: [60_000, 70_000],
+  lostBefore: 30,
+  wouldFireAfterMs: null,
+  pending: [[75_000, 105_000]],
+  firing: [[120_000, 165_000]],
   ...changes,
 });
 
 /** Requests are lost from 60 s to 90 s of a run of 240 s. */
 const alerts: AlertsAnswer = {
-  ...{ everyMs: 15_000, start: "2026-11-27T20:00:00", beganAtMs: 60_000, fromMs: 0, missed: [] },
+  everyMs: 15_000,
+  start: "2026-11-27T20:00:00",
+  beganAtMs: 60_000,
+  fromMs: 0,
+  missed: [],
   lost: Array.from({ length: 240 }, (_, second) => (second >= 60 && second < 90 ? 10 : 0)),
   rules: [
     alert({}),
     alert({
-      ...{ name: "<b>Never</b>", verdict: "never", firesAfterMs: null, lostBefore: null },
-      ...{ pending: [], firing: [] },
+      name: "<b>Never</b>",
+      verdict: "never",
+      firesAfterMs: null,
+      lostBefore: null,
+      pending: [],
+      firing: [],
     }),
     alert({ name: "Disk", verdict: "unknown", why: "reads disk_free", pending: [], firing: [] }),
   ],

@@ -62,8 +62,12 @@ test("A plan lists the switches to set, with their times, then those to leave al
       switches: [
         { ...single, text: "shut the door", does: "harms", effect: "all are lost" },
         {
-          ...{ ...single, text: "a longer pause", does: "helps", effect: "core is kept" },
-          ...{ keepsUntil: "00:00:30", helpsUntil: "00:01:00" },
+          ...single,
+          text: "a longer pause",
+          does: "helps",
+          effect: "core is kept",
+          keepsUntil: "00:00:30",
+          helpsUntil: "00:01:00",
         },
         { ...single, text: "a tea", does: "nothing", effect: "" },
       ],

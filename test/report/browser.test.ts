@@ -141,10 +141,8 @@ describe("the report in a real Chromium", () => {
     expect(await zoomedTimes(page)).toContain("21:38");
     expect(await page.locator(`${PLOTS} > .zoomed`).count()).toBe(await page.locator(PLOTS).count());
     const row = rowOf(page, "set-07");
-    const [plot, frame] = [
-      await row.boundingBox(),
-      await row.locator(".row-labels rect").first().boundingBox(),
-    ];
+    const plot = await row.boundingBox();
+    const frame = await row.locator(".row-labels rect").first().boundingBox();
     expect(((frame?.x ?? 0) - (plot?.x ?? 0)) / (plot?.width ?? 0)).toBeCloseTo(1 / 3, 1);
     expect((frame?.width ?? 0) / (plot?.width ?? 0)).toBeCloseTo(1 / 3, 1);
     expect(await page.evaluate("String(getSelection())"), "a drag selects no words").toBe("");
@@ -289,7 +287,8 @@ services:
   test("no rule of accessibility is broken, on a wide light screen or a dark phone, with one run or two", async () => {
     const small = fixtureResult({ seconds: 2700, setCount: 2 });
     const other = fixtureResult({ seconds: 2700, setCount: 2, seed: "other" });
-    const [one, comparison] = [join(folder, "one.html"), join(folder, "comparison.html")];
+    const one = join(folder, "one.html");
+    const comparison = join(folder, "comparison.html");
     writeFileSync(one, renderReport(small));
     writeFileSync(comparison, renderReport(other, { before: small, seeds: [small] }));
     const { page } = await openPage(browser, one, { colorScheme: "light" });

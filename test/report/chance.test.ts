@@ -13,7 +13,8 @@ const calm = await run(smallNight());
 /** The calm night with simulated requests that failed long after its peak. */
 function withLosses(step: "share" | "shake", simulated: number): Result {
   const count = simulated * calm.scale.k;
-  const [series, totals] = [calm.series.steps[step], calm.totals[step]];
+  const series = calm.series.steps[step];
+  const totals = calm.totals[step];
   const failed = series.failed.with(110_000 / calm.series.stepWindowMs, count);
   return {
     ...calm,

@@ -3,6 +3,7 @@ import { renderReport } from "../../src/report/report.ts";
 import { fixtureResult } from "./fixture.ts";
 
 test("a comparison of two galas with seeds stays below 3 MB", () => {
-  const [before, after] = [fixtureResult(), fixtureResult({ seed: "other" })];
+  const before = fixtureResult();
+  const after = fixtureResult({ seed: "other" });
   expect(Buffer.byteLength(renderReport(after, { before, seeds: [before] }))).toBeLessThan(3_000_000);
 });

@@ -206,7 +206,8 @@ test("a comparison has the run before the change in every row: as a line with it
   const before = fixtureResult({ ...SMALL, seed: "other" });
   const extras = { before: viewOf(before) };
   for (const id of ["availability", "latency", "old-data"]) {
-    const [rows, alone] = [rowsOf(id, night, extras), rowsOf(id, before)];
+    const rows = rowsOf(id, night, extras);
+    const alone = rowsOf(id, before);
     expect(rows.length, id).toBeGreaterThan(1);
     rows.forEach(({ curves, figuresBefore }, i) => {
       const [line, ...others] = curves.filter(({ look }) => look?.mark === "line");
@@ -216,7 +217,8 @@ test("a comparison has the run before the change in every row: as a line with it
     });
   }
   const busy = (rows: readonly Row[]) => rows.map(({ curves }) => curves[0]?.values);
-  const [a, b] = [busy(rowsOf("load", before)), busy(rowsOf("load", night))];
+  const a = busy(rowsOf("load", before));
+  const b = busy(rowsOf("load", night));
   expect(busy(rowsOf("load", night, extras))).toEqual(a.flatMap((values, i) => [values, b[i]]));
 });
 

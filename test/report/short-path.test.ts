@@ -5,7 +5,10 @@ import { noise } from "./fixture-curve.ts";
 /** Where a path of straight lines goes, point by point. */
 function points(d: string): [number, number][] {
   const found: [number, number][] = [];
-  let [x, y, startX, startY] = [0, 0, 0, 0];
+  let x = 0;
+  let y = 0;
+  let startX = 0;
+  let startY = 0;
   for (const [, letter = "", rest = ""] of d.matchAll(/([A-Za-z])([^A-Za-z]*)/g)) {
     const n = [...rest.matchAll(/-?(?:\d+\.?\d*|\.\d+)/g)].map(([text]) => Number(text));
     if (letter === "Z") [x, y] = [startX, startY];
@@ -29,7 +32,8 @@ test("a shortened outline passes through the same points, to a tenth of a pixel"
   for (let run = 0; run < 100; run++) {
     let d = "";
     for (let i = 0; i < 40; i++) {
-      const [a, b] = [random() * 900, random() < 0.3 ? 100 : random() * 200];
+      const a = random() * 900;
+      const b = random() < 0.3 ? 100 : random() * 200;
       const letter = i === 0 ? "M" : (["L", "L", "L", "H", "V", "M", "Z"][Math.floor(random() * 7)] ?? "L");
       d +=
         letter === "Z"

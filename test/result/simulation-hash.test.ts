@@ -85,7 +85,8 @@ test("names, texts and budgets change nothing that comes out of a run", async ()
     ["regions.sz.name=S", "carriers.entries.mobile.name=M"],
   );
   expect(simulationHash(other)).toBe(simulationHash(named()));
-  const [a, b] = [await run(named()), await run(other)];
+  const a = await run(named());
+  const b = await run(other);
   for (const member of ["events", "simulated", "histograms", "series", "money", "staleness"] as const)
     expect(b[member]).toEqual(a[member]);
 });

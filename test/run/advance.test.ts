@@ -78,7 +78,8 @@ test("series include the last ten seconds of a run", async () => {
 test("A run that ends when a goal is certainly missed ends at the same simulated time on any machine, and names the goal.", async () => {
   const night = smallNight("run.to=20:01", "run.drain=10s", "access.serviceTime=1s", "budgets=[]");
   const until = [{ goal: "core", steps: ["shake"], unanswered: 1000 }];
-  const [whole, early] = [await run(night), await run(night, { until })];
+  const whole = await run(night);
+  const early = await run(night, { until });
   expect(whole.complete).toBe(true);
   expect(early).toMatchObject({
     complete: false,

@@ -17,7 +17,8 @@ function quietWorld(shakes: string): World {
 
 test("a run does not end before all shakes that are on their way have been handled", async () => {
   const shakes = '[{from: "20:00", to: "20:00:05", rate: 10k/s}]';
-  const [world, whole] = [quietWorld(shakes), quietWorld(shakes)];
+  const world = quietWorld(shakes);
+  const whole = quietWorld(shakes);
   await advance(world, {});
   whole.runUntil(whole.params.endMs);
   expect(world.nowMs).toBeLessThan(whole.nowMs);
@@ -28,7 +29,8 @@ test("a run does not end while a packet is on its way to a group", () => {
   const world = quietWorld("[]");
   world.runUntil(1000);
   expect(world.atRest()).toBe(true);
-  const [from, to] = [0, 1];
+  const from = 0;
+  const to = 1;
   const handler = world.edges[to]?.mail.handler as number;
   world.federation.send(from, to, 1020, handler, address(FAN_OUT, from, to, SHARE), 0, 3, 0);
   expect(world.atRest()).toBe(false);

@@ -6,8 +6,17 @@ import { goalsOf } from "../../src/run/budgets.ts";
 import type { Budget } from "../../src/scenario/scenario.ts";
 
 const figureOf = (seen: Observation, rest: Partial<Figure>): Figure => ({
-  ...{ id: "goal", text: "goal", unit: "share", better: "more", take: "mean", samplesMin: 1, badSlices: 0 },
-  ...{ fromMs: 0, toMs: 60_000, sliceMs: 60_000, parts: [{ part: "", slices: [seen] }] },
+  id: "goal",
+  text: "goal",
+  unit: "share",
+  better: "more",
+  take: "mean",
+  samplesMin: 1,
+  badSlices: 0,
+  fromMs: 0,
+  toMs: 60_000,
+  sliceMs: 60_000,
+  parts: [{ part: "", slices: [seen] }],
   ...rest,
 });
 

@@ -6,7 +6,8 @@ test.each(["as it is", "less WiFi"])(
   "the gala's peak (%s) has nearly the same figures at scale 1/1000 as at 1/250",
   async (name) => {
     const window = { fromMs: 9_015_000, toMs: 9_030_000 };
-    const [coarse, fine] = [await peakAt(name, 1000, window), await peakAt(name, 250, window)];
+    const coarse = await peakAt(name, 1000, window);
+    const fine = await peakAt(name, 250, window);
     const { shares, loads } = offBy(coarse, fine);
     expect(shares).toBeLessThan(1);
     expect(loads).toBeLessThan(3);

@@ -131,7 +131,8 @@ test("Default health checks are named as a condition if they took servers out.",
   const faults = "faults: [{kind: grayService, service: app, servers: 1, silent: 100%, at: 1s}]";
   const { result } = await judged(
     system("40/s", "call: app", `services: {app: {servers: 4, threads: 99, does: [wait: 5ms]}}\n${faults}`),
-    ...["run.to=2min", "traffic.a.background.0.to=2min"],
+    "run.to=2min",
+    "traffic.a.background.0.to=2min",
   );
   expect(result.needs).toContainEqual({ key: "services.app.health", most: 1 });
 });

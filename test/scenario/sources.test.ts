@@ -18,8 +18,13 @@ const BROWSE = [0.1, 0.2, 0.15];
 const ORDER = [0.05, 0.1, 0.15];
 /** Units of the sources that do not name them. */
 const UNITS: Readonly<Record<string, "/s" | "each">> = {
-  ...{ "grafana-raw.csv": "/s", "grafana-excel.csv": "/s", "unicode-text.txt": "/s", "graphite.csv": "/s" },
-  ...{ "datadog.json": "/s", "cloudwatch.json": "each", "google-cloud.json": "each" },
+  "grafana-raw.csv": "/s",
+  "grafana-excel.csv": "/s",
+  "unicode-text.txt": "/s",
+  "graphite.csv": "/s",
+  "datadog.json": "/s",
+  "cloudwatch.json": "each",
+  "google-cloud.json": "each",
 };
 
 const folder = mkdtempSync(join(tmpdir(), "hongbao-sources-"));

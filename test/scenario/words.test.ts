@@ -22,10 +22,8 @@ const problemsOf = (words: string) => {
 };
 
 test("Words must name parts of the scenario, and do not change the simulation.", () => {
-  const [plain, said] = [
-    shop("{}"),
-    shop("{people: customers, pay: {many: payments, lost: orders}, provider: the bank}"),
-  ];
+  const plain = shop("{}");
+  const said = shop("{people: customers, pay: {many: payments, lost: orders}, provider: the bank}");
   if (!plain.ok || !said.ok) throw new Error("it cannot be read");
   expect(said.scenario.words).toEqual({
     people: "customers",

@@ -85,7 +85,8 @@ describe("Histogram", () => {
       fc.property(values, fc.double({ min: 0, max: 1, noNaN: true }), (xs, p) => {
         fc.pre(xs.length > 0);
         const histogram = histogramOf(xs);
-        const [rough, smooth] = [histogram.quantile(p), histogram.smoothQuantile(p)];
+        const rough = histogram.quantile(p);
+        const smooth = histogram.smoothQuantile(p);
         expect(Math.abs(smooth - rough)).toBeLessThanOrEqual(0.008 * rough);
       }),
       { seed: 5, numRuns: 300 },

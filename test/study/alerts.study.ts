@@ -65,8 +65,10 @@ test("A real Prometheus, which scrapes the replayed run, fires the alerts when t
   const began = startMs / 1000 + QUIET_S.before + BEGAN_S;
   const end = began - BEGAN_S + 90 + QUIET_S.after;
   const query = new URLSearchParams({
-    ...{ query: 'ALERTS{alertstate="firing"}', step: "1" },
-    ...{ start: String(began - BEGAN_S), end: String(end) },
+    query: 'ALERTS{alertstate="firing"}',
+    step: "1",
+    start: String(began - BEGAN_S),
+    end: String(end),
   });
   const answer = (await (await fetch(`${api}/api/v1/query_range?${query}`)).json()) as {
     data: { result: { metric: { alertname: string }; values: [number, string][] }[] };

@@ -36,7 +36,8 @@ const KINDS = [
 ] as const;
 
 test('Of 60 nights with causes among ten suspects, "why" finds those of 19 in 20, and blames falsely in one of 20 at most', async () => {
-  const [nights, wrong] = [60, [] as string[]];
+  const nights = 60;
+  const wrong = [] as string[];
   let blamedFalsely = 0;
   for (let night = 0; night < nights; night++) {
     const { name, losses, anyway, isEachEnough } = KINDS[night % KINDS.length] as (typeof KINDS)[number];
@@ -87,7 +88,8 @@ test('Of 20 nights with a helpful, a harmful and an idle switch, "plan" tells th
   const wrong: string[] = [];
   for (let night = 0; night < 20; night++) {
     const sets = ["population.shakeGap", "access.admit", "packets.release.rate"];
-    const [helpful, harmful] = [sets[night % 3], sets[(night + 1) % 3]];
+    const helpful = sets[night % 3];
+    const harmful = sets[(night + 1) % 3];
     const lostIn = ({ actions }: Scenario) => {
       const isThrown = (set: string | undefined) => actions.some((action) => action.set === set);
       return (isThrown(helpful) ? 0.004 : 0.02) + (isThrown(harmful) ? 0.01 : 0);

@@ -33,7 +33,8 @@ test("where nothing differs, at most about 5 of 100 comparisons of one figure sa
 
 /** A load of 0.80 becomes 0.82, under common random numbers and under others: how often that is seen, how often the interval holds the true change [%]. */
 test("common random numbers show a change that others hide; which way it went is right", () => {
-  const [a, b] = [responses(0.8, 20_000, 0.99), responses(0.82, 20_000, 0.99)];
+  const a = responses(0.8, 20_000, 0.99);
+  const b = responses(0.82, 20_000, 0.99);
   for (const common of [false, true]) {
     const tallies = [5, 10].map((pairs) => tallyOfPairs(a, b, { pairs, comparisons: COMPARISONS, common }));
     const cells = tallies.map(({ moved, covered }) => `${percent(moved)} | ${percent(covered)}`);

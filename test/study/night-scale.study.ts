@@ -77,7 +77,9 @@ test("the errors of the congested carrier scatter between seeds, but have the sa
   const coarse = errorsOf(["run", ALONE.file], ALONE.seeds);
   const fine = errorsOf(["run", ALONE.file, "--scale", FINER], ALONE.seeds);
   const row = (scenario: string, scale: string, errors: readonly number[]) => [
-    ...[scenario, scale, String(errors.length)],
+    scenario,
+    scale,
+    String(errors.length),
     ...[mean(errors), ...extent(errors)].map((count = Number.NaN) => countText(count, 2)),
   ];
   const rows = [

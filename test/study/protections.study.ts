@@ -38,7 +38,8 @@ function outcomeOf(protection: Protection, set: readonly string[] | undefined) {
 
 function rowOf(protection: Protection) {
   const { name, goal, isMissedByChance = false } = protection;
-  const [on, off] = [outcomeOf(protection, protection.on), outcomeOf(protection, protection.off)];
+  const on = outcomeOf(protection, protection.on);
+  const off = outcomeOf(protection, protection.off);
   if (goal !== undefined) {
     expect.soft(on.met, name).toBe(SEEDS.length);
     expect.soft(off.missed, name).toBeGreaterThan(0);
@@ -79,8 +80,10 @@ test("each protection lessens the harm, and meets a goal that is missed without 
     rows.map((row) => [row.name, code(row.key), code(commandWithout(row))]),
   );
   const means = rows.map(({ name, file, withIt, withoutIt }) => ({
-    ...{ name, file },
-    ...{ withIt: meanOf(withIt), withoutIt: meanOf(withoutIt) },
+    name,
+    file,
+    withIt: meanOf(withIt),
+    withoutIt: meanOf(withoutIt),
   }));
   writeFileSync(PAGE.replace(/md$/, "svg"), `${await worthChart(means)}\n`);
   for (const { name, withIt, withoutIt } of rows.filter(({ isMissedByChance }) => !isMissedByChance))

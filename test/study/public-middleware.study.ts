@@ -64,7 +64,10 @@ function setUpOf(row: Record<string, string>): SetUp {
     Number(row[key]),
   );
   return {
-    ...{ clients: clients ?? 0, workers: workers ?? 0, perSecond: perSecond ?? 0, latencyMs: latencyMs ?? 0 },
+    clients: clients ?? 0,
+    workers: workers ?? 0,
+    perSecond: perSecond ?? 0,
+    latencyMs: latencyMs ?? 0,
     predicted: row.hongbao === "" ? Number.NaN : Number(row.hongbao),
   };
 }
@@ -74,7 +77,8 @@ function obeysLittle({ clients, perSecond, latencyMs }: SetUp): boolean {
 }
 
 function experimentOf(name: string, setUps: readonly SetUp[]): Experiment {
-  const [fewest, most] = [min(setUps, ({ workers }) => workers), max(setUps, ({ workers }) => workers)];
+  const fewest = min(setUps, ({ workers }) => workers);
+  const most = max(setUps, ({ workers }) => workers);
   const few = setUps.filter(({ workers }) => workers === fewest);
   const light = least(few, ({ clients }) => clients);
   const full = greatest(few, ({ clients }) => clients);
@@ -136,7 +140,9 @@ async function throughput(
       load: { threads: "none", cores: 1, does: [logic, { call: "net" }] },
       net: { threads: "none", cores: 1, does: [logic, { call: "workers" }] },
       workers: {
-        ...{ servers: middlewares, threads: workers, queue: 5000 },
+        servers: middlewares,
+        threads: workers,
+        queue: 5000,
         does: [
           { wait: ms(workMs) },
           isTripled

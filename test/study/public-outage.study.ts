@@ -30,13 +30,19 @@ const COMPOSITIONS: Readonly<Record<string, Composition>> = {
 function scenarioOf({ places, retries = 0, hedgeMs, hasBreaker = false }: Composition): object {
   const breaker = hasBreaker ? { breaker: { per: "service", inARow: 5, open: "500ms" } } : {};
   const faultOf = (partner: string, period: number, more: object) => ({
-    ...{ kind: "grayPartner", partner, at: `${period * PERIOD_MS}ms`, for: `${PERIOD_MS}ms` },
+    kind: "grayPartner",
+    partner,
+    at: `${period * PERIOD_MS}ms`,
+    for: `${PERIOD_MS}ms`,
     ...more,
   });
   // A late first attempt is never faster than the second, so it counts as given up.
   const hedge = hedgeMs === undefined ? {} : { timeout: `${hedgeMs}.5ms`, whenFailed: { call: "other" } };
   return {
-    ...{ version: 1, name: "an outage", defaults: "neutral", run: { to: `${4 * PERIOD_MS}ms` } },
+    version: 1,
+    name: "an outage",
+    defaults: "neutral",
+    run: { to: `${4 * PERIOD_MS}ms` },
     traffic: { call: { background: [{ from: "0s", to: `${4 * PERIOD_MS}ms`, rate: `${RATE_RPS}/s` }] } },
     requests: { call: { does: [{ call: "client" }], timeout: "10s", retries: 0 } },
     services: {
@@ -63,10 +69,8 @@ function scenarioOf({ places, retries = 0, hedgeMs, hasBreaker = false }: Compos
 
 /** The percentage of requests answered in each period. */
 async function simulated(composition: Composition): Promise<number[]> {
-  const [good, all] = [
-    [0, 0, 0, 0],
-    [0, 0, 0, 0],
-  ];
+  const good = [0, 0, 0, 0];
+  const all = [0, 0, 0, 0];
   for (const seed of SEEDS) {
     const { series } = await simulate(scenarioOf(composition), seed);
     const add = (sums: number[], counts: readonly (number | null)[], windowMs: number) =>

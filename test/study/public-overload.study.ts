@@ -101,7 +101,9 @@ async function throughput(best: number, cores: number, crowding: number): Promis
     requests: { ask: { does: [{ call: "app" }] } },
     services: {
       app: {
-        ...{ threads: CONNECTIONS, cores, crowding: `${crowding}%` },
+        threads: CONNECTIONS,
+        cores,
+        crowding: `${crowding}%`,
         does: [{ logic: { exponential: `${((1000 * cores) / best).toFixed(4)}ms` } }],
       },
     },

@@ -52,7 +52,8 @@ test.each(ASKED)(
       const [own, ...others] = answers as [AskResult, ...AskResult[]];
       for (const other of others) {
         expect(gist(other)).toEqual(gist(own));
-        const [room, before] = [other.room?.as.factor ?? 1, own.room?.as.factor ?? 1];
+        const room = other.room?.as.factor ?? 1;
+        const before = own.room?.as.factor ?? 1;
         expect(Math.abs(room / before - 1)).toBeLessThan(0.05);
       }
     } finally {

@@ -47,7 +47,9 @@ test("a system imported from its metrics, and fitted to its light load, predicts
       path("dashboard.csv"),
       "--out",
       path("out"),
-      ...["--quiet", "--workers", "1"],
+      "--quiet",
+      "--workers",
+      "1",
     );
     const [, load = ""] = /^Predicted .*?, ([\d.]+) requests\/s/m.exec(stdout) ?? [];
     const lines = [...stdout.matchAll(/^ {2}api (.+?) {2,}(.+?) +measured +(.+)$/gm)];

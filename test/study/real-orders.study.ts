@@ -20,7 +20,8 @@ study({
     { name: "165/s: web servers at 89 %, consumers at 117 %", times: 165 / 32, seconds: 35 },
     {
       name: "100/s, a web server stopped for 10 s",
-      ...{ times: 100 / 32, seconds: 35 },
+      times: 100 / 32,
+      seconds: 35,
       scenario: { faults: [{ kind: "grayService", service: "web", servers: 1, frozen: true, ...TROUBLE }] },
       trouble: {
         begin: (machine) => machine.signal("web-1", "SIGSTOP"),
@@ -29,7 +30,8 @@ study({
     },
     {
       name: "100/s, all consumers stopped for 10 s",
-      ...{ times: 100 / 32, seconds: 35 },
+      times: 100 / 32,
+      seconds: 35,
       scenario: { faults: [{ kind: "stopConsumers", queue: "jobs", ...TROUBLE }] },
       trouble: {
         begin: (machine) => WORKERS.map((name) => machine.signal(name, "SIGSTOP")),

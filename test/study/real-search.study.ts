@@ -6,7 +6,8 @@ const set = (port: "api" | "engine", key: string, value: number) =>
   fetch(`http://127.0.0.1:${ports[port]}/set/${key}/${value}`);
 
 const slowEngine = {
-  ...{ times: 70 / 25, seconds: 35 },
+  times: 70 / 25,
+  seconds: 35,
   trouble: { begin: () => set("engine", "slower", 4), end: () => set("engine", "slower", 1) },
 };
 const faults = [{ kind: "grayService", service: "engine", slower: 4, ...TROUBLE }];

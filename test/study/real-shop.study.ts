@@ -27,19 +27,22 @@ study({
     { name: "184/s, 130 % of the limit", times: 184 / 35, seconds: 30 },
     {
       name: "100/s, the provider 5 times as slow for 10 s",
-      ...{ times: 100 / 35, seconds: 35 },
+      times: 100 / 35,
+      seconds: 35,
       scenario: { faults: [{ kind: "grayPartner", partner: "provider", slower: 5, ...TROUBLE }] },
       trouble: { begin: () => slowProvider(5), end: () => slowProvider(1) },
     },
     {
       name: "100/s, a store killed for 10 s",
-      ...{ times: 100 / 35, seconds: 35 },
+      times: 100 / 35,
+      seconds: 35,
       scenario: { faults: [{ kind: "loseServers", service: "store", servers: 1, ...TROUBLE }] },
       trouble: { begin: (machine) => machine.signal("store-2", "SIGKILL"), end: startSecond },
     },
     {
       name: "100/s, a store stopped for 10 s",
-      ...{ times: 100 / 35, seconds: 35 },
+      times: 100 / 35,
+      seconds: 35,
       scenario: { faults: [{ kind: "grayService", service: "store", servers: 1, frozen: true, ...TROUBLE }] },
       trouble: {
         begin: (machine) => machine.signal("store-2", "SIGSTOP"),

@@ -41,7 +41,8 @@ test("the headroom on a page is within a tenth of the limit that a search finds"
     const limit = await capacityOf(text, set);
     const broken = await at(1.5 * limit);
     const first = brokeFirst(broken, momentsOf(broken));
-    const [page, found] = [(1 + more / 100).toFixed(2), limit.toFixed(2)];
+    const page = (1 + more / 100).toFixed(2);
+    const found = limit.toFixed(2);
     process.stdout.write(`| ${part} | ${page} | ${found} | ${plainText(first?.text ?? [])} |\n`);
     off.push((1 + more / 100) / limit - 1);
   }

@@ -19,8 +19,16 @@ import { ROOT } from "../house/sources.ts";
  * With KEEP=DIR, results stay in that folder and are not simulated again: for trying other words.
  */
 const NIGHTS = process.env.NIGHTS?.split(",") ?? [
-  ...["sneaker-drop", "hidden-cliff", "payday", "firewall-rule", "retries-multiply"],
-  ...["ticket-sale", "slow-shard", "line-cut", "set-db-failure", "cache-loss"],
+  "sneaker-drop",
+  "hidden-cliff",
+  "payday",
+  "firewall-rule",
+  "retries-multiply",
+  "ticket-sale",
+  "slow-shard",
+  "line-cut",
+  "set-db-failure",
+  "cache-loss",
 ];
 const SEEDS = Number(process.env.SEEDS ?? 10);
 const FOLDER = process.env.KEEP ?? mkdtempSync(join(tmpdir(), "hongbao-seeds-"));

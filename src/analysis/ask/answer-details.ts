@@ -104,7 +104,8 @@ export const testedAt = (at: string, outcome: TrialOutcome, goals?: readonly str
     [...outcome.readings.keys()].filter(
       (goal) => stateOf(goal) === state && (goals?.includes(goal) ?? state !== "kept"),
     );
-  const [missed, undecided] = [having("missed"), having("edge")];
+  const missed = having("missed");
+  const undecided = having("edge");
   // A goal counts as missed if a longer run would miss it.
   const unmet = [...missed, ...undecided];
   const why =

@@ -92,7 +92,8 @@ export function changeText(change: Description): string {
 /** The members of a cure's record that describe its change. */
 export function changeRecord(change: Description) {
   const { condition, cost, refuses, isUntuned } = change;
-  const [edits, sizes] = [editsOf(change), sizesOf(change)];
+  const edits = editsOf(change);
+  const sizes = sizesOf(change);
   const isOnlySizes = sizes.length === edits.length && !sizes.some(({ isMinimum }) => isMinimum);
   return {
     ...(!isOnlySizes && { what: changeText(change) }),

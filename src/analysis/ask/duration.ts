@@ -45,11 +45,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     `${keyOf(place)}.for=${durationUnit.print(ms)}`,
   ];
   const limit = await lastingLimit({
-    ...{
-      ownMs: fault.for ?? USUAL_MS,
-      shortestMs: SHORTEST_MS,
-      longestMs: Math.max(window.toMs - fault.at, fault.for ?? 0),
-    },
+    ownMs: fault.for ?? USUAL_MS,
+    shortestMs: SHORTEST_MS,
+    longestMs: Math.max(window.toMs - fault.at, fault.for ?? 0),
     hasRunsToSpare: trials.hasRunsToSpare,
     close: quiet.goalsThatAre("edge"),
     runWithout: (seeds) => run(quiet.trial.sets, seeds),
@@ -57,7 +55,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     isValid: (ms) => trials.isValid(setsAt(ms)),
     run: (ms, seeds) => run(setsAt(ms), seeds),
   });
-  const [longestMs, missedMs] = [limit.kept?.ms ?? null, limit.missed?.ms ?? null];
+  const longestMs = limit.kept?.ms ?? null;
+  const missedMs = limit.missed?.ms ?? null;
   const missed = limit.missed === undefined ? [] : unmetIn(limit.missed.outcome, limit.close);
   // Threads that are blocked without this fault, too, are the harm of another fault.
   const isBlockedAnyway =

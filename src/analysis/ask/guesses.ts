@@ -141,8 +141,13 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         quiet: [...quiet],
         ...(unsure.length > 0 && { unsure: [...unsure] }),
         turning: turning.map(({ dial, text, by, goals, sets }) => ({
-          ...{ key: dial.path, meaning: dial.meaning, from: dial.text, to: text, by },
-          ...{ goals: [...goals], set: [...sets] },
+          key: dial.path,
+          meaning: dial.meaning,
+          from: dial.text,
+          to: text,
+          by,
+          goals: [...goals],
+          set: [...sets],
         })),
       },
     },
@@ -213,7 +218,8 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
   const suspected = new Set([...seen, ...turned.map(({ one }) => one)].map(({ dial }) => dial));
   const told = [...turning, ...open].map(({ dial }) => dial);
   return {
-    ...{ own, screen },
+    own,
+    screen,
     quiet: [...new Set(guessed.map(({ dial }) => dial))].flatMap((dial) =>
       untried.has(dial) || suspected.has(dial) ? [] : [dial.path],
     ),

@@ -56,7 +56,8 @@ export function switchOverrides(scenario: Scenario, ...all: readonly Thrown[]): 
   const { switches, run, actions } = scenario;
   if (switches !== undefined)
     return all.flatMap((thrown) => {
-      const [key, lasts] = [`switches.${switches.indexOf(thrown.switch)}`, lastingOf(thrown)];
+      const key = `switches.${switches.indexOf(thrown.switch)}`;
+      const lasts = lastingOf(thrown);
       return [
         `${key}.at=${timeOfDay(run.from, thrown.atMs)}`,
         ...(lasts ? [`${key}.for=${duration.print(lasts)}`] : []),

@@ -119,7 +119,11 @@ export class FailureJudge {
       (budget) => budget.severity === "error" && isJudged(budget),
     );
     return {
-      ...{ state, goals, why, seeds: 1, survival: found },
+      state,
+      goals,
+      why,
+      seeds: 1,
+      survival: found,
       unjudged: required.flatMap(({ id }) => (isMissing || judged.includes(id) ? [] : id)),
       command: () => this.commandOf(found.flags()),
     };

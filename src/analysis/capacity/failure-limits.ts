@@ -120,7 +120,8 @@ async function largestLoad(
 ): Promise<number | null> {
   const loadAt = (factor: number) => Math.min(limit, Number((factor * guess).toPrecision(4)));
   const mayHold = (factor: number) => loads.holds(loadAt(factor), "screen");
-  const [least, most] = [Math.min(today, guess) / 2 / guess, limit / guess];
+  const least = Math.min(today, guess) / 2 / guess;
+  const most = limit / guess;
   const { holds } = await findEdge(await mayHold(1), mayHold, {
     up: [CLOSE, CLOSE ** 2, most].filter((factor) => factor > 1 && factor <= most),
     down: [0.92, 0.75, 0.4, least].filter((factor) => factor >= least),

@@ -92,7 +92,9 @@ export async function findLimit(
     await runBeyondLimit(tested, found.bracket);
   const table = await tableOf(searching, [axis], tested, tested.values);
   const system = await systemOf(searching, {
-    ...{ axis, tested, table },
+    axis,
+    tested,
+    table,
     peak: known?.guess?.window,
     at: found.bracket?.at ?? (status === "none holds" ? span.low : span.last),
     isFound: found.bracket !== undefined && found.bracket.high <= VAGUE * found.bracket.low,
@@ -240,7 +242,8 @@ export function brokenBefore(tested: SearchRuns, { good, bad, at }: Bracket): st
   const way = Math.sign(bad - good);
   const warnings = tested.judged.filter(({ limit }) => limit.severity === "warn");
   const broken = warnings.filter((warning) => {
-    const [before, beyond] = [tested.reading(warning, good), tested.reading(warning, bad)];
+    const before = tested.reading(warning, good);
+    const beyond = tested.reading(warning, bad);
     if (before.excess.plain > 0) return hasFigure(before.excess);
     return isMeasured(before, beyond) && beyond.excess.plain > 0 && way * crossing(before, beyond) < way * at;
   });
@@ -293,7 +296,8 @@ function limitBelowOverload(
 ): Bracket {
   const { good, bad } = bracket;
   if (!isOverloaded(bad) || isOverloaded(good)) return bracket;
-  let [stable, full] = [good, bad];
+  let stable = good;
+  let full = bad;
   for (;;) {
     const middle = span.snap((stable + full) / 2);
     if (middle === stable || middle === full) break;

@@ -123,7 +123,9 @@ function sizeOf(
     ? queuesByName(scenario.queues).get(name ?? "")?.consumersMax
     : undefined;
   return {
-    ...{ key, count, isCounted },
+    key,
+    count,
+    isCounted,
     ...(partitions !== undefined && {
       most: {
         count: partitions,

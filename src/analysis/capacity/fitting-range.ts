@@ -34,7 +34,8 @@ export function lastFitting(
   const step = range.step ?? 1;
   const steps = Math.floor((range.high - range.low) / step);
   const valueAt = (place: number) => range.low + place * step;
-  let [fits, lacks] = [-1, steps];
+  let fits = -1;
+  let lacks = steps;
   let beyond = demandAt(valueAt(steps));
   // A value that does not change the number of connections, such as the minimum of a scaling rule, has no such end.
   if (beyond === undefined || (steps > 0 && beyond.open === demandAt(range.low)?.open))

@@ -53,7 +53,8 @@ export async function aroundFull(
   full: number,
 ): Promise<Guess | undefined> {
   const { span } = tested;
-  const [good, bad] = [span.snap(BELOW_FULL * full), span.snap(ABOVE_FULL * full)];
+  const good = span.snap(BELOW_FULL * full);
+  const bad = span.snap(ABOVE_FULL * full);
   if (
     good < NEAR * from ||
     ABOVE_FULL * full > span.last ||
@@ -108,7 +109,8 @@ export async function guessLimit(
   const { at } = bracketOf(cheap, pair.good, pair.bad);
   const testedNear = (load: number) =>
     tested.values.find((x) => span.areClose(x, load, CLOSE / 2)) ?? span.snap(load);
-  const [good, bad] = [Math.max(from, testedNear(BELOW * at)), testedNear(ABOVE * at)];
+  const good = Math.max(from, testedNear(BELOW * at));
+  const bad = testedNear(ABOVE * at);
   await tested.test([good, bad], 1);
   const misses = tested.broken(bad).map((goal) => tested.reading(goal, bad).excess.log);
   if (misses.length > 0 && Math.max(...misses) < FAR) await tested.test([bad], SEEDS);

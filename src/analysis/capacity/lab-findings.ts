@@ -46,7 +46,10 @@ export function labFindings(
       if (station === undefined) return null;
       const { id, servers, copies, price } = station;
       return {
-        ...{ key: `stations.${id}.servers`, what: `servers of ${id}`, count: servers, isCounted: true },
+        key: `stations.${id}.servers`,
+        what: `servers of ${id}`,
+        count: servers,
+        isCounted: true,
         each: price === undefined ? null : price.amount * copies,
       };
     },

@@ -27,7 +27,8 @@ export function usualLoads(scenario: AnyScenario, plan: SearchContext["plan"]) {
     architecture: (night) => ({ load: night.traffic.load ?? 1, perSecond: begunTogether(night) }),
     lab: labTraffic,
   });
-  const [own, planned] = [traffic.load, plan?.(traffic) ?? 0];
+  const own = traffic.load;
+  const planned = plan?.(traffic) ?? 0;
   return { own, planned, high: Math.max(2 * own, BEYOND_PLAN * planned) };
 }
 

@@ -33,10 +33,8 @@ export function busyParts(result: Result, isSeen = wholeIn(result)): Map<string,
   const parts = new Map<string, Fullest>();
   for (const room of headroomByPart(result, isSeen)) {
     if (hasNoHeadroom(room) && !own.has(idOf(room.load))) continue;
-    const [name, busy] = [
-      partName(result, room),
-      hasNoHeadroom(room) ? 1 : Math.max(room.full.value, steadyUse(result, room.load)),
-    ];
+    const name = partName(result, room);
+    const busy = hasNoHeadroom(room) ? 1 : Math.max(room.full.value, steadyUse(result, room.load));
     if (busy > (parts.get(name)?.busy ?? 0)) parts.set(name, { load: room.load, busy });
   }
   return parts;

@@ -56,7 +56,8 @@ export async function prove(
   }
   // A flat or noisy figure asks for a step to the end of the range. Further tries make that unnecessary.
   const longest = mostSeeds(tested, good) > PROOF_SEEDS ? STEP_MAX * Math.abs(at) : Number.POSITIVE_INFINITY;
-  let [x, unproven] = [good, good];
+  let x = good;
+  let unproven = good;
   if (error !== undefined && atGood.short.length > 0) {
     const near = at + way * Math.min(longest, FIRST_LONGER * error * Math.sqrt(seeds) * reachOf(tested));
     // The last good value has been simulated already.

@@ -219,8 +219,10 @@ const NEAR = 1.05;
 
 /** Values on the other side of the limit that unexpectedly pass, and the first that unexpectedly fails. Values within its interval are ignored. */
 export function furtherLimits(tested: SearchRuns, { at, good, bad, low, high }: Bracket) {
-  const [least, most] = [Math.min(low, good, bad, at / NEAR), Math.max(high, good, bad, at * NEAR)];
-  const [below, above] = [tested.values.filter((x) => x < least), tested.values.filter((x) => x > most)];
+  const least = Math.min(low, good, bad, at / NEAR);
+  const most = Math.max(high, good, bad, at * NEAR);
+  const below = tested.values.filter((x) => x < least);
+  const above = tested.values.filter((x) => x > most);
   const [before, beyond] = bad > good ? [below, above] : [above, below];
   const sooner = before.filter((x) => tested.breaks(x));
   return { again: beyond.filter((x) => tested.holds(x)), gap: sooner.at(bad > good ? 0 : -1) };

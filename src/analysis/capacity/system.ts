@@ -87,7 +87,12 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   const isOrdered = night !== undefined && planned !== null;
   const atPeak = limit.peak ? { ...searching, trials: trialsIn(trials, limit.peak) } : searching;
   return {
-    ...{ own, plan: planned, goals, needs, parts, command },
+    own,
+    plan: planned,
+    goals,
+    needs,
+    parts,
+    command,
     bill: billOf(scenario) ?? null,
     ...(night && isOfLoad && { demand: demandOf(night, trials.setup.window) }),
     ...(unlimited.length > 0 && { unlimited }),

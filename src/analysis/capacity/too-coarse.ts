@@ -11,6 +11,7 @@ export function unlessTooCoarse<Found extends { proven: object | null; tooCoarse
 ): Found {
   const scenario = architectureOf(answer);
   if (scenario === undefined) return found;
-  const [k, decidingK] = [givenK ?? scenario.run.scale, coarsestScale(scenario)];
+  const k = givenK ?? scenario.run.scale;
+  const decidingK = coarsestScale(scenario);
   return k <= decidingK ? found : { ...found, proven: null, tooCoarse: { k, decidingK } };
 }

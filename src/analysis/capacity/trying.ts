@@ -40,7 +40,8 @@ export const trialsIn = ({ setup, options }: Trials<Window>, window: Window): Tr
 /** Tells which tested values are closest to the limit, on both sides of it. */
 export function tellKnown({ trials }: SearchContext, axis: string, tested: SearchRuns): void {
   const { values, span } = tested;
-  const [met, missed] = [values.filter((x) => tested.holds(x)), values.filter((x) => tested.breaks(x))];
+  const met = values.filter((x) => tested.holds(x));
+  const missed = values.filter((x) => tested.breaks(x));
   const isMoreBetter = Math.max(...met) > Math.max(...missed);
   const at = (all: readonly number[], isLeast: boolean) =>
     `${axis}=${span.text(isLeast ? Math.min(...all) : Math.max(...all))}`;

@@ -214,7 +214,8 @@ class Tails {
     this.samples = seen.map(({ samples }) => samples);
     this.whole = this.samples.reduce((sum, n) => sum + n, 0);
     this.zeros = seen.some(({ bins }) => bins[0] === ZEROS) ? 1 : 0;
-    let [first, last] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+    let first = Number.POSITIVE_INFINITY;
+    let last = Number.NEGATIVE_INFINITY;
     for (const { bins } of seen) {
       const least = bins[0] === ZEROS ? bins[2] : bins[0];
       if (least === undefined) continue;

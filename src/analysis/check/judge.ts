@@ -237,7 +237,9 @@ function noteOnOldReleases(
   figures: readonly Figure[],
   alpha: number,
 ): string | null {
-  let [unheard, unseen, all] = [0, 0, 0];
+  let unheard = 0;
+  let unseen = 0;
+  let all = 0;
   const without = (observation: Observation): Observation => {
     if (observation.kind !== "ratio") return observation;
     const left = observation.unheard ?? 0;

@@ -49,7 +49,8 @@ const LONGER_MAX = 1000;
  */
 function seedsToSettle({ value, low, high, limit, seeds, alpha, isShare }: Open): number {
   const isBelow = value <= limit;
-  const [reached, wanted] = [isBelow ? high - value : value - low, Math.abs(limit - value)];
+  const reached = isBelow ? high - value : value - low;
+  const wanted = Math.abs(limit - value);
   if (isShare) {
     const rare = Math.min(value, 1 - value);
     const sign = isBelow === value < 0.5 ? 1 : -1;

@@ -60,7 +60,12 @@ export async function perform(task: Task, { onProgress, shouldStop }: Watch = {}
     const { events, complete, incompleteBecause } = result;
     const lost = task.until?.find((loss) => incompleteBecause.includes(lostText(loss)))?.goal;
     const replication = {
-      ...{ seed: task.seed, events, complete, incompleteBecause, budgets, figures },
+      seed: task.seed,
+      events,
+      complete,
+      incompleteBecause,
+      budgets,
+      figures,
       ...(lost === undefined ? {} : { lost }),
       ...(recovery === undefined
         ? {}

@@ -120,7 +120,8 @@ const OUTSIDE_MAX = 2;
  */
 export function crossing(a: Reading, b: Reading): number {
   for (const scale of ["log", "plain"] as const) {
-    const [from, to] = [a.excess[scale], b.excess[scale]];
+    const from = a.excess[scale];
+    const to = b.excess[scale];
     if (!Number.isFinite(from) || !Number.isFinite(to) || from === to) continue;
     const share = from / (from - to);
     return a.x + Math.min(1 + OUTSIDE_MAX, Math.max(-OUTSIDE_MAX, share)) * (b.x - a.x);

@@ -151,7 +151,8 @@ export class LastingPlanner {
 }
 
 function overlap(a: Span, b: Span): Span | undefined {
-  const [fromMs, toMs] = [Math.max(a.fromMs, b.fromMs), Math.min(a.toMs, b.toMs)];
+  const fromMs = Math.max(a.fromMs, b.fromMs);
+  const toMs = Math.min(a.toMs, b.toMs);
   return fromMs < toMs ? { fromMs, toMs } : undefined;
 }
 

@@ -41,6 +41,9 @@ export const flagsOf = (
 ): string[] => [
   `--seed=${seed}`,
   ...(scenario.run.scale === 1 && k === 1 ? [] : ["--scale", scale.print(k)]),
-  ...["--from", secondsText(fromMs), "--to", secondsText(toMs)],
+  "--from",
+  secondsText(fromMs),
+  "--to",
+  secondsText(toMs),
   ...mergeOverrides(runs.setup.sets, sets).flatMap((override) => ["--set", override]),
 ];

@@ -139,12 +139,24 @@ const tooQuiet = (all: readonly Reading[], own: readonly Reading[]): Reading[] =
     .filter(({ goal, id }) => dependsOnTraffic(goal) && !own.some((reading) => reading.id === id))
     .map((reading) => ({
       ...reading,
-      ...{ value: null, isMissed: false, isUnsettled: false, doubt: `${TOO_QUIET}: ${reading.id}` },
+      value: null,
+      isMissed: false,
+      isUnsettled: false,
+      doubt: `${TOO_QUIET}: ${reading.id}`,
     }));
 
 const notRun = (runs: Runs, experiment: LastingExperiment, why: string): Survival => ({
-  ...{ state: "untested", why, isMissing: true, goals: [], judged: [], lagging: [] },
-  ...{ loss: 0, answered: 0, lostRecords: 0, lostAtFirst: 0, experiment },
+  state: "untested",
+  why,
+  isMissing: true,
+  goals: [],
+  judged: [],
+  lagging: [],
+  loss: 0,
+  answered: 0,
+  lostRecords: 0,
+  lostAtFirst: 0,
+  experiment,
   flags: () => plannedFlags(runs, experiment),
 });
 
@@ -185,10 +197,8 @@ function survivalOf(
   const lost = usual
     ? beyondChance(lostMessages(experiment, run.result), lostMessages(experiment, usual.result), broken.k)
     : 0;
-  const [missed, open] = [
-    readings.filter((one) => one.isMissed),
-    readings.filter((one) => one.doubt !== undefined),
-  ];
+  const missed = readings.filter((one) => one.isMissed);
+  const open = readings.filter((one) => one.doubt !== undefined);
   const goals = [...new Set((missed.length > 0 ? missed : open).map(({ id }) => id))];
   const judgement = (): Pick<Survival, "state" | "why"> => {
     const ifBroken = `if the failure lasts ${durationText(timing.forMs)}`;
@@ -202,7 +212,10 @@ function survivalOf(
   const watched = experiment.goals.map(({ goal }) => queueBehind(goal));
   return {
     ...judgement(),
-    ...{ goals, experiment, isMissing: false, lostRecords: lost },
+    goals,
+    experiment,
+    isMissing: false,
+    lostRecords: lost,
     judged: readings.flatMap(({ goal, value }) => (value === null ? [] : goal.id)),
     loss: max(counts, ({ now, before }) => moreLost(now, before)) ?? 0,
     answered: 1 - lostShareOfAll(counts.map(({ now }) => now)),
@@ -260,7 +273,10 @@ function readingOf(lasting: LastingGoal, figure: Figure, endMs: number) {
   const isClose = !isByTrend(goal) && isBeyondLimit(seen, goal);
   const doubt = (reachesEnd ? unsettled : undefined) ?? (isClose ? undecidedBudgetsText([id]) : undefined);
   return {
-    ...{ ...lasting, id, figure, value },
+    ...lasting,
+    id,
+    figure,
+    value,
     isMissed:
       isMissed(figure, goal) &&
       (!isByTrend(goal) || unsettled !== undefined || figure.hasStoppedQueue === true),

@@ -28,7 +28,8 @@ export function timingOf({ takeoverMs = 0 }: Failure, atMs: number, withinMs?: n
 
 /** The periods of an experiment. `whole` lasts from the failure to the last arrivals. */
 export function windowsOf({ atMs, forMs, withinMs }: Timing) {
-  const [overMs, toMs] = [atMs + forMs, atMs + forMs + WATCH_MS];
+  const overMs = atMs + forMs;
+  const toMs = atMs + forMs + WATCH_MS;
   return {
     during: { fromMs: atMs, toMs: overMs },
     settled: { fromMs: atMs + withinMs, toMs: overMs },

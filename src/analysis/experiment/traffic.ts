@@ -11,7 +11,8 @@ export type Round = TrafficCurve["rounds"][number];
 /** The rate of a round at a moment [1/s]. */
 export function rateIn({ at, frames }: Round, ms: number): number {
   const next = frames.findIndex(({ after }) => at + after >= ms);
-  const [before, then] = [frames[next - 1], frames[next]];
+  const before = frames[next - 1];
+  const then = frames[next];
   if (then === undefined || (before === undefined && at + then.after > ms)) return 0;
   if (before === undefined || then.after === before.after) return then.rate;
   return before.rate + ((then.rate - before.rate) * (ms - at - before.after)) / (then.after - before.after);

@@ -40,7 +40,8 @@ export function crowdingOf(
   const lost = gauges.filter(isShareLost);
   return gauges.flatMap((gauge): Crowding[] => {
     const { whose: service, what } = gauge;
-    const [spec, coresMs] = [scenario.services?.[service], all.get(service)];
+    const spec = scenario.services?.[service];
+    const coresMs = all.get(service);
     if (what !== "coresUtilisation" || coresMs === undefined || !canLearn(spec)) return [];
     const kinds = [...kindsOfWork(scenario.services ?? {})].filter(([, of]) => of.service === service);
     const callers = latencies.filter(({ request }) =>

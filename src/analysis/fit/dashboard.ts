@@ -85,7 +85,8 @@ const byMiddle = bisector(middleOf);
 function valuesIn(rows: readonly Span[], readings: readonly Reading[], isQuantile: boolean): Values {
   return new Map(
     rows.flatMap((row): [number, number][] => {
-      const [from, to] = [byMiddle.left(readings, row.fromMs), byMiddle.left(readings, row.toMs)];
+      const from = byMiddle.left(readings, row.fromMs);
+      const to = byMiddle.left(readings, row.toMs);
       const within = readings.slice(from, to).map(({ value }) => value);
       const covering = readings
         .slice(Math.max(0, from - 1), to + 1)

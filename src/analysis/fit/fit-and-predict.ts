@@ -131,7 +131,8 @@ export async function fitAndPredict(
     const all = await Promise.all(edges.map((laws) => play(withLaws(scenario, laws), rush, 1)));
     const ranges = latencies.map(({ middle }): Range => {
       const values = all.map((results) => simulatedOver(results, middle, rush) ?? 0);
-      const [from, to] = [min(values) ?? 0, max(values) ?? 0];
+      const from = min(values) ?? 0;
+      const to = max(values) ?? 0;
       const measured = measuredIn(rush.rows, middle) ?? 0;
       return {
         name: middle.name,

@@ -145,7 +145,8 @@ export function wantedText({ between }: Range): string {
       between.flatMap(({ kind, owner, isAdded }) => (!isAdded && (kind === "logic") === isWork ? owner : [])),
     ),
   ];
-  const [workers, others] = [ownersOf(true), ownersOf(false)];
+  const workers = ownersOf(true);
+  const others = ownersOf(false);
   const wanted = [
     ...workers.map((owner) => `a column "CPU of ${owner} [%]"`),
     ...(others.length === 0

@@ -59,7 +59,8 @@ export function withFitted(text: string, { laws, ranges, crowding = [] }: Fitted
   /** Sets a key of a service. */
   const withKey = (service: string, name: string, value: string) => {
     const section = nodeAt("databases", service) === undefined ? "services" : "databases";
-    const [before, owner] = [nodeAt(section, service, name), nodeAt(section, service)];
+    const before = nodeAt(section, service, name);
+    const owner = nodeAt(section, service);
     const last = isMap(owner) ? owner.items.at(-1) : undefined;
     if (!isMap(owner) || last === undefined) return [];
     if (before !== undefined) return [replaced(before, value)];

@@ -76,7 +76,8 @@ export function explanations(points: readonly Point[], most: Weights): [least: W
 /** The number closest to `to` that still holds; `from` does. */
 function furthestValid(from: number, to: number, holds: (at: number) => boolean): number {
   if (holds(to)) return to;
-  let [known, beyond] = [from, to];
+  let known = from;
+  let beyond = to;
   for (let i = 0; i < HALVINGS; i++) {
     const middle = (known + beyond) / 2;
     if (holds(middle)) known = middle;

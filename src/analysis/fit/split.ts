@@ -35,7 +35,8 @@ export async function splits(
       return mean(latencies, ({ middle }) => logLatencyRatio(results, middle, before)) ?? 0;
     }),
   );
-  const [least, most] = [Math.min(...deviations), Math.max(...deviations)];
+  const least = Math.min(...deviations);
+  const most = Math.max(...deviations);
   if (most - least < 2 * CLOSE) return { likely: learned.laws, edges: ends };
   const [low, likely, high] = [-CLOSE, 0, CLOSE].map((off) => at(shareWhere(deviations, off))) as [
     Laws,

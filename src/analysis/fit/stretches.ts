@@ -41,7 +41,8 @@ const JUDGED = 40_000;
 const BEFORE = 120_000;
 
 export function stretchOf(rows: readonly Row[]): Stretch {
-  const [first, last] = [rows[0] as Row, rows.at(-1) as Row];
+  const first = rows[0] as Row;
+  const last = rows.at(-1) as Row;
   return { fromMs: first.fromMs, toMs: last.toMs, rows, load: mean(rows, ({ load }) => load) ?? 0 };
 }
 
@@ -102,7 +103,8 @@ function candidateFrom(
 ): Candidate[] {
   const rarestIn = (some: readonly Row[]) => min(latencies, ({ request }) => countIn(some, request)) ?? 0;
   const own: Row[] = [];
-  let [low, high] = [Number.POSITIVE_INFINITY, 0];
+  let low = Number.POSITIVE_INFINITY;
+  let high = 0;
   for (const row of rows.slice(from, from + ROWS_MAX)) {
     const chance = 2 * Math.sqrt((1000 * row.load) / (row.toMs - row.fromMs));
     [low, high] = [Math.min(low, row.load + chance), Math.max(high, row.load - chance)];
@@ -156,7 +158,8 @@ export function shoulder(dashboard: Dashboard, rush: Stretch): Stretch | undefin
   if (at < 0) return undefined;
   const isPeakRow = (row: Row | undefined) =>
     row !== undefined && lower.includes(row) && row.load > RUSH * (most ?? 0);
-  let [from, to] = [at, at + 1];
+  let from = at;
+  let to = at + 1;
   while (to - from < 6 && (isPeakRow(rows[from - 1]) || isPeakRow(rows[to])))
     isPeakRow(rows[to]) ? to++ : from--;
   return stretchOf(rows.slice(from, to));

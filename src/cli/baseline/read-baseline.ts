@@ -27,7 +27,8 @@ export async function readBaseline(file: string): Promise<Baseline> {
  */
 export function withWindow(file: string, { window = {} }: Baseline, args: Arguments): Arguments {
   for (const name of WINDOW_NAMES) {
-    const [given, written] = [textOption(args, name), window[name]];
+    const given = textOption(args, name);
+    const written = window[name];
     if (given === undefined || given === written) continue;
     const how = written === undefined ? `without --${name}` : `with --${name} ${written}`;
     throw new InputError(`--${name}: found "${given}", but ${file} was written ${how}: omit the option`);

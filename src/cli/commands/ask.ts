@@ -130,7 +130,12 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     const eventsMax = args.runs === undefined ? EVENTS : Number.POSITIVE_INFINITY;
     const trials = new Trials(setup, {
       version: buildVersion(),
-      ...{ store, executor, signal, runsMax, eventsMax, onFinding },
+      store,
+      executor,
+      signal,
+      runsMax,
+      eventsMax,
+      onFinding,
     });
     const [firstSeed = ""] = seeds;
     const commandOf = (set: readonly string[], seed = firstSeed): string => {
@@ -154,8 +159,12 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
         const seed = found.tries[0]?.seeds[0] ?? firstSeed;
         const { writeAnswersReport } = await import("../answers-report.ts");
         const command = repeatCommand({
-          ...{ file, seed, k: setup.window.k, sets },
-          ...{ from: textOption(args, "from"), to: textOption(args, "to") },
+          file,
+          seed,
+          k: setup.window.k,
+          sets,
+          from: textOption(args, "from"),
+          to: textOption(args, "to"),
         });
         const { withOrigins } = await import("../../scenario/parameters/assumptions.ts");
         const own = withOrigins(await trials.on([], [seed]).result(), scenario, written.source.tree);

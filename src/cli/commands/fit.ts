@@ -61,7 +61,8 @@ const NOTES_MAX = 5;
 
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
-  const [file, files] = [positional(args, "file"), listOption(args, "dashboard")];
+  const file = positional(args, "file");
+  const files = listOption(args, "dashboard");
   const sets = listOption(args, "set");
   const where = whereOption(args, terminal.env);
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-fit`);
@@ -95,7 +96,8 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       const scenarioFiles = new ScenarioFiles(texts);
       const isSet = (path: string) => sets.some((set) => `${path}.`.startsWith(`${pathOf(set)}.`));
       const found = await fitAndPredict(asMeasured(architecture, dashboard), dashboard, {
-        ...{ play, wasFitted: scenarioFiles.wasFitted },
+        play,
+        wasFitted: scenarioFiles.wasFitted,
         isUnknown: (time) => scenarioFiles.isUnknown(time) && !isSet(time.path.join(".")),
       });
       endProgress();

@@ -45,10 +45,12 @@ export const importCommand: Command = {
 };
 
 async function execute(args: Arguments, { terminal, inputOf }: Context): Promise<ExitCode> {
-  const [given, files] = [positional(args, "name"), listOption(args, "files")];
+  const given = positional(args, "name");
+  const files = listOption(args, "files");
   const path = given.replace(/(?:\.measured)?\.ya?ml$/i, "");
   const name = basename(path);
-  const [measured, own] = [`${path}.measured.yaml`, `${path}.yaml`];
+  const measured = `${path}.measured.yaml`;
+  const own = `${path}.yaml`;
   if (statSync(given, { throwIfNoEntry: false })?.isFile() && !/\.ya?ml$/i.test(given))
     throw new InputError(
       `import: found the file ${given}, expected a name first: hongbao import shop ${given}`,

@@ -130,7 +130,8 @@ async function compared(pair: readonly string[], others: readonly string[]): Pro
     throw new InputError(`--compare: given ${pair.length} results, expected two: before and after`);
   if (others.length > 0)
     throw new InputError(`"${others[0]}": unexpected file, --compare already has its two results`);
-  const [before, result] = [await readResult(a), await readResult(b)];
+  const before = await readResult(a);
+  const result = await readResult(b);
   return { result, extras: { before }, target: join(dirname(b), "comparison.html") };
 }
 

@@ -23,7 +23,8 @@ export const resultsCommand: Command = {
 
 async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
   knownWord("results", positional(args, "action"), ACTIONS);
-  const [fileA, fileB] = [positional(args, "a"), positional(args, "b")];
+  const fileA = positional(args, "a");
+  const fileB = positional(args, "b");
   const [a, b]: [AnyResult, AnyResult] = [await readAnyResult(fileA), await readAnyResult(fileB)];
   if (a.kind !== b.kind)
     throw new InputError(

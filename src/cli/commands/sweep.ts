@@ -226,7 +226,8 @@ interface Shard {
 function shardOption(text: string | undefined): Shard | undefined {
   if (text === undefined) return undefined;
   const [, i = "", n = ""] = /^(\d{1,6})\/(\d{1,6})$/.exec(text) ?? [];
-  const [index, of] = [Number(i), Number(n)];
+  const index = Number(i);
+  const of = Number(n);
   if (index >= 1 && index <= of) return { index, of };
   throw new InputError(`--shard: found "${text}", expected i/n with i from 1 to n, such as 2/8`);
 }

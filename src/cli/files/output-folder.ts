@@ -101,7 +101,8 @@ export async function writeFiles(
       for (const { name, text } of files) {
         const content = await text();
         if (content === undefined) continue;
-        const [temporary, final] = [join(folder, temporaryName(name)), join(folder, name)];
+        const temporary = join(folder, temporaryName(name));
+        const final = join(folder, name);
         written.push({ temporary, final });
         flushed.push((await startWriting(temporary, content, final)).flushed);
       }

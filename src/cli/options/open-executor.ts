@@ -20,7 +20,8 @@ export const WHERE_OPTIONS = {
 
 /** `--workers` or `--queue`. */
 export function whereOption(args: Arguments, env: Terminal["env"]): ExecutionPlace {
-  const [workers, queue] = [textOption(args, "workers"), textOption(args, "queue")];
+  const workers = textOption(args, "workers");
+  const queue = textOption(args, "queue");
   if (queue === undefined) return runsAtATime(workers);
   if (workers !== undefined)
     throw new InputError("--workers: not available with --queue; give it to hongbao worker");

@@ -116,7 +116,8 @@ export function windowOptions(args: Arguments, scenario: AnyScenario): { window:
 
 /** Seed and scale of a single run. They are checked before the scenario is read, so that a wrong option is reported at once. */
 export function runOptions(args: Arguments): Pick<RunOptions, "seed" | "k"> {
-  const [seed, k] = [textOption(args, "seed"), textOption(args, "scale")];
+  const seed = textOption(args, "seed");
+  const k = textOption(args, "scale");
   return { ...(seed === undefined ? {} : { seed }), ...(k === undefined ? {} : { k: scaleOption(k) }) };
 }
 
@@ -137,7 +138,8 @@ function spanOptions(
   args: Arguments,
   scenario: Pick<LoadedScenario, "start" | "fromMs" | "toMs">,
 ): Pick<RunOptions, "fromMs" | "toMs"> {
-  const [from, to] = [textOption(args, "from"), textOption(args, "to")];
+  const from = textOption(args, "from");
+  const to = textOption(args, "to");
   const span: Pick<RunOptions, "fromMs" | "toMs"> = {};
   if (from !== undefined) span.fromMs = timeOption("from", from, scenario);
   if (to !== undefined) span.toMs = timeOption("to", to, scenario);

@@ -29,7 +29,9 @@ export function withEstimate(
   { search, atATime, workedMs }: EstimateOptions,
   { stderr }: Pick<Terminal, "stderr">,
 ): Executor {
-  let [isPrinted, isWarm, eachMs] = [false, false, 0];
+  let isPrinted = false;
+  let isWarm = false;
+  let eachMs = 0;
   return {
     close: () => executor.close(),
     execute: async (tasks, options) => {

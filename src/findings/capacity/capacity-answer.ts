@@ -47,7 +47,10 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
   const met = find === "largest" ? limit.low : limit.high;
   const opening = system?.withoutFaults === undefined ? "No" : "Without the faults, no";
   return {
-    ...{ ...answer, figure, more: [], tone: answer.tone === "bad" ? "bad" : "warn" },
+    ...answer,
+    figure,
+    more: [],
+    tone: answer.tone === "bad" ? "bad" : "warn",
     headline: `${opening} clear limit: a budget is missed ${atText(result, gap)}, but not ${atText(result, met)}`,
     details: [
       `Plan for ${find === "largest" ? "less" : "more"} than ${missed}.`,

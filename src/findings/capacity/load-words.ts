@@ -39,7 +39,9 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
   const most = (theLimit(result) ?? (status === "none holds" ? from : to)).number;
   const figure = perSecondText(system, most);
   const answer = (tone: Answer["tone"], headline: string, ...details: readonly string[]): SearchAnswer => ({
-    ...{ tone, figure, headline },
+    tone,
+    figure,
+    headline,
     details: [...details, ...(status === "found" || system.withoutFaults ? faultsText(system) : [])],
     more: [...bottleneckText(result, system), ...assumedText(result)],
     hints: [

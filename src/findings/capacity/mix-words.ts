@@ -67,13 +67,18 @@ function cheapestAnswer(result: MixResult): SearchAnswer {
   const headline = `${figure} is enough: ${mixText(result, cheapest)}`;
   if (status === "all hold")
     return {
-      ...{ tone: "warn", headline, figure, more: [] },
+      tone: "warn",
+      headline,
+      figure,
+      more: [],
       details: ["Every mix in these ranges meets all budgets, so a smaller mix may, too."],
     };
   const sure = proven === null ? undefined : mixes[proven.mix];
   const seeds = proven?.seeds ?? 0;
   return {
-    ...{ tone: sure === undefined ? "warn" : "good", headline, figure },
+    tone: sure === undefined ? "warn" : "good",
+    headline,
+    figure,
     details: fewerSentences(result, cheapest),
     more: [
       sure === undefined

@@ -150,7 +150,8 @@ export function fullestText(
 export function sureText(result: CapacityResult): string[] {
   const { limit, proven, axis, budgets } = result;
   if (limit === null || result.gap !== undefined) return [];
-  const [[low], [high, most]] = [valueTexts(result, limit.low), valueTexts(result, limit.high)];
+  const [low] = valueTexts(result, limit.low);
+  const [high, most] = valueTexts(result, limit.high);
   const count = budgets.filter(({ severity }) => severity === "error").length;
   const what = result.find === "smallest" ? "minimum" : "limit";
   const where =

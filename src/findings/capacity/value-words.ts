@@ -33,7 +33,11 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
     headline: string,
     ...details: readonly string[]
   ): SearchAnswer => ({
-    ...{ tone, headline, figure: valueTexts(result, place)[0], more: [], hints: hintsOf(result) },
+    tone,
+    headline,
+    figure: valueTexts(result, place)[0],
+    more: [],
+    hints: hintsOf(result),
     details: [
       ...(assumes === undefined ? [] : [`This assumes that ${assumes}.`]),
       ...details,

@@ -72,7 +72,8 @@ export function causesOf(result: Result, changes: readonly Tried[], tried: reado
   );
   const told = changes.filter((change) => ![...splits.values()].some((one) => one?.others.includes(change)));
   return told.map((change): FindingOf<"cause"> => {
-    const [cause, split] = [causeBy(change), splits.get(change)];
+    const cause = causeBy(change);
+    const split = splits.get(change);
     if (split === undefined) return cause;
     return { ...cause, weight: split.weight, rest: { what: split.rest.what, main: split.main.comparison } };
   });
@@ -111,7 +112,11 @@ function causeOf(
     !part.goals.some((goal) => goals.includes(goal)) &&
     (comparison.effect === "none" || savedLike(result, part.at, comparison) < ENOUGH * savedBy(comparison));
   return {
-    ...{ question: "why", kind: "cause", weight: weightOf(comparison), faults: places, without: comparison },
+    question: "why",
+    kind: "cause",
+    weight: weightOf(comparison),
+    faults: places,
+    without: comparison,
     // The words of a rerun also name changes that are no faults.
     what: rerun.what === undefined ? [{ name: listText(names, NAMED_MAX) }] : [{ name: leftOut }],
     ...(isEnlarged && { shortage: shortageOf(result, rerun) }),

@@ -37,7 +37,10 @@ export function harmless(
   if (!proof.rerun.others?.length && mayHaveTriggered(result, unblamed)) return [];
   return [
     {
-      ...{ question: "why", kind: "harmless", weight: 0, without: proof.comparison },
+      question: "why",
+      kind: "harmless",
+      weight: 0,
+      without: proof.comparison,
       ...(otherSeed && { otherSeed }),
       isDuringOutage: isDownBefore(result, min(unblamed, ({ atMs }) => atMs) ?? 0),
       // The words of a rerun also name changes that are no faults.
@@ -54,7 +57,8 @@ function isDownBefore(result: Result, atMs: number): boolean {
 
 /** Whether a run ends most missing or repeated messages. These may be too few to prove a cause, but they acquit no fault either. */
 function savesFewMessages(result: Result, { at }: Tried): boolean {
-  const [before, after] = [ownAccount(result), accountsOf(result, at)?.after];
+  const before = ownAccount(result);
+  const after = accountsOf(result, at)?.after;
   return (["missing", "twice"] as const).some(
     (harm) => (after?.[harm]?.value ?? 0) + result.scale.k < TOGETHER * (before[harm]?.value ?? 0),
   );

@@ -67,7 +67,9 @@ function windowsUntil(
 ): number {
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + count, 0);
   const total = sum(ended);
-  let [seen, badLeft, w] = [0, sum(lost), 0];
+  let seen = 0;
+  let badLeft = sum(lost);
+  let w = 0;
   const isTail = () =>
     seen >= SHOWN * total ||
     // Late answers alone do not extend the chart, late losses do.

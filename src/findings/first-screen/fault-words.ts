@@ -118,10 +118,8 @@ function serversHit(
     faults.length > 0 && faults.every((fault) => typeof fault[key] === "number");
   if (!hasNumber("servers")) {
     const named = new Set(faults.map(({ shard, cell }) => shard ?? cell));
-    const [hit, of] = [
-      named.has(undefined) ? Math.max(...faults.map(({ shards }) => Number(shards))) : named.size,
-      shardsIn(result, incident.part),
-    ];
+    const hit = named.has(undefined) ? Math.max(...faults.map(({ shards }) => Number(shards))) : named.size;
+    const of = shardsIn(result, incident.part);
     return hit > 0 && hit < of ? { hit, of, unit: "shard" } : undefined;
   }
   const { count: of, places, isDefault, scaling } = serversOf(result, incident.part);

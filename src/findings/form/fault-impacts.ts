@@ -88,7 +88,8 @@ function countedFor(result: Result, fault: FaultGroup): Counted[] {
 function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
   // These counts are of the requests that met the broken part. All others are taken from the totals of the run.
   const isOwn = ({ harm, parts }: Counted) => harm.kind === "again" || parts !== undefined;
-  const [a, b] = [earlier.harm, next.harm];
+  const a = earlier.harm;
+  const b = next.harm;
   // Unanswered requests without a type include those of each type.
   const isIncluded = a.kind === "unanswered" && !hasPackets(result) && !(a.of && b.of);
   return (

@@ -82,8 +82,14 @@ function outageLine(result: Result, period: Period, isOpenEnded: boolean, isOnAn
     : msg`${percent(share)} of ${kinds(result, steps)} were errors`;
   const isBurst = !isOpenEnded && share.value < LOSS_SHARES.most && toMs.value - fromMs.value <= BURST_MS;
   return {
-    ...{ question: "what", kind: "outage", label: isBurst ? "Error burst" : "Outage", about: [...steps] },
-    ...{ fromMs: fromMs.value, toMs: toMs.value, share: share.value, isOpenEnded: isOpenEnded && !isAfter },
+    question: "what",
+    kind: "outage",
+    label: isBurst ? "Error burst" : "Outage",
+    about: [...steps],
+    fromMs: fromMs.value,
+    toMs: toMs.value,
+    share: share.value,
+    isOpenEnded: isOpenEnded && !isAfter,
     text: msg`${withTimeText(result, fromMs)} to ${until}${isOnAndOff ? ", intermittently" : ""}: ${what}`,
   };
 }
@@ -111,7 +117,8 @@ function byStart(result: Result, line: Line, earliestMs = result.series.fromMs):
   const total = (...path: [string] | [string, string]) =>
     steps.map((step) => sumAt(result, "series", path[0], step, ...path.slice(1), [from, to])).reduce(plus);
   const share = dividedBy(total("unanswered"), total("steps", "offered"));
-  const [start, end] = [startOf(result, "stepWindowMs", from), startOf(result, "stepWindowMs", to)];
+  const start = startOf(result, "stepWindowMs", from);
+  const end = startOf(result, "stepWindowMs", to);
   const period = { fromMs: start, toMs: end, steps, share };
   return outageLine(result, period, isOpenEnded === true, lossesOf(result)?.isOnAndOff);
 }

@@ -65,7 +65,8 @@ function columnText(
   column: Column,
 ): string {
   const changes = rows.flatMap((row) => {
-    const [was, is] = [row.cells[0], row.cells[columns.indexOf(column)]];
+    const was = row.cells[0];
+    const is = row.cells[columns.indexOf(column)];
     if (was === undefined || is === undefined || (isSubRow(row) && !is.isMore)) return [];
     if (row.kind === "seeds") return [];
     if (row.kind === "goal")
@@ -117,7 +118,11 @@ export function storedExplanation({
     text: cellText(item.text),
   });
   return {
-    ...{ verdict, tone, lines: lines.map(plain), columns: [...columns] },
-    ...{ rows: rows.map((row) => ({ ...row, cells: row.cells.map(plain) })), notes: notes.map(plain) },
+    verdict,
+    tone,
+    lines: lines.map(plain),
+    columns: [...columns],
+    rows: rows.map((row) => ({ ...row, cells: row.cells.map(plain) })),
+    notes: notes.map(plain),
   };
 }

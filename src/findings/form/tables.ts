@@ -163,8 +163,13 @@ export function runTitle(result: Result): string {
 export function formDocument(result: Result): ReportDocument {
   const form = formOf(result);
   const tables = [
-    ...[linesTable(form.lines), whatIfTable(form), notesTable(form), timelineTable(form)],
-    ...[goalsTable(result), requestsTable(result), commandsTable(form)],
+    linesTable(form.lines),
+    whatIfTable(form),
+    notesTable(form),
+    timelineTable(form),
+    goalsTable(result),
+    requestsTable(result),
+    commandsTable(form),
   ];
   return { title: runTitle(result), sentences: [], tables: tables.filter(({ rows }) => rows.length > 0) };
 }

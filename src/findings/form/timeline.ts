@@ -152,7 +152,8 @@ function recoveredFrom(result: Result, all: readonly FaultGroup[], atMs: number)
 /** The ends of faults and rushes that an outage outlasts, and the phases of that outage. */
 function outageEntries(result: Result, lost: FindingOf<"unanswered">, moments: readonly Moment[]): Entry[] {
   const { spells, steps, waitingSinceMs, earlier, later, peak } = lost;
-  const [first, last] = [spells[0], spells.at(-1)];
+  const first = spells[0];
+  const last = spells.at(-1);
   const time = (ms: SourcedNumber) => withTimeText(result, ms);
   const entry = (event: TimelineEntry["event"], ms: SourcedNumber, text: Sentence, isDetail = false) => ({
     event,

@@ -40,7 +40,8 @@ function cacheHits({ series }: Result): string[] {
 /** Latencies without the users' network, as a dashboard measures them. */
 function atServers(result: Result): string[] {
   const times = stepsOf(result).flatMap((step) => {
-    const [half, most] = [timesOf(result, step, "p50"), timesOf(result, step, "p99")];
+    const half = timesOf(result, step, "p50");
+    const most = timesOf(result, step, "p99");
     if (half === undefined || most === undefined) return [];
     return [`${clipMiddle(step, 24)} ${timeText(half.servers).text} / ${timeText(most.servers).text}`];
   });

@@ -186,7 +186,8 @@ export function givenUp(result: Result): Moment[] {
     return state === "up" ? { rung, place, part, atMs, untilMs: untilMs ?? Number.POSITIVE_INFINITY } : [];
   });
   return groups(all, ({ rung }) => rung).flatMap(([rung, taken]) => {
-    const [first, last] = [taken[0], greatest(taken, ({ untilMs }) => untilMs)];
+    const first = taken[0];
+    const last = greatest(taken, ({ untilMs }) => untilMs);
     if (first === undefined || last === undefined) return [];
     const until = Number.isFinite(last.untilMs)
       ? withTimeText(result, sumAt(result, "timeline", last.place, "untilMs"))

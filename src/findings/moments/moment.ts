@@ -86,7 +86,9 @@ export const moment = (
   detail: Sentence = [],
   part?: string,
 ): Moment => ({
-  ...{ question: "when", kind: "moment", weight: 0 },
+  question: "when",
+  kind: "moment",
+  weight: 0,
   atMs: at.value,
   at: withTimeText(result, at),
   text: withDatabaseWords(result, text),

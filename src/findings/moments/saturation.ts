@@ -504,7 +504,8 @@ const wayText = (waited: ReturnType<typeof blockingCallees>): Sentence =>
 /** Growth of an access cluster's load since the window before, if that explains its overload. */
 function growth(result: Result, { kind, part }: PartLoad, window: number): Sentence {
   const load = (at: number) => sumAt(result, "series", "parts", kind.family, part, "loadPerServerRps", at);
-  const [before, now] = [load(window - 1), load(window)];
+  const before = load(window - 1);
+  const now = load(window);
   if (window === 0 || before.value <= 0 || now.value < GROWS * before.value) return [];
   return msg`; ${withText(dividedBy(now, before), timesText)} the load of ten seconds earlier`;
 }

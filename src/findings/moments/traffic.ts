@@ -65,7 +65,8 @@ function surgesBefore(result: Result, lostMs: number): Moment[] {
       const isRampingUp = isFollowing(result, step) && (hasOwnTraffic ? i <= 1 && before > 0 : isAtStart);
       return !isRampingUp && isNear && isMany && offered >= SURGE_MIN * before;
     });
-    const [before, now] = [windows[w - 1], windows[w]];
+    const before = windows[w - 1];
+    const now = windows[w];
     if (before === undefined || now === undefined) return [];
     const many = requestNoun(result, step);
     const hasBegun = windows.slice(0, w).some(({ offered }) => offered > 0);

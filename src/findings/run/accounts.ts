@@ -139,12 +139,16 @@ function asAtOwnScale(result: Result, was: Account, is: Account): Account {
   const estimated = (ours: SourcedNumber, before: SourcedNumber, after: SourcedNumber) =>
     after.value < before.value ? times(ours, dividedBy(after, before)) : plus(ours, minus(after, before));
   const ofSteps = (name: "asked" | "waited") => {
-    const [ours, before, after] = [own[name], was[name], is[name]];
+    const ours = own[name];
+    const before = was[name];
+    const after = is[name];
     return ours && before && after && ((step: Step) => estimated(ours(step), before(step), after(step)));
   };
   return {
     unanswered: (step) => estimated(own.unanswered(step), was.unanswered(step), is.unanswered(step)),
-    ...{ asked: ofSteps("asked"), waited: ofSteps("waited"), k: is.k },
+    asked: ofSteps("asked"),
+    waited: ofSteps("waited"),
+    k: is.k,
     tooSlow: (id) => {
       const [ours, before, after] = [own, was, is].map(({ tooSlow }) => tooSlow(id));
       return ours && before && after && estimated(ours, before, after);

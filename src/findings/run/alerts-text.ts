@@ -30,7 +30,8 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
   const rules = withOwnNames(answer.rules);
   const having = (...verdicts: readonly AlertAnswer["verdict"][]) =>
     rules.filter(({ verdict }) => verdicts.includes(verdict));
-  const [fires, edge] = [having("fires"), having("edge")];
+  const fires = having("fires");
+  const edge = having("edge");
   const byScrapes = edge.filter(dependsOnScrapes);
   const rows = alertRows({ ...answer, rules });
   const total = Math.round(answer.lost.reduce((sum, lost) => sum + lost, 0));

@@ -174,7 +174,8 @@ function confirmed(
   // A few more long waits that no other seed has are chance.
   const worse = comparison.worse.filter(({ step, how, limit }) =>
     pairs.some((pair) => {
-      const [was, is] = [pair.before.waited?.(step), pair.after.waited?.(step)];
+      const was = pair.before.waited?.(step);
+      const is = pair.after.waited?.(step);
       return (
         how !== "slow" ||
         limit !== undefined ||
@@ -301,7 +302,8 @@ function compare(
     })
     .map((step) => ({
       ...runs.change(runs.lostOf([step]), "fewer", WORTH_SAYING * unanswered.before.value),
-      ...{ measure: "unanswered", only: [step] },
+      measure: "unanswered",
+      only: [step],
     }))
     .filter(({ effect }) => effect === "better")
     .toSorted((a, b) => b.before.value - b.after.value - (a.before.value - a.after.value));
@@ -313,7 +315,8 @@ function compare(
       steps.length === all.length &&
       (told === requests || told.measure === "slow") && { sameLost: unanswered.after }),
     ...(steps.length < all.length ? { only: steps } : {}),
-    ...{ ...told, set },
+    ...told,
+    set,
     ...(told.effect === "better" &&
       told.measure !== "unanswered" &&
       (requests.measure === "unanswered" || told === requests) &&
@@ -336,7 +339,8 @@ function countsAnswers(
   [before, after]: readonly [SourcedNumber, SourcedNumber],
   set: readonly string[],
 ): boolean {
-  const [saved, gained] = [unanswered.before.value - unanswered.after.value, after.value - before.value];
+  const saved = unanswered.before.value - unanswered.after.value;
+  const gained = after.value - before.value;
   // Fewer answers are no harm if the change is less traffic, or a longer hold, with which fewer users get an item and pay.
   const isOfTraffic = set.some((one) => /^(traffic\.|items\..+\.hold=)/.test(one));
   return !isOfTraffic && Math.abs(gained - saved) > ALIKE * Math.max(Math.abs(saved), Math.abs(gained));

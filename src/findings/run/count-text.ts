@@ -57,7 +57,8 @@ function exactPartOf(part: Part): Sentence {
 
 /** "11,300 of 66,000" */
 export function partOf(result: Result, part: Part): Sentence {
-  const [some, all] = [countIn(result, part.count), countIn(result, part.of)];
+  const some = countIn(result, part.count);
+  const all = countIn(result, part.of);
   return some.text === all.text && part.count.value < part.of.value
     ? exactPartOf(part)
     : msg`${some} of ${all}`;

@@ -17,7 +17,8 @@ const isOfIdleDatabase = ({ part, blast }: Incident): boolean =>
 /** A service that got no call in the window before its fault either. Otherwise the fault may be why callers avoid it. */
 function isOfIdleService({ series, clock }: Result, { part, atMs, untilMs }: Incident): boolean {
   const windowOf = (ms: number) => (ms - series.fromMs) / series.partWindowMs;
-  const [from, to] = [Math.floor(windowOf(atMs)) - 1, Math.ceil(windowOf(untilMs ?? clock.toMs))];
+  const from = Math.floor(windowOf(atMs)) - 1;
+  const to = Math.ceil(windowOf(untilMs ?? clock.toMs));
   const own = Object.entries(series.parts.services ?? {}).filter(([name]) => name.split(":")[0] === part);
   return (
     from >= 0 &&

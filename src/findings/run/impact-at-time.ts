@@ -79,7 +79,9 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
   if (others !== undefined && count.value < REPORTED_MIN && count.value < NOTABLE * others.value)
     return undefined;
   return {
-    ...{ count, harm: worst.harm, place: worst.place },
+    count,
+    harm: worst.harm,
+    place: worst.place,
     ...(isOwn && { parts: summed(some.flatMap(({ place }) => outcomeCounts(result, place, "harm"))) }),
     ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
   };

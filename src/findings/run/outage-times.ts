@@ -147,9 +147,13 @@ export function timesOf(result: Result, steps: readonly Step[], others: readonly
   });
   return {
     hardHit: spells.flatMap((spell) => mostIn([spell], others)),
-    ...{ steps, isOnAndOff, isOpenEnded: isOpenEnded && !isAnsweredAgain, share: toldShare(spells, steps) },
+    steps,
+    isOnAndOff,
+    isOpenEnded: isOpenEnded && !isAnsweredAgain,
+    share: toldShare(spells, steps),
     spells: told.map(({ kinds, spell }) => {
-      const [fromMs, toMs] = [start(spell[0]), start(spell[1])];
+      const fromMs = start(spell[0]);
+      const toMs = start(spell[1]);
       // After the traffic, only requests that were still waiting fail.
       const isCut = fromMs.value < trafficEnd.value && toMs.value > trafficEnd.value;
       return { fromMs, toMs: isCut ? trafficEnd : toMs, steps: kinds, share: toldShare([spell], kinds) };

@@ -181,7 +181,8 @@ function peakIn(
   if (spell === undefined || others.length > 0) return {};
   const peak = worstPartOf(spellOf(result, spell), ...endsByWindow(result, steps));
   if (peak === undefined) return {};
-  const [fromMs, toMs] = [startOf(result, "stepWindowMs", peak[0]), startOf(result, "stepWindowMs", peak[1])];
+  const fromMs = startOf(result, "stepWindowMs", peak[0]);
+  const toMs = startOf(result, "stepWindowMs", peak[1]);
   return { peak: { fromMs, toMs, share: lostShare(result, [peak], steps) } };
 }
 

@@ -101,7 +101,9 @@ function durationsText(finding: Extract<RecoveryFinding, { kind: "recovery" }>):
       tried.length,
       "or",
     );
-  const [back, down, unsure] = [those(true), those(false), those(null)];
+  const back = those(true);
+  const down = those(false);
+  const unsure = those(null);
   const recovers =
     change === undefined
       ? "The system recovers"

@@ -56,7 +56,8 @@ export class RunPair {
 
   /** Undefined if an older result lacks the number of all requests. */
   answeredOf(steps: readonly Step[]): Counts | undefined {
-    const [was, is] = [this.before.asked, this.after.asked];
+    const was = this.before.asked;
+    const is = this.after.asked;
     if (was === undefined || is === undefined) return undefined;
     const [lostBefore, lostAfter] = this.lostOf(steps);
     return [minus(sumOf(was, steps), lostBefore), minus(sumOf(is, steps), lostAfter)];

@@ -35,7 +35,8 @@ export const smallerStockText = (result: Result, all: readonly string[]): Senten
   overridesAt(all, "items.*.stock").flatMap(([item = "", each]) => {
     const [, rows] = overridesAt(all, "items.*.count").find(([other]) => other === item) ?? [];
     const own = (key: string) => Number(scenarioValue(result, "items", item, key));
-    const [now, before] = [Number(rows) * Number(each), own("count") * own("stock")];
+    const now = Number(rows) * Number(each);
+    const before = own("count") * own("stock");
     if (!(now < before)) return [];
     const [is, was] = [now, before].map((units) => withText(constant(units), wholeText));
     return [

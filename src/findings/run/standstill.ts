@@ -51,8 +51,10 @@ export function standstillText(result: Result): Sentence | undefined {
   // Clients go on waiting after the traffic has ended.
   let end = longest.to;
   while ((inFlight[end] ?? 0) > 0 && (full[end] ?? 0) + (degraded[end] ?? 0) === 0) end++;
-  const [from, to] = [startOf(result, "stepWindowMs", longest.from), startOf(result, "stepWindowMs", end)];
-  const [since, lasted] = [withTimeText(result, from), withText(minus(to, from), (ms) => durationText(ms))];
+  const from = startOf(result, "stepWindowMs", longest.from);
+  const to = startOf(result, "stepWindowMs", end);
+  const since = withTimeText(result, from);
+  const lasted = withText(minus(to, from), (ms) => durationText(ms));
   const isClosed = hasClosedClients(result, step);
   const within = (counts: readonly number[]) => counts.slice(longest.from, longest.to);
   // Clients that give up again and again do not sit the time out.

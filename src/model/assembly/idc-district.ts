@@ -112,7 +112,8 @@ export class IdcDistrict {
     const { own, seed, salt } = params;
     if (own === undefined || this.cells.length === 0) return undefined;
     const { program } = own;
-    const [outbox, publisher] = [sharedQueues.outboxOf(district), setsAsPublisher(district)];
+    const outbox = sharedQueues.outboxOf(district);
+    const publisher = setsAsPublisher(district);
     const stream = openStream(seed, `own/${this.idc.id}`);
     const confirmations = makeConfirmations(params, outbox, cells);
     return (isLost: () => boolean, answer: (visit: Visit) => void) =>

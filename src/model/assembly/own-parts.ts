@@ -102,7 +102,8 @@ function askersFrom(
   );
   const first = plan.entryShare.slice(0, region).reduce((sum, { length }) => sum + length, 0);
   return program.requests.flatMap(({ name }, request) => {
-    const [curve, whole] = [customTraffic(scenario.traffic, name), curves[request]];
+    const curve = customTraffic(scenario.traffic, name);
+    const whole = curves[request];
     if (curve === undefined || whole === undefined) return [];
     const { batch = 1 } = curve;
     const closed = areGuests ? undefined : curve.closed;

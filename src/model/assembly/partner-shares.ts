@@ -84,7 +84,8 @@ function share(
   const listeners = callers.flatMap((instances, caller) =>
     instances.map(({ partner, district, catchUp }, place) => {
       const own = new PartnerShare(partner, caller, demands);
-      const [sim, inbox] = [federation.district(district), federation.inbox(district)];
+      const sim = federation.district(district);
+      const inbox = federation.inbox(district);
       const hear = (from: number, calls: number, connections: number) => {
         catchUp?.();
         own.hear(from, calls, connections, sim.now);

@@ -40,7 +40,8 @@ export function queueBrokers(params: WorldParams, name: string, set: number): Qu
         toMs: at + Math.min(lengthMs, longestMs),
         isHang: hangs && lengthMs <= longestMs,
       }));
-    const [out, crashed] = [during(periods), during(periods.filter(({ isHang }) => !isHang))];
+    const out = during(periods);
+    const crashed = during(periods.filter(({ isHang }) => !isHang));
     const site = sites.slice(broker, broker + 1);
     return new Steps(turnsOf([out, crashed, ...site]), (atMs) => {
       if (crashed.at(atMs) === 1 || site.some((place) => place.at(atMs) === NOWHERE)) return CRASHED;

@@ -82,7 +82,8 @@ export class RegionUsers {
     const { sim, requests, journey, calls, params } = this.edge;
     const program = params.own?.program;
     if (!program?.requests.some(({ usesCell }) => usesCell)) return undefined;
-    const [sets, slowMs] = [params.plan.sets.length, params.scenario.sets.health.gray.slow];
+    const sets = params.plan.sets.length;
+    const slowMs = params.scenario.sets.health.gray.slow;
     return new CellCalls({ sim, requests, journey, calls, program, services: this.services, sets, slowMs });
   }
 

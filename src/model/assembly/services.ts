@@ -223,7 +223,9 @@ export function watchServices(
       const allowed = counterIncrease(() => pool.allowed.sumMs(0, sim.now));
       const passed = counterIncrease(() => sim.now);
       record.level("poolUtilisation", () => {
-        const [size, pools, serversMs] = [allowed() / passed() || pool.max, each() / cells, there()];
+        const size = allowed() / passed() || pool.max;
+        const pools = each() / cells;
+        const serversMs = there();
         // A pool may have no limit, and its service no server.
         const capacityMs = pools * serversMs === 0 ? 0 : size * pools * serversMs;
         // Calls of a lost server end slightly later than the server.
@@ -326,7 +328,8 @@ function watchShard(
 
 /** Mean utilisation since the last reading, even if the number of servers has changed; 0 without servers. */
 function shareOf(usedMs: () => number, thereMs: () => number): () => number {
-  const [used, there] = [counterIncrease(usedMs), counterIncrease(thereMs)];
+  const used = counterIncrease(usedMs);
+  const there = counterIncrease(thereMs);
   return () => Math.min(1, used() / Math.max(1, there()));
 }
 

@@ -54,7 +54,8 @@ export class SharedQueues {
     this.places = Array.from(queuesByName(scenario.queues), ([name, { isShared }]) =>
       isShared ? params.queuePlaces(name, this.home) : undefined,
     );
-    const [inbox, sim] = [federation.inbox(this.home), federation.district(this.home)];
+    const inbox = federation.inbox(this.home);
+    const sim = federation.district(this.home);
     const receive = (slot: number) =>
       this.receive(
         inbox.arg[slot],
@@ -82,7 +83,8 @@ export class SharedQueues {
   /** The end of the publishers in a district. */
   outboxOf(district: number): Outbox {
     const { federation, home, places } = this;
-    const [inbox, sim] = [federation.inbox(district), federation.district(district)];
+    const inbox = federation.inbox(district);
+    const sim = federation.district(district);
     const isFull = new Uint8Array(places.length);
     if (district !== home) {
       const hear = (slot: number) => {

@@ -102,7 +102,10 @@ export class History {
 
   /** Drops the writes that none of the heirs has. An instance that has them is rewound before it follows the new primary. */
   private lose(failedMs: number, heirs: readonly number[], term?: Term): void {
-    let [writes, lacked, firstMs, lastMs] = [0, 0, NEVER, failedMs];
+    let writes = 0;
+    let lacked = 0;
+    let firstMs = NEVER;
+    let lastMs = failedMs;
     for (let write = 0; write < this.count; write++) {
       if (this.lostMs[write] < NEVER || this.isOnAny(heirs, write)) continue;
       this.lostMs[write] = Math.max(failedMs, this.commitMs[write]);
@@ -133,7 +136,9 @@ export class History {
 
   /** A replica applies one write after another, and only while it runs. The primary shows all that it has. */
   private apply({ roles, fromMs }: Term, instance: number, k: number): void {
-    const [role, arrivals, visible] = [roles[instance], this.arrivalMs[instance], this.visibleMs[instance]];
+    const role = roles[instance];
+    const arrivals = this.arrivalMs[instance];
+    const visible = this.visibleMs[instance];
     const running = this.topology.path({ fromMs, toMs: NEVER }, instance, instance);
     const usualMs = 1000 / (role?.applyRate ?? NEVER);
     const slowness = this.topology.replaySlowness(instance);

@@ -28,7 +28,8 @@ class Ages {
   /** Periods come in the order of their starts. @param lastCountedMs the last time, up to a given one, at which the age counts */
   add(fromMs: number, toMs: number, lastCountedMs = (atMs: number) => atMs): void {
     const { run, values } = this;
-    const [startMs, endMs] = [Math.max(fromMs, this.coveredMs), Math.min(toMs, run.toMs)];
+    const startMs = Math.max(fromMs, this.coveredMs);
+    const endMs = Math.min(toMs, run.toMs);
     if (startMs >= endMs) return;
     this.coveredMs = endMs;
     const last = Math.ceil((endMs - run.fromMs) / PART_WINDOW_MS) - 1;
@@ -60,7 +61,8 @@ export function ownLagOf(
   instance: number,
   timesMs: readonly number[],
 ): (number | null)[] {
-  const [arrivals, visible] = [arrivalMs[instance], visibleMs[instance]];
+  const arrivals = arrivalMs[instance];
+  const visible = visibleMs[instance];
   let write = 0;
   return timesMs.map((atMs) => {
     if (topology.down[instance].at(atMs) === 1) return null;

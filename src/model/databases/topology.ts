@@ -176,7 +176,8 @@ export class Topology {
       isOutOfSync: false,
     };
     if (failover === undefined) return [term];
-    const [all, fit] = [range(this.instances.length), this.fit];
+    const all = range(this.instances.length);
+    const fit = this.fit;
     // A replica that has returned may be allowed once it has caught up.
     const dueMs = keepsLead.flatMap(({ fromMs }) => Array.from(fromMs, (ms) => ms + failover));
     const ended: Term[] = [];
@@ -295,7 +296,8 @@ export class Topology {
 /** When the last message that arrives over a path is sent, if the sender always has one [ms]. After a cut, it may resume late. */
 function lastSentMs(path: Path): number {
   const { fromMs, values } = path;
-  let [lastMs, resumeMs] = [-NEVER, -NEVER];
+  let lastMs = -NEVER;
+  let resumeMs = -NEVER;
   for (const [i, delayMs] of values.entries()) {
     if (delayMs >= 0 && resumeMs < fromMs[i + 1]) lastMs = Math.max(lastMs, fromMs[i + 1] - delayMs);
     else if (delayMs < 0 && lastMs > -NEVER && resumeMs < fromMs[i]) resumeMs = path.leaveMs(fromMs[i]);

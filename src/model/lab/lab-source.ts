@@ -100,7 +100,8 @@ export class LabSource {
       since[i] = { done: this.done, attempts: this.attempts };
     });
     const end = sim.register((i) => {
-      const [at, from] = [this.sentAt[i], since[i]];
+      const at = this.sentAt[i];
+      const from = since[i];
       if (at === undefined || from === undefined) return;
       at.done = this.done - from.done;
       at.attempts = this.attempts - from.attempts;

@@ -326,7 +326,8 @@ function scheduleSpells<T extends { from: number; to: number }>(
       const spell = spells[i];
       if (spell !== undefined) tell(spell, on);
     }, name);
-  const [begin, end] = [turn(true), turn(false)];
+  const begin = turn(true);
+  const end = turn(false);
   spells.forEach(({ from }, i) => void sim.at(from, begin, i));
   spells.forEach(({ to }, i) => void sim.at(to, end, i));
 }

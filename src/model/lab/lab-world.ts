@@ -373,7 +373,8 @@ function quantitiesOf({
     perMs,
     read,
   });
-  const [count, level] = [total(1000), total(1)];
+  const count = total(1000);
+  const level = total(1);
   return [
     ...sources.flatMap((source) => [
       count(source.id, "offered", () => source.begun),

@@ -153,8 +153,13 @@ export class RequestCounts {
   get plain(): CountedSteps {
     const { windows, triedAgain, lostByCarrier, offeredAgain, refusedBy, failedBy, outcomes } = this;
     return {
-      ...{ windows: windows.plain, triedAgain: triedAgain.plain, lostByCarrier: lostByCarrier.plain },
-      ...{ offeredAgain, refusedBy, failedBy, outcomes },
+      windows: windows.plain,
+      triedAgain: triedAgain.plain,
+      lostByCarrier: lostByCarrier.plain,
+      offeredAgain,
+      refusedBy,
+      failedBy,
+      outcomes,
     };
   }
 

@@ -77,11 +77,9 @@ export function overloadParams(overload: Overload, viewpoint: Viewpoint): Overlo
     case "concurrencyLimit":
       return { ...overload, limit: scaledPlaces(overload.limit) };
     case "adaptiveLimit": {
-      const [initial, min, max] = [
-        scaledRequests(overload.initial),
-        scaledRequests(overload.min),
-        scaledRequests(overload.max),
-      ];
+      const initial = scaledRequests(overload.initial);
+      const min = scaledRequests(overload.min);
+      const max = scaledRequests(overload.max);
       return { ...overload, firstWindow, requestWeight, initial, min, max };
     }
     case "gradient": {

@@ -62,7 +62,8 @@ function seversOf(fault: Fault, scenario: Scenario): ((from: number, to: number)
       return (from, to) => ends.includes(from) && ends.includes(to);
     }
     case "cutOffCampus": {
-      const [campus, edges] = [locationOfCampus(scenario, fault.idc), regionsCutOff(fault, scenario)];
+      const campus = locationOfCampus(scenario, fault.idc);
+      const edges = regionsCutOff(fault, scenario);
       return (from, to) =>
         (fault.direction !== "out" && to === campus && edges.includes(from)) ||
         (fault.direction !== "in" && from === campus && edges.includes(to));

@@ -19,7 +19,8 @@ export class RoutePaths {
 
   /** A connection needs answers, so it works only while both directions do. */
   between(from: number, to: number): Path {
-    const [out, back] = [this.oneWay(from, to, true), this.oneWay(to, from, true)];
+    const out = this.oneWay(from, to, true);
+    const back = this.oneWay(to, from, true);
     return inSeries([out, back], (atMs) => out.at(atMs));
   }
 

@@ -300,12 +300,14 @@ export class ReplicaGroup {
    */
   slow(replica: number, factor: number, lagMs = 0, nowMs = 0): void {
     const { state, addedLagMs } = this;
-    const [pace, lagBeforeMs] = [factor / state.slowness[replica], addedLagMs[replica]];
+    const pace = factor / state.slowness[replica];
+    const lagBeforeMs = addedLagMs[replica];
     state.slowness[replica] = factor;
     state.appliers?.slow(replica, factor, nowMs);
     addedLagMs[replica] = lagMs;
     if (pace >= 1 && lagMs >= lagBeforeMs) return;
-    const [wayMs, heldMs] = [this.ways.directMs[replica], this.ways.heldMs[replica]];
+    const wayMs = this.ways.directMs[replica];
+    const heldMs = this.ways.heldMs[replica];
     this.asyncLags?.forget(replica);
     state.applyBacklog(replica, nowMs, (beganMs, arrivalMs) => {
       const leftMs = Math.max(beganMs, heldMs > nowMs ? heldMs : 0) + wayMs;

@@ -155,7 +155,8 @@ export class ReplicaLogs {
     this.backlogFromMs[replica] = nowMs - this.lagMs(replica, nowMs);
     for (let version = log.tail; version < log.head; version++) {
       const at = log.at(version) * count + replica;
-      const [beganMs, arrivalMs] = [log.beganMs[log.at(version)], log.arrivalMs[at]];
+      const beganMs = log.beganMs[log.at(version)];
+      const arrivalMs = log.arrivalMs[at];
       if (arrivalMs === MISSED || arrivalMs === APART || arrivalMs <= nowMs || arrivalMs === NEVER) continue;
       const appliedMs = Math.max(nowMs, this.turnMs(replica, beganMs), soonestMs(beganMs, arrivalMs));
       this.lastArrivalMs[replica] = log.arrivalMs[at] = Math.min(arrivalMs, appliedMs);

@@ -178,7 +178,8 @@ export class Journey {
     this.client.countFirstAttempt();
     this.parts.chain.request(this.requests.step(slot));
     if (this.isCounted(slot)) {
-      const [step, firstMs] = [this.requests.step(slot), this.requests.firstMs(slot)];
+      const step = this.requests.step(slot);
+      const firstMs = this.requests.firstMs(slot);
       // A user who returns was counted before.
       if (this.requests.isBack(slot)) this.countsOf(slot).count(step, ATTEMPTS, firstMs);
       else this.countsOf(slot).began(step, firstMs);

@@ -199,8 +199,11 @@ export class RemoteCalls implements WayAbroad {
     call.set = inbox.get(slot, 0);
     call.queue = inbox.get(slot, 1);
     call.hand = inbox.get(slot, 2);
-    const [kind, user, step] = [inbox.get(slot, 3), inbox.get(slot, 4), inbox.get(slot, 5)];
-    const [message, location] = [inbox.get(slot, 6), inbox.get(slot, 7)];
+    const kind = inbox.get(slot, 3);
+    const user = inbox.get(slot, 4);
+    const step = inbox.get(slot, 5);
+    const message = inbox.get(slot, 6);
+    const location = inbox.get(slot, 7);
     // Even numbers are those of rows.
     const about = orderNumber(call.set, 2 * message);
     const id = callNumber(message, call.queue);

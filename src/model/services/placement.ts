@@ -108,7 +108,8 @@ export class CampusChoice {
       ? all.filter((i) => this.takes(service, campuses[i], atMs))
       : present;
     const among = [taking, present].find(({ length }) => length > 0) ?? all;
-    const [placed, counts] = [this.ofGroup[group] ?? 0, this.inCampus[service]];
+    const placed = this.ofGroup[group] ?? 0;
+    const counts = this.inCampus[service];
     const chosen =
       weights === undefined
         ? among[(group + placed) % among.length]

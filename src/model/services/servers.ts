@@ -322,7 +322,8 @@ export class Servers extends ServerTable {
 
   private applyFaults(server: number, faults: readonly FaultEffect[]): void {
     this.troubles.set(server, faults);
-    const [slowerBefore, partsBefore] = [this.slower[server], this.slowParts.get(server)];
+    const slowerBefore = this.slower[server];
+    const partsBefore = this.slowParts.get(server);
     this.applyToParts(server, faults);
     const parts = this.slowParts.get(server);
     const { slower, delayMs, failShare, silentShare } = combinedEffect(

@@ -247,11 +247,13 @@ interface Ramp {
  */
 export function rampsOf(measured: readonly Background[]): Ramp[] {
   return measured.map(({ fromMs, toMs, rateRps }, i) => {
-    const [before, after] = [measured[i - 1], measured[i + 1]];
+    const before = measured[i - 1];
+    const after = measured[i + 1];
     const flat = { fromMs, toMs, fromRps: rateRps, toRps: rateRps };
     // The rate towards an interval that does not touch this one is unknown.
     if (before?.toMs !== fromMs || after?.fromMs !== toMs) return flat;
-    const [rise, onward] = [rateRps - before.rateRps, after.rateRps - rateRps];
+    const rise = rateRps - before.rateRps;
+    const onward = after.rateRps - rateRps;
     if (rise * onward <= 0) return flat;
     const perMs = (rise + onward) / ((after.fromMs + after.toMs - before.fromMs - before.toMs) / 2);
     const halfMax = Math.min(Math.abs(rise), Math.abs(onward), (Math.abs(perMs) * (toMs - fromMs)) / 2);

@@ -177,7 +177,8 @@ function coprimeNear(start: number, n: number): number {
 }
 
 function gcd(a: number, b: number): number {
-  let [x, y] = [a, b];
+  let x = a;
+  let y = b;
   while (y > 0) [x, y] = [y, x % y];
   return x;
 }

@@ -16,7 +16,9 @@ const FRAMES = [
   { name: "wide", width: 988, ticks: 8 },
   { name: "phone", width: 330, ticks: 5 },
 ] as const;
-const [LEFT, RIGHT, TOP] = [4, 12, 22];
+const LEFT = 4;
+const RIGHT = 12;
+const TOP = 22;
 const LOST_HEIGHT = 90;
 /** Height of a row: the name of the alert, and its bar below. */
 const ROW_HEIGHT = 38;
@@ -98,7 +100,8 @@ function drawPicture(
     periods
       .filter(([first, last]) => last + everyMs > fromMs && first < toMs)
       .map(([first, last]) => {
-        const [from, to] = [x(first), x(last + everyMs)];
+        const from = x(first);
+        const to = x(last + everyMs);
         return `<rect x="${from}" y="${y}" width="${px(Math.max(1, to - from))}" height="${BAR_HEIGHT}" fill="var(--accent)" fill-opacity="${opacity}"/>`;
       })
       .join("");

@@ -104,7 +104,8 @@ function repeatCommands({ tries, edge }: AskResult) {
 
 function planTitle(plan: NonNullable<AskResult["plan"]>, tone: AskResult["tone"]): string {
   const countOf = (use: string) => plan.switches.filter((one) => useOf(plan, one) === use).length;
-  const [set, avoid] = [countOf("set"), countOf("avoid")];
+  const set = countOf("set");
+  const avoid = countOf("avoid");
   if (tone === "good" && set === 0) return "No switch is needed";
   if (set === 0) return `No switch helps${countOf("tradeOff") > 0 ? " without a drawback" : ""}`;
   return `Turn on ${numberWord(set)} ${set === 1 ? "switch" : "switches"}${avoid === 0 ? "" : `, and avoid ${numberWord(avoid)}`}`;

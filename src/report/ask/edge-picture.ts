@@ -11,7 +11,11 @@ const FRAMES = [
   { name: "wide", width: 988 },
   { name: "phone", width: 330 },
 ] as const;
-const [LEFT, RIGHT, BAR_TOP, BAR, HEIGHT] = [8, 24, 62, 56, 168];
+const LEFT = 8;
+const RIGHT = 24;
+const BAR_TOP = 62;
+const BAR = 56;
+const HEIGHT = 168;
 /** Width of a bold letter, and of a tick's label [px]. */
 const [LETTER_PX, TICK_PX] = [7.5, 44];
 /** Ticks for the duration [s]. */
@@ -44,10 +48,8 @@ function drawPicture(edge: Edge, { name, width }: (typeof FRAMES)[number], headl
       Math.log(Math.min(longestMs, Math.max(shortestMs, ms)) / shortestMs) / Math.log(longestMs / shortestMs);
     return Math.round(10 * (LEFT + share * (right - LEFT))) / 10;
   };
-  const [safe, lost] = [
-    own?.always == null ? LEFT : x(own.always),
-    own?.never == null ? right : x(own.never),
-  ];
+  const safe = own?.always == null ? LEFT : x(own.always);
+  const lost = own?.never == null ? right : x(own.never);
   const part = (from: number, to: number, colour: string) =>
     to <= from
       ? ""

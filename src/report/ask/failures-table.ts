@@ -57,7 +57,9 @@ function cellsMarkup(row: ShownRow, steps: readonly string[], peak: number): (Ma
   ];
 }
 
-const [WIDTH, HEIGHT, LOWEST] = [120, 22, 1.5];
+const WIDTH = 120;
+const HEIGHT = 22;
+const LOWEST = 1.5;
 
 /** Lost shares from 0 to 100 %, and overdue messages from 0 to their peak in any row. */
 function stripMarkup({ strip: { lost, overdue }, forMs }: FailureRow, peak: number): Markup {

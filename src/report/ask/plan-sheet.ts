@@ -66,7 +66,8 @@ function usefulTime({ at, to }: Plan, { keepsUntil, helpsUntil, saved }: Switch)
   return html`<p class="until">Turn it on by <strong>${last}</strong>${half}${to === undefined ? null : bar(shareOf(keepsUntil), shareOf(helpsUntil))}</p>`;
 }
 
-const [WIDTH, HEIGHT] = [160, 12];
+const WIDTH = 160;
+const HEIGHT = 12;
 
 function bar(keeps: number, helps: number): Markup {
   const part = (share: number, colour: string) =>

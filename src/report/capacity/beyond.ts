@@ -42,7 +42,8 @@ function beyondLoad(result: CapacityResult, limit: number): { title: string; tex
     1 - (system?.loads[i]?.answered ?? 1) - CLIFF * (1 - limit / (loads[i] ?? limit));
   const cliff = loads.findIndex((load, i) => load > limit && excessLossAt(i) > WAITING);
   const at = cliff < 0 ? (least(beyond, (i) => system?.loads[i]?.answered) ?? -1) : cliff;
-  const [load, answered] = [loads[at], system?.loads[at]?.answered];
+  const load = loads[at];
+  const answered = system?.loads[at]?.answered;
   if (axis !== LOAD || load === undefined || answered === undefined) return undefined;
   const unanswered = 1 - answered;
   const isCliff = excessLossAt(at) > FEW;
@@ -89,7 +90,8 @@ function curve(result: CapacityResult, limit: number): Markup | null {
   const points = last === -1 ? all : all.slice(0, last + 1);
   if (points.length < 2) return null;
   const ends = [...points.map(({ at }) => at), limit];
-  const [lowest, most] = [Math.min(...ends), Math.max(...ends)];
+  const lowest = Math.min(...ends);
+  const most = Math.max(...ends);
   const x = (at: number) => `${(2 + (94 * (at - lowest)) / (most - lowest)).toFixed(2)}%`;
   const y = (value: number) =>
     (value > USED_MAX ? 0 : HIGH_PX - (HIGH_PX - 12) * (value / USED_MAX)).toFixed(1);

@@ -34,7 +34,9 @@ export function renderCapacity(result: CapacityResult, run?: LimitRun): string {
       about: `${counted(runs, "run")} at ${counted(tested.points.length, "value")} of ${axis}`,
       all: "commands, and all tested values",
       table: html`${folded}${valueTable(result)}`,
-      ...{ picture, below, notes },
+      picture,
+      below,
+      notes,
     });
   if (result.tooCoarse !== undefined) return page(null, [], null);
   const map = run && mapOf(result, run);

@@ -30,7 +30,10 @@ const LOOKS = {
 };
 const ESTIMATE = { strokeDash: [5, 4] };
 
-const [HEIGHT_PX, TEXT_PX, LINE_PX, LEFT_PX] = [230, 13, 16, 42];
+const HEIGHT_PX = 230;
+const TEXT_PX = 13;
+const LINE_PX = 16;
+const LEFT_PX = 42;
 /** Width of the whole drawing [px], and the most letters of a line's name. */
 const SCREENS = { wide: { px: 660, letters: 36 }, phone: { px: 366, letters: 16 } };
 /** A line above this multiple of the peak would flatten the curve, so it has only its label. */
@@ -53,7 +56,8 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
     const width = SCREENS[name].px - LEFT_PX - right;
     return { name, width, height: HEIGHT_PX, left: LEFT_PX, right, top: 10, bottom: 22 };
   };
-  const [wide, phone] = [frameOf("wide"), frameOf("phone")];
+  const wide = frameOf("wide");
+  const phone = frameOf("phone");
   const timesIn = (frame: Frame) => timeTicks(demand.start, curve, frame);
   const limit = lines.find(({ look }) => look === "today")?.perSecond ?? peak;
   const layer = [

@@ -42,7 +42,8 @@ function top(name: string, answer: SearchAnswer): Markup {
   const { tone, headline, details, caveat, but } = answer;
   const figure = headline.includes(answer.figure) ? answer.figure : "";
   const at = headline.indexOf(figure);
-  const [before, after] = [headline.slice(0, at), withNbsp(headline.slice(at + figure.length))];
+  const before = headline.slice(0, at);
+  const after = withNbsp(headline.slice(at + figure.length));
   return html`<header class="top"><p class="kicker"><b>Simulated capacity:</b> <bdi>${shorten(escapeControls(name), NAME_MAX)}</bdi></p>
 <h1 class="headline ${tone}${headline.length > LONG ? " long" : ""}"><bdi>${escapeControls(before)}<em>${escapeControls(figure)}</em>${escapeControls(after)}</bdi></h1>
 <p class="stand"><bdi>${withKeys(withNbsp(details.join(" ")))}</bdi>${caveat && html` <b class="amber"><bdi>${withKeys(withNbsp(caveat))}</bdi></b>`}${but === undefined ? null : html` <b class="red">${escapeControls(but)}</b>`}</p></header>`;

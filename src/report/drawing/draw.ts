@@ -60,7 +60,8 @@ function svgOf(
   { name, width, height, left, right, top, bottom }: Frame,
   label: string,
 ): string {
-  const [across, down] = [left + width + right, top + height + bottom];
+  const across = left + width + right;
+  const down = top + height + bottom;
   const svg = new SVGStringRenderer()
     .initialize(null, across, down, [left, top])
     .render((view.scenegraph() as unknown as { root: unknown }).root)

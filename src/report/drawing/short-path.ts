@@ -22,11 +22,13 @@ export function shortPath(d: string): string {
     if (run?.letter !== letter || run.by > 0 !== by > 0) endRun();
     run = { letter, by: (run?.by ?? 0) + by };
   };
-  let [x, y] = [0, 0];
+  let x = 0;
+  let y = 0;
   let start: readonly [number, number] = [0, 0];
   for (const { letter, at } of commands) {
     const [a = 0, b = 0] = at;
-    const [dx, dy] = [letter === "V" ? 0 : a - x, letter === "V" ? a - y : letter === "H" ? 0 : b - y];
+    const dx = letter === "V" ? 0 : a - x;
+    const dy = letter === "V" ? a - y : letter === "H" ? 0 : b - y;
     if (letter === "Z") {
       endRun();
       [x, y] = start;
@@ -58,7 +60,8 @@ export function rounded(text: string): string {
 /** 123 as "12.3", -5 as "-.5". */
 function tenths(n: number): string {
   const text = String(Math.abs(n)).padStart(2, "0");
-  const [whole, part] = [text.slice(0, -1).replace(/^0+/, ""), text.slice(-1)];
+  const whole = text.slice(0, -1).replace(/^0+/, "");
+  const part = text.slice(-1);
   return `${n < 0 ? "-" : ""}${part === "0" ? whole || "0" : `${whole}.${part}`}`;
 }
 

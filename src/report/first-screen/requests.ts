@@ -30,10 +30,8 @@ export function requests({ result }: View): Markup | null {
   if (steps.length === 0) return null;
   const rows = steps.map((step) => {
     const offered = sumAt(result, "totals", step, "offered");
-    const [degraded, lost] = [
-      sumAt(result, "totals", step, "answered", "degraded"),
-      unansweredRequests(result, step),
-    ];
+    const degraded = sumAt(result, "totals", step, "answered", "degraded");
+    const lost = unansweredRequests(result, step);
     return [
       capitaliseSentence(requestNoun(result, step)),
       [countIn(result, offered)],

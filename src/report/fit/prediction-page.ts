@@ -11,7 +11,11 @@ export function renderPrediction(found: Prediction): string {
   const test = escapeControlsIn(found);
   const { name, description, about, answer, figures, changes } = test;
   return staticPage({
-    ...{ kind: "test of the model", name, description, about, answer },
+    kind: "test of the model",
+    name,
+    description,
+    about,
+    answer,
     sections: [
       { id: "waits", title: `Predicted and measured latency: ${test.figure}`, body: waitsPicture(test) },
       {

@@ -13,7 +13,9 @@ const FRAMES = [
 /** The share of the width for the quiet time, and the gap between it and the peak [px]. */
 const QUIET = 0.38;
 const GAP = 18;
-const [TOP, LOADS, CLOCK] = [6, 80, 22];
+const TOP = 6;
+const LOADS = 80;
+const CLOCK = 22;
 /** Space for the labels above all lines, as a share of the highest value. */
 const HEAD = 1.25;
 const PREDICTED_PX = 8;
@@ -34,7 +36,8 @@ function drawPicture(
   const most =
     HEAD * Math.max(...steps.flatMap(({ measured = 0, predicted }) => [measured, predicted?.[1] ?? 0]));
   const load = Math.max(...steps.map((step) => step.load));
-  const [bottom, ground] = [TOP + high, TOP + high + LOADS];
+  const bottom = TOP + high;
+  const ground = TOP + high + LOADS;
   const y = (ms: number) => px(bottom - (ms / most) * high);
   const middle = QUIET * width;
   const places = [
@@ -48,12 +51,14 @@ function drawPicture(
   const timeText = (ms: number) => (isOneDay ? clock(ms).slice(day) : clock(ms).slice(0, -3));
   const drawnParts = parts.map((part, i) => {
     const { from, to } = places[i] as (typeof places)[number];
-    const [begin, end] = [part[0]?.fromMs ?? 0, part.at(-1)?.toMs ?? 1];
+    const begin = part[0]?.fromMs ?? 0;
+    const end = part.at(-1)?.toMs ?? 1;
     const x = (ms: number) =>
       px(from + ((Math.min(Math.max(ms, begin), end) - begin) / (end - begin)) * (to - from));
     const ground = (span: (Span & { load: number }) | undefined, colour: string, text: string): string => {
       if (span === undefined || span.toMs <= begin || span.fromMs >= end) return "";
-      const [left, right] = [x(span.fromMs), x(span.toMs)];
+      const left = x(span.fromMs);
+      const right = x(span.toMs);
       return `<rect x="${left}" y="${TOP}" width="${px(right - left)}" height="${high + LOADS}" ${colour}/><text x="${px((left + right) / 2)}" y="${TOP + 18}" text-anchor="middle" font-weight="700" fill="var(--ink)">${text}</text><text x="${px((left + right) / 2)}" y="${TOP + 36}" text-anchor="middle" fill="var(--ink)">${rateText(span.load)}</text>`;
     };
     const under = `${ground(learned, 'fill="var(--box)"', words.learned)}${ground(rush, 'fill="var(--late)" fill-opacity="0.14"', words.rush)}`;
@@ -91,7 +96,8 @@ const predictedPath = (part: readonly Wait[], x: Place, y: Place): string =>
   part
     .map(({ fromMs, toMs, predicted }) => {
       if (predicted === undefined) return "";
-      const [low, high] = [y(predicted[0]), y(predicted[1])];
+      const low = y(predicted[0]);
+      const high = y(predicted[1]);
       const extra = Math.max(0, PREDICTED_PX - (low - high));
       return `<rect x="${x(fromMs)}" y="${px(high - extra / 2)}" width="${px(x(toMs) - x(fromMs) + 0.3)}" height="${px(low - high + extra)}" fill="var(--l4)"/>`;
     })

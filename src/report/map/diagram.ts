@@ -168,10 +168,8 @@ function campusOf(campus: MapPart, tiles: readonly MapNode[], parts: readonly Ma
   const inside = tiles.filter(({ part }) => part.campus === campus.name);
   const names = parts.filter((part) => !isInCells(part) && part.campuses?.includes(campus.name)).map(titleOf);
   const listed = names.length > NAMES_MAX ? `${names.length} components` : names.join(", ");
-  const [sets, drawn] = [
-    campus.members?.length ?? 0,
-    inside.filter(({ part }) => part.kind === "set").length,
-  ];
+  const sets = campus.members?.length ?? 0;
+  const drawn = inside.filter(({ part }) => part.kind === "set").length;
   const details = [listed === "" ? [] : `runs ${listed}`, drawn < sets ? `${drawn} of ${sets} sets` : []];
   return { ...nodeOf(campus, "frame"), inside, detail: details.flat().join("; ") };
 }

@@ -27,7 +27,8 @@ const rectOf = (name: string, { x, y, width, height }: Box, rx: number): SvgElem
 function courseOf(points: readonly Point[]): string {
   const isDown = points.at(-1)?.x === points.at(-2)?.x;
   const pieces = pairs(points).map(([a, b]) => {
-    const [x, y] = [(a.x + b.x) / 2, (a.y + b.y) / 2];
+    const x = (a.x + b.x) / 2;
+    const y = (a.y + b.y) / 2;
     if (a.x === b.x || a.y === b.y) return path`L${b.x},${b.y}`;
     return isDown
       ? path`C${a.x},${y} ${b.x},${y} ${b.x},${b.y}`
@@ -43,7 +44,8 @@ function strokesOf(item: MapItem, points: readonly Point[]): SvgElement[] {
   const [before, tip] = points.slice(-2);
   if (before === undefined || tip === undefined) return [];
   if ("part" in item) return [pathOf("arrow", courseOf(points))];
-  const [x, y] = [HEAD * Math.sign(tip.x - before.x), HEAD * Math.sign(tip.y - before.y)];
+  const x = HEAD * Math.sign(tip.x - before.x);
+  const y = HEAD * Math.sign(tip.y - before.y);
   return [
     pathOf("arrow", courseOf([...points.slice(0, -1), { x: tip.x - x / 2, y: tip.y - y / 2 }])),
     pathOf("head", path`M${tip.x},${tip.y}l${0.6 * y - x},${0.6 * x - y}l${-1.2 * y},${-1.2 * x}Z`),
@@ -81,7 +83,8 @@ function boxDrawer(
   const labels = new Map(looks.map((look) => [look, labelOf(item, look, box.width)]));
   const badgesOf = ({ runs }: Label) => runs.filter(({ number }) => number !== undefined);
   const most = (count: (label: Label) => number) => range(Math.max(...[...labels.values()].map(count)));
-  const [texts, badges] = [most(({ runs }) => runs.length), most((label) => badgesOf(label).length)];
+  const texts = most(({ runs }) => runs.length);
+  const badges = most((label) => badgesOf(label).length);
   const icon = iconOf(item);
   const symbol = icon
     ? [pathOf("icon", icon, { transform: path`translate(${box.x + INSET},${box.y + 5.5})` })]

@@ -37,7 +37,8 @@ const TROUBLES = ["degraded", "late", "lost", "fault"];
 
 /** @param wanted the id of a part that is drawn in any case */
 export function excerptOf(system: SystemParts, moments: readonly Moment[], wanted?: string): Excerpt {
-  const [parts, links] = [[...system.parts.values()], [...system.links.values()]];
+  const parts = [...system.parts.values()];
+  const links = [...system.links.values()];
   const callers = parts.filter(
     ({ id, kind, settings }) => kind !== "replica" && (settings !== undefined || id === BUILT_IN_DATABASE),
   );

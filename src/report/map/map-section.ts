@@ -22,7 +22,8 @@ const WINDOWS_MAX = 300;
 function drawn(result: Result, moments: readonly Moment[], step: number) {
   const excerpt = excerptOf(systemOfResult(result), moments);
   const scenes = scenesOf(excerpt.system, moments);
-  const [wide, phone] = [drawingOf(scenes, ROOM.wide), drawingOf(scenes, ROOM.phone)];
+  const wide = drawingOf(scenes, ROOM.wide);
+  const phone = drawingOf(scenes, ROOM.phone);
   const markup = html`<div class="maps">${drawingMarkup(wide, step, "wide")}${drawingMarkup(phone, step, "phone")}${othersList(excerpt)}</div>`;
   return { markup, drawings: [wide, phone] };
 }
@@ -49,7 +50,8 @@ function stillStep(figures: MapFigures, steps: readonly Moment[]): Moment {
   const mask = figures.conditions.find(
     ({ kind, toMs, fromMs }) => kind === "mask" && toMs - fromMs >= 2 * figures.windowMs,
   );
-  const [lossy, busiest] = [figures.worstWindow(), figures.busiestWindow()];
+  const lossy = figures.worstWindow();
+  const busiest = figures.busiestWindow();
   const isCalm = lossy === undefined && !figures.result.timeline.some(({ kind }) => kind === "fault");
   const chosen = isCalm ? busiest : mask ? figures.windowAt(mask.fromMs) + 1 : lossy;
   const window = figures.span(chosen ?? busiest);

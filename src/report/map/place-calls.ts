@@ -71,7 +71,9 @@ export function placeCalls(order: CallOrder, arrows: readonly MapArrow[], option
   const ofArrows = [...courses].map(([item, slots]) => {
     const isUpwards = slots[0] !== boxes.get(item.from);
     const points = pairs(slots).flatMap(([upper, lower], i) => {
-      const [from, to, isLast] = [xOf(upper, lower), xOf(lower, upper), i === slots.length - 2];
+      const from = xOf(upper, lower);
+      const to = xOf(lower, upper);
+      const isLast = i === slots.length - 2;
       return [
         ...(i === 0 ? [point(from, upper.y + upper.height)] : []),
         point(from, (bottoms[upper.row] ?? 0) + (i === 0 && isUpwards ? HEAD : 0)),
@@ -138,7 +140,8 @@ function slotsOf(
   // Caches come first, then the labels that tell of trouble, which are the tallest. Labels without room are left out.
   const labels = arrows.map((arrow) => ({ arrow, size: measure(arrow, LABEL_WIDTH_MAX) }));
   for (const { arrow, size } of sort(labels, ({ size }) => -size.height)) {
-    const [slot, needed] = [courses.get(arrow)?.at(-2) as Slot, turned(size, options)];
+    const slot = courses.get(arrow)?.at(-2) as Slot;
+    const needed = turned(size, options);
     const hasRoom = breadthOf(rows[slot.row] ?? []) + needed.width <= room;
     if (size.height > 0 && (hasRoom || arrow.shape === "cache")) Object.assign(slot, needed);
   }

@@ -125,7 +125,8 @@ function builtInParts(result: SimulatedPlaces): MapPart[] {
 const callsOfAccess = (result: SimulatedPlaces, regions: readonly string[]): MapLink[] =>
   Object.values(scenarioValue(result, "chain", "calls") ?? {}).flatMap((call) =>
     regions.map((region): MapLink => {
-      const [from, to] = [`access/${region}`, `services/${String(call).split("/")[0]}`];
+      const from = `access/${region}`;
+      const to = `services/${String(call).split("/")[0]}`;
       return { id: `${from} > ${to}`, from, to, kind: "place" };
     }),
   );

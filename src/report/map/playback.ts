@@ -47,7 +47,8 @@ export function changesOf(
   drawings: readonly MapDrawing[],
   steps: number,
 ): Pick<Playback, "values" | "tracks" | "changes"> {
-  const [values, tracks] = [new Map<string, number>(), new Map<string, number>()];
+  const values = new Map<string, number>();
+  const tracks = new Map<string, number>();
   const indexIn = (known: Map<string, number>, text: string): number => {
     if (!known.has(text)) known.set(text, known.size);
     return known.get(text) ?? 0;

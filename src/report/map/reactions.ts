@@ -75,7 +75,9 @@ function pathOf(result: Result, { part, to }: EventWithFacts): Pick<Condition, "
 const failoversOfSets = (result: Result): Condition[] =>
   (result.failovers ?? []).flatMap(({ set, to, atMs, servesAfterMs }, _, failovers): Condition[] => {
     if (isUnusedSet(result, set)) return [];
-    const [id, servesMs, replica] = [`sets/${set}`, atMs + servesAfterMs, to.split("/")[1]];
+    const id = `sets/${set}`;
+    const servesMs = atMs + servesAfterMs;
+    const replica = to.split("/")[1];
     const toMs = failovers.find((next) => next.set === set && next.atMs > atMs)?.atMs ?? Infinity;
     return [
       { id, kind: "failover", text: "failover", fromMs: atMs, toMs: servesMs },

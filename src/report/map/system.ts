@@ -62,7 +62,8 @@ export function systemOfScenario(given: unknown): SystemParts {
     link(from, to, "call", memberOf(calls, name));
   };
   const publish = (from: string, queue: unknown): void => {
-    const [id, name] = [`queues/${queue}`, String(queue)];
+    const id = `queues/${queue}`;
+    const name = String(queue);
     // Each scenario has queues by default. Only those that get messages are parts of the system.
     if (!parts.has(id)) parts.set(id, { id, kind: "queue", name, settings: memberOf(queues, name) });
     link(from, id, "publish");
@@ -83,7 +84,8 @@ export function systemOfScenario(given: unknown): SystemParts {
   };
   for (const [name, { does }] of entriesOf(scenario, "requests")) follow(`requests/${name}`, does, {});
   for (const [name, service] of entriesOf(scenario, "services")) {
-    const [from, calls] = [`services/${name}`, memberOf(service, "calls")];
+    const from = `services/${name}`;
+    const calls = memberOf(service, "calls");
     // A service has a list of work, or a list for each kind of call.
     follow(from, isJsonRecord(service.does) ? Object.values(service.does) : service.does, calls);
     for (const [, { whenFailed }] of entriesOf(service, "calls")) follow(from, whenFailed, calls);

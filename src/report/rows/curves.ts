@@ -40,7 +40,8 @@ export const topOf = (curves: readonly Curve[], axis: Span): number =>
     axis,
   )?.value ?? 0;
 
-const [BEFORE, SEEDS] = ["var(--ink)", "var(--muted)"];
+const BEFORE = "var(--ink)";
+const SEEDS = "var(--muted)";
 
 /**
  * Lines for the same quantity in other runs: the run before a change, and the worst of several seeds.

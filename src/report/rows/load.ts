@@ -24,7 +24,9 @@ import { type Curve, type Key, type Look, type Outage, type Panel, type Row, sha
 
 /** The shades are closer together where waiting begins. */
 const STEPS = [0, 0.2, 0.4, 0.6, 0.7, 0.8];
-const [SATURATED, LATE, LOST] = ["var(--l7)", "var(--late)", "var(--lost)"];
+const SATURATED = "var(--l7)";
+const LATE = "var(--late)";
+const LOST = "var(--lost)";
 const BUSY: Look = {
   mark: "cells",
   shades: [...STEPS.map((from, i) => [from, `var(--l${i})`] as const), [FULL, SATURATED]],
@@ -168,7 +170,8 @@ const regionOfCluster = (result: Result, cluster: string): string =>
 function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetailed: boolean) {
   const curveOf = (name: string, some: readonly PartLoad[]): Curve => ({
     ...inPartWindows(result, highestOfAll(some.map(({ full }) => full))),
-    ...{ name, unit: "share" },
+    name,
+    unit: "share",
   });
   const busy = { ...curveOf("busy", loads), look: BUSY };
   const resources = groups(loads, resourceOf);

@@ -40,7 +40,9 @@ function reads(view: View, axis: Span): RowGroup {
     ...recorded.map(
       ({ metric, name, colour }): Curve => ({
         ...(readsOf(result, metric) as WindowValues),
-        ...{ name, unit: "count", look: area(colour) },
+        name,
+        unit: "count",
+        look: area(colour),
       }),
     ),
     ...otherRuns(view, { name: "stale", unit: "count" }, (run) => readsOf(run, "staleReads")),

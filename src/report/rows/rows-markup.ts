@@ -127,7 +127,8 @@ function labelsOf(row: Row, axis: Span): Markup {
 /** A frame with the number of the fault. Its text needs room, and must not cover cells that show trouble. */
 function outageSvg({ curves }: Row, outage: Outage, axis: Span): Markup {
   const { text, number } = outage;
-  const [left, right] = [shareOf(axis, outage.fromMs), shareOf(axis, outage.toMs)];
+  const left = shareOf(axis, outage.fromMs);
+  const right = shareOf(axis, outage.toMs);
   const x = percent(left);
   const indentPx = SPACE_PX + (number === undefined ? 0 : CELL_PX / 2);
   const coversTrouble = curves.some(
@@ -149,8 +150,10 @@ function peakLabel(row: Row, axis: Span): Markup | null {
   const { peak, max } = row;
   if (peak === undefined || max === undefined) return null;
   const text = `${peak.prefix ?? ""} ${valueText(peak)}`.trim();
-  const [left, right] = [shareOf(axis, peak.fromMs), shareOf(axis, peak.toMs)];
-  const [middle, half] = [(left + right) / 2, textWidth(text, TEXT_PX, true) / 2 / WIDTHS.small];
+  const left = shareOf(axis, peak.fromMs);
+  const right = shareOf(axis, peak.toMs);
+  const middle = (left + right) / 2;
+  const half = textWidth(text, TEXT_PX, true) / 2 / WIDTHS.small;
   const [x, anchor] =
     middle < half ? [left, "start"] : middle > 1 - half ? [right, "end"] : [middle, "middle"];
   const y = Math.round(scaleOf(row).bottom - (CURVE_PX * peak.value) / max) - 4;

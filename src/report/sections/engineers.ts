@@ -49,7 +49,8 @@ ${before && html`<p class="muted">Filled areas and numbers show B, <bdi>${compar
 /** "with 6 call retries, compared to 2 call retries", or by the other scenario's name. */
 function comparedWith(after: View, before: View): string {
   const changes = after.comparison?.changes ?? scenarioChanges(before.result.scenario, after.result.scenario);
-  const [a, b] = [calledBy(changes, "before"), calledBy(changes, "after")];
+  const a = calledBy(changes, "before");
+  const b = calledBy(changes, "after");
   return a === null || b === null
     ? `compared with ${shorten(before.result.scenario.name, NAME_MAX)}`
     : `${b}, compared with ${a.replace(/^with /, "")}`;

@@ -27,7 +27,8 @@ const meetsOrders = (incident?: Incident): boolean => incident?.blast?.share != 
 
 /** The faults, and all events in order. */
 export function faults(view: View): Markup | null {
-  const [table, timeline] = [faultTable(view.result), folded("Timeline", moments(view))];
+  const table = faultTable(view.result);
+  const timeline = folded("Timeline", moments(view));
   return (table ?? timeline) && html`${table ?? html`<p>This run has no faults.</p>`}${timeline}`;
 }
 

@@ -27,7 +27,8 @@ const WORSE = { good: 0, warn: 1, bad: 2 } as const;
 export function judge(view: View): Sentence {
   const all = [view, ...view.seeds].map(({ result }) => ({ ...judgementOf(result), result }));
   const worst = all.reduce((a, b) => {
-    const [one, other] = [WORSE[a.tone], WORSE[b.tone]];
+    const one = WORSE[a.tone];
+    const other = WORSE[b.tone];
     if (one !== other) return other > one ? b : a;
     return answeredAtWorst(b.result) < answeredAtWorst(a.result) ? b : a;
   });

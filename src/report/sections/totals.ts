@@ -27,10 +27,8 @@ export function money(view: View): Markup | null {
   if (packets === 0 && violations.length === 0) return html`<p>No packet was created in this run.</p>`;
   const figure = (name: string, text: (value: number) => string) =>
     withText(sumAt(result, "money", name), text);
-  const [amount, count] = [
-    (name: string) => figure(name, moneyText),
-    (name: string) => countIn(result, sumAt(result, "money", name), countText),
-  ];
+  const amount = (name: string) => figure(name, moneyText);
+  const count = (name: string) => countIn(result, sumAt(result, "money", name), countText);
   const refunded = result.money.refundedFen > 0 ? msg` + ${amount("refundedFen")} refunded` : "";
   const ledger = msg`${amount("createdFen")} put in = ${amount("openedFen")} opened${refunded} + ${amount("remainingFen")} still in packets.`;
   const payments = msg`${count("credits")} payments reached wallets: ${count("lateCredits")} later than ${figure("allowedLagMs", durationText)}, ${count("repaired")} through reconciliation. Missing at the end: ${count("missingCredits")}.`;

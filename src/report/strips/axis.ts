@@ -58,7 +58,8 @@ function badgesOf({ axis, faults }: RunStrips, widthPx: number) {
 function barsOf({ axis, faults }: RunStrips) {
   const ends: number[] = [];
   return faults.map(({ atMs, untilMs }) => {
-    const [left, right] = [shareOf(axis, atMs), shareOf(axis, untilMs ?? axis.toMs)];
+    const left = shareOf(axis, atMs);
+    const right = shareOf(axis, untilMs ?? axis.toMs);
     const row = range(BAR_ROWS_MAX).find((one) => (ends[one] ?? -1) < left) ?? BAR_ROWS_MAX - 1;
     ends[row] = Math.max(right, ends[row] ?? 0);
     return { left, right, row, isOpenEnded: untilMs === null };
@@ -68,7 +69,8 @@ function barsOf({ axis, faults }: RunStrips) {
 /** The time axis with the numbered faults, for charts of at least this width. */
 export function axisSvg(run: RunStrips, clock: Clock, widthPx: number): Markup {
   const { axis } = run;
-  const [badges, bars] = [badgesOf(run, widthPx), barsOf(run)];
+  const badges = badgesOf(run, widthPx);
+  const bars = barsOf(run);
   const barsTop =
     badges.length === 0 ? 0 : Math.max(BADGE_PX, ...badges.map(({ lines }) => NAME_PX * lines.length)) + 4;
   const height = barsTop + BAR_PX * Math.max(0, ...bars.map(({ row }) => row + 1)) + TIMES_PX;
@@ -86,7 +88,8 @@ export function axisSvg(run: RunStrips, clock: Clock, widthPx: number): Markup {
   const hasSeconds =
     new Set(ticks.map((ms) => clock.time(ms).length)).size > 1 && ticks.every((ms) => ms % 1000 === 0);
   const times = ticks.map((ms) => {
-    const [at, text] = [shareOf(axis, ms), hasSeconds ? clock.second(ms) : clock.time(ms)];
+    const at = shareOf(axis, ms);
+    const text = hasSeconds ? clock.second(ms) : clock.time(ms);
     // A time that is moved inwards would stand above the wrong moment.
     const fits = widthPx * Math.min(at, 1 - at) >= textWidth(text, TEXT_PX) / 2;
     return html`<rect x="${percent(at)}" y="${height - 5}" width="1" height="5"/>${fits && html`<text class="tick" x="${percent(at)}" y="${height - 8}">${text}</text>`}`;

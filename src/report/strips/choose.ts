@@ -37,8 +37,15 @@ const FAULTS_MAX = 4;
 
 /** The strips that show the figures of budgets. Late messages are in the strip of the lag, too. */
 const KIND_BY_FIGURE: Readonly<Record<string, Strip["kind"]>> = {
-  ...{ timeToMask: "masking", rto: "failover", rpo: "failover", lostWrites: "failover" },
-  ...{ lag: "lag", staleReads: "lag", staleAge: "lag", latency: "latency", meanLatency: "latency" },
+  timeToMask: "masking",
+  rto: "failover",
+  rpo: "failover",
+  lostWrites: "failover",
+  lag: "lag",
+  staleReads: "lag",
+  staleAge: "lag",
+  latency: "latency",
+  meanLatency: "latency",
 };
 
 /** A run on one time axis. */

@@ -86,8 +86,10 @@ export class LaneLabels {
 
   /** The sides of all boxes of a width that are near a period, the preferred place first. */
   private sidesNear({ fromMs, toMs, prefers }: Omit<Label, "texts">, width: number) {
-    const [from, to] = [shareOf(this.axis, fromMs), shareOf(this.axis, toMs)];
-    const [step, reach] = [STEP_PX / this.widthPx, REACH_PX / this.widthPx];
+    const from = shareOf(this.axis, fromMs);
+    const to = shareOf(this.axis, toMs);
+    const step = STEP_PX / this.widthPx;
+    const reach = REACH_PX / this.widthPx;
     const wanted = { start: from, middle: (from + to - width) / 2, end: to - width }[prefers ?? "middle"];
     const best = Math.max(0, Math.min(1 - width, wanted));
     const lefts = [
@@ -170,7 +172,8 @@ export class LaneLabels {
       pieces,
       ({ left, right }) => Math.min(right, sides.right) - Math.max(left, sides.left),
     );
-    const [top, bottom] = [max(pieces, (area) => area.top) ?? 0, min(pieces, (area) => area.bottom) ?? 0];
+    const top = max(pieces, (area) => area.top) ?? 0;
+    const bottom = min(pieces, (area) => area.bottom) ?? 0;
     if (covered < sides.right - sides.left - EPSILON || bottom - top < heightPx) return undefined;
     return { ...sides, top: (top + bottom - LINE_PX) / 2, bottom: (top + bottom + LINE_PX) / 2 };
   }

@@ -47,7 +47,8 @@ function differingFigures(
 ) {
   return figures
     .flatMap((figure, f) => {
-      const [a, b] = [points[one]?.figures[f]?.estimate, points[other]?.figures[f]?.estimate];
+      const a = points[one]?.figures[f]?.estimate;
+      const b = points[other]?.figures[f]?.estimate;
       return a === undefined || b === undefined || a === b ? [] : [{ ...figure, f, a, b }];
     })
     .sort(byNotice);
@@ -86,7 +87,8 @@ function isSure(result: SweepResult, [best, ...others]: readonly RankedPoint[]):
 export function bestOfSweep(result: SweepResult): Answer {
   const { plan, figures } = result;
   const all = rankedPoints(result);
-  const [best, worst] = [all[0], all.at(-1)];
+  const best = all[0];
+  const worst = all.at(-1);
   if (best === undefined || worst === undefined)
     return { tone: "warn", headline: "No point has data.", details: [] };
   const values = (at: number): string =>

@@ -104,7 +104,8 @@ function limitsOf(all: readonly (readonly SweepLimit[])[], { id, budgeted }: Swe
 /** @param all the number of all points, including points without this figure */
 function leadOf(placed: readonly PointEstimate[], all: number, { unit }: SweepFigure): string {
   const sorted = [...placed].sort((a, b) => a.estimate - b.estimate);
-  const [least, most] = [sorted[0], sorted.at(-1)];
+  const least = sorted[0];
+  const most = sorted.at(-1);
   if (least === undefined || most === undefined) return "";
   if (least.estimate === most.estimate) {
     const where =

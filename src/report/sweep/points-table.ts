@@ -17,7 +17,8 @@ export function pointsTable(result: SweepResult, shown: readonly number[]): Repo
       ...(plan.points[i]?.values ?? []).map((value) => clip(value, VALUE_MAX)),
       `${runs.filter(({ status }) => status === "done").length}/${runs.length}${i === best ? ", best" : ""}`,
       ...shown.map((at) => {
-        const [figure, unit] = [of[at], figures[at]?.unit];
+        const figure = of[at];
+        const unit = figures[at]?.unit;
         return figure == null || unit === undefined ? "no data" : figureText(figure.estimate, unit);
       }),
     ]),

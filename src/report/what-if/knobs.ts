@@ -58,7 +58,9 @@ export function switchKnobs({ result, clock }: View, fromMs: number, toMs: numbe
     name: `Turn on the switch “${name ?? (typeof to === "string" ? `${set} ${to}` : set)}” at`,
     value: end,
     unit: "s",
-    ...{ min: fromMs / 1000, max: end, step: 1 },
+    min: fromMs / 1000,
+    max: end,
+    step: 1,
     clock: clock.startOfDayMs / 1000,
   }));
 }

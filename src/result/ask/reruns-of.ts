@@ -33,20 +33,22 @@ export function rerunsOf({ tries }: Pick<AskResult, "tries">, result: Result): R
       const isMore = set.some((change) => !/^faults\..+\.off=true$/.test(change));
       const [first = people, ...rest] = bySeed.map(relevant);
       const others = rest.map((counts, i) => {
-        const [seed, unchanged] = [
-          seeds[i + 1],
-          own?.k === k && set.length > 0 ? own.bySeed?.[i + 1] : undefined,
-        ];
+        const seed = seeds[i + 1];
+        const unchanged = own?.k === k && set.length > 0 ? own.bySeed?.[i + 1] : undefined;
         return seed === undefined || unchanged === undefined
           ? counts
           : { ...counts, seed, unchanged: relevant(unchanged) };
       });
       return {
-        ...{ set, without, k, ...first },
+        set,
+        without,
+        k,
+        ...first,
         ...(isMore
           ? { what: leftOut && enlarged ? suspectsText({ leftOut, enlarged }) : olderRerunText(what) }
           : {}),
-        ...{ missed: goalsIn("missed"), onEdge: goalsIn("edge", "unseen") },
+        missed: goalsIn("missed"),
+        onEdge: goalsIn("edge", "unseen"),
         ...(leftOut && enlarged && { leftOut, enlarged }),
         ...(evidence && { evidence }),
         ...(closeGoals && { closeGoals }),

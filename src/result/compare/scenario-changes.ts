@@ -64,13 +64,12 @@ export interface ResolvedScenario {
 
 /** All values of the resolved scenarios that differ, in the order of the later scenario. */
 export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenario): ScenarioChange[] {
-  const [saidA, saidB] = [valuesByPath(before), valuesByPath(after)];
+  const saidA = valuesByPath(before);
+  const saidB = valuesByPath(after);
   // Equal texts may hide a small difference, which the members show.
   const isWhole = (path: string) => saidA.get(path) !== saidB.get(path);
-  const [a, b] = [
-    leaves(withWrittenServices(before.resolved), isWhole),
-    leaves(withWrittenServices(after.resolved), isWhole),
-  ];
+  const a = leaves(withWrittenServices(before.resolved), isWhole);
+  const b = leaves(withWrittenServices(after.resolved), isWhole);
   const paths = [...b.keys(), ...[...a.keys()].filter((path) => !b.has(path))];
   // An empty list is not a difference of its own, because the members of the other side are listed.
   const isNothing = (path: string) => {

@@ -192,7 +192,8 @@ function firstWindow(a: Result, b: Result): FirstDifference | undefined {
   }
   // All events are compared: if two differ only in their ends, the later one may have ended sooner.
   for (let at = 0; at < Math.max(a.timeline.length, b.timeline.length); at++) {
-    const [inA, inB] = [a.timeline[at], b.timeline[at]];
+    const inA = a.timeline[at];
+    const inB = b.timeline[at];
     if (JSON.stringify(inA) === JSON.stringify(inB)) continue;
     const atMs = divergeAtMs(inA, inB);
     const event = {
@@ -260,7 +261,8 @@ function memberPairs<T>(
   a: Readonly<Record<string, T>> | undefined,
   b: Readonly<Record<string, T>> | undefined,
 ): [name: string, a: T | undefined, b: T | undefined][] {
-  const [inA, inB] = [new Map(Object.entries(a ?? {})), new Map(Object.entries(b ?? {}))];
+  const inA = new Map(Object.entries(a ?? {}));
+  const inB = new Map(Object.entries(b ?? {}));
   return [...new Set([...inA.keys(), ...inB.keys()])].map((name) => [name, inA.get(name), inB.get(name)]);
 }
 

@@ -35,7 +35,8 @@ const words = new Uint32Array(64);
 function addBlock(hash: Uint32Array, block: DataView, at: number): void {
   for (let i = 0; i < 16; i++) words[i] = block.getUint32(at + 4 * i);
   for (let i = 16; i < 64; i++) {
-    const [near, far] = [word(i - 2), word(i - 15)];
+    const near = word(i - 2);
+    const far = word(i - 15);
     const mixed = rotateRight(near, 17) ^ rotateRight(near, 19) ^ (near >>> 10);
     words[i] =
       word(i - 16) + word(i - 7) + mixed + (rotateRight(far, 7) ^ rotateRight(far, 18) ^ (far >>> 3));

@@ -92,7 +92,8 @@ export function labAnswer({ exact, sources, complete, unsettled = [] }: LabResul
 
 /** The response time of a source's requests. It covers only answered requests. */
 function tookText({ id, figures: of }: LabResult["sources"][number]): string[] {
-  const [mean, slow] = [of["response.mean"], of["response.p99"]];
+  const mean = of["response.mean"];
+  const slow = of["response.p99"];
   if (mean == null || slow == null) return [];
   const name = clip(id, NAME_MAX);
   const errors = Object.entries(ERRORS)

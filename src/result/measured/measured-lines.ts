@@ -63,7 +63,8 @@ export function differenceText({ difference, rows }: MeasuredFigure): string {
 function farthestText({ rows, farthest, unit }: MeasuredFigure, start: string): string {
   const row = rows[farthest];
   if (row === undefined || row.measured === row.simulated) return "-";
-  const [measured, simulated] = [valueText(row.measured, unit), valueText(row.simulated, unit)];
+  const measured = valueText(row.measured, unit);
+  const simulated = valueText(row.simulated, unit);
   return `${timeOfDay(start, row.fromMs)}: ${measured}, simulated ${simulated}`;
 }
 

@@ -16,7 +16,8 @@ export function mergedQuantile(windows: readonly KnownQuantiles[], quantile: num
   const counted = windows.filter(({ answers }) => answers > 0);
   const own = counted.flatMap(({ known }) => known.find(([at]) => at === quantile)?.[1] ?? []);
   if (own.length < counted.length || own.length === 0) return null;
-  let [low, high] = [Math.min(...own), Math.max(...own)];
+  let low = Math.min(...own);
+  let high = Math.max(...own);
   const answers = counted.reduce((sum, window) => sum + window.answers, 0);
   const above = (ms: number) =>
     counted.reduce((sum, window) => sum + window.answers * shareAbove(window.known, ms), 0) / answers;

@@ -147,7 +147,8 @@ export function whyNoFigure(result: Result, name: string): string {
 function figureLike(result: Result, name: string): string | undefined {
   const isOf = / of /i.test(name);
   const called = (whose: string, what: string) => (isOf ? `${what} of ${whose}` : `${whose} ${what}`);
-  const [counts, latencies] = [Object.keys(COUNTS), Object.keys(LATENCIES)];
+  const counts = Object.keys(COUNTS);
+  const latencies = Object.keys(LATENCIES);
   const ofRequests = [...counts, ...latencies, ...latencies.map((latency) => `service ${latency}`)];
   const loaded = Object.entries(result.series.parts).flatMap(([family, parts]) => {
     const busy = Object.keys(parts).filter((part) => parts[part]?.utilisation !== undefined);
@@ -275,7 +276,8 @@ function latencyFigure(
     stretchMs: { ...ANY, min: windows.windowMs },
     over(fromMs, toMs) {
       const touched: KnownQuantiles[] = [];
-      let [answers, totalMs] = [0, 0];
+      let answers = 0;
+      let totalMs = 0;
       eachWindow(windows, fromMs, toMs, (w, part) => {
         const own = part * (answered?.[w] ?? 1);
         answers += own;
@@ -367,7 +369,8 @@ function levelFigure(
     ...described,
     stretchMs: unit === "count" ? { min: windowMs, max: windowMs } : ANY,
     over(fromMs, toMs) {
-      let [sum, parts] = [0, 0];
+      let sum = 0;
+      let parts = 0;
       eachWindow(windows, fromMs, toMs, (w, part) => {
         const value = values[w] ?? null;
         if (value !== null) [sum, parts] = [sum + part * value, parts + part];

@@ -79,7 +79,8 @@ export function headroomByPart(
         : mean;
     if (found === undefined || found.full.value <= 0) return [];
     const { fromMs, partWindowMs } = result.series;
-    let [lost, lostIn] = [0, 0];
+    let lost = 0;
+    let lostIn = 0;
     load.lost.forEach((share, window) => {
       // After the traffic, a single request may be all that a window has.
       const isTail = fromMs + window * partWindowMs >= result.clock.toMs && lost > LOST_MIN;
@@ -230,7 +231,8 @@ function fullestQueue(result: Result, load: PartLoad, stretches: readonly Span[]
   const sumOf = (name = "") => sumAt(result, "series", "parts", kind.family, part, name, span);
   const busy = dividedBy(sumOf(metric), constant(span[1] - span[0]));
   // After a fault, consumers also work off its backlog.
-  const [came, done] = [sumOf(kind.mayLag?.came), sumOf(kind.mayLag?.done[0])];
+  const came = sumOf(kind.mayLag?.came);
+  const done = sumOf(kind.mayLag?.done[0]);
   const mean = span[0] > 0 && done.value > 0 ? times(busy, dividedBy(came, done)) : busy;
   return mean.value > backlog.full.value && (mean.value < FULL || isGrowing(result, { load }))
     ? { span, full: mean }

@@ -72,7 +72,9 @@ type SizeDetails = Pick<Size, "alone" | "blamed" | "price" | "except" | "shared"
 
 /** A setting with whole units, under one key or several that grow together. */
 const counted = (keys: string | Size["keys"], what: string, beside: SizeDetails = {}): Size => ({
-  ...{ keys: typeof keys === "string" ? [keys] : keys, what, isCounted: true },
+  keys: typeof keys === "string" ? [keys] : keys,
+  what,
+  isCounted: true,
   ...beside,
 });
 /** A setting without whole units, which grows by a factor. */

@@ -71,7 +71,8 @@ function withStalls(
   const counts = run.world.edges.flatMap((edge) => edge.counts);
   return withBadSamples(budget, figure, (slice) =>
     sum(stalls, (stall) => {
-      const [fromMs, toMs] = [Math.max(stall.fromMs, slice.fromMs), Math.min(stall.toMs, slice.toMs)];
+      const fromMs = Math.max(stall.fromMs, slice.fromMs);
+      const toMs = Math.min(stall.toMs, slice.toMs);
       return fromMs < toMs
         ? countIn(counts, stepsBehind(budget, run), inStepWindows({ fromMs, toMs })).offered
         : 0;

@@ -79,7 +79,8 @@ function fullest(there: Metrics | undefined, other: Metrics): Metrics {
   const names = new Set([...Object.keys(there), ...Object.keys(other)]);
   return Object.fromEntries(
     Array.from(names, (name) => {
-      const [a, b] = [there[name], other[name]];
+      const a = there[name];
+      const b = other[name];
       const merge = OF_CALLERS.includes(name) ? bothValues : higherValue;
       return [name, a?.map((value, i) => merge(value, b?.[i] ?? null)) ?? b ?? []];
     }),

@@ -89,7 +89,8 @@ const waitedMs = (blocked: readonly Blocked[], span: Span): number =>
 function sendingRate(step: number, run: ObservedRun): number {
   const { edges, params } = run.world;
   const { traffic } = params.scenario;
-  const [counts, span] = [edges.flatMap((edge) => edge.counts), inStepWindows(params)];
+  const counts = edges.flatMap((edge) => edge.counts);
+  const span = inStepWindows(params);
   const curves = new Map(curvesOf(traffic));
   const written =
     curves.get(stepName(step, run.world))?.closed?.clients ??

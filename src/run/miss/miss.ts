@@ -50,7 +50,8 @@ function periodsOfCurve(
   run: ObservedRun,
 ): Omit<MissPeriod, "faults">[] {
   const spans = curve === undefined ? [] : spansBeyond(curve);
-  const [first, last] = [spans[0], spans.at(-1)];
+  const first = spans[0];
+  const last = spans.at(-1);
   if (first === undefined || last === undefined) return [{}];
   const times =
     spans.length > PERIODS_MAX

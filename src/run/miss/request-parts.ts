@@ -85,7 +85,8 @@ export function fullPartsIn(
       calledIn(load).every((name) => dependsOn(name).isCalled) &&
       !(isAtEdge && regions?.includes(region ?? "") === false);
     if (!isOnTheWay) return [];
-    const [busy, refused] = [meanIn(windows, load.full), meanIn(windows, load.lost)];
+    const busy = meanIn(windows, load.full);
+    const refused = meanIn(windows, load.lost);
     const saturated = sum(windows, ({ at, weight }) => (wasSaturated(load, at) ? weight : 0));
     // A part that refuses far more than it is busy is not full: a pool, for example, whose database is gone.
     return { load, region, isFull: 2 * saturated >= 1 && 2 * busy >= refused, busy, refused };
@@ -106,8 +107,10 @@ export function fullPartsIn(
     const { load, region } = first;
     const waitsFor = blockingCallees(result, callerOf(load.kind, load.name), span, region).at(-1)?.to;
     return {
-      ...{ family: load.kind.family, metric: load.metric },
-      ...{ parts: full.map((one) => one.load.part), of: alike.length },
+      family: load.kind.family,
+      metric: load.metric,
+      parts: full.map((one) => one.load.part),
+      of: alike.length,
       ...(region !== undefined && { region }),
       busy: mean(full, ({ busy }) => busy) ?? 0,
       refused: mean(full, ({ refused }) => refused) ?? 0,

@@ -21,7 +21,8 @@ export function requestsTogether({ edges, params }: WorldSnapshot): number | und
         for (const column of columns) count += windows.at(column, window);
     return count;
   };
-  const [first, end] = [Math.floor(fromMs / STEP_WINDOW_MS), Math.ceil(toMs / STEP_WINDOW_MS)];
+  const first = Math.floor(fromMs / STEP_WINDOW_MS);
+  const end = Math.ceil(toMs / STEP_WINDOW_MS);
   const offered = countIn(columnsOf(OFFERED), first, end);
   const answered = countIn([...columnsOf(FULL + BEGUN), ...columnsOf(DEGRADED + BEGUN)], first, end);
   const isDense = k * offered > end - first;
@@ -33,7 +34,9 @@ export function requestsTogether({ edges, params }: WorldSnapshot): number | und
     ) ?? 0;
   const apart = 1 + longestMs / STEP_WINDOW_MS;
   const begun = columnsOf(OFFERED);
-  let [squares, group, last] = [0, 0, first];
+  let squares = 0;
+  let group = 0;
+  let last = first;
   for (let window = first; window < end; window++) {
     const count = countIn(begun, window, window + 1);
     if (count === 0) continue;

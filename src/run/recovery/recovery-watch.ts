@@ -141,7 +141,8 @@ export class RecoveryWatch {
     // A system that fails in each of two periods has not recovered in between.
     const periodMs = steadyMs(scenario) / 3;
     const stretches = Math.ceil(periodMs / STRETCH_MS);
-    const [before, now] = [this.isBadAt.slice(-2 * stretches, -stretches), this.isBadAt.slice(-stretches)];
+    const before = this.isBadAt.slice(-2 * stretches, -stretches);
+    const now = this.isBadAt.slice(-stretches);
     const isFailingAgain = before.includes(true) && now.includes(true);
     return lastMs - trouble.overMs >= 3 * periodMs && isFailingAgain && trendOver(periodMs) !== "better";
   }

@@ -242,7 +242,8 @@ function itemsAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
       return first === undefined || first.operation.read === id ? 0 : first.share * rateRps;
     });
     const rows = Math.min(count, hot?.count ?? count);
-    const [leastRps, capacityRps] = [(lockingRps * (hot?.share ?? 1)) / rows, 1000 / meanMs(turn)];
+    const leastRps = (lockingRps * (hot?.share ?? 1)) / rows;
+    const capacityRps = 1000 / meanMs(turn);
     const label = count > 1 ? `a row of ${id}` : id;
     return [{ id, label, leastRps, capacityRps, room: Number.POSITIVE_INFINITY }];
   });

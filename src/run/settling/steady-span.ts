@@ -74,7 +74,8 @@ export function trafficSteadySince({ params }: Pick<WorldSnapshot, "params">, st
     const tolerance = ALIKE * (curve === ownCurve ? lastRps(curve) : allRps);
     let sinceMs = fromMs;
     for (let i = 0; i < curve.segments; i++) {
-      const [startMs, endMs] = [curve.knotMs[i] as number, curve.knotMs[i + 1] as number];
+      const startMs = curve.knotMs[i] as number;
+      const endMs = curve.knotMs[i + 1] as number;
       const isOther = [curve.startRps[i], curve.endRps[i]].some(
         (rate = 0) => Math.abs(rate - lastRps(curve)) > tolerance,
       );

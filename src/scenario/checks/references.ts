@@ -191,7 +191,8 @@ const LAB: Readonly<Record<LabTarget, (lab: LabScenario) => TargetNames>> = {
     ...stops(lab),
   }),
   "source, station, replica group, link or packets": (lab) => {
-    const [sources, others] = [idsOf(lab.sources, ["sources"]), stops(lab)];
+    const sources = idsOf(lab.sources, ["sources"]);
+    const others = stops(lab);
     return {
       what: "id of a component",
       names: [...sources.names, ...others.names],

@@ -150,7 +150,8 @@ function checkScaling(name: string, service: ServiceSpec, { regions }: Scenario)
   if (scaling.by === "threads" && threads === "none")
     return [contradiction([...path, "by"], "a limit for threads, or by: cores", uses("threads"))];
   const hosts = (namedServers({ regions }, service)?.filter((servers) => servers > 0) ?? regions).length;
-  const [min, max] = [totalOf(scaling.min), totalOf(scaling.max)];
+  const min = totalOf(scaling.min);
+  const max = totalOf(scaling.max);
   if (typeof scaling.min === "number" && min < hosts)
     return [contradiction([...path, "min"], `at least ${hosts}: one in each region`, [["regions"]])];
   if (max > SERVERS_MAX) return [contradiction([...path, "max"], `at most ${SERVERS_MAX} servers`)];

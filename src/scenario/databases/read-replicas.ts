@@ -42,7 +42,8 @@ export function useOfReplica(
 ): ReplicaUse {
   const database = scenario.databases?.[name];
   if (database === undefined) return { isAsked: false, source: "replica" };
-  const [instance, instances] = [replica + 1, instancesOf(scenario, database)];
+  const instance = replica + 1;
+  const instances = instancesOf(scenario, database);
   const roles = firstRoles(database).map(
     (role, i) => role && (i === instance ? { ...role, reads: true } : role),
   );

@@ -44,7 +44,8 @@ export function readsAfterWrites(
   firstRequests: readonly string[] = Object.keys(scenario.requests ?? {}),
 ): Reread[] {
   const { requests = {}, services = {} } = scenario;
-  const [kinds, queues] = [kindsOfWork(services), queuesByName(scenario.queues)];
+  const kinds = kindsOfWork(services);
+  const queues = queuesByName(scenario.queues);
   const found: Reread[] = [];
   const outcomes = new Map<string, Writes>();
   const keyOf = (name: string, { hasWritten, queue }: Writes) => `${name} ${hasWritten} ${queue}`;

@@ -14,7 +14,8 @@ const OF_REACTIONS = /^routes\.|\.(health|failover|recovery)(\.|$)/;
  */
 export function liftedDefaultsOf(scenario: Scenario, tree: SourceNode): LiftedDefault[] {
   if (scenario.defaults !== "neutral") return [];
-  const [written, isUsed] = [writtenPaths(scenario, tree), usesOf(scenario)];
+  const written = writtenPaths(scenario, tree);
+  const isUsed = usesOf(scenario);
   const hasFaults = activeFaults(scenario).length > 0;
   const texts = new Map(parametersOf(scenario).map(({ path, value }) => [path, value]));
   const found: LiftedDefault[] = [];

@@ -315,7 +315,8 @@ export class EditedText {
 
   private withMember(map: YAMLMap, key: string, value: unknown, isTop: boolean): Splice {
     const put = `${scalarText(key)}: ${flowText(value)}`;
-    const [begin, last] = [startOf(map), endOf(map.items.at(-1))];
+    const begin = startOf(map);
+    const last = endOf(map.items.at(-1));
     if (map.items.length === 0) return { from: begin + 1, to: begin + 1, put };
     // `[call: shop]` has a map without braces.
     if (map.flow && this.written[begin] !== "{")
@@ -398,7 +399,9 @@ function sectionBefore(map: YAMLMap, key: string): unknown {
 }
 
 function flowItem(items: readonly unknown[], place: number): Splice {
-  const [before, own, after] = [items[place - 1], items[place], items[place + 1]];
+  const before = items[place - 1];
+  const own = items[place];
+  const after = items[place + 1];
   if (after !== undefined) return { from: startOf(own), to: startOf(after), put: "" };
   return { from: before === undefined ? startOf(own) : endOf(before), to: endOf(own), put: "" };
 }

@@ -104,7 +104,8 @@ function regionLoss(scenario: Scenario, users: number) {
 
 function campusParts(scenario: Scenario): Part[] {
   const isAssumed = !describesCampuses(scenario);
-  const [homes, ofQueues] = [campusesOfSets(scenario), sharedQueueCampuses(scenario)];
+  const homes = campusesOfSets(scenario);
+  const ofQueues = sharedQueueCampuses(scenario);
   // Campuses hold different servers of each service, and different replicas if the file places them.
   const areUnlike =
     Object.keys(scenario.services ?? {}).length > 0 || scenario.sets.storage.placement !== undefined;

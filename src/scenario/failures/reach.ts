@@ -40,7 +40,8 @@ export function reachOfSteps(scenario: Scenario): Map<string, Reach> {
     return (first: readonly Dependency[]) =>
       new Set([...traverseCalls(names(first), graph).met].map(serviceOf));
   };
-  const [usedBy, neededBy] = [follower(() => true), follower(({ isNeeded }) => isNeeded)];
+  const usedBy = follower(() => true);
+  const neededBy = follower(({ isNeeded }) => isNeeded);
   const ofQueues = [...queuesByName(scenario.queues)].map(
     ([queue, { calls }]) => [queueName(queue), (calls === undefined ? [] : [calls]).map(optional)] as const,
   );

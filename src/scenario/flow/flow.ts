@@ -74,7 +74,9 @@ export const partsOfFlow = ({
   partners,
   queues,
 }: LoadEstimate): PartLoad[] => [
-  ...[access, logic, storage],
+  access,
+  logic,
+  storage,
   ...[services, partners, queues].flatMap((parts) => [...parts.values()]),
 ];
 
@@ -336,7 +338,12 @@ function loadsOfCallers(
     const { rps, moreRps } = callsTo(kind);
     const heldMs = times.ofCall(kind);
     return {
-      ...{ kind, service, work, rateRps: rps, heldMs, workMs: logicMs(work) },
+      kind,
+      service,
+      work,
+      rateRps: rps,
+      heldMs,
+      workMs: logicMs(work),
       moreTries: moreRps / (rps || 1),
     };
   });
@@ -350,7 +357,8 @@ function moreTriesOf(scenario: Scenario, request: string): number {
 
 /** The share of calls that are made, which actions may change: the largest value in the run, or the smallest with `isLeast`. */
 function sharesMade(scenario: Scenario, isLeast: boolean) {
-  const [actions, switches] = [activeActions(scenario), scenario.switches ?? []];
+  const actions = activeActions(scenario);
+  const switches = scenario.switches ?? [];
   // Switches are optional, so they only count for the largest value.
   const changes = isLeast ? actions : [...actions, ...switches];
   const bySetting = group(changes, ({ set }): string => set);

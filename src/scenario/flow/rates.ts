@@ -43,7 +43,8 @@ export function begunIn(
   }
 
   const { won, personal, release, group } = packets;
-  const [shake, send] = [rateOf(traffic.shake), rateOf(traffic.send)];
+  const shake = rateOf(traffic.shake);
+  const send = rateOf(traffic.send);
   const packetsOf = (kind: typeof won, rateRps: number) =>
     kind.shares.map(({ shares, weight }) => ({
       rateRps: rateRps * weight,
@@ -90,7 +91,9 @@ function following(
 ): TrafficCurve {
   const later = <Level extends { from: number; to: number; rate: number }>(level: Level): Level => ({
     ...level,
-    ...{ from: level.from + afterMs, to: level.to + afterMs, rate: share * level.rate },
+    from: level.from + afterMs,
+    to: level.to + afterMs,
+    rate: share * level.rate,
   });
   return {
     background: background.map(later),

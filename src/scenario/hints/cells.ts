@@ -26,7 +26,8 @@ export const cellCount = (file: JsonRecord): number | undefined =>
 
 /** The set that a number means. People count from 1, unless they write 0. */
 export function setOfNumber(value: unknown, file: JsonRecord): { set: string | undefined; note: string } {
-  const [number, cells] = [amountOf(count, value), cellCount(file)];
+  const number = amountOf(count, value);
+  const cells = cellCount(file);
   const nameOf = (index: number) => setName(index, cells ?? 1);
   const names = `the names of sets (cells) start at ${nameOf(0)}`;
   if (number === undefined) return { set: undefined, note: names };
@@ -50,7 +51,9 @@ export const cellsAsSets: Translate = ({ path, value, file }) => {
     contains: ___,
     ...others
   } = recordOf(value);
-  const [cells, members, services] = [amountOf(count, written), membersOf(value), servicesInCells(file)];
+  const cells = amountOf(count, written);
+  const members = membersOf(value);
+  const services = servicesInCells(file);
   const databases = namesAt(file, "databases").filter((name) => members.includes(name));
   const isKnown = members.every((name) => services.includes(name) || databases.includes(name));
   const isByUser = by === "user" || by === "tenant";

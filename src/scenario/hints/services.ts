@@ -123,7 +123,8 @@ function consumersFor(service: unknown): number {
 export const serviceAsConsumer: Translate = ({ path, here, value, file, has }) => {
   const service = valueAt(file, "services", calleeOf(value));
   if (service === undefined || has([...here, "calls"])) return undefined;
-  const [consumers, isOurKey] = [consumersFor(service), path.at(-1) === "consumers"];
+  const consumers = consumersFor(service);
+  const isOurKey = path.at(-1) === "consumers";
   const isSized = consumers > 0 && (isOurKey || !has([...here, "consumers"]));
   return {
     edits: [
@@ -137,7 +138,8 @@ export const serviceAsConsumer: Translate = ({ path, here, value, file, has }) =
 
 /** `consumes: orders` of a service. */
 export const consumerOfQueue: Translate = ({ path, name, value, beside, file, has }) => {
-  const [queue, kinds] = [wordOf(value), namesAt(beside, "does")];
+  const queue = wordOf(value);
+  const kinds = namesAt(beside, "does");
   const at = ["queues", queue];
   if (!namesAt(file, "queues").includes(queue) || kinds.length > 1 || has([...at, "calls"])) return undefined;
   const consumers = consumersFor(beside);

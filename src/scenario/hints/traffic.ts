@@ -18,7 +18,8 @@ export const peaksAsRounds: Translate = (written) => {
 };
 
 function roundOf({ at, rate, rampUp = "0s", for: lasts, ...others }: JsonRecord, name: string) {
-  const [rampMs, lastsMs] = [amountOf(duration, rampUp), amountOf(duration, lasts)];
+  const rampMs = amountOf(duration, rampUp);
+  const lastsMs = amountOf(duration, lasts);
   if (at === undefined || rate === undefined || rampMs === undefined || (lastsMs ?? 0) <= rampMs)
     return undefined;
   const start = rampMs === 0 ? [] : [{ after: "0s", rate: "0/s" }];

@@ -151,7 +151,8 @@ function requestOf(fields: Fields): LogLine | undefined {
     const logged = requestIn(fields.get(name) ?? "");
     if (logged !== undefined && logged[1] !== "") return logged;
   }
-  const [date, timeOfDay] = [fields.get("date"), fields.get("time")];
+  const date = fields.get("date");
+  const timeOfDay = fields.get("time");
   const [timeName, time] =
     date !== undefined && /^\d+:/.test(timeOfDay ?? "")
       ? ["time", `${date} ${timeOfDay}Z`]

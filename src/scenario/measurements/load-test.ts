@@ -253,11 +253,9 @@ export class SubResults {
   in({ header, rows }: DataTable): Record<"isParent" | "isSubResult", (cells: readonly string[]) => boolean> {
     const names = (header?.cells ?? []).map((name) => name.toLowerCase());
     if (loadTest(names) !== JMETER) return { isParent: () => false, isSubResult: () => false };
-    const [label, time, thread] = [
-      names.indexOf("label"),
-      names.indexOf(JMETER.time),
-      names.indexOf("threadname"),
-    ];
+    const label = names.indexOf("label");
+    const time = names.indexOf(JMETER.time);
+    const thread = names.indexOf("threadname");
     const sampleOf = (cells: readonly string[], name = cells[label]) =>
       `${name}\n${cells[time]}\n${cells[thread]}`.normalize("NFKC");
     const firsts = new Set(

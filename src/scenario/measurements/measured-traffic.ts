@@ -94,7 +94,11 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
     );
   const series: { name: string; over: readonly PeriodValue[] }[] = [];
   let periods: readonly Period[] = [];
-  let [isCount, isAssumed, isOfTotal, mayBeTotal, isOfWorkers] = [false, false, false, false, false];
+  let isCount = false;
+  let isAssumed = false;
+  let isOfTotal = false;
+  let mayBeTotal = false;
+  let isOfWorkers = false;
   for (const rows of seriesInRows(table, chosen)) {
     const duplicate = duplicateTime(rows);
     if (duplicate !== undefined) return duplicate;
@@ -162,10 +166,8 @@ function locustNotes({ header, rows, file, atMs }: TimedTable, name: string): st
     Number(row?.cells[header?.cells.findIndex((cell) => pattern.test(cell)) ?? -1]) || 0;
   const users = max(rows, (row) => valueIn(row, USER_COUNT)) ?? 0;
   const last = rows.at(-1);
-  const [count, meanMs] = [
-    valueIn(last, /^total request count$/i),
-    valueIn(last, /^total average response/i),
-  ];
+  const count = valueIn(last, /^total request count$/i);
+  const meanMs = valueIn(last, /^total average response/i);
   if (users === 0 || count === 0) return [];
   return closedNote({
     file,

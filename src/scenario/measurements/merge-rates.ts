@@ -14,7 +14,8 @@ export function mergeRates(traffic: readonly MeasuredRate[]): readonly MeasuredR
   if (traffic.length <= STRETCHES_MAX) return traffic;
   const whole = withoutHoles(traffic);
   const peak = greatestIndex(whole, ({ rate }) => rate) ?? 0;
-  let [low, high] = [0, whole[peak]?.rate ?? 0];
+  let low = 0;
+  let high = whole[peak]?.rate ?? 0;
   for (let i = 0; i < HALVINGS; i++) {
     const middle = (low + high) / 2;
     if (endsWithin(whole, middle, peak).length <= STRETCHES_MAX) high = middle;
@@ -39,7 +40,8 @@ function withoutHoles(traffic: readonly MeasuredRate[]): MeasuredRate[] {
 /** Ends of the groups of neighbours whose rates differ by at most `difference`. */
 function endsWithin(traffic: readonly MeasuredRate[], difference: number, peak: number): number[] {
   const ends: number[] = [];
-  let [least, most] = [Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let least = Number.POSITIVE_INFINITY;
+  let most = Number.NEGATIVE_INFINITY;
   for (let i = 0; i < traffic.length; i++) {
     const rate = (traffic[i] as MeasuredRate).rate;
     [least, most] = [Math.min(least, rate), Math.max(most, rate)];
@@ -52,7 +54,8 @@ function endsWithin(traffic: readonly MeasuredRate[], difference: number, peak: 
 }
 
 function mergeGroup(group: readonly MeasuredRate[]): MeasuredRate[] {
-  const [from, to] = [group[0]?.from ?? 0, group.at(-1)?.to ?? 0];
+  const from = group[0]?.from ?? 0;
+  const to = group.at(-1)?.to ?? 0;
   const requests = group.reduce((sum, part) => sum + part.rate * (part.to - part.from), 0);
   // A single rate stays exactly as it was measured.
   if (group.length === 1) return requests === 0 ? [] : [...group];

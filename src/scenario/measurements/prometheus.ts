@@ -123,7 +123,8 @@ function seriesOf(
         );
   });
   const nameOf = (kind: SeriesKind) => series[kinds.indexOf(kind)]?.metric?.__name__;
-  const [counter, unclear] = [nameOf("counter"), nameOf("unclear")];
+  const counter = nameOf("counter");
+  const unclear = nameOf("unclear");
   if (counter !== undefined && /[._]sum$/.test(counter))
     return {
       why: `${counter} is a sum of durations`,
@@ -168,10 +169,8 @@ function unitOfRate({ metric = {} }: PrometheusSeries): string {
 function ratesOf(values: readonly Sample[]): Sample[] {
   const step = min(pairs(values), ([[before], [at]]) => Number(at) - Number(before)) ?? 0;
   return pairs(values).flatMap(([[before, last], [at, value]]): Sample[] => {
-    const [lengthS, grown] = [
-      Number(at) - Number(before),
-      Number(value) - (Number(value) < Number(last) ? 0 : Number(last)),
-    ];
+    const lengthS = Number(at) - Number(before);
+    const grown = Number(value) - (Number(value) < Number(last) ? 0 : Number(last));
     const many = Math.min(STEPS_MAX, Math.max(1, Math.round(lengthS / step)));
     return range(many).map((i) => [
       i === many - 1 ? at : Number(before) + ((i + 1) * lengthS) / many,
@@ -213,7 +212,8 @@ function fromBuckets(buckets: readonly PrometheusSeries[], quantile: number | un
 function quantileOf(upTo: readonly (readonly [le: number, count: number])[], quantile: number): number {
   const rank = quantile * (upTo.at(-1)?.[1] ?? 0);
   const i = upTo.findIndex(([, count]) => count >= rank);
-  const [[from, below], [to, count]] = [upTo[i - 1] ?? [0, 0], upTo[i] ?? [Number.NaN, 0]];
+  const [from, below] = upTo[i - 1] ?? [0, 0];
+  const [to, count] = upTo[i] ?? [Number.NaN, 0];
   return to === Number.POSITIVE_INFINITY ? from : from + ((to - from) * (rank - below)) / (count - below);
 }
 

@@ -142,7 +142,8 @@ function markBeside({ rows, leftOut = [] }: DataTable): DecimalMark | undefined 
 const COUNTS_HINT = ' (if it is a count, set "unit: each")';
 
 function ambiguousNumber({ row, digits }: WrittenIn): Unclear {
-  const [whole, thousands] = [digits.replace(",", "."), digits.replace(/[.,]/g, "")];
+  const whole = digits.replace(",", ".");
+  const thousands = digits.replace(/[.,]/g, "");
   const expected = `an unambiguous number, ${thousands} or ${whole}0`;
   return { row, found: quoted(digits), expected, why: `it may be ${whole} or ${thousands}${COUNTS_HINT}` };
 }

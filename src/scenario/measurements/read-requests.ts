@@ -154,7 +154,9 @@ function readRequests<Counts>(
 ): RequestLog<Counts> | TableError | WrongMember {
   const { file, from, zone } = first;
   const requests = new CountedRequests(words, counting);
-  let [count, fromMs, toMs] = [0, Number.POSITIVE_INFINITY, Number.NEGATIVE_INFINITY];
+  let count = 0;
+  let fromMs = Number.POSITIVE_INFINITY;
+  let toMs = Number.NEGATIVE_INFINITY;
   let skipped: SkippedLines | undefined;
   const tables = source.isWhole ? [[first, 0] as const] : tablesOf(source, first, clock, options);
   for (const [table, linesBefore] of tables) {

@@ -65,6 +65,7 @@ export function failureReader(table: DataTable): (cells: Cells) => boolean | und
 /** Returns the function that reads how many users a load generator had when it sent a request; 0 if it does not say it. */
 export function userReader(table: DataTable): (cells: Cells) => readonly [generator: string, users: number] {
   const names = namesIn(table);
-  const [users, host] = [names.indexOf("allthreads"), names.indexOf("hostname")];
+  const users = names.indexOf("allthreads");
+  const host = names.indexOf("hostname");
   return (cells) => [cells[host] ?? "", users < 0 ? (table.users ?? 0) : Number(cells[users]) || 0];
 }

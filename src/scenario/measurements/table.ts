@@ -67,7 +67,9 @@ export function cellPlace(
   const start = lineStart(table, line) ?? whole.length;
   const end = lineStart(table, line + 1) ?? whole.length;
   const text = whole.slice(start, Math.min(end, start + LINE_MAX));
-  let [cellsLeft, isQuoted, at] = [before + index, false, 0];
+  let cellsLeft = before + index;
+  let isQuoted = false;
+  let at = 0;
   for (; cellsLeft > 0 && at < text.length; at++) {
     if (text[at] === '"') isQuoted = !isQuoted;
     else if (!isQuoted && text[at] === separator) cellsLeft--;

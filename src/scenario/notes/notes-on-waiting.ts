@@ -231,7 +231,8 @@ export function maxWaiting(
   const waiting = new Map([[first, 0]]);
   const from = (name: string, called: readonly string[]): number =>
     sum(called, (next) => {
-      const [service, behind] = [services[name], services[next]];
+      const service = services[name];
+      const behind = services[next];
       const inPool = service === undefined ? Number.POSITIVE_INFINITY : poolLimit(service, next, scenario);
       if (next === to) return inPool;
       if (behind === undefined) return 0;
@@ -411,7 +412,8 @@ function mostThreads(service: ServiceSpec, scenario: Scenario): { servers: numbe
     threads === "none"
       ? Number.POSITIVE_INFINITY
       : count * Math.max(0, threads - reservedForPeers(service, count, scenario));
-  const [least, most] = [serverCount(service, scenario), totalOf(scaling?.max ?? 0)];
+  const least = serverCount(service, scenario);
+  const most = totalOf(scaling?.max ?? 0);
   // More servers may have fewer free threads, because each reserves threads for every other server.
   const servers = freeOf(most) > freeOf(least) ? most : least;
   return { servers, free: freeOf(servers) };
@@ -440,7 +442,8 @@ function threadsOfAllServers(
   scenario: Scenario,
 ): WeighedNote[] {
   const { servers, free } = mostThreads(service, scenario);
-  const [{ threads }, needed] = [service, busyPlaces({ loads })];
+  const { threads } = service;
+  const needed = busyPlaces({ loads });
   if (threads === "none" || threads < THREADS_MIN || servers < SERVERS_MIN) return [];
   if (needed === 0 || needed > free || threads < TOO_MANY * needed) return [];
   const text = `${serviceKey(name, service)}.threads is the number per server: a single one of its ${countText(servers)} servers has threads for ${countText(threads / needed, 1)} times the total load`;

@@ -35,7 +35,11 @@ export function numberParametersOf(scenario: Scenario): NumberParameter[] {
     const text = textOf(value, unit, 1);
     if (text === undefined) return;
     found.push({
-      ...{ path, mark, role, meaning, text },
+      path,
+      mark,
+      role,
+      meaning,
+      text,
       times: (factor, digits) => {
         const changed = textOf(value, unit, factor, digits);
         if (changed === undefined || changed === text) return undefined;

@@ -177,6 +177,7 @@ export function resized(
 
 /** The additional cost of another number, by the scenario's own prices; undefined if it has none. */
 export function extraCost(scenario: Scenario, lever: SizeParameter, to: number): number | undefined {
-  const [now, then] = [billOf(scenario), billOf(resized(scenario, lever, to))];
+  const now = billOf(scenario);
+  const then = billOf(resized(scenario, lever, to));
   return now === undefined || then === undefined ? undefined : then.total - now.total;
 }

@@ -49,8 +49,20 @@ export function decodeText(bytes: Buffer): DecodedText {
 const USUAL = "windows-1252";
 /** Other code pages in which spreadsheets still save tables. */
 export const CODE_PAGES: readonly string[] = [
-  ...["windows-1250", "windows-1251", "windows-1253", "windows-1254", "windows-1255", "windows-1256"],
-  ...["windows-874", "macintosh", "koi8-r", "shift_jis", "euc-jp", "gb18030", "big5", "euc-kr"],
+  "windows-1250",
+  "windows-1251",
+  "windows-1253",
+  "windows-1254",
+  "windows-1255",
+  "windows-1256",
+  "windows-874",
+  "macintosh",
+  "koi8-r",
+  "shift_jis",
+  "euc-jp",
+  "gb18030",
+  "big5",
+  "euc-kr",
 ];
 
 /**

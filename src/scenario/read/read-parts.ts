@@ -36,7 +36,8 @@ export function* textParts(
   chunks: Iterable<Buffer>,
   encoding?: string,
 ): Generator<TextPart, Pick<Problem, "why" | "expected" | "line" | "column"> | undefined> {
-  let [left, linesBefore] = ["", 0];
+  let left = "";
+  let linesBefore = 0;
   // The last part includes the rest, so that a short text is a single part.
   let ready: TextPart | undefined;
   let decode: ((bytes: Buffer) => ReturnType<typeof decodeText>) | undefined;

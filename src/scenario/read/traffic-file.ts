@@ -87,7 +87,8 @@ export function withTraffic(
       return { member: options.column === undefined ? "file" : "column", problem: NO_VALUE };
     const within = withinRun(rates, clock);
     if (within.length === 0) {
-      const [from, to] = [rates[0]?.from ?? 0, rates.at(-1)?.to ?? 0];
+      const from = rates[0]?.from ?? 0;
+      const to = rates.at(-1)?.to ?? 0;
       return { member: "file", problem: outsideRun(from, to, clock) };
     }
     for (const { from, to, rate } of mergeRates(within)) {

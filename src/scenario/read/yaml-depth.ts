@@ -2,7 +2,9 @@ import { Lexer } from "yaml";
 
 /** Nesting depth of brackets, and of dashes in a line. It uses a lexer, which is not recursive and so accepts any text. */
 export function depthOf(text: string): number {
-  let [deepest, brackets, dashes] = [0, 0, 0];
+  let deepest = 0;
+  let brackets = 0;
+  let dashes = 0;
   for (const token of new Lexer().lex(text)) {
     if (token === "[" || token === "{") brackets++;
     else if (token === "]" || token === "}") brackets--;

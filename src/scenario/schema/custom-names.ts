@@ -136,7 +136,10 @@ function namesIn(files: readonly Readonly<Partial<Record<(typeof NAMING)[number]
   );
   const requests = keys("requests");
   const ofAny = {
-    ...{ partners: keys("partners"), services, databases, ...callsIn(...all) },
+    partners: keys("partners"),
+    services,
+    databases,
+    ...callsIn(...all),
     ofServices: [...new Set(all.flatMap(partsOfServices))],
     isNeutral: files.some(({ defaults }) => defaults === "neutral"),
   };

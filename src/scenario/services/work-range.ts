@@ -71,7 +71,8 @@ function endsOf(
     sum(loads, ({ kind, rateRps, workMs }) => rateRps * (explanation.get(kind) ?? workMs)),
   );
   const [from = 0, to = 0] = extent(busy);
-  const [least, most] = [all[busy.indexOf(from)], all[busy.indexOf(to)]];
+  const least = all[busy.indexOf(from)];
+  const most = all[busy.indexOf(to)];
   return least === undefined || most === undefined || to - from <= SAME * to ? undefined : { least, most };
 }
 

@@ -200,7 +200,8 @@ export function callsChangeData(
   to: string,
   { services = {}, databases = {} }: Pick<Scenario, "services" | "databases">,
 ): boolean {
-  const [kinds, calls] = [kindsOfWork(services), callsOfKinds(services)];
+  const kinds = kindsOfWork(services);
+  const calls = callsOfKinds(services);
   const called = [...calls].flatMap(([kind, all]) => (serviceOf(kind) === from ? [...all] : []));
   const { met } = traverseCalls(
     called.filter((kind) => serviceOf(kind) === to),

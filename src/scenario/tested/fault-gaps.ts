@@ -156,7 +156,8 @@ function onPlace(fault: Fault, use: PartsInUse) {
 
 function onSets(fault: Fault, use: PartsInUse) {
   const { names, part } = faultTarget(fault);
-  const [homes, campuses] = [homesInUse(use), campusesOfSets(use.scenario)];
+  const homes = homesInUse(use);
+  const campuses = campusesOfSets(use.scenario);
   const isUsed = setNames(use.scenario).some(
     (name, set) => (names === "all" || names.includes(name)) && homes.includes(campuses[set] ?? ""),
   );

@@ -56,7 +56,8 @@ export function partsInUse(scenario: Scenario): PartsInUse {
   const ofRequests = [...asked].flatMap((name): readonly WorkStep[] => requests[name]?.does ?? []);
   const byConsumers = (work: readonly WorkStep[]) =>
     operationsOf(work).flatMap(({ operation }) => specs.get(operation.publish ?? "")?.calls ?? []);
-  const [works, calls] = [kindsOfWork(services), callsOfKinds(services)];
+  const works = kindsOfWork(services);
+  const calls = callsOfKinds(services);
   const kinds = traverseCalls(
     [
       ...callsOf(ofRequests).map(({ to }) => to),
@@ -141,7 +142,8 @@ export function regionsServing(name: string, use: PartsInUse): ReadonlySet<numbe
   const call = (called: string, from: number): void => {
     const service = scenario.services?.[called];
     if (service === undefined) return;
-    const [hosts, known] = [hostsAfar(scenario, from, service), served.get(called) ?? new Set<number>()];
+    const hosts = hostsAfar(scenario, from, service);
+    const known = served.get(called) ?? new Set<number>();
     served.set(called, known);
     for (const region of hosts.length === 0 ? [from] : hosts) {
       if (known.has(region)) continue;
@@ -174,7 +176,8 @@ function ordersOf(scenario: Scenario, region: number): number {
 /** The campuses with sets, servers of services, caches or queues that are called; and those with replicas. */
 export function campusesInUse(use: PartsInUse): { called: string[]; replicas: string[] } {
   const { scenario } = use;
-  const [homes, regions] = [homesInUse(use), regionsAtWork(use)];
+  const homes = homesInUse(use);
+  const regions = regionsAtWork(use);
   const ofServices = servicesInUse(use).flatMap((service) => [
     ...campusesOfService(scenario, service),
     ...Object.values(service.calls).flatMap((terms) => campusesOfCache(terms?.cache)),
@@ -200,7 +203,8 @@ export function crossingsInUse(use: PartsInUse): Record<"calls" | "copies" | "me
   const { scenario } = use;
   const regionsOf = (campuses: readonly string[]) =>
     new Set(campuses.map((campus) => regionOfCampus(scenario, campus)));
-  const [regions, homes] = [[...regionsAtWork(use)], homesInUse(use)];
+  const regions = [...regionsAtWork(use)];
+  const homes = homesInUse(use);
   const calls = regions.flatMap((region) =>
     cross(
       [region],

@@ -32,7 +32,8 @@ export function parseRange(text: string): Range | { why: string } | undefined {
   const notation = notationOf(from, to);
   if (notation === undefined) return { why: `${from} and ${to} are not two quantities of the same unit` };
   const { read, write, whole } = notation;
-  const [low, high] = [read(from), read(to)];
+  const low = read(from);
+  const high = read(to);
   if (!(low < high)) return { why: `${from} is not below ${to}` };
   const step = stepText === undefined ? undefined : read(stepText);
   if (step !== undefined && !(step > 0))
@@ -68,7 +69,8 @@ function digitsBetween(low: number, high: number): number {
 const QUANTITY = /^(\d+(?:\.\d+)?)(.*)$/s;
 
 function notationOf(from: string, to: string): Notation | undefined {
-  const [low, high] = [QUANTITY.exec(from), QUANTITY.exec(to)];
+  const low = QUANTITY.exec(from);
+  const high = QUANTITY.exec(to);
   if (low === null || high === null) return undefined;
   if (low[2] === high[2]) return sameSuffix(low[2] ?? "", !/\./.test(`${low[1]}${high[1]}`));
   const unit = unitOfBoth(from, to);

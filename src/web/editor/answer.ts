@@ -82,7 +82,8 @@ async function answerSystem(scenario: Scenario, source: ScenarioSource, question
   });
   const options = {
     ...window,
-    ...{ progressEveryMs: (toMs - fromMs) / STEPS, shouldStop: () => signal.aborted },
+    progressEveryMs: (toMs - fromMs) / STEPS,
+    shouldStop: () => signal.aborted,
     onProgress: ({ share }: { share: number }) => tell({ kind: "progress", step: "run", share }),
   };
   const simulated = {
@@ -153,7 +154,8 @@ function findingsIn(result: Result): Findings {
   return {
     headline: plainText(titleOf(result)),
     goals: (result.goals ?? []).map(({ id, isKept }) => ({
-      ...{ id, isKept },
+      id,
+      isKept,
       isByChance: result.missedByChance?.goals.includes(id) === true,
     })),
     form: formOf(result),

@@ -36,7 +36,8 @@ function otherText(bytes: Uint8Array): string {
 
 /** A changed text, written as its file was: unchanged lines keep their ends, and new lines end as most others do. */
 export function writtenLike(text: string, { written }: Pick<FileText, "written">): string {
-  const [before, after] = [linesOf(written.replace(BYTE_ORDER_MARK, "")), linesOf(text)];
+  const before = linesOf(written.replace(BYTE_ORDER_MARK, ""));
+  const after = linesOf(text);
   const shortest = Math.min(before.length, after.length);
   let first = 0;
   while (first < shortest && plain(before[first] ?? "") === after[first]) first++;

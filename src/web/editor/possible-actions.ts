@@ -57,7 +57,8 @@ export function possibleActions(scenario: Scenario): PossibleAction[] {
         ? { part: "mask a set", text: String(to) }
         : actionText({ set, to } as Action, requests);
     return {
-      ...{ part, text: set === "sets.masked" ? text : (name ?? text) },
+      part,
+      text: set === "sets.masked" ? text : (name ?? text),
       adds: { list: "actions", set, to: written[i] ?? "" },
       isUsual: to === usualValue(scenario, set),
     };
@@ -74,7 +75,9 @@ const ofGala = (scenario: Scenario): Change[] => [
 /** Only a new start frees threads that wait for an answer which never comes. */
 const restarts = (scenario: Scenario): PossibleAction[] =>
   Object.keys(withWrittenServices(scenario).services ?? {}).map((service) => ({
-    ...{ part: service, text: "restart, a few servers at a time", isUsual: false },
+    part: service,
+    text: "restart, a few servers at a time",
+    isUsual: false,
     adds: { list: "faults", kind: "restartServers", service },
   }));
 

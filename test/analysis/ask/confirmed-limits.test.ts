@@ -63,7 +63,8 @@ test("A guess that decides a goal with the file's seed alone is not called idle.
 
 test("A duration next to a cliff is confirmed with more than three seeds.", async () => {
   const { trials, scenario } = madeUpTrials({
-    ...{ text: SLOW, events: 1000 },
+    text: SLOW,
+    events: 1000,
     answered: (one, seed) => share(lastsMs(one) <= (seed < 4 ? 4000 : 3000)),
   });
   expect((await asked("duration", { trials, scenario })).duration?.longestMs).toBeLessThanOrEqual(3000);

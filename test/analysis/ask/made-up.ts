@@ -68,7 +68,10 @@ export function madeUpTrials({
         const ended = reached === undefined ? {} : { complete: false, lost: reached.goal };
         const replication = {
           ...runOf(Object.fromEntries(observed)),
-          ...{ seed, events: events / k, people, ...ended },
+          seed,
+          events: events / k,
+          people,
+          ...ended,
         };
         const goals = (scenario as Scenario).budgets.flatMap(({ id, min = 0 }): Goal[] => {
           const value = shares[id] ?? 1;

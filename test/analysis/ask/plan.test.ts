@@ -37,7 +37,8 @@ test("A plan says which switch helps against which fault and until when, which h
   const { totals, scale } = sampleResult();
   const shake = { ...totals.shake, offered: 100_000, refused: {}, failed: { carrier: 20_000 } };
   const { trials, scenario } = madeUpTrials({
-    ...{ text: NIGHT, lostAt },
+    text: NIGHT,
+    lostAt,
     result: sampleResult({ totals: { ...totals, shake }, scale: { ...scale, k: 1 } }),
     answered: (scenario) => ({ core: 1 - lostAt(scenario) / 100_000 }),
   });
@@ -51,7 +52,9 @@ test("A plan says which switch helps against which fault and until when, which h
   const [pause] = plan?.switches ?? [];
   expect(tries[1]?.set).toEqual(["switches.0.at=20:10:00"]);
   expect(pause).toMatchObject({
-    ...{ saved: ["core"], spoiled: [], against: ["the congested network (sz/mobile)"] },
+    saved: ["core"],
+    spoiled: [],
+    against: ["the congested network (sz/mobile)"],
     keepsUntil: expect.stringMatching(/^20:1(3:5[5-9]|4:00)$/),
     helpsUntil: expect.stringMatching(/^20:1(5:5[5-9]|6:00)$/),
   });

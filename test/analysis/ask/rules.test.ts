@@ -41,7 +41,8 @@ budgets:
   );
 
 test("A scaling rule that stops waiting servers is a cause as well as the fault: without either, the goal is met.", async () => {
-  const [trials, scenario] = [trialsOf(read, "rule"), read([])];
+  const trials = trialsOf(read, "rule");
+  const scenario = read([]);
   const found = await why(trials, scenario);
   expect(found.causes).toEqual([{ goal: "answered", ways: [[0], [1]] }]);
   const answer = await asked("why", { trials, scenario });

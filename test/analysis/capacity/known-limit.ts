@@ -36,7 +36,8 @@ export function erlangC(c: number, a: number): number {
 
 /** The rate at which a hundredth waits longer than the limit: C(c, a) exp(-(c - a) t) = 1 %. */
 export function exactRate(): number {
-  let [low, high] = [1, SERVERS - 1e-9];
+  let low = 1;
+  let high = SERVERS - 1e-9;
   for (let i = 0; i < 100; i++) {
     const a = (low + high) / 2;
     if (erlangC(SERVERS, a) * Math.exp(-(SERVERS - a) * MAX_WAIT_S) > 0.01) high = a;

@@ -268,7 +268,8 @@ test("the risk of a wrong proof is shared among all limits, of which a budget ma
     await tested.test([1, 2], 5);
     return prove(tested, bracket);
   };
-  const [one, two] = [await proven({ confidence: 0.995 }), await proven({ confidence: 0.99, min: 0.1 })];
+  const one = await proven({ confidence: 0.995 });
+  const two = await proven({ confidence: 0.99, min: 0.1 });
   expect(one).toBeDefined();
   expect(two).toEqual(one);
 });

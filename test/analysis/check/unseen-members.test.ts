@@ -7,8 +7,12 @@ function noteWith(unseen: number): string | null {
   const seen = { kind: "ratio", part: 98_000, whole: 1e5, samples: 1e5, unheard: 2000, unseen } as const;
   const budgets = [figureOf(seen, { unit: "share", better: "more" })];
   const runs = [..."abcde"].map((seed) => ({
-    ...{ seed, events: 1, complete: true, incompleteBecause: [] },
-    ...{ budgets, figures: [] },
+    seed,
+    events: 1,
+    complete: true,
+    incompleteBecause: [],
+    budgets,
+    figures: [],
   }));
   const budget = { id: "f", min: 0.99, severity: "error", confidence: 0.99 } as const;
   return judge({ budget, index: 0 }, "f", runs, { alpha: 0.01 }).why;

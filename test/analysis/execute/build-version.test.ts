@@ -11,7 +11,9 @@ test("a build's name depends on its code, not only on its version, and not on it
     writeFileSync(join(folder, "a.js"), text);
     return buildVersion(folder);
   };
-  const [one, other, again] = [built("1"), built("2"), built("1")];
+  const one = built("1");
+  const other = built("2");
+  const again = built("1");
   expect(one).toMatch(/^\d+\.\d+\.\d+\+[0-9a-f]{12}$/);
   expect(one.startsWith(engineVersion())).toBe(true);
   expect(other).not.toBe(one);

@@ -142,7 +142,8 @@ describe("runs that go through a queue", () => {
   test("are executed once for two sweeps that need them, and kept until both sweeps have the outcomes", async () => {
     const version = "2.2.2";
     const tasks = desks(8, "shared");
-    const [quick, slow] = [await open({ version }), await open({ version })];
+    const quick = await open({ version });
+    const slow = await open({ version });
     const onOutcome = () => new Promise<void>((resolve) => setTimeout(resolve, 50));
     const both = Promise.all([quick.execute(tasks), slow.execute(tasks, { onOutcome })]);
     await vi.waitFor(async () => {
@@ -228,7 +229,8 @@ describe("runs that go through a queue", () => {
 
   test.concurrent("wait while the server is away, which is reported once; a stop ends the wait", async () => {
     const other = await RedisServer.start();
-    const [away, events] = [new AbortController(), [] as string[]];
+    const away = new AbortController();
+    const events = [] as string[];
     const onAway = () => {
       events.push("away");
       // By then it was tried to connect some times more.
@@ -280,7 +282,9 @@ describe("runs that go through a queue", () => {
   test.concurrent("wait while the server's memory is full; workers report it, and the sweep says what to change", async () => {
     const other = await RedisServer.start();
     const address = queueAddress(other.address, undefined);
-    const [full, onRefusal, onEviction] = [connect(address), vi.fn(), vi.fn()];
+    const full = connect(address);
+    const onRefusal = vi.fn();
+    const onEviction = vi.fn();
     const alone = await open({ address, onEviction });
     const [first, ...others] = desks(4, "full") as [Task, ...Task[]];
     const outcomes = alone.execute([first]);

@@ -60,7 +60,9 @@ test.each<[name: string, outcome: string, goal: string, failing: string[], ...se
     "spare fails",
     "invoices",
     ["campus/eu-a/down"],
-    ...[...ORDERED, "queues.invoices.consumers=4", "failures.survive=[campus/eu-a]"],
+    ...ORDERED,
+    "queues.invoices.consumers=4",
+    "failures.survive=[campus/eu-a]",
   ],
 ])("%s fails as “%s”, and the row's command misses “%s”.", async (name, outcome, goal, failing, ...sets) => {
   const open = (await check(name, ...sets)).rows.filter(({ verdict }) => verdict !== "pass");

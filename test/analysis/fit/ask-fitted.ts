@@ -19,7 +19,8 @@ const NEAR = 0.1;
 export async function askFitted({ truth, guessed, dashboard, questions }: RandomSystem) {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-random-"));
   try {
-    const [file, csv] = [join(folder, "shop.yaml"), join(folder, "dashboard.csv")];
+    const file = join(folder, "shop.yaml");
+    const csv = join(folder, "dashboard.csv");
     writeFileSync(file, guessed);
     writeFileSync(csv, dashboard(await run(loaded(truth))));
     const terminal = fakeTerminal();

@@ -6,7 +6,10 @@ import { stretchOf } from "../../../src/analysis/fit/stretches.ts";
 const MINUTE = 60_000;
 const LOADS = [5, 5, 40, 40, 50, 90];
 const rows = LOADS.map((load, i) => ({
-  ...{ fromMs: i * MINUTE, toMs: (i + 1) * MINUTE, load, rates: new Map([["page", load]]) },
+  fromMs: i * MINUTE,
+  toMs: (i + 1) * MINUTE,
+  load,
+  rates: new Map([["page", load]]),
 }));
 const at = (values: Readonly<Record<number, number>>) =>
   new Map(Object.entries(values).map(([i, value]) => [Number(i) * MINUTE, value]));
@@ -15,8 +18,13 @@ const at = (values: Readonly<Record<number, number>>) =>
 function slowAtRest(p50: readonly number[], p99: Readonly<Record<number, number>>): number | undefined {
   const curve = [[0.5, at({ ...p50 })] as const, [0.99, at(p99)] as const];
   const gauge: Gauge = {
-    ...{ name: "page p99", whose: "page", what: "clientP99Ms", unit: "ms", quantile: 0.99 },
-    ...{ values: at(p99), curve },
+    name: "page p99",
+    whose: "page",
+    what: "clientP99Ms",
+    unit: "ms",
+    quantile: 0.99,
+    values: at(p99),
+    curve,
   };
   return figuresAtRest(stretchOf(rows.slice(0, 2)), rows.slice(0, 5))(gauge);
 }

@@ -47,7 +47,8 @@ async function loadTest(crowding: string, clients: readonly number[]): Promise<s
 }
 
 async function fitted(dashboard: string, more = "") {
-  const [file, csv] = [join(folder, "app.yaml"), join(folder, "test.csv")];
+  const file = join(folder, "app.yaml");
+  const csv = join(folder, "test.csv");
   const own = app("{background: [{from: 0s, to: 30s, rate: 1/s}]}", more);
   writeFileSync(file, own.replace("{exponential: 10ms}", "3ms"));
   writeFileSync(csv, dashboard);

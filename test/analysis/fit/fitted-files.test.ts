@@ -19,13 +19,13 @@ services:
       - wait: 9ms
 `;
 const timeOf = (service: string, index: number, kind: "logic" | "wait"): RequestTime => ({
-  ...{ path: ["services", service, "does", index, kind], kind, owner: service },
+  path: ["services", service, "does", index, kind],
+  kind,
+  owner: service,
 });
-const [WEB_WORK, WEB, CART] = [
-  timeOf("web", 0, "logic"),
-  timeOf("web", 1, "wait"),
-  timeOf("cart", 0, "wait"),
-];
+const WEB_WORK = timeOf("web", 0, "logic");
+const WEB = timeOf("web", 1, "wait");
+const CART = timeOf("cart", 0, "wait");
 const files = new ScenarioFiles([
   { file: "shop.yaml", text: OWN },
   { file: "shop.measured.yaml", text: MEASURED },

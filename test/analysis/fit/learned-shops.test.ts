@@ -42,7 +42,8 @@ budgets:
 
 /** Fits the shop to one of the dashboards beside this file, whose true times are known. */
 async function fitted(name: string) {
-  const [file, csv] = [join(folder, `${name}.yaml`), join(folder, `${name}.csv`)];
+  const file = join(folder, `${name}.yaml`);
+  const csv = join(folder, `${name}.csv`);
   writeFileSync(file, GUESSED);
   cpSync(fileURLToPath(new URL(`shops/${name}.csv`, import.meta.url)), csv);
   const terminal = fakeTerminal();
@@ -71,7 +72,8 @@ test("fit finds the work of orders, which are rare and need eleven times the wor
   const { code, text, ask } = await fitted("slow-orders");
   expect(code).toBe(0);
   // Their true mean is 54 ms, and that of browsing is 4.9 ms.
-  const [[least, most], browse] = [rangeOf(text, "order"), rangeOf(text, "browse")];
+  const [least, most] = rangeOf(text, "order");
+  const browse = rangeOf(text, "browse");
   expect([least < 54, most > 54, browse[0] < 4.9, browse[1] > 4.9]).toEqual([true, true, true, true]);
   expect(least).toBeGreaterThan(20);
   // The true system refuses 28 %.

@@ -45,7 +45,8 @@ export function randomSystem(seed: number): RandomSystem {
   const names = isSo(0.6) ? ["browse", "order"] : ["browse", "order", "search"];
   const total = between(8, 30);
   const kinds = names.map((name) => {
-    const [workMs, waitMs] = [between(3, 60), between(5, 100)];
+    const workMs = between(3, 60);
+    const waitMs = between(5, 100);
     const rate = total * (name === "browse" ? 1 : between(0.2, 0.7));
     const isPaid = name === "order" && isSo(0.7);
     return { name, rate, workMs, waitMs: isPaid || isSo(0.5) ? 0 : waitMs, isPaid };
@@ -97,7 +98,8 @@ budgets: [${names.map((name) => `{id: ${name}, figure: availability, steps: [${n
       `logic: ${law(workMs)}${waitMs === 0 ? "" : `, wait: ${law(waitMs)}`}${call(isPaid)}`,
   );
 
-  const [idle, digits] = [isSo(0.5) ? 0 : 0.03 * random(), isSo(0.5) ? 0 : 1];
+  const idle = isSo(0.5) ? 0 : 0.03 * random();
+  const digits = isSo(0.5) ? 0 : 1;
   const lost = new Set(Array.from({ length: (60_000 * MINUTES) / ROW_MS }, (_, i) => (isSo(0.05) ? i : -1)));
   const side = isSo(0.5) ? "service " : "";
   const columns = [

@@ -7,13 +7,19 @@ const MINUTE = 60_000;
 /** When `quietest` learns, in minutes, of a dashboard with these loads [1/s] and middle latencies [ms], one a minute. */
 function learnedIn(minutes: readonly (readonly [load: number, ms: number])[]) {
   const rows = minutes.map(([load], i) => {
-    const [fromMs, toMs] = [i * MINUTE, (i + 1) * MINUTE];
+    const fromMs = i * MINUTE;
+    const toMs = (i + 1) * MINUTE;
     return { fromMs, toMs, load, rates: new Map([["page", load]]) };
   });
   const values = new Map(minutes.map(([, ms], i) => [i * MINUTE, ms]));
   const middle: Gauge = {
-    ...{ name: "page p50", whose: "page", what: "clientP50Ms", unit: "ms", quantile: 0.5 },
-    ...{ values, curve: [[0.5, values]] },
+    name: "page p50",
+    whose: "page",
+    what: "clientP50Ms",
+    unit: "ms",
+    quantile: 0.5,
+    values,
+    curve: [[0.5, values]],
   };
   const dashboard: Dashboard = { gauges: [middle], rows, leftOut: [] };
   const latencies = [{ request: "page", all: [middle], middle, slow: undefined }];

@@ -37,7 +37,9 @@ test("more points than anybody could wait for are refused before they are made",
 test("random points meet each tenth of a range once, the same for one seed", () => {
   const random = (seed: string) =>
     pointsOf(["a=0.0..10.0", "b=1ms..5ms"].map(parseAxis), { kind: "random", points: 10, seed });
-  const [one, again, other] = [random("s"), random("s"), random("t")];
+  const one = random("s");
+  const again = random("s");
+  const other = random("t");
   expect(again).toEqual(one);
   expect(other).not.toEqual(one);
   for (const [axis, width] of [

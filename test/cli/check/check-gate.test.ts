@@ -87,7 +87,9 @@ test("a gate needs no budgets, and a spare has to take over within the file's ti
 });
 
 test("every format has a risk that has grown, with its reason as text", async () => {
-  const [junit, markdown, html] = [join(folder, "c.xml"), join(folder, "c.md"), join(folder, "c.html")];
+  const junit = join(folder, "c.xml");
+  const markdown = join(folder, "c.md");
+  const html = join(folder, "c.html");
   const words = [
     SHOP,
     "--store",

@@ -12,7 +12,8 @@ const steady = (rate: string) => `{background: [{from: 0s, to: 60s, rate: ${rate
 test("A check that passes says so if all answers were degraded.", async () => {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-caveat-"));
   const checked = async (failures: string) => {
-    const [file, terminal] = [join(folder, "shop.yaml"), fakeTerminal()];
+    const file = join(folder, "shop.yaml");
+    const terminal = fakeTerminal();
     writeFileSync(
       file,
       `${HEAD}

@@ -97,7 +97,8 @@ test.runIf(IS_UNIX)(
       writeFileSync(join(perf, "checks"), checks.join(""));
       return run();
     };
-    const [met, missed] = [checkLine(0, "pass"), checkLine(1, "fail")];
+    const met = checkLine(0, "pass");
+    const missed = checkLine(1, "fail");
     const changed = { status: 1, stdout: expect.stringContaining("::error::") };
     expect(weekly(met, met)).toMatchObject({ status: 0 });
     expect(weekly(missed, missed)).toMatchObject({ status: 0 });

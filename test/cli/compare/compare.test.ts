@@ -164,7 +164,8 @@ function result(path: string, changes: Partial<Result> = {}): string {
 }
 
 test("two results are compared as one pair of runs, with the warning that part of every difference is chance", async () => {
-  const [a, b] = [result("a/result.json"), result("b/result.json", { seed: "other" })];
+  const a = result("a/result.json");
+  const b = result("b/result.json", { seed: "other" });
   const same = compared((await compare([a, result("again.json"), "--json"])).stdout);
   expect(same).toMatchObject({ pairs: 1, paired: true });
   const { code, stdout } = await compare([join(a, ".."), join(b, "..")]);
@@ -187,7 +188,8 @@ test("compare accepts two results of labs, but refuses one of a lab with one of 
     expect(await main(["run", lab(), "--out", out, "--quiet", ...words], terminal, lazyEngine)).toBe(0);
     return out;
   };
-  const [a, b] = [await ran("one"), await ran("two", "--set", "stations.desk.servers=2")];
+  const a = await ran("one");
+  const b = await ran("two", "--set", "stations.desk.servers=2");
   const { code, stdout } = await compare([a, b, "--json"]);
   expect(code).toBe(0);
   const found = compared(stdout);

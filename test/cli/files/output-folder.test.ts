@@ -170,7 +170,8 @@ async function deadProcess(): Promise<number> {
 test.runIf(IS_UNIX)(
   "an output file is refused if it is an input, has the name of a scenario, or is a folder, device or pipe",
   async () => {
-    const [own, pipe] = [join(folder, "a.yaml"), "/dev/null"];
+    const own = join(folder, "a.yaml");
+    const pipe = "/dev/null";
     await expect(prepareFile(join(folder, "b.json"), [own])).resolves.toBe(undefined);
     await expect(prepareFile(own, [own])).rejects.toThrow(
       `cannot write ${own}: it is an input of this command`,

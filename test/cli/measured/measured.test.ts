@@ -144,7 +144,8 @@ function histograms(): string {
 test("Histograms of Prometheus are compared as rates, or as the quantile that --measured-as names", async () => {
   const file = written("histograms.json", histograms());
   const rates = await compared(file);
-  const [first, second] = [{ measured: 100 }, { measured: 50 }];
+  const first = { measured: 100 };
+  const second = { measured: 50 };
   expect(rates.read().figures).toMatchObject([
     { name: "shake", rows: [first, first] },
     { name: "grab", rows: [second, second] },

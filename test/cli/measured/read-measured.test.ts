@@ -42,7 +42,9 @@ const series = (metric: Readonly<Record<string, string>>, figure: string) => ({
   values: FIGURES[figure]?.map((value, i) => [start / 1000 + 60 * (i + 1), String(value)]),
 });
 const answer = (...result: object[]) => ({ status: "success", data: { resultType: "matrix", result } });
-const [browse, order, shop] = [{ handler: "browse" }, { handler: "order" }, { service: "shop" }];
+const browse = { handler: "browse" };
+const order = { handler: "order" };
+const shop = { service: "shop" };
 
 test("Prometheus responses to several queries give the same measurements as a table with these figures.", async () => {
   const table = await read("table.csv", TABLE);

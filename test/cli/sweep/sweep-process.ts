@@ -27,7 +27,8 @@ export function hongbao(
   env: Record<string, string> = {},
 ): ChildProcess & { ended: Promise<Ended> } {
   const child = spawn(process.execPath, [BIN, ...words], { env: { ...process.env, ...env } });
-  let [stdout, stderr] = ["", ""];
+  let stdout = "";
+  let stderr = "";
   child.stdout?.on("data", (chunk) => (stdout += chunk));
   child.stderr?.on("data", (chunk) => (stderr += chunk));
   const ended = once(child, "close").then(([code]) => ({ code: code as number | null, stdout, stderr }));

@@ -111,7 +111,8 @@ test("a terminal that does not know its width has 80 columns", () => {
 
 test("JSON reaches a file or pipe unchanged; on a terminal its control characters are escaped, and it still holds the same data", async () => {
   const text = JSON.stringify({ name: NAME });
-  const [file, screen] = [fakeTerminal(), fakeTerminal({ isTerminal: true })];
+  const file = fakeTerminal();
+  const screen = fakeTerminal({ isTerminal: true });
   for (const terminal of [file, screen]) await safeTerminal(terminal).stdout.write(text, "data");
   expect(file.printed.stdout).toBe(text);
   expect(screen.printed.stdout).not.toMatch(CONTROLS);

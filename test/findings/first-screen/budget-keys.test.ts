@@ -41,8 +41,12 @@ const OTHERS: Readonly<Record<string, readonly string[]>> = {
   judge: ["each"],
   slices: ["{each: 10s}", "{each: 10s, bad: 1}"],
   when: [
-    ...["{from: '20:00:10'}", "{to: '20:00:30'}", "{phase: 'round 20:00'}"],
-    ...["{during: down}", "{during: down, margin: 10s}", "{after: down, for: 10s}"],
+    "{from: '20:00:10'}",
+    "{to: '20:00:30'}",
+    "{phase: 'round 20:00'}",
+    "{during: down}",
+    "{during: down, margin: 10s}",
+    "{after: down, for: 10s}",
   ],
   queue: ["lists"],
   book: ["lists"],
@@ -87,7 +91,9 @@ test("Each key that changes what a goal measures changes the words of the goal."
     });
   const result = await run(
     smallNight(
-      ...["run.scale=1/1000", "run.drain=10s", "queues.lists={}"],
+      "run.scale=1/1000",
+      "run.drain=10s",
+      "queues.lists={}",
       "databases={db: {writes: {put: [wait: 1ms]}}, archive: {writes: {put: [wait: 1ms]}}}",
       "faults=[{kind: setDatabaseDown, set: set-03, at: '20:00:20', for: 10s, name: down}, {kind: setDatabaseDown, set: set-04, at: '20:00:40', for: 10s, name: slow}]",
       `budgets=[${budgets.map((budget, i) => `{id: b${i}, ${budget}}`)}]`,

@@ -29,7 +29,11 @@ const lost = async () => {
 };
 const without = async (places: readonly number[], share: number): Promise<Rerun> => ({
   set: places.map((place) => `faults.${place}.off=true`),
-  ...{ without: [...places], k: 1, missed: [], late: {}, waited: {} },
+  without: [...places],
+  k: 1,
+  missed: [],
+  late: {},
+  waited: {},
   asked: { buy: (await own).totals["buy" as "shake"].offered },
   unanswered: { buy: Math.round(share * (await lost())) },
 });
@@ -55,7 +59,9 @@ test("A part that was silent for a minute did not “never answer”.", async ()
 test("Runs at a coarser scale are compared with the run's own count.", async () => {
   const coarse = async (set: string[], share: number): Promise<Rerun> => ({
     ...(await without([0], share)),
-    ...{ set, without: set.length === 0 ? [] : [0], k: 2 },
+    set,
+    without: set.length === 0 ? [] : [0],
+    k: 2,
   });
   const result = await withReruns(coarse([], 1.2), coarse(["faults.0.off=true"], 0.6));
   const { before, after } = compareRerun(result, 1) ?? {};
@@ -76,14 +82,13 @@ test("More slow answers are no harm if they are a smaller share of more answers.
   const unanswered = { buy: await lost() };
   const worse = (more: number) => {
     const cure = {
-      ...{
-        set: ["services.shop.servers=10"],
-        goals: [],
-        more: [],
-        unanswered: unanswered.buy,
-        unansweredBy: unanswered,
-      },
-      ...{ askedBy: { buy: more * result.totals["buy" as "shake"].offered }, waitedBy: { buy: 2000 } },
+      set: ["services.shop.servers=10"],
+      goals: [],
+      more: [],
+      unanswered: unanswered.buy,
+      unansweredBy: unanswered,
+      askedBy: { buy: more * result.totals["buy" as "shake"].offered },
+      waitedBy: { buy: 2000 },
     };
     return compareCure({ ...slow, cures: [cure] }, 0)?.worse.length;
   };

@@ -25,7 +25,8 @@ function server(name: string, rateRps = 0): AccessServer {
 /** Two clusters of carrier 0, one with three times the servers of the other, and one of carrier 1; each server releases rateRps. */
 function layer(shared = false, rateRps = 0) {
   const large = server("large", (shared ? 40 : 30) * rateRps);
-  const [small, other] = [server("small", 10 * rateRps), server("other", 5 * rateRps)];
+  const small = server("small", 10 * rateRps);
+  const other = server("other", 5 * rateRps);
   const cluster = (id: string, entry: number, servers: number, lane: AccessServer) => ({
     id,
     idc: id,

@@ -36,7 +36,8 @@ describe("losses in the access network", () => {
   });
 
   it("occur with p / (p + r) on Gilbert's channel, and again with 1 - r", () => {
-    const [p, r] = [0.02, 0.75];
+    const p = 0.02;
+    const r = 0.75;
     const values = extras(typeOf({ bursts: { toBad: p, toGood: r, lossGood: 0, lossBad: 1 } }));
     const lost = p / (p + r);
     const near = (q: number) => 4 * Math.sqrt((q * (1 - q)) / MESSAGES);
@@ -77,7 +78,8 @@ describe("a radio that sleeps", () => {
   });
 
   it("draws no random number while it is awake", () => {
-    const [used, unused] = [new RandomStream("same"), new RandomStream("same")];
+    const used = new RandomStream("same");
+    const unused = new RandomStream("same");
     typeOf({ sleep }).wakeMs(1000, used);
     typeOf({}).wakeMs(Number.POSITIVE_INFINITY, used);
     expect(used.uniform()).toBe(unused.uniform());

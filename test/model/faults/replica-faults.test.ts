@@ -31,10 +31,8 @@ test("a copy with two overlapping faults is down until both have ended", () => {
 
 test("delays of overlapping faults of a copy add up, and each ends with its fault", () => {
   const { group, faults } = made();
-  const [tenfold, threefold] = [
-    { factor: 10, lagMs: 0 },
-    { factor: 3, lagMs: 0 },
-  ];
+  const tenfold = { factor: 10, lagMs: 0 };
+  const threefold = { factor: 3, lagMs: 0 };
   faults.slow(2, tenfold, 0);
   faults.slow(2, threefold, 0);
   expect(group.write(0, -1)).toBe(60);

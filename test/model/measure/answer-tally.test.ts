@@ -7,7 +7,8 @@ import { said } from "./said.ts";
 const GRID = { fromMs: 0, client: [1000, 1000, 1000, 1000, 1000], service: [500, 500, 500, 500, 500] };
 
 test("Counting answers in batches gives the same counts as counting each answer.", () => {
-  const [batches, singly] = [new Tallies(2, true, 1000, GRID), new Tallies(2, true, 1000, GRID)];
+  const batches = new Tallies(2, true, 1000, GRID);
+  const singly = new Tallies(2, true, 1000, GRID);
   const stream = new RandomStream("answers");
   for (let i = 0; i < 5000; i++) {
     const entry = stream.integer(2);

@@ -67,7 +67,8 @@ test("merged windows of two districts equal the windows of all latencies", () =>
   ];
   const stream = openStream("latency", "merge");
   for (let i = 0; i < 1000; i++) {
-    const [timeMs, latencyMs] = [stream.uniform() * 5000, stream.exponential(20)];
+    const timeMs = stream.uniform() * 5000;
+    const latencyMs = stream.exponential(20);
     (i % 3 === 0 ? one : two).add(timeMs, latencyMs);
     both.add(timeMs, latencyMs);
   }

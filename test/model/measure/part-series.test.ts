@@ -46,7 +46,8 @@ test("Series of districts that stopped at different times are shortened to the s
     simulation.runIdle();
     return series.values;
   };
-  const [short, long] = [seriesUntil(2000), seriesUntil(3000)];
+  const short = seriesUntil(2000);
+  const long = seriesUntil(3000);
   cutToShortest([short, new Map(), long]);
   expect(long.get("sets")?.get("set-00")?.get("atMs")).toEqual([1000, 2000]);
   expect(long).toEqual(short);
@@ -71,7 +72,8 @@ test("parts and metrics have separate series", () => {
 });
 
 test("a ratio of increases is null if the denominator did not grow", () => {
-  let [failed, all] = [0, 0];
+  let failed = 0;
+  let all = 0;
   const share = growthRatio(
     () => failed,
     () => all,

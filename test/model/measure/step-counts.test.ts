@@ -55,7 +55,8 @@ test("the refusing part and the reason of a failure are counted by step", () => 
 });
 
 test("merged districts have the sum of their counts", () => {
-  const [one, two] = [new RequestCounts(1000, 5), new RequestCounts(1000, 5)];
+  const one = new RequestCounts(1000, 5);
+  const two = new RequestCounts(1000, 5);
   one.count(SHAKE, OFFERED, 0);
   two.count(SHAKE, OFFERED, 0);
   two.count(SHAKE, OFFERED, 3000);

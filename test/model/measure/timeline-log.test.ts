@@ -5,7 +5,8 @@ import { mergeTimelines } from "../../../src/run/collect/collect-parts.ts";
 const entry = (atMs: number, text: string): TimelineEntry => ({ atMs, kind: "fault", part: "part", text });
 
 test("logs are merged by time, then district, then the order of writing", () => {
-  const [one, two] = [new TimelineLog(), new TimelineLog()];
+  const one = new TimelineLog();
+  const two = new TimelineLog();
   two.sink(entry(5, "two, first"));
   two.sink(entry(10, "two, second"));
   one.sink(entry(10, "one, first"));

@@ -81,7 +81,8 @@ describe("Dagor", () => {
   });
 
   it("counts windows without requests after an overload, too", () => {
-    const [steady, paused] = [new Dagor(PARAMS), new Dagor(PARAMS)];
+    const steady = new Dagor(PARAMS);
+    const paused = new Dagor(PARAMS);
     for (const control of [steady, paused]) {
       for (let priority = 0; priority < 128; priority++) control.admit(1, stream, priority);
       control.observe(100, 2);
@@ -153,7 +154,8 @@ describe("userPriority", () => {
     }
     expect(Math.min(...counts)).toBeGreaterThan(1000 - 4.5 * Math.sqrt(1000));
     expect(Math.max(...counts)).toBeLessThan(1000 + 4.5 * Math.sqrt(1000));
-    let [same, changed] = [0, 0];
+    let same = 0;
+    let changed = 0;
     for (let user = 0; user < 12_800; user++) {
       if (userPriority(user, 3_599_999, 128) !== userPriority(user, 1000, 128)) changed++;
       if (userPriority(user, 3_600_000, 128) === userPriority(user, 1000, 128)) same++;

@@ -43,7 +43,8 @@ test("the share of stale reads falls with the time since the write as e^-t, for 
   let checked = 0;
   for (let bin = 1; bin < SINCE_BINS - 1; bin++) {
     const n = reads[bin] as number;
-    const [a, b] = [sinceFromMs(bin), Math.min(8, sinceFromMs(bin + 1))];
+    const a = sinceFromMs(bin);
+    const b = Math.min(8, sinceFromMs(bin + 1));
     if (n < 1000 || b <= a) continue;
     const expected = (p0 * (Math.exp(-a) - Math.exp(-b))) / (b - a);
     const error = Math.sqrt((expected * (1 - expected)) / n);

@@ -26,7 +26,12 @@ test("One circuit breaker for a whole service stops the calls to healthy shards,
 
 test("A breaker with `inARow` opens at the n-th failure in a row, and at no share of failures.", () => {
   const breaker = new CircuitBreaker("shop", {
-    ...{ window: 10_000, minCalls: 1, failures: 0.01, open: 1000, probes: 1, inARow: 3 },
+    window: 10_000,
+    minCalls: 1,
+    failures: 0.01,
+    open: 1000,
+    probes: 1,
+    inARow: 3,
   });
   const report = (...outcomes: boolean[]) => {
     for (const ok of outcomes) breaker.report(ok, 0, 0);

@@ -191,7 +191,8 @@ test("An autoscaler with fixed steps adds servers at each check while the runnin
 test("A fault of a whole service also affects servers added during it, and no server after it.", () => {
   const system = served("a: {servers: 2, threads: 9, does: [logic: 10ms]}");
   const { services, sim } = system;
-  const [groups, trouble] = [services.groupsOf(0), { slower: 5, delayMs: 0, failShare: 0, silentShare: 0 }];
+  const groups = services.groupsOf(0);
+  const trouble = { slower: 5, delayMs: 0, failShare: 0, silentShare: 0 };
   services.impair(groups, trouble);
   services.resize(0, 4);
   const times = () =>

@@ -107,8 +107,13 @@ test("A fault affects a call if it is active when the call gets its connection."
 
 test("With a burst of 3, the first three calls do not wait, and the others come at the rate of the limit.", () => {
   const quota = new Partner({
-    ...{ serviceMs: new ConstantLaw(100), connections: NONE, ratePerS: 1, burst: 3 },
-    ...{ timeoutMs: 10_000, k: 1, stream: new RandomStream("quota") },
+    serviceMs: new ConstantLaw(100),
+    connections: NONE,
+    ratePerS: 1,
+    burst: 3,
+    timeoutMs: 10_000,
+    k: 1,
+    stream: new RandomStream("quota"),
   });
   expect(called(quota, 0, 0, 0, 0, 0).map(([ms]) => ms)).toEqual([100, 100, 100, 1100, 2100]);
 });
@@ -116,8 +121,14 @@ test("With a burst of 3, the first three calls do not wait, and the others come 
 describe("A partner that rejects calls", () => {
   const refusing = (connections: number, ratePerS: number, burst: number) =>
     new Partner({
-      ...{ serviceMs: new ConstantLaw(100), connections, ratePerS, burst, refuses: true },
-      ...{ timeoutMs: 3000, k: 1, stream: new RandomStream("refusing") },
+      serviceMs: new ConstantLaw(100),
+      connections,
+      ratePerS,
+      burst,
+      refuses: true,
+      timeoutMs: 3000,
+      k: 1,
+      stream: new RandomStream("refusing"),
     });
 
   // The token bucket loses the share of Poisson calls that an M/D/1/K queue loses.

@@ -151,7 +151,8 @@ describe("a lost cache", () => {
   test("is filled independently of the backup cache, which has its own expiry", () => {
     const { cache, backupCache, group } = path(10_000, 30_000);
     const reads = new ReadPath({ cache, backupCache, group, fallBackToPrimary: true });
-    let [cachedAtMs, backupAtMs] = [0, 0];
+    let cachedAtMs = 0;
+    let backupAtMs = 0;
     const sources = Array.from({ length: 60 }, (_, s) => {
       const source = reads.read(1000 * s, -1, cachedAtMs, backupAtMs);
       ({ cachedAtMs, backupAtMs } = reads);

@@ -85,7 +85,8 @@ describe("Arrivals", () => {
   it("has as many arrivals as the integral in each window of any curve", () => {
     const windowMs = 2000;
     const runs = 40;
-    let [squares, windows] = [0, 0];
+    let squares = 0;
+    let windows = 0;
     fc.assert(
       fc.property(anyCurve, fc.integer(), (params, seed) => {
         const curve = new Curve(params);

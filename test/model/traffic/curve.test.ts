@@ -68,7 +68,8 @@ describe("Curve", () => {
           const knots = [...new Set([-1000, ...cuts, ...curve.knotMs, 61_000])].sort((a, b) => a - b);
           let sum = 0;
           for (let i = 1; i < knots.length; i++) {
-            const [a, b] = [knots[i - 1] as number, knots[i] as number];
+            const a = knots[i - 1] as number;
+            const b = knots[i] as number;
             sum += curve.integral(a, b);
             // Between knots the rate is straight: its middle value is its mean.
             expect(curve.integral(a, b)).toBeCloseTo((curve.rateRps((a + b) / 2) * (b - a)) / 1000, 6);

@@ -16,7 +16,8 @@ test("Retries never exceed the burst plus a share of the first attempts.", () =>
   fc.assert(
     fc.property(params, fc.array(fc.boolean(), { maxLength: 500 }), ({ share, burst }, steps) => {
       const budget = new RetryBudget({ share, burst });
-      let [earned, spent] = [0, 0];
+      let earned = 0;
+      let spent = 0;
       for (const isFirst of steps) {
         if (isFirst) {
           budget.earn();

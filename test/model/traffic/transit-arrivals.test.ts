@@ -86,7 +86,9 @@ describe("TransitArrivals", () => {
       transit: way({ kind: "constant", value: 10 }, { kind: "constant", value: 30 }),
       stream,
     });
-    let [once, resent, offMs] = [0, 0, 0];
+    let once = 0;
+    let resent = 0;
+    let offMs = 0;
     for (let atMs = source.next(); atMs < Infinity; atMs = source.next()) {
       offMs = Math.max(offMs, Math.abs(atMs - source.sentMs - (source.resent ? 30 : 10)));
       if (source.resent) resent++;

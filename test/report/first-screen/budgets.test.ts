@@ -6,8 +6,16 @@ import type { Goal, Result } from "../../../src/result/result.ts";
 import { fixtureResult } from "../fixture.ts";
 
 const missed = (id: string): Goal => ({
-  ...{ id, figure: "availability", text: id, unit: "share", value: 0.5, min: 0.9, max: null },
-  ...{ severity: "error", isKept: false, worst: null },
+  id,
+  figure: "availability",
+  text: id,
+  unit: "share",
+  value: 0.5,
+  min: 0.9,
+  max: null,
+  severity: "error",
+  isKept: false,
+  worst: null,
 });
 
 test("goals that are missed even without a fault do not stand below the heading of this fault", () => {

@@ -40,8 +40,13 @@ const UNITS: Readonly<Record<string, number>> = {
   "%": 0.01,
 };
 const TIMES: Readonly<Record<string, number>> = {
-  ...{ ms: 1, s: 1e3, min: 6e4, h: 3.6e6 },
-  ...{ seconds: 1e3, minutes: 6e4, hours: 3.6e6 },
+  ms: 1,
+  s: 1e3,
+  min: 6e4,
+  h: 3.6e6,
+  seconds: 1e3,
+  minutes: 6e4,
+  hours: 3.6e6,
 };
 const WORDS = "no one two three four five six seven eight nine ten eleven twelve".split(" ");
 

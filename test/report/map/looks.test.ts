@@ -20,7 +20,8 @@ traffic: {get: {background: [{from: 0s, to: 50s, rate: 20/s}]}}
 requests: {get: {home: new, does: [call: web]}}
 ${text}`),
   );
-  const [system, figures] = [systemOfResult(result), new MapFigures(result, { isSecret })];
+  const system = systemOfResult(result);
+  const figures = new MapFigures(result, { isSecret });
   const steps = stepsOfRun(figures, result.clock.toMs);
   /** The looks of all drawings of a part. */
   const looks = (id: string, second: number) =>

@@ -124,7 +124,8 @@ test("changed names and limits are marked as not simulated", () => {
 
 test("an empty list does not count as a difference if the other side has members or no list", () => {
   const figureOf = (resolved: object) => ({ resolved, assumptions: [] });
-  const [none, some] = [figureOf({ budgets: [] }), figureOf({ budgets: [{ id: "b" }] })];
+  const none = figureOf({ budgets: [] });
+  const some = figureOf({ budgets: [{ id: "b" }] });
   const change = { path: "budgets.b.id", before: '"b"', after: "not set" };
   expect(scenarioChanges(some, none)).toEqual([change]);
   expect(scenarioChanges(none, some)).toEqual([{ ...change, before: change.after, after: change.before }]);
@@ -153,10 +154,8 @@ test("a different command alone is no difference", () => {
 });
 
 test("names that mean something to JavaScript, or to a terminal, are names", () => {
-  const [a, b] = [
-    JSON.parse('{"__proto__": 1, "x": {"toString": 2}}'),
-    JSON.parse('{"__proto__": 1, "x": {}}'),
-  ];
+  const a = JSON.parse('{"__proto__": 1, "x": {"toString": 2}}');
+  const b = JSON.parse('{"__proto__": 1, "x": {}}');
   expect(valueDiff(a, b)).toEqual({
     values: 2,
     differing: 1,

@@ -7,14 +7,18 @@ import { figureOf, ratio } from "../../analysis/check/figure-of.ts";
 /** The worst of some slices of availability. */
 function worstSlice(...slices: Observation[]): number | undefined {
   const figure = figureOf(ratio(1, 1), {
-    ...{ unit: "share", better: "more", samplesMin: 100 },
-    ...{ toMs: 1000 * slices.length, parts: [{ part: "", slices }] },
+    unit: "share",
+    better: "more",
+    samplesMin: 100,
+    toMs: 1000 * slices.length,
+    parts: [{ part: "", slices }],
   });
   const worst = worstIn(figure, cellsOf([figure]));
   return worst && worst.fromMs / 1000;
 }
 
-const [QUIET, BUSY] = [ratio(6, 6), ratio(5990, 6000)];
+const QUIET = ratio(6, 6);
+const BUSY = ratio(5990, 6000);
 
 test("quiet slices that are bad together are worse than a healthy rush", () => {
   expect(worstSlice(QUIET, ratio(3, 6), ratio(2, 6), QUIET, BUSY, BUSY)).toBe(2);

@@ -32,7 +32,8 @@ test("If a measured figure is 10 % higher in each row, the difference is 10 %, a
 });
 
 test("Counts a row and rates of the same requests are the same figure", () => {
-  const [sum, mean] = [eachMinute((s) => offered[s] ?? 0, "sum"), eachMinute((s) => offered[s] ?? 0, "mean")];
+  const sum = eachMinute((s) => offered[s] ?? 0, "sum");
+  const mean = eachMinute((s) => offered[s] ?? 0, "mean");
   for (const [unit, readings] of [
     ["each", sum],
     ["1/s", mean],

@@ -25,7 +25,10 @@ test("A member has a row, and a heading without a cell is left out.", () => {
 test("A figure of the schema has a row with its meaning, unless it is 0.", () => {
   const later = {
     withPage: { cache: 326_656, backupCache: 0, replica: 12, primary: 0, shared: 0 },
-    ...{ withoutPage: 19_140, byAccess: 0, readAgain: 0, cameBack: 279_763 },
+    withoutPage: 19_140,
+    byAccess: 0,
+    readAgain: 0,
+    cameBack: 279_763,
   };
   const { rows } = schemaTable({ ...result, later }, "later", { caption: "" });
   expect(rows.map(([meaning, cell]) => [meaning, cellText(cell ?? "")])).toEqual([

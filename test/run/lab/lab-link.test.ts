@@ -10,7 +10,8 @@ sources: [{id: users, arrivals: {poisson: 10/s}, path: [line]${source}}]
 links: [{id: line, bandwidth: 10Mbps, message: 1000B, ${link}}]
 `),
   );
-  const [users, line] = [result.sources[0], result.links[0]];
+  const users = result.sources[0];
+  const line = result.links[0];
   if (users === undefined || line === undefined) throw new Error("parts are missing");
   return { users, line };
 }

@@ -24,10 +24,8 @@ test("traffic.load multiplies the arrivals of every kind of source, and the clie
 
 test("traffic.load rounds the clients of a closed source to a whole number, and leaves at least one.", async () => {
   const text = EVERY_KIND.replace("clients: 10,", "clients: 1,").replace("60k", "10k");
-  const [few, more] = [
-    await runLab(lab(text, ["traffic.load=0.2"])),
-    await runLab(lab(text, ["traffic.load=1.6"])),
-  ];
+  const few = await runLab(lab(text, ["traffic.load=0.2"]));
+  const more = await runLab(lab(text, ["traffic.load=1.6"]));
   expect(few.sources.at(-1)?.figures.throughput?.estimate).toBeCloseTo(1, 0);
   expect(more.sources.at(-1)?.figures.throughput?.estimate).toBeCloseTo(2, 0);
 });

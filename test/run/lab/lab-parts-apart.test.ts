@@ -58,7 +58,8 @@ const almost = (request: LabRequest) => ({
 test("adding a source with its own station does not change arrivals, services or patience at other parts", async () => {
   await fc.assert(
     fc.asyncProperty(fc.shuffledSubarray([...OTHERS]), fc.string({ maxLength: 5 }), async (others, seed) => {
-      const [alone, among] = [await users([], seed), await users(others, seed)];
+      const alone = await users([], seed);
+      const among = await users(others, seed);
       expect(among.length).toBeGreaterThan(50);
       expect(alone.slice(0, among.length).map(own)).toEqual(among.map(own).map(almost));
     }),

@@ -118,10 +118,8 @@ describe("clients", () => {
   const client = (more: string) => `, client: {timeout: 200ms, retries: 3, retryWhenRefused: true${more}}`;
 
   test("keep the server's queue short if they withdraw late attempts", async () => {
-    const [kept, withdrawn] = [
-      await runPath("[a]", client(""), slow),
-      await runPath("[a]", client(", withdraw: true"), slow),
-    ];
+    const kept = await runPath("[a]", client(""), slow);
+    const withdrawn = await runPath("[a]", client(", withdraw: true"), slow);
     const queue = ({ stations }: LabResult) => stations[0]?.figures.queue?.estimate ?? Number.NaN;
     // Four attempts of 20 requests a second, each here for a fifth of a second at most.
     expect(queue(withdrawn)).toBeLessThan(4 * 20 * 0.2);

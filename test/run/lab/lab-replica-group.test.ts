@@ -41,7 +41,8 @@ test("a write that is sent only to a quorum never reaches the other replicas", a
 test("reads can be several versions behind if all writes have the same key, but only one if each has its own", async () => {
   const slow =
     "write: 1, read: 1, legs: {write: {exponential: 10s}, ack: 0s, read: {exponential: 1ms}, reply: 0s}";
-  const [own, shared] = [await store(slow), await store(`${slow}, oneKey: true`)];
+  const own = await store(slow);
+  const shared = await store(`${slow}, oneKey: true`);
   expect(own("within.2")).toBe(1);
   expect(shared("within.2")).toBeLessThan(0.9);
   expect(shared("within.10")).toBeGreaterThan(shared("within.2") ?? 1);

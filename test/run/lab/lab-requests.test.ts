@@ -66,7 +66,8 @@ test("a request ends after its start, takes at least as long as its wait, and na
 });
 
 test("the same seed gives the same list of requests, and listing them changes no figure", async () => {
-  const [first, second] = [await requestsOf(lab(EVERYTHING)), await requestsOf(lab(EVERYTHING))];
+  const first = await requestsOf(lab(EVERYTHING));
+  const second = await requestsOf(lab(EVERYTHING));
   expect(second.requests).toEqual(first.requests);
   expect(await runLab(lab(EVERYTHING))).toEqual(first.result);
 });

@@ -52,7 +52,9 @@ test("Little's law holds at a station: mean number waiting = rate of accepted re
 });
 
 test("the same lab gives the same result with the same seed, and another result with another seed", async () => {
-  const [a, b, c] = [await runLab(BUSY), await runLab(BUSY), await runLab(BUSY, { seed: "else" })];
+  const a = await runLab(BUSY);
+  const b = await runLab(BUSY);
+  const c = await runLab(BUSY, { seed: "else" });
   expect(b).toEqual(a);
   expect(c.sources).not.toEqual(a.sources);
 });
@@ -64,7 +66,8 @@ test("one more source and station do not change the random numbers of the others
   // While the first source sends 100 requests, the other one sends 3.
   const both = `${single}, {id: b, arrivals: {renewal: 30s}, path: [y]}]`;
   const beside = lab(`run: {requests: 103, warmup: 0, replications: 1}\n${both}\n${rest}`);
-  const [a, b] = [await runLab(alone), await runLab(beside)];
+  const a = await runLab(alone);
+  const b = await runLab(beside);
   expect(b.stations[1]?.counts.offered).toBe(3);
   for (const name of ["wait.mean", "response.mean", "wait.p99"])
     expect(b.stations[0]?.figures[name]).toEqual(a.stations[0]?.figures[name]);

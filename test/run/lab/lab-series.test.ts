@@ -23,10 +23,8 @@ test("while a server is down, no request is answered, the arrival rate stays the
   const { windowMs, windows, values } = await series(AWAY);
   expect(windowMs).toBe(1000);
   expect(windows).toBeGreaterThanOrEqual(55);
-  const [before, away] = [
-    (values: number[]) => mean(values.slice(5, 20)),
-    (values: number[]) => mean(values.slice(22, 30)),
-  ];
+  const before = (values: number[]) => mean(values.slice(5, 20));
+  const away = (values: number[]) => mean(values.slice(22, 30));
   for (const phase of [before, away])
     expect(Math.abs(phase(values("users", "offered")) - 50)).toBeLessThan(3);
   expect(Math.abs(before(values("users", "done")) - 50)).toBeLessThan(3);

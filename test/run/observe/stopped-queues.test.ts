@@ -17,7 +17,10 @@ type Keys = Record<string, unknown>;
 /** Limits of an hour, in a run of a minute whose faults begin after 10 s. */
 function jobs(faults: readonly Keys[], queue: Keys = {}, more: Keys = {}) {
   const file = {
-    ...{ version: 1, name: "jobs", defaults: "neutral", run: { to: "1min", drain: "10s" } },
+    version: 1,
+    name: "jobs",
+    defaults: "neutral",
+    run: { to: "1min", drain: "10s" },
     regions: [{ id: "eu", users: "100%", campuses: ["a", "b"] }],
     client: { retries: 0 },
     traffic: { add: { background: [{ rate: "5/s" }] } },
@@ -80,7 +83,8 @@ test("A failover after the end of the run is a repair, and so is a new consumer.
 });
 
 test("Messages that will expire in a stopped queue miss a limit on age, unless another budget limits their loss.", async () => {
-  const [queue, more] = [{ ttl: "10min" }, { budgets: [AGES[0]] }];
+  const queue = { ttl: "10min" };
+  const more = { budgets: [AGES[0]] };
   const late = { ...STOP, at: "55s" };
   expect(await distinct([late], queue, more)).toEqual(["fail"]);
   expect(await distinct([], queue, more)).toEqual(["pass"]);

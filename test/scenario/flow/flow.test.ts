@@ -63,12 +63,14 @@ test("The load of a part includes its callers' parts, parallel calls, caches and
     near(["store", store, (store * storeMs) / 1000, store * 0.003]),
   );
   // Half of the calls of ads are made, three at the same time. Two tries of 20 ms are over before the bank answers.
-  const [ofStoreMs, ofAdsMs] = [0.25 * (storeMs + 1), 0.5 * 40];
+  const ofStoreMs = 0.25 * (storeMs + 1);
+  const ofAdsMs = 0.5 * 40;
   const frontMs = 5 + Math.max(ofStoreMs, ofAdsMs) + 0.2 * (2 * ofStoreMs + 50);
   expect(rows(flow.services.get("front"))).toEqual(near(["front/list", 400, 0.4 * frontMs, 2]));
   expect(rows(flow.services.get("ads"))).toEqual(near(["ads", 600, 60, 0]));
   // buy visits its set before and after the call. pay visits it once, and locks a seat for 5 ms.
-  const [buyMs, payMs] = [1 + 2 * 2 + 2 + 0.5 * (4 + 3 * 3) + frontMs, 1 + 2 + 5 + 3 + 100];
+  const buyMs = 1 + 2 * 2 + 2 + 0.5 * (4 + 3 * 3) + frontMs;
+  const payMs = 1 + 2 + 5 + 3 + 100;
   expect(rows(flow.access)).toEqual(near(["buy", 400, 0.4 * buyMs, 0.4], ["pay", 100, 0.1 * payMs, 0.1]));
   expect(rows(flow.logic)).toEqual(near(["buy", 400, 1.6, 1.6], ["pay", 100, 0, 0]));
   expect(rows(flow.storage)).toEqual(near(["buy", 600, 0, 0], ["pay", 100, 0, 0], ["store", store, 0, 0]));
@@ -112,7 +114,8 @@ test("The lowest load counts only lasting traffic, admitted requests and calls t
 
 test("The load of every part grows in proportion to the traffic.", () => {
   const loads = (...set: string[]) => partsOfFlow(estimateLoad(load(SHOP, set))).map(utilisationOf);
-  const [single, fourfold] = [loads(), loads("traffic.load=4")];
+  const single = loads();
+  const fourfold = loads("traffic.load=4");
   expect(single.length).toBe(8);
   expect(fourfold).toEqual(single.map((load) => expect.closeTo(4 * load, 9)));
 });

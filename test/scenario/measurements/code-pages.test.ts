@@ -36,7 +36,8 @@ const table = (column: string, page: string, rows = ["2026-09-12 10:00,150", "20
   iconv.encode(`time,${column},x\n${rows.map((row) => `${row},1`).join("\n")}\n`, page);
 
 test("a number of Windows-1252 with a typographic apostrophe is read alike by each Node.js", () => {
-  const [before, after] = ["time;browse\n2026-09-12 10:00;1", "250.50\n2026-09-12 10:01;900\n"];
+  const before = "time;browse\n2026-09-12 10:00;1";
+  const after = "250.50\n2026-09-12 10:01;900\n";
   const bytes = Buffer.concat([Buffer.from(before), Buffer.from([0x92]), Buffer.from(after)]);
   expect(measured(bytes, "column: browse")).toEqual([1250.5, 900]);
 });

@@ -81,13 +81,11 @@ test("a value lasts until the next value of its own series, even if other series
 });
 
 test("series are combined at each time, with those that have a value there", () => {
-  const [a, b] = [
-    [
-      { from: 0, to: 10, value: 1 },
-      { from: 10, to: 20, value: 2 },
-    ],
-    [{ from: 5, to: 15, value: 10 }],
+  const a = [
+    { from: 0, to: 10, value: 1 },
+    { from: 10, to: 20, value: 2 },
   ];
+  const b = [{ from: 5, to: 15, value: 10 }];
   const sums = combineSeries([a, b] as never, (values) => values.reduce((sum, value) => sum + value, 0));
   expect(sums.map(({ from, to, value }) => [from, to, value])).toEqual([
     [0, 5, 1],

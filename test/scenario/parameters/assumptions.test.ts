@@ -87,7 +87,9 @@ test("exactly the values that a neutral file or --set writes are yours, also if 
     ...["east", "west"].flatMap((id) => [`regions.${id}.users`, `regions.${id}.campuses`]),
     "traffic.read.background.0.rate",
     ...["servers", "threads", "queue", "does.0.logic"].map((key) => `services.app.${key}`),
-    ...["lines.private.bandwidth", "lines.private.delay", "routes.east-west.switchTime"],
+    "lines.private.bandwidth",
+    "lines.private.delay",
+    "routes.east-west.switchTime",
   ]);
 });
 

@@ -26,10 +26,8 @@ test("a segment of the path may be the id, name or index of an element", () => {
 
 test("a segment may be a kind that no other element has", () => {
   const cut = (line: string) => `{kind: cutLine, line: ${line}, at: 1min}`;
-  const [one, two] = [
-    `faults: [${cut("sz-sh-main")}]`,
-    `faults: [${cut("sz-sh-main")}, ${cut("sz-sh-backup")}]`,
-  ];
+  const one = `faults: [${cut("sz-sh-main")}]`;
+  const two = `faults: [${cut("sz-sh-main")}, ${cut("sz-sh-backup")}]`;
   expect(load(small(one), ["faults.cutLine.off=true"]).faults).toMatchObject([{ off: true }]);
   expect(messages(small(two), ["faults.cutLine.off=true"])).toEqual([
     '--set faults.cutLine.off=true: faults.cutLine.off: found "cutLine", expected 0, 1',

@@ -33,7 +33,9 @@ export function publish(heading: string, methods: readonly Method[]): void {
     const errors = pairs
       .map(([forecast, measured]) => Math.abs(forecast / measured - 1))
       .sort((a, b) => a - b);
-    const [half, most, worst] = [median(errors), quantileSorted(errors, 0.9), errors.at(-1)];
+    const half = median(errors);
+    const most = quantileSorted(errors, 0.9);
+    const worst = errors.at(-1);
     return `| ${name} | ${pairs.length} | ${[half, most, worst].map((error) => percent(error ?? 0)).join(" | ")} |`;
   });
   const table = [

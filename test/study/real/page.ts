@@ -48,7 +48,8 @@ export function tableOf(
 function compared(isShare: boolean, values: readonly number[], real: number | undefined): Cell {
   if (values.length === 0) return { text: "" };
   const text = (value: number) => `${isShare ? +value.toFixed(1) : Math.round(value)}`;
-  const [least, most] = [Math.min(...values), Math.max(...values)];
+  const least = Math.min(...values);
+  const most = Math.max(...values);
   const range = text(least) === text(most) ? text(least) : `${text(least)}–${text(most)}`;
   if (real === undefined) return { text: `${range} / ?` };
   const isNear = (low: number, high: number) =>

@@ -79,7 +79,8 @@ export interface ScaleError {
  */
 export function scaleErrors(coarse: Measured, finest: Measured): ScaleError[] {
   return budgetsOf(coarse).flatMap((figures, at) => {
-    const [of, at1] = [jackknifed(figures), jackknifed(budgetsOf(finest)[at] ?? [])];
+    const of = jackknifed(figures);
+    const at1 = jackknifed(budgetsOf(finest)[at] ?? []);
     if (of === undefined || at1 === undefined) return [];
     const runs = figures.length;
     const finestShare = (runs / finest.replications.length) * (finest.k / coarse.k);

@@ -12,7 +12,8 @@ import { formatProblem } from "../../../src/scenario/problem.ts";
 const pathOf = (path: string) => fileURLToPath(new URL(path, import.meta.url));
 const PAGE = pathOf("../../../docs/explanation/accuracy-brokers.md");
 const SEEDS = 9;
-const [FRESH_S, CONFIRMED_MIN] = [10, 0.99];
+const FRESH_S = 10;
+const CONFIRMED_MIN = 0.99;
 
 /** By figure: its heading, and the difference that is tolerated if it is more than 20 %. */
 const FIGURES = {
@@ -73,7 +74,8 @@ const goalsOf = ({ meets }: Runs) => ({ fresh: mostly(meets.fresh), published: m
 
 function missesOf(model: Runs, real: Runs): Figure[] {
   return NAMES.filter((figure) => {
-    const [is, should] = [middle(model[figure]), middle(real[figure])];
+    const is = middle(model[figure]);
+    const should = middle(real[figure]);
     return Math.abs(is - should) > Math.max(0.2 * should, FIGURES[figure][1]);
   });
 }

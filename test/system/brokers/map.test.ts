@@ -17,10 +17,8 @@ function drawn(...keys: Parameters<typeof jobs>) {
 }
 
 const lost = (campus: string) => [`kind: loseIdc, idc: ${campus}, at: 20s, for: 20s`];
-const [DOWN, UP] = [
-  [false, true, false],
-  [false, false, false],
-];
+const DOWN = [false, true, false];
+const UP = [false, false, false];
 
 test("A queue stands beside its set, and is down with that campus only.", () => {
   expect(drawn([], lost("a"))).toEqual({ campuses: ["a"], down: DOWN });

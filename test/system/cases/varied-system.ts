@@ -32,7 +32,9 @@ export function variedSystem(seed: string): string {
   if (system.queues !== undefined && draws.chance(0.7)) {
     system.partners.post = { serviceTime: "100ms", limit: pick(["10/s", "30/s"]), whenFull: "refuse" };
     system.queues.mails = {
-      ...{ consumers: system.queues.mails.consumers, calls: "post", retries: pick([0, 2]) },
+      consumers: system.queues.mails.consumers,
+      calls: "post",
+      retries: pick([0, 2]),
       ...pick([{}, { depthMax: 40, whenFull: "dropOldest" }, { visibilityTimeout: "80ms" }]),
     };
     system.budgets.push({ id: "fresh", figure: "queueAge", queue: "mails", max: "3s" });

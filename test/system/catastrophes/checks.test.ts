@@ -21,11 +21,9 @@ async function check(name: string, ...sets: string[]) {
   };
 }
 
-const [PASS, FAIL, UNDECIDED] = [
-  { code: 0, verdicts: ["pass"] },
-  { code: 1, verdicts: ["fail"] },
-  { code: 3, verdicts: ["undecided"] },
-];
+const PASS = { code: 0, verdicts: ["pass"] };
+const FAIL = { code: 1, verdicts: ["fail"] };
+const UNDECIDED = { code: 3, verdicts: ["undecided"] };
 const HEALTHY = "faults.0.off=true";
 
 test.each([

@@ -87,7 +87,8 @@ test("A few connections make calls wait below half load, which only the full siz
 /** The share of the work that is done in time, and its mean duration. */
 async function figuresOf(...args: Parameters<typeof scenarioWith>) {
   const { books, totals, latencyMs } = await run(scenarioWith(...args));
-  const [queue, requests] = [books?.q, totals.get];
+  const queue = books?.q;
+  const requests = totals.get;
   if (queue !== undefined)
     return { good: 1 - (queue.late + queue.missing) / queue.owed, ms: queue.lagMs.mean ?? 0 };
   return {
@@ -105,7 +106,8 @@ for (const [name, [needed, file]] of Object.entries(SYSTEMS))
     for (const [label, trouble] of Object.entries(TROUBLES)) {
       const k = Math.min(COMPARED_MAX, coarsestScale(scenarioWith(file, trouble)));
       if (k === 1) continue;
-      const [whole, scaled] = [await figuresOf(file, trouble), await figuresOf(file, trouble, k)];
+      const whole = await figuresOf(file, trouble);
+      const scaled = await figuresOf(file, trouble, k);
       expect.soft(Math.abs(scaled.good - whole.good), `${label} 1/${k}: share`).toBeLessThan(0.03);
       expect.soft(Math.abs(scaled.ms / whole.ms - 1), `${label} 1/${k}: duration`).toBeLessThan(0.2);
     }

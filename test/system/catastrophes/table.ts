@@ -247,7 +247,8 @@ const replicas = [
 
 const STALE = [budget("staleReads", { max: "20%" }), ...inPeriods("staleReads", { max: "20%" })];
 const PAUSE = { wait: "500ms" };
-const [WRITE, REREAD] = [{ call: "x/w" }, { call: "x/r", from: "replica" }];
+const WRITE = { call: "x/w" };
+const REREAD = { call: "x/r", from: "replica" };
 
 const stale = [
   row("stale:database", database(NEAR, {}, [WRITE, PAUSE, REREAD]), APART, STALE),
@@ -480,8 +481,25 @@ export const TIMINGS = {
 
 /** The rows that are tried with every timing. The others have only an early fault. */
 export const WITH_ALL_TIMINGS = [
-  ...["request:plain", "request:plain/web/closed", "set:own", "retry:open", "retry:busy"],
-  ...["queue:plain/consumer", "queue:set", "queue:owner", "queue:noDrain", "queue:wallet"],
-  ...["replica:database", "replica:set", "replica:set/noDrain", "stale:database", "stale:set"],
-  ...["primary:database", "primary:sync", "loss:failover", "loss:set", "mask:cells/direct", "load:plain"],
+  "request:plain",
+  "request:plain/web/closed",
+  "set:own",
+  "retry:open",
+  "retry:busy",
+  "queue:plain/consumer",
+  "queue:set",
+  "queue:owner",
+  "queue:noDrain",
+  "queue:wallet",
+  "replica:database",
+  "replica:set",
+  "replica:set/noDrain",
+  "stale:database",
+  "stale:set",
+  "primary:database",
+  "primary:sync",
+  "loss:failover",
+  "loss:set",
+  "mask:cells/direct",
+  "load:plain",
 ];

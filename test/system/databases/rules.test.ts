@@ -95,7 +95,8 @@ test("a consumer can miss the write that came with its message", async () => {
 
 test("a caller's cache answers reads, but no writes", async () => {
   const cached = shop([], "services.web.calls.db.cache={hit: 90%, entries: 10}");
-  const [db, plain] = [await dbOf(cached), await dbOf(shop([]))];
+  const db = await dbOf(cached);
+  const plain = await dbOf(shop([]));
   expect(db?.writes).toBe(plain?.writes);
   expect(db?.reads).toBeLessThan(120);
   expect(estimateLoad(cached).databases.get("db")?.writesRps).toBeCloseTo(20);

@@ -89,7 +89,8 @@ test.each([
 });
 
 test("a miss names the key that replaces lost servers, which then meets the goal", async () => {
-  const [kept, replaced] = [await run(zones()), await run(zones(REPLACED))];
+  const kept = await run(zones());
+  const replaced = await run(zones(REPLACED));
   const isNamed = ({ text }: { text: string }) => text.includes("services.web.scaling.replaceAfter");
   expect([kept.goals?.[0]?.isKept, caveatsOf(kept).some(isNamed)]).toEqual([false, true]);
   expect([replaced.goals?.[0]?.value, caveatsOf(replaced).some(isNamed)]).toEqual([1, false]);

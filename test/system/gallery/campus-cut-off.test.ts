@@ -29,7 +29,8 @@ test("a campus that works but is cut off is masked, and credits its openings in 
 });
 
 test("if only answers are lost, its sets work on requests that get no answer", () => {
-  const [deaf, mute] = [night("in"), night("out")];
+  const deaf = night("in");
+  const mute = night("out");
   const opened = ({ money, totals }: typeof deaf) => money.sharesOpened - (totals.open.outcomes.opened ?? 0);
   expect(mute.network?.campuses?.[0]?.lost.calls).toBe(0);
   expect(opened(mute)).toBeGreaterThan(opened(deaf));

@@ -48,7 +48,8 @@ test("bursts cost one retransmission after another, at the same share of losses"
 test("the evening fills one carrier's links, in both cities, and nobody else's", () => {
   const busy = night();
   for (const city of ["sz", "sh"]) {
-    const [own, earlier] = [figureOf(busy, `${city}/mobile`), figureOf(calm, `${city}/mobile`)];
+    const own = figureOf(busy, `${city}/mobile`);
+    const earlier = figureOf(calm, `${city}/mobile`);
     expect(Math.min(...(own.capacityShare ?? []).map(Number))).toBeLessThan(0.3);
     expect(most(own.upUtilisation)).toBeGreaterThan(2 * most(earlier.upUtilisation));
     expect(most(figureOf(busy, `${city}/unicom`).upUtilisation)).toBeLessThan(

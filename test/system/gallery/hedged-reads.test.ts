@@ -13,7 +13,8 @@ function slowCopies(...set: string[]): Result {
 }
 
 test("with one copy in three slow, hedged reads cut the tail of openings, and the slow copy is hardly ever first", () => {
-  const [hedged, waiting] = [slowCopies(), slowCopies("sets.storage.hedge=1h")];
+  const hedged = slowCopies();
+  const waiting = slowCopies("sets.storage.hedge=1h");
   const p99Ms = ({ latencyMs }: Result) => latencyMs.open.service.p99 as number;
   expect(p99Ms(hedged)).toBeLessThan(0.75 * p99Ms(waiting));
   expect(waiting.staleness.hedgedReads).toBe(undefined);

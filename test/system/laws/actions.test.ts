@@ -75,10 +75,8 @@ test("a rung that an operator takes stays taken for the duration of the action",
 
 test("traffic between regions goes over the line that an operator prefers, and comes back", () => {
   const switches = (busy.network?.routes ?? []).map((route) => route.switches);
-  const [there, back] = [
-    { atMs: 21_000, from: "sz-sh-main", to: "sz-sh-backup" },
-    { atMs: 51_000, from: "sz-sh-backup", to: "sz-sh-main" },
-  ];
+  const there = { atMs: 21_000, from: "sz-sh-main", to: "sz-sh-backup" };
+  const back = { atMs: 51_000, from: "sz-sh-backup", to: "sz-sh-main" };
   expect(switches).toEqual([
     [there, back],
     [there, back],

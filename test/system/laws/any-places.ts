@@ -39,7 +39,8 @@ export type Places = ReturnType<typeof anyPlaces> extends fc.Arbitrary<infer Cho
 
 /** Up to four faults of places and paths. */
 export function anyPlaceFaults({ regions }: Places) {
-  const [region, idc] = [fc.constantFrom(...regions), fc.constantFrom(...regions.flatMap(campusesOf))];
+  const region = fc.constantFrom(...regions);
+  const idc = fc.constantFrom(...regions.flatMap(campusesOf));
   const direction = fc.constantFrom("forward", "backward", "both");
   const kinds: Record<string, Record<string, fc.Arbitrary<unknown>>> = {
     loseIdc: { idc },

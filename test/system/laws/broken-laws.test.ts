@@ -147,7 +147,8 @@ describe("the checks of every event find", () => {
 
   test("a district that schedules an event in another", () => {
     const mail = new Federation({ districts: 2, lookaheadMs: 1, groups: [0, 1] });
-    const [here, there] = [mail.district(0), mail.district(1)];
+    const here = mail.district(0);
+    const there = mail.district(1);
     const nothing = there.register(() => {});
     there.at(5, nothing);
     here.at(

@@ -31,7 +31,8 @@ describe("a call about an order that is not answered in time", () => {
 
   test("succeeds after a cut if the route switches to another line meanwhile", () => {
     const cut = 'faults=[{kind: cutLine, line: sz-sh-main, at: "20:00:30", for: 30s}]';
-    const [once, again] = [night(cut).result, night(cut, "network.callRetries=6").result];
+    const once = night(cut).result;
+    const again = night(cut, "network.callRetries=6").result;
     expect(once.totals.grab.failed.call).toBeGreaterThan(100);
     expect(again.totals.grab.failed.call ?? 0).toBe(0);
     expect(again.totals.open.failed.call ?? 0).toBe(0);
@@ -42,7 +43,8 @@ describe("a call about an order that is not answered in time", () => {
   });
 
   test("changes nothing where every call is answered", () => {
-    const [once, again] = [night().result, night("network.callRetries=3").result];
+    const once = night().result;
+    const again = night("network.callRetries=3").result;
     for (const step of STEPS) expect(again.totals[step]).toEqual(once.totals[step]);
   });
 });
@@ -72,7 +74,8 @@ test("a packet is shown once, even if the request to share it is retried because
       calls: (result.network?.chain?.share.roundTrips ?? 0) / result.totals.share.offered,
     };
   };
-  const [once, again] = [shown(0), shown(5)];
+  const once = shown(0);
+  const again = shown(5);
   expect(again.calls).toBeGreaterThan(1.05 * once.calls);
   for (const { packets } of [once, again]) expect(new Set(packets).size).toBe(packets.length);
   expect(again.packets.length).toBeGreaterThan(300);

@@ -39,7 +39,8 @@ describe("two campuses that cannot reach each other", () => {
   test("cannot write if all three copies must acknowledge, but the third campus can", () => {
     const all = night(CUT, "sets.storage.write=3").result.totals.send;
     // Two thirds of Shenzhen's, as a call that is not lost finds a database that cannot.
-    const [failed, storage] = [(all.failed.call ?? 0) / all.offered, (all.failed.storage ?? 0) / all.offered];
+    const failed = (all.failed.call ?? 0) / all.offered;
+    const storage = (all.failed.storage ?? 0) / all.offered;
     expect(failed + storage).toBeGreaterThan(0.85 / 3);
     expect(failed + storage).toBeLessThan(1.15 / 3);
     expect(storage).toBeGreaterThan(failed);

@@ -15,7 +15,9 @@ const trips = ({ network }: Night, step: Step) => {
 describe("a connection that is closed when idle", () => {
   test("is found closed by a share exp(-r T) of Poisson calls with rate r, at every scale", () => {
     for (const speed of [1, 4]) {
-      const [rate, after, sets] = [0.02, 100, 5];
+      const rate = 0.02;
+      const after = 100;
+      const sets = 5;
       const stream = openStream("seed", `connections ${speed}`);
       const lanes = [[0, 1].map((lane) => ({ lane, upTo: (lane + 1) / 2, speed }))];
       const connections = new IdleConnections({ after, lanes, sets, stream });

@@ -47,8 +47,12 @@ const UNIT = /(?:k|M|bn|tn|million|billion|trillion)\b/.source;
 const COUNT = `([\\d,.]+)(?: (${UNIT}))?`;
 const UNITS: Readonly<Record<string, number>> = {
   k: 1e3,
-  ...{ M: 1e6, bn: 1e9, tn: 1e12 },
-  ...{ million: 1e6, billion: 1e9, trillion: 1e12 },
+  M: 1e6,
+  bn: 1e9,
+  tn: 1e12,
+  million: 1e6,
+  billion: 1e9,
+  trillion: 1e12,
 };
 const countOf = (digits = "", unit = ""): number => Number(digits.replace(/,|\.$/g, "")) * (UNITS[unit] ?? 1);
 

@@ -91,7 +91,8 @@ test("hedges take database capacity from other reads", () => {
 test("in a whole run, hedging makes fewer pages slow for a few more reads, and the result counts these", () => {
   const night = (...set: string[]) =>
     runWorld(smallNight("sets.cache.hit=0%", "run.scale=1/20", ...set)).result;
-  const [plain, hedged] = [night(), night("sets.storage.hedge=1ms")];
+  const plain = night();
+  const hedged = night("sets.storage.hedge=1ms");
   const { hedgedReads = 0, hedgesWon = 0, reads } = hedged.staleness;
   expect(hedgedReads).toBeGreaterThan(0);
   expect(hedgesWon).toBeLessThan(hedgedReads);

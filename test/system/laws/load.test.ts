@@ -10,7 +10,8 @@ test("`traffic.load` multiplies shakes and sends, and 1 changes no random number
   const twice = runWorld(smallNight(...short, "traffic.load=2")).result;
   expect(same.totals).toEqual(once.totals);
   for (const step of ["shake", "send"] as const) {
-    const [a, b] = [once.totals[step].offered, twice.totals[step].offered];
+    const a = once.totals[step].offered;
+    const b = twice.totals[step].offered;
     // Poisson counts of 1 in 200: four standard errors.
     expect(Math.abs(b - 2 * a)).toBeLessThan(4 * 200 * Math.sqrt((b + 4 * a) / 200));
   }

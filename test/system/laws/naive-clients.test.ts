@@ -57,7 +57,8 @@ test("users shake again after a lost shake as often as `client.again` says", () 
 test("After a busy page, only users who do not retry after busy pages stop.", () => {
   const busy = (afterBusy: string) =>
     slowAccess([`client.again.afterBusy=${afterBusy}`], "kind: tokenBucket, rate: 200/s").simulated.shake;
-  const [stopped, not] = [busy("0%"), busy("90%")];
+  const stopped = busy("0%");
+  const not = busy("90%");
   expect(stopped.again).toBe(undefined);
   expect(not.again).toBeGreaterThan(0.5 * (stopped.refused.access ?? 0));
 });

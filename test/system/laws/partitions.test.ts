@@ -46,10 +46,8 @@ describe("two regions that work but cannot reach each other", () => {
   });
 
   test("can be disconnected in one direction, whichever region is named first", () => {
-    const [to, from] = [
-      night(`{kind: partitionRegions, between: [sz, sh], direction: forward, ${WHEN}}`),
-      night(`{kind: partitionRegions, between: [sh, sz], direction: backward, ${WHEN}}`),
-    ];
+    const to = night(`{kind: partitionRegions, between: [sz, sh], direction: forward, ${WHEN}}`);
+    const from = night(`{kind: partitionRegions, between: [sh, sz], direction: backward, ${WHEN}}`);
     expect(to?.result.network).toEqual(from?.result.network);
     const lost = (way: string) =>
       to?.result.network?.lines.find(({ id }) => id === `sz-sh-main:${way}`)?.lost;
@@ -87,7 +85,8 @@ describe("a campus that works but is cut off", () => {
   });
 
   test("executes requests whose callers get no answer if only answers are lost", () => {
-    const [deaf, mute] = [cut(", direction: in"), cut(", direction: out")];
+    const deaf = cut(", direction: in");
+    const mute = cut(", direction: out");
     expect(created(deaf)).toBe(0);
     expect(created(mute)).toBeGreaterThan(0);
     const lost = ({ result }: typeof both) => result.network?.campuses?.[0]?.lost;

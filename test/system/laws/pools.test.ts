@@ -39,7 +39,8 @@ test("A pool is in use as Little's law says, and calls wait for a connection as 
 });
 
 test("No call waits for a connection of a large pool, and every call waits if the pool is too small.", () => {
-  const [large, small] = [pool(100, 100), pool(2, 100)];
+  const large = pool(100, 100);
+  const small = pool(2, 100);
   expect([large("poolCrowdedShare"), large("poolWaitMeanMs")]).toEqual([0, 0]);
   expect(small("poolUtilisation")).toBeGreaterThan(0.98);
   expect(small("poolCrowdedShare")).toBeGreaterThan(0.95);

@@ -5,7 +5,8 @@ export function randomSystem(name: string): string {
   const stream = openStream("recovery-limit", name);
   const between = (low: number, high: number) => low + stream.uniform() * (high - low);
   const pick = <Of>(all: readonly Of[]): Of => all[Math.floor(stream.uniform() * all.length)] as Of;
-  const [rate, busy] = [between(10, 30), between(0.3, 0.5)];
+  const rate = between(10, 30);
+  const busy = between(0.3, 0.5);
   return `version: 1
 name: ${name}
 defaults: neutral

@@ -3,7 +3,9 @@ import { run } from "../../../src/run/run.ts";
 import { steady, system } from "../../analysis/ask/small-system.ts";
 import { scenarioOf } from "./small-night.ts";
 
-const [RATE, WORK_S, BEFORE] = [100, 0.04, 8];
+const RATE = 100;
+const WORK_S = 0.04;
+const BEFORE = 8;
 
 const CONSUMERS = ["serviceTime: 40ms", "calls: worker", "serviceTime: 40ms, partitions: 96, readBy: owner"];
 

@@ -91,7 +91,8 @@ test.each(["limit: 20/s, whenFull: refuse", "limit: 20/s", "connections: 8"])(
     const runWith = (calls: string) =>
       run(scenarioOf(BULK, [`partners.maps={serviceTime: 300ms, ${takes}}`, `queues.jobs.calls=${calls}`]));
     // All services of a region use one instance of the partner, which is exact.
-    const [direct, exact] = [await runWith("maps"), await runWith("worker")];
+    const direct = await runWith("maps");
+    const exact = await runWith("worker");
     const { full = [], offered = [] } = direct.series.steps.check ?? {};
     expect(mean(full, 0, 58) / mean(offered, 0, 58)).toBeGreaterThan(0.98);
     const answered = ({ totals: { check } }: typeof direct) =>

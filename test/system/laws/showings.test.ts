@@ -13,7 +13,8 @@ describe("a packet to be shown to a group in another city", () => {
   const calm = night();
 
   test("is sent again until it is confirmed: with n retries a share of (1 - (1-q)^2)^(1+n) fails", () => {
-    const [q, n] = [0.3, 2];
+    const q = 0.3;
+    const n = 2;
     const { world, result } = night(LOSSY, NEVER_DEAD, `network.showRetries=${n}`);
     const { sent, again, shown, twice, givenUp, unseen } = result.network?.showings ?? {};
     if (sent === undefined || again === undefined || shown === undefined || twice === undefined)

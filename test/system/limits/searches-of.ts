@@ -34,7 +34,8 @@ export function changesFor(seed: string, count: number): string[] {
 async function printed(text: string, command: string, words: readonly string[], written?: string) {
   const folder = mkdtempSync(join(tmpdir(), "hongbao-search-"));
   try {
-    const [file, terminal] = [join(folder, "system.yaml"), fakeTerminal()];
+    const file = join(folder, "system.yaml");
+    const terminal = fakeTerminal();
     writeFileSync(file, text);
     const out = written === undefined ? [] : ["--out", folder];
     const exitCode = await main([command, file, "--quiet", "--workers", "1", ...out, ...words], terminal);

@@ -166,7 +166,8 @@ test("a note names the assumed congestion control only where large messages meet
     notesOn(scenarioOf(THREE_REGIONS, set), undefined, "check").some((note) =>
       note.startsWith("network.resend"),
     );
-  const [lossy, large] = ["lines.ac.loss=1%", "services.web.calls.api.bytes.down=180kB"];
+  const lossy = "lines.ac.loss=1%";
+  const large = "services.web.calls.api.bytes.down=180kB";
   expect([isNoted(lossy, large), isNoted(lossy), isNoted(large), isNoted(lossy, large, NONE)]).toEqual([
     true,
     false,

@@ -91,10 +91,8 @@ describe.each([
   const behindWith = (...more: string[]) => figureWith(figure, ...set, faults(CUT), ...more);
 
   test("is as slow as the thinner line, whichever it is", async () => {
-    const [first, second] = [
-      await behindWith("lines.ab.bandwidth=1Mbps"),
-      await behindWith("lines.bc.bandwidth=1Mbps"),
-    ];
+    const first = await behindWith("lines.ab.bandwidth=1Mbps");
+    const second = await behindWith("lines.bc.bandwidth=1Mbps");
     expect(first).toBeGreaterThan(25_000);
     expect(Math.abs(second / first - 1)).toBeLessThan(0.05);
     expect(await behindWith()).toBeLessThan(8000);

@@ -18,7 +18,9 @@ const RUN_S = 30 * 60;
 
 /** Throughput and response time of N clients of one server, by mean value analysis: R(n) = S (1 + L(n - 1)). */
 function meanValues(clients: number, thinkS: number, serviceS: number) {
-  let [inside, responseS, perS] = [0, 0, 0];
+  let inside = 0;
+  let responseS = 0;
+  let perS = 0;
   for (let n = 1; n <= clients; n++) {
     responseS = serviceS * (1 + inside);
     perS = n / (thinkS + responseS);

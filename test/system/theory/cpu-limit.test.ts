@@ -11,7 +11,10 @@ interface Request {
 function endsWithLimit(requests: readonly Request[], limit: number): number[] {
   const ends: number[] = [];
   const left = new Map<number, number>();
-  let [nowMs, next, usedMs, periodEndMs] = [0, 0, 0, 100];
+  let nowMs = 0;
+  let next = 0;
+  let usedMs = 0;
+  let periodEndMs = 100;
   while (ends.filter(Number.isFinite).length < requests.length) {
     const busy = usedMs > 100 * limit - 1e-9 ? 0 : Math.min(left.size, Math.ceil(limit));
     const speed = busy / Math.max(1, left.size);

@@ -4,7 +4,11 @@ import { desk } from "../../model/queues/desk.ts";
 /** Mean time from publication to the end of the work [ms], with one message of 10 ms at a time, over 200 s. */
 function meanLag(rate: number, options: Parameters<typeof desk>[0]): { ms: number; published: number } {
   const made = desk({
-    ...{ batchSize: 1, batchWait: 0, pollIdle: 0, service: { kind: "constant", value: 10 }, keyed: "each" },
+    batchSize: 1,
+    batchWait: 0,
+    pollIdle: 0,
+    service: { kind: "constant", value: 10 },
+    keyed: "each",
     ...options,
   });
   made.openUntil(200_000, rate);
@@ -28,7 +32,8 @@ describe("partitions with a consumer of their own", () => {
 
   test("all get their share, beside a customer who fills the first: rho = largest + the rest / 12", () => {
     const { ms } = meanLag(240, { partitions: 12, consumers: 12, readBy: "owner", largest: 0.25 });
-    const [full, other] = [0.25 + 0.75 / 12, 0.75 / 12];
+    const full = 0.25 + 0.75 / 12;
+    const other = 0.75 / 12;
     const expected = full * withOneServer(2.4 * full) + (1 - full) * withOneServer(2.4 * other);
     expect(Math.abs(ms / expected - 1)).toBeLessThan(0.1);
   });
@@ -37,15 +42,13 @@ describe("partitions with a consumer of their own", () => {
 test("a message that is tried again comes before messages that were published later", () => {
   const done: number[] = [];
   const made = desk({
-    ...{
-      partitions: 1,
-      consumers: 1,
-      batchSize: 1,
-      batchWait: 0,
-      pollIdle: 0,
-      failure: 0.05,
-      retryPause: 50,
-    },
+    partitions: 1,
+    consumers: 1,
+    batchSize: 1,
+    batchWait: 0,
+    pollIdle: 0,
+    failure: 0.05,
+    retryPause: 50,
     service: { kind: "constant", value: 10 },
     consume: (claim) => done.push(claim) > 0,
   });

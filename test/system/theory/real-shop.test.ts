@@ -84,7 +84,8 @@ test.each([
   "The simulation of a real shop is within 3 points and a tenth of what was measured: %s.",
   (_, rate, seconds, set, answered, p50, p99) => {
     const { totals, latencyMs } = shop(rate, seconds, set);
-    const [browse, buy] = [totals["browse" as Step], totals["buy" as Step]];
+    const browse = totals["browse" as Step];
+    const buy = totals["buy" as Step];
     const share = (100 * (browse.answered.full + buy.answered.full)) / (browse.offered + buy.offered);
     const near = (value: number, [least = 0, most = 0]: readonly number[], off: (x: number) => number) => {
       expect(value).toBeGreaterThan(least - off(least));

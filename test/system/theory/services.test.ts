@@ -30,7 +30,8 @@ test.each([
       const endMs = warmMs + 1000 * seconds;
       flow("a", (1000 * threads * load) / serviceMs, 0, endMs);
       sim.runUntil(warmMs);
-      const [waitedMs, calls] = [services.servers.waiting.sumMs(0, warmMs), services.links[0]?.calls ?? 0];
+      const waitedMs = services.servers.waiting.sumMs(0, warmMs);
+      const calls = services.links[0]?.calls ?? 0;
       sim.runUntil(endMs);
       return (
         (services.servers.waiting.sumMs(0, endMs) - waitedMs) / ((services.links[0]?.calls ?? 0) - calls)

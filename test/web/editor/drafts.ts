@@ -46,7 +46,11 @@ export const valid = (draft: Draft): ValidDraft =>
 /** The ids of all panels of a draft. */
 export const panelIds = ({ system, scenario }: ValidDraft): string[] => [
   ...new Set([
-    ...["system", "access", "budgets", ...system.parts.keys(), ...system.links.keys()],
+    "system",
+    "access",
+    "budgets",
+    ...system.parts.keys(),
+    ...system.links.keys(),
     ...allFailures(scenario).map(({ owner }) => owner),
     ...scenario.budgets.map(({ id }) => `budgets/${id}`),
     ...scenario.faults.map((_, i) => `faults/${i}`),

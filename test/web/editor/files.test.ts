@@ -18,7 +18,8 @@ test.each(FOLDERS)("the page reads every scenario in %s as the command line does
   const files: GivenFiles = Object.fromEntries(
     names.map((name) => [name, contentOf(readFileSync(join(folder, name)))]),
   );
-  const [given, disk] = [new FilesRead(givenFiles(files)), new FilesRead()];
+  const given = new FilesRead(givenFiles(files));
+  const disk = new FilesRead();
   const different = names.filter((name) => {
     if (!name.endsWith(".yaml")) return false;
     const ours = loadAny({ text: String(files[name]), name: "system.yaml", filesRead: given });

@@ -132,7 +132,8 @@ test("the saved night is valid and opens, and a saved file has the bytes of the 
 });
 
 test("a second link opens, a damaged one gets a message, and two tabs keep both their changes", async () => {
-  const [first, second] = [system("First"), system("Second")];
+  const first = system("First");
+  const second = system("Second");
   const page = await openWithoutEngine(linkTo(first).slice(0, -20));
   await page.locator("#start [role=alert]").waitFor();
   await page.goto(linkTo(first));

@@ -25,18 +25,20 @@ faults: [{kind: congestCarrier, region: us, carrier: mobile, capacity: 50%, at: 
 `;
 
 const IDS = [
-  ...[
-    "regions/eu",
-    "campuses/b",
-    "lines/sea",
-    "carriers/us/mobile",
-    "access/us",
-    "sets/set-01",
-    "requests/get",
-    "services/web",
-  ],
-  ...["databases/db", "databases/db/replicas/0", "queues/mails", "partners/maps"],
-  ...["services/web > partners/maps", "requests/get > services/web"],
+  "regions/eu",
+  "campuses/b",
+  "lines/sea",
+  "carriers/us/mobile",
+  "access/us",
+  "sets/set-01",
+  "requests/get",
+  "services/web",
+  "databases/db",
+  "databases/db/replicas/0",
+  "queues/mails",
+  "partners/maps",
+  "services/web > partners/maps",
+  "requests/get > services/web",
 ];
 
 const itemOf = (page: Page, id: string) =>

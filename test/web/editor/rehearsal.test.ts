@@ -69,7 +69,8 @@ test("What the players have seen stays true, whatever they do in random systems.
       if (action !== undefined) await evening.act(action, atMs);
     }
     expect({ seed, seen: seenUntil(evening.result, atMs) }).toEqual({
-      ...{ seed, seen: seenUntil(evening.untouched, atMs) },
+      seed,
+      seen: seenUntil(evening.untouched, atMs),
     });
     if (unanswered(evening.result) !== unanswered(evening.untouched)) changed.push(seed);
   }

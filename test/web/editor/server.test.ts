@@ -172,7 +172,8 @@ test.runIf(IS_UNIX)(
 test.runIf(IS_UNIX)(
   "hard links stay, and so does a symbolic link whose target does not exist yet",
   async () => {
-    const [hard, symbolic] = [join(folder, "hard.yaml"), join(folder, "symbolic.yaml")];
+    const hard = join(folder, "hard.yaml");
+    const symbolic = join(folder, "symbolic.yaml");
     linkSync(file, hard);
     await save("name: 店\n");
     expect(readFileSync(hard, "utf8")).toBe("name: 店\n");

@@ -30,7 +30,12 @@ describe("a report that is asked in a real Chromium without a network", () => {
   beforeAll(async () => {
     const night = await run(tinyNight(PREPARED));
     const tried = (set: string[], without: number[], unanswered: number) => ({
-      ...{ set, without, k: night.scale.k, missed: [], unanswered: { shake: unanswered }, late: {} },
+      set,
+      without,
+      k: night.scale.k,
+      missed: [],
+      unanswered: { shake: unanswered },
+      late: {},
     });
     const reruns = [tried([], [], 1e6), tried(["faults.0.off=true"], [0], 0)];
     const result = decodeResult(encodeResult({ ...night, reruns, command: "hongbao run FILE" }));
@@ -145,7 +150,8 @@ describe("a report that is asked in a real Chromium without a network", () => {
     const slider = page.getByRole("slider", { name: "Turn on the switch “fewer let in” at" });
     expect(await slider.getAttribute("aria-valuetext")).toBe("23:59:59");
     expect(await page.getByText("Turn on the switch “fewer let in” at 23:59:59").count()).toBeGreaterThan(0);
-    const [inNode, asItWas] = [await run(tinyNight(PREPARED, "switches.0.at=1s")), await run(tinyNight())];
+    const inNode = await run(tinyNight(PREPARED, "switches.0.at=1s"));
+    const asItWas = await run(tinyNight());
     expect(inNode.totals.shake).not.toEqual(asItWas.totals.shake);
     const totals = await totalsIn(page);
     expect(totals).toEqual(totals.map(([path]) => [path, at(inNode, path)]));
@@ -200,7 +206,8 @@ describe("a report that is asked in a real Chromium without a network", () => {
     const page = await triedOnPhone();
     const name = page.locator("#what-if-answers tbody th").first();
     await page.evaluate("document.getElementById('what-if-answers').scrollLeft = 10_000");
-    const [holder, row] = [await page.locator("#what-if-answers").boundingBox(), await name.boundingBox()];
+    const holder = await page.locator("#what-if-answers").boundingBox();
+    const row = await name.boundingBox();
     expect(Math.round(row?.x ?? -1)).toBe(Math.round(holder?.x ?? -2));
     expect(row?.width).toBeLessThan((holder?.width ?? 0) / 2);
 

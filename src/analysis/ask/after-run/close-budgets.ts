@@ -22,7 +22,8 @@ export async function closeGoalsOf(trials: Trials, scenario: Scenario): Promise<
   if (!all) return {};
   const settled = [...all.readings.keys()].filter((goal) => whyUnsettled(all, goal) === undefined);
   const close = own.marginalGoals.filter((goal) => settled.includes(goal));
-  const [clear, narrow] = [missedByChanceIn(all, settled), missedByChanceIn(all, settled, settled)];
+  const clear = missedByChanceIn(all, settled);
+  const narrow = missedByChanceIn(all, settled, settled);
   if (narrow === undefined && close.length === 0) return {};
   const { goals = close, runs = 0, of = all.replications.length } = narrow ?? {};
   return clear !== undefined || runs >= OFTEN * of

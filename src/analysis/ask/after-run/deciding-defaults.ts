@@ -68,7 +68,8 @@ export async function narrowDown(
   let value = withAll;
   const needed: LiftedDefault[] = [];
   // Together with `needed`, the first `enough` defaults meet the budget, and the first `tooFew` do not.
-  let [tooFew, enough] = [0, all.length];
+  let tooFew = 0;
+  let enough = all.length;
   while (enough > 0) {
     const isFound = enough - tooFew === 1;
     if (isFound) {

@@ -30,7 +30,8 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   const fixes = (hasCollapsed ? findingsOf : firstFindings)(own, ["help"]);
   const isShown = isAmong([...firstFindings(own, ["why"]), ...fixes]);
   const seeds = seedsFrom(own, asked);
-  const [all, others] = [trialsOf(own, asked, {}, seeds), trialsOf(own, asked, {}, seeds.slice(1))];
+  const all = trialsOf(own, asked, {}, seeds);
+  const others = trialsOf(own, asked, {}, seeds.slice(1));
   const goalsThatAre = (state: boolean) =>
     own.goals?.flatMap(({ id, isKept }) => (isKept === state ? id : [])) ?? [];
 

@@ -23,7 +23,10 @@ export async function answer({ trials, scenario, alerts: inputs }: Experiment): 
   const first = answer.rules.find(({ verdict }) => verdict === "fires");
   const beganMs = answer.beganAtMs ?? Number.NaN;
   const finding: AlertsFinding = {
-    ...{ kind: "alerts", answer, quietLoad, behind: course.behind },
+    kind: "alerts",
+    answer,
+    quietLoad,
+    behind: course.behind,
     fault: timeline.find(({ kind, atMs }) => kind === "fault" && Math.abs(atMs - beganMs) < 1000),
     unjudged: found.alerts.flatMap(({ reason }) =>
       reason === undefined ? [] : [{ why: reasonsText(reason.kind), what: reason.what }],
@@ -50,17 +53,16 @@ function alertsAnswer({ troubledRun, lost, course, alerts, everyS }: AlertsFound
   const { start, fromMs } = troubledRun.result.clock;
   const atMs = (second: number) => fromMs + 1000 * second;
   const rules = alerts.map((alert) => ruleAnswer(alert, course.beganS ?? 0, lost, atMs));
-  const [fires, byScrapes] = [
-    rules.filter(({ verdict }) => verdict === "fires"),
-    rules.filter(dependsOnScrapes),
-  ];
+  const fires = rules.filter(({ verdict }) => verdict === "fires");
+  const byScrapes = rules.filter(dependsOnScrapes);
   const earliest = ({ firesAfterMs }: AlertAnswer) => firesAfterMs?.[0] ?? 0;
   const first = [fires, byScrapes].flatMap((some) => some.toSorted((a, b) => earliest(a) - earliest(b)));
   const isCovered = (fromS: number, toS: number) =>
     fires.some(({ firing }) => firing.some(([first, last]) => first <= atMs(toS) && last >= atMs(fromS)));
   return {
     everyMs: 1000 * (everyS[0] ?? 0),
-    ...{ start, fromMs },
+    start,
+    fromMs,
     beganAtMs: course.beganS === undefined ? null : atMs(course.beganS),
     lost: [...lost.perSecond],
     missed: lost.troubles
@@ -114,7 +116,8 @@ function intervalAnswer({ everyS, isFalse, fires }: JudgedInterval, beganS: numb
         ? "edge"
         : "fires";
   return {
-    ...{ everyMs: 1000 * everyS, verdict },
+    everyMs: 1000 * everyS,
+    verdict,
     firesAfterMs: times.length === 0 ? null : [Math.min(...times), Math.max(...times)],
   };
 }

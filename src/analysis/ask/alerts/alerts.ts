@@ -107,7 +107,11 @@ export async function alerts(trials: Trials, scenario: Scenario, inputs: AlertIn
     return course.ending === "open" && !isSilent(later.get(question));
   };
   return {
-    ...{ troubledRun, quietLoad, lost, course, everyS },
+    troubledRun,
+    quietLoad,
+    lost,
+    course,
+    everyS,
     alerts: candidates.map(({ question, ...candidate }) => {
       if (question === undefined) return { ...candidate, intervals: [] };
       const own = outcomes.get(question) ?? [];
@@ -205,7 +209,10 @@ function planFor(everyS: number, runs: readonly RecordedRun[], { ending }: Cours
 }
 
 const endless = (run: RecordedRun, { worstS }: LostRequests): TroubledRun => ({
-  ...{ run, age: 1, lateS: 0, holdsFromS: worstS },
+  run,
+  age: 1,
+  lateS: 0,
+  holdsFromS: worstS,
   judgedS: () => worstS + ENDLESS_S,
 });
 
@@ -217,7 +224,9 @@ function intervalOf(
 ): JudgedInterval {
   const isQuiet = (atS: number) => atS < quietUntilS;
   return {
-    ...{ everyS, evaluatedS, states: troubledRuns[0] ?? { pending: [], firing: [] } },
+    everyS,
+    evaluatedS,
+    states: troubledRuns[0] ?? { pending: [], firing: [] },
     isFalse: isQuietKnown && troubledRuns.some(({ firing }) => firing.some(isQuiet)),
     fires: troubledRuns.map(({ firing }) => {
       const atS = firing.find((second) => !isQuiet(second));

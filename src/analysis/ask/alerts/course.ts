@@ -69,7 +69,8 @@ export function courseOf(
     ({ at, for: lasts }) => lasts !== undefined && at + lasts > clock.toMs - 1000 * END_S.minute,
   );
   return {
-    ...{ beganS: first?.risesS ?? first?.fromS, behind: first?.part },
+    beganS: first?.risesS ?? first?.fromS,
+    behind: first?.part,
     quietUntilS: first === undefined ? harmlessS : faultsS.includes(first.fromS) ? first.fromS : 0,
     ending: endingOf(scenario, run, lost),
     hasBacklog: lagging.length > 0,
@@ -91,7 +92,9 @@ export const fallingBehind = (run: RecordedRun): string[] =>
 const agesOf = (run: RecordedRun) =>
   Object.entries(AGES).flatMap(([family, column]) =>
     Object.entries(run.result.series.parts[family] ?? {}).map(([part, columns]) => ({
-      ...{ family, part, agesMs: perSecond(columns[column], run) },
+      family,
+      part,
+      agesMs: perSecond(columns[column], run),
     })),
   );
 

@@ -62,7 +62,8 @@ export class Day {
    * @param windowS each sample is the increase within this time; undefined: since the day began
    */
   counts(troubled: SeriesOfRun, quiet: SeriesOfRun, windowS: number | undefined): string {
-    const [ofTrouble, ofQuiet] = [counterOf(troubled.values), counterOf(quiet.values)];
+    const ofTrouble = counterOf(troubled.values);
+    const ofQuiet = counterOf(quiet.values);
     const countAt = (atS: number) => this.sumUntil(atS, ofTrouble, ofQuiet);
     if (windowS !== undefined) return this.samples((atS) => countAt(atS) - countAt(atS - windowS));
     return this.samples((atS) => {

@@ -122,7 +122,8 @@ export async function heldAtEnd(
     const day = dayOf(batch, troubledRun, quiet);
     const recordings = questions.flatMap(({ rules }) => rules.filter(({ record }) => record !== undefined));
     const { results } = await promtool.replay({
-      ...{ evaluatedS, rules: recordings.map((rule) => forPromtool(rule, batch)) },
+      evaluatedS,
+      rules: recordings.map((rule) => forPromtool(rule, batch)),
       groups: [{ ...day, queries: exprs.map((expr) => ({ expr, atS: day.times.at(-1) ?? 0 })) }],
     });
     for (const [i, expr] of exprs.entries()) if (results[0]?.[i]?.length) held.add(expr);

@@ -47,7 +47,9 @@ export const lostUntil = (perSecond: readonly number[], second: number): number 
   perSecond.slice(0, Math.max(0, second)).reduce((sum, lost) => sum + lost, 0);
 
 function worstMinute(perSecond: readonly number[]): number {
-  let [worstS, most, sum] = [Math.min(60, perSecond.length), 0, 0];
+  let worstS = Math.min(60, perSecond.length);
+  let most = 0;
+  let sum = 0;
   for (const [second, lost] of perSecond.entries()) {
     sum += lost - (perSecond[second - 60] ?? 0);
     if (sum > most) [worstS, most] = [second + 1, sum];

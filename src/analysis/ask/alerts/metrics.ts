@@ -49,7 +49,10 @@ const GATEWAY: RequestMetric = { ...REQUESTS, at: "gateway" };
 const SERVICE: RequestMetric = { ...REQUESTS, at: "service" };
 const MESH: RequestMetric = { ...REQUESTS, at: "proxy" };
 const level = (family: string, metric: string, times: number | string = 1): LevelMetric => ({
-  ...{ is: "level", family, metric, times },
+  is: "level",
+  family,
+  metric,
+  times,
 });
 
 const BACKENDS: RequestMetric = { ...GATEWAY, per: "backend" };
@@ -180,7 +183,8 @@ function metricOf(value: unknown, place: string): Metric {
     throw new InputError(`${place}: ${key}: found ${JSON.stringify(text)}, expected a text`);
   };
   if (is === "level") {
-    const [family, metric] = [textAt("family"), textAt("metric")];
+    const family = textAt("family");
+    const metric = textAt("metric");
     if (family === undefined || metric === undefined)
       throw new InputError(
         `${place}: expected a family and a metric, such as {is: level, family: services, metric: threadsUtilisation}`,
@@ -197,7 +201,8 @@ function metricOf(value: unknown, place: string): Metric {
     throw new InputError(`${place}: at: found ${JSON.stringify(at)}, expected gateway or service`);
   if (unit !== "s" && unit !== "ms")
     throw new InputError(`${place}: unit: found ${JSON.stringify(unit)}, expected s or ms`);
-  const [code, only] = [textAt("code"), textAt("only")];
+  const code = textAt("code");
+  const only = textAt("only");
   try {
     new RegExp(only ?? "");
   } catch {
@@ -206,7 +211,8 @@ function metricOf(value: unknown, place: string): Metric {
     );
   }
   return {
-    ...{ is, unit: unit === "ms" ? 1000 : 1 },
+    is,
+    unit: unit === "ms" ? 1000 : 1,
     ...(at === undefined ? {} : { at }),
     ...(code === undefined ? {} : { code }),
     ...(only === undefined ? {} : { only }),

@@ -67,10 +67,13 @@ export function readsOf(expression: string): Reads {
   const operations: Operation[] = [];
   const groupedBy = new Set<string>();
   let backS = 0;
-  let [hasAlternative, isDated, isRelabelling] = [false, false, false];
+  let hasAlternative = false;
+  let isDated = false;
+  let isRelabelling = false;
 
   const visit = (node: Node, outerS: number, summedBy: Selector["summedBy"]): void => {
-    let [innerS, innerBy] = [outerS, summedBy];
+    let innerS = outerS;
+    let innerBy = summedBy;
     switch (node.name) {
       case "VectorSelector": {
         const around = node.parent?.name === "MatrixSelector" ? node.parent : undefined;
@@ -96,7 +99,8 @@ export function readsOf(expression: string): Reads {
         innerBy = labelsOfSum(node, textOfNode);
         break;
       case "BinaryExpr": {
-        const [left, right] = [node.firstChild, node.lastChild];
+        const left = node.firstChild;
+        const right = node.lastChild;
         const operator = left?.nextSibling;
         if (left && right && operator && MATCHED.test(textOfNode(operator)))
           operations.push({
@@ -127,7 +131,12 @@ export function readsOf(expression: string): Reads {
   };
   visit(parser.parse(expression).topNode, 0, undefined);
   return {
-    ...{ selectors, backS, operations, hasAlternative, isDated, isRelabelling },
+    selectors,
+    backS,
+    operations,
+    hasAlternative,
+    isDated,
+    isRelabelling,
     groupedBy: [...groupedBy],
   };
 }
@@ -159,7 +168,8 @@ function selectorIn(
     if (child.name === "QuotedLabelName")
       matchers.push({ label: "__name__", operator: "=", value: unquoted(textOfNode(child)) });
     const operator = child.getChild("MatchOp");
-    const [label, value] = [child.firstChild, child.lastChild];
+    const label = child.firstChild;
+    const value = child.lastChild;
     if (operator === null || label === null || value === null) continue;
     matchers.push({
       label: unquoted(textOfNode(label)),
@@ -188,7 +198,13 @@ export const withTexts = (expression: string, texts: readonly (Part & { readonly
     .reduce((all, { from, to, text }) => all.slice(0, from) + text + all.slice(to), expression);
 
 const SECONDS: Readonly<Record<string, number>> = {
-  ...{ ms: 0.001, s: 1, m: 60, h: 3600, d: 86_400, w: 604_800, y: 31_536_000 },
+  ms: 0.001,
+  s: 1,
+  m: 60,
+  h: 3600,
+  d: 86_400,
+  w: 604_800,
+  y: 31_536_000,
 };
 
 /** Length of a duration as Prometheus writes it: 330 for "5m30s" or "330" [s]. */
@@ -228,6 +244,7 @@ export const passesAny = ({ operator, value }: Matcher): boolean =>
   operator.startsWith("!") ? value === "" : operator === "=~" && /^\.[*+]$/.test(value);
 
 export const oneOf = (label: string, texts: readonly string[]): Matcher => ({
-  ...{ label, operator: "=~" },
+  label,
+  operator: "=~",
   value: texts.map((text) => text.replace(/[\\^$.*+?()[\]{}|]/g, "\\$&")).join("|"),
 });

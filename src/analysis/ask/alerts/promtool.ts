@@ -60,7 +60,10 @@ export class Promtool {
     // Names are texts of any kind, but not for every version of promtool.
     const members = rules.map(({ expr }, i) => ({ alert: `r${i}`, expr }));
     const output = await this.inFolder({ "rules.yml": { groups: [{ name: "all", rules: members }] } }, [
-      ...["check", "rules", "--lint=none", "rules.yml"],
+      "check",
+      "rules",
+      "--lint=none",
+      "rules.yml",
     ]);
     if (output.code === 0) return;
     const problems = [...output.text.matchAll(/group "all", rule (\d+), "[^"]*": (.+)/g)].map(

@@ -70,7 +70,10 @@ export function questionOf(
   const found = [...resolved.values()];
   return {
     question: {
-      ...{ id, alert, warmUpS, rules: all.flatMap((rule) => rewritten.get(rule) ?? []) },
+      id,
+      alert,
+      warmUpS,
+      rules: all.flatMap((rule) => rewritten.get(rule) ?? []),
       needs: [...new Set(found.flatMap(({ need }) => need ?? []))],
       reachS: forS + lookBackS(rules, recordings, ({ reads }) => reads.backS),
     },

@@ -31,7 +31,8 @@ export class Recordings {
    * @throws CannotJudge if no rule records a series, or a rule reads its own series
    */
   behind(selectors: readonly Selector[]): Rule[] {
-    const [begun, found] = [new Set<Rule>(), new Set<Rule>()];
+    const begun = new Set<Rule>();
+    const found = new Set<Rule>();
     const visit = (selector: Selector): void => {
       const rules = this.of(selector);
       if (rules.length === 0 && this.has(selector))

@@ -105,7 +105,8 @@ function countersOf(view: View, result: Result): Reporter[] {
   return grouped(
     calls,
     ({ from, to, server }) => ({
-      ...{ caller: from, service: to },
+      caller: from,
+      service: to,
       ...(server === null
         ? { reporter: "source", direction: "outbound", server: from }
         : { reporter: "destination", direction: "inbound", server }),
@@ -115,8 +116,16 @@ function countersOf(view: View, result: Result): Reporter[] {
 }
 
 const reporter = (names: Partial<Record<Role, string>>, ended: readonly Ended[]): Reporter => ({
-  ...{ service: "", server: "", caller: GATEWAY, reporter: "destination", direction: "inbound" },
-  ...{ system: "simulated", ...names, ended, runs: undefined, isJoined: false },
+  service: "",
+  server: "",
+  caller: GATEWAY,
+  reporter: "destination",
+  direction: "inbound",
+  system: "simulated",
+  ...names,
+  ended,
+  runs: undefined,
+  isJoined: false,
 });
 
 function grouped<Call extends Ended>(

@@ -87,8 +87,10 @@ function rulesIn({ file, text }: RuleFile): Rule[] {
       const secondsAt = (key: string) =>
         secondsIn(durationAt(group, key, placeOf([...path.slice(0, -1), key])) ?? "");
       const shared = {
-        ...{ group: `${file} ${d} ${g}`, labels: labelsIn(group.labels) },
-        ...{ intervalS: secondsAt("interval"), offsetS: secondsAt("query_offset") },
+        group: `${file} ${d} ${g}`,
+        labels: labelsIn(group.labels),
+        intervalS: secondsAt("interval"),
+        offsetS: secondsAt("query_offset"),
         // A limit of 0 is no limit.
         unknownKey: Object.keys(group).find((key) => !GROUP_KEYS.includes(key) && group[key] !== 0),
       };
@@ -160,7 +162,10 @@ function ruleOf(
     durationAt(rule, key, `${place}: ${String(alert)}`),
   );
   return {
-    ...{ place, ...group, expr: String(expr), reads: readsOf(String(expr)) },
+    place,
+    ...group,
+    expr: String(expr),
+    reads: readsOf(String(expr)),
     ...(typeof alert === "string" ? { alert } : { record: String(record) }),
     ...(lasts === undefined ? {} : { for: lasts }),
     ...(keeps === undefined ? {} : { keep_firing_for: keeps }),

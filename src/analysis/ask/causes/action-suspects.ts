@@ -16,7 +16,9 @@ function admissionLimits({ access, requests = {} }: Scenario): Suspect[] {
   const all = [
     { key: "access", who: "users", admit: access.admit },
     ...Object.entries(requests).map(([step, { admit }]) => ({
-      ...{ key: `requests.${step}`, who: `“${step}” requests`, admit },
+      key: `requests.${step}`,
+      who: `“${step}” requests`,
+      admit,
     })),
   ];
   return all

@@ -319,7 +319,8 @@ export async function why(trials: Trials, scenario: Scenario, isQuick = false): 
     const farFrom = distanceToLosses(result);
     return some
       .map((suspect, i) => {
-        const [outcome, far] = [outcomes[i], farFrom(suspect)];
+        const outcome = outcomes[i];
+        const far = farFrom(suspect);
         const isPointedTo = outcome === undefined || goals.some((goal) => isKept?.(outcome, goal) === true);
         const isLikely = isPointedTo || (far === 0 && suspect.faults.length > 0);
         return { suspect, far, isLikely, lost: outcome?.people("unanswered") ?? 0 };

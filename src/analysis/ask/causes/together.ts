@@ -66,7 +66,8 @@ export async function smallestGroup(
 ): Promise<Together | undefined> {
   const whole = await runWithout(all);
   if (whole === undefined) return undefined;
-  const [harm, goals] = [lossOf(as), goalsMetIn(as, whole)];
+  const harm = lossOf(as);
+  const goals = goalsMetIn(as, whole);
   const helps = goals.length > 0 || keptOrSpared(() => as)(whole, MOST_ANSWERED_GOAL);
   const savedBy = (outcome: TrialOutcome) =>
     harm === undefined ? 0 : as.people(harm) - outcome.people(harm);

@@ -91,7 +91,8 @@ const RARE = 10;
 /** Rare requests that usually take longer than a missed goal on the latency of frequent ones allows. These may have waited for the same core. */
 export function longRequestsUnderSuspicion(scenario: Scenario, result: Result): Suspect[] {
   const { totals } = result;
-  const [slow, { ofWork }] = [slowAnswers(result), timesNeeded(scenario, meanMs)];
+  const slow = slowAnswers(result);
+  const { ofWork } = timesNeeded(scenario, meanMs);
   return curvesSeen(scenario, totals).flatMap(([name, curve]) => {
     const workMs = ofWork(scenario.requests?.[name]?.does ?? []);
     const isInTheWay = slow.some(
@@ -162,10 +163,16 @@ interface TrafficPart {
 
 export const trafficPartsOf = ({ background, rounds }: TrafficCurve): TrafficPart[] => [
   ...background.map(({ from, to, rate }, i) => ({
-    ...{ fromMs: from, toMs: to, rate, path: `background.${i}.rate=0/s` },
+    fromMs: from,
+    toMs: to,
+    rate,
+    path: `background.${i}.rate=0/s`,
   })),
   ...rounds.map(({ name, at, frames }, i) => ({
-    ...{ fromMs: at, toMs: endOfRound({ at, frames }), called: name },
-    ...{ rate: Math.max(...frames.map(({ rate }) => rate)), path: `rounds.${i}.frames=${NOTHING}` },
+    fromMs: at,
+    toMs: endOfRound({ at, frames }),
+    called: name,
+    rate: Math.max(...frames.map(({ rate }) => rate)),
+    path: `rounds.${i}.frames=${NOTHING}`,
   })),
 ];

@@ -46,7 +46,8 @@ export function slowCallsUnderSuspicion(scenario: Scenario, result: Result): Sus
     goal.figure === "latency" && isBeyond(goal) ? goal.max : undefined,
   );
   const ofSpreads = Object.entries(partners).flatMap(([called, { serviceTime }]) => {
-    const [usual, slow] = [meanMs(serviceTime), quantileMs(0.99)(serviceTime)];
+    const usual = meanMs(serviceTime);
+    const slow = quantileMs(0.99)(serviceTime);
     const set = `partners.${called}.serviceTime=${duration.print(Math.round(usual))}`;
     return serviceTime.kind !== "mixture" && limitMs !== undefined && usual < limitMs && slow > limitMs
       ? tailOf(called, 0.01, `over ${durationText(slow, 2)}`, set)

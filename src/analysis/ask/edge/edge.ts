@@ -42,14 +42,12 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
     // The search has missed this outage, so its limits would mislead.
     const { points: _, trouble, ...edge } = dataOf(found, null);
     return {
-      ...{
-        tone: "bad",
-        findings: [
-          { kind: "staysDown", forMs, hasTrouble: !found.isAssumed || activeFaults(scenario).length > 0 },
-          { kind: "endless", all: missingTimeouts(scenario).map(({ waiting }) => waiting) },
-        ],
-        tries: [],
-      },
+      tone: "bad",
+      findings: [
+        { kind: "staysDown", forMs, hasTrouble: !found.isAssumed || activeFaults(scenario).length > 0 },
+        { kind: "endless", all: missingTimeouts(scenario).map(({ waiting }) => waiting) },
+      ],
+      tries: [],
       more: {
         edge: {
           ...edge,
@@ -127,7 +125,9 @@ function findingsOf(
     ];
   const { below, above, isBelowSure, isAboveSure, backAfterMs } = limit;
   const recovery = (lastsMs: number, change: string): AnswerFinding => ({
-    ...{ kind: "recovery", lasts, change },
+    kind: "recovery",
+    lasts,
+    change,
     tried: [
       { lastsMs, isBack: true },
       ...(lastsMs < lengths.longest ? [{ lastsMs: lengths.longest, isBack: false }] : []),
@@ -292,33 +292,46 @@ function dataOf(found: EdgeFound, check: string | null): NonNullable<AskResult["
   const { disturbance, words, ownRps, lengths, k, well, safe, limit, blocked, goal, remedies } = found;
   return {
     trouble: {
-      ...{ one: words.one, happens: words.happens },
+      one: words.one,
+      happens: words.happens,
       kind: disturbance.kind,
       lastsMs: disturbance.lastsMs,
       isBack: isOwnBack(found),
       ...(found.isAssumed && { isAssumed: true as const }),
     },
-    ...{ ownRps, k, shortestMs: lengths.shortest, longestMs: lengths.longest, well, safe },
+    ownRps,
+    k,
+    shortestMs: lengths.shortest,
+    longestMs: lengths.longest,
+    well,
+    safe,
     backAfterMs: limit?.backAfterMs ?? null,
     points:
       limit === undefined
         ? []
         : [
             {
-              ...{ load: 1, holds: limit.holds, fails: limit.fails },
+              load: 1,
+              holds: limit.holds,
+              fails: limit.fails,
               always: limit.isBelowSure && !blocked ? limit.below : null,
               never: limit.isAboveSure ? limit.above : null,
             },
           ],
     ...(goal && {
       goal: {
-        ...{ keptMs: goal.kept?.ms ?? null, missedMs: goal.missed?.ms ?? null, runMs: goal.runMs },
+        keptMs: goal.kept?.ms ?? null,
+        missedMs: goal.missed?.ms ?? null,
+        runMs: goal.runMs,
         isSure: goal.missed?.outcome.goalsThatAre("missed").length !== 0,
         missed: goal.missed?.outcome.goalsThatAre("missed") ?? [],
       },
     }),
     remedies: remedies.map(({ what, sets, isFree, cost, recoversMs }) => ({
-      ...{ what, set: [...sets], isFree, cost: cost ?? null },
+      what,
+      set: [...sets],
+      isFree,
+      cost: cost ?? null,
       well: { holds: 1, fails: null },
       safe: { holds: recoversMs === lengths.longest ? 1 : null, fails: null },
       points: [{ load: 1, holds: recoversMs, fails: null }],

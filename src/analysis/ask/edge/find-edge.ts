@@ -137,7 +137,11 @@ async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | 
     : await safeLoad(runs, limit.fails === null && checked.isBelowSure);
   const changes = limit.fails === null ? { remedies: [] } : await helpfulRemedies(runs, limit.fails);
   return {
-    ...{ ...common, k: runs.k, goal, ...safe, ...changes },
+    ...common,
+    k: runs.k,
+    goal,
+    ...safe,
+    ...changes,
     well: { holds: 1, fails: null },
     endless: missingTimeouts(runs.changed()).map(({ waiting }) => waiting),
     limit: { ...limit, ...checked },
@@ -200,7 +204,9 @@ export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFoun
   const { fromMs, toMs } = trials.setup.window;
   const without = await runs.ownRun(0, SEEDS);
   const limit = await lastingLimit({
-    ...{ ownMs: disturbance.lastsMs, shortestMs: SHORTEST_MS, longestMs: toMs - disturbance.atMs },
+    ownMs: disturbance.lastsMs,
+    shortestMs: SHORTEST_MS,
+    longestMs: toMs - disturbance.atMs,
     hasRunsToSpare: trials.hasRunsToSpare,
     close: without.goalsThatAre("edge"),
     run: (lastsMs, seeds) => runs.ownRun(lastsMs, seeds),

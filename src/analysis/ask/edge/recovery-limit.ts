@@ -64,7 +64,10 @@ export async function checkLimit(runs: TroubleRuns, { holds, fails }: Edge): Pro
   const ownMs = ownLengthOf(runs.disturbance);
   const own = below.isSure && ownMs < (below.lastsMs ?? 0) ? [await runs.recovery(1, ownMs)] : [];
   return {
-    ...{ below: below.lastsMs, isBelowSure: below.isSure, above: above.lastsMs, isAboveSure: above.isSure },
+    below: below.lastsMs,
+    isBelowSure: below.isSure,
+    above: above.lastsMs,
+    isAboveSure: above.isSure,
     backAfterMs:
       below.lastsMs === null || !below.isSure
         ? null

@@ -51,7 +51,8 @@ export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number)
   const rushes = mergedSpans(rounds.map((round) => ({ fromMs: round.at, toMs: endOfRound(round) })));
   const highest = greatest(rushes, (rush) => peakRateOf(scenario, rush.fromMs, rush.toMs));
   if (highest === undefined) return [];
-  const [atMs, lastsMs] = [highest.fromMs, highest.toMs - highest.fromMs];
+  const atMs = highest.fromMs;
+  const lastsMs = highest.toMs - highest.fromMs;
   return [{ kind: "rush", faults: [], atMs, lastsMs, isOneOfSeveral: rushes.length > 1 }];
 }
 

@@ -68,12 +68,14 @@ export function effectsOf(
   reach: ReadonlyMap<string, Reach>,
 ): Effects {
   const { failure, timing, broken } = experiment;
-  const [{ result }, { result: usual }] = [run, baseline];
+  const { result } = run;
+  const { result: usual } = baseline;
   const { during, settled, after, whole } = windowsOf(timing);
   const steps = stepsWithTraffic(usual);
   const lostIn = (span: Span, step: string, answers: "any" | "full" = "any") => {
     const counter = counterId(answers, step);
-    const [now, before] = [outcomesIn(run, counter, span), outcomesIn(baseline, counter, span)];
+    const now = outcomesIn(run, counter, span);
+    const before = outcomesIn(baseline, counter, span);
     const unsent = isOfClosedClients(broken.scenario, step) ? unsentShare(now, before) : 0;
     // During the failure, fewer requests may only mean slower answers.
     return Math.max(moreLost(now, before), unsent === 1 || span.fromMs >= during.toMs ? unsent : 0);

@@ -97,8 +97,13 @@ export function withProvoked<Of extends Verdict>(
       ...written,
       verdict: (["pass", "undecided", "fail"] as const)[rank],
       why: `this value is from the failure gate, whose worst failure is ${row.id}${isUntilRepair ? ", where no failover ends the outage" : ""}`,
-      ...{ estimate: value, low: Math.min(...values), high: Math.max(...values), margin, worst: null },
-      ...{ samples: values.length, replications: values.length },
+      estimate: value,
+      low: Math.min(...values),
+      high: Math.max(...values),
+      margin,
+      worst: null,
+      samples: values.length,
+      replications: values.length,
     },
   };
 }

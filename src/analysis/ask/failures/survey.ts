@@ -204,11 +204,20 @@ function rowOf(
   const set = [...setWithMissed(trials, experiment, effects)];
   const { k, fromMs, toMs } = broken;
   return {
-    ...{ id, group, part, mode, label, like: [...like] },
+    id,
+    group,
+    part,
+    mode,
+    label,
+    like: [...like],
     ...judged,
     verdict: verdictOf(judged),
     omitted: omittedKeys(experiment, effects),
-    ...{ ...timing, set, k, fromMs, toMs },
+    ...timing,
+    set,
+    k,
+    fromMs,
+    toMs,
     command: commandOf(flagsOf(trials, broken, set)),
   };
 }

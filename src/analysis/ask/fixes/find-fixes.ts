@@ -48,7 +48,8 @@ export async function quickCures(trials: Trials, scenario: Scenario): Promise<Cu
   const { list } = search;
   const standbysFor = await standbyAdvice(search);
   await trySingleChanges(search);
-  const [isStuck, isComplete] = [list.found.length === 0, !list.isOutOfRuns];
+  const isStuck = list.found.length === 0;
+  const isComplete = !list.isOutOfRuns;
   await addUnconditional(search);
   await addSecondChanges(search, curesOnTop);
   const cures = await stressed(search, shortRanking(search));

@@ -141,7 +141,8 @@ async function generousFirst(
   for (const [place, change] of fix.changes.entries())
     for (const generous of withGenerousTimeouts(scenario, change, trials.scenarioAt(change.sets))) {
       const variant = { ...fix, ...wayOf(fix.changes.with(place, generous)) };
-      const [tight, outcome] = [await run(fix.sets), await run(variant.sets)];
+      const tight = await run(fix.sets);
+      const outcome = await run(variant.sets);
       if (tight === undefined || outcome === undefined) return [];
       const isAsGood =
         fix.goals.every((goal) => list.isKept(outcome, goal)) &&

@@ -35,7 +35,8 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const perhaps = [
     ...maybe.flatMap(({ goals }) => goals),
     ...shown.flatMap(({ cure, outcome }) => [
-      ...[...cure.goals, ...(cure.unconfirmedGoals ?? [])],
+      ...cure.goals,
+      ...(cure.unconfirmedGoals ?? []),
       ...outcome.goalsThatAre("edge"),
       ...missed.filter((goal) => !cure.missed?.includes(goal) && cure.evidence?.goals[goal]?.unsettled),
     ]),
@@ -125,7 +126,9 @@ export const tryOf = ({ change, outcome }: Found): AnswerDetails["tries"][number
 
 function dataOf({ cure: { goals, set, cost }, way }: Found) {
   const more = (way?.levers ?? []).map((lever) => ({
-    ...{ key: lever.key, from: lever.count, to: advisedAmount(lever, way?.factor ?? 1) },
+    key: lever.key,
+    from: lever.count,
+    to: advisedAmount(lever, way?.factor ?? 1),
   }));
   return { goals, set, more, cost: cost ?? null };
 }

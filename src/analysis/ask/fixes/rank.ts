@@ -34,7 +34,8 @@ export const shortRanking = (search: Ranked): Ranking => rankingOf(search.list, 
 
 /** For an answer that lists all fixes, in which a few servers need not stand before the number that meets the goals. */
 export function fullRanking(search: Ranked): Ranking {
-  const [isNearlyEnough, isCured] = [nearlyEnough(search), completeCures(search.list).length > 0];
+  const isNearlyEnough = nearlyEnough(search);
+  const isCured = completeCures(search.list).length > 0;
   return rankingOf(search.list, (one) => isNearlyEnough(one) && !(isCured && one.cure.more.length > 0));
 }
 
@@ -138,7 +139,8 @@ const replacesServers = (setting: Found, { change, cure, outcome, way }: Found):
 
 /** Whether a cure only adds a change to another one, and then fares worse, or gains nothing by it. */
 function isEnoughAlone(one: Found, whole: Found): boolean {
-  const [{ cure: part, outcome: alone }, { cure, outcome }] = [one, whole];
+  const { cure: part, outcome: alone } = one;
+  const { cure, outcome } = whole;
   if (!isWithin(part, cure)) return false;
   const isBetter =
     part.unanswered < cure.unanswered && part.goals.some((goal) => cure.missed?.includes(goal));

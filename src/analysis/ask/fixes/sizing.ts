@@ -253,7 +253,8 @@ export class Sizing {
   async least(way: ResizeFix, k: number, { around, close, seeds }: Closeness): Promise<Least | undefined> {
     const { k: asked } = this.own.trial;
     const outcomes = new Map<number, TrialOutcome>();
-    let [tooFew, enough] = [1, Number.POSITIVE_INFINITY];
+    let tooFew = 1;
+    let enough = Number.POSITIVE_INFINITY;
     const isEnough = async (x: number): Promise<boolean> => {
       const outcome = await this.confirmed(way, x, seeds);
       if (outcome === undefined) tooFew = Math.max(tooFew, x);
@@ -408,11 +409,11 @@ export function advisedAmount(lever: Lever, wanted: number): number {
 
 /** The enlarged size as a result records it. */
 export const sizeOf = (lever: Lever, factor: number, tooFew = 1): Cure["more"][number] => ({
-  ...{ what: lever.what, isCounted: lever.isCounted, from: lever.count },
-  ...{
-    to: advisedAmount(lever, factor),
-    tooFew: tooFew === 1 || tooFew >= (lever.factorMax ?? MOST) ? lever.count : advisedAmount(lever, tooFew),
-  },
+  what: lever.what,
+  isCounted: lever.isCounted,
+  from: lever.count,
+  to: advisedAmount(lever, factor),
+  tooFew: tooFew === 1 || tooFew >= (lever.factorMax ?? MOST) ? lever.count : advisedAmount(lever, tooFew),
 });
 
 export const sizeEdit = (

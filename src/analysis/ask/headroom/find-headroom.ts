@@ -221,7 +221,12 @@ export async function roomOf(
     (await outcomeAt(half, seeds)).goalsThatAre("missed").filter((goal) => easier.includes(goal));
   const missedBelow = limit.at < 1 && (await missedBy(1)).length > 0 ? await missedBy(SEEDS) : [];
   return {
-    ...{ ...known, limit, first: brokenFirst, unclear: unclearAbove, why, beyond: undefined },
+    ...known,
+    limit,
+    first: brokenFirst,
+    unclear: unclearAbove,
+    why,
+    beyond: undefined,
     uncovered: await uncoveredBelow(limit.safe),
     shown: [
       { load: limit.safe, outcome: await outcomeAt(limit.safe, 1) },
@@ -284,7 +289,8 @@ async function lowestMiss(
   tested: SearchRuns,
   { good, bad }: { readonly good: number; readonly bad: number },
 ): Promise<number> {
-  let [met, missed] = [good, bad];
+  let met = good;
+  let missed = bad;
   await tested.test([bad], SEEDS);
   for (let i = 0; i < HALVINGS && tested.broken(missed).length > 1; i++) {
     const middle = tested.span.middle(met, missed);

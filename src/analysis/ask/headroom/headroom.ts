@@ -237,6 +237,9 @@ const shareOfLoadText = (load: number, before = ""): string =>
   `at ${before}${percentText(load, load < 1 ? 2 : 3)} of the current load`;
 
 const roomData = ({ limit, first = [], never }: Room) => ({
-  ...{ factor: limit?.at ?? null, low: limit?.low ?? null, high: limit?.high ?? null },
-  ...{ first: first[0] ?? null, never: [...never] },
+  factor: limit?.at ?? null,
+  low: limit?.low ?? null,
+  high: limit?.high ?? null,
+  first: first[0] ?? null,
+  never: [...never],
 });

@@ -129,14 +129,12 @@ async function searchLimit(varied: Varied): Promise<LastingLimit> {
     if (found?.outcome.goalsThatAre("missed").length) shorter ??= found;
   }
   return {
-    ...{
-      close,
-      longestMs,
-      kept: await confirmed(holds),
-      missed: await confirmed(fails),
-      shorter,
-      isTipping,
-    },
+    close,
+    longestMs,
+    kept: await confirmed(holds),
+    missed: await confirmed(fails),
+    shorter,
+    isTipping,
     tries: [...tries.values()].sort((a, b) => a.ms - b.ms),
   };
 }
@@ -169,7 +167,8 @@ export function lastingFindings(
   const at = `if ${lasts} ${shorter ? "" : "up to "}${time(kept)}${missed ? "" : `, the longest duration ${end}`}`;
   return [
     {
-      ...{ ...common, holds: { ...heldAt(at, [kept.outcome], close), ...(isOfCloseGoals && { met: [] }) } },
+      ...common,
+      holds: { ...heldAt(at, [kept.outcome], close), ...(isOfCloseGoals && { met: [] }) },
       ...(missed && { fails: failing(`with a duration of ${time(missed)}`, missed) }),
     },
     { kind: "limitingWarning", all: isOfWarnings ? [...new Set(unmet.map((id) => budgetIdOf({ id })))] : [] },

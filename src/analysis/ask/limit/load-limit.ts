@@ -36,7 +36,8 @@ export async function testedLimit(
   if (near.error !== undefined && near.high - near.low <= ROUGH * near.at) {
     // Rounding an estimate by less than a thousandth does no harm.
     const about = printedLoad(1.001 * near.at, "down");
-    const [safe, unsafe] = [printedLoad(about / tenth, "down"), printedLoad(about * tenth, "up")];
+    const safe = printedLoad(about / tenth, "down");
+    const unsafe = printedLoad(about * tenth, "up");
     if ((await unmet(safe)).length === 0 && (await unmissed(unsafe)).length === 0)
       return { limit: { ...near, safe, unsafe, about }, unclearBelow: [], unclear: [] };
   }

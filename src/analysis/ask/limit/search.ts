@@ -57,7 +57,8 @@ export async function searchNear(
 ): Promise<Pair | NoLimit> {
   const { span } = tested;
   const snapInRange = (x: number) => span.snap(Math.min(span.last, Math.max(span.low, x)));
-  let [good, bad] = [snapInRange(guess / AROUND), snapInRange(guess * AROUND)];
+  let good = snapInRange(guess / AROUND);
+  let bad = snapInRange(guess * AROUND);
   for (let by = AROUND ** 2; ; by *= by) {
     await tested.test([good, bad], 1);
     if (tested.holds(good) && !tested.holds(bad)) break;
@@ -81,7 +82,8 @@ interface Pair {
 function knownPair(tested: SearchRuns): Pair | undefined {
   const { values } = tested;
   const at = values.findIndex((x) => tested.breaks(x));
-  const [good, bad] = [values[at - 1], values[at]];
+  const good = values[at - 1];
+  const bad = values[at];
   return good !== undefined && bad !== undefined && tested.holds(good) ? { good, bad } : undefined;
 }
 
@@ -132,7 +134,8 @@ async function refine(
   const [goodEnd, badEnd] = way > 0 ? [span.low, span.last] : [span.last, span.low];
   const snapInRange = (x: number) =>
     span.snap(Math.min(Math.max(goodEnd, badEnd), Math.max(Math.min(goodEnd, badEnd), x)));
-  let [good, bad] = [from, to];
+  let good = from;
+  let bad = to;
   for (let width = Math.abs(to - from); ; ) {
     if (!tested.affords([good, bad], seeds))
       return { ...confirmedNeighbours(tested, goodEnd, badEnd, seeds), isTight: false };

@@ -48,7 +48,8 @@ export class SearchAxis {
 
   /** An allowed value in the middle of two; one of them only if no value lies between. */
   middle(a: number, b: number): number {
-    const [least, most] = [Math.min(a, b), Math.max(a, b)];
+    const least = Math.min(a, b);
+    const most = Math.max(a, b);
     const half = this.snap((a + b) / 2);
     if (least <= 0 || most / least <= RATIO_MAX) return half;
     // With wide steps, the middle by ratio may round to an end.

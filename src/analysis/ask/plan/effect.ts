@@ -25,7 +25,8 @@ export function effectOf(before: TrialOutcome, after: TrialOutcome): Effect {
   const unmet = new Set([...before.goalsThatAre("missed"), ...before.missedInRun]);
   const saved = [...unmet].filter((goal) => after.stateOf(goal) === "kept");
   const spoiled = brokenGoals(before, after);
-  const [less, more] = [reducedHarms(before, after, WORTH), reducedHarms(after, before)];
+  const less = reducedHarms(before, after, WORTH);
+  const more = reducedHarms(after, before);
   // A required goal is worth any number of warnings.
   const isRequired = (goal: string) => !before.isOnlyWarning(goal);
   const { length: cost } = saved.some(isRequired) ? spoiled.filter(isRequired) : spoiled;

@@ -78,7 +78,11 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const calm = alone.filter(({ outcome }) => outcome.goalsThatAre("missed").length === 0);
   const again = await trials.run(calm.map(({ sets }) => ({ sets, k: asked, seeds: SEEDS })));
   return {
-    ...{ own, thrown, clashing, beginsMs: rehearsal.beginsMs, endsMs: toMs },
+    own,
+    thrown,
+    clashing,
+    beginsMs: rehearsal.beginsMs,
+    endsMs: toMs,
     switches: [...helpers, ...others],
     together:
       thrown.length < 2 ? undefined : await withManySeeds(trials, own, await run(thrown, SEEDS, asked)),
@@ -189,7 +193,8 @@ async function lastMoment(
   seeds: number,
   isGood: (atMs: number, seeds: number) => Promise<boolean>,
 ): Promise<number> {
-  let [good, late] = [firstMs, endMs];
+  let good = firstMs;
+  let late = endMs;
   while (late - good > CLOSE_MS) {
     const middle = 1000 * Math.round((good + late) / 2000);
     if (await isGood(middle, SEEDS)) good = middle;

@@ -22,7 +22,9 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const [at = "", to] = [fromMs, toMs].map((ms) => timeOfDay(scenario.run.from, ms));
   if (scenario.switches?.length !== 0) return rehearsed({ trials, scenario });
   return {
-    ...{ tone: "warn", findings: [{ kind: "lacking", what: "switches" }], tries: [] },
+    tone: "warn",
+    findings: [{ kind: "lacking", what: "switches" }],
+    tries: [],
     more: { plan: { at, to, harmless: [], switches: [] } },
   };
 }
@@ -55,7 +57,8 @@ async function rehearsed({
   const combined = ofAll.length > 0 ? thrown : [];
   const rows = switches.map((effect) => {
     const text = switchText(scenario, effect.switch);
-    const [keepsUntil, helpsUntil] = [clock(effect.keepsUntilMs), clock(effect.helpsUntilMs)];
+    const keepsUntil = clock(effect.keepsUntilMs);
+    const helpsUntil = clock(effect.helpsUntilMs);
     const isLeftOn =
       effect.does === "harms" && effect.switch.for === undefined && effect.backMs === undefined;
     const what = `${thrownText(scenario, effect)}${isLeftOn ? " and leaving it on" : ""}`;
@@ -208,8 +211,12 @@ async function rehearsed({
                   ? "tradeOff"
                   : undefined;
           return {
-            ...{ text, does, effect: isAsAlone ? inWords(finding) : "", ...(use && { use }) },
-            ...{ saved: [...saved], spoiled: [...spoiled] },
+            text,
+            does,
+            effect: isAsAlone ? inWords(finding) : "",
+            ...(use && { use }),
+            saved: [...saved],
+            spoiled: [...spoiled],
             keepsUntil: isAsAlone ? row.keepsUntil : null,
             helpsUntil: isAsAlone ? row.helpsUntil : null,
             ...(atMs > beginsMs && { from: timeOfDay(scenario.run.from, atMs) }),

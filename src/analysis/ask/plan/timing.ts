@@ -106,8 +106,10 @@ export async function bestTime(rehearsal: Rehearsal, one: Switch): Promise<Timed
 
 /** Of two times that help alike, that of a later trouble is better, or that with fewer degraded answers. */
 function isBetter({ unchanged, troubles }: Rehearsal, best: TimedSwitch, next: TimedSwitch): boolean {
-  const [before, after] = [best.outcome, next.outcome];
-  const [was, is] = [effectOf(unchanged, before), effectOf(unchanged, after)];
+  const before = best.outcome;
+  const after = next.outcome;
+  const was = effectOf(unchanged, before);
+  const is = effectOf(unchanged, after);
   const isAtTrouble = troubles.some(({ atMs }) => atMs === next.atMs);
   // A warning against a switch is about its best time.
   if (is.does !== "helps")

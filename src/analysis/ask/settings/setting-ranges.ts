@@ -160,7 +160,8 @@ export async function settings(
   const found = await Promise.all(effective.map((dial) => rangeOf(dial, tried.get(dial) ?? new Map())));
   const ranges = found.filter((range) => range !== undefined);
   return {
-    ...{ own, screen },
+    own,
+    screen,
     ranges: ranges.sort((a, b) => Number(a.isGood) - Number(b.isGood)),
     risky: dials.flatMap((dial) => {
       const values = [...(tried.get(dial) ?? [])].flatMap(([factor, outcome]) => {
@@ -241,7 +242,8 @@ export async function settings(
       gained.length === 0 ? undefined : rangeOf(dial, byFactor, [...unconfirmed, ...gained]);
     if (good === undefined) return otherRange();
     if (good.length === factors.length) return undefined;
-    const [first, last] = [factors[good.from] as number, factors[good.from + good.length - 1] as number];
+    const first = factors[good.from] as number;
+    const last = factors[good.from + good.length - 1] as number;
     const isIn = first <= 1 && last >= 1;
     if (!isIn && !isAdvisable(dial, first)) return undefined;
     const middle = Math.sqrt(first * last);

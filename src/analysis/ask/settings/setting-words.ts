@@ -112,6 +112,10 @@ export function amountText({ from, to }: Range): string {
 
 export const rangesData = (ranges: readonly Range[]) =>
   ranges.map(({ dial, from, to, isGood }) => ({
-    ...{ key: dial.path, meaning: dial.meaning, now: dial.text },
-    ...{ from: from?.text ?? null, to: to?.text ?? null, isGood },
+    key: dial.path,
+    meaning: dial.meaning,
+    now: dial.text,
+    from: from?.text ?? null,
+    to: to?.text ?? null,
+    isGood,
   }));

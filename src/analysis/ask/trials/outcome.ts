@@ -217,19 +217,22 @@ export class TrialOutcome {
 
   /** See `losesMessages`; with the first seed. */
   losesMoreMessages(other: TrialOutcome): boolean {
-    const [before, after] = [other.peopleBySeed[0], this.peopleBySeed[0]];
+    const before = other.peopleBySeed[0];
+    const after = this.peopleBySeed[0];
     return before !== undefined && after !== undefined && losesMessages(before, after, this.trial.k);
   }
 
   /** Whether the first seed's run is identical to that of another trial at the same scale. */
   isSameAs(other: TrialOutcome): boolean {
-    const [mine, others] = [this.replications[0], other.replications[0]];
+    const mine = this.replications[0];
+    const others = other.replications[0];
     return JSON.stringify(mine) === JSON.stringify(others);
   }
 
   /** Whether the seeds' ranges of two trials overlap, so that their difference may be chance. */
   overlaps(other: TrialOutcome, kind: CountByName): boolean {
-    const [mine, others] = [this.countsOf(kind), other.countsOf(kind)];
+    const mine = this.countsOf(kind);
+    const others = other.countsOf(kind);
     return Math.min(...mine) <= Math.max(...others) && Math.min(...others) <= Math.max(...mine);
   }
 

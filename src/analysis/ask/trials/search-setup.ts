@@ -38,7 +38,9 @@ export function trialsOf(
   seeds: readonly string[] = [own.seed],
 ): Trials {
   const setup = {
-    ...{ sets: [], read, seeds },
+    sets: [],
+    read,
+    seeds,
     window: windowOf(read([]), { ...window, k: own.scale.k }),
   };
   return new Trials(setup, { version: "", store, executor, signal, log, own, ...limit });

@@ -290,7 +290,8 @@ export class Trials<Of extends Window = Required<Window>> {
   async storedRun(task: Task): Promise<{ replication: Replication; result: Result } | string> {
     const { version, store, signal } = this.options;
     const job = jobOf(task, version);
-    const [outcome, text] = [await store.read(job.key), await store.result(job.key)];
+    const outcome = await store.read(job.key);
+    const text = await store.result(job.key);
     if (outcome?.kind === "failed") return outcome.message;
     // If runs were left out, a result with the same key may be that of other limits of the budgets.
     if (outcome === undefined || text === undefined || (this.end !== "complete" && !(await store.has(job))))

@@ -57,8 +57,10 @@ export function nextMix(grid: Grid, costs: Float64Array, open: readonly number[]
   let cheaper = 0;
   for (const [i, x] of byCost.entries()) {
     if (costAt(costs, x) > costAt(costs, byCost[cheaper] ?? x)) cheaper = i;
-    const [ifGood, ifBad] = [byCost.length - cheaper, within[x] ?? 0];
-    const [least, most] = [Math.min(ifGood, ifBad), Math.max(ifGood, ifBad)];
+    const ifGood = byCost.length - cheaper;
+    const ifBad = within[x] ?? 0;
+    const least = Math.min(ifGood, ifBad);
+    const most = Math.max(ifGood, ifBad);
     if (best === undefined || least > best.least || (least === best.least && most > best.most))
       best = { x, least, most };
   }

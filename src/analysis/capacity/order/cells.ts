@@ -150,7 +150,10 @@ export class Cells {
     const isOverloaded = hasHiddenOverload(task.scenario, result);
     const { state, goals, isEnough, runs } = await cellJudgement(this.trials, task, isOverloaded, proof);
     const cell: OrderCell = {
-      ...{ case: kind, verdict: verdictOf(state), goals, seeds: runs.length },
+      case: kind,
+      verdict: verdictOf(state),
+      goals,
+      seeds: runs.length,
       ...sharesOf(task.scenario, runs),
       command: this.checkCommand(sets, task, withoutGate(task.scenario)),
     };
@@ -177,11 +180,9 @@ export class Cells {
       const isEnough =
         !isHidden && (proof === "guess" ? isPromising(found) : state === "met" || state === "untested");
       const cell: OrderCell = {
-        ...{
-          case: "failure",
-          verdict: verdictOf(state),
-          goals: state === "overloaded" ? [] : [...found.goals],
-        },
+        case: "failure",
+        verdict: verdictOf(state),
+        goals: state === "overloaded" ? [] : [...found.goals],
         ...(found.goals.length === 0 && found.why !== undefined && { why: found.why }),
         seeds: found.seeds,
         ...sharesOf(broken.scenario, runs),

@@ -107,10 +107,8 @@ export function choiceOf(
   // A scaling rule keeps a part equally busy, whatever its maximum is.
   const isRegulated = bought.some(({ scales }) => scales !== undefined);
   const rungs = takenRungs(scenario, planned.result).map(({ name }) => name);
-  const [assumes, caveat] = [
-    connectionsAssumed(scenario),
-    planned.isEnough ? caveatAt(scenario, planned.result, planned.runs) : undefined,
-  ];
+  const assumes = connectionsAssumed(scenario);
+  const caveat = planned.isEnough ? caveatAt(scenario, planned.result, planned.runs) : undefined;
   return {
     purposes,
     items: layouts.itemsOf(layout),

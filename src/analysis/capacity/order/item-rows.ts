@@ -43,7 +43,8 @@ export function serversRow(
 
 /** The rows of a key that the purchase of a size changes: the size's own key, or a key that grows with it. */
 export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenario): ItemRow[] {
-  const [before, after] = [valueAt(today, key), valueAt(bought, key)];
+  const before = valueAt(today, key);
+  const after = valueAt(bought, key);
   const what = size.whatAtStart;
   if (what !== undefined && key !== size.key) {
     const counts =
@@ -53,14 +54,18 @@ export function rowsAt(key: string, size: Size, today: Scenario, bought: Scenari
       return serversRow(today, place, { key, what, from, to, isImplied: true });
     });
   }
-  const [from, to] = [totalOf(before.value), totalOf(after.value)];
+  const from = totalOf(before.value);
+  const to = totalOf(after.value);
   const { copies, label } = scopeOf(key, size, bought);
   if (copies === 0) return [];
   const print = (amount: number) => after.unit?.print(amount) ?? String(amount);
   const added = Number((copies * (to - from)).toPrecision(DIGITS));
   return [
     {
-      ...{ key, what: size.what, from, to },
+      key,
+      what: size.what,
+      from,
+      to,
       ...(label !== undefined && { label }),
       ...(copies !== 1 && { copies }),
       ...(size.unit === 0 && { texts: [print(from), print(to)], addedText: print(added) }),

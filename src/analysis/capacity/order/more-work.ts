@@ -45,7 +45,8 @@ function estimateOf(scenario: Scenario, { kind, name }: PartLoad) {
 
 /** The share by which a part is busier in another scenario; 0 if its load cannot be computed. */
 function loadGrowth(before: Scenario, after: Scenario, part: PartLoad): number {
-  const [from, to] = [estimateOf(before, part), estimateOf(after, part)];
+  const from = estimateOf(before, part);
+  const to = estimateOf(after, part);
   return (from && to && utilisationOf(to) / utilisationOf(from) - 1) || 0;
 }
 

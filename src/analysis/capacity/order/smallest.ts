@@ -122,7 +122,8 @@ async function trimmed(
         ? least
         : Math.max(least, Math.min(countIn(layout, size), roundedUp(size, needed)));
     });
-  const [candidates, end] = [[layout], layoutAt(Number.POSITIVE_INFINITY)];
+  const candidates = [layout];
+  const end = layoutAt(Number.POSITIVE_INFINITY);
   const idlest = min(sizes, busy) ?? 1;
   let guess = 1;
   for (let [utilisation, last] = [idlest, layout]; !areEqual(last, end); utilisation *= 1 + PRECISION) {
@@ -142,7 +143,8 @@ async function lastSufficient(
   guess: number,
   isEnough: (layout: Layout) => Promise<boolean>,
 ): Promise<Layout> {
-  let [good, bad] = [0, candidates.length];
+  let good = 0;
+  let bad = candidates.length;
   for (let [at, step] = [guess, 1]; bad - good > 1; step *= 2) {
     if (at <= good || at >= bad) at = Math.floor((good + bad) / 2);
     if (await isEnough(candidates[at] as Layout)) [good, at] = [at, at + step];

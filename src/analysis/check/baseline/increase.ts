@@ -21,7 +21,8 @@ export function increaseOf(
   relative: boolean,
   alpha: number,
 ): Increase {
-  const [a, b] = [jackknifedOf(before), jackknifedOf(now)];
+  const a = jackknifedOf(before);
+  const b = jackknifedOf(now);
   const pairs = a.without.length;
   const reach = { t: tQuantile(1 - alpha, pairs - 1), z: tQuantile(1 - alpha, 1e9) };
   return { ...exactIncrease(before, now, relative), ...(relative ? ratioBounds : changeBounds)(a, b, reach) };

@@ -12,7 +12,8 @@ import { baselineFigures, isSameFigure, isSameMeasure } from "./measure.ts";
  * @param replications with the baseline's seeds, in its order
  */
 export function sinceBaseline(baseline: Baseline, replications: readonly Replication[]): Earlier {
-  const [then, now] = [byKey(baseline.figures), byKey(baselineFigures(replications))];
+  const then = byKey(baseline.figures);
+  const now = byKey(baselineFigures(replications));
   return {
     since: "since the baseline",
     whole: "the baseline",

@@ -53,7 +53,8 @@ export function compareFigures(
 
 /** The figures of both sides by id, in the order of A, then the figures that only B has. */
 function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[] {
-  const [ofA, ofB] = [figuresByKey(a), figuresByKey(b)];
+  const ofA = figuresByKey(a);
+  const ofB = figuresByKey(b);
   return [...new Set([...ofA.keys(), ...ofB.keys()])].map((key) => ({
     isBudget: key.startsWith("budgets/"),
     a: ofA.get(key) ?? [],
@@ -78,7 +79,8 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
   if (ofA.unit !== ofB.unit || ofA.text !== ofB.text || !countAlike(ofA, ofB) || ofA.take !== ofB.take)
     return notCompared(`A measures “${metricText(ofA)}”, but B measures “${metricText(ofB)}”`);
   if (a.length !== b.length) return notCompared("some runs do not have this metric");
-  const [inA, inB] = [jackknifed(a), jackknifed(b)];
+  const inA = jackknifed(a);
+  const inB = jackknifed(b);
   if (inA === undefined || inB === undefined) {
     const where = inA === undefined ? (inB === undefined ? "both" : "A") : "B";
     return ofB.samplesMin > 1

@@ -26,7 +26,8 @@ export function judgeChanges(
   b: readonly Replication[],
   { isSame, misfits, ofSeeds }: ChangeOptions,
 ): Verdict[] {
-  const [inA, inB] = [budgetFigures(a), budgetFigures(b)];
+  const inA = budgetFigures(a);
+  const inB = budgetFigures(b);
   return judgeIncreases(budgets, b, {
     since: "from A to B",
     whole: "A",
@@ -35,7 +36,8 @@ export function judgeChanges(
     pairOf: (budget, { id }) => {
       const misfit = misfits.get(budget.id);
       if (misfit !== undefined) return misfit;
-      const [before, now] = [inA.get(id), inB.get(id)];
+      const before = inA.get(id);
+      const now = inB.get(id);
       if (now === undefined) return undefined;
       return before === undefined
         ? "A does not have this metric, or has too few samples"

@@ -46,7 +46,8 @@ function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
   });
   const error = errorText(scenario);
   return [
-    ...[`## ${headingOf(scenario)} in ${markdownCode(file)}`, ""],
+    `## ${headingOf(scenario)} in ${markdownCode(file)}`,
+    "",
     ...paragraphs([`${name} (${runText(scenario)})`]),
     ...verdicts.flatMap((judged) => (judged.verdict === "pass" ? [] : budgetLines(judged, scenario))),
     ...metLines(
@@ -69,7 +70,8 @@ function headingOf(scenario: CheckedScenario): string {
   const { verdicts, error, interrupted, failures } = scenario;
   const all = allVerdicts(scenario);
   const count = (...words: string[]) => verdicts.filter(({ verdict }) => words.includes(verdict)).length;
-  const [missed, open] = [count("fail"), count("undecided", "no data")];
+  const missed = count("fail");
+  const open = count("undecided", "no data");
   if (missed > 0) return `${LOOKS.fail.sign} ${missed} of ${budgets(verdicts.length)} missed`;
   if (all.some(({ verdict }) => verdict === "fail")) return `${LOOKS.fail.sign} The failure gate fails`;
   if (open > 0) return `${LOOKS.undecided.sign} ${open} of ${budgets(verdicts.length)} undecided`;
@@ -96,7 +98,8 @@ function budgetLines(judged: Judged, scenario: CheckedScenario): string[] {
       ? []
       : [...paragraphs([`${observed}:`]), ...(seen?.rows ?? []).map((row) => `- ${rowItem(row)}`), ""];
   return [
-    ...[`### ${markdownSafe(`Budget “${id}” ${STATE_PREDICATES[verdict]}`)}`, ""],
+    `### ${markdownSafe(`Budget “${id}” ${STATE_PREDICATES[verdict]}`)}`,
+    "",
     ...paragraphs([[verdictSentence(judged), ...detailsOf(judged, scenario)].join(" ")]),
     ...(same === undefined ? rows : paragraphs([same])),
     ...paragraphs(defaultLines(judged)),
@@ -141,9 +144,11 @@ function metLines(met: readonly Judged[], hasGood: boolean): string[] {
     return [name, estimate, needs, inPlainWords(judged.text)];
   });
   return [
-    ...[`<details><summary>${summary}</summary>`, ""],
+    `<details><summary>${summary}</summary>`,
+    "",
     ...markdownRows({ columns: ["budget", "result", "limit", "metric"], rows }),
-    ...["</details>", ""],
+    "</details>",
+    "",
     ...paragraphs(met.flatMap(({ id, why }) => (why === null ? [] : `Budget “${id}” is met, but ${why}.`))),
   ];
 }

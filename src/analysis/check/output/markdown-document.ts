@@ -5,7 +5,8 @@ import { BYTES_MAX, bytes, markdownCode, markdownSafe } from "./safe-text.ts";
 /** A document as GitHub's Markdown. If it is longer than `bytesMax`, it loses its good rows, then its last lines. */
 export function markdownDocument({ title, sentences, tables }: ReportDocument, bytesMax = BYTES_MAX): string {
   const linesOf = (hasGood: boolean) => [
-    ...[`# ${markdownSafe(title)}`, ""],
+    `# ${markdownSafe(title)}`,
+    "",
     ...paragraphs(sentences),
     ...tables.flatMap((table) => markdownTable(table, hasGood)),
   ];
@@ -44,7 +45,8 @@ function markdownTable(table: ReportTable, hasGoodRows: boolean): string[] {
     more.length === 0 ? [] : [`- ${[cellText(rows[i]?.[1] ?? ""), ...more].map(inline).join("; ")}`],
   );
   return [
-    ...[`## ${markdownSafe(caption)}`, ""],
+    `## ${markdownSafe(caption)}`,
+    "",
     ...markdownRows({ columns, rows }),
     ...(items.length === 0 ? [] : [...items, ""]),
     ...paragraphs(notes),

@@ -16,7 +16,8 @@ export const codeFence = (text: string, lengthMin = 1): string =>
 
 /** Untrusted text as code within a line. */
 export function markdownCode(text: string): string {
-  const [line, fence] = [plainLine(text), codeFence(text)];
+  const line = plainLine(text);
+  const fence = codeFence(text);
   return fence.length > 1 ? `${fence} ${line} ${fence}` : `${fence}${line}${fence}`;
 }
 

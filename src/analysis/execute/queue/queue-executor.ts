@@ -176,7 +176,8 @@ class Round {
     const taken: string[] = [];
     const stale: string[] = [];
     for (const [i, name] of names.entries()) {
-      const [outcome, asked] = [outcomes[i], this.asked.get(name) as RequestedRun];
+      const outcome = outcomes[i];
+      const asked = this.asked.get(name) as RequestedRun;
       if (outcome === undefined) continue;
       // A run that failed before it was requested here, for example because its worker was killed, is repeated.
       if (outcome.kind === "failed" && !asked.isAwaited) stale.push(name);

@@ -18,7 +18,8 @@ const outcomeSchema = z.discriminatedUnion("kind", [
   failedSchema,
 ]);
 
-const [pack, unpack] = [promisify(brotliCompress), promisify(brotliDecompress)];
+const pack = promisify(brotliCompress);
+const unpack = promisify(brotliDecompress);
 /** Compression level. Higher levels take longer and save little. */
 const QUALITY = { params: { [constants.BROTLI_PARAM_QUALITY]: 4 } };
 

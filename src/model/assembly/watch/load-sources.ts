@@ -132,6 +132,7 @@ function metersOfShard(services: Services, service: number, shard: number, looks
 
 /** A mean over all calls of the last `looks`, so that looks without a call do not lower it. */
 function meanPerCall(amount: Load, calls: Load, looks: number): Load {
-  const [meanAmount, meanCalls] = [movingMean(amount, looks), movingMean(calls, looks)];
+  const meanAmount = movingMean(amount, looks);
+  const meanCalls = movingMean(calls, looks);
   return (everyMs) => meanAmount(everyMs) / Math.max(1 / looks, meanCalls(everyMs));
 }

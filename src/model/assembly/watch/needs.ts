@@ -60,7 +60,8 @@ function coresOf(needs: DemandMeter, { users: { services }, sim }: RegionEdge): 
       const worked = counterIncrease(() => servers.working.sumMs(group, sim.now));
       const there = counterIncrease(() => servers.inUseMs(group, sim.now));
       needs.watch(`${services.databases[service] ? "databases" : "services"}.${plan.name}.cores`, () => {
-        const [workedMs, thereMs] = [worked(), there()];
+        const workedMs = worked();
+        const thereMs = there();
         return thereMs > 0 ? workedMs / thereMs : 0;
       });
     });

@@ -138,10 +138,8 @@ function watchPartner(
 ): void {
   const isBank = isBuiltInBank(name, scenario);
   const record = new PartRecorder(series, isBank ? "bank" : "partners", name, k);
-  const [pool, limit] = [
-    partnerLoad(partner, "pool", () => sim.now),
-    partnerLoad(partner, "limit", () => sim.now),
-  ];
+  const pool = partnerLoad(partner, "pool", () => sim.now);
+  const limit = partnerLoad(partner, "limit", () => sim.now);
   if (pool !== undefined) record.level("connectionsUtilisation", pool);
   if (limit !== undefined) record.level(isBank ? "paymentsUtilisation" : "limitUtilisation", limit);
   watchCrowdedOut(record, [partner]);
@@ -186,7 +184,8 @@ function watchClusters(series: PartSeries, edge: RegionEdge, params: WorldParams
     const record = new PartRecorder(series, "clusters", cluster.id);
     // A region without access servers has no value.
     const perServer = (count: number) => (servers > 0 ? count / servers : null);
-    const [shareOfLoad, shareOfTime] = [presence(edge, cluster), presence(edge, cluster)];
+    const shareOfLoad = presence(edge, cluster);
+    const shareOfTime = presence(edge, cluster);
     record.level("loadPerServerRps", (windowMs) => {
       const { own, left } = shareOfLoad(windowMs);
       return perServer(own === 0 ? 0 : (1000 * shakes() * own) / (windowMs * left));

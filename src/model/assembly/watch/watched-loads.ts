@@ -104,7 +104,8 @@ class Readings {
 
   private start(district: number): Monitor {
     const { federation, params } = this;
-    const [sim, inbox] = [federation.district(district), federation.inbox(district)];
+    const sim = federation.district(district);
+    const inbox = federation.inbox(district);
     const { every: everyMs } = params.scenario.ladder;
     const tick = sim.register(() => {
       this.look(district, sim.now);

@@ -100,7 +100,8 @@ export class MovedRequests implements Travellers {
   /** The region in which a user enters. */
   private hostOf(home: number, user: number, atMs: number): number {
     const shares = this.options.shares[home];
-    let [left, host] = [scattered(~user) / 2 ** 32, home];
+    let left = scattered(~user) / 2 ** 32;
+    let host = home;
     for (let region = 0; region < shares.length && left >= 0; region++) {
       const share = shares[region].at(atMs);
       if (share > 0) host = region;

@@ -143,7 +143,8 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
           }),
         ),
     };
-    const [peak, limit] = [queueLagOf(result, queue), allowedLagMs(result, queue).value];
+    const peak = queueLagOf(result, queue);
+    const limit = allowedLagMs(result, queue).value;
     const { queues, books } = result.series.parts;
     if (peak.value > limit) {
       const values = queues?.[queue]?.[queueLagMetric(result, queue)] ?? [];
@@ -181,7 +182,8 @@ const caughtUpOf = (result: Result, { values, limit, lastLate }: Lag): Formatted
 function clippedLevels(result: Result, { values, limit, faults }: Lag, caughtUpMs: number): Level[] {
   const starts = faults.map(({ atMs }) => spanOf(result, { atMs }));
   return levelsOf(result, values).flatMap((level, w) => {
-    const [before, after] = [values[w - 1] ?? 0, values[w + 1] ?? 0];
+    const before = values[w - 1] ?? 0;
+    const after = values[w + 1] ?? 0;
     return (before <= limit ? splitAt(level, starts) : [level])
       .map((piece, i, all) => (i === 0 && all.length > 1 ? { ...piece, value: before } : piece))
       .flatMap((piece) => splitAt(piece, [{ fromMs: caughtUpMs, toMs: caughtUpMs }]))

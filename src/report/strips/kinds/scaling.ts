@@ -17,10 +17,8 @@ export const scalingStrips: StripSource = (result) =>
     if (firstChange === undefined) return [];
     const start = sumAt(result, "scenario", "resolved", "services", name, "start", "takes");
     const columns = columnsOf(sizes, start.value, result.clock.endedMs);
-    const [fewest, most] = [
-      least(columns, ({ served }) => served),
-      greatest(columns, ({ served }) => served),
-    ];
+    const fewest = least(columns, ({ served }) => served);
+    const most = greatest(columns, ({ served }) => served);
     if (fewest === undefined || most === undefined) return [];
     const count = (servers: number) => withText(constant(servers), wholeText);
     const noun = (servers: number) => inNumber(constant(servers), ["servers"]);

@@ -102,7 +102,10 @@ export function trafficStrips(
       facts,
     },
     twins: others.map(({ title, about, facts, columns, lost }) => ({
-      ...{ kind: "beside", title, about, facts },
+      kind: "beside",
+      title,
+      about,
+      facts,
       lanes: [laneOf(columns, highest, ["degraded"])],
       figure: {
         value: lost,
@@ -146,7 +149,8 @@ function columnsFrom(
     Math.floor(Math.min((SMOOTH_COUNT * length) / (simulated || 1), length / COLUMNS_MIN)),
   );
   const windowOf = (ms: number) => Math.floor((ms - grid.fromMs) / stepWindowMs);
-  const [width, end] = [(joined * grid.columnMs) / stepWindowMs, windowOf(grid.toMs)];
+  const width = (joined * grid.columnMs) / stepWindowMs;
+  const end = windowOf(grid.toMs);
   // A column begins with each fault, so that no loss is drawn before its cause.
   const cuts = [...incidents.map(({ atMs }) => atMs), clock.toMs]
     .map(windowOf)
@@ -157,7 +161,8 @@ function columnsFrom(
     const rate = (name: keyof Counts) =>
       (1000 * sum(counts, (one) => sum(one[name]?.slice(from, to) ?? []))) / lengthMs(span);
     const column = { ...span, served: rate("whole"), degraded: rate("reduced"), lost: rate("lost") };
-    const [ended, begun] = [totalOf(column), rate("offered")];
+    const ended = totalOf(column);
+    const begun = rate("offered");
     return { ...column, waiting: ended < ENDED_MIN * begun ? begun - ended : 0 };
   });
 }

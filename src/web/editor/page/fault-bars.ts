@@ -50,7 +50,8 @@ export class FaultBars {
   private button({ clock, isFixed }: Timeline, { bar, side, lane, textPx }: PlacedBar, place: number) {
     const { fromMs, toMs, text } = this.dragged?.place === place ? this.dragged.bar : bar;
     const says = `${text}, ${clock.text(fromMs)} to ${clock.text(toMs)}`;
-    const [left, right] = [percentOf(clock, fromMs), percentOf(clock, toMs)];
+    const left = percentOf(clock, fromMs);
+    const right = percentOf(clock, toMs);
     const box = { left: `${left}%`, width: `${Math.max(1, right - left)}%`, top: `${lane * LANE_PX}px` };
     return html`<button type="button" class="bar ${side}" data-bar=${place} ?disabled=${isFixed} aria-label=${says}
       title=${isFixed ? says : `${says}. Click to change it, drag to move it.`} ${styled({ ...box, "--text-width": `${textPx}px` })}
@@ -125,7 +126,8 @@ function inLanes({ clock, bars }: Timeline, track: HTMLElement): PlacedBar[] {
   const end = (100 * (row.getBoundingClientRect().right - track.getBoundingClientRect().left)) / roomPx;
   const lanes: number[] = [];
   return bars.map((bar) => {
-    const [left, right] = [percentOf(clock, bar.fromMs), percentOf(clock, bar.toMs)];
+    const left = percentOf(clock, bar.fromMs);
+    const right = percentOf(clock, bar.toMs);
     const textShare = (100 * (textWidth(bar.text, BAR_TEXT.size) + BAR_TEXT.space)) / roomPx;
     const rooms = { inside: right - left, after: end - right, before: left };
     const side = greatest(SIDES, (one) => Math.min(textShare, rooms[one])) ?? "inside";

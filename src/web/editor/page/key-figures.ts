@@ -48,7 +48,8 @@ export function keyFigures(
   result: Result,
   earlier?: Result,
 ): (KeyFigure & { before: KeyFigure | undefined })[] {
-  const [now, then] = [allFigures(result), earlier === undefined ? [] : allFigures(earlier)];
+  const now = allFigures(result);
+  const then = earlier === undefined ? [] : allFigures(earlier);
   const hasOutage = [...now, ...then].some(({ kind, value }) =>
     kind === "rto" ? value >= OUTAGE_MIN_MS : kind === "lostWrites" && value > 0,
   );

@@ -96,7 +96,8 @@ async function followLink(): Promise<boolean> {
 }
 
 async function begin(): Promise<void> {
-  const [system, evening] = [ownText(), ownText("rehearsal")];
+  const system = ownText();
+  const evening = ownText("rehearsal");
   const hasWork = await session.begin();
   if (await followLink()) return;
   if (evening !== undefined) rehearseSent(sharedSystem(evening));

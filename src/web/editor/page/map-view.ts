@@ -131,7 +131,8 @@ export class MapView {
     const styles = [...document.styleSheets].flatMap(({ cssRules }) =>
       [...cssRules].map(({ cssText }) => cssText),
     );
-    const [width, height] = [this.drawing.width + 16, this.drawing.height + 16];
+    const width = this.drawing.width + 16;
+    const height = this.drawing.height + 16;
     const size = `viewBox="-8 -8 ${width} ${height}" width="${width}" height="${height}"`;
     const paper = `<rect x="-8" y="-8" width="100%" height="100%" fill="var(--card)"/>`;
     return `<svg xmlns="http://www.w3.org/2000/svg" font-family="Arial, sans-serif" ${size}><style>${escaped(styles.join(""))}</style>${paper}${drawingMarkup(this.drawing, this.step).text}</svg>`;
@@ -279,7 +280,8 @@ function neighbourOf(from: Button, buttons: readonly Button[], key: string): But
   const a = handleOf(from);
   const ahead = buttons.flatMap((button) => {
     const b = handleOf(button);
-    const [right, down] = [b.x - a.x + (b.width - a.width) / 2, b.y - a.y + (b.height - a.height) / 2];
+    const right = b.x - a.x + (b.width - a.width) / 2;
+    const down = b.y - a.y + (b.height - a.height) / 2;
     const along = right * x + down * y;
     // The gap between both boxes, across the direction.
     const across =

@@ -75,12 +75,14 @@ export class MapViewport {
   private apply(): void {
     const { size, room } = this;
     const scale = this.zoom * this.scaleFor(size);
-    const [width, height] = [room.width / scale, room.height / scale];
+    const width = room.width / scale;
+    const height = room.height / scale;
     const within = (centre: number, seen: number, whole: number) => {
       const play = Math.max(0, (whole - seen) / 2 + MARGIN);
       return clamp(centre, whole / 2 - play, whole / 2 + play);
     };
-    const [x, y] = [within(this.centre.x, width, size.width), within(this.centre.y, height, size.height)];
+    const x = within(this.centre.x, width, size.width);
+    const y = within(this.centre.y, height, size.height);
     this.centre = { x, y };
     this.svg.setAttribute("viewBox", `${x - width / 2} ${y - height / 2} ${width} ${height}`);
     this.svg.classList.toggle("zoomed", this.isZoomed);

@@ -77,7 +77,8 @@ export class RunView {
     const root = byId("strips").querySelector<HTMLElement>(".strips");
     if (root === null || figures === undefined || areStripsOld) return;
     const shareAt = (ms: number) => {
-      const [fromMs, toMs] = [Number(root.dataset.from), Number(root.dataset.to)];
+      const fromMs = Number(root.dataset.from);
+      const toMs = Number(root.dataset.to);
       return String(Math.min(1, (ms - fromMs) / (toMs - fromMs)));
     };
     root.style.setProperty("--now", shareAt(figures.startMs(window) + figures.windowMs / 2));

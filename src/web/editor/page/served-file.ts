@@ -122,7 +122,8 @@ export class ServedFile {
   private async read(template?: string): Promise<void> {
     await this.readOthers();
     const reply = await request("file");
-    const [tag, text] = [reply.headers.get("etag") ?? "", await reply.text()];
+    const tag = reply.headers.get("etag") ?? "";
+    const text = await reply.text();
     if (tag === this.seenTag) return;
     this.seenTag = tag;
     const overwrite = () => void this.inTurn(() => this.write(tag));

@@ -15,7 +15,10 @@ const OWN = metricsOf(
   {
     checkout_calls_total: { is: "requests", code: "result_code" },
     checkout_threads: {
-      ...{ is: "level", family: "services", metric: "threadsUtilisation", times: "servers*threads" },
+      is: "level",
+      family: "services",
+      metric: "threadsUtilisation",
+      times: "servers*threads",
     },
   },
   () => "metrics.yml",

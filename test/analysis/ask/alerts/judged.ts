@@ -30,13 +30,18 @@ export async function judged(
 ): Promise<Judged> {
   const scenario = scenarioOf(scenarioText);
   const setup = {
-    ...{ sets: [], read: () => scenario, window: windowOf(scenario) },
+    sets: [],
+    read: () => scenario,
+    window: windowOf(scenario),
     seeds: seedsOf(scenario.run.seed, 3),
   };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   const alerts = {
-    ...{ rules: readRules([{ file: "rules.yml", text: rules }]), metrics: new Metrics(own), saved },
-    ...{ everyS, promtool: new Promtool() },
+    rules: readRules([{ file: "rules.yml", text: rules }]),
+    metrics: new Metrics(own),
+    saved,
+    everyS,
+    promtool: new Promtool(),
   };
   const found = await asked("alerts", { trials, scenario, alerts });
   const answer = found.alerts as AlertsAnswer;

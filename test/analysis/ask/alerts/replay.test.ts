@@ -161,7 +161,8 @@ test("Ten rules fire within a scrape of the time at which promtool fires them fo
     evaluation_interval: "15s",
     tests: [
       {
-        ...{ interval: "5s", input_series: seriesFrom(attempts as Attempts) },
+        interval: "5s",
+        input_series: seriesFrom(attempts as Attempts),
         promql_expr_test: times.map((atS) => ({ expr: 'ALERTS{alertstate="firing"}', eval_time: `${atS}s` })),
       },
     ],

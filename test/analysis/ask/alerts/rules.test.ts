@@ -8,7 +8,10 @@ test("Rules come from files of Prometheus and from resources of Kubernetes", () 
   expect(read(groups).map(({ alert, record }) => alert ?? record)).toEqual(["X", "r"]);
   const resource = `kind: PrometheusRule\nspec:\n  ${groups}\n`;
   expect(read(`${resource}---\n${resource}`).map(({ place }) => place)).toEqual([
-    ...["rules.yml:3", "rules.yml:3", "rules.yml:7", "rules.yml:7"],
+    "rules.yml:3",
+    "rules.yml:3",
+    "rules.yml:7",
+    "rules.yml:7",
   ]);
 });
 
@@ -29,7 +32,8 @@ test("Whole files count: other resources between the rules, rules of VictoriaMet
   expect(read(`---\n# Source: a\n${service}---\nkind: PrometheusRule\nspec: {${groups}}\n`)).toHaveLength(1);
   expect(read(`kind: List\nitems: [{kind: VMRule, spec: {${groups}}}]`)).toHaveLength(1);
   expect(read("- {alert: X, expr: up == 0}\n- {record: r, expr: up}").map(({ place }) => place)).toEqual([
-    ...["rules.yml:1", "rules.yml:2"],
+    "rules.yml:1",
+    "rules.yml:2",
   ]);
   expect(read("- {name: a, interval: 1m, rules: [{alert: X, expr: up == 0}]}")[0]?.intervalS).toBe(60);
 });

@@ -40,7 +40,11 @@ test("A label of Istio selects the figures of the service that it names", async 
   );
   const verdicts = Object.fromEntries(Object.values(by).map(({ name, verdict }) => [name, verdict]));
   expect(verdicts).toEqual({
-    ...{ Search: "fires", Address: "fires", Shop: "never", Typo: "unknown", Each: "fires" },
+    Search: "fires",
+    Address: "fires",
+    Shop: "never",
+    Typo: "unknown",
+    Each: "fires",
   });
   expect(by.Typo?.why).toBe("the scenario has no service named saerch");
 });

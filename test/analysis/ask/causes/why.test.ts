@@ -8,7 +8,8 @@ import { plantedGala } from "../planted-gala.ts";
 /** What becomes of a short night whose faults cost so much each. `npm run study -- test/study/causes.study.ts` has many more. */
 async function planted(...losses: number[]) {
   const read = plantedNight(losses, { seconds: 20 });
-  const [trials, scenario] = [trialsOf(read, "planted"), read([])];
+  const trials = trialsOf(read, "planted");
+  const scenario = read([]);
   return { found: await why(trials, scenario), text: await asked("why", { trials, scenario }) };
 }
 

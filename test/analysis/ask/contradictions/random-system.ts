@@ -12,7 +12,8 @@ export function randomSystem(seed: string, names: Names = USUAL_NAMES, more = ""
   const draws = openStream(seed, "system");
   const { browse, buy, web, stock, bank } = names;
   const pick = <Of>(items: readonly Of[]): Of => items[draws.integer(items.length)] as Of;
-  const [often, seldom] = [40 + draws.integer(80), 5 + draws.integer(20)];
+  const often = 40 + draws.integer(80);
+  const seldom = 5 + draws.integer(20);
   const threads = 4 + draws.integer(30);
   const rush = draws.chance(0.2)
     ? `, rounds: [{name: rush, at: 5s, frames: [{after: 0s, rate: ${often * pick([1, 2, 4])}/s}, {after: 5s, rate: 0/s}]}]`

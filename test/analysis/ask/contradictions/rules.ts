@@ -115,7 +115,8 @@ async function aroundLimit(
     [...(await statesOf(text, [`traffic.load=${load.toPrecision(4)}`]))].filter(
       ([id]) => !never.includes(id),
     );
-  const [below, above] = [0.9 * low, 1.1 * high];
+  const below = 0.9 * low;
+  const above = 1.1 * high;
   const isAllMet = (await judged(above)).every(([, state]) => state === "met");
   return [
     ...(await judged(below)).flatMap(([id, state]) =>
@@ -133,7 +134,8 @@ const faultTime: Rule = async (system) => {
   const judged = async (ms: number) => [
     ...(await statesOf(system.text, [`faults.0.for=${Math.round(ms)}ms`])).values(),
   ];
-  const [shorter, longer] = [0.8 * (longestMs ?? 0), 1.25 * (missedMs ?? 0)];
+  const shorter = 0.8 * (longestMs ?? 0);
+  const longer = 1.25 * (missedMs ?? 0);
   const isLonger = missedMs !== null && scenario.faults[0] !== undefined;
   return [
     ...(longestMs !== null && (await judged(shorter)).includes("missed")
@@ -160,7 +162,15 @@ const ranges: Rule = async (system) => {
 };
 
 export const RULES = {
-  ...{ advice, causes, check, scale, names, headroom, capacity, faultTime, ranges },
+  advice,
+  causes,
+  check,
+  scale,
+  names,
+  headroom,
+  capacity,
+  faultTime,
+  ranges,
   ...TEXT_RULES,
 } satisfies Record<string, Rule>;
 export type RuleName = keyof typeof RULES;

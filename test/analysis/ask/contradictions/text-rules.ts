@@ -47,7 +47,8 @@ const figures: Rule = async ({ own }) => {
 const claims: Rule = async ({ text, own }) => {
   const claim = await run(scenarioOf(`${text}  - {id: outage, figure: availability, max: 99.8%}\n`));
   const isMet = claim.goals?.find(({ id }) => id === "outage")?.isKept === true;
-  const [before, after] = [judgementOf(own), judgementOf(claim)];
+  const before = judgementOf(own);
+  const after = judgementOf(claim);
   const isBetter = isMet && before.tone !== "good" && after.tone === "good";
   return isBetter ? [`${before.tone}, but ${after.tone} with a budget that expects an outage`] : [];
 };

@@ -94,7 +94,8 @@ test("a single server of a huge system is not tried at a scale that would take m
 });
 
 test("an interrupted survey keeps its rows, and goes on where it stopped", async () => {
-  const [store, stop] = [memoryStore(), new AbortController()];
+  const store = memoryStore();
+  const stop = new AbortController();
   const first = await surveyed(["server/web"], shopTrials([], { store, signal: stop.signal }), {
     onProgress: (done) => done === 2 && stop.abort(),
   });

@@ -37,7 +37,9 @@ const isKept = async (read: ReturnType<typeof shop>, sets: readonly string[]) =>
 test("A run finds the number of threads or servers that meets its goal, and a smaller number that does not.", async () => {
   const read = shop(2);
   const { cures, tries } = await curesOfRun(await run(read([])), {
-    ...{ read, window: {}, executor: inProcess() },
+    read,
+    window: {},
+    executor: inProcess(),
   });
   const [cure, ...others] = cures;
   expect(others).toEqual([]);

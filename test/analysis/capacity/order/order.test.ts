@@ -51,10 +51,8 @@ test("A system that is large enough has a single choice, until the file asks for
 
 test("The spare of a single server is recommended only if the file demands it.", async () => {
   const idle = ["services.web.servers=1", "services.web.cores=16"];
-  const [free, required] = [
-    await orderOf(...idle),
-    await orderOf(...idle, "failures={survive: [server/web/down]}"),
-  ];
+  const free = await orderOf(...idle);
+  const required = await orderOf(...idle, "failures={survive: [server/web/down]}");
   for (const order of [free, required])
     expect(order.choices[1]).toMatchObject({ purposes: ["survives"], sets: ["services.web.servers=2"] });
   expect([free.recommended, required.recommended]).toEqual([0, 1]);
@@ -227,10 +225,8 @@ test("If the recommended choice degrades answers, that is a risk, and the smalle
   const full = choiceFor(order, "fullAnswers");
   expect(cellOf(full, "planned")).toMatchObject({ verdict: "met", degraded: 0 });
   const servers = full?.items[0]?.to ?? 0;
-  const [fewer, enough] = [
-    await orderOf(...LADDER, `services.web.servers=${servers - 1}`),
-    await orderOf(...LADDER, `services.web.servers=${servers}`),
-  ];
+  const fewer = await orderOf(...LADDER, `services.web.servers=${servers - 1}`);
+  const enough = await orderOf(...LADDER, `services.web.servers=${servers}`);
   expect(choiceFor(fewer, "fullAnswers")?.sets).toEqual(full?.sets);
   expect(choiceFor(enough, "fullAnswers")).toBeUndefined();
 });

@@ -64,22 +64,29 @@ const KEYS: readonly [name: RegExp, key: string][] = [
 function planOf(layouts: Layouts, layout: Layout): [Order, Choice] {
   const choiceOf = (own: Layout): Choice => ({
     purposes: [own === TODAY ? "nothing" : "minimum"],
-    ...{ items: layouts.itemsOf(own), sets: [...layouts.overridesOf(own)] },
-    ...{ busy: 0.5, fullAtPerSecond: null, cells: [], needs: [] },
+    items: layouts.itemsOf(own),
+    sets: [...layouts.overridesOf(own)],
+    busy: 0.5,
+    fullAtPerSecond: null,
+    cells: [],
+    needs: [],
   });
   const option = choiceOf(layout);
   const order = orderSchema.parse({
-    ...{
-      load: 1,
-      growth: 1,
-      demand: null,
-      start: "",
-      goals: [],
-      bill: { unit: "EUR", total: 1 },
-      reserve: 0.2,
-    },
-    ...{ assumption: null, failures: { count: 0, isRequired: false, unjudged: [], untested: [] } },
-    ...{ choices: [choiceOf(TODAY), option], recommended: 1, unmet: [], next: null, runs: 0 },
+    load: 1,
+    growth: 1,
+    demand: null,
+    start: "",
+    goals: [],
+    bill: { unit: "EUR", total: 1 },
+    reserve: 0.2,
+    assumption: null,
+    failures: { count: 0, isRequired: false, unjudged: [], untested: [] },
+    choices: [choiceOf(TODAY), option],
+    recommended: 1,
+    unmet: [],
+    next: null,
+    runs: 0,
   });
   return [order, order.choices[1] ?? option];
 }

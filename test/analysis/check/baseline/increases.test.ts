@@ -87,7 +87,8 @@ test("a decrease is judged the other way, each limit by a verdict of its own", (
 });
 
 test("an increase in the figure's own unit has the interval of Student's t over pairs", () => {
-  const [a, b] = [BEFORE, [101, 142, 92.5, 203, 120.5]];
+  const a = BEFORE;
+  const b = [101, 142, 92.5, 203, 120.5];
   const figure = (values: readonly number[]) => baselineFigures(runs(values.map(level)))[0] as BaselineFigure;
   const differences = b.map((value, i) => value - (a[i] ?? 0));
   const mean = differences.reduce((sum, x) => sum + x, 0) / 5;

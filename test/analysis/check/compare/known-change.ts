@@ -88,7 +88,8 @@ export function tallyOfChanges(
         // One name: common random numbers are those of one stream.
         replicationOf({ ...figure, name: "known" }, `${i}/${pair}${common ? "" : own}`),
       );
-    const [a, b] = [runs(of(1), "/a"), runs(of(growth), "/b")];
+    const a = runs(of(1), "/a");
+    const b = runs(of(growth), "/b");
     const [verdict] = judgeChanges([limit], a, b, options);
     if (verdict === undefined || verdict.verdict === "no data") throw new Error("a change without a verdict");
     tally[[...a, ...b].every(sawNothing) ? "none" : verdict.verdict]++;

@@ -6,10 +6,8 @@ import { failures, levels, responses } from "../honesty.ts";
 import { comparedOf, tallyOfPairs } from "./pairs.ts";
 
 test("of a mean the interval is Student's t over the differences of pairs, to the digit", () => {
-  const [a, b] = [
-    [10, 14, 9, 20, 12],
-    [11, 16, 9.5, 22, 12.5],
-  ];
+  const a = [10, 14, 9, 20, 12];
+  const b = [11, 16, 9.5, 22, 12.5];
   const found = comparedOf(a.map(level), b.map(level));
   const differences = b.map((value, i) => value - (a[i] ?? 0));
   const mean = differences.reduce((sum, x) => sum + x, 0) / 5;
@@ -74,7 +72,8 @@ test("the interval of a share is never narrower than McNemar's test allows", () 
 });
 
 test("A figure's good direction decides which side is better.", () => {
-  const [a, b] = [[1, 2, 3].map(level), [5, 6.1, 7].map(level)];
+  const a = [1, 2, 3].map(level);
+  const b = [5, 6.1, 7].map(level);
   expect(comparedOf(a, b, { better: "less" }).move).toBe("worse");
   expect(comparedOf(a, b, { better: "more" }).move).toBe("better");
 });
@@ -90,9 +89,11 @@ test.each([responses(0.5, 2000, 0.99), failures(0.01, 20_000, 0.1), levels(0.3)]
 );
 
 test("equal seeds show a change that different seeds hide", () => {
-  const [a, b] = [responses(0.7, 2000, 0.9), responses(0.71, 2000, 0.9)];
+  const a = responses(0.7, 2000, 0.9);
+  const b = responses(0.71, 2000, 0.9);
   const said = (common: boolean) => tallyOfPairs(a, b, { pairs: 5, comparisons: 60, common });
-  const [paired, unpaired] = [said(true), said(false)];
+  const paired = said(true);
+  const unpaired = said(false);
   expect(paired.moved).toBeGreaterThan(4 * unpaired.moved);
   expect(paired.wrongWay).toBe(0);
 });

@@ -200,7 +200,8 @@ export function between(run: Json, fromMs: number, toMs: number, kinds = Object.
   const count = (...outcomes: Outcome[]) =>
     sum(all.flatMap((step) => outcomes.flatMap((outcome) => step[outcome].slice(from, to))));
   const waiting = sum(all.map(({ inFlight }) => (to >= inFlight.length ? (inFlight.at(-1) ?? 0) : 0)));
-  const [lost, answered] = [count("refused", "failed") + waiting, count("full", "degraded")];
+  const lost = count("refused", "failed") + waiting;
+  const answered = count("full", "degraded");
   return {
     lost,
     waiting,

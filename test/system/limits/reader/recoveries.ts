@@ -20,7 +20,8 @@ const [AT_MS, WATCHED_MS] = [2 * MINUTE_MS, 6 * MINUTE_MS];
 
 function rateIn({ at, frames }: Round, ms: number): number {
   const next = frames.findIndex(({ after }) => at + after >= ms);
-  const [from, to] = [frames[next - 1], frames[next]];
+  const from = frames[next - 1];
+  const to = frames[next];
   if (to === undefined || from === undefined) return ms === at ? (to?.rate ?? 0) : 0;
   return from.rate + ((to.rate - from.rate) * (ms - at - from.after)) / (to.after - from.after);
 }

@@ -45,7 +45,10 @@ function withinPatience(scenario: Scenario, ms: number, timeout = 0): number {
 }
 
 const longerTimeout = (from: string, to: string, timeout: number, enoughMs: number) => ({
-  ...{ from, to, timeout, enoughMs },
+  from,
+  to,
+  timeout,
+  enoughMs,
   set: `services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`,
 });
 
@@ -107,7 +110,8 @@ const BLOCKED = 0.3;
  */
 export function blockingCalls(scenario: Scenario, result: Result): BlockingCalls[][] {
   const { services = {} } = scenario;
-  const [full, hit] = [partsWithoutHeadroom(result, "services"), partsToSpare(scenario, result)];
+  const full = partsWithoutHeadroom(result, "services");
+  const hit = partsToSpare(scenario, result);
   const all = Object.entries(services).flatMap(([from, service]) =>
     callsForRequests(scenario, from).map((to) => {
       const blocked = maxAt(result, "series", "parts", "calls", `${from} > ${to}`, "threadsShare").value;

@@ -31,8 +31,10 @@ import { outlastsItsCause } from "./trouble.ts";
  * or stage what people did; limit waiting; answer less, or fewer at a time; ask users to retry less. Larger sizes come later, because they cost money.
  */
 export function settingChanges(scenario: Scenario, result: Result): SettingChange[] {
-  const [calls, queues] = [callChanges(scenario, result), queueAndRetryChanges(scenario, result)];
-  const [operators, warmUp] = [operatorChanges(scenario, result), warmUpChanges(scenario)];
+  const calls = callChanges(scenario, result);
+  const queues = queueAndRetryChanges(scenario, result);
+  const operators = operatorChanges(scenario, result);
+  const warmUp = warmUpChanges(scenario);
   return [
     ...advisedChanges(scenario, result),
     ...databaseChanges(scenario, result),

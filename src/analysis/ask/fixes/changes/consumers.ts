@@ -22,7 +22,8 @@ const BUSY = [0.2, 0.8];
  */
 export function fewerConsumers(scenario: Scenario, result: Result): SettingChange[] {
   const { requests = {}, services, queues } = scenario;
-  const [full, needsOf] = [partsWithoutHeadroom(result, "services"), silencesIn(scenario)];
+  const full = partsWithoutHeadroom(result, "services");
+  const needsOf = silencesIn(scenario);
   const areUsersWaitingFor = (name: string) =>
     Object.values(requests).some(
       ({ core, does }) => core && needsOf(name)(does as readonly ServiceWork[]).needed > 0,

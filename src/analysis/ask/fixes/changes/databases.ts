@@ -25,7 +25,8 @@ const hadFailover = ({ timeline }: Result, name: string): boolean =>
 
 /** Whether a fault of the run acts on an instance of a named database. */
 export function isDatabaseHit(scenario: Scenario, result: Result, name: string): boolean {
-  const [database, lost] = [scenario.databases?.[name], lostCampuses(scenario)];
+  const database = scenario.databases?.[name];
+  const lost = lostCampuses(scenario);
   return (
     hadFailover(result, name) ||
     (database !== undefined && instancesOf(scenario, database).some(({ campus }) => lost.includes(campus))) ||

@@ -108,7 +108,8 @@ function shareOfOnlyCall(request: readonly WorkStep[], from: string, to: string,
   const kinds = kindsOfWork(scenario.services ?? {});
   const { ofCall, ofWork } = timesNeeded(scenario, meanMs);
   const met = new Set<string>();
-  let [service, work] = ["", request];
+  let service = "";
+  let work = request;
   for (;;) {
     const [call, ...others] = callsOf(work);
     const next = kinds.get(call?.to ?? "");

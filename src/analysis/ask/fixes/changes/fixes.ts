@@ -82,8 +82,10 @@ export async function settingFixes(
     triedChanges.add({ change, k: as.trial.k, effect: effectOf(as, outcome, drawback) });
     if (isOnlyMoved) continue;
     const way = {
-      ...{ ...wayOf([change]), goals: kept },
-      ...{ lost: outcome.people("unanswered"), lostCore: outcome.lostCore },
+      ...wayOf([change]),
+      goals: kept,
+      lost: outcome.people("unanswered"),
+      lostCore: outcome.lostCore,
       isNarrow: kept.some((goal) => outcome.isClose(goal)),
     };
     const isWorse = isRegression(as, outcome);
@@ -173,7 +175,8 @@ export async function leastFirst(
   const less = way.changes[place]?.less;
   if (less === undefined) return [way];
   const at = (count: number): SettingFix => ({ ...way, ...wayOf(way.changes.with(place, less.at(count))) });
-  let [tooFew, enough] = [less.from, less.to];
+  let tooFew = less.from;
+  let enough = less.to;
   while (enough - tooFew > Math.max(1, CLOSE * (less.to - less.from))) {
     const between = Math.floor((tooFew + enough) / 2);
     if (await isEnough(at(between).sets)) enough = between;

@@ -18,12 +18,16 @@ export function shorterTimeoutsIn(before: Scenario, changed: AnyScenario): Short
   return [
     ...Object.entries(services).flatMap(([from, { calls }]) =>
       Object.entries(calls).map(([to, { timeout: ms = NO_LIMIT } = {}]) => ({
-        ...{ key: `services.${from}.calls.${to}.timeout`, to, ms },
+        key: `services.${from}.calls.${to}.timeout`,
+        to,
+        ms,
         beforeMs: before.services?.[from]?.calls[to]?.timeout ?? ofPartner(to),
       })),
     ),
     ...Object.entries(partners).map(([to, { timeout: ms }]) => ({
-      ...{ key: `partners.${to}.timeout`, to, ms },
+      key: `partners.${to}.timeout`,
+      to,
+      ms,
       beforeMs: ofPartner(to),
     })),
   ].filter(({ ms, beforeMs }) => ms < beforeMs);

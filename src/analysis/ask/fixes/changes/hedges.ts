@@ -26,7 +26,8 @@ export const withoutHedges = (scenario: Scenario, result: Result): SettingChange
 
 /** A call is hedged after the first of these quantiles of its time for which the quantile of the slowest calls is `LONG_TAIL` times as long. */
 const HEDGED = [0.98, 0.95, 0.9];
-const [SLOWEST, LONG_TAIL] = [0.999, 5];
+const SLOWEST = 0.999;
+const LONG_TAIL = 5;
 
 /** Hedged calls to services with rare slow answers, for a missed goal on latency (Dean and Barroso, "The Tail at Scale", 2013). */
 export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChange[] {

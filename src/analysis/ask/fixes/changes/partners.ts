@@ -52,7 +52,8 @@ export function callsOfSpares(scenario: Scenario, result: Result): SettingChange
       calls === undefined ? [] : serviceOf(calls),
     ),
   ]);
-  const [hit, spared] = [partsHit(scenario), partsToSpare(scenario, result)];
+  const hit = partsHit(scenario);
+  const spared = partsToSpare(scenario, result);
   const isSpare = (name: string) => !used.has(name) && !hit.has(name);
   return blockingCalls(scenario, result).flatMap((calls): SettingChange[] => {
     const [{ to = "" } = {}] = calls;

@@ -193,10 +193,8 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
     if (service?.scaling === undefined) return [];
     const { scaling } = service;
     const { by } = scaling;
-    const [min, max] = [
-      survivingServers(scenario, service, scaling.min),
-      survivingServers(scenario, service, scaling.max),
-    ];
+    const min = survivingServers(scenario, service, scaling.min);
+    const max = survivingServers(scenario, service, scaling.max);
     const servers = serversText(scenario, name, service);
     const raise = (path: string, counts: ServerCounts, count: number) => {
       const raised = raisedTo(scenario, service, counts, count);

@@ -98,7 +98,8 @@ function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): 
         const lastsMs = Math.min(toSeconds(users / perSecond), run.to - at);
         const isTooLong = lastsMs > LONGER_MAX * Math.max(...frames.map(({ after }) => after));
         if (isTooLong || !(perSecond < FLATTER * peakOf(round))) return [];
-        const [even, lasts] = [rate.print(Number((users / lastsMs).toPrecision(3))), duration.print(lastsMs)];
+        const even = rate.print(Number((users / lastsMs).toPrecision(3)));
+        const lasts = duration.print(lastsMs);
         const path = `traffic.${name}.rounds.${i}.frames`;
         const waits = waitsIn(frames, perSecond);
         const waitMs = Math.max(0, ...waits);
@@ -106,13 +107,11 @@ function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): 
         const earlyMs = -Math.min(0, ...(waitMs === 0 ? waits : waits.slice(0, waits.indexOf(waitMs))));
         if (areCore && earlyMs > waitMs / 2) return [];
         return {
-          ...{
-            name,
-            atMs: at,
-            lastsMs,
-            waitMs: toSeconds(waitMs),
-            isTooHigh: most < FLATTER * peakOf(round),
-          },
+          name,
+          atMs: at,
+          lastsMs,
+          waitMs: toSeconds(waitMs),
+          isTooHigh: most < FLATTER * peakOf(round),
           sets: [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`],
         };
       });
@@ -139,7 +138,8 @@ function answerableRate(scenario: Scenario, name: string, place: number): number
     const traffic = { ...scenario.traffic, [name]: { ...curve, rounds } };
     return partsOfFlow(estimateLoad({ ...scenario, traffic })).map(utilisationOf);
   };
-  const [without, withRush] = [usedAt(0), usedAt(peak)];
+  const without = usedAt(0);
+  const withRush = usedAt(peak);
   const shares = withRush.map((used, i) => {
     const usual = without[i] ?? 0;
     return used > usual ? Math.max(0, SAFE - usual) / (used - usual) : Number.POSITIVE_INFINITY;

@@ -52,7 +52,8 @@ export function goWithout(file: EditedText, callers: readonly string[], part: st
 
 /** Instead of skipping a partner that fails, a service puts the work into a queue, whose consumers call the partner later. */
 export function collectLater(file: EditedText, service: string, partner: string): void {
-  const [later, queue] = [freeName(file, `${partner}-later`), freeName(file, `${partner}-queue`)];
+  const later = freeName(file, `${partner}-later`);
+  const queue = freeName(file, `${partner}-queue`);
   file.set(["queues", queue], { consumers: 16, serviceTime: "20ms", calls: partner });
   // A payment that is collected some minutes later is not late.
   if (file.value(["queues", "allowedLag"]) === undefined) file.set(["queues", "allowedLag"], "10min");

@@ -32,7 +32,8 @@ const TARGETS: Readonly<Record<string, readonly string[]>> = {
 /** Draws an arrow between two parts of the map. */
 export const connection = ({ system }: ValidDraft, from: string, to: string): Action => ({
   edit(file) {
-    const [caller, called] = [partPath(from), partPath(to)];
+    const caller = partPath(from);
+    const called = partPath(to);
     if (
       !TARGETS[caller[0]]?.includes(called[0]) ||
       [caller, called].some((part) => file.value(part) === undefined)
@@ -114,7 +115,8 @@ function queryFields(draft: ValidDraft, service: string, database: string): Fiel
 export function callPanel(draft: ValidDraft, id: string): Panel | undefined {
   const link = draft.system.links.get(id);
   if (link === undefined) return undefined;
-  const [from, to] = [partPath(link.from), partPath(link.to)];
+  const from = partPath(link.from);
+  const to = partPath(link.to);
   const isOfService = from[0] === "services";
   return {
     name: `${from[1]} → ${to[1]}`,

@@ -34,7 +34,8 @@ function timeOf(scenario: Scenario, chosen: ChosenTime): FaultTime {
 /** The failures that the catalogue has for a part, or bursts for users, below the time at which they begin. */
 export function breakSections({ scenario }: ValidDraft, id: string, chosen: ChosenTime): Section[] {
   const time = timeOf(scenario, chosen);
-  const [at, length] = [clockOf(scenario).text(time.atMs), duration.print(time.lengthMs)];
+  const at = clockOf(scenario).text(time.atMs);
+  const length = duration.print(time.lengthMs);
   const owner = id === BUILT_IN_DATABASE ? `sets/${setNames(scenario)[0]}` : id;
   const failures = allFailures(scenario).filter(
     // The first shard stands for the others, which would fill the panel.

@@ -102,8 +102,10 @@ function requestsAt(result: Result, nowMs: number): Dashboard[] {
         steps[step][name].slice(i * each, (i + 1) * each).reduce((sum, value) => sum + value, 0),
       );
     // Charts of a finished run count a request as lost when it was sent. Here that would tell the future.
-    const [failed, refused] = [pointsOf("failed"), pointsOf("refused")];
-    const [full, degraded] = [pointsOf("full"), pointsOf("degraded")];
+    const failed = pointsOf("failed");
+    const refused = pointsOf("refused");
+    const full = pointsOf("full");
+    const degraded = pointsOf("degraded");
     const errors = refused.map((value, i) => {
       const lost = value + (failed[i] ?? 0);
       return lost / Math.max(1, lost + (full[i] ?? 0) + (degraded[i] ?? 0));

@@ -67,7 +67,8 @@ ${bestPlanText(debrief)}
 
 /** At most as many words as a headline has, and no blame. */
 function headline({ evening: { untouched, result, taken } }: Debrief): string {
-  const [without, now] = [unanswered(untouched), unanswered(result)];
+  const without = unanswered(untouched);
+  const now = unanswered(result);
   const count = roundedCountText(Math.abs(without - now));
   if (taken.length === 0) return `You took no action, and there were ${roundedCountText(now)} errors.`;
   if (Math.abs(without - now) <= CHANCE * without) return "Your actions made no difference.";
@@ -105,7 +106,8 @@ function bestPlanText({
 function chart({ untouched, result, clock }: Evening): TemplateResult {
   const lostIn = (run: Result) =>
     windowsOf(run).flatMap(({ atMs, lost }) => (atMs < clock.toMs ? [{ atMs, lost }] : []));
-  const [without, now] = [lostIn(untouched), lostIn(result)];
+  const without = lostIn(untouched);
+  const now = lostIn(result);
   const most = Math.max(1, ...[...without, ...now].map(({ lost }) => lost));
   const line = (name: string, windows: typeof now) => {
     const points = windows.map(({ atMs, lost }) => {

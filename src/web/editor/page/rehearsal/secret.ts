@@ -25,7 +25,8 @@ export function possibleSecrets({ scenario, file }: Draft, random: () => number)
   const failures = firstOfLike(all).map(
     (failure): Secret =>
       (edited, { fromMs, toMs }) => {
-        const [at, length] = [clockOf(scenario).text(fromMs), lengthText(toMs - fromMs)];
+        const at = clockOf(scenario).text(fromMs);
+        const length = lengthText(toMs - fromMs);
         for (const fault of faultsAt(failure, at, length)) edited.add(["faults"], fault);
       },
   );
