@@ -16,7 +16,8 @@ import { undecidedIn } from "../doubts.ts";
 import { SEEDS, SEEDS_AT_LIMIT } from "../trials/base-run.ts";
 import { reducedHarms } from "../trials/outcome.ts";
 import { type Trials, unlessRunLimit } from "../trials/trials.ts";
-import { type Why, type Without, why } from "./find-causes.ts";
+import type { Without } from "./cause-search.ts";
+import { type Why, why } from "./find-causes.ts";
 import type { Suspect } from "./suspects.ts";
 import { goalsMetIn } from "./together.ts";
 
