@@ -2,6 +2,7 @@ import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { FcfsStation } from "../../kernel/station.ts";
 import { type CountedWindows, WindowedCounts } from "../../stats/time-series.ts";
+import type { OrderNumber, Refuser, StepNumber } from "../base/numbers.ts";
 import { SHAKE } from "../base/step.ts";
 import { REFUSED_BY_ACCESS, REFUSED_BY_ADMISSION, REFUSED_BY_LADDER } from "../measure/step-counts.ts";
 import type { OverloadControl } from "../overload/overload-control.ts";
@@ -143,7 +144,7 @@ export class AccessServer {
     nowMs: number,
     service: Distribution,
     untilMs = Number.POSITIVE_INFINITY,
-    step: number = SHAKE,
+    step: StepNumber = SHAKE,
     order = -1,
     member = 0,
   ): boolean {
@@ -213,8 +214,8 @@ export class AccessServer {
     workMs: number,
     meanMs: number,
     untilMs: number,
-    step: number,
-    order: number,
+    step: StepNumber,
+    order: OrderNumber,
     member: number,
   ): boolean {
     const { overload, station } = this;
@@ -242,7 +243,7 @@ export class AccessServer {
    * Whether the overload control admits a request that keeps its worker until it is answered. `begins`, `compute` and `left`
    * follow. `serve` does all four steps at once.
    */
-  letsIn(nowMs: number, step: number, order: number, member: number): boolean {
+  letsIn(nowMs: number, step: StepNumber, order: OrderNumber, member: number): boolean {
     if (step === SHAKE) {
       this.countShake(nowMs);
       if (this.rejectsShake()) return false;
@@ -271,7 +272,7 @@ export class AccessServer {
   }
 
   /** Does the server's own work on a request that keeps its worker. Returns when it is done [ms]. */
-  compute(nowMs: number, service: Distribution, step: number): number {
+  compute(nowMs: number, service: Distribution, step: StepNumber): number {
     const { rungs } = this;
     let workMs = service.sample(this.stream);
     if (step === SHAKE && rungs.degrades) {
@@ -313,7 +314,7 @@ export class AccessServer {
     return waitMs * pace <= chanceMs ? waitMs * pace : chanceMs + (waitMs - chanceMs / pace);
   }
 
-  private refuse(by: number, heldMs: number): false {
+  private refuse(by: Refuser, heldMs: number): false {
     this.rejected++;
     this.skipped = false;
     this.refusedBy = by;

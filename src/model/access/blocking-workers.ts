@@ -1,6 +1,7 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import type { RequestSlot } from "../base/numbers.ts";
 import { Gauges } from "../services/levels.ts";
 import type { AccessServer } from "./access-server.ts";
 
@@ -11,9 +12,9 @@ interface HeldWorkersOptions {
   workers: number;
   queueMax: number;
   /** Called when a request gets a worker, at `nowMs`. */
-  begin: (slot: number, server: AccessServer, nowMs: number) => void;
+  begin: (slot: RequestSlot, server: AccessServer, nowMs: number) => void;
   /** Called for a waiting request whose server is lost. */
-  lost: (slot: number) => void;
+  lost: (slot: RequestSlot) => void;
   /** Lets late-processed traffic catch up before a worker is reused. */
   catchUp: () => void;
 }
@@ -60,7 +61,7 @@ export class BlockingWorkers {
   }
 
   /** Gives a request, which reaches its server at `enteredMs`, a worker now or later; false if the queue is full. */
-  enter(slot: number, server: AccessServer, nowMs: number, enteredMs: number): boolean {
+  enter(slot: RequestSlot, server: AccessServer, nowMs: number, enteredMs: number): boolean {
     const { number } = server;
     const before = this.holds.length;
     if (slot >= before) this.holds = enlarge(this.holds, 2 * slot).fill(NOBODY, before);
@@ -77,7 +78,7 @@ export class BlockingWorkers {
    * Frees a request's worker at `leaveMs`, when the answer leaves or the work ends. Returns the server; undefined if the request
    * had no worker.
    */
-  leave(slot: number, leaveMs: number): AccessServer | undefined {
+  leave(slot: RequestSlot, leaveMs: number): AccessServer | undefined {
     const number = this.holds[slot] ?? NOBODY;
     if (number === NOBODY) return undefined;
     this.holds[slot] = NOBODY;
@@ -92,7 +93,7 @@ export class BlockingWorkers {
     return this.servers.reduce((sum, { number }) => sum + this.queue.length(number), 0);
   }
 
-  private begin(slot: number, number: number, nowMs: number, fromMs: number): void {
+  private begin(slot: RequestSlot, number: number, nowMs: number, fromMs: number): void {
     this.holds[slot] = number;
     this.held.change(number, 1, fromMs);
     this.options.begin(slot, this.servers[number], nowMs);

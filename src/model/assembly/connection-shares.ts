@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { Federation } from "../../kernel/federation.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { ConnectionLimit } from "../services/connection-limit.ts";
 import type { Services } from "../services/services.ts";
@@ -20,7 +21,7 @@ export function shareConnections(
 ): void {
   const send = (from: number, to: number, handler: number, shard: number, connections: number) =>
     federation.send(from, to, regions[from].sim.now + regionsApartMs, handler, shard, connections);
-  const listen = (hear: (region: number, from: number, shard: number, connections: number) => void) =>
+  const listen = (hear: (region: RegionIndex, from: number, shard: number, connections: number) => void) =>
     regions.map((_, region) => {
       const inbox = federation.inbox(region);
       return federation.onMessage(

@@ -1,4 +1,5 @@
 import type { Federation } from "../../kernel/federation.ts";
+import type { RegionIndex, SetIndex, StepNumber } from "../base/numbers.ts";
 import { NOWHERE, type Paths } from "../network/paths.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
 import { OK } from "../services/link.ts";
@@ -7,12 +8,12 @@ import type { SetCell } from "../sets/set-cell.ts";
 /** Lets services do work for a queue's consumer, who gets the answer as `MessageQueue.worked`. */
 export type CallForConsumer = (
   places: QueuePlaces,
-  set: number,
+  set: SetIndex,
   queue: number,
   hand: number,
   kind: number,
   user: number,
-  step: number,
+  step: StepNumber,
   message: number,
 ) => void;
 
@@ -25,7 +26,7 @@ export function callsOfCampus(
   federation: Federation,
   district: number,
   { regionOf, campusDelayMs }: Paths,
-  edge: (region: number) => number,
+  edge: (region: RegionIndex) => number,
   cells: () => readonly (SetCell | undefined)[],
 ): CallForConsumer {
   const inbox = federation.inbox(district);

@@ -1,3 +1,4 @@
+import type { CallEnding, RegionIndex, RequestSlot } from "../base/numbers.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { Router } from "../masking/router.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
@@ -9,12 +10,12 @@ import type { SharedQueues } from "./shared-queues.ts";
 /** What users need of their region's edge. */
 export interface EdgeForUsers extends StepParts {
   params: WorldParams;
-  region: number;
+  region: RegionIndex;
   name: string;
   entries: readonly CarrierEntry[];
   router: Router;
   /** Ends the call of a service by a queue's consumer, or by another region. */
-  answerRemote: (slot: number, ending: number, degraded: boolean, about: number) => void;
+  answerRemote: (slot: RequestSlot, ending: CallEnding, degraded: boolean, about: number) => void;
   /** Whether the region's ladder leaves out the part of a rung now. */
   leavesOut: (rung: number) => boolean;
   sharedQueues: SharedQueues;

@@ -6,6 +6,7 @@ import { faultTarget, isMarked } from "../../scenario/parts/faults.ts";
 import { campusesTakenBy } from "../../scenario/places/locations.ts";
 import { type AccessLayer, servesEntry } from "../access/access-layer.ts";
 import { FAN_OUT } from "../base/mail.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { FIRST_OWN, SHARE } from "../base/step.ts";
 import { ACCESS_TYPES, AccessType } from "../carriers/access-type.ts";
 import { CarrierEntry } from "../carriers/carrier.ts";
@@ -26,7 +27,7 @@ import { IdleConnections } from "../requests/idle-connections.ts";
 import { Population } from "../traffic/population.ts";
 import { timeoutsMs } from "./handsets.ts";
 
-export function makeEntries(params: WorldParams, region: number): CarrierEntry[] {
+export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEntry[] {
   const { carriers, client, network, regions } = params.scenario;
   const giveUpMs = timeoutsMs(client.timeout);
   const access = ACCESS_TYPES.map((type, i) => {
@@ -174,7 +175,7 @@ export function calleeLevels({ scenario, plan }: WorldParams): CalleeLevels | un
 /** Circuit breakers for a region's calls about existing orders; undefined if the scenario has none. */
 export function makeBreakers(
   { scenario, plan, k }: WorldParams,
-  region: number,
+  region: RegionIndex,
   sink: TimelineSink,
 ): CalleeBreakers | undefined {
   const { breakers } = scenario.network;
@@ -217,7 +218,7 @@ export function callChain({ scenario, steps: names }: WorldParams): CallChainPar
 export function makeShowings(
   { scenario }: WorldParams,
   sim: Simulation,
-  region: number,
+  region: RegionIndex,
   post: LinePost,
 ): Showings | undefined {
   const { showRetries, callTimeout } = scenario.network;
@@ -240,7 +241,7 @@ const KEEP_ALIVE_TICK_MS = 100;
 /** Connections of a region's access servers, if the scenario closes idle connections; undefined otherwise. */
 export function idleConnections(
   { scenario, plan, seed }: WorldParams,
-  region: number,
+  region: RegionIndex,
   { clusters }: AccessLayer,
 ): IdleConnections | undefined {
   const { connections, idle } = scenario.chain;
@@ -270,15 +271,15 @@ export function idleConnections(
  */
 export function keepAlive(
   { scenario, plan, k, endMs }: WorldParams,
-  region: number,
+  region: RegionIndex,
   sim: Simulation,
   post: LinePost,
 ) {
   const { idle } = scenario.chain;
   if (idle.kind !== "keepAlive") return;
-  const servers = (region: number) =>
+  const servers = (region: RegionIndex) =>
     plan.clusters.reduce((sum, cluster) => sum + (cluster.region === region ? cluster.servers : 0), 0);
-  const sets = (region: number) => plan.sets.filter((set) => set.region === region).length;
+  const sets = (region: RegionIndex) => plan.sets.filter((set) => set.region === region).length;
   const flows = scenario.regions.flatMap((_, to) => {
     const connections = servers(region) * sets(to) + servers(to) * sets(region);
     const bytes = (connections * idle.bytes * KEEP_ALIVE_TICK_MS) / idle.every / k;

@@ -3,6 +3,7 @@ import { openStream } from "../../kernel/random.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { retriesOf, timeoutOf, triesForMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { ACCESS_TYPES, WIFI } from "../carriers/access-type.ts";
 import { accessOf } from "../carriers/path-mix.ts";
@@ -42,7 +43,7 @@ export function makeClients(params: WorldParams, region: string): Client[] {
 export function callUntil(
   params: WorldParams,
   requests: RequestTable,
-): ((slot: number, leaveMs: number) => number) | undefined {
+): ((slot: RequestSlot, leaveMs: number) => number) | undefined {
   const { client, network } = params.scenario;
   if (client.deadlines.kind !== "travel") return undefined;
   const handset = new Client(policyOf(params));

@@ -5,6 +5,7 @@ import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { address, COPY } from "../base/mail.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { type PlaceInLoad, SharedLoad } from "../base/shared-load.ts";
 import { LadderLook, takeRungsByHand } from "../degradation/ladder-look.ts";
 import type { TimelineLog } from "../measure/timeline.ts";
@@ -29,9 +30,9 @@ interface IdcOptions {
   index: number;
   district: number;
   /** Handler of a region's edge, which is built later. */
-  edgeHandler: (region: number) => number;
+  edgeHandler: (region: RegionIndex) => number;
   /** Handler for calls of a region's services by consumers, which is built later. */
-  consumerHandler: (region: number) => number;
+  consumerHandler: (region: RegionIndex) => number;
   sharedQueues: SharedQueues;
   timeline: TimelineLog;
 }
@@ -189,7 +190,7 @@ export class IdcDistrict {
   }
 
   /** Sets the region that serves these sets from now on; undefined: they are down, and answer no call. */
-  serveIn(region: number | undefined): void {
+  serveIn(region: RegionIndex | undefined): void {
     this.door.lost = region === undefined;
     if (region !== undefined) this.door.region = region;
     else for (const { parts } of this.cells) parts.engine.databaseFailed();

@@ -1,6 +1,7 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { NOTICED, shortestGoalMs } from "../../scenario/scale/pools.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { NO_REGION, Stream, type StreamLines } from "../lines/stream.ts";
 import { NOWHERE, type Path } from "../network/paths.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -21,13 +22,20 @@ interface MessageStreamsOptions {
   federation: Federation;
   /** The district that simulates the shared queues, and the least time of mail from a region's edge to it [ms]. */
   home: number;
-  soonestMs: (region: number) => number;
+  soonestMs: (region: RegionIndex) => number;
   /** By queue; undefined if each set has its own. */
   places: readonly (QueuePlaces | undefined)[];
   /** The lines of a region, which is built later. */
-  linesOf: (region: number) => StreamLines;
+  linesOf: (region: RegionIndex) => StreamLines;
   /** Tells the book of a message that waits at its publisher, in mail from a region's edge. Returns when the book hears of it [ms]. */
-  owe: (region: number, what: number, queue: number, publisher: number, atMs: number, user: number) => number;
+  owe: (
+    region: RegionIndex,
+    what: number,
+    queue: number,
+    publisher: number,
+    atMs: number,
+    user: number,
+  ) => number;
   /** Called at `home` when the oldest message that waits at a publisher arrives. With `confirms`, a busy line may have held it up. */
   arrive: (queue: number, publisher: number, wasHeldUp: boolean) => void;
 }
@@ -75,7 +83,7 @@ export class MessageStreams {
     federation.send(district, region, atEdgeMs, this.edgeHandler[region], what, queue, publisher, atMs, user);
   }
 
-  private openEdge(region: number): void {
+  private openEdge(region: RegionIndex): void {
     const { federation } = this.options;
     const inbox = federation.inbox(region);
     this.connections[region] = [];
@@ -98,7 +106,14 @@ export class MessageStreams {
       .register((number) => this.add(region, number), "message leaves its region");
   }
 
-  private enter(region: number, what: number, queue: number, publisher: number, atMs: number, user: number) {
+  private enter(
+    region: RegionIndex,
+    what: number,
+    queue: number,
+    publisher: number,
+    atMs: number,
+    user: number,
+  ) {
     const { federation, places, owe } = this.options;
     const sim = federation.district(region);
     const key = publisher * places.length + queue;
@@ -110,13 +125,13 @@ export class MessageStreams {
     else this.add(region, number);
   }
 
-  private add(region: number, number: number): void {
+  private add(region: RegionIndex, number: number): void {
     const { stream, path, expectedMs } = this.connections[region][number];
     expectedMs?.push(path.arrivalMs(this.options.federation.district(region).now));
     stream.add();
   }
 
-  private connect(region: number, queue: number, publisher: number): number {
+  private connect(region: RegionIndex, queue: number, publisher: number): number {
     const { params, federation, home, linesOf, soonestMs } = this.options;
     const { scenario, paths } = params;
     const sim = federation.district(region);

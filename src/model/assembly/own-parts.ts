@@ -5,6 +5,7 @@ import { triesForMs } from "../../scenario/patience.ts";
 import { distributeByShares } from "../../scenario/places/distribute.ts";
 import { hasReplicasAbroad } from "../../scenario/places/locations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { Steps } from "../network/step-function.ts";
 import type { PlannedSet } from "../parameters/plan.ts";
@@ -62,7 +63,7 @@ export const makeIdempotencyStores = (scenario: Scenario, program: Program): Ide
 /** The users of own requests who enter in a region: its own, and those who move there. */
 export function makeAskers(
   params: WorldParams,
-  region: number,
+  region: RegionIndex,
   entries: readonly CarrierEntry[],
 ): OwnRequestsOptions["askers"] {
   return params.scenario.regions.flatMap(({ users }, home) => {
@@ -88,7 +89,7 @@ export function setsOfGuests(
 /** One source for each carrier and each request with a curve. Closed clients stay in their own region. */
 function askersFrom(
   { own, scenario, plan, seed, k }: WorldParams,
-  region: number,
+  region: RegionIndex,
   entries: readonly CarrierEntry[],
   home: number,
   share: Steps,

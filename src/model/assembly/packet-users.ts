@@ -1,6 +1,7 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { GOLDEN, QuasiRandomDraws, SILVER } from "../../kernel/even-draws.ts";
 import { openStream, type RandomStream } from "../../kernel/random.ts";
+import type { StepNumber } from "../base/numbers.ts";
 import { OrderKeys } from "../base/ring.ts";
 import { keptShares } from "../parameters/world-params.ts";
 import { Grabbing } from "../red-packets/grab.ts";
@@ -53,7 +54,7 @@ export class PacketUsers {
     return openStream(this.edge.params.seed, `${cause}/${this.edge.name}`);
   }
 
-  private evenly(cause: string, step: number): QuasiRandomDraws {
+  private evenly(cause: string, step: StepNumber): QuasiRandomDraws {
     return new QuasiRandomDraws(this.edge.params.k, step, this.stream(cause));
   }
 

@@ -4,13 +4,14 @@ import { activeFaults } from "../../scenario/names.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isBuiltInBank } from "../../scenario/steps.ts";
+import type { RegionIndex, SetIndex } from "../base/numbers.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { Partner } from "../services/partner.ts";
 
 type PartnerSpec = NonNullable<Scenario["partners"]>[string];
 
 /** The partners of a region's access servers and services, by name. */
-export function makePartners(params: WorldParams, region: number): Map<string, Partner> {
+export function makePartners(params: WorldParams, region: RegionIndex): Map<string, Partner> {
   const { partners = {}, regions } = params.scenario;
   const { id } = regions[region];
   const made = Object.entries(partners).map(([name, spec]) => {
@@ -21,7 +22,7 @@ export function makePartners(params: WorldParams, region: number): Map<string, P
 }
 
 /** The bank, for a region's senders. */
-export function makeBank(params: WorldParams, region: number): Partner {
+export function makeBank(params: WorldParams, region: RegionIndex): Partner {
   const { bank, packets, regions } = params.scenario;
   const spec = {
     serviceTime: packets.payment,
@@ -52,7 +53,7 @@ function partnerOfRegion(
 /** The partner that the consumers of a set's queue call; undefined if they call none. All sets get an equal share of its limits. */
 export function partnerOfQueue(
   { scenario, plan, k }: WorldParams,
-  set: number,
+  set: SetIndex,
   queue: string,
   queueSpec: QueueSpec,
   stream: RandomStream,
@@ -79,7 +80,7 @@ export function partnerOfQueue(
 }
 
 /** A set's part of a partner's connections: whole ones, and at least one. */
-function connectionsOfSet(connections: number, set: number, sets: number): number {
+function connectionsOfSet(connections: number, set: SetIndex, sets: number): number {
   // Rounded sums, so that the parts of all sets add up to the whole.
   const until = (end: number) => Math.round((connections * end) / sets);
   return Math.max(1, until(set + 1) - until(set));

@@ -1,5 +1,6 @@
 import { activeFaults } from "../../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import type { SetIndex } from "../base/numbers.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -16,7 +17,7 @@ export interface QueueBrokers {
 }
 
 /** Combines the faults of a queue's brokers with the losses of their places. Undefined if no broker ever fails. */
-export function queueBrokers(params: WorldParams, name: string, set: number): QueueBrokers | undefined {
+export function queueBrokers(params: WorldParams, name: string, set: SetIndex): QueueBrokers | undefined {
   const { scenario, plan } = params;
   const spec = queuesByName(scenario.queues).get(name) as QueueSpec;
   const { name: setName, idc } = plan.sets[set];

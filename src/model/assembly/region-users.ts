@@ -3,6 +3,7 @@ import { openStream, type RandomStream } from "../../kernel/random.ts";
 import { BANK } from "../../scenario/parts/bank.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import type { CallEnding, RequestSlot, StepNumber } from "../base/numbers.ts";
 import { OrderKeys } from "../base/ring.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import { CellCalls } from "../requests/custom/cell-calls.ts";
@@ -38,7 +39,7 @@ export class RegionUsers {
     const { requests, journey } = edge;
     const partners = makePartners(params, region);
     const calls = {
-      ended: (slot: number, tag: number, ending: number, degraded: boolean, about: number) => {
+      ended: (slot: RequestSlot, tag: number, ending: CallEnding, degraded: boolean, about: number) => {
         if (isRemoteCall(slot)) edge.answerRemote(slot, ending, degraded, about);
         else if (requests.step(slot) >= FIRST_OWN) this.own?.served(slot, tag, ending, degraded, about);
         else journey.services?.answered(slot, tag, ending, degraded);
@@ -57,7 +58,7 @@ export class RegionUsers {
     return openStream(this.edge.params.seed, `${cause}/${this.edge.name}`);
   }
 
-  private evenly(cause: string, step: number): QuasiRandomDraws {
+  private evenly(cause: string, step: StepNumber): QuasiRandomDraws {
     return new QuasiRandomDraws(this.edge.params.k, step, this.stream(cause));
   }
 

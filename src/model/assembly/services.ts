@@ -14,6 +14,7 @@ import {
 } from "../../scenario/places/service-places.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
 import { serverCount } from "../../scenario/services/work.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { NamedDatabase } from "../databases/database.ts";
 import { counterIncrease, PartRecorder, type PartSeries } from "../measure/part-series.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
@@ -35,7 +36,7 @@ export const BACKLOGS = "backlogs";
 /** The services of a region and their partners; undefined if the scenario has neither. */
 export function makeServices(
   params: WorldParams,
-  region: number,
+  region: RegionIndex,
   sim: Simulation,
   { ended, visit, partners }: Pick<ServicesOptions, "ended" | "visit" | "partners">,
   sink: TimelineSink,
@@ -108,7 +109,7 @@ export function makeServices(
 const topologyOf = ({ databases }: WorldParams, name: string) =>
   databases.find((database) => database.name === name);
 
-function placementOf(params: WorldParams, region: number): Placement {
+function placementOf(params: WorldParams, region: RegionIndex): Placement {
   const { scenario, paths } = params;
   const access = new AccessCampuses(params, region);
   const services = Object.entries(scenario.services ?? {}).map(([name, service]): ServicePlace => {

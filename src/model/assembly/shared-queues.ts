@@ -1,5 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { StreamLines } from "../lines/stream.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
@@ -44,7 +45,7 @@ export class SharedQueues {
     params: WorldParams,
     federation: Federation,
     office: () => BackOffice,
-    linesOf: (region: number) => StreamLines,
+    linesOf: (region: RegionIndex) => StreamLines,
   ) {
     const { scenario, plan } = params;
     this.params = params;

@@ -1,4 +1,5 @@
 import type { Inbox } from "../../kernel/inbox.ts";
+import type { SetStatus, StepNumber } from "./numbers.ts";
 
 /**
  * Messages between districts: what the eight numbers of each kind mean, and the int32 that goes with them.
@@ -79,7 +80,7 @@ export const M_ON_LINE = 7;
  * The int32 of a message: kind, source region, destination region, step, and index of the line in its route. They take 4, 8, 8, 7
  * and 5 bits.
  */
-export function address(kind: number, from: number, to: number, step: number): number {
+export function address(kind: number, from: number, to: number, step: StepNumber): number {
   return kind | (from << 4) | (to << 12) | (step << 20);
 }
 export function onLine(arg: number, line: number): number {
@@ -123,27 +124,27 @@ export function bringsPacket(inbox: Inbox): boolean {
 }
 
 /** Status of a set's answer. */
-export const OK = 0;
+export const OK: SetStatus = 0;
 /** No share is left. */
-export const NONE_LEFT = 1;
+export const NONE_LEFT: SetStatus = 1;
 /** The packet, or the requested share, does not exist or has expired. */
-export const NOT_THERE = 2;
+export const NOT_THERE: SetStatus = 2;
 /** The set's overload control rejected the call. */
-export const SET_BUSY = 3;
+export const SET_BUSY: SetStatus = 3;
 /** Too many of the packet's transactions are in the database. */
-export const PACKET_BUSY = 4;
+export const PACKET_BUSY: SetStatus = 4;
 /** The database does not take writes. */
-export const UNAVAILABLE = 5;
+export const UNAVAILABLE: SetStatus = 5;
 /** The set's ladder has given up the requested step. */
-export const GIVEN_UP = 7;
+export const GIVEN_UP: SetStatus = 7;
 /** The order's database cannot write now. The user should come back later. */
-export const LATER = 8;
+export const LATER: SetStatus = 8;
 /** The caller's deadline passed before the call's turn. */
-export const TOO_LATE = 9;
+export const TOO_LATE: SetStatus = 9;
 /** The call waits in the database. Never sent as a message. */
-export const PENDING = 6;
+export const PENDING: SetStatus = 6;
 /** The database hangs, so the call never gets an answer. Never sent as a message. */
-export const SILENT = 10;
+export const SILENT: SetStatus = 10;
 
 /** Districts and mail handlers of all parts. */
 export interface Directory {

@@ -1,3 +1,5 @@
+import type { AirPath, OrderNumber, RequestSlot, SetIndex, StepNumber, TaskSlot } from "./numbers.ts";
+
 /**
  * The requests in progress in one region. A request is a small integer: the slot of a record of 64 bytes. The slot's generation
  * changes with each call and when it is freed, so that late answers are recognised.
@@ -28,7 +30,7 @@ export class RequestTable {
   }
 
   /** Takes a slot for a request of this step, without an attempt, order or set. */
-  take(step: number, entry: number, path: number): number {
+  take(step: StepNumber, entry: number, path: AirPath): RequestSlot {
     let slot = this.freeHead;
     if (slot === -1) {
       if (this.used === this.times.length / 8) this.grow();
@@ -46,7 +48,7 @@ export class RequestTable {
   }
 
   /** Takes a slot for the next request of the same user about the same order, from the same place in the network. */
-  takeNext(step: number, after: number): number {
+  takeNext(step: StepNumber, after: RequestSlot): RequestSlot {
     const slot = this.take(step, this.entry(after), this.path(after));
     this.setOrder(slot, this.order(after));
     this.setMember(slot, this.member(after));
@@ -55,13 +57,13 @@ export class RequestTable {
   }
 
   /** Invalidates all calls made for the request and returns the tag of a new one. */
-  renew(slot: number): number {
+  renew(slot: RequestSlot): RequestSlot {
     const generation = (this.words[(slot << 4) | 12] + 1) | 0;
     this.words[(slot << 4) | 12] = generation;
     return generation;
   }
 
-  free(slot: number): void {
+  free(slot: RequestSlot): void {
     this.renew(slot);
     this.bytes[(slot << 6) | 59] = RESTS;
     this.words[(slot << 4) | 13] = this.freeHead;
@@ -70,153 +72,153 @@ export class RequestTable {
   }
 
   /** When the first attempt left the handset [ms]. */
-  firstMs(slot: number): number {
+  firstMs(slot: RequestSlot): number {
     return this.times[slot << 3];
   }
 
-  setFirstMs(slot: number, ms: number): void {
+  setFirstMs(slot: RequestSlot, ms: number): void {
     this.times[slot << 3] = ms;
   }
 
   /** When the attempt under way left the handset [ms]. */
-  attemptMs(slot: number): number {
+  attemptMs(slot: RequestSlot): number {
     return this.times[(slot << 3) | 1];
   }
 
   /** Records another attempt. */
-  attempt(slot: number, ms: number): void {
+  attempt(slot: RequestSlot, ms: number): void {
     this.times[(slot << 3) | 1] = ms;
     this.bytes[(slot << 6) | 58] = this.bytes[(slot << 6) | 58] + 1;
   }
 
   /** Continues a request that began in another region, with the attempt that left the handset at `attemptMs`. */
-  resume(slot: number, attemptMs: number, attempts: number, follows: boolean): void {
+  resume(slot: RequestSlot, attemptMs: number, attempts: number, follows: boolean): void {
     this.times[(slot << 3) | 1] = attemptMs;
     this.bytes[(slot << 6) | 58] = attempts;
     this.bytes[(slot << 6) | 59] = follows ? FOLLOWS : RESTS;
   }
 
   /** Attempts so far. */
-  attempts(slot: number): number {
+  attempts(slot: RequestSlot): number {
     return this.bytes[(slot << 6) | 58];
   }
 
   /** When the attempt under way entered the access layer [ms]. */
-  enteredMs(slot: number): number {
+  enteredMs(slot: RequestSlot): number {
     return this.times[(slot << 3) | 2];
   }
 
-  setEnteredMs(slot: number, ms: number): void {
+  setEnteredMs(slot: RequestSlot, ms: number): void {
     this.times[(slot << 3) | 2] = ms;
   }
 
   /** Path through the carrier's network, as the entry drew it: access type and round trip. */
-  path(slot: number): number {
+  path(slot: RequestSlot): AirPath {
     return this.times[(slot << 3) | 3];
   }
 
   /** Order that the request is about, or has created; -1 if none. */
-  order(slot: number): number {
+  order(slot: RequestSlot): OrderNumber {
     return this.times[(slot << 3) | 4];
   }
 
-  setOrder(slot: number, order: number): void {
+  setOrder(slot: RequestSlot, order: OrderNumber): void {
     this.times[(slot << 3) | 4] = order;
   }
 
   /** Number of the user (shake, send, share) or of the member of the packet's group (grab, open). */
-  member(slot: number): number {
+  member(slot: RequestSlot): number {
     return this.words[(slot << 4) | 10];
   }
 
-  setMember(slot: number, member: number): void {
+  setMember(slot: RequestSlot, member: number): void {
     this.words[(slot << 4) | 10] = member;
   }
 
   /** Ring key of the user of a new order. In free slots this word links to the next free slot. */
-  ringKey(slot: number): number {
+  ringKey(slot: RequestSlot): number {
     return this.words[(slot << 4) | 13];
   }
 
-  setRingKey(slot: number, key: number): void {
+  setRingKey(slot: RequestSlot, key: number): void {
     this.words[(slot << 4) | 13] = key;
   }
 
   /** Amount of the new order [fen]. */
-  amountFen(slot: number): number {
+  amountFen(slot: RequestSlot): number {
     return this.words[(slot << 4) | 11];
   }
 
   /** Shares of the packet to be created. */
-  shares(slot: number): number {
+  shares(slot: RequestSlot): number {
     return this.halves[(slot << 5) | 30];
   }
 
-  setNewPacket(slot: number, amountFen: number, shares: number): void {
+  setNewPacket(slot: RequestSlot, amountFen: number, shares: number): void {
     this.words[(slot << 4) | 11] = amountFen;
     this.halves[(slot << 5) | 30] = shares;
   }
 
   /** Place of an own request in the program. It shares its field with `shares`, because own requests create no packets. */
-  place(slot: number): number {
+  place(slot: RequestSlot): number {
     return this.halves[(slot << 5) | 30];
   }
 
-  setPlace(slot: number, place: number): void {
+  setPlace(slot: RequestSlot, place: number): void {
     this.halves[(slot << 5) | 30] = place;
   }
 
   /** Whether the answer lacks an optional part so far. */
-  isDegraded(slot: number): boolean {
+  isDegraded(slot: RequestSlot): boolean {
     return this.words[(slot << 4) | 11] === 1;
   }
 
-  setDegraded(slot: number, isDegraded: boolean): void {
+  setDegraded(slot: RequestSlot, isDegraded: boolean): void {
     this.words[(slot << 4) | 11] = isDegraded ? 1 : 0;
   }
 
   /** Task of the service that visits a set with this request. */
-  task(slot: number): number {
+  task(slot: RequestSlot): TaskSlot {
     return this.enteredMs(slot);
   }
 
   /** @param call distinguishes the visits of one request or message. It uses the time of the first attempt, which a visit lacks. */
-  setTask(slot: number, task: number, call: number): void {
+  setTask(slot: RequestSlot, task: TaskSlot, call: number): void {
     this.setEnteredMs(slot, task);
     this.setFirstMs(slot, call);
     this.bytes[(slot << 6) | 59] = OF_SERVICE;
   }
 
   /** Number of a service's visit to a set, see `setTask`; 0 for a request. */
-  callOfTask(slot: number): number {
+  callOfTask(slot: RequestSlot): number {
     return this.isOfService(slot) ? this.firstMs(slot) : 0;
   }
 
-  isOfService(slot: number): boolean {
+  isOfService(slot: RequestSlot): boolean {
     return (this.bytes[(slot << 6) | 59] & OF_SERVICE) !== 0;
   }
 
   /** Whether the request is a shake that won nothing, but still goes to a set for its answer. It creates no packet. */
-  isLuckless(slot: number): boolean {
+  isLuckless(slot: RequestSlot): boolean {
     return this.step(slot) === 0 && this.shares(slot) === 0;
   }
 
   /** Whether the current call only tests if a masked set can create orders. */
-  isProbe(slot: number): boolean {
+  isProbe(slot: RequestSlot): boolean {
     return this.stateOf(slot) === PROBES;
   }
 
-  setProbe(slot: number): void {
+  setProbe(slot: RequestSlot): void {
     this.setState(slot, PROBES);
   }
 
   /** Whether the request follows from an earlier request of its user. */
-  follows(slot: number): boolean {
+  follows(slot: RequestSlot): boolean {
     return (this.bytes[(slot << 6) | 59] & FOLLOWS) !== 0;
   }
 
   /** Continues the request of a user who was told to come back later. Returns its new slot. */
-  comeBack(slot: number): number {
+  comeBack(slot: RequestSlot): number {
     const askedMs = this.askedMs(slot);
     const next = this.takeNext(this.step(slot), slot);
     this.bytes[(next << 6) | 59] = FOLLOWS | BACK;
@@ -226,35 +228,35 @@ export class RequestTable {
   }
 
   /** When the user first sent the request, before any "later" [ms]. For returning users it is a whole number. */
-  askedMs(slot: number): number {
+  askedMs(slot: RequestSlot): number {
     return this.isBack(slot) ? this.words[(slot << 4) | 11] : this.firstMs(slot);
   }
 
-  isBack(slot: number): boolean {
+  isBack(slot: RequestSlot): boolean {
     return (this.bytes[(slot << 6) | 59] & BACK) !== 0;
   }
 
   /** Whether servers work on the current attempt while its user waits. */
-  isAwaited(slot: number): boolean {
+  isAwaited(slot: RequestSlot): boolean {
     return this.stateOf(slot) === AWAITED;
   }
 
-  setAwaited(slot: number): void {
+  setAwaited(slot: RequestSlot): void {
     this.setState(slot, AWAITED);
   }
 
   /** Marks that no part works on the request until its next attempt. */
-  rest(slot: number): void {
+  rest(slot: RequestSlot): void {
     this.setState(slot, RESTS);
   }
 
   /** Whether servers still work on an attempt that its user has given up. */
-  isLeft(slot: number): boolean {
+  isLeft(slot: RequestSlot): boolean {
     return this.stateOf(slot) === LEFT;
   }
 
   /** Marks the current attempt as given up. Work on it continues in its slot, and the request continues in the returned one. */
-  leave(slot: number): number {
+  leave(slot: RequestSlot): number {
     const next = this.takeNext(this.step(slot), slot);
     this.times[next << 3] = this.firstMs(slot);
     this.times[(next << 3) | 1] = this.attemptMs(slot);
@@ -266,36 +268,36 @@ export class RequestTable {
     return next;
   }
 
-  private stateOf(slot: number): number {
+  private stateOf(slot: RequestSlot): number {
     return this.bytes[(slot << 6) | 59] & STATES;
   }
 
-  private setState(slot: number, state: number): void {
+  private setState(slot: RequestSlot, state: number): void {
     const at = (slot << 6) | 59;
     this.bytes[at] = (this.bytes[at] & KEPT) | state;
   }
 
   /** Changes when a call to a set begins or ends, and when the slot is freed. */
-  generation(slot: number): number {
+  generation(slot: RequestSlot): number {
     return this.words[(slot << 4) | 12];
   }
 
   /** Number of the step, see `step.ts`. */
-  step(slot: number): number {
+  step(slot: RequestSlot): StepNumber {
     return this.bytes[(slot << 6) | 56];
   }
 
   /** Index of the carrier entry in the region. */
-  entry(slot: number): number {
+  entry(slot: RequestSlot): number {
     return this.bytes[(slot << 6) | 57];
   }
 
   /** Set of the current call. */
-  set(slot: number): number {
+  set(slot: RequestSlot): SetIndex {
     return this.halves[(slot << 5) | 31];
   }
 
-  setSet(slot: number, set: number): void {
+  setSet(slot: RequestSlot, set: SetIndex): void {
     this.halves[(slot << 5) | 31] = set;
   }
 

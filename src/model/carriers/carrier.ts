@@ -1,4 +1,5 @@
 import type { RandomStream } from "../../kernel/random.ts";
+import type { AirPath } from "../base/numbers.ts";
 import { type Impairment, Impairments } from "../network/impairments.ts";
 import { Link } from "../network/link.ts";
 import {
@@ -171,17 +172,17 @@ export class CarrierEntry {
   }
 
   /** Draws an attempt's path, for `enter` and `down`. Takes one random number. */
-  draw(stream: RandomStream): number {
+  draw(stream: RandomStream): AirPath {
     return this.paths.pathAt(stream.uniform());
   }
 
   /** The path for a uniform draw, of an attempt that the access network loses (`resent`) or does not lose. */
-  pathAt(draw: number, resent: boolean): number {
+  pathAt(draw: number, resent: boolean): AirPath {
     return (resent ? this.pathsLost : this.pathsOnce).pathAt(draw);
   }
 
   /** How long a message with this path and outcome spends in the access network [ms]. */
-  airMs(path: number, resent: boolean, stream: RandomStream): number {
+  airMs(path: AirPath, resent: boolean, stream: RandomStream): number {
     const halfMs = halfMsOf(path);
     if (!resent) return halfMs;
     const type = accessOf(path);
@@ -193,7 +194,7 @@ export class CarrierEntry {
    * How long a message on this path spends in the access network, one way: half a round trip, plus retransmissions
    * [ms].
    */
-  accessMs(path: number, stream: RandomStream): number {
+  accessMs(path: AirPath, stream: RandomStream): number {
     const type = accessOf(path);
     const halfMs = halfMsOf(path);
     const draw = stream.uniform();
@@ -206,7 +207,7 @@ export class CarrierEntry {
    * How long a message on this path waits for its radio after idleMs without traffic [ms]; 0, without a random draw,
    * while the radio is awake.
    */
-  wakeMs(path: number, idleMs: number, stream: RandomStream): number {
+  wakeMs(path: AirPath, idleMs: number, stream: RandomStream): number {
     const ms = this.access[accessOf(path)].wakeMs(idleMs, stream);
     this.radios++;
     if (ms > 0) this.woken++;
@@ -225,7 +226,7 @@ export class CarrierEntry {
   }
 
   /** The additional delay by congestion [ms]; 0, without a random draw, if there is none. */
-  congestionMs(path: number, bytes: number, stream: RandomStream): number {
+  congestionMs(path: AirPath, bytes: number, stream: RandomStream): number {
     if (!this.impaired) return 0;
     const access = this.access[accessOf(path)];
     const draw = stream.uniform();
@@ -247,7 +248,7 @@ export class CarrierEntry {
    * When TCP repeats a message that was first sent at `firstMs`, and has been dropped at `nowMs`; Infinity if never [ms]. The pauses
    * double. A connection through an entry that is down is broken for good.
    */
-  resendMs(path: number, firstMs: number, nowMs: number): number {
+  resendMs(path: AirPath, firstMs: number, nowMs: number): number {
     if (!this.resends || (this.outages > 0 && !this.takesDetour(nowMs))) return Number.POSITIVE_INFINITY;
     const sentMs = Math.max(firstMs, nowMs);
     const firstPauseMs = Math.max(RETRANSMIT_MIN_MS, this.access[accessOf(path)].retransmit);
@@ -269,7 +270,7 @@ export class CarrierEntry {
    * A reply leaves the access cluster at nowMs. Returns when it reaches the handset [ms]; Infinity if it is lost. If
    * it leaves `aheadMs` later, the current queue of the downlink is used as an estimate.
    */
-  down(nowMs: number, path: number, bytes: number, stream: RandomStream, aheadMs = 0): number {
+  down(nowMs: number, path: AirPath, bytes: number, stream: RandomStream, aheadMs = 0): number {
     const sentMs = this.leave(nowMs, bytes);
     if (sentMs === Number.POSITIVE_INFINITY) return sentMs;
     const accessMs = this.accessMs(path, stream);

@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { AirPath } from "../base/numbers.ts";
 import { AccessType, DIRECT } from "./access-type.ts";
 import { CarrierEntry } from "./carrier.ts";
 import { pathOf } from "./path-mix.ts";
@@ -32,11 +33,11 @@ export class DirectEntry extends CarrierEntry {
     });
   }
 
-  override draw(_stream: RandomStream): number {
+  override draw(_stream: RandomStream): AirPath {
     return DIRECT_PATH;
   }
 
-  override accessMs(_path: number, _stream: RandomStream): number {
+  override accessMs(_path: AirPath, _stream: RandomStream): number {
     return ONE_WAY_MS;
   }
 
@@ -48,7 +49,7 @@ export class DirectEntry extends CarrierEntry {
     return nowMs - this.cityHalfMs;
   }
 
-  override down(nowMs: number, _path: number, _bytes: number, _stream: RandomStream, aheadMs = 0): number {
+  override down(nowMs: number, _path: AirPath, _bytes: number, _stream: RandomStream, aheadMs = 0): number {
     return nowMs + aheadMs + ONE_WAY_MS;
   }
 }

@@ -1,3 +1,4 @@
+import type { AirPath } from "../base/numbers.ts";
 import type { AccessType } from "./access-type.ts";
 
 /**
@@ -8,17 +9,17 @@ const HALF_MAX_MS = 2 ** 20;
 const TYPES_PER_MS = 1 / HALF_MAX_MS;
 
 /** The access type of a path, an index of `ACCESS_TYPES`. */
-export function accessOf(path: number): number {
+export function accessOf(path: AirPath): number {
   return (path * TYPES_PER_MS) | 0;
 }
 
 /** The path with this access type and round trip time, which is limited to 35 minutes. */
-export function pathOf(type: number, rttMs: number): number {
+export function pathOf(type: number, rttMs: number): AirPath {
   return type * HALF_MAX_MS + Math.min(rttMs / 2, HALF_MAX_MS - 1);
 }
 
 /** Half of a path's round trip time [ms]. */
-export function halfMsOf(path: number): number {
+export function halfMsOf(path: AirPath): number {
   return path - accessOf(path) * HALF_MAX_MS;
 }
 
@@ -58,7 +59,7 @@ export class PathMix {
   }
 
   /** The path for a uniform draw. */
-  pathAt(draw: number): number {
+  pathAt(draw: number): AirPath {
     let type = this.guide[(draw * PARTS) | 0];
     while (draw >= this.upTo[type]) type++;
     // The position of the draw within the type's interval is uniform again, and selects the round trip.

@@ -3,6 +3,7 @@ import { accessToDatabase, readsAfterWrites } from "../../scenario/databases/rer
 import { READ_SOURCES } from "../../scenario/parts/services.ts";
 import { kindsCalled } from "../../scenario/services/work.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import type { RegionIndex, TaskSlot } from "../base/numbers.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import { HURT } from "../services/tasks.ts";
 import { Endpoints } from "./endpoints.ts";
@@ -13,7 +14,7 @@ import { Primary, type PrimaryOptions } from "./primary.ts";
 export type DatabaseHost = Omit<PrimaryOptions, "scenario" | "topology"> & { firstGroup: number };
 
 interface DatabaseOptions extends PrimaryOptions, DatabaseHost {
-  region: number;
+  region: RegionIndex;
   /** The end of the warm-up [ms]. */
   fromMs: number;
 }
@@ -52,18 +53,18 @@ export class NamedDatabase {
   }
 
   /** Chooses the instance for a try of a caller in this region. */
-  route(task: number): void {
+  route(task: TaskSlot): void {
     const { sim, tasks, firstGroup } = this.options;
     tasks.group[task] = firstGroup + this.endpoints.choose(tasks.source[task], tasks.origin[task]);
     if (this.writes(task)) this.journal.triedMs.push(sim.now);
   }
 
   /** A caller in this region has a good answer in time. */
-  succeeded(task: number): void {
+  succeeded(task: TaskSlot): void {
     if (this.writes(task)) this.journal.succeededMs.push(this.options.sim.now);
   }
 
-  writes(task: number): boolean {
+  writes(task: TaskSlot): boolean {
     return this.isWrite[this.options.tasks.kind[task]];
   }
 
@@ -74,7 +75,7 @@ export class NamedDatabase {
     );
   }
 
-  read(task: number): void {
+  read(task: TaskSlot): void {
     const { sim, tasks, firstGroup, fromMs } = this.options;
     if (sim.now < fromMs) return;
     const { reads, rereads } = this.journal;
@@ -92,7 +93,7 @@ export class NamedDatabase {
   }
 
   /** Commits a task's write; false if the task has to wait. A former primary is fenced: writes that still reach it fail. */
-  commit(task: number): boolean {
+  commit(task: TaskSlot): boolean {
     const { tasks } = this.options;
     if (!this.isAtPrimary(task)) {
       tasks.flags[task] |= HURT;
@@ -102,7 +103,7 @@ export class NamedDatabase {
     return (this.primaries[this.endpoints.term] as Primary).commit(task, user);
   }
 
-  private isAtPrimary(task: number): boolean {
+  private isAtPrimary(task: TaskSlot): boolean {
     const { tasks, topology, firstGroup } = this.options;
     return tasks.group[task] - firstGroup === topology.terms[this.endpoints.term].primary;
   }

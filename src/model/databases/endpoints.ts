@@ -3,6 +3,7 @@ import { distancesFrom, instancesServing } from "../../scenario/databases/instan
 import { READ_SOURCES } from "../../scenario/parts/services.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { during, turnsOf } from "../network/step-function.ts";
 import type { Topology } from "./topology.ts";
 
@@ -16,7 +17,7 @@ export class Endpoints {
   /** By the location of a caller, and by the number of a source in `READ_SOURCES`. */
   private readonly serving: { readonly instances: readonly number[]; turn: number }[][] = [];
 
-  constructor(sim: Simulation, topology: Topology, scenario: Scenario, region: number) {
+  constructor(sim: Simulation, topology: Topology, scenario: Scenario, region: RegionIndex) {
     const { instances, terms, spec } = topology;
     const { every, failures } = spec.health;
     const avoided = instances.map((_, i) =>

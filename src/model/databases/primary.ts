@@ -1,5 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { TaskSlot } from "../base/numbers.ts";
 import { NO_REGION, Stream, type StreamLines } from "../lines/stream.ts";
 import { COMMITS, GONE, HURT, type Tasks } from "../services/tasks.ts";
 import type { TermLog } from "./journal.ts";
@@ -13,7 +14,7 @@ export interface PrimaryOptions {
   tasks: Tasks;
   topology: Topology;
   /** Continues a task whose commit has ended. */
-  goOn: (task: number) => void;
+  goOn: (task: TaskSlot) => void;
   lines: StreamLines;
 }
 
@@ -54,7 +55,7 @@ export class Primary {
   }
 
   /** Commits the write of a task. Returns false if the task has to wait for `goOn`. */
-  commit(task: number, user: number): boolean {
+  commit(task: TaskSlot, user: number): boolean {
     const { sim, tasks } = this.options;
     const { log } = this;
     if (!this.isSynchronous && this.mustWait) this.endAlone();
@@ -154,7 +155,7 @@ export class Primary {
     }
   }
 
-  private acknowledge(task: number, write: number): void {
+  private acknowledge(task: TaskSlot, write: number): void {
     const { sim, tasks } = this.options;
     if (tasks.caller[task] !== GONE) this.log.ackMs[write] = sim.now;
   }

@@ -15,6 +15,7 @@ import type { DatabaseSpec } from "../../scenario/parts/databases.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { CUT, Path, type Paths } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import { LogPath } from "./log-path.ts";
@@ -113,7 +114,7 @@ export class Topology {
   }
 
   /** 1 while calls from a region get answers from an instance. */
-  answers(instance: number, region: number, silent = this.silent[instance]): Steps {
+  answers(instance: number, region: RegionIndex, silent = this.silent[instance]): Steps {
     const location = this.locations[instance];
     const ways = [region, this.instances[instance].region].flatMap((edge) => [
       this.paths.between(edge, location),

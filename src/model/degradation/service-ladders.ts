@@ -2,6 +2,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import { planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { Services } from "../services/services.ts";
@@ -18,7 +19,7 @@ export class ServiceLadders {
   private readonly region: string;
   private readonly plans: readonly RungPlan[];
 
-  constructor(params: WorldParams, region: number, sink: TimelineSink) {
+  constructor(params: WorldParams, region: RegionIndex, sink: TimelineSink) {
     const { scenario, plan } = params;
     this.params = params;
     this.region = scenario.regions[region].id;

@@ -4,6 +4,7 @@ import { faultTarget } from "../../scenario/parts/faults.ts";
 import { campusesTakenBy, linesBetween } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { BlastCounts } from "../measure/blast-counts.ts";
 import type { SitePlan } from "../parameters/plan.ts";
 import { regionsCutOff } from "../places/make-paths.ts";
@@ -168,6 +169,10 @@ function linesOut(
   return { sets: [], between: [number(a), number(b)], lines: { ids, route } };
 }
 
-function isAcross(between: readonly [number, number] | undefined, region: number, other: number): boolean {
+function isAcross(
+  between: readonly [number, number] | undefined,
+  region: RegionIndex,
+  other: number,
+): boolean {
   return between !== undefined && region !== other && between.includes(region) && between.includes(other);
 }

@@ -26,6 +26,7 @@ import {
   stepOf,
   toRegion,
 } from "../base/mail.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { BlastCounts } from "../measure/blast-counts.ts";
 import type { ChainCounts } from "../measure/chain-counts.ts";
 import { furtherRoundsMs, RETRANSMIT_MIN_MS } from "../network/retransmission.ts";
@@ -50,7 +51,7 @@ const NEVER = Number.POSITIVE_INFINITY;
 export const FIRST_TRY = -1;
 
 /** Receives the echo of a probe, or of a `HELLO`, for a path to a region. */
-type EchoSink = (region: number, path: number, probe: number) => void;
+type EchoSink = (region: RegionIndex, path: number, probe: number) => void;
 
 /** Number of a hello among the probes. */
 export const HELLO = -1;
@@ -94,7 +95,7 @@ export class LinePost {
   readonly unseen = new WindowedCounts(1, STEP_WINDOW_MS);
   private readonly federation: Federation;
   private readonly sim: Simulation;
-  private readonly region: number;
+  private readonly region: RegionIndex;
   private readonly district: number;
   private readonly directory: Directory;
   private readonly ways: readonly (WayTo | undefined)[];
@@ -111,7 +112,7 @@ export class LinePost {
 
   constructor(options: {
     federation: Federation;
-    region: number;
+    region: RegionIndex;
     district: number;
     directory: Directory;
     /** By region; undefined for this one. */
@@ -300,7 +301,7 @@ export class LinePost {
   }
 
   /** Whether the route to a region has a path that this end believes to work. */
-  hasPathTo(region: number): boolean {
+  hasPathTo(region: RegionIndex): boolean {
     return this.lines.pathTo(region) !== NO_PATH;
   }
 
@@ -399,7 +400,7 @@ export class LinePost {
     return 2 * (line.oneWayMs + otherMs);
   }
 
-  private delayToMs(region: number): number {
+  private delayToMs(region: RegionIndex): number {
     return (this.lines.directLine(region) ?? (this.ways[region] as WayTo).lines[0]).oneWayMs;
   }
 
@@ -459,7 +460,7 @@ export class LinePost {
   }
 
   /** Handles a message that a line has lost. It may be sent again. */
-  private swallowed(kind: number, members: number, region: number): void {
+  private swallowed(kind: number, members: number, region: RegionIndex): void {
     if (!this.showsAgain) this.lost(kind, members, region);
   }
 

@@ -1,3 +1,4 @@
+import type { RegionIndex } from "../base/numbers.ts";
 import type { IncomingLine, Line } from "./line.ts";
 import { NO_PATH, type Route } from "./route.ts";
 
@@ -42,7 +43,7 @@ export class RegionLines {
   }
 
   /** The index of the line in use to a region, or `NO_LINE`. */
-  indexTo(region: number): number {
+  indexTo(region: RegionIndex): number {
     const { route, lines } = this.ways[region] as WayTo;
     return route.current < lines.length ? route.current : NO_LINE;
   }

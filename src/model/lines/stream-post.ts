@@ -1,5 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { type Line, USE_TRANSIT } from "./line.ts";
 import { LossPace } from "./loss-pace.ts";
 import type { RegionLines } from "./region-lines.ts";
@@ -43,10 +44,10 @@ const pieceOf = (bytes: number, line: Line, pace: LossPace | undefined): number 
 
 interface StreamPostOptions {
   federation: Federation;
-  region: number;
+  region: RegionIndex;
   lines: RegionLines;
   /** The `handler` of a region. */
-  handlerOf: (region: number) => number;
+  handlerOf: (region: RegionIndex) => number;
 }
 
 /**

@@ -1,10 +1,11 @@
+import type { SetIndex } from "../base/numbers.ts";
 import { NO_NODE, type Ring, ringOf, shareOfKey } from "../base/ring.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import { Health, type HealthParams } from "./health.ts";
 
 interface RouterParams {
   /** A set's name in the timeline, which should include the observer: "set-03 seen from sz". */
-  partOf: (set: number) => string;
+  partOf: (set: SetIndex) => string;
   /** All sets, later ones last. */
   sets: number;
   /** Number of sets at the start; default all. */
@@ -18,7 +19,7 @@ interface RouterParams {
   /** Maximum share of the sets that may be masked for gray failures, 0..1. If it is above 0, at least one may be. */
   grayMax: number;
   /** Whether all current failures of a set's calls have one cause; see `Health`. */
-  failsAlike?: (set: number, nowMs: number) => boolean;
+  failsAlike?: (set: SetIndex, nowMs: number) => boolean;
 }
 
 /**
@@ -97,7 +98,7 @@ export class Router {
    * Reports the outcome of a call to a set. `slow` means that it took too long. A success proves that the set works only if the
    * call needed its database (`proves`).
    */
-  report(set: number, ok: boolean, slow: boolean, nowMs: number, proves = true): void {
+  report(set: SetIndex, ok: boolean, slow: boolean, nowMs: number, proves = true): void {
     if (this.params.byCalls === false) return;
     const health = this.health[set];
     const was = health.isMasked;
@@ -107,19 +108,19 @@ export class Router {
   }
 
   /** Reports that all servers of a service in a set's cell fail their health checks, or that one passes them again. */
-  reportChecks(set: number, isOut: boolean, nowMs: number): void {
+  reportChecks(set: SetIndex, isOut: boolean, nowMs: number): void {
     this.health[set].servicesOut += isOut ? 1 : -1;
     this.followChecks(set, nowMs);
   }
 
-  private followChecks(set: number, nowMs: number): void {
+  private followChecks(set: SetIndex, nowMs: number): void {
     const health = this.health[set];
     const was = health.isMasked;
     health.followChecks(nowMs);
     if (health.isMasked !== was) this.changed(set, nowMs);
   }
 
-  private changed(set: number, nowMs: number): void {
+  private changed(set: SetIndex, nowMs: number): void {
     const { isMasked } = this.health[set];
     this.masked += isMasked ? 1 : -1;
     this.avoided[set] = 1;
@@ -128,13 +129,13 @@ export class Router {
   }
 
   /** Masks a set for new orders, whatever its health is, or ends this. */
-  maskByHand(set: number, isMasked: boolean): void {
+  maskByHand(set: SetIndex, isMasked: boolean): void {
     if (isMasked) this.byHand.add(set);
     else this.byHand.delete(set);
     this.avoided[set] = 1;
   }
 
-  isMasked(set: number): boolean {
+  isMasked(set: SetIndex): boolean {
     return this.health[set].isMasked;
   }
 
@@ -149,7 +150,7 @@ export class Router {
   }
 
   /** Whether a user of an avoided set may use it, as a probe or while it ramps up. */
-  private letsIn(set: number, userId: number, nowMs: number): boolean {
+  private letsIn(set: SetIndex, userId: number, nowMs: number): boolean {
     if (this.byHand.has(set)) return false;
     const health = this.health[set];
     if (health.isMasked) return health.takesProbe(nowMs);
@@ -159,7 +160,7 @@ export class Router {
   }
 
   /** Share of failed calls over all other sets in use. */
-  private failureShareBut(set: number, nowMs: number): number {
+  private failureShareBut(set: SetIndex, nowMs: number): number {
     let calls = 0;
     let failures = 0;
     this.health.forEach(({ isMasked, long }, other) => {

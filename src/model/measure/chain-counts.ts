@@ -1,3 +1,5 @@
+import type { StepNumber } from "../base/numbers.ts";
+
 /**
  * The work that requests cause behind the access servers, by step, as counted at one region's edge. The sum over all
  * edges is the total.
@@ -26,20 +28,20 @@ export class ChainCounts {
     this.lineBytes = new Float64Array(steps);
   }
 
-  request(step: number): void {
+  request(step: StepNumber): void {
     this.requests[step] = this.requests[step] + 1;
   }
 
-  trip(step: number, trips: number): void {
+  trip(step: StepNumber, trips: number): void {
     this.roundTrips[step] = this.roundTrips[step] + trips;
   }
 
-  hop(step: number, hops = 1): void {
+  hop(step: StepNumber, hops = 1): void {
     this.hops[step] = this.hops[step] + hops;
   }
 
   /** Counts a message over a line, which is also a hop. */
-  line(step: number, bytes: number): void {
+  line(step: StepNumber, bytes: number): void {
     this.hop(step);
     this.lineMessages[step] = this.lineMessages[step] + 1;
     this.lineBytes[step] = this.lineBytes[step] + bytes;

@@ -1,4 +1,5 @@
 import { Histogram, type HistogramJson } from "../../stats/histogram.ts";
+import type { StepNumber } from "../base/numbers.ts";
 
 /** Width of the windows of client and service latencies by step, and start of the first window [ms]. */
 export interface LatencyGrid {
@@ -54,7 +55,7 @@ export class Latencies {
     return latencies;
   }
 
-  add(step: number, firstMs: number, clientMs: number, serviceMs: number): void {
+  add(step: StepNumber, firstMs: number, clientMs: number, serviceMs: number): void {
     this.client[step].add(clientMs);
     this.service[step].add(serviceMs);
     this.clientWindows[step].add(firstMs, clientMs);
@@ -63,7 +64,7 @@ export class Latencies {
 
   /** Adds the first n requests of these arrays, like repeated calls of `add`. */
   addAll(
-    step: number,
+    step: StepNumber,
     firstMs: Float64Array,
     clientMs: Float64Array,
     serviceMs: Float64Array,

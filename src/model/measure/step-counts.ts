@@ -1,12 +1,13 @@
 import { type CountedWindows, WindowedCounts } from "../../stats/time-series.ts";
+import type { AnswerOutcome, CountColumn, FailureReason, Refuser, StepNumber } from "../base/numbers.ts";
 
 /** Columns of the counts per step and window. */
-export const OFFERED = 0;
-export const ATTEMPTS = 1;
-export const FULL = 2;
-export const DEGRADED = 3;
-export const REFUSED = 4;
-export const FAILED = 5;
+export const OFFERED: CountColumn = 0;
+export const ATTEMPTS: CountColumn = 1;
+export const FULL: CountColumn = 2;
+export const DEGRADED: CountColumn = 3;
+export const REFUSED: CountColumn = 4;
+export const FAILED: CountColumn = 5;
 /** Offset of four more columns, which count the ends of requests (FULL to FAILED) in the window in which the request began. */
 export const BEGUN = 4;
 export const COLUMNS = 10;
@@ -31,14 +32,14 @@ export const REFUSERS = [
   "service",
   "admission",
 ] as const;
-export const REFUSED_BY_ACCESS = 0;
-export const REFUSED_BY_SET = 1;
-export const REFUSED_BY_PACKET = 2;
-export const REFUSED_EARLY = 3;
-export const REFUSED_BY_LADDER = 4;
-export const TOLD_LATER = 5;
-export const REFUSED_BY_SERVICE = 6;
-export const REFUSED_BY_ADMISSION = 7;
+export const REFUSED_BY_ACCESS: Refuser = 0;
+export const REFUSED_BY_SET: Refuser = 1;
+export const REFUSED_BY_PACKET: Refuser = 2;
+export const REFUSED_EARLY: Refuser = 3;
+export const REFUSED_BY_LADDER: Refuser = 4;
+export const TOLD_LATER: Refuser = 5;
+export const REFUSED_BY_SERVICE: Refuser = 6;
+export const REFUSED_BY_ADMISSION: Refuser = 7;
 
 /** Why a request got no good answer in time. */
 export const FAILURES = [
@@ -52,21 +53,21 @@ export const FAILURES = [
   "lapsed",
 ] as const;
 /** The answer came after the client had stopped waiting. */
-export const FAILED_TIMEOUT = 0;
+export const FAILED_TIMEOUT: FailureReason = 0;
 /** Lost in the carrier's network: a link was full or down. */
-export const FAILED_CARRIER = 1;
+export const FAILED_CARRIER: FailureReason = 1;
 /** The access cluster was down. */
-export const FAILED_ACCESS = 2;
+export const FAILED_ACCESS: FailureReason = 2;
 /** The set did not answer the call within its deadline: a line was cut, the IDC was down, or the set was too slow. */
-export const FAILED_CALL = 3;
+export const FAILED_CALL: FailureReason = 3;
 /** The set's database was not available. */
-export const FAILED_STORAGE = 4;
+export const FAILED_STORAGE: FailureReason = 4;
 /** An external system did not answer in time, or answered with an error. */
-export const FAILED_PARTNER = 5;
+export const FAILED_PARTNER: FailureReason = 5;
 /** A service answered with an error: it was faulty, or a service that it called did not answer. */
-export const FAILED_SERVICE = 6;
+export const FAILED_SERVICE: FailureReason = 6;
 /** The hold on the user's unit had expired, so the payment was useless. */
-export const FAILED_LAPSED = 7;
+export const FAILED_LAPSED: FailureReason = 7;
 
 /** Content of good answers, for all steps. */
 export const OUTCOMES = [
@@ -81,18 +82,18 @@ export const OUTCOMES = [
   "done",
   "noneLeft",
 ] as const;
-export const NO_LUCK = 0;
-export const WON = 1;
-export const SENT = 2;
-export const GRANTED = 3;
-export const EMPTY = 4;
-export const OPENED = 5;
+export const NO_LUCK: AnswerOutcome = 0;
+export const WON: AnswerOutcome = 1;
+export const SENT: AnswerOutcome = 2;
+export const GRANTED: AnswerOutcome = 3;
+export const EMPTY: AnswerOutcome = 4;
+export const OPENED: AnswerOutcome = 5;
 /** The share did not exist any more when it was opened: its hold had expired, or it was never reserved. */
-export const GONE = 6;
-export const SHARED = 7;
+export const GONE: AnswerOutcome = 6;
+export const SHARED: AnswerOutcome = 7;
 /** A request that the scenario defines is done, or the item is sold out. */
-export const DONE = 8;
-export const SOLD_OUT = 9;
+export const DONE: AnswerOutcome = 8;
+export const SOLD_OUT: AnswerOutcome = 9;
 
 /** `StepCounts` as plain data. */
 export interface CountedSteps {
@@ -126,7 +127,7 @@ export class RequestCounts {
    * handset.
    */
   readonly wins: number;
-  /** By step: number of new requests of users whose earlier request was unsuccessful. */
+  /** By step: StepNumber of new requests of users whose earlier request was unsuccessful. */
   readonly offeredAgain: Float64Array;
   /** Refused requests, by step and refusing part. */
   readonly refusedBy: Float64Array;
@@ -174,12 +175,12 @@ export class RequestCounts {
     return counts;
   }
 
-  count(step: number, column: number, timeMs: number): void {
+  count(step: StepNumber, column: CountColumn, timeMs: number): void {
     this.windows.add(step * COLUMNS + column, timeMs, 1);
   }
 
   /** Requests of a step that were refused or failed from fromMs on. fromMs must be the start of a window. */
-  unanswered(step: number, fromMs: number): number {
+  unanswered(step: StepNumber, fromMs: number): number {
     const { windows } = this;
     let sum = 0;
     for (let window = fromMs / windows.windowMs; window < windows.windows; window++)
@@ -188,23 +189,29 @@ export class RequestCounts {
   }
 
   /** Counts a request as offered, and its first attempt. */
-  began(step: number, timeMs: number): void {
+  began(step: StepNumber, timeMs: number): void {
     this.windows.addTwo(step * COLUMNS + OFFERED, timeMs);
   }
 
   /** Adds (1) or removes (-1) a request that moves between regions, with its current attempt. */
-  moved(step: number, firstMs: number, attemptMs: number, by: 1 | -1): void {
+  moved(step: StepNumber, firstMs: number, attemptMs: number, by: 1 | -1): void {
     this.windows.add(step * COLUMNS + OFFERED, firstMs, by);
     this.windows.add(step * COLUMNS + ATTEMPTS, attemptMs, by);
   }
 
   /** Counts a user who will come back after a request without success. */
-  again(step: number): void {
+  again(step: StepNumber): void {
     this.offeredAgain[step] = this.offeredAgain[step] + 1;
   }
 
   /** Counts an answer that is read at readMs, to a request that began at firstMs. */
-  answered(step: number, column: number, outcome: number, firstMs: number, readMs: number): void {
+  answered(
+    step: StepNumber,
+    column: CountColumn,
+    outcome: AnswerOutcome,
+    firstMs: number,
+    readMs: number,
+  ): void {
     this.windows.add(step * COLUMNS + column, readMs, 1);
     this.windows.add(step * COLUMNS + column + BEGUN, firstMs, 1);
     const at = step * OUTCOMES.length + outcome;
@@ -213,7 +220,7 @@ export class RequestCounts {
 
   /** Like `answered`, for the first n requests of these arrays. */
   answeredAll(
-    step: number,
+    step: StepNumber,
     columns: Int32Array,
     outcomes: Int32Array,
     firstMs: Float64Array,
@@ -232,19 +239,19 @@ export class RequestCounts {
    * Moves the end of a request from the window of `firstMs` to the window of `askedMs`. Its user was asked to come back later: the first
    * request was at `askedMs`, the repeated one at `firstMs`.
    */
-  askedBefore(step: number, column: number, firstMs: number, askedMs: number): void {
+  askedBefore(step: StepNumber, column: CountColumn, firstMs: number, askedMs: number): void {
     this.windows.add(step * COLUMNS + column + BEGUN, firstMs, -1);
     this.windows.add(step * COLUMNS + column + BEGUN, askedMs, 1);
   }
 
-  refused(step: number, by: number, askedMs: number, timeMs: number): void {
+  refused(step: StepNumber, by: Refuser, askedMs: number, timeMs: number): void {
     this.windows.add(step * COLUMNS + REFUSED, timeMs, 1);
     this.windows.add(step * COLUMNS + REFUSED + BEGUN, askedMs, 1);
     const at = step * REFUSERS.length + by;
     this.refusedBy[at] = this.refusedBy[at] + 1;
   }
 
-  failed(step: number, why: number, askedMs: number, timeMs: number): void {
+  failed(step: StepNumber, why: FailureReason, askedMs: number, timeMs: number): void {
     this.windows.add(step * COLUMNS + FAILED, timeMs, 1);
     this.windows.add(step * COLUMNS + FAILED + BEGUN, askedMs, 1);
     if (why === FAILED_CARRIER) this.lostByCarrier.add(step, askedMs, 1);

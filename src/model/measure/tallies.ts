@@ -1,3 +1,4 @@
+import type { AnswerOutcome, CountColumn, StepNumber } from "../base/numbers.ts";
 import { SHAKE } from "../base/step.ts";
 import { Latencies, type LatencyGrid, type TimedSteps } from "./latencies.ts";
 import { type CountedSteps, RequestCounts } from "./step-counts.ts";
@@ -31,7 +32,7 @@ export class Tallies {
     const tallies = makeForEntries(entries, isPerEntry, () => {
       const counts = new RequestCounts(windowMs, steps);
       const latencies = new Latencies(grid);
-      const answersTo = (step: number) =>
+      const answersTo = (step: StepNumber) =>
         new AnswerTally(counts, latencies, step, step === SHAKE ? SHAKES_BATCH : BATCH);
       const answers = Array.from({ length: steps }, (_, step) => answersTo(step));
       return { counts, latencies, answers, shakes: new ShakeTally(counts) };
@@ -43,7 +44,7 @@ export class Tallies {
   }
 
   /** Collects the answers to requests of a step through a carrier entry. */
-  answersTo(step: number, entry: number): AnswerTally {
+  answersTo(step: StepNumber, entry: number): AnswerTally {
     return this.answers[entry][step];
   }
 
@@ -85,7 +86,7 @@ function makeForEntries<T>(entries: number, isPerEntry: boolean, make: () => T):
 export class AnswerTally {
   private readonly counts: RequestCounts;
   private readonly latencies: Latencies;
-  private readonly step: number;
+  private readonly step: StepNumber;
   private readonly firstMs: Float64Array;
   private readonly readMs: Float64Array;
   private readonly clientMs: Float64Array;
@@ -95,7 +96,7 @@ export class AnswerTally {
   private read = 0;
 
   /** @param batch number of answers in a batch */
-  constructor(counts: RequestCounts, latencies: Latencies, step: number, batch: number) {
+  constructor(counts: RequestCounts, latencies: Latencies, step: StepNumber, batch: number) {
     this.counts = counts;
     this.latencies = latencies;
     this.step = step;
@@ -111,7 +112,13 @@ export class AnswerTally {
    * Adds an answer that is read at readMs, to a request whose first attempt was sent at firstMs. `column` is FULL or
    * DEGRADED.
    */
-  answered(column: number, outcome: number, firstMs: number, readMs: number, serviceMs: number): void {
+  answered(
+    column: CountColumn,
+    outcome: AnswerOutcome,
+    firstMs: number,
+    readMs: number,
+    serviceMs: number,
+  ): void {
     if (this.read === this.column.length) this.settle();
     const at = this.read++;
     this.column[at] = column;

@@ -1,3 +1,4 @@
+import type { SetIndex } from "../base/numbers.ts";
 import type { CircuitBreaker } from "./breaker.ts";
 
 /**
@@ -15,17 +16,17 @@ export class CalleeBreakers {
   }
 
   /** Whether a call to this set may be made at nowMs. If so, its outcome must be reported. */
-  admits(set: number, nowMs: number): boolean {
+  admits(set: SetIndex, nowMs: number): boolean {
     return this.breakers[this.breakerOf[set]]?.admits(nowMs) ?? true;
   }
 
   /** Whether the breaker for this set is closed. */
-  isClosed(set: number): boolean {
+  isClosed(set: SetIndex): boolean {
     return this.breakers[this.breakerOf[set]]?.isClosed ?? true;
   }
 
   /** Takes the outcome, known at nowMs, of a call to this set made at calledMs. */
-  report(set: number, ok: boolean, calledMs: number, nowMs: number): void {
+  report(set: SetIndex, ok: boolean, calledMs: number, nowMs: number): void {
     this.breakers[this.breakerOf[set]]?.report(ok, calledMs, nowMs);
   }
 }

@@ -1,3 +1,4 @@
+import type { OrderNumber, StepNumber } from "../base/numbers.ts";
 import type { Priorities } from "./priorities.ts";
 
 /**
@@ -34,7 +35,7 @@ export class CalleeLevels {
   }
 
   /** Whether the caller does not send a request because the callee would probably reject it. */
-  keepsBack(callee: number, step: number, order: number, member: number, nowMs: number): boolean {
+  keepsBack(callee: number, step: StepNumber, order: OrderNumber, member: number, nowMs: number): boolean {
     const levelsRejected = this.levelsRejected[callee];
     if (levelsRejected === 0 || nowMs - this.answeredMs[callee] > this.windowMs) return false;
     if (this.priorities.of(step, order, member, nowMs) <= this.priorities.levelMax - levelsRejected)

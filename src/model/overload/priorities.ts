@@ -1,3 +1,5 @@
+import type { OrderNumber, StepNumber } from "../base/numbers.ts";
+
 /**
  * How important a request is to a control that uses priorities: first by its step, then by its user. Priority 0 is the
  * most important, `businesses` x `users` - 1 the least.
@@ -30,7 +32,7 @@ export class Priorities {
    * @param order the packet that the request is about; -1 without a packet
    * @param member number of the member in the packet's group; without a packet, number of the user
    */
-  of(step: number, order: number, member: number, nowMs: number): number {
+  of(step: StepNumber, order: OrderNumber, member: number, nowMs: number): number {
     // Avoids a hash for every shake.
     if (this.users === 1) return this.businessOf[step];
     const user = order < 0 ? member : Math.imul(order % MODULUS, 31) ^ member;

@@ -1,4 +1,5 @@
 import type { RandomStream } from "../../kernel/random.ts";
+import type { StepNumber } from "../base/numbers.ts";
 import { type ControlOf, NoControl } from "./overload-control.ts";
 
 /**
@@ -26,7 +27,7 @@ export class QueueWaitControl extends NoControl {
 
   private readonly threshold: number;
   private readonly window: number;
-  private readonly step: number;
+  private readonly step: StepNumber;
   private readonly max: number;
   private readonly sumMs = new Float64Array(WINDOWS);
   private readonly counts = new Int32Array(WINDOWS);

@@ -3,13 +3,14 @@ import { clusterServers, clustersOfCampus } from "../../scenario/places/campus-w
 import type { Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
 import { EVERY_ENTRY } from "../access/access-layer.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { ACCESS_TYPES } from "../carriers/access-type.ts";
 import { entryWeights } from "../carriers/carrier.ts";
 
 /** One access cluster: where it is and how many real servers it has. */
 export interface PlannedCluster {
   id: string;
-  region: number;
+  region: RegionIndex;
   /** The carrier entry whose users it takes, or `EVERY_ENTRY`. */
   entry: number;
   idc: string;
@@ -20,7 +21,7 @@ export interface PlannedCluster {
 export interface PlannedSet {
   index: number;
   name: string;
-  region: number;
+  region: RegionIndex;
   /** Index of the home IDC over all regions. */
   idc: number;
   /** When it begins to take new orders [ms]; 0 for a set that exists from the start. */
@@ -29,7 +30,7 @@ export interface PlannedSet {
 
 export interface PlannedIdc {
   id: string;
-  region: number;
+  region: RegionIndex;
   /** Index among the campuses of its region. */
   place: number;
 }

@@ -1,16 +1,17 @@
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import { servesEntry } from "../access/access-layer.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { Paths } from "../network/paths.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 
 /** The campuses in which a region's access servers stand. */
 export class AccessCampuses {
   private readonly paths: Paths;
-  private readonly region: number;
+  private readonly region: RegionIndex;
   /** By carrier entry: the clusters that serve it. */
   private readonly clusters: readonly (readonly { location: number; servers: number }[])[];
 
-  constructor({ scenario, plan, paths }: WorldParams, region: number) {
+  constructor({ scenario, plan, paths }: WorldParams, region: RegionIndex) {
     this.paths = paths;
     this.region = region;
     this.clusters = scenario.carriers.entries.map((_, entry) =>

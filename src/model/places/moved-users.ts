@@ -4,6 +4,7 @@ import { reachOfSteps } from "../../scenario/failures/reach.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 
@@ -16,7 +17,7 @@ export function usersEnteringAt({ scenario, plan, paths }: WorldParams, host: nu
   const { regions, access } = scenario;
   if (access.elsewhere === NO_LIMIT || paths.gone[home].isConstant)
     return new Steps([], () => Number(host === home));
-  const hasAccess = (region: number) =>
+  const hasAccess = (region: RegionIndex) =>
     plan.clusters.some((cluster) => cluster.region === region && cluster.servers > 0);
   const away = regions.map((_, region) => {
     const startMs = startMsOf(scenario, region);
@@ -37,7 +38,7 @@ export function usersEnteringAt({ scenario, plan, paths }: WorldParams, host: nu
 }
 
 /** The longest start of a service in a region that a request needs [ms]. A database has its own failover. */
-function startMsOf(scenario: Scenario, region: number): number {
+function startMsOf(scenario: Scenario, region: RegionIndex): number {
   const reaches = [...reachOfSteps(scenario).values()];
   const needed = Object.entries(scenario.services ?? {}).filter(
     ([name, service]) =>

@@ -1,6 +1,7 @@
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import { IncomingLine, Line } from "../lines/line.ts";
 import { HELLO, type LinePost } from "../lines/line-post.ts";
 import { PathProbes } from "../lines/path-probes.ts";
@@ -16,7 +17,7 @@ export type NetworkParams = Pick<WorldParams, "scenario" | "seed" | "k" | "endMs
 /** The ends of a region's routes to other regions, by region. */
 export function makeRouteEnds(
   params: NetworkParams,
-  region: number,
+  region: RegionIndex,
   sim: Simulation,
   timeline: TimelineLog,
 ): (WayTo | undefined)[] {
@@ -76,7 +77,7 @@ function lineOf(lines: readonly LineSpec[], id: string): LineSpec {
  */
 export function probePaths(
   params: NetworkParams,
-  region: number,
+  region: RegionIndex,
   sim: Simulation,
   ways: readonly (WayTo | undefined)[],
   post: LinePost,
@@ -96,7 +97,7 @@ export function probePaths(
 
 function makeProbes(
   params: NetworkParams,
-  region: number,
+  region: RegionIndex,
   sim: Simulation,
   { route, lines, via }: WayTo,
   send: (path: number, probe: number, bytes: number) => void,

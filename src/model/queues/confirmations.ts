@@ -1,3 +1,4 @@
+import type { SetIndex, StepNumber } from "../base/numbers.ts";
 import type { Path } from "../network/paths.ts";
 import type { BrokerCluster } from "./broker-cluster.ts";
 
@@ -9,11 +10,11 @@ interface ConfirmationParts {
   /** By step: the timeout of its requests [ms]. */
   timeoutsMs: readonly number[];
   /** The brokers of a set's queue; undefined if they never fail. */
-  clusterOf(queue: number, set: number): BrokerCluster | undefined;
+  clusterOf(queue: number, set: SetIndex): BrokerCluster | undefined;
   /** The path from a publisher to a queue; undefined if the queue is in the publisher's set. */
   pathTo(queue: number, publisher: number): Path | undefined;
   /** Counts a publication that is not confirmed in time. */
-  giveUp(queue: number, set: number, publisher: number, atMs: number, user: number): void;
+  giveUp(queue: number, set: SetIndex, publisher: number, atMs: number, user: number): void;
 }
 
 /**
@@ -27,7 +28,7 @@ export class Confirmations {
     this.parts = parts;
   }
 
-  timeoutMs(step: number): number {
+  timeoutMs(step: StepNumber): number {
     return this.parts.timeoutsMs[step];
   }
 
@@ -37,10 +38,10 @@ export class Confirmations {
    */
   confirmedMs(
     queue: number,
-    set: number,
+    set: SetIndex,
     publisher: number,
     user: number,
-    step: number,
+    step: StepNumber,
     atMs: number,
   ): number {
     const { parts } = this;

@@ -1,5 +1,6 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { Refuser, RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { OPEN, SHAKE } from "../base/step.ts";
 import type { Journey } from "../requests/journey.ts";
@@ -35,7 +36,7 @@ export class ComeBack {
   }
 
   /** Starts the request of a user who returns at `againMs`. */
-  begin(slot: number, atMs: number, againMs: number): void {
+  begin(slot: RequestSlot, atMs: number, againMs: number): void {
     const { journey } = this.options;
     const { requests, countFromMs, tallies } = journey.parts;
     journey.begin(slot, againMs, againMs - atMs);
@@ -64,7 +65,7 @@ export class OpenLater {
   }
 
   /** Handles an opening that was postponed at `atMs`. Returns whether its user returns. */
-  postpone(slot: number, atMs: number): boolean {
+  postpone(slot: RequestSlot, atMs: number): boolean {
     const { requests, comeBack, share, countFromMs } = this.options;
     const againMs = comeBack.againMs(atMs, share);
     if (!(againMs < Number.POSITIVE_INFINITY)) return false;
@@ -95,7 +96,7 @@ export class ShakeAgain {
   }
 
   /** Handles a shake that ended at `atMs` without an answer. */
-  ended(slot: number, atMs: number, refusedBy: number): void {
+  ended(slot: RequestSlot, atMs: number, refusedBy: Refuser): void {
     const { requests, comeBack, afterFailure, afterBusy } = this.options;
     const againMs = comeBack.againMs(atMs, refusedBy === NOT_REFUSED ? afterFailure : afterBusy);
     if (!(againMs < Number.POSITIVE_INFINITY)) return;

@@ -1,5 +1,6 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { AirPath } from "../base/numbers.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import { accessOf } from "../carriers/path-mix.ts";
 import type { Client } from "../traffic/client.ts";
@@ -126,7 +127,7 @@ export class ComingShakes {
     return this.fields[this.row + SENT_MS];
   }
 
-  get path(): number {
+  get path(): AirPath {
     return this.fields[this.row + PATH];
   }
 

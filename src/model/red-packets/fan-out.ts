@@ -1,6 +1,7 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { QuasiRandomDraws } from "../../kernel/even-draws.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 
 /**
  * Draws the members of a group who see a shared packet. A share of the members tries to grab it, but at least as many as the
@@ -17,7 +18,7 @@ export class FanOut {
   private readonly elsewhere: number;
   private readonly stream: RandomStream;
   /** By home region: the other regions with users, and the cumulative share of their users. */
-  private readonly others: readonly { region: number; upTo: number }[][];
+  private readonly others: readonly { region: RegionIndex; upTo: number }[][];
 
   constructor(options: {
     /** Users of each region, in any unit. */
@@ -58,7 +59,7 @@ export class FanOut {
     const size = Math.min(this.max, Math.max(1, Math.round(drawn)));
     const taking = Math.max(shares, Math.round(size * this.taking));
     members.fill(0);
-    const others = this.others[home] as readonly { region: number; upTo: number }[];
+    const others = this.others[home] as readonly { region: RegionIndex; upTo: number }[];
     for (let i = 0; i < taking; i++) {
       const u = stream.uniform();
       let region = home;
@@ -66,7 +67,7 @@ export class FanOut {
         const x = u / this.elsewhere;
         let place = 0;
         while (place < others.length - 1 && x >= (others[place] as { upTo: number }).upTo) place++;
-        region = (others[place] as { region: number }).region;
+        region = (others[place] as { region: RegionIndex }).region;
       }
       members[region] = members[region] + 1;
     }

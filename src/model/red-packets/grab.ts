@@ -1,4 +1,5 @@
 import type { RandomStream } from "../../kernel/random.ts";
+import type { AirPath, AnswerOutcome, OrderNumber, RequestSlot } from "../base/numbers.ts";
 import { GRAB } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import { GRANTED } from "../measure/step-counts.ts";
@@ -56,7 +57,14 @@ export class Grabbing extends PacketStep implements AttemptDraw {
   }
 
   /** Handles a member's attempt, sent at `sentMs`, when it comes off the air. */
-  reach(order: number, member: number, entry: number, path: number, sentMs: number, resent: boolean): void {
+  reach(
+    order: OrderNumber,
+    member: number,
+    entry: number,
+    path: AirPath,
+    sentMs: number,
+    resent: boolean,
+  ): void {
     this.entries[entry].count(resent);
     const slot = this.requests.take(GRAB, entry, path);
     this.requests.setOrder(slot, order);
@@ -66,7 +74,7 @@ export class Grabbing extends PacketStep implements AttemptDraw {
     this.journey.arrive(slot);
   }
 
-  override settled(slot: number, outcome: number, atMs: number): void {
+  override settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
     if (outcome === GRANTED) this.opening.follow(slot, atMs);
   }
 }

@@ -1,6 +1,7 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { QuasiRandomDraws } from "../../kernel/even-draws.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import type { OrderKeys } from "../base/ring.ts";
 
@@ -37,22 +38,22 @@ export class NewPacket {
     this.options = options;
   }
 
-  won(slot: number): void {
+  won(slot: RequestSlot): void {
     this.fill(slot, this.options.wonShares, this.options.wonAmountFen);
   }
 
-  sent(slot: number): void {
+  sent(slot: RequestSlot): void {
     this.fill(slot, this.options.sentShares, this.options.sentAmountFen);
   }
 
   /** Marks a shake that won nothing and only needs an answer. */
-  none(slot: number): void {
+  none(slot: RequestSlot): void {
     const { requests } = this.options;
     requests.setNewPacket(slot, 0, 0);
     requests.setRingKey(slot, requests.member(slot));
   }
 
-  private fill(slot: number, mix: ShareMix, amountFen: Distribution): void {
+  private fill(slot: RequestSlot, mix: ShareMix, amountFen: Distribution): void {
     const { requests, keys, shareDraws, stream } = this.options;
     requests.setRingKey(slot, keys.next(requests.member(slot)));
     const u = shareDraws.next();

@@ -1,5 +1,6 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { RequestSlot } from "../base/numbers.ts";
 import { OPEN } from "../base/step.ts";
 import type { OpenLater } from "./come-back.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
@@ -27,7 +28,7 @@ export class Opening extends PacketStep {
   }
 
   /** Schedules the opening of a share that was granted at `atMs`, if its member ever opens it. */
-  follow(slot: number, atMs: number): void {
+  follow(slot: RequestSlot, atMs: number): void {
     const { delay, neverOpened, stream } = this.options;
     if (stream.chance(neverOpened)) return;
     const open = this.requests.takeNext(OPEN, slot);
@@ -35,7 +36,7 @@ export class Opening extends PacketStep {
     this.journey.begin(open, Math.max(this.sim.now, atMs + delayMs), delayMs);
   }
 
-  comesBack(slot: number, atMs: number): boolean {
+  comesBack(slot: RequestSlot, atMs: number): boolean {
     return this.options.later.postpone(slot, atMs);
   }
 }

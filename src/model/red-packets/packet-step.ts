@@ -1,5 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { AccessServer } from "../access/access-server.ts";
+import type { RequestSlot, StepNumber } from "../base/numbers.ts";
 import { setOfOrder } from "../base/order-number.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import type { Journey } from "../requests/journey.ts";
@@ -21,7 +22,7 @@ export abstract class PacketStep implements StepWorkflow {
   protected readonly journey: Journey;
   protected readonly calls: SetCalls;
 
-  constructor(step: number, { sim, requests, journey, calls }: StepParts) {
+  constructor(step: StepNumber, { sim, requests, journey, calls }: StepParts) {
     this.sim = sim;
     this.requests = requests;
     this.journey = journey;
@@ -29,7 +30,7 @@ export abstract class PacketStep implements StepWorkflow {
     journey.steps.handle(step, this);
   }
 
-  entered(slot: number, _server: AccessServer, _nowMs: number, doneMs: number): void {
+  entered(slot: RequestSlot, _server: AccessServer, _nowMs: number, doneMs: number): void {
     this.calls.call(slot, setOfOrder(this.requests.order(slot)), doneMs);
   }
 

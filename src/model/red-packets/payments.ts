@@ -1,5 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { OK } from "../services/link.ts";
 import type { Partner } from "../services/partner.ts";
@@ -51,7 +52,7 @@ export class Payments {
   private readonly sim: Simulation;
   private readonly requests: RequestTable;
   private readonly terms: PaymentTerms;
-  private readonly unpaid: (slot: number) => void;
+  private readonly unpaid: (slot: RequestSlot) => void;
   private readonly underWay = new Map<number, Payment>();
   private readonly counts = {
     calls: 0,
@@ -73,8 +74,8 @@ export class Payments {
     requests: RequestTable;
     terms: PaymentTerms;
     /** Called when the bank confirms the payment of a send, or after the last unanswered try. */
-    paid: (slot: number) => void;
-    unpaid: (slot: number) => void;
+    paid: (slot: RequestSlot) => void;
+    unpaid: (slot: RequestSlot) => void;
   }) {
     this.sim = options.sim;
     this.requests = options.requests;
@@ -86,7 +87,7 @@ export class Payments {
   }
 
   /** Starts the payment of a send, at `atMs`. */
-  pay(slot: number, atMs: number): void {
+  pay(slot: RequestSlot, atMs: number): void {
     const payment = this.underWay.get(slot) ?? { asked: 0, taken: 0 };
     payment.asked = 0;
     this.underWay.set(slot, payment);
@@ -94,7 +95,7 @@ export class Payments {
   }
 
   /** Ends the payment of a finished send. If no packet was created, the user gets a refund. */
-  settle(slot: number): void {
+  settle(slot: RequestSlot): void {
     const payment = this.underWay.get(slot);
     if (payment === undefined) return;
     this.underWay.delete(slot);
@@ -112,7 +113,7 @@ export class Payments {
   }
 
   /** Moves a payment to the slot of the next attempt. */
-  move(slot: number, next: number): void {
+  move(slot: RequestSlot, next: number): void {
     const payment = this.underWay.get(slot);
     if (payment === undefined) return;
     this.underWay.delete(slot);
@@ -126,7 +127,7 @@ export class Payments {
     return { ...this.counts, underWay };
   }
 
-  private ask(slot: number, payment: Payment, atMs: number): void {
+  private ask(slot: RequestSlot, payment: Payment, atMs: number): void {
     const { bank, sim } = this;
     const { timedOut, failed, waitedMs } = bank;
     payment.asked++;
@@ -141,20 +142,20 @@ export class Payments {
     sim.post(bank.doneMs, bank.ending === OK ? this.paidHandler : this.unansweredHandler, slot);
   }
 
-  private take(slot: number, payment: Payment): void {
+  private take(slot: RequestSlot, payment: Payment): void {
     const { unrecognised, stream } = this.terms;
     if (payment.taken > 0 && !(unrecognised > 0 && stream.chance(unrecognised))) return;
     payment.taken++;
     if (this.isCounted(slot)) this.counts.taken++;
   }
 
-  private unanswered(slot: number): void {
+  private unanswered(slot: RequestSlot): void {
     const payment = this.underWay.get(slot);
     if (payment !== undefined && payment.asked <= this.terms.retries) this.ask(slot, payment, this.sim.now);
     else this.unpaid(slot);
   }
 
-  private isCounted(slot: number): boolean {
+  private isCounted(slot: RequestSlot): boolean {
     return this.requests.firstMs(slot) >= this.terms.countFromMs;
   }
 }

@@ -1,5 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { AccessServer } from "../access/access-server.ts";
+import type { AnswerOutcome, RequestSlot } from "../base/numbers.ts";
 import { SEND } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import { FAILED_PARTNER, SENT } from "../measure/step-counts.ts";
@@ -70,7 +71,7 @@ export class Send extends PacketStep {
     if (atMs < this.options.untilMs) this.sim.post(atMs, this.sendHandler, entry);
   }
 
-  override entered(slot: number, _server: AccessServer, nowMs: number, doneMs: number): void {
+  override entered(slot: RequestSlot, _server: AccessServer, nowMs: number, doneMs: number): void {
     if (this.requests.order(slot) >= 0) {
       // An earlier attempt has paid for and created the packet, but its answer was lost.
       this.journey.answer(slot, nowMs, doneMs, false, SENT);
@@ -79,26 +80,26 @@ export class Send extends PacketStep {
     this.payments.pay(slot, doneMs);
   }
 
-  override settled(slot: number, outcome: number, atMs: number): void {
+  override settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
     this.payments.settle(slot);
     if (outcome === SENT) this.options.sharing.follow(slot, atMs);
   }
 
-  ended(slot: number): void {
+  ended(slot: RequestSlot): void {
     this.payments.settle(slot);
   }
 
-  left(slot: number, next: number): void {
+  left(slot: RequestSlot, next: number): void {
     this.payments.move(slot, next);
   }
 
-  private paid(slot: number): void {
+  private paid(slot: RequestSlot): void {
     // A user who has given up gets no packet. The payment counts for the next attempt, or is refunded.
     if (this.requests.isLeft(slot)) this.journey.abandon(slot);
     else this.calls.create(slot, this.sim.now);
   }
 
-  private unpaid(slot: number): void {
+  private unpaid(slot: RequestSlot): void {
     this.journey.catchUp();
     this.journey.fail(slot, this.sim.now, this.sim.now, FAILED_PARTNER);
   }

@@ -1,6 +1,7 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { AccessLayer } from "../access/access-layer.ts";
 import type { AccessServer } from "../access/access-server.ts";
+import type { AnswerOutcome, CountColumn, Refuser, RequestSlot } from "../base/numbers.ts";
 import { SHAKE } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { RequestCounts } from "../measure/step-counts.ts";
@@ -268,7 +269,7 @@ export class Shake extends PacketStep implements Feed {
   }
 
   /** Serves a shake that has a record: a retry, or a delayed shake. */
-  override entered(slot: number, server: AccessServer, nowMs: number, doneMs: number): void {
+  override entered(slot: RequestSlot, server: AccessServer, nowMs: number, doneMs: number): void {
     const { requests } = this;
     if (requests.order(slot) >= 0) {
       // The answer about a win was lost. The user gets it again, not a second win.
@@ -287,28 +288,28 @@ export class Shake extends PacketStep implements Feed {
     }
   }
 
-  private won(slot: number, server: AccessServer, nowMs: number, leaveMs: number): void {
+  private won(slot: RequestSlot, server: AccessServer, nowMs: number, leaveMs: number): void {
     server.release.take(nowMs);
     this.countWin(slot, OFFERED);
     this.newPacket.won(slot);
     this.sim.post(Math.max(leaveMs, this.sim.now), this.createHandler, slot);
   }
 
-  override settled(slot: number, outcome: number, atMs: number): void {
+  override settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
     if (outcome !== WON) return;
     this.countWin(slot, FULL);
     this.countWin(slot, FULL + BEGUN);
     this.sharing.follow(slot, atMs);
   }
 
-  private countWin(slot: number, column: number): void {
+  private countWin(slot: RequestSlot, column: CountColumn): void {
     const sentMs = this.requests.firstMs(slot);
     if (sentMs < this.countFromMs) return;
     const counts = this.counts[this.requests.entry(slot)];
     counts.count(counts.wins, column, sentMs);
   }
 
-  ended(slot: number, atMs: number, refusedBy: number): void {
+  ended(slot: RequestSlot, atMs: number, refusedBy: Refuser): void {
     this.again?.ended(slot, atMs, refusedBy);
   }
 }

@@ -1,5 +1,6 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { QuasiRandomDraws } from "../../kernel/even-draws.ts";
+import type { RequestSlot } from "../base/numbers.ts";
 import { SHARE } from "../base/step.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
 
@@ -25,7 +26,7 @@ export class Sharing extends PacketStep {
   }
 
   /** Schedules the sharing of a packet that its owner got at `atMs`, if it has shares for others. */
-  follow(slot: number, atMs: number): void {
+  follow(slot: RequestSlot, atMs: number): void {
     const { requests } = this;
     const { kept, delay, draws } = this.options;
     if (requests.shares(slot) <= kept[requests.step(slot)]) return;

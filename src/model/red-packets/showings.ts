@@ -1,5 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 
 /** A packet to be shown in another region, without a receipt yet. */
 interface Showing {
@@ -101,7 +102,7 @@ export class Showings {
   }
 
   /** Whether a packet from a region still has to be shown here. */
-  isNew(region: number, number: number, oldest: number): boolean {
+  isNew(region: RegionIndex, number: number, oldest: number): boolean {
     const seen = this.seen[region];
     let from = this.from[region];
     for (; from < oldest; from++) seen.delete(from);

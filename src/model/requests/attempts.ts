@@ -1,6 +1,7 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
+import type { FailureReason, RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { accessOf } from "../carriers/path-mix.ts";
 import { FAILED_TIMEOUT } from "../measure/step-counts.ts";
@@ -15,11 +16,11 @@ interface AttemptsOptions {
   timeoutsMs: readonly (readonly number[])[];
   stream: RandomStream;
   /** Sends the next attempt from the handset, now. */
-  send: (slot: number) => void;
+  send: (slot: RequestSlot) => void;
   /** Called when a user gives up an attempt while servers still work on it in `slot`. The request continues in `next`. */
-  left: (slot: number, next: number) => void;
+  left: (slot: RequestSlot, next: number) => void;
   /** Called when a request fails at `atMs`, after its last attempt. */
-  gaveUp: (slot: number, why: number, atMs: number) => void;
+  gaveUp: (slot: RequestSlot, why: FailureReason, atMs: number) => void;
 }
 
 /**
@@ -59,14 +60,14 @@ export class Attempts {
   }
 
   /** When the user gives up the attempt under way [ms]. */
-  deadlineMs(slot: number): number {
+  deadlineMs(slot: RequestSlot): number {
     const { requests } = this;
     const timeouts = this.timeoutsMs[requests.step(slot)];
     return requests.attemptMs(slot) + timeouts[accessOf(requests.path(slot))];
   }
 
   /** Starts the timeout of an attempt that an access server has accepted. */
-  begin(slot: number): void {
+  begin(slot: RequestSlot): void {
     const deadlineMs = this.deadlineMs(slot);
     this.requests.setAwaited(slot);
     if (deadlineMs === Number.POSITIVE_INFINITY) return;
@@ -75,13 +76,13 @@ export class Attempts {
   }
 
   /** Whether the user retries after an attempt without an answer. If true, the retry must be made. */
-  triesAgain(slot: number): boolean {
+  triesAgain(slot: RequestSlot): boolean {
     const { requests, clients } = this;
     return clients[requests.step(slot)].triesAgain(requests.attempts(slot));
   }
 
   /** Whether the user retries after a busy page. If true, the retry must be made. */
-  triesAgainWhenBusy(slot: number): boolean {
+  triesAgainWhenBusy(slot: RequestSlot): boolean {
     const { requests, clients } = this;
     return clients[requests.step(slot)].triesAgainWhenBusy(requests.attempts(slot));
   }
@@ -90,7 +91,7 @@ export class Attempts {
    * Handles an attempt whose answer will not reach the handset in time: it retries after the deadline, or gives up. A client without
    * a deadline notices at once that its connection is broken.
    */
-  unanswered(slot: number, why: number): void {
+  unanswered(slot: RequestSlot, why: FailureReason): void {
     const deadlineMs = this.deadlineMs(slot);
     const noticedMs = deadlineMs === Number.POSITIVE_INFINITY ? this.sim.now : deadlineMs;
     if (this.triesAgain(slot)) this.again(slot, noticedMs);
@@ -98,7 +99,7 @@ export class Attempts {
   }
 
   /** Schedules a retry, after a pause from `atMs` on. */
-  again(slot: number, atMs: number, isBusy = false): void {
+  again(slot: RequestSlot, atMs: number, isBusy = false): void {
     const { requests, sim } = this;
     requests.rest(slot);
     const pauseMs = this.clients[requests.step(slot)].pauseMs(requests.attempts(slot), this.stream, isBusy);
@@ -106,7 +107,7 @@ export class Attempts {
     sim.post(Math.max(atMs + pauseMs, sim.now), this.retryHandler, slot);
   }
 
-  private timeOut(slot: number): void {
+  private timeOut(slot: RequestSlot): void {
     const { requests, sim, options } = this;
     // The request was answered, and its slot may belong to another request.
     if (!requests.isAwaited(slot) || this.deadlineMs(slot) > sim.now) return;
@@ -116,7 +117,7 @@ export class Attempts {
   }
 
   /** Distinguishes an attempt from later attempts in the same slot. */
-  private tagOf(slot: number): number {
+  private tagOf(slot: RequestSlot): number {
     return (this.requests.attemptMs(slot) * 1024) | 0;
   }
 }

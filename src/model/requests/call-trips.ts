@@ -1,6 +1,7 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Directory } from "../base/mail.ts";
 import { fromRegion, HANDSHAKE, M_SET, M_SLOT, M_TAG, M_TRIPS, stepOf, TRIP } from "../base/mail.ts";
+import type { RegionIndex, RequestSlot, SetIndex } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import type { LinePost } from "../lines/line-post.ts";
 import type { ChainCounts } from "../measure/chain-counts.ts";
@@ -54,17 +55,17 @@ export class CallChain {
   }
 
   /** Round trips to the data before the last one of this request's call; 0 for a request that touches no data. */
-  tripsOf(slot: number): number {
+  tripsOf(slot: RequestSlot): number {
     return this.requests.isLuckless(slot) ? 0 : this.before[this.requests.step(slot)];
   }
 
   /** Round trips from the access layer to logic that runs in a campus near the user. */
-  tripsNear(slot: number): number {
+  tripsNear(slot: RequestSlot): number {
     return this.isNear(slot) ? 1 + this.handshakes : 0;
   }
 
   /** Whether the request's messages leave from a campus near the user, not from the access layer. */
-  isNear(slot: number): boolean {
+  isNear(slot: RequestSlot): boolean {
     return this.near[this.requests.step(slot)] === 1 && !this.requests.isLuckless(slot);
   }
 }
@@ -75,7 +76,7 @@ export class CallChain {
  */
 export class CallTrips {
   private readonly federation: Federation;
-  private readonly region: number;
+  private readonly region: RegionIndex;
   private readonly district: number;
   private readonly directory: Directory;
   private readonly post: LinePost;
@@ -84,12 +85,12 @@ export class CallTrips {
   private readonly requests: RequestTable;
   private readonly counts: ChainCounts;
   private readonly connections: IdleConnections | undefined;
-  private readonly callNow: (slot: number, tag: number, set: number, leaveMs: number) => void;
-  private readonly losesCall: (set: number, from: number) => boolean;
+  private readonly callNow: (slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number) => void;
+  private readonly losesCall: (set: SetIndex, from: number) => boolean;
 
   constructor(options: {
     federation: Federation;
-    region: number;
+    region: RegionIndex;
     district: number;
     directory: Directory;
     post: LinePost;
@@ -101,9 +102,9 @@ export class CallTrips {
     /** Only for scenarios that close idle connections. */
     connections?: IdleConnections | undefined;
     /** Makes the last round trip. */
-    call: (slot: number, tag: number, set: number, leaveMs: number) => void;
+    call: (slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number) => void;
     /** Whether a call from a region to a set is lost before its campus. */
-    losesCall: (set: number, from: number) => boolean;
+    losesCall: (set: SetIndex, from: number) => boolean;
   }) {
     this.federation = options.federation;
     this.region = options.region;
@@ -120,7 +121,7 @@ export class CallTrips {
   }
 
   /** Makes a call to a set from `leaveMs` on, including the round trips before the last. */
-  begin(slot: number, tag: number, set: number, leaveMs: number): void {
+  begin(slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number): void {
     const { chain, counts, campusDelayMs } = this;
     const trips = chain.tripsOf(slot) + (this.shakesHands(slot, set) ? 1 : 0);
     const near = chain.tripsNear(slot);
@@ -136,7 +137,7 @@ export class CallTrips {
   }
 
   /** Whether a call begins with a handshake: every call does, or its connection was closed while idle. */
-  private shakesHands(slot: number, set: number): boolean {
+  private shakesHands(slot: RequestSlot, set: SetIndex): boolean {
     if (this.connections === undefined) return this.chain.alwaysShakesHands;
     return this.connections.use(this.requests.entry(slot), set, this.federation.district(this.district).now);
   }
@@ -145,13 +146,13 @@ export class CallTrips {
    * When a message to another region leaves the edge [ms]. If the logic runs in a campus, the way out and back is
    * included here.
    */
-  fromLogic(slot: number, leaveMs: number): number {
+  fromLogic(slot: RequestSlot, leaveMs: number): number {
     if (!this.chain.isNear(slot)) return leaveMs;
     this.counts.hop(this.requests.step(slot), 2);
     return leaveMs + 2 * this.campusDelayMs;
   }
 
-  private send(slot: number, tag: number, set: number, left: number, leaveMs: number): void {
+  private send(slot: RequestSlot, tag: number, set: SetIndex, left: number, leaveMs: number): void {
     const to = this.directory.setRegion[set];
     // Trips beyond those that the data need are handshakes.
     const kind = left > this.chain.tripsOf(slot) ? HANDSHAKE : TRIP;

@@ -1,14 +1,14 @@
 import { Inbox, MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { AnswerDetail, AnswerKind, RequestSlot } from "../base/numbers.ts";
 
 /** Kinds of answers to a handset. */
-export const FULL_ANSWER = 0;
-export const DEGRADED_ANSWER = 1;
-export const BUSY_PAGE = 2;
-export const ERROR_PAGE = 3;
+export const FULL_ANSWER: AnswerKind = 0;
+export const DEGRADED_ANSWER: AnswerKind = 1;
+export const BUSY_PAGE: AnswerKind = 2;
+export const ERROR_PAGE: AnswerKind = 3;
 
-/** @param detail the outcome of an answer, or the reason for a page */
-type Send = (slot: number, kind: number, detail: number, leaveMs: number) => void;
+type Send = (slot: RequestSlot, kind: AnswerKind, detail: AnswerDetail, leaveMs: number) => void;
 
 /** The answers that the full buffer of a carrier has dropped, until TCP sends them again. */
 export class DroppedAnswers {
@@ -26,7 +26,7 @@ export class DroppedAnswers {
   }
 
   /** Holds the answer to the request in `slot` until `atMs`. It first left at `leaveMs`. */
-  hold(atMs: number, slot: number, kind: number, detail: number, leaveMs: number): void {
+  hold(atMs: number, slot: RequestSlot, kind: AnswerKind, detail: AnswerDetail, leaveMs: number): void {
     const row = this.held.take(slot, kind);
     this.held.fields[row * MESSAGE_FIELDS] = detail;
     this.held.fields[row * MESSAGE_FIELDS + 1] = leaveMs;

@@ -1,4 +1,5 @@
 import type { RandomStream } from "../../kernel/random.ts";
+import type { SetIndex } from "../base/numbers.ts";
 
 /** A simulated access server that the users of a carrier may reach, with its probability. */
 interface Lane {
@@ -45,7 +46,7 @@ export class IdleConnections {
   }
 
   /** Uses the connection for a call to a set, now. Returns whether it had to be opened. */
-  use(entry: number, set: number, nowMs: number): boolean {
+  use(entry: number, set: SetIndex, nowMs: number): boolean {
     const choices = this.lanes[entry];
     const u = this.stream.uniform();
     let at = 0;

@@ -5,6 +5,15 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import type { AccessLayer } from "../access/access-layer.ts";
 import type { AccessServer } from "../access/access-server.ts";
 import type { BlockingWorkers } from "../access/blocking-workers.ts";
+import type {
+  AnswerDetail,
+  AnswerKind,
+  AnswerOutcome,
+  FailureReason,
+  Refuser,
+  RequestSlot,
+  StepNumber,
+} from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN, GRAB, OPEN, SEND, SHAKE, SHARE } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
@@ -58,9 +67,9 @@ interface JourneyOptions {
 /** Users who may be served by another region than their own. */
 export interface Travellers {
   /** The additional one-way delay between a request's user and this region [ms]. */
-  delayMs(slot: number): number;
+  delayMs(slot: RequestSlot): number;
   /** Passes an attempt that comes off the air to the region to which its user has moved; false if it stays here. */
-  takesAway(slot: number): boolean;
+  takesAway(slot: RequestSlot): boolean;
 }
 
 /**
@@ -160,7 +169,7 @@ export class Journey {
    * Sends a request's first attempt at `sentMs`, now or later. It counts when it comes off the air, which is its first event. The
    * handset's radio has been idle for `idleMs`.
    */
-  begin(slot: number, sentMs: number, idleMs: number): void {
+  begin(slot: RequestSlot, sentMs: number, idleMs: number): void {
     const entry = this.entryOf(slot);
     const path = this.requests.path(slot);
     let airMs = entry.accessMs(path, this.stream);
@@ -173,7 +182,7 @@ export class Journey {
   }
 
   /** A first attempt comes off the air now. Its times are in the request table. */
-  arrive(slot: number): void {
+  arrive(slot: RequestSlot): void {
     this.catchUp();
     this.client.countFirstAttempt();
     this.parts.chain.request(this.requests.step(slot));
@@ -190,26 +199,26 @@ export class Journey {
   }
 
   /** Handles an attempt that is already counted and comes off the air at `nowMs` into a congested network. */
-  enterNetwork(slot: number, nowMs: number): void {
+  enterNetwork(slot: RequestSlot, nowMs: number): void {
     const delayMs = this.congestionMs(slot);
     if (delayMs > 0) this.landAt(slot, nowMs + delayMs);
     else this.enter(slot, nowMs);
   }
 
   /** Handles a counted attempt that waited `wakeMs` for its radio. Without the wait it would have come off the air at `nowMs`. */
-  enterNetworkAfterRadio(slot: number, nowMs: number, wakeMs: number): void {
+  enterNetworkAfterRadio(slot: RequestSlot, nowMs: number, wakeMs: number): void {
     const delayMs = wakeMs + this.congestionMs(slot);
     this.landAt(slot, Math.max(nowMs + delayMs, this.sim.now));
   }
 
   /** Handles an attempt that waits in the uplink until `clearMs`; Infinity: it was dropped there. */
-  enterAfterUplink(slot: number, clearMs: number): void {
+  enterAfterUplink(slot: RequestSlot, clearMs: number): void {
     if (clearMs < Number.POSITIVE_INFINITY) this.sim.post(clearMs, this.serveHandler, slot);
     else this.landAt(slot, this.resendMs(slot, this.requests.attemptMs(slot)));
   }
 
   /** Handles an attempt that came off the air at `nowMs` and found no access server at `enteredMs`, or was rejected by it. */
-  endAtAccess(slot: number, nowMs: number, enteredMs: number, server: AccessServer | undefined): void {
+  endAtAccess(slot: RequestSlot, nowMs: number, enteredMs: number, server: AccessServer | undefined): void {
     this.requests.setEnteredMs(slot, enteredMs);
     if (server === undefined) this.attempts.unanswered(slot, FAILED_ACCESS);
     else if (server.skipped) this.attempts.unanswered(slot, FAILED_TIMEOUT);
@@ -220,7 +229,13 @@ export class Journey {
    * Handles an answer that left at `leaveMs` and reaches the handset too late, at `readMs`; Infinity: it was dropped. `kind` and `detail`
    * are those of `DroppedAnswers`.
    */
-  endWithLateAnswer(slot: number, readMs: number, leaveMs: number, kind: number, detail: number): void {
+  endWithLateAnswer(
+    slot: RequestSlot,
+    readMs: number,
+    leaveMs: number,
+    kind: AnswerKind,
+    detail: AnswerDetail,
+  ): void {
     const isDropped = readMs === Number.POSITIVE_INFINITY;
     const againMs = isDropped ? this.resendMs(slot, leaveMs) : Number.POSITIVE_INFINITY;
     if (againMs < this.attempts.deadlineMs(slot)) {
@@ -230,21 +245,21 @@ export class Journey {
     } else this.attempts.unanswered(slot, isDropped ? FAILED_CARRIER : FAILED_TIMEOUT);
   }
 
-  private answerAgain(slot: number, kind: number, detail: number, leaveMs: number): void {
+  private answerAgain(slot: RequestSlot, kind: AnswerKind, detail: AnswerDetail, leaveMs: number): void {
     const nowMs = this.sim.now;
     this.catchUp();
-    if (kind === BUSY_PAGE) this.refuse(slot, nowMs, leaveMs, detail);
-    else if (kind === ERROR_PAGE) this.fail(slot, nowMs, leaveMs, detail);
-    else this.answer(slot, nowMs, leaveMs, kind === DEGRADED_ANSWER, detail);
+    if (kind === BUSY_PAGE) this.refuse(slot, nowMs, leaveMs, detail as Refuser);
+    else if (kind === ERROR_PAGE) this.fail(slot, nowMs, leaveMs, detail as FailureReason);
+    else this.answer(slot, nowMs, leaveMs, kind === DEGRADED_ANSWER, detail as AnswerOutcome);
   }
 
   /** When TCP repeats a message of a request that was first sent at `firstMs`, and has just been dropped; Infinity if never [ms]. */
-  private resendMs(slot: number, firstMs: number): number {
+  private resendMs(slot: RequestSlot, firstMs: number): number {
     return this.entryOf(slot).resendMs(this.requests.path(slot), firstMs, this.sim.now);
   }
 
   /** The delay of an attempt by a congested network [ms]. */
-  private congestionMs(slot: number): number {
+  private congestionMs(slot: RequestSlot): number {
     const { requests } = this;
     const bytes = this.upBytes[requests.step(slot)];
     return this.entryOf(slot).congestionMs(requests.path(slot), bytes, this.stream);
@@ -256,7 +271,7 @@ export class Journey {
    *
    * @param degraded whether an optional part is missing
    */
-  answer(slot: number, nowMs: number, leaveMs: number, degraded: boolean, outcome: number): void {
+  answer(slot: RequestSlot, nowMs: number, leaveMs: number, degraded: boolean, outcome: AnswerOutcome): void {
     if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
     if (this.isAbandoned(slot)) return;
     const step = this.requests.step(slot);
@@ -280,7 +295,7 @@ export class Journey {
   }
 
   /** Sends a busy page to the handset at `leaveMs`. If it says "later", WeChat's client does not retry at once. */
-  refuse(slot: number, nowMs: number, leaveMs: number, by: number): void {
+  refuse(slot: RequestSlot, nowMs: number, leaveMs: number, by: Refuser): void {
     if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
     if (this.isAbandoned(slot)) return;
     const readMs = this.readMs(slot, nowMs, leaveMs, BUSY_PAGE, by);
@@ -308,7 +323,7 @@ export class Journey {
    * Sends an error page to the handset at `leaveMs`. WeChat's client shows it. Clients of own requests retry, unless the error is
    * permanent.
    */
-  fail(slot: number, nowMs: number, leaveMs: number, why: number): void {
+  fail(slot: RequestSlot, nowMs: number, leaveMs: number, why: FailureReason): void {
     if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
     if (this.isAbandoned(slot)) return;
     const readMs = this.readMs(slot, nowMs, leaveMs, ERROR_PAGE, why);
@@ -320,20 +335,20 @@ export class Journey {
   }
 
   /** Ends the work on an attempt without an answer, because its user gives up by then or has done so. */
-  abandon(slot: number, atMs = this.sim.now): void {
+  abandon(slot: RequestSlot, atMs = this.sim.now): void {
     if (this.workers !== undefined) this.freeWorker(slot, atMs, this.workers);
     if (!this.isAbandoned(slot)) this.attempts.unanswered(slot, FAILED_TIMEOUT);
   }
 
   /** Whether the attempt's user has given up. If so, this frees its slot. */
-  private isAbandoned(slot: number): boolean {
+  private isAbandoned(slot: RequestSlot): boolean {
     if (!this.requests.isLeft(slot)) return false;
     this.requests.free(slot);
     return true;
   }
 
   /** Ends a request that has failed. Its user knows at `atMs`. */
-  private gaveUp(slot: number, why: number, atMs: number): void {
+  private gaveUp(slot: RequestSlot, why: FailureReason, atMs: number): void {
     const { requests } = this;
     if (this.isCounted(slot))
       this.countsOf(slot).failed(requests.step(slot), why, requests.askedMs(slot), atMs);
@@ -341,32 +356,32 @@ export class Journey {
   }
 
   /** Adds (1) or removes (-1) the counts of a request that moves between regions. */
-  recount(slot: number, by: 1 | -1): void {
+  recount(slot: RequestSlot, by: 1 | -1): void {
     const { requests } = this;
     if (this.isCounted(slot))
       this.countsOf(slot).moved(requests.step(slot), requests.firstMs(slot), requests.attemptMs(slot), by);
   }
 
-  private countsOf(slot: number): RequestCounts {
+  private countsOf(slot: RequestSlot): RequestCounts {
     return this.counts[this.requests.entry(slot)];
   }
 
-  private isCounted(slot: number): boolean {
+  private isCounted(slot: RequestSlot): boolean {
     return this.requests.firstMs(slot) >= this.countFromMs;
   }
 
-  private comeOffAir(slot: number): void {
+  private comeOffAir(slot: RequestSlot): void {
     this.catchUp();
     this.enter(slot, this.sim.now);
   }
 
-  private leaveUplink(slot: number): void {
+  private leaveUplink(slot: RequestSlot): void {
     this.catchUp();
     this.serve(slot, this.sim.now, this.sim.now);
   }
 
   /** Sends another attempt from the handset. */
-  attempt(slot: number, nowMs: number): void {
+  attempt(slot: RequestSlot, nowMs: number): void {
     this.steps.retried(this.requests.step(slot), slot);
     this.requests.attempt(slot, nowMs);
     this.attemptsMost = Math.max(this.attemptsMost, this.requests.attempts(slot));
@@ -384,14 +399,14 @@ export class Journey {
   /**
    * The attempt comes off the air at atMs, unless the handset has timed out by then and closed the connection.
    */
-  landAt(slot: number, atMs: number): void {
+  landAt(slot: RequestSlot, atMs: number): void {
     if (atMs <= this.attempts.deadlineMs(slot) && atMs < Number.POSITIVE_INFINITY)
       this.sim.post(atMs, this.enterHandler, slot);
     else this.attempts.unanswered(slot, FAILED_CARRIER);
   }
 
   /** Passes an attempt that comes off the air to the carrier's uplink. */
-  enter(slot: number, nowMs: number): void {
+  enter(slot: RequestSlot, nowMs: number): void {
     if (this.travellers?.takesAway(slot)) return;
     const bytes = this.upBytes[this.requests.step(slot)];
     const clearMs = this.entryOf(slot).enter(nowMs, bytes);
@@ -403,7 +418,7 @@ export class Journey {
    * Passes an attempt that leaves the uplink at `clearMs` to an access server. Servers take requests in the order of `nowMs`,
    * which is the same for all carriers. The time from `nowMs` to `clearMs` is added to the server's answer.
    */
-  serve(slot: number, nowMs: number, clearMs: number): void {
+  serve(slot: RequestSlot, nowMs: number, clearMs: number): void {
     const { requests } = this;
     const step = requests.step(slot);
     const { cityHalfMs } = this.entryOf(slot);
@@ -446,14 +461,20 @@ export class Journey {
    * Continues after the access server's own work, done at `doneMs`: first with the services that the step needs, then with the
    * step.
    */
-  private served(step: number, slot: number, server: AccessServer, nowMs: number, doneMs: number): void {
+  private served(
+    step: StepNumber,
+    slot: RequestSlot,
+    server: AccessServer,
+    nowMs: number,
+    doneMs: number,
+  ): void {
     if (this.services?.isNeededBy(step)) this.services.call(slot, server, doneMs);
     else this.steps.entered(step, slot, server, nowMs, doneMs);
   }
 
   /** Passes an attempt to a server whose workers stay busy until the answer. It needs a free worker. */
   private enterBlocking(
-    slot: number,
+    slot: RequestSlot,
     server: AccessServer,
     nowMs: number,
     enteredMs: number,
@@ -477,12 +498,12 @@ export class Journey {
   }
 
   /** Frees the worker of an answered attempt. */
-  private freeWorker(slot: number, leaveMs: number, workers: BlockingWorkers): void {
+  private freeWorker(slot: RequestSlot, leaveMs: number, workers: BlockingWorkers): void {
     workers.leave(slot, leaveMs)?.left(leaveMs - this.requests.enteredMs(slot), leaveMs);
   }
 
   /** Starts the work on an attempt that has got a worker at `nowMs`. */
-  work(slot: number, server: AccessServer, nowMs: number): void {
+  work(slot: RequestSlot, server: AccessServer, nowMs: number): void {
     const { requests } = this;
     const step = requests.step(slot);
     const enteredMs = requests.enteredMs(slot);
@@ -500,7 +521,7 @@ export class Journey {
     else this.served(step, slot, server, nowMs, doneMs);
   }
 
-  private entryOf(slot: number): CarrierEntry {
+  private entryOf(slot: RequestSlot): CarrierEntry {
     const { requests, direct } = this;
     return direct !== undefined && requests.path(slot) === DIRECT_PATH
       ? direct
@@ -508,7 +529,13 @@ export class Journey {
   }
 
   /** When the handset reads an answer that leaves the access layer at `leaveMs` [ms]; Infinity if it is lost or too late. */
-  private readMs(slot: number, nowMs: number, leaveMs: number, kind: number, detail: number): number {
+  private readMs(
+    slot: RequestSlot,
+    nowMs: number,
+    leaveMs: number,
+    kind: AnswerKind,
+    detail: AnswerDetail,
+  ): number {
     const { requests } = this;
     const entry = this.entryOf(slot);
     const path = requests.path(slot);
@@ -522,7 +549,7 @@ export class Journey {
     return Number.POSITIVE_INFINITY;
   }
 
-  private ended(slot: number, atMs: number, refusedBy: number): void {
+  private ended(slot: RequestSlot, atMs: number, refusedBy: Refuser): void {
     this.steps.ended(this.requests.step(slot), slot, atMs, refusedBy);
     this.requests.free(slot);
   }
@@ -542,7 +569,7 @@ class StepWorkflows {
   private own: StepWorkflow = NOTHING;
 
   /** Registers the workflow of a step, during set-up. */
-  handle(step: number, workflow: StepWorkflow): void {
+  handle(step: StepNumber, workflow: StepWorkflow): void {
     if (step === SHAKE) this.shake = workflow;
     else if (step === SEND) this.send = workflow;
     else if (step === GRAB) this.grab = workflow;
@@ -552,7 +579,7 @@ class StepWorkflows {
   }
 
   /** See `StepWorkflow`. */
-  entered(step: number, slot: number, server: AccessServer, nowMs: number, doneMs: number): void {
+  entered(step: StepNumber, slot: RequestSlot, server: AccessServer, nowMs: number, doneMs: number): void {
     if (step === GRAB) this.grab.entered(slot, server, nowMs, doneMs);
     else if (step === OPEN) this.open.entered(slot, server, nowMs, doneMs);
     else if (step === SHAKE) this.shake.entered(slot, server, nowMs, doneMs);
@@ -561,7 +588,7 @@ class StepWorkflows {
     else this.own.entered(slot, server, nowMs, doneMs);
   }
 
-  settled(step: number, slot: number, outcome: number, atMs: number): void {
+  settled(step: StepNumber, slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
     if (step === GRAB) this.grab.settled(slot, outcome, atMs);
     else if (step === OPEN) this.open.settled(slot, outcome, atMs);
     else if (step === SHAKE) this.shake.settled(slot, outcome, atMs);
@@ -570,20 +597,20 @@ class StepWorkflows {
     else this.own.settled(slot, outcome, atMs);
   }
 
-  retried(step: number, slot: number): void {
+  retried(step: StepNumber, slot: RequestSlot): void {
     if (step >= FIRST_OWN) this.own.retried?.(slot);
   }
 
-  left(step: number, slot: number, next: number): void {
+  left(step: StepNumber, slot: RequestSlot, next: number): void {
     if (step === SEND) this.send.left?.(slot, next);
     else if (step >= FIRST_OWN) this.own.left?.(slot, next);
   }
 
-  comesBack(step: number, slot: number, atMs: number): boolean {
+  comesBack(step: StepNumber, slot: RequestSlot, atMs: number): boolean {
     return step === OPEN && this.open.comesBack?.(slot, atMs) === true;
   }
 
-  ended(step: number, slot: number, atMs: number, refusedBy: number): void {
+  ended(step: StepNumber, slot: RequestSlot, atMs: number, refusedBy: Refuser): void {
     if (step === SHAKE) this.shake.ended?.(slot, atMs, refusedBy);
     else if (step === SEND) this.send.ended?.(slot, atMs, refusedBy);
     else if (step >= FIRST_OWN) this.own.ended?.(slot, atMs, refusedBy);

@@ -40,6 +40,7 @@ import {
   TRIP_BACK,
   toRegion,
 } from "../base/mail.ts";
+import type { RegionIndex, RequestSlot, SetIndex } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN, SEND, SHARE } from "../base/step.ts";
 import type { LinePost } from "../lines/line-post.ts";
@@ -65,7 +66,7 @@ export class RegionMail {
   private readonly federation: Federation;
   private readonly sim: Simulation;
   readonly inbox: Inbox;
-  private readonly region: number;
+  private readonly region: RegionIndex;
   private readonly district: number;
   private readonly directory: Directory;
   readonly post: LinePost;
@@ -76,15 +77,15 @@ export class RegionMail {
   private readonly gate: CampusGate | undefined;
   /** Only if packets shown in other regions are sent until they are received. */
   readonly showings: Showings | undefined;
-  private readonly idcGone: (set: number, leftMs: number) => boolean;
-  private readonly untilMs: ((slot: number, leaveMs: number) => number) | undefined;
+  private readonly idcGone: (set: SetIndex, leftMs: number) => boolean;
+  private readonly untilMs: ((slot: RequestSlot, leaveMs: number) => number) | undefined;
   private calls: SetCalls | undefined;
   private crowd: Crowd | undefined;
   private remoteCalls: RemoteCalls | undefined;
 
   constructor(options: {
     federation: Federation;
-    region: number;
+    region: RegionIndex;
     district: number;
     directory: Directory;
     post: LinePost;
@@ -101,9 +102,9 @@ export class RegionMail {
     /** Only if faults cut off campuses. */
     gate?: CampusGate | undefined;
     /** Whether a set's IDC was lost at `leftMs`. */
-    idcGone: (set: number, leftMs: number) => boolean;
+    idcGone: (set: SetIndex, leftMs: number) => boolean;
     /** The deadline of a request's call that leaves at `leaveMs`, if sets know deadlines [ms]. */
-    untilMs?: ((slot: number, leaveMs: number) => number) | undefined;
+    untilMs?: ((slot: RequestSlot, leaveMs: number) => number) | undefined;
   }) {
     this.federation = options.federation;
     this.sim = options.federation.district(options.district);
@@ -137,11 +138,11 @@ export class RegionMail {
   }
 
   /** Makes a call to a set, from leaveMs on. */
-  call(slot: number, tag: number, set: number, leaveMs: number): void {
+  call(slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number): void {
     this.trips.begin(slot, tag, set, leaveMs);
   }
 
-  private callNow(slot: number, tag: number, set: number, leaveMs: number): void {
+  private callNow(slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number): void {
     const { requests, directory, federation } = this;
     const to = directory.setRegion[set];
     const order = requests.order(slot);
@@ -330,7 +331,7 @@ export class RegionMail {
 }
 
 /** Prefetches the requests that the next messages answer. */
-function answersAhead(inbox: Inbox, region: number, requests: RequestTable): PrefetchReads {
+function answersAhead(inbox: Inbox, region: RegionIndex, requests: RequestTable): PrefetchReads {
   return (slots, count) => {
     const { arg, fields } = inbox;
     let answered = 0;

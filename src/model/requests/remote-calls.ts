@@ -1,6 +1,7 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
 import { fromRegion, kindOf, M_DUE, SERVICE_CALL, SERVICE_REPLY, stepOf } from "../base/mail.ts";
+import type { CallEnding, RegionIndex, StepNumber, TaskSlot } from "../base/numbers.ts";
 import { orderNumber } from "../base/order-number.ts";
 import type { LinePost } from "../lines/line-post.ts";
 import type { StreamLines } from "../lines/stream.ts";
@@ -45,7 +46,7 @@ class IncomingCall {
 
 interface RemoteCallsOptions {
   federation: Federation;
-  region: number;
+  region: RegionIndex;
   paths: Paths;
   post: LinePost;
   logLines: StreamLines;
@@ -80,7 +81,7 @@ export class RemoteCalls implements WayAbroad {
     services.crossings?.leaveBy(this);
   }
 
-  hasPathTo(region: number): boolean {
+  hasPathTo(region: RegionIndex): boolean {
     return this.options.post.hasPathTo(region);
   }
 
@@ -92,7 +93,7 @@ export class RemoteCalls implements WayAbroad {
     return this.options.logLines;
   }
 
-  send(task: number, to: number): void {
+  send(task: TaskSlot, to: number): void {
     const { post, region, services, serviceBytes } = this.options;
     const { tasks, sim, graph, firstGroup } = services;
     const kind = tasks.kind[task];
@@ -139,7 +140,7 @@ export class RemoteCalls implements WayAbroad {
   }
 
   /** Sends the answer to a call with a slot for which `isRemoteCall` is true. */
-  ended(slot: number, ending: number, degraded: boolean, about: number): void {
+  ended(slot: number, ending: CallEnding, degraded: boolean, about: number): void {
     const { federation, region, paths, post, services } = this.options;
     const { district, ticket, step, bytes, dueMs, handler, set, queue, hand } = this.calls[slotOf(slot)];
     const nowMs = services.sim.now;
@@ -227,11 +228,11 @@ export class RemoteCalls implements WayAbroad {
     return this.idle.pop() ?? this.calls.push(new IncomingCall()) - 1;
   }
 
-  private ticketOf(task: number): number {
+  private ticketOf(task: TaskSlot): number {
     return task * VERSIONS + (this.options.services.tasks.version[task] & (VERSIONS - 1));
   }
 
-  private bytesOf(link: number, step: number): LinkPlan["bytes"] {
+  private bytesOf(link: number, step: StepNumber): LinkPlan["bytes"] {
     const plan = this.options.services.graph.links.at(link);
     return plan?.from === -1 ? this.options.requestBytes[step] : plan?.bytes;
   }

@@ -1,6 +1,7 @@
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { AccessServer } from "../access/access-server.ts";
+import type { CallEnding, RequestSlot, StepNumber } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import { FAILED_SERVICE, REFUSED_BY_SERVICE } from "../measure/step-counts.ts";
@@ -27,7 +28,7 @@ export function callService(
   { sim, requests, journey }: CallerParts,
   services: Services | undefined,
   kind: number,
-  slot: number,
+  slot: RequestSlot,
   about?: number,
 ): boolean {
   // Calls to partners have timeouts of their own, and access servers do not notice that a user has given up.
@@ -51,7 +52,7 @@ export function callService(
 }
 
 /** Ends or retries a request after a failed call to a service. */
-export function serviceFailed({ sim, journey }: CallerParts, slot: number, ending: number): void {
+export function serviceFailed({ sim, journey }: CallerParts, slot: RequestSlot, ending: CallEnding): void {
   const nowMs = sim.now;
   if (ending === TIMED_OUT) journey.abandon(slot);
   else if (ending === REFUSED) journey.refuse(slot, nowMs, nowMs, REFUSED_BY_SERVICE);
@@ -76,11 +77,11 @@ export class ServiceCalls implements NeededServices {
     this.callHandler = options.sim.register((slot) => this.make(slot), "call a service for a step");
   }
 
-  isNeededBy(step: number): boolean {
+  isNeededBy(step: StepNumber): boolean {
     return (this.options.kinds[step] ?? -1) >= 0;
   }
 
-  call(slot: number, server: AccessServer, doneMs: number): void {
+  call(slot: RequestSlot, server: AccessServer, doneMs: number): void {
     const { sim } = this.options;
     this.servers[slot] = server;
     if (slot >= this.lacking.length) this.lacking = enlarge(this.lacking, 2 * slot);
@@ -88,14 +89,14 @@ export class ServiceCalls implements NeededServices {
     sim.post(Math.max(doneMs, sim.now), this.callHandler, slot);
   }
 
-  private make(slot: number): void {
+  private make(slot: RequestSlot): void {
     const { journey, kinds, services } = this.options;
     if (callService(this.options, services(), kinds[this.requests.step(slot)], slot)) return;
     journey.catchUp();
     journey.abandon(slot);
   }
 
-  answered(slot: number, tag: number, ending: number, degraded: boolean): void {
+  answered(slot: RequestSlot, tag: number, ending: CallEnding, degraded: boolean): void {
     const { requests } = this;
     if (requests.generation(slot) !== tag) return;
     const { journey, sim } = this.options;
@@ -107,7 +108,7 @@ export class ServiceCalls implements NeededServices {
     } else serviceFailed(this.options, slot, ending);
   }
 
-  lacksAny(slot: number): boolean {
+  lacksAny(slot: RequestSlot): boolean {
     return this.isNeededBy(this.requests.step(slot)) && this.lacking[slot] === 1;
   }
 }

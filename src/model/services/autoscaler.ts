@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { ServerIndex } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { Fleet } from "./fleet.ts";
 
@@ -68,7 +69,7 @@ export class Autoscaler {
     lack: () => number;
     hasWorkingPlace: () => boolean;
     /** Infinity for a server that is not lost [ms]. */
-    lostSinceMs: (server: number) => number;
+    lostSinceMs: (server: ServerIndex) => number;
     name: string;
     sink?: TimelineSink | undefined;
   };

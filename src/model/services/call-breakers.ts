@@ -1,3 +1,4 @@
+import type { ServerIndex } from "../base/numbers.ts";
 import type { TimelineEntry, TimelineSink } from "../measure/timeline.ts";
 import { type BreakerParams, CircuitBreaker } from "../overload/breaker.ts";
 import type { Servers } from "./servers.ts";
@@ -48,14 +49,14 @@ export class CallBreakers {
   }
 
   /** The breaker for the calls of a server to a shard. */
-  of(server: number, shard: number): CircuitBreaker {
+  of(server: ServerIndex, shard: number): CircuitBreaker {
     const target = this.targets[this.targets.length === 1 ? 0 : shard];
     const owner = this.options.terms.location === "server" ? server : ALL_SERVERS;
     return target.byServer.get(owner) ?? this.add(target, owner);
   }
 
   /** A server starts with closed breakers. */
-  serverStarts(server: number, atMs: number): void {
+  serverStarts(server: ServerIndex, atMs: number): void {
     const what = "circuit breaker closes";
     for (const target of this.targets)
       if (target.byServer.delete(server) && target.isStopped)
@@ -80,7 +81,7 @@ export class CallBreakers {
 
   private record(target: Target, entry: TimelineEntry): void {
     const { servers, sink } = this.options;
-    const isRunning = (server: number) =>
+    const isRunning = (server: ServerIndex) =>
       server === ALL_SERVERS ||
       (servers.away[server] === 0 && servers.members[servers.group[server]].includes(server));
     const isStopped = [...target.byServer].some(([server, { isClosed }]) => !isClosed && isRunning(server));

@@ -1,3 +1,5 @@
+import type { ServerIndex } from "../base/numbers.ts";
+
 /** The cache never holds this call's answer. */
 export const NO_ENTRY = -1;
 
@@ -37,13 +39,13 @@ export class CallCache {
     return store;
   }
 
-  private storeOf(server: number): Uint8Array {
+  private storeOf(server: ServerIndex): Uint8Array {
     const place = this.isInServers ? server : 0;
     return this.stores[place] ?? this.open(place);
   }
 
   /** A server starts: nothing is in its memory. */
-  serverStarts(server: number): void {
+  serverStarts(server: ServerIndex): void {
     if (this.isInServers) this.storeOf(server).fill(0);
   }
 

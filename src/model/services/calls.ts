@@ -2,6 +2,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
+import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import { setOfOrder } from "../base/order-number.ts";
 import type { NamedDatabase } from "../databases/database.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
@@ -49,17 +50,17 @@ interface CallsOptions {
   databases: readonly (NamedDatabase | undefined)[];
 
   /** Called when a task reaches its service. */
-  arrive: (task: number) => void;
+  arrive: (task: TaskSlot) => void;
   /** Takes an answer over its path, to `deliver`; default: no path delays or loses it. */
-  sendBack: ((task: number, ending: number) => void) | undefined;
+  sendBack: ((task: TaskSlot, ending: CallEnding) => void) | undefined;
   /** Whether a server in one location reaches a cache in another now. */
   reaches: (from: number, to: number) => boolean;
   /** Called when a task's caller gives up and tells the server. */
-  cancel: (task: number) => void;
+  cancel: (task: TaskSlot) => void;
   /** Called when a call made by a task ends. */
-  heard: (caller: number, ending: number, isOptional: boolean, degraded: boolean, about: number) => void;
+  heard: (caller: number, ending: CallEnding, isOptional: boolean, degraded: boolean, about: number) => void;
   /** Called when a call from outside ends. */
-  ended: (slot: number, tag: number, ending: number, degraded: boolean, about: number) => void;
+  ended: (slot: number, tag: number, ending: CallEnding, degraded: boolean, about: number) => void;
   /** See `ServicesOptions`. */
   patienceMs: number | undefined;
   k: number;
@@ -185,7 +186,7 @@ export class Calls {
   }
 
   /** Sets when a caller outside gives up, whatever the link's timeout [ms]. */
-  setEnd(task: number, untilMs: number): void {
+  setEnd(task: TaskSlot, untilMs: number): void {
     const { tasks, sim, ends } = this;
     tasks.dueMs[task] = untilMs;
     if (untilMs === Number.POSITIVE_INFINITY) return;
@@ -211,7 +212,7 @@ export class Calls {
   }
 
   /** @param shard -1: the shard with the user's data */
-  begin(task: number, kind: number, linkNumber: number, shard: number): void {
+  begin(task: TaskSlot, kind: number, linkNumber: number, shard: number): void {
     const { tasks, graph } = this;
     const link = this.links[linkNumber];
     const service = graph.serviceOf[kind];
@@ -237,7 +238,7 @@ export class Calls {
   }
 
   /** Whether the caller's cache has the answer. */
-  private isKept(task: number, cache: CallCache): boolean {
+  private isKept(task: TaskSlot, cache: CallCache): boolean {
     const { tasks } = this;
     const place = tasks.entry[task];
     const isWrite = this.options.databases[this.graph.serviceOf[tasks.kind[task]]]?.writes(task);
@@ -249,7 +250,7 @@ export class Calls {
     return cache.answers(entry, this.callerIndex(tasks.caller[task]));
   }
 
-  private shardOf(service: number, task: number): number {
+  private shardOf(service: number, task: TaskSlot): number {
     const { servers, largest, isInCells } = this.graph.services[service];
     const shards = servers.length;
     if (shards === 1) return 0;
@@ -265,12 +266,12 @@ export class Calls {
    * Random stream of the service that does the task. Each service has its own, so that services do not affect each other's random
    * numbers.
    */
-  private streamOf(task: number): RandomStream {
+  private streamOf(task: TaskSlot): RandomStream {
     return this.options.streams[this.graph.serviceOf[this.tasks.kind[task]]];
   }
 
   /** Makes one try of a call. */
-  attempt(task: number): void {
+  attempt(task: TaskSlot): void {
     const { tasks } = this;
     const link = this.links[tasks.link[task]];
     const nowMs = this.sim.now;
@@ -309,7 +310,7 @@ export class Calls {
   }
 
   /** Makes a try that has no answer yet on another server, too. Both end when the caller would have given up the first. */
-  private hedge(task: number): void {
+  private hedge(task: TaskSlot): void {
     const { tasks } = this;
     const caller = tasks.caller[task];
     if (caller === GONE || tasks.isDead(caller)) return;
@@ -321,7 +322,7 @@ export class Calls {
   }
 
   /** Takes a connection from the pool of the caller's server; false if none is free. */
-  private connects(task: number, pool: ConnectionPool, caller: number): boolean {
+  private connects(task: TaskSlot, pool: ConnectionPool, caller: number): boolean {
     const { tasks } = this;
     const nowMs = this.sim.now;
     const from = this.callerIndex(caller);
@@ -340,7 +341,7 @@ export class Calls {
    * Takes a connection to the server that the balancer chooses. If none is free, it takes one to any other server, healthy
    * servers first.
    */
-  private reachable(task: number, pool: ConnectionPool, from: number): number {
+  private reachable(task: TaskSlot, pool: ConnectionPool, from: number): number {
     const { tasks, graph } = this;
     const { servers, balancing } = this.options;
     const nowMs = this.sim.now;
@@ -360,7 +361,7 @@ export class Calls {
     return NOBODY;
   }
 
-  setDeadline(task: number, link: ServiceLink, caller: number, nowMs: number): void {
+  setDeadline(task: TaskSlot, link: ServiceLink, caller: number, nowMs: number): void {
     const { tasks } = this;
     const { timeoutMs, cancels } = link.plan;
     const dueMs = nowMs + timeoutMs;
@@ -385,16 +386,16 @@ export class Calls {
     return caller < 0 ? 0 : this.options.servers.index[this.tasks.server[caller]];
   }
 
-  private shard(task: number): number {
+  private shard(task: TaskSlot): number {
     const { tasks, graph } = this;
     return tasks.group[task] - this.options.firstGroup[graph.serviceOf[tasks.kind[task]]];
   }
 
-  private breakerOf(task: number, breakers: CallBreakers): CircuitBreaker {
+  private breakerOf(task: TaskSlot, breakers: CallBreakers): CircuitBreaker {
     return breakers.of(this.tasks.server[this.tasks.caller[task]], this.shard(task));
   }
 
-  private send(task: number, link: ServiceLink): void {
+  private send(task: TaskSlot, link: ServiceLink): void {
     if (link.breakers !== undefined && !this.breakerOf(task, link.breakers).admits(this.sim.now)) {
       // Otherwise an open breaker would hide a failing service from the rungs that watch it.
       this.countTry(task, false);
@@ -410,23 +411,23 @@ export class Calls {
   }
 
   /** A call is lost on the way. */
-  private lose(task: number): void {
+  private lose(task: TaskSlot): void {
     if (!this.partners.lose(task)) this.tasks.rest(task);
   }
 
-  private arrive(task: number): void {
+  private arrive(task: TaskSlot): void {
     if (!this.partners.take(task)) this.options.arrive(task);
   }
 
   /** Sends the service's answer, good or bad. */
-  reply(task: number, ending: number): void {
+  reply(task: TaskSlot, ending: CallEnding): void {
     const { sendBack } = this.options;
     if (sendBack === undefined) this.deliver(task, ending, 0);
     else sendBack(task, ending);
   }
 
   /** Ends a try when its answer has come over the link's network, and a path of `pathMs`. */
-  deliver(task: number, ending: number, pathMs: number): void {
+  deliver(task: TaskSlot, ending: CallEnding, pathMs: number): void {
     const { networkMs } = this.links[this.tasks.link[task]];
     if (networkMs === 0 && pathMs === 0) {
       this.over(task, ending);
@@ -437,7 +438,7 @@ export class Calls {
   }
 
   /** Ends a try whose server has finished with it. The next try reuses its record. */
-  over(task: number, ending: number): void {
+  over(task: TaskSlot, ending: CallEnding): void {
     const { tasks } = this;
     const caller = tasks.caller[task];
     if (caller === GONE) {
@@ -462,7 +463,7 @@ export class Calls {
   }
 
   /** Ends one of two tries of a hedged call. The caller waits for the other, or has its answer. */
-  private withdraw(task: number, link: ServiceLink, caller: number, ending: number): void {
+  private withdraw(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): void {
     const { tasks } = this;
     this.leaveConnection(task, link, caller);
     this.close(task, link, caller, ending);
@@ -472,7 +473,7 @@ export class Calls {
   }
 
   /** Ends a try for its caller while the server may still work on it. */
-  leave(task: number, ending: number): void {
+  leave(task: TaskSlot, ending: CallEnding): void {
     const { tasks } = this;
     const caller = tasks.caller[task];
     const link = this.links[tasks.link[task]];
@@ -498,7 +499,7 @@ export class Calls {
   }
 
   /** Counts how a try ended, and gives its connection to the next waiting caller. */
-  close(task: number, link: ServiceLink, caller: number, ending: number): void {
+  close(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): void {
     const { tasks } = this;
     link.endings[ending] = link.endings[ending] + 1;
     if (ending === OK && !link.plan.isFromAfar) this.options.databases[link.plan.to]?.succeeded(task);
@@ -522,14 +523,14 @@ export class Calls {
     if ((tasks.flags[task] & CONNECTED) !== 0) this.disconnect(task, link, caller);
   }
 
-  private countTry(task: number, isOk: boolean): void {
+  private countTry(task: TaskSlot, isOk: boolean): void {
     const { closed, failed } = this.options.servers;
     closed[this.tasks.group[task]]++;
     if (!isOk) failed[this.tasks.group[task]]++;
   }
 
   /** The caller closes the connection of a running call. A limited service keeps it until the call's work is done. */
-  private leaveConnection(task: number, { pool }: ServiceLink, caller: number): void {
+  private leaveConnection(task: TaskSlot, { pool }: ServiceLink, caller: number): void {
     const { tasks } = this;
     const flags = tasks.flags[task];
     if (!(pool instanceof LimitedPool) || (flags & (CONNECTED | SILENT)) !== CONNECTED) return;
@@ -544,12 +545,12 @@ export class Calls {
   }
 
   /** The work of an abandoned call is done, and its service closes the connection. */
-  private closeConnection(task: number): void {
+  private closeConnection(task: TaskSlot): void {
     const { pool } = this.links[this.tasks.link[task]];
     if (pool instanceof LimitedPool) pool.closeAbandoned(task, this.shard(task), this.sim.now);
   }
 
-  private disconnect(task: number, link: ServiceLink, caller: number): void {
+  private disconnect(task: TaskSlot, link: ServiceLink, caller: number): void {
     const { tasks } = this;
     const { pool } = link;
     if (pool === undefined) return;
@@ -561,7 +562,7 @@ export class Calls {
   }
 
   /** Gives free connections of a calling server to its waiting calls. */
-  private serveWaiting(link: ServiceLink, pool: ConnectionPool, server: number, shard: number): void {
+  private serveWaiting(link: ServiceLink, pool: ConnectionPool, server: ServerIndex, shard: number): void {
     const { tasks } = this;
     const nowMs = this.sim.now;
     for (let next = pool.first(server, shard); next !== NOBODY; next = pool.first(server, shard)) {
@@ -574,14 +575,14 @@ export class Calls {
     }
   }
 
-  private triesAgain(task: number, link: ServiceLink, caller: number): boolean {
+  private triesAgain(task: TaskSlot, link: ServiceLink, caller: number): boolean {
     const { tasks } = this;
     if (caller >= 0 && (tasks.isDead(caller) || tasks.isCancelled(caller, this.sim.now))) return false;
     // If operators have switched calls to the service off, there are no retries either.
     return link.madeShare > 0 && link.client.triesAgain(tasks.tries[task]);
   }
 
-  private again(task: number, link: ServiceLink): void {
+  private again(task: TaskSlot, link: ServiceLink): void {
     const { balancing } = this.options;
     const pauseMs = link.plan.pauseMs === 0 ? 0 : link.client.pauseMs(this.tasks.tries[task], balancing);
     if (pauseMs === 0) this.attempt(task);
@@ -589,7 +590,7 @@ export class Calls {
   }
 
   /** Makes the next try after the pause, unless the caller was lost meanwhile. */
-  private tryAgain(task: number): void {
+  private tryAgain(task: TaskSlot): void {
     const { tasks } = this;
     if (tasks.isDead(tasks.caller[task])) {
       tasks.server[task] = NOBODY;
@@ -598,7 +599,7 @@ export class Calls {
   }
 
   /** Ends a call for good. The task is the record of its last try. */
-  private endCall(task: number, link: ServiceLink, ending: number): void {
+  private endCall(task: TaskSlot, link: ServiceLink, ending: CallEnding): void {
     const { tasks } = this;
     const caller = tasks.caller[task];
     const slot = tasks.slot[task];
@@ -614,7 +615,7 @@ export class Calls {
     caller: number,
     slot: number,
     tag: number,
-    ending: number,
+    ending: CallEnding,
     degraded: boolean,
     about: number,
   ): void {

@@ -1,6 +1,7 @@
 import { sum } from "d3-array";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { NamedDatabase } from "../databases/database.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { LinkPlan } from "./graph.ts";
@@ -29,11 +30,11 @@ interface ConnectionLimitOptions {
   /** The only shard that a group of a calling service uses, if both services are in cells. */
   cellOf: (from: number, group: number) => number | undefined;
   /** Fails a call that waits for a connection to an instance which its caller no longer uses. */
-  dismiss: (task: number) => void;
+  dismiss: (task: TaskSlot) => void;
   /** Connections that each simulated server takes. */
   each: number;
   /** Gives free connections of a calling server to its waiting calls. */
-  serve: (pool: LimitedPool, server: number, shard: number) => void;
+  serve: (pool: LimitedPool, server: ServerIndex, shard: number) => void;
   /** One simulated call stands for k. */
   k: number;
   sink: TimelineSink | undefined;
@@ -42,7 +43,7 @@ interface ConnectionLimitOptions {
 /** A calling server with one of its pools. */
 interface Caller {
   readonly pool: LimitedPool;
-  readonly server: number;
+  readonly server: ServerIndex;
 }
 
 /**
@@ -136,7 +137,7 @@ export class ConnectionLimit {
   }
 
   /** Whether a calling server uses a shard now. Of a database it uses only some instances. */
-  isCalled(pool: LimitedPool, server: number, shard: number): boolean {
+  isCalled(pool: LimitedPool, server: ServerIndex, shard: number): boolean {
     if ((pool.cells[server] ?? shard) !== shard) return false;
     return (
       pool.from < 0 || (this.options.database?.isCalled(pool.from, pool.locations[server], shard) ?? true)
@@ -169,7 +170,7 @@ export class ConnectionLimit {
   }
 
   /** A server of a calling service starts, and opens its pools. */
-  start(service: number, server: number, location: number, group: number): void {
+  start(service: number, server: ServerIndex, location: number, group: number): void {
     for (const pool of this.pools.filter(({ from }) => from === service)) {
       pool.locations[server] = location;
       pool.cells[server] = this.options.cellOf(service, group);
@@ -184,7 +185,7 @@ export class ConnectionLimit {
   }
 
   /** A server of a calling service is gone, and its connections are closed. */
-  end(service: number, server: number): void {
+  end(service: number, server: ServerIndex): void {
     const isGone = (caller: Caller) => caller.pool.from === service && caller.server === server;
     const gone = this.callers.filter(isGone);
     this.callers = this.callers.filter((caller) => !isGone(caller));
@@ -251,7 +252,7 @@ export class ConnectionLimit {
     const isTold = (shard: number) => database === undefined || !this.isGone(shard);
     for (const pool of this.pools) {
       const servers = this.callers.filter((caller) => caller.pool === pool).map(({ server }) => server);
-      const isLacking = (server: number) =>
+      const isLacking = (server: ServerIndex) =>
         this.open.some((_, shard) => isTold(shard) && pool.isRefused(server, shard));
       const lacking = servers.filter(isLacking).length;
       const before = this.reported.get(pool) ?? 0;
@@ -315,19 +316,19 @@ export class LimitedPool extends ConnectionPool {
     limit.add(this);
   }
 
-  override take(server: number, shard: number, nowMs: number): boolean {
+  override take(server: ServerIndex, shard: number, nowMs: number): boolean {
     const isTaken = this.hasFree(server, shard) && super.take(server, shard, nowMs);
     if (isTaken) this.inUseTo.change(shard, 1, nowMs);
     return isTaken;
   }
 
-  override takeTo(server: number, shard: number, called: number, nowMs: number): boolean {
+  override takeTo(server: ServerIndex, shard: number, called: number, nowMs: number): boolean {
     const isTaken = this.hasFree(server, shard) && super.takeTo(server, shard, called, nowMs);
     if (isTaken) this.inUseTo.change(shard, 1, nowMs);
     return isTaken;
   }
 
-  override giveBack(server: number, shard: number, called: number, nowMs: number): void {
+  override giveBack(server: ServerIndex, shard: number, called: number, nowMs: number): void {
     super.giveBack(server, shard, called, nowMs);
     this.inUseTo.change(shard, -1, nowMs);
     if (!this.staysOpen)
@@ -343,14 +344,14 @@ export class LimitedPool extends ConnectionPool {
   }
 
   /** Connections of a calling server that stay open while they are idle. */
-  private idleMin(server: number, shard: number): number {
+  private idleMin(server: ServerIndex, shard: number): number {
     return this.limit.isCalled(this, server, shard)
       ? this.min * this.placesIn(shard) + this.reserved[shard]
       : 0;
   }
 
   /** Whether a connection is free. If all are in use, the pool opens another one. */
-  private hasFree(server: number, shard: number): boolean {
+  private hasFree(server: ServerIndex, shard: number): boolean {
     const at = this.placeOf(server, shard);
     const wanted = this.used[at] + 1;
     if (wanted > this.open[at] && (wanted > this.largest(shard) || !this.resize(server, shard, wanted)))
@@ -359,7 +360,7 @@ export class LimitedPool extends ConnectionPool {
     return true;
   }
 
-  protected override placeOf(server: number, shard: number): number {
+  protected override placeOf(server: ServerIndex, shard: number): number {
     const at = super.placeOf(server, shard);
     if (at >= this.open.length) {
       this.open = enlarge(this.open, 2 * at);
@@ -379,7 +380,7 @@ export class LimitedPool extends ConnectionPool {
   }
 
   /** Opens or closes connections, as many as the limit allows. Returns whether the wanted number is open. */
-  resize(server: number, shard: number, wanted: number): boolean {
+  resize(server: ServerIndex, shard: number, wanted: number): boolean {
     const at = this.placeOf(server, shard);
     const open = this.open[at];
     const granted = this.limit.change(shard, wanted - open, this.size);
@@ -390,11 +391,11 @@ export class LimitedPool extends ConnectionPool {
   }
 
   /** Opens the connections that a calling server keeps and those that its calls wait for. Returns whether all could be opened. */
-  fill(server: number, shard: number): boolean {
+  fill(server: ServerIndex, shard: number): boolean {
     return this.resize(server, shard, this.wanted(server, shard));
   }
 
-  wanted(server: number, shard: number): number {
+  wanted(server: ServerIndex, shard: number): number {
     const at = this.placeOf(server, shard);
     const kept = this.idleMin(server, shard);
     const wanted = Math.max(kept, this.open[at], this.used[at] + this.lengthOfQueue(server, shard));
@@ -402,7 +403,7 @@ export class LimitedPool extends ConnectionPool {
   }
 
   /** Closes connections that were not in use since the last time. Returns whether the pool can shrink further. */
-  shrink(server: number, shard: number): boolean {
+  shrink(server: ServerIndex, shard: number): boolean {
     const at = this.placeOf(server, shard);
     const kept = Math.min(this.open[at], Math.max(this.idleMin(server, shard), this.most[at]));
     this.most[at] = this.used[at];
@@ -411,18 +412,18 @@ export class LimitedPool extends ConnectionPool {
   }
 
   /** Closes idle connections, up to a number. */
-  close(server: number, shard: number, count: number): void {
+  close(server: ServerIndex, shard: number, count: number): void {
     const at = this.placeOf(server, shard);
     this.resize(server, shard, Math.max(this.used[at], this.open[at] - count));
   }
 
   /** A caller closes a connection whose call is still running. The service has the connection open until the call's work is done. */
-  abandon(server: number, shard: number): void {
+  abandon(server: ServerIndex, shard: number): void {
     const at = this.placeOf(server, shard);
     this.open[at] = this.open[at] - 1;
   }
 
-  closeAbandoned(task: number, shard: number, nowMs: number): void {
+  closeAbandoned(task: TaskSlot, shard: number, nowMs: number): void {
     const server = this.blocked.get(task);
     if (server === undefined) this.limit.change(shard, -1, this.size);
     else {
@@ -432,7 +433,7 @@ export class LimitedPool extends ConnectionPool {
     }
   }
 
-  override countAttempt(server: number, shard: number, isConnected: boolean): void {
+  override countAttempt(server: ServerIndex, shard: number, isConnected: boolean): void {
     const { limit } = this;
     // The caller's own region has counted an attempt from afar.
     if (!this.isFromAfar) limit.attempts[shard]++;
@@ -441,7 +442,7 @@ export class LimitedPool extends ConnectionPool {
     if (this.used[at] >= this.open[at] && this.used[at] < this.largest(shard)) limit.refusals[shard]++;
   }
 
-  override isRefused(server: number, shard: number): boolean {
+  override isRefused(server: ServerIndex, shard: number): boolean {
     return this.refused.has(server * this.shards + shard);
   }
 }

@@ -2,6 +2,7 @@ import { power } from "../../kernel/power.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { Table } from "../../kernel/table.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { Servers } from "./servers.ts";
 import { DEAD, FROZEN, type Tasks } from "./tasks.ts";
 
@@ -10,7 +11,7 @@ export interface CoresOptions {
   tasks: Tasks;
   servers: Servers;
   /** Called when a task has had the core time that it needed. */
-  done: (task: number) => void;
+  done: (task: TaskSlot) => void;
 }
 
 /** Less remaining work than this counts as done [ms]. */
@@ -40,7 +41,7 @@ export class Cores extends CoreTable {
   protected readonly sim: Simulation;
   protected readonly tasks: Tasks;
   protected readonly servers: Servers;
-  private readonly done: (task: number) => void;
+  private readonly done: (task: TaskSlot) => void;
   /** By server: tasks that wait for a core where threads do not take turns. */
   private readonly queue = new WaitingLines();
   /** By server: tasks that should have ended while it stood still. */
@@ -59,12 +60,12 @@ export class Cores extends CoreTable {
   }
 
   /** Number of tasks on a server that have no core to themselves. */
-  waitingOn(server: number): number {
+  waitingOn(server: ServerIndex): number {
     return server < this.room ? Math.max(0, this.present[server] - this.servers.cores[server]) : 0;
   }
 
   /** Gives a task `needMs` of a core on its server. */
-  use(task: number, server: number): void {
+  use(task: TaskSlot, server: ServerIndex): void {
     const { tasks, servers, sim } = this;
     if (server >= this.room) this.makeRoom(server);
     const present = this.present[server];
@@ -87,7 +88,7 @@ export class Cores extends CoreTable {
   }
 
   /** Ends a task's use of a core, unless sharing or a freeze has delayed it. */
-  protected end(task: number): void {
+  protected end(task: TaskSlot): void {
     const { tasks, servers, sim } = this;
     const flags = tasks.flags[task];
     if ((flags & (DEAD | FROZEN)) === 0) {
@@ -113,7 +114,7 @@ export class Cores extends CoreTable {
   }
 
   /** Stops a server's clock. */
-  freeze(server: number): void {
+  freeze(server: ServerIndex): void {
     if (server >= this.room) this.makeRoom(server);
     if (this.servers.takeTurns[server] === 1) this.read(server);
     else this.readMs[server] = this.sim.now;
@@ -122,7 +123,7 @@ export class Cores extends CoreTable {
   }
 
   /** Restarts a frozen server's clock. */
-  thaw(server: number): void {
+  thaw(server: ServerIndex): void {
     const { sim } = this;
     this.lagMs[server] = this.lagMs[server] + sim.now - this.readMs[server];
     this.readMs[server] = sim.now;
@@ -130,7 +131,7 @@ export class Cores extends CoreTable {
   }
 
   /** Continues the work of a server that stood still. */
-  protected goOn(server: number): void {
+  protected goOn(server: ServerIndex): void {
     for (let left = this.halted.length(server); left > 0; left--) this.end(this.halted.take(server));
     if (this.servers.takeTurns[server] === 1 && this.top[server] !== NOBODY) this.plan(server);
   }
@@ -139,7 +140,7 @@ export class Cores extends CoreTable {
    * A fault of a server begins or ends: tasks that share its cores or wait for one need `factorOf` times as long from now on. A task with a
    * core to itself ends as planned.
    */
-  changePace(server: number, factorOf: (task: number) => number): void {
+  changePace(server: ServerIndex, factorOf: (task: TaskSlot) => number): void {
     if (server >= this.room) return;
     const { tasks, queue, sim } = this;
     for (let left = queue.length(server); left > 0; left--) {
@@ -161,14 +162,14 @@ export class Cores extends CoreTable {
   }
 
   /** The tasks in a server's heap. */
-  private sharing(server: number): number[] {
+  private sharing(server: ServerIndex): number[] {
     const { next, other } = this.tasks;
     const all = [this.top[server]].filter((task) => task !== NOBODY);
     for (const task of all) all.push(...[next[task], other[task]].filter((below) => below !== NOBODY));
     return all;
   }
 
-  private leave(server: number): void {
+  private leave(server: ServerIndex): void {
     const { servers } = this;
     const left = this.present[server] - 1;
     this.present[server] = left;
@@ -176,14 +177,14 @@ export class Cores extends CoreTable {
     else if (left === servers.cores[server]) this.usePartOfCore(server, -1);
   }
 
-  private usePartOfCore(server: number, by: 1 | -1): void {
+  private usePartOfCore(server: ServerIndex, by: 1 | -1): void {
     const { servers } = this;
     const part = servers.partOfCore[server];
     if (part !== 0) servers.working.change(servers.group[server], by * part, this.sim.now);
   }
 
   /** Gives a free core to the task that has waited longest. */
-  private callNext(server: number): void {
+  private callNext(server: ServerIndex): void {
     const { tasks, sim } = this;
     const task = this.queue.take(server);
     const atMs = sim.now + tasks.needMs[task];
@@ -192,7 +193,7 @@ export class Cores extends CoreTable {
   }
 
   /** How many times as long as alone a task takes. If the result is below 1, each task has a core of its own. */
-  private slowdown(server: number): number {
+  private slowdown(server: ServerIndex): number {
     const tasksPerCore =
       this.present[server] / (this.servers.cores[server] + this.servers.partOfCore[server]);
     const growth = this.servers.crowding[server];
@@ -200,7 +201,7 @@ export class Cores extends CoreTable {
   }
 
   /** Updates a server's clock. Call this before the number of tasks changes while they share cores. */
-  private read(server: number): void {
+  private read(server: ServerIndex): void {
     const nowMs = this.sim.now;
     const slowdown = this.slowdown(server);
     if (slowdown > 1)
@@ -209,13 +210,13 @@ export class Cores extends CoreTable {
   }
 
   /** Lets a task take turns with the others. */
-  private share(task: number, server: number): void {
+  private share(task: TaskSlot, server: ServerIndex): void {
     this.insert(task, server);
     if (this.top[server] === task) this.plan(server);
   }
 
   /** Adds a task to the heap. */
-  private insert(task: number, server: number): void {
+  private insert(task: TaskSlot, server: ServerIndex): void {
     const { tasks } = this;
     tasks.next[task] = NOBODY;
     tasks.other[task] = NOBODY;
@@ -223,7 +224,7 @@ export class Cores extends CoreTable {
   }
 
   /** Schedules the end of the heap's first task, if no other task comes. Needs an up-to-date clock. */
-  private plan(server: number): void {
+  private plan(server: ServerIndex): void {
     const { sim } = this;
     const leftMs = this.tasks.needMs[this.top[server]] + this.lagMs[server] - sim.now;
     const atMs = sim.now + Math.max(0, leftMs) * Math.max(1, this.slowdown(server));
@@ -231,7 +232,7 @@ export class Cores extends CoreTable {
     sim.post(atMs, this.dueHandler, server);
   }
 
-  protected endFirst(server: number): void {
+  protected endFirst(server: ServerIndex): void {
     const { tasks, sim } = this;
     const task = this.top[server];
     // The event is outdated: another task ended first, or the server is frozen.
@@ -275,7 +276,7 @@ export class Cores extends CoreTable {
   }
 
   /** Removes a lost server's tasks. Returns those without a scheduled event. */
-  lose(server: number): Set<number> {
+  lose(server: ServerIndex): Set<number> {
     const { servers, sim } = this;
     const idle = new Set<number>();
     if (server >= this.room) return idle;
@@ -289,7 +290,7 @@ export class Cores extends CoreTable {
     return idle;
   }
 
-  protected makeRoom(server: number): void {
+  protected makeRoom(server: ServerIndex): void {
     this.moveInto(new CoreTable(2 * server));
   }
 }

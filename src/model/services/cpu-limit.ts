@@ -1,6 +1,7 @@
 import { Table } from "../../kernel/table.ts";
 import { WaitingLines } from "../../kernel/waiting-lines.ts";
 import { PERIOD_MS } from "../../scenario/services/cpu-limit.ts";
+import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import { Cores, type CoresOptions, NOTHING_MS } from "./cores.ts";
 
 /** Reasons for which a server stands still: it has used up its limit, or a fault has frozen it. */
@@ -19,7 +20,7 @@ class PeriodTable extends Table {
   /** Whether an event will check its use. */
   isChecked = new Uint8Array(this.room);
 
-  makeRoom(server: number): void {
+  makeRoom(server: ServerIndex): void {
     this.moveInto(new PeriodTable(2 * server));
   }
 }
@@ -45,7 +46,7 @@ export class LimitedCores extends Cores {
     this.resumeHandler = sim.register((server) => this.resume(server), "CPU limit begins anew");
   }
 
-  override use(task: number, server: number): void {
+  override use(task: TaskSlot, server: ServerIndex): void {
     if (server >= this.room) this.makeRoom(server);
     const { periods } = this;
     if (periods.still[server] !== 0) {
@@ -57,7 +58,7 @@ export class LimitedCores extends Cores {
     if (periods.isChecked[server] === 0) this.planCheck(server);
   }
 
-  protected override end(task: number): void {
+  protected override end(task: TaskSlot): void {
     const server = this.tasks.server[task];
     if (this.tasks.isDead(task)) super.end(task);
     else if (this.periods.still[server] !== 0) this.halted.join(server, task);
@@ -67,18 +68,18 @@ export class LimitedCores extends Cores {
     }
   }
 
-  protected override endFirst(server: number): void {
+  protected override endFirst(server: ServerIndex): void {
     this.addUp(server);
     super.endFirst(server);
   }
 
   /** Cores at work if nothing keeps the server from working. */
-  private busy(server: number): number {
+  private busy(server: ServerIndex): number {
     return Math.min(this.present[server], this.servers.cores[server]);
   }
 
   /** Adds up the core time used in this period. Call this before the number of working cores changes. */
-  private addUp(server: number): void {
+  private addUp(server: ServerIndex): void {
     const { periods, servers, sim } = this;
     const nowMs = sim.now;
     const busy = periods.still[server] === 0 ? this.busy(server) : 0;
@@ -99,7 +100,7 @@ export class LimitedCores extends Cores {
   }
 
   /** Schedules a check for the earliest time at which the server can have used up its limit. Needs its use added up. */
-  private planCheck(server: number): void {
+  private planCheck(server: ServerIndex): void {
     const { periods, servers, sim } = this;
     const cores = servers.cores[server];
     const limit = servers.cpuLimit[server];
@@ -112,7 +113,7 @@ export class LimitedCores extends Cores {
     sim.post(checkMs, this.checkHandler, server);
   }
 
-  private check(server: number): void {
+  private check(server: ServerIndex): void {
     const { periods, servers, sim } = this;
     periods.isChecked[server] = 0;
     if (periods.still[server] !== 0 || this.present[server] === 0) return;
@@ -128,43 +129,43 @@ export class LimitedCores extends Cores {
     sim.post(periods.beganMs[server] + PERIOD_MS, this.resumeHandler, server);
   }
 
-  private resume(server: number): void {
+  private resume(server: ServerIndex): void {
     // The server may have been lost meanwhile.
     if ((this.periods.still[server] & THROTTLED) === 0) return;
     this.servers.working.change(this.servers.group[server], this.busy(server), this.sim.now);
     this.release(server, THROTTLED);
   }
 
-  override freeze(server: number): void {
+  override freeze(server: ServerIndex): void {
     if (server >= this.room) this.makeRoom(server);
     this.halt(server, FAULTY);
   }
 
-  override thaw(server: number): void {
+  override thaw(server: ServerIndex): void {
     this.release(server, FAULTY);
   }
 
-  private halt(server: number, reason: number): void {
+  private halt(server: ServerIndex, reason: number): void {
     const { still } = this.periods;
     this.addUp(server);
     if (still[server] === 0) super.freeze(server);
     still[server] = still[server] | reason;
   }
 
-  private release(server: number, reason: number): void {
+  private release(server: ServerIndex, reason: number): void {
     const { still } = this.periods;
     this.addUp(server);
     still[server] = still[server] & ~reason;
     if (still[server] === 0) super.thaw(server);
   }
 
-  protected override goOn(server: number): void {
+  protected override goOn(server: ServerIndex): void {
     for (let left = this.late.length(server); left > 0; left--) super.use(this.late.take(server), server);
     super.goOn(server);
     if (this.present[server] > 0 && this.periods.isChecked[server] === 0) this.planCheck(server);
   }
 
-  override lose(server: number): Set<number> {
+  override lose(server: ServerIndex): Set<number> {
     const { periods, servers, late, sim } = this;
     if (server >= this.room) return super.lose(server);
     if ((periods.still[server] & THROTTLED) !== 0)
@@ -178,7 +179,7 @@ export class LimitedCores extends Cores {
     return idle;
   }
 
-  protected override makeRoom(server: number): void {
+  protected override makeRoom(server: ServerIndex): void {
     super.makeRoom(server);
     this.periods.makeRoom(server);
   }

@@ -1,6 +1,7 @@
 import { pairs, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
+import type { CallEnding, RegionIndex, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { StreamLines } from "../lines/stream.ts";
 import { turnsOf } from "../network/step-function.ts";
 import type { Calls } from "./calls.ts";
@@ -15,9 +16,9 @@ const NEVER = Number.POSITIVE_INFINITY;
 
 /** The lines to other regions, as calls use them. */
 export interface WayAbroad {
-  hasPathTo(region: number): boolean;
+  hasPathTo(region: RegionIndex): boolean;
   /** Sends a task's call to the services of a region. Its answer comes as `Crossings.answered`, or never. */
-  send(task: number, region: number): void;
+  send(task: TaskSlot, region: RegionIndex): void;
   /** Whether TCP sends lost calls and answers again. */
   readonly resends: boolean;
   /** The lines, as the logs of databases use them. */
@@ -96,7 +97,7 @@ export class Crossings {
   }
 
   /** Sends a task to a server of this region, or to the nearest region that has servers. */
-  send(task: number): void {
+  send(task: TaskSlot): void {
     const { sim, graph, tasks, servers, calls, work, placement } = this.options;
     const service = graph.serviceOf[tasks.kind[task]];
     const shard = tasks.group[task] - this.options.firstGroup[service];
@@ -118,7 +119,7 @@ export class Crossings {
   }
 
   /** Sends the answer of a server in this region. */
-  sendBack(task: number, ending: number): void {
+  sendBack(task: TaskSlot, ending: CallEnding): void {
     const { sim, tasks, calls, placement } = this.options;
     if (tasks.server[task] === NOBODY || tasks.caller[task] === CHECK) calls.deliver(task, ending, 0);
     else if (placement.paths.carriesAnswer(tasks.origin[task], tasks.target[task], sim.now))
@@ -127,7 +128,7 @@ export class Crossings {
   }
 
   /** Passes the answer of another region to its caller. */
-  answered(task: number, ending: number, flags: number, about: number): void {
+  answered(task: TaskSlot, ending: CallEnding, flags: number, about: number): void {
     const { sim, tasks, calls, placement } = this.options;
     if (!placement.paths.isPresent(tasks.origin[task], sim.now)) return;
     tasks.flags[task] = (tasks.flags[task] & ~(SILENT | ADRIFT)) | flags;
@@ -137,19 +138,19 @@ export class Crossings {
   }
 
   /** Whether a health check gets from the region's balancer to a server, and back. */
-  reaches(server: number): boolean {
+  reaches(server: ServerIndex): boolean {
     const { sim, servers, placement } = this.options;
     return this.connects(placement.region, servers.location[server], sim.now);
   }
 
-  private sendAbroad(task: number, host: number, abroad: WayAbroad): void {
+  private sendAbroad(task: TaskSlot, host: number, abroad: WayAbroad): void {
     const { sim, tasks, placement } = this.options;
     tasks.target[task] = host;
     if (placement.paths.isPresent(tasks.origin[task], sim.now)) abroad.send(task, host);
     this.setAdrift(task);
   }
 
-  private delayMs(task: number): number {
+  private delayMs(task: TaskSlot): number {
     const { graph, tasks, placement } = this.options;
     const { routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
     return routing === undefined || tasks.origin[task] === tasks.target[task]
@@ -157,7 +158,7 @@ export class Crossings {
       : placement.paths.campusDelayMs;
   }
 
-  private setAdrift(task: number): void {
+  private setAdrift(task: TaskSlot): void {
     const { tasks } = this.options;
     tasks.flags[task] |= ADRIFT;
     tasks.rest(task);
@@ -172,7 +173,7 @@ export class Crossings {
   }
 
   /** Whether TCP takes a call to another region, and its answer, through a cut: both ends have been there since the call began. */
-  private isResent(task: number): boolean {
+  private isResent(task: TaskSlot): boolean {
     const { sim, tasks, placement } = this.options;
     const { paths, region } = placement;
     return (
@@ -186,7 +187,7 @@ export class Crossings {
   /** Ends the calls without a timeout whose path works again. */
   private reset(beforeMs: number): void {
     const { sim, tasks, calls } = this.options;
-    const isReset = (task: number) =>
+    const isReset = (task: TaskSlot) =>
       (tasks.flags[task] & ADRIFT) !== 0 &&
       tasks.dueMs[task] === NEVER &&
       tasks.calledMs[task] < sim.now &&

@@ -1,5 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { ServerIndex } from "../base/numbers.ts";
 import type { FaultEffect } from "./fault-effect.ts";
 import { RollingUpdate, type UpdateTerms } from "./rolling-update.ts";
 import type { Servers } from "./servers.ts";
@@ -25,15 +26,18 @@ interface FleetOptions {
   /** Builds another server, which gets no requests yet. */
   build: () => number;
   /** Whether a removed server can be added again, which it cannot while its campus is gone or full. */
-  isReusable: (server: number) => boolean;
+  isReusable: (server: ServerIndex) => boolean;
   /** Whether a server's campus keeps its minimum without it. */
-  isDispensable: (server: number) => boolean;
+  isDispensable: (server: ServerIndex) => boolean;
   /** Called when a server has started. */
-  started: (server: number) => void;
+  started: (server: ServerIndex) => void;
   /** Tells the balancer that the group's servers have changed. */
   deal: (group: number) => void;
   /** Connections that servers open when they start, and close when they end. */
-  connections: { start: (server: number) => void; stop: (server: number, drainMs?: number) => void };
+  connections: {
+    start: (server: ServerIndex) => void;
+    stop: (server: ServerIndex, drainMs?: number) => void;
+  };
 }
 
 /**
@@ -106,7 +110,7 @@ export class Fleet {
   }
 
   /** Removes the started servers that pass a test, for good. Returns their number. */
-  discard(isLost: (server: number) => boolean): number {
+  discard(isLost: (server: ServerIndex) => boolean): number {
     const lost = this.members.filter(isLost);
     for (const server of lost) {
       this.leave(server);
@@ -121,7 +125,7 @@ export class Fleet {
    *
    * @param drainMs how long it keeps its connections after its last request [ms]
    */
-  stop(server: number, drainMs = 0): void {
+  stop(server: ServerIndex, drainMs = 0): void {
     if (this.leave(server, drainMs)) this.stopped.add(server);
   }
 
@@ -148,12 +152,12 @@ export class Fleet {
     this.rollingUpdate.goOn();
   }
 
-  start(server: number): void {
+  start(server: ServerIndex): void {
     if (this.stopped.delete(server)) this.enter(server);
   }
 
   /** Takes a server out of service. It finishes its requests. */
-  private leave(server: number, drainMs = 0): boolean {
+  private leave(server: ServerIndex, drainMs = 0): boolean {
     const { sim, servers, deal, group, connections } = this.options;
     if (!servers.leave(server, sim.now)) return false;
     connections.stop(server, drainMs);
@@ -162,7 +166,7 @@ export class Fleet {
   }
 
   /** Starts a server, which then enters service. */
-  private enter(server: number): void {
+  private enter(server: ServerIndex): void {
     const { sim, servers, group, deal, connections } = this.options;
     connections.start(server);
     const startMs = this.drawStartMs();
@@ -180,7 +184,7 @@ export class Fleet {
   }
 
   /** Removes one reason for a server's outage. It starts, and answers again if no other reason is left. */
-  restore(server: number): void {
+  restore(server: ServerIndex): void {
     if (this.discarded.has(server)) return;
     const { sim, servers, connections } = this.options;
     if (servers.away[server] === 1) connections.start(server);
@@ -196,7 +200,7 @@ export class Fleet {
     return spreadMs === 0 ? takesMs : takesMs + spreadMs * stream.uniform();
   }
 
-  private warm(server: number): void {
+  private warm(server: ServerIndex): void {
     const { sim, servers, terms, started } = this.options;
     started(server);
     if (terms.slower === 1 || terms.coldMs === 0) return;

@@ -1,3 +1,4 @@
+import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { Cores } from "./cores.ts";
 import { FROZEN, HOLDS, type Tasks } from "./tasks.ts";
 
@@ -5,8 +6,8 @@ interface FrozenServersOptions {
   tasks: Tasks;
   cores: Cores;
   /** Called after the freeze for each task that arrived meanwhile. */
-  admit: (task: number) => void;
-  goOn: (task: number) => void;
+  admit: (task: TaskSlot) => void;
+  goOn: (task: TaskSlot) => void;
 }
 
 /**
@@ -22,7 +23,7 @@ export class FrozenServers {
     this.options = options;
   }
 
-  freeze(server: number): void {
+  freeze(server: ServerIndex): void {
     const { tasks, cores } = this.options;
     this.kept.set(server, []);
     for (const task of tasks.heldBy(server)) tasks.flags[task] = tasks.flags[task] | FROZEN;
@@ -30,18 +31,18 @@ export class FrozenServers {
   }
 
   /** Keeps a task until its server continues; false if the server is not frozen. */
-  keeps(task: number): boolean {
+  keeps(task: TaskSlot): boolean {
     const kept = this.kept.get(this.options.tasks.server[task]);
     kept?.push(task);
     return kept !== undefined;
   }
 
   /** Number of tasks that wait for a server to continue. */
-  waitingFor(server: number): number {
+  waitingFor(server: ServerIndex): number {
     return this.kept.get(server)?.length ?? 0;
   }
 
-  thaw(server: number): void {
+  thaw(server: ServerIndex): void {
     const { tasks, cores, admit, goOn } = this.options;
     const kept = this.kept.get(server) ?? [];
     this.kept.delete(server);
@@ -53,7 +54,7 @@ export class FrozenServers {
   }
 
   /** Returns the tasks that a server kept when it is lost. They have no event to come. */
-  lose(server: number): readonly number[] {
+  lose(server: ServerIndex): readonly number[] {
     const kept = this.kept.get(server) ?? [];
     if (kept.length > 0) this.kept.set(server, []);
     return kept;

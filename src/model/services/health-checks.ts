@@ -1,5 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
+import type { CallEnding, ServerIndex } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { HealthTerms } from "./graph.ts";
 import { OK, TIMED_OUT } from "./link.ts";
@@ -17,11 +18,11 @@ interface HealthChecksOptions {
   /** Share of the interval by which all checks come earlier, 0..1. */
   phase: number;
   /** Sends a health check to a server. It calls `answered` or `unanswered`, now or later. */
-  ask: (server: number) => void;
+  ask: (server: ServerIndex) => void;
   /** Whether a server's machine is without power, or cannot be reached. */
-  isNodeLost: (server: number) => boolean;
+  isNodeLost: (server: ServerIndex) => boolean;
   /** Kills a server, and starts it again. */
-  restart: (server: number) => void;
+  restart: (server: ServerIndex) => void;
   /** Called when the last server of a group is taken out, and when the first is back. */
   allOut: (group: number, isOut: boolean) => void;
   sink?: TimelineSink | undefined;
@@ -88,7 +89,7 @@ export class HealthChecks {
     }
   }
 
-  private begin(server: number, inMs: number): void {
+  private begin(server: ServerIndex, inMs: number): void {
     const { sim, terms } = this.options;
     this.checked.add(server);
     if (terms.everyMs === Number.POSITIVE_INFINITY) return;
@@ -101,7 +102,7 @@ export class HealthChecks {
   }
 
   /** Records the outcome of a call to a server, or to `NOBODY`. */
-  called(server: number, ending: number): void {
+  called(server: ServerIndex, ending: CallEnding): void {
     if (server === NOBODY || this.resting.has(server)) return;
     const { sim, terms, servers } = this.options;
     if (ending === TIMED_OUT && !terms.hearsTimeouts) return;
@@ -120,7 +121,7 @@ export class HealthChecks {
   }
 
   /** Lets a health check wait for its timeout. */
-  unanswered(server: number): void {
+  unanswered(server: ServerIndex): void {
     if (this.timeoutsMs.has(server)) return;
     const { sim, terms } = this.options;
     this.timeoutsMs.set(server, sim.now + terms.timeoutMs);
@@ -128,12 +129,12 @@ export class HealthChecks {
   }
 
   /** A frozen server that continues answers the check that waits for it, and a server that is lost closes its connection. */
-  serverChanged(server: number): void {
+  serverChanged(server: ServerIndex): void {
     if (this.timeoutsMs.has(server) && this.options.terms.kind === undefined) this.options.ask(server);
   }
 
   /** Records the outcome of a health check. */
-  answered(server: number, ending: number): void {
+  answered(server: ServerIndex, ending: CallEnding): void {
     const { sim, terms, servers, restart } = this.options;
     this.timeoutsMs.delete(server);
     if (!this.asked.delete(server)) return;
@@ -156,7 +157,7 @@ export class HealthChecks {
     this.report();
   }
 
-  private check(server: number): void {
+  private check(server: ServerIndex): void {
     const { sim, servers, terms } = this.options;
     if (servers.isMember[server] === 0) {
       this.forget(server);
@@ -166,7 +167,7 @@ export class HealthChecks {
     this.ask(server);
   }
 
-  private ask(server: number): void {
+  private ask(server: ServerIndex): void {
     if (this.asked.has(server)) this.due.add(server);
     else if (this.checked.has(server)) {
       this.asked.add(server);
@@ -175,7 +176,7 @@ export class HealthChecks {
   }
 
   /** A removed server starts without a history if it is added again. */
-  private forget(server: number): void {
+  private forget(server: ServerIndex): void {
     for (const records of [this.checked, this.streak, this.asked, this.due, this.timeoutsMs])
       records.delete(server);
     if (this.out.delete(server)) this.report();

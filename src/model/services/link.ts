@@ -2,6 +2,7 @@ import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { WaitingLines } from "../../kernel/waiting-lines.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
+import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import { Impairments } from "../network/impairments.ts";
 import { Client, RetryBudget } from "../traffic/client.ts";
@@ -13,18 +14,18 @@ import type { Servers } from "./servers.ts";
 import type { Tasks } from "./tasks.ts";
 
 /** How a try ends. */
-export const OK = 0;
+export const OK: CallEnding = 0;
 /** The server's queue was full, or its overload control rejected the task. */
-export const REFUSED = 1;
-export const TIMED_OUT = 2;
+export const REFUSED: CallEnding = 1;
+export const TIMED_OUT: CallEnding = 2;
 /** The caller's pool had no free connection. */
-export const NO_CONNECTION = 3;
+export const NO_CONNECTION: CallEnding = 3;
 /** The caller's circuit breaker was open, or the caller made no call. */
-export const STOPPED = 4;
+export const STOPPED: CallEnding = 4;
 /** No server was available, or the server was lost. */
-export const LOST = 5;
+export const LOST: CallEnding = 5;
 /** The server returned an error: one of its own calls had failed, or it is faulty. */
-export const FAILED = 6;
+export const FAILED: CallEnding = 6;
 export const TRY_ENDINGS = [
   "answered",
   "refused",
@@ -55,9 +56,9 @@ interface LinkOptions {
   tasks: Tasks;
   servers: Servers;
   /** Called when a task's caller gives up. */
-  due: (task: number) => void;
+  due: (task: TaskSlot) => void;
   /** Called when a try has had no answer for `hedgeMs`. */
-  hedge: (task: number) => void;
+  hedge: (task: TaskSlot) => void;
   /** One simulated call stands for k. */
   k: number;
   sink?: TimelineSink | undefined;
@@ -90,7 +91,7 @@ export class ServiceLink {
   readonly asking = new Gauges(1);
   private readonly sim: Simulation;
   private readonly tasks: Tasks;
-  private readonly due: (task: number) => void;
+  private readonly due: (task: TaskSlot) => void;
   private deadlines: CallDeadlines | undefined;
   private readonly hedges: CallDeadlines | undefined;
 
@@ -142,7 +143,7 @@ export class ServiceLink {
   }
 
   /** @param due called for each task that has no answer after `ms` */
-  private deadlinesAfter(ms: number, due: (task: number) => void): CallDeadlines | undefined {
+  private deadlinesAfter(ms: number, due: (task: TaskSlot) => void): CallDeadlines | undefined {
     const { sim, tasks } = this;
     if (ms === Number.POSITIVE_INFINITY) return undefined;
     return new CallDeadlines(sim, ms, (task, version) => tasks.version[task] === version, due);
@@ -175,12 +176,12 @@ export class ServiceLink {
   }
 
   /** Schedules the second try of a hedged call. */
-  setHedge(task: number): void {
+  setHedge(task: TaskSlot): void {
     this.hedges?.set(task, this.tasks.version[task]);
   }
 
   /** Schedules the timeout of a task's try. */
-  setDeadline(task: number): void {
+  setDeadline(task: TaskSlot): void {
     this.deadlines?.set(task, this.tasks.version[task]);
   }
 }
@@ -222,7 +223,7 @@ export class ConnectionPool {
   }
 
   /** Takes a connection to a shard; false if none is free. */
-  take(server: number, shard: number, nowMs: number): boolean {
+  take(server: ServerIndex, shard: number, nowMs: number): boolean {
     const at = this.placeOf(server, shard);
     const used = this.used[at];
     if (used >= this.max) return false;
@@ -232,7 +233,7 @@ export class ConnectionPool {
   }
 
   /** Takes a connection to a server of a shard; false if none is free. */
-  takeTo(server: number, shard: number, called: number, nowMs: number): boolean {
+  takeTo(server: ServerIndex, shard: number, called: number, nowMs: number): boolean {
     const to = server * SERVERS_MAX + called;
     const usedTo = this.usedTo.get(to) ?? 0;
     if (usedTo >= this.max) return false;
@@ -244,7 +245,7 @@ export class ConnectionPool {
   }
 
   /** Index of a calling server and a shard in `used`. */
-  protected placeOf(server: number, shard: number): number {
+  protected placeOf(server: ServerIndex, shard: number): number {
     const at = server * this.shards + shard;
     if (at >= this.used.length) this.used = enlarge(this.used, 2 * at);
     return at;
@@ -258,7 +259,7 @@ export class ConnectionPool {
     return false;
   }
 
-  giveBack(server: number, shard: number, called: number, nowMs: number): void {
+  giveBack(server: ServerIndex, shard: number, called: number, nowMs: number): void {
     this.inUse.change(0, -1, nowMs);
     const at = server * this.shards + shard;
     this.used[at] = this.used[at] - 1;
@@ -268,23 +269,23 @@ export class ConnectionPool {
   }
 
   /** Adds a task to the queue for connections. */
-  join(server: number, shard: number, task: number, nowMs: number): void {
+  join(server: ServerIndex, shard: number, task: TaskSlot, nowMs: number): void {
     this.waiting.change(0, 1, nowMs);
     this.queue.join(server * this.shards + shard, task);
   }
 
   /** Number of tasks that wait for a connection. */
-  protected lengthOfQueue(server: number, shard: number): number {
+  protected lengthOfQueue(server: ServerIndex, shard: number): number {
     return this.queue.length(server * this.shards + shard);
   }
 
   /** The task that has waited longest for a connection, or -1. */
-  first(server: number, shard: number): number {
+  first(server: ServerIndex, shard: number): number {
     return this.queue.first(server * this.shards + shard);
   }
 
   /** Removes the task that has waited longest from the queue. */
-  leave(server: number, shard: number, nowMs: number): void {
+  leave(server: ServerIndex, shard: number, nowMs: number): void {
     this.waiting.change(0, -1, nowMs);
     this.queue.take(server * this.shards + shard);
   }

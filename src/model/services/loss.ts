@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { ServerIndex } from "../base/numbers.ts";
 import type { Calls } from "./calls.ts";
 import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
@@ -18,7 +19,7 @@ interface ServiceParts {
 /** A server is lost with all its tasks. Callers notice the closed connections at once. */
 export function loseServer(
   { sim, tasks, servers, cores, frozen, calls }: ServiceParts,
-  server: number,
+  server: ServerIndex,
 ): void {
   servers.lose(server, 1, sim.now);
   const queued: number[] = [];

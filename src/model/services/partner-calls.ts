@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { TaskSlot } from "../base/numbers.ts";
 import { type ServiceLink, TIMED_OUT } from "./link.ts";
 import type { Partner } from "./partner.ts";
 import type { Tasks } from "./tasks.ts";
@@ -56,12 +57,12 @@ export class PartnerCalls {
   }
 
   /** Timeout of a call to the task's partner [ms]. Infinity if a service does the work: its callers have timeouts. */
-  timeoutMs(task: number): number {
+  timeoutMs(task: TaskSlot): number {
     return this.partnerOf[this.tasks.kind[task]]?.timeoutMs ?? Number.POSITIVE_INFINITY;
   }
 
   /** Calls the task's partner; false if a service does the work. */
-  take(task: number): boolean {
+  take(task: TaskSlot): boolean {
     const { tasks, sim } = this;
     const partner = this.partnerOf[tasks.kind[task]];
     if (partner === undefined) return false;
@@ -75,7 +76,7 @@ export class PartnerCalls {
   }
 
   /** Loses a task on the way to its partner. Its caller waits for the timeout. */
-  lose(task: number): boolean {
+  lose(task: TaskSlot): boolean {
     const { tasks, sim } = this;
     const partner = this.partnerOf[tasks.kind[task]];
     if (partner === undefined) return false;

@@ -1,4 +1,5 @@
 import { least, sum } from "d3-array";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { Paths } from "../network/paths.ts";
 import type { ServiceGraph } from "./graph.ts";
 
@@ -20,7 +21,7 @@ export interface ServicePlace {
 /** Where the servers of a region's services are. */
 export interface Placement {
   readonly paths: Paths;
-  readonly region: number;
+  readonly region: RegionIndex;
   /** By service, without partners. */
   readonly services: readonly ServicePlace[];
   /** The location of the access server that makes a call at this time. */

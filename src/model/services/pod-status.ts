@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { ServerIndex } from "../base/numbers.ts";
 import type { Servers } from "./servers.ts";
 
 /** The kubelet lists its containers once in this time [ms]. */
@@ -13,9 +14,9 @@ interface PodStatusOptions {
   graceMs: number;
   /** Share of the interval by which all updates come earlier, 0..1. */
   phase: number;
-  isNodeLost: (server: number) => boolean;
+  isNodeLost: (server: ServerIndex) => boolean;
   /** Called after a server has entered or left `notReady`. */
-  changed: (server: number) => void;
+  changed: (server: ServerIndex) => void;
 }
 
 /**
@@ -47,7 +48,7 @@ export class PodStatus {
       if (servers.isMember[server] === 0) this.lostSinceMs.delete(server);
   }
 
-  private isReady(server: number): boolean {
+  private isReady(server: ServerIndex): boolean {
     const { sim, servers, graceMs, isNodeLost } = this.options;
     if (!isNodeLost(server)) {
       this.lostSinceMs.delete(server);
@@ -58,7 +59,7 @@ export class PodStatus {
     return !this.notReady.has(server) && sim.now < sinceMs + graceMs;
   }
 
-  private setReady(server: number, isReady: boolean): void {
+  private setReady(server: ServerIndex, isReady: boolean): void {
     if (this.notReady.has(server) !== isReady) return;
     if (isReady) this.notReady.delete(server);
     else this.notReady.add(server);

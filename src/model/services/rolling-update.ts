@@ -1,3 +1,5 @@
+import type { ServerIndex } from "../base/numbers.ts";
+
 /** Terms of a rolling update, as of a Deployment in Kubernetes. */
 export interface UpdateTerms {
   /** Servers that may run beyond the wanted number, and of the wanted number, those that may be missing. */
@@ -19,7 +21,7 @@ interface RollingUpdateOptions {
   /** Starts another server. */
   add: () => void;
   /** Stops a server for good. */
-  remove: (server: number, drainMs: number) => void;
+  remove: (server: ServerIndex, drainMs: number) => void;
   /** Called once, when only new servers are left and all of them serve. */
   ended: () => void;
 }

@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { ServerIndex } from "../base/numbers.ts";
 import type { ConnectionLimit } from "./connection-limit.ts";
 import type { Servers } from "./servers.ts";
 
@@ -30,7 +31,7 @@ export class ServerConnections {
   }
 
   /** A server begins to start. It opens its pools before it serves requests. */
-  start(server: number): void {
+  start(server: ServerIndex): void {
     this.stopping.delete(server);
     const { servers, limits, serviceOf } = this.options;
     const group = servers.group[server];
@@ -43,14 +44,14 @@ export class ServerConnections {
    *
    * @param drainMs how much longer it keeps them [ms]
    */
-  stop(server: number, drainMs = 0): void {
+  stop(server: ServerIndex, drainMs = 0): void {
     if (this.options.limits.length === 0) return;
     const stop = { drainMs };
     this.stopping.set(server, stop);
     this.endIfIdle(server, stop);
   }
 
-  private endIfIdle(server: number, stop: { drainMs: number }): void {
+  private endIfIdle(server: ServerIndex, stop: { drainMs: number }): void {
     const { sim, servers } = this.options;
     // The server may have started again meanwhile.
     if (this.stopping.get(server) !== stop) return;
@@ -64,7 +65,7 @@ export class ServerConnections {
   }
 
   /** A server's process has ended. */
-  end(server: number): void {
+  end(server: ServerIndex): void {
     this.stopping.delete(server);
     const { servers, limits, serviceOf } = this.options;
     for (const limit of limits) limit.end(serviceOf(servers.group[server]), servers.index[server]);

@@ -1,6 +1,7 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import { Table } from "../../kernel/table.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { OverloadControl } from "../overload/overload-control.ts";
 import { combinedEffect, type FaultEffect } from "./fault-effect.ts";
 import { Gauges } from "./levels.ts";
@@ -121,9 +122,9 @@ export class Servers extends ServerTable {
   private readonly peers: readonly PeerTerms[];
 
   /** Called when a server freezes or continues. */
-  freezes: (server: number, isFrozen: boolean) => void = () => {};
+  freezes: (server: ServerIndex, isFrozen: boolean) => void = () => {};
   /** Called when work on a server, by the part that it belongs to, begins to take `factorOf` times as long. */
-  changesPace: (server: number, factorOf: (part: string) => number) => void = () => {};
+  changesPace: (server: ServerIndex, factorOf: (part: string) => number) => void = () => {};
   /** Called when the running servers of a group change. */
   changes: (group: number) => void = () => {};
 
@@ -176,14 +177,14 @@ export class Servers extends ServerTable {
     for (const server of this.members[group]) this.keepThreads(server, wanted, nowMs);
   }
 
-  private keepThreads(server: number, wanted: number, nowMs: number): void {
+  private keepThreads(server: ServerIndex, wanted: number, nowMs: number): void {
     const kept = this.away[server] === 0 ? Math.min(this.threads[server], wanted) : 0;
     this.takeThread(server, kept - this.kept[server], nowMs);
     this.kept[server] = kept;
   }
 
   /** Puts a server into service. */
-  enter(server: number, nowMs: number): void {
+  enter(server: ServerIndex, nowMs: number): void {
     const group = this.group[server];
     this.members[group]?.push(server);
     this.isMember[server] = 1;
@@ -195,7 +196,7 @@ export class Servers extends ServerTable {
   }
 
   /** Takes a server out of service; false if it was not in service. */
-  leave(server: number, nowMs: number): boolean {
+  leave(server: ServerIndex, nowMs: number): boolean {
     const group = this.group[server];
     const members = this.members[group];
     const at = members.indexOf(server);
@@ -210,7 +211,7 @@ export class Servers extends ServerTable {
   }
 
   /** Adds or removes one reason for a server's outage. */
-  lose(server: number, by: 1 | -1, nowMs: number): void {
+  lose(server: ServerIndex, by: 1 | -1, nowMs: number): void {
     const before = this.away[server];
     const after = before + by;
     this.away[server] = after;
@@ -304,23 +305,23 @@ export class Servers extends ServerTable {
   }
 
   /** Adds the effect of a fault to a server. */
-  impair(server: number, trouble: FaultEffect): void {
+  impair(server: ServerIndex, trouble: FaultEffect): void {
     this.applyFaults(server, [...(this.troubles.get(server) ?? []), trouble]);
   }
 
   /** Removes the effect of a fault. */
-  mend(server: number, trouble: FaultEffect): void {
+  mend(server: ServerIndex, trouble: FaultEffect): void {
     const left = [...(this.troubles.get(server) ?? [])];
     left.splice(left.indexOf(trouble), 1);
     this.applyFaults(server, left);
   }
 
   /** Whether a server answers nothing, although its process is not frozen. */
-  isSilent(server: number): boolean {
+  isSilent(server: ServerIndex): boolean {
     return this.silentShare[server] >= 1 && !this.frozen.has(server);
   }
 
-  private applyFaults(server: number, faults: readonly FaultEffect[]): void {
+  private applyFaults(server: ServerIndex, faults: readonly FaultEffect[]): void {
     this.troubles.set(server, faults);
     const slowerBefore = this.slower[server];
     const partsBefore = this.slowParts.get(server);
@@ -343,7 +344,7 @@ export class Servers extends ServerTable {
     this.freezes(server, isFrozen);
   }
 
-  private applyToParts(server: number, troubles: readonly FaultEffect[]): void {
+  private applyToParts(server: ServerIndex, troubles: readonly FaultEffect[]): void {
     const parts = new Map<string, number>();
     for (const { part, slower } of troubles)
       if (part !== undefined) parts.set(part, slower * (parts.get(part) ?? 1));
@@ -352,18 +353,18 @@ export class Servers extends ServerTable {
   }
 
   /** Adds a task to a server's queue for threads. */
-  join(server: number, task: number, nowMs: number): void {
+  join(server: ServerIndex, task: TaskSlot, nowMs: number): void {
     this.queue.join(server, task);
     this.waiting.change(this.group[server], 1, nowMs);
   }
 
   /** Takes the task that has waited longest from the queue, which must not be empty. */
-  call(server: number, nowMs: number): number {
+  call(server: ServerIndex, nowMs: number): number {
     this.waiting.change(this.group[server], -1, nowMs);
     return this.queue.take(server);
   }
 
-  takeThread(server: number, by: number, nowMs: number): void {
+  takeThread(server: ServerIndex, by: number, nowMs: number): void {
     this.busy[server] = this.busy[server] + by;
     this.held.change(this.group[server], by, nowMs);
   }

@@ -1,5 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import { orderNumber } from "../base/order-number.ts";
 import type { DatabaseHost, NamedDatabase } from "../databases/database.ts";
 import { counterIncrease } from "../measure/part-series.ts";
@@ -44,9 +45,9 @@ export interface ServicesOptions {
   /** See `drawOfRequest`. */
   salt?: number;
   /** Called when a call from outside ends; `slot` and `tag` are the caller's own. */
-  ended: (slot: number, tag: number, ending: number, degraded: boolean, about: number) => void;
+  ended: (slot: number, tag: number, ending: CallEnding, degraded: boolean, about: number) => void;
   /** Sends a task's request to a set, which answers with `visited`. */
-  visit?: (task: number, place: number, user: number, about: number, step: number, call: number) => void;
+  visit?: (task: TaskSlot, place: number, user: number, about: number, step: number, call: number) => void;
   /** Partners, with this region's share of their limits. */
   partners?: readonly Partner[];
   /** By service: priorities for its overload control; default: all requests are equal. */
@@ -302,7 +303,7 @@ export class Services {
   }
 
   /** Whether a server's machine is without power, or cannot be reached. */
-  private isNodeLost(server: number): boolean {
+  private isNodeLost(server: ServerIndex): boolean {
     return (
       this.servers.isSilent(server) ||
       this.lostWithCampus.has(this.servers.location[server]) ||
@@ -311,7 +312,7 @@ export class Services {
   }
 
   /** Since when a server is down, or isolated with its campus; Infinity if it is neither [ms]. */
-  private lostSinceMs(server: number): number {
+  private lostSinceMs(server: ServerIndex): number {
     const { servers, sim } = this;
     const gone = this.placement?.paths.gone[servers.location[server]];
     return Math.min(
@@ -397,7 +398,7 @@ export class Services {
   }
 
   /** Continues a task after its visit to a set. See `Work.visited`. */
-  visited(task: number, ending: number, degraded: boolean, about: number): void {
+  visited(task: TaskSlot, ending: CallEnding, degraded: boolean, about: number): void {
     this.work.visited(task, ending, degraded, about);
   }
 
@@ -415,7 +416,7 @@ export class Services {
   }
 
   /** Sends a health check to a server. It is answered at once, waits for a thread like a request, or gets no answer. */
-  private check(service: number, server: number, { kind, link }: HealthTerms): void {
+  private check(service: number, server: ServerIndex, { kind, link }: HealthTerms): void {
     const { tasks, servers } = this;
     const checks = this.checks[service] as HealthChecks;
     if (this.crossings?.reaches(server) === false) {
@@ -467,14 +468,14 @@ export class Services {
   }
 
   /** A server is lost with all its tasks. */
-  loseServer(server: number): void {
+  loseServer(server: ServerIndex): void {
     loseServer(this, server);
     this.connections.end(server);
     this.checks[this.serviceOf(this.servers.group[server])]?.serverChanged(server);
   }
 
   /** Removes one reason for a server's outage. After the last, it starts and is back, idle. */
-  restoreServer(server: number): void {
+  restoreServer(server: ServerIndex): void {
     this.fleetOf(server).restore(server);
   }
 
@@ -537,7 +538,7 @@ export class Services {
   }
 
   /** The fleet to which a server belongs. */
-  fleetOf(server: number): Fleet {
+  fleetOf(server: ServerIndex): Fleet {
     return this.fleets[this.servers.group[server]];
   }
 
@@ -646,7 +647,7 @@ export class Services {
   }
 
   /** The location of the server that works on a task; undefined if it has none. */
-  locationOf(task: number): number | undefined {
+  locationOf(task: TaskSlot): number | undefined {
     return this.servers.location[this.tasks.server[task]];
   }
 }

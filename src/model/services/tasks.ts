@@ -1,5 +1,6 @@
 import { Table } from "../../kernel/table.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
+import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 
 /** Callers that are not tasks: the access layer, a caller that has given up or was lost, and a health check. */
 export const OUTSIDE = -1;
@@ -101,7 +102,7 @@ export class Tasks extends Table {
   used = 0;
 
   /** Called when a task with `LINGERS` ends. */
-  closeConnection: (task: number) => void = () => {};
+  closeConnection: (task: TaskSlot) => void = () => {};
 
   private freeHead = -1;
 
@@ -121,7 +122,7 @@ export class Tasks extends Table {
   }
 
   /** Takes a record for the next try of the same call. */
-  takeNext(task: number): number {
+  takeNext(task: TaskSlot): number {
     const next = this.take();
     this.caller[next] = this.caller[task];
     this.user[next] = this.user[task];
@@ -140,18 +141,18 @@ export class Tasks extends Table {
   }
 
   /** The other try of a hedged call, or `NOBODY`. */
-  twinOf(task: number): number {
+  twinOf(task: TaskSlot): number {
     return this.twin[task] === 0 ? NOBODY : this.twin[task] - 1;
   }
 
   /** Marks two tasks as the tries of one hedged call. */
-  pair(task: number, other: number): void {
+  pair(task: TaskSlot, other: number): void {
     this.twin[task] = other + 1;
     this.twin[other] = task + 1;
   }
 
   /** Separates the tries of a hedged call. Returns the other one, or `NOBODY`. */
-  part(task: number): number {
+  part(task: TaskSlot): number {
     const other = this.twinOf(task);
     if (other === NOBODY) return NOBODY;
     this.twin[task] = 0;
@@ -160,7 +161,7 @@ export class Tasks extends Table {
   }
 
   /** Marks that a task's caller has given up or was lost. */
-  abandon(task: number): void {
+  abandon(task: TaskSlot): void {
     if ((this.flags[task] & SILENT) !== 0) {
       this.free(task);
       return;
@@ -170,37 +171,37 @@ export class Tasks extends Table {
   }
 
   /** Marks that a task has no further events. */
-  rest(task: number): void {
+  rest(task: TaskSlot): void {
     if (this.caller[task] === GONE) this.free(task);
     else this.flags[task] = this.flags[task] | SILENT;
   }
 
   /** Makes the deadlines of this try, and of earlier tries in the same record, void. */
-  endTry(task: number): void {
+  endTry(task: TaskSlot): void {
     this.version[task] = (this.version[task] + 1) | 0;
     this.dueMs[task] = Number.POSITIVE_INFINITY;
   }
 
   /** Whether a task must stop because its caller has given up. */
-  isCancelled(task: number, nowMs: number): boolean {
+  isCancelled(task: TaskSlot, nowMs: number): boolean {
     if ((this.flags[task] & CANCELS) === 0) return false;
     return this.caller[task] === GONE || this.dueMs[task] <= nowMs;
   }
 
   /** Whether a task was on a server that is lost. False for callers that are not tasks. */
-  isDead(task: number): boolean {
+  isDead(task: TaskSlot): boolean {
     return task >= 0 && (this.flags[task] & DEAD) !== 0;
   }
 
   /** The tasks that hold a thread of a server. */
-  heldBy(server: number): number[] {
+  heldBy(server: ServerIndex): number[] {
     const held: number[] = [];
     for (let task = 0; task < this.used; task++)
       if ((this.flags[task] & HOLDS) !== 0 && this.server[task] === server) held.push(task);
     return held;
   }
 
-  free(task: number): void {
+  free(task: TaskSlot): void {
     if ((this.flags[task] & LINGERS) !== 0) this.closeConnection(task);
     this.size--;
     this.endTry(task);

@@ -2,6 +2,7 @@ import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import type { CallEnding, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { NamedDatabase } from "../databases/database.ts";
 import type { Priorities } from "../overload/priorities.ts";
 import type { Calls } from "./calls.ts";
@@ -48,7 +49,7 @@ interface WorkOptions {
   databases: readonly (NamedDatabase | undefined)[];
 
   /** Sends a task's request to a set, which answers with `visited`. */
-  visit: (task: number, place: number, user: number, about: number, step: number, call: number) => void;
+  visit: (task: TaskSlot, place: number, user: number, about: number, step: number, call: number) => void;
 }
 
 /**
@@ -89,7 +90,7 @@ export class Work {
   }
 
   /** Gives a task that reaches its service to a server. */
-  arrive(task: number): void {
+  arrive(task: TaskSlot): void {
     const service = this.graph.serviceOf[this.tasks.kind[task]];
     const server = this.serverFor(task, service);
     if (server === NOBODY) this.calls.reply(task, LOST);
@@ -97,7 +98,7 @@ export class Work {
   }
 
   /** The server that the balancer chooses for a task, or `NOBODY`. The call is open there until its caller closes it. */
-  serverFor(task: number, service: number): number {
+  serverFor(task: TaskSlot, service: number): number {
     const { tasks, servers } = this;
     const server = this.choose(task, service);
     if (server !== NOBODY && tasks.caller[task] !== GONE) {
@@ -107,7 +108,7 @@ export class Work {
     return server;
   }
 
-  private choose(task: number, service: number): number {
+  private choose(task: TaskSlot, service: number): number {
     const { tasks, servers, graph } = this;
     // A pool with connections to each server has already chosen the server.
     if (tasks.server[task] !== NOBODY) return tasks.server[task];
@@ -119,7 +120,7 @@ export class Work {
     return servers.choose(tasks.group[task], choose, this.options.balancing, busy, campus);
   }
 
-  arriveAt(task: number, server: number, service: number): void {
+  arriveAt(task: TaskSlot, server: ServerIndex, service: number): void {
     const { tasks, servers } = this;
     const nowMs = this.sim.now;
     const group = tasks.group[task];
@@ -134,7 +135,7 @@ export class Work {
   }
 
   /** Starts a task on its server, queues it, or rejects it. */
-  admit(task: number): void {
+  admit(task: TaskSlot): void {
     const { tasks, servers, graph } = this;
     const nowMs = this.sim.now;
     const server = tasks.server[task];
@@ -157,26 +158,26 @@ export class Work {
   }
 
   /** Priority of the request for which the task works. A health check has the highest priority. */
-  private priorityOf(task: number, service: number): number {
+  private priorityOf(task: TaskSlot, service: number): number {
     const { tasks } = this;
     const priorities = this.options.priorities[service];
     if (priorities === undefined || tasks.caller[task] === CHECK) return 0;
     return priorities.of(tasks.step[task], NO_ORDER, tasks.user[task], this.sim.now);
   }
 
-  private refuse(task: number, group: number): void {
+  private refuse(task: TaskSlot, group: number): void {
     this.servers.refused[group] = this.servers.refused[group] + 1;
     this.calls.reply(task, REFUSED);
   }
 
   /** Discards a task without an answer, because the queue is full. */
-  private drop(task: number, group: number): void {
+  private drop(task: TaskSlot, group: number): void {
     this.servers.refused[group] = this.servers.refused[group] + 1;
     this.tasks.rest(task);
   }
 
   /** Whether a fault of the server fails the task, keeps it, or leaves it unanswered. */
-  private worksBadly(task: number, server: number, stream: RandomStream): boolean {
+  private worksBadly(task: TaskSlot, server: ServerIndex, stream: RandomStream): boolean {
     const failShare = this.servers.failShare[server];
     const silentShare = this.servers.silentShare[server];
     if (failShare === 0 && silentShare === 0) return false;
@@ -189,7 +190,7 @@ export class Work {
   }
 
   /** Gives a task a thread, unless the overload control drops it at the head of the queue. */
-  private start(task: number, server: number): void {
+  private start(task: TaskSlot, server: ServerIndex): void {
     const { tasks, servers } = this;
     const nowMs = this.sim.now;
     const control = servers.controls[server];
@@ -209,7 +210,7 @@ export class Work {
   }
 
   /** Does the work of a task until it has to wait. */
-  step(task: number): void {
+  step(task: TaskSlot): void {
     const { tasks, graph } = this;
     for (;;) {
       const flags = tasks.flags[task];
@@ -270,7 +271,7 @@ export class Work {
   }
 
   /** Whether a task stops early: its server is lost or frozen, its caller has given up, or a call has failed. */
-  private stops(task: number, server: number, flags: number): boolean {
+  private stops(task: TaskSlot, server: ServerIndex, flags: number): boolean {
     const { tasks } = this;
     if ((flags & DEAD) !== 0) {
       // The server was lost during a call to a server that was lost with it. The task's caller does not know yet.
@@ -283,7 +284,7 @@ export class Work {
     return true;
   }
 
-  private callAll(task: number, place: number, flags: number): void {
+  private callAll(task: TaskSlot, place: number, flags: number): void {
     const { tasks, graph } = this;
     const calls = graph.which[place];
     tasks.open[task] = calls;
@@ -293,7 +294,7 @@ export class Work {
   }
 
   /** Records the end of a task's call. The task continues, or fails, when all its calls have ended. */
-  heard(task: number, ending: number, isOptional: boolean, degraded: boolean, about: number): void {
+  heard(task: TaskSlot, ending: CallEnding, isOptional: boolean, degraded: boolean, about: number): void {
     const { tasks } = this;
     let flags = tasks.flags[task];
     if (ending !== OK) flags |= isOptional ? DEGRADED : HURT;
@@ -309,7 +310,7 @@ export class Work {
   }
 
   /** Continues a task after its visit to a set, which says what the request is about now; a final reply ends the request. */
-  visited(task: number, ending: number, degraded: boolean, about: number): void {
+  visited(task: TaskSlot, ending: CallEnding, degraded: boolean, about: number): void {
     const { tasks } = this;
     if (ending === OK) tasks.about[task] = about;
     const more = (ending !== OK || isFinal(about) ? HURT : 0) | (degraded ? DEGRADED : 0);
@@ -317,23 +318,23 @@ export class Work {
     this.step(task);
   }
 
-  private streamOf(task: number): RandomStream {
+  private streamOf(task: TaskSlot): RandomStream {
     return this.streams[this.graph.serviceOf[this.tasks.kind[task]]];
   }
 
-  private draw(task: number, place: number): number {
+  private draw(task: TaskSlot, place: number): number {
     return (this.graph.law[place] as Distribution).sample(this.streamOf(task));
   }
 
   /** Factor by which faults slow a place of a server's work. */
-  private slower(server: number, place: number): number {
+  private slower(server: ServerIndex, place: number): number {
     const { slower, slowParts } = this.servers;
     if (slowParts.size === 0) return slower[server];
     return slower[server] * (slowParts.get(server)?.get(this.graph.part[place]) ?? 1);
   }
 
   /** Whether a task does a part of the work. If operators or a rung have switched the part off, the answer is degraded. */
-  private doesPart(task: number, place: number): boolean {
+  private doesPart(task: TaskSlot, place: number): boolean {
     const { tasks } = this;
     const doneShare = this.doneShare[place];
     const share = Math.max(this.graph.share[place], doneShare);
@@ -386,7 +387,7 @@ export class Work {
   }
 
   /** Answers a task whose work is done, after the delay that faults add. */
-  private end(task: number, server: number): void {
+  private end(task: TaskSlot, server: ServerIndex): void {
     const delayMs = this.servers.delayMs[server];
     if (delayMs === 0) {
       this.finish(task, server, OK);
@@ -399,7 +400,7 @@ export class Work {
   }
 
   /** Tells the server that a task's caller has given up. A wait, such as for a query, ends at once. */
-  cancel(task: number): void {
+  cancel(task: TaskSlot): void {
     const { tasks, graph } = this;
     const flags = tasks.flags[task];
     const verb = graph.verb[tasks.place[task] - 1];
@@ -410,13 +411,13 @@ export class Work {
   }
 
   /** Frees a task's thread and answers. */
-  private finish(task: number, server: number, ending: number): void {
+  private finish(task: TaskSlot, server: ServerIndex, ending: CallEnding): void {
     // The thread goes to the next task in the queue before the answer can cause another call.
     this.release(task, server);
     this.calls.reply(task, ending);
   }
 
-  private release(task: number, server: number): void {
+  private release(task: TaskSlot, server: ServerIndex): void {
     const { tasks, servers, sim } = this;
     tasks.flags[task] = tasks.flags[task] & ~(HOLDS | HURT);
     servers.takeThread(server, -1, sim.now);
@@ -425,7 +426,7 @@ export class Work {
   }
 
   /** Gives a server's free threads to waiting tasks. */
-  serveWaiting(server: number): void {
+  serveWaiting(server: ServerIndex): void {
     const { tasks, servers, sim } = this;
     // A task that needs no time ends within `start`. This loop passes its thread on, without recursion.
     if (servers.calling[server] === 1) return;

@@ -14,6 +14,16 @@ import {
   UNAVAILABLE,
   waitOf,
 } from "../base/mail.ts";
+import type {
+  AnswerOutcome,
+  FailureReason,
+  OrderNumber,
+  Refuser,
+  RequestSlot,
+  SetIndex,
+  SetStatus,
+  StepNumber,
+} from "../base/numbers.ts";
 import { setOfOrder } from "../base/order-number.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN, GRAB, SEND, SHAKE, SHARE } from "../base/step.ts";
@@ -62,9 +72,12 @@ interface SetCallsOptions {
   probesApart: boolean;
   journey: Journey;
   /** Creates the deadlines, with functions that check whether a call is open and that handle its timeout. */
-  deadlines: (isOpen: (slot: number, tag: number) => boolean, due: (slot: number) => void) => CallDeadlines;
+  deadlines: (
+    isOpen: (slot: RequestSlot, tag: number) => boolean,
+    due: (slot: RequestSlot) => void,
+  ) => CallDeadlines;
   /** Sends the call to the set at `leaveMs`. */
-  post: (slot: number, tag: number, set: number, leaveMs: number) => void;
+  post: (slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number) => void;
   /** Maximum number of sets that a new order tries. */
   createTries: number;
   /** Maximum number of retries for a call about an existing order. */
@@ -90,12 +103,12 @@ export interface OwnVisits {
   /** Whether any request may use another set than that of its data. If not, masks are useless. */
   readonly isAnyFree: boolean;
   /** Whether the requests of a step use cells. `CellCalls` reports their successes, and counts what services do for them. */
-  usesCells(step: number): boolean;
-  wasSlow(slot: number): void;
+  usesCells(step: StepNumber): boolean;
+  wasSlow(slot: RequestSlot): void;
   /** @param waitMs time until brokers have confirmed the messages of the visit */
-  visited(slot: number, nowMs: number, degraded: boolean, order: number, waitMs: number): void;
+  visited(slot: RequestSlot, nowMs: number, degraded: boolean, order: OrderNumber, waitMs: number): void;
   /** Called if a set has not done the work of a service. */
-  refused(slot: number, reply: VisitReply): void;
+  refused(slot: RequestSlot, reply: VisitReply): void;
 }
 
 /** Why a set has not done the work of a service. */
@@ -127,7 +140,7 @@ export class SetCalls {
   private readonly probesApart: boolean;
   private readonly journey: Journey;
   private readonly deadlines: CallDeadlines;
-  private readonly post: (slot: number, tag: number, set: number, leaveMs: number) => void;
+  private readonly post: (slot: RequestSlot, tag: number, set: SetIndex, leaveMs: number) => void;
   /** Sets that have failed for new orders in progress, and retried calls. */
   readonly tried: SetsTried;
   readonly again: CallRetries;
@@ -173,7 +186,7 @@ export class SetCalls {
   }
 
   /** Creates a new order for a request's user, now. */
-  create(slot: number, nowMs: number): void {
+  create(slot: RequestSlot, nowMs: number): void {
     const { requests, router } = this;
     this.journey.catchUp();
     // A call that creates nothing does not test a masked set's database.
@@ -188,7 +201,7 @@ export class SetCalls {
   }
 
   /** Tests whether a masked set can create orders, with a call that no user waits for. */
-  private probe(slot: number, index: number, nowMs: number): void {
+  private probe(slot: RequestSlot, index: number, nowMs: number): void {
     const { requests } = this;
     const probe = requests.takeNext(requests.step(slot), slot);
     requests.setProbe(probe);
@@ -198,7 +211,7 @@ export class SetCalls {
     this.make(probe, nowMs);
   }
 
-  private createIn(index: number, slot: number, nowMs: number): void {
+  private createIn(index: number, slot: RequestSlot, nowMs: number): void {
     const set = this.ownSets[index];
     if (set === undefined) {
       this.tried.forget(slot);
@@ -215,7 +228,7 @@ export class SetCalls {
    * Calls the set of the request's order. If the call leaves within a few milliseconds, it is made now. Otherwise it is made when
    * it leaves, because its timeout starts then.
    */
-  call(slot: number, set: number, leaveMs: number): void {
+  call(slot: RequestSlot, set: SetIndex, leaveMs: number): void {
     if (this.keepsBack(slot, set)) {
       this.refuse(slot, this.sim.now, leaveMs, REFUSED_EARLY);
       return;
@@ -231,18 +244,18 @@ export class SetCalls {
     else this.make(slot, leaveMs);
   }
 
-  private count(calls: Float64Array, slot: number): void {
+  private count(calls: Float64Array, slot: RequestSlot): void {
     const set = this.requests.set(slot);
     if (set < calls.length) calls[set]++;
   }
 
-  private keepsBack(slot: number, set: number): boolean {
+  private keepsBack(slot: RequestSlot, set: SetIndex): boolean {
     const { levels, requests, sim } = this;
     if (levels === undefined) return false;
     return levels.keepsBack(set, requests.step(slot), requests.order(slot), requests.member(slot), sim.now);
   }
 
-  private make(slot: number, leaveMs: number): void {
+  private make(slot: RequestSlot, leaveMs: number): void {
     const tag = this.requests.renew(slot);
     this.deadlines.set(slot, tag);
     if (slot >= this.calledMs.length) this.calledMs = enlarge(this.calledMs, 2 * slot);
@@ -251,7 +264,14 @@ export class SetCalls {
   }
 
   /** Handles a set's answer. The call may have timed out before. */
-  answered(nowMs: number, slot: number, tag: number, status: number, value: number, flags: number): void {
+  answered(
+    nowMs: number,
+    slot: RequestSlot,
+    tag: number,
+    status: SetStatus,
+    value: number,
+    flags: number,
+  ): void {
     const { requests } = this;
     if (requests.generation(slot) !== tag) return;
     const degraded = (flags & 1) === 1;
@@ -306,7 +326,7 @@ export class SetCalls {
   }
 
   /** Handles a call that has timed out, or that the set reports as too late. */
-  overdue(slot: number): void {
+  overdue(slot: RequestSlot): void {
     const nowMs = this.deadlines.nowMs;
     this.journey.catchUp();
     this.requests.renew(slot);
@@ -318,7 +338,7 @@ export class SetCalls {
   }
 
   /** Repeats a call to an order's set, a limited number of times. */
-  private callsAgain(slot: number, nowMs: number): boolean {
+  private callsAgain(slot: RequestSlot, nowMs: number): boolean {
     if (this.creates(slot) || this.livesInMasked(slot)) return false;
     if (this.breakers?.isClosed(this.requests.set(slot)) === false) return false;
     const before = this.again.has(slot);
@@ -329,7 +349,7 @@ export class SetCalls {
   }
 
   /** Handles a failed call: a new order tries another set, an order in a masked set must wait, and other requests fail. */
-  private callFailed(slot: number, nowMs: number, why: number): void {
+  private callFailed(slot: RequestSlot, nowMs: number, why: FailureReason): void {
     this.countFirstFailure(slot, nowMs);
     if (this.triesOther(slot, nowMs)) return;
     if (this.livesInMasked(slot)) {
@@ -338,20 +358,20 @@ export class SetCalls {
     } else this.fail(slot, nowMs, why);
   }
 
-  private livesInMasked(slot: number): boolean {
+  private livesInMasked(slot: RequestSlot): boolean {
     if (this.creates(slot)) return false;
     const index = this.ownIndex[this.requests.set(slot)] ?? -1;
     return index >= 0 && this.router.isMasked(index);
   }
 
   /** Whether any set can do the work, because the user has no order yet. */
-  private creates(slot: number): boolean {
+  private creates(slot: RequestSlot): boolean {
     const step = this.requests.step(slot);
     return step === SHAKE || step === SEND || (step >= FIRST_OWN && this.requests.order(slot) < 0);
   }
 
   /** Sends the request's answer. */
-  answer(slot: number, nowMs: number, degraded: boolean, outcome: number): void {
+  answer(slot: RequestSlot, nowMs: number, degraded: boolean, outcome: AnswerOutcome): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_ANSWERED, nowMs);
     if (this.requests.isOfService(slot)) {
@@ -362,7 +382,7 @@ export class SetCalls {
     this.journey.answer(slot, nowMs, nowMs, degraded || plain, outcome);
   }
 
-  private refuse(slot: number, nowMs: number, leaveMs: number, by: number): void {
+  private refuse(slot: RequestSlot, nowMs: number, leaveMs: number, by: Refuser): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_REFUSED, nowMs);
     if (this.endsVisit(slot)) return;
@@ -370,14 +390,14 @@ export class SetCalls {
   }
 
   /** Tells the user to come back later. Only this set can do the work, and the packet is safe. */
-  private tellLater(slot: number, nowMs: number, leaveMs: number): void {
+  private tellLater(slot: RequestSlot, nowMs: number, leaveMs: number): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_LATER, nowMs);
     if (this.endsVisit(slot)) return;
     this.journey.refuse(slot, nowMs, leaveMs, TOLD_LATER);
   }
 
-  private fail(slot: number, nowMs: number, why: number): void {
+  private fail(slot: RequestSlot, nowMs: number, why: FailureReason): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_FAILED, nowMs);
     if (this.endsVisit(slot, why === FAILED_LAPSED ? "lapsed" : "failed")) return;
@@ -385,19 +405,19 @@ export class SetCalls {
   }
 
   /** Whether a service made the call. If so, it continues without an answer. */
-  private endsVisit(slot: number, reply: VisitReply = "failed"): boolean {
+  private endsVisit(slot: RequestSlot, reply: VisitReply = "failed"): boolean {
     if (!this.requests.isOfService(slot)) return false;
     this.own?.refused(slot, reply);
     return true;
   }
 
   /** Counts the first failed call of a request. */
-  countFirstFailure(slot: number, nowMs: number): void {
+  countFirstFailure(slot: RequestSlot, nowMs: number): void {
     if (!this.tried.has(slot) && !this.again.has(slot)) this.countForFaults(slot, FIRST_CALL_FAILED, nowMs);
   }
 
   /** Counts a request that has ended, or whose first call has failed, for the faults that may have caused it. */
-  countForFaults(slot: number, how: number, nowMs: number): void {
+  countForFaults(slot: RequestSlot, how: number, nowMs: number): void {
     const { requests } = this;
     // A user who returns was counted before.
     if (this.blasts.length === 0 || requests.isBack(slot)) return;
@@ -412,7 +432,7 @@ export class SetCalls {
    * Reports a call to its set's health, if the set belongs to this region. Grabs do not count, because the cache may answer them.
    * Own requests that do not write count only if they fail.
    */
-  private report(slot: number, ok: boolean, nowMs: number): void {
+  private report(slot: RequestSlot, ok: boolean, nowMs: number): void {
     const { requests, own } = this;
     const step = requests.step(slot);
     if (step === GRAB || step === SHARE || requests.isLuckless(slot)) return;
@@ -431,13 +451,13 @@ export class SetCalls {
   }
 
   /** See `Router.report`. The router knows only the sets where this region creates orders. */
-  tellRouter(set: number, ok: boolean, isSlow: boolean, nowMs: number, proves: boolean): void {
+  tellRouter(set: SetIndex, ok: boolean, isSlow: boolean, nowMs: number, proves: boolean): void {
     const index = this.ownIndex[set] ?? -1;
     if (index >= 0 && this.own?.isAnyFree !== false) this.router.report(index, ok, isSlow, nowMs, proves);
   }
 
   /** Reports a call to its set's breaker. New orders do not count, because they can use other sets. */
-  private tellBreaker(slot: number, ok: boolean, nowMs: number): void {
+  private tellBreaker(slot: RequestSlot, ok: boolean, nowMs: number): void {
     if (this.breakers === undefined) return;
     const { requests } = this;
     if (this.creates(slot)) return;
@@ -445,19 +465,19 @@ export class SetCalls {
   }
 
   /** Sends a new order to another set after a failure, a limited number of times. */
-  private triesOther(slot: number, nowMs: number): boolean {
+  private triesOther(slot: RequestSlot, nowMs: number): boolean {
     const next = this.nextSet(slot);
     if (next !== undefined) this.createIn(this.ownIndex[next], slot, nowMs);
     return next !== undefined;
   }
 
   /** The set that a new order tries first, perhaps as a probe; undefined if all are masked. */
-  firstSet(slot: number): number | undefined {
+  firstSet(slot: RequestSlot): number | undefined {
     return this.ownSets[this.router.choose(this.requests.ringKey(slot), this.sim.now)];
   }
 
   /** The set that a new order tries after a failure; undefined if it has no try or no set left. */
-  nextSet(slot: number): number | undefined {
+  nextSet(slot: RequestSlot): number | undefined {
     const { requests, tried } = this;
     if (!this.creates(slot) || requests.isLuckless(slot)) return undefined;
     const failed = tried.next(slot, this.ownIndex[requests.set(slot)]);
@@ -481,12 +501,12 @@ class SetsTried {
     this.triesMax = triesMax;
   }
 
-  has(slot: number): boolean {
+  has(slot: RequestSlot): boolean {
     return this.failed.has(slot);
   }
 
   /** Adds a failed set. Returns all failed sets, or undefined if the order may not try another one; then its entry is deleted. */
-  next(slot: number, set: number): readonly number[] | undefined {
+  next(slot: RequestSlot, set: SetIndex): readonly number[] | undefined {
     const failed = this.failed.get(slot) ?? [];
     failed.push(set);
     if (failed.length >= this.triesMax) {
@@ -499,7 +519,7 @@ class SetsTried {
   }
 
   /** Deletes the entry of an order that is created or given up. */
-  forget(slot: number): void {
+  forget(slot: RequestSlot): void {
     if (this.failed.size > 0) this.failed.delete(slot);
   }
 }
@@ -518,12 +538,12 @@ class CallRetries {
   }
 
   /** Whether a call of the request has been retried. */
-  has(slot: number): boolean {
+  has(slot: RequestSlot): boolean {
     return this.made.has(slot);
   }
 
   /** Counts a retry; false if none is left. If true, the retry must be made. */
-  take(slot: number): boolean {
+  take(slot: RequestSlot): boolean {
     const made = this.made.get(slot) ?? 0;
     if (made >= this.retriesMax) return false;
     this.made.set(slot, made + 1);
@@ -532,7 +552,7 @@ class CallRetries {
   }
 
   /** Deletes the entry of a request that has ended. */
-  forget(slot: number): void {
+  forget(slot: RequestSlot): void {
     if (this.made.size > 0) this.made.delete(slot);
   }
 }

@@ -1,5 +1,6 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import type { OrderNumber, StepNumber } from "../base/numbers.ts";
 import type { Pool } from "../base/pool.ts";
 import type { RateLimit } from "../base/rate-limit.ts";
 import type { Ladder } from "../degradation/ladder.ts";
@@ -91,7 +92,7 @@ export class SetCell {
   readonly savedMs: Float64Array;
   readonly touched: Float64Array;
   /** Packets shared by users of region `home` that their groups have not been shown yet. */
-  readonly unshown: { order: number; home: number }[] = [];
+  readonly unshown: { order: OrderNumber; home: number }[] = [];
   /** Number of postponed packets to show at each check, once their rung is given back. */
   showAtOnce = 0;
   /** Number of orders created. */
@@ -212,7 +213,7 @@ export class SetCell {
   }
 
   /** Priority of a request for the set's overload control. */
-  priorityOf(step: number, order: number, member: number, nowMs: number): number {
+  priorityOf(step: StepNumber, order: OrderNumber, member: number, nowMs: number): number {
     const { overload, priorities } = this.parts;
     return overload.levelMax > 0 ? priorities.of(step, order, member, nowMs) : 0;
   }

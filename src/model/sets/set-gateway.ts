@@ -22,6 +22,7 @@ import {
   SILENT,
   stepOf,
 } from "../base/mail.ts";
+import type { OrderNumber, RegionIndex, SetIndex, SetStatus, StepNumber } from "../base/numbers.ts";
 import { packetOfOrder } from "../base/order-number.ts";
 import { FIRST_OWN, GRAB, OPEN, SHARE } from "../base/step.ts";
 import type { FanOut } from "../red-packets/fan-out.ts";
@@ -35,8 +36,8 @@ interface Waiting {
   from: number;
   caller: number;
   tag: number;
-  set: number;
-  step: number;
+  set: SetIndex;
+  step: StepNumber;
 }
 
 /** Entrance of an IDC: passes each call to its set, and returns the answer. */
@@ -44,12 +45,12 @@ export class SetGateway {
   /** Whether the whole IDC is lost. Then no call is answered. */
   lost = false;
   /** The region that serves these sets now, which is also the district of its edge. */
-  region: number;
+  region: RegionIndex;
 
   private readonly federation: Federation;
   private readonly inbox: Inbox;
   private readonly district: number;
-  private readonly edgeHandler: (region: number) => number;
+  private readonly edgeHandler: (region: RegionIndex) => number;
   private readonly cells: readonly (SetCell | undefined)[];
   readonly service: SetService;
   /** The sets' work for requests that the scenario defines, if any. */
@@ -64,9 +65,9 @@ export class SetGateway {
     federation: Federation;
     /** This IDC's district and its region. */
     district: number;
-    region: number;
+    region: RegionIndex;
     /** Handler of an edge's mail, which is known once the edge is built. */
-    edgeHandler: (region: number) => number;
+    edgeHandler: (region: RegionIndex) => number;
     /** Sets by number; undefined for sets of other IDCs. */
     cells: readonly (SetCell | undefined)[];
     service: SetService;
@@ -178,7 +179,7 @@ export class SetGateway {
   }
 
   /** Sends the answer that `service` has prepared. */
-  reply(from: number, caller: number, tag: number, set: number, step: number): void {
+  reply(from: number, caller: number, tag: number, set: SetIndex, step: StepNumber): void {
     const { value, status, degraded, doneMs } = this.service;
     this.send(from, caller, tag, set, step, value, status, degraded ? 1 : 0, doneMs);
   }
@@ -187,10 +188,10 @@ export class SetGateway {
     from: number,
     caller: number,
     tag: number,
-    set: number,
-    step: number,
+    set: SetIndex,
+    step: StepNumber,
     value: number,
-    status: number,
+    status: SetStatus,
     flags: number,
     doneMs: number,
   ): void {
@@ -211,7 +212,7 @@ export class SetGateway {
   }
 
   /** Shows a packet, shared by a user of region `home`, to its group, region by region. Members are numbered consecutively. */
-  private show(cell: SetCell, order: number, home: number, atMs: number): void {
+  private show(cell: SetCell, order: OrderNumber, home: number, atMs: number): void {
     const { packets } = cell.parts;
     const slot = packets.find(packetOfOrder(order));
     // A postponed packet may have expired.

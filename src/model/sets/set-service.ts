@@ -12,6 +12,7 @@ import {
   TOO_LATE,
   UNAVAILABLE,
 } from "../base/mail.ts";
+import type { OrderNumber, StepNumber } from "../base/numbers.ts";
 import { orderNumber, packetOfOrder, userOfMember } from "../base/order-number.ts";
 import { GRAB, OPEN, SEND, SHAKE } from "../base/step.ts";
 import { drawAmountFen } from "../red-packets/storage/amount.ts";
@@ -23,8 +24,8 @@ import type { SetCell } from "./set-cell.ts";
 
 /** A call that waits in a database, and when it came in [ms]. */
 interface PendingCall {
-  step: number;
-  order: number;
+  step: StepNumber;
+  order: OrderNumber;
   user: number;
   enteredMs: number;
 }
@@ -67,7 +68,7 @@ export class SetService {
   /** Serves a call that reaches the set now. Its caller gives up at `untilMs`. */
   serve(
     cell: SetCell,
-    step: number,
+    step: StepNumber,
     value: number,
     member: number,
     shares: number,
@@ -116,7 +117,7 @@ export class SetService {
     if (this.doneMs === Number.POSITIVE_INFINITY) this.failWithoutDatabase(cell, atMs);
   }
 
-  private create(cell: SetCell, step: number, amountFen: number, shares: number): void {
+  private create(cell: SetCell, step: StepNumber, amountFen: number, shares: number): void {
     const { engine } = cell.parts;
     if (cell.databaseDown) {
       this.failWithoutDatabase(cell, cell.readyMs);
@@ -127,7 +128,7 @@ export class SetService {
     else this.busy(cell);
   }
 
-  private created(cell: SetCell, step: number, outcome: GrabOutcome): void {
+  private created(cell: SetCell, step: StepNumber, outcome: GrabOutcome): void {
     const { engine, index } = cell.parts;
     if (!this.finished(cell, step, 0, outcome)) return;
     cell.created++;
@@ -147,7 +148,7 @@ export class SetService {
     office.opened(this.doneMs, amountFen, this.user);
   }
 
-  private grab(cell: SetCell, order: number, member: number): void {
+  private grab(cell: SetCell, order: OrderNumber, member: number): void {
     const { engine } = cell.parts;
     if (cell.databaseDown && engine.needsDatabase(packetOfOrder(order))) {
       this.answerLater(cell, order, cell.readyMs);
@@ -156,7 +157,7 @@ export class SetService {
     this.grabbed(cell, order, engine.grab(cell.readyMs, packetOfOrder(order), member));
   }
 
-  private grabbed(cell: SetCell, order: number, outcome: GrabOutcome): void {
+  private grabbed(cell: SetCell, order: OrderNumber, outcome: GrabOutcome): void {
     const { engine } = cell.parts;
     this.degraded = cell.leavesOut("avatars");
     // A packet that was emptied long ago has no share left either.
@@ -165,7 +166,7 @@ export class SetService {
       this.pay(cell);
   }
 
-  private open(cell: SetCell, order: number, member: number): void {
+  private open(cell: SetCell, order: OrderNumber, member: number): void {
     if (cell.databaseDown) {
       if (!this.openedBefore(cell, order, member)) this.answerLater(cell, order, cell.readyMs);
       return;
@@ -177,7 +178,7 @@ export class SetService {
     this.openedAs(cell, order, cell.parts.engine.open(cell.readyMs, packetOfOrder(order), member));
   }
 
-  private openedAs(cell: SetCell, order: number, outcome: GrabOutcome): void {
+  private openedAs(cell: SetCell, order: OrderNumber, outcome: GrabOutcome): void {
     const { engine } = cell.parts;
     if (!this.finished(cell, OPEN, order, outcome)) return;
     this.value = engine.amountFen;
@@ -203,7 +204,7 @@ export class SetService {
   }
 
   /** Stores the engine's answer. Returns false if the user's request failed or is still pending. */
-  private finished(cell: SetCell, step: number, order: number, outcome: GrabOutcome): boolean {
+  private finished(cell: SetCell, step: StepNumber, order: OrderNumber, outcome: GrabOutcome): boolean {
     const { engine } = cell.parts;
     this.doneMs = engine.doneAtMs;
     if (outcome === GRAB_OUTCOME.pending) {
@@ -246,7 +247,7 @@ export class SetService {
     if (source !== READ_SOURCE.shared) cell.sessions.read(engine.claim, reads.seen);
   }
 
-  private share(cell: SetCell, order: number): void {
+  private share(cell: SetCell, order: OrderNumber): void {
     const { packets } = cell.parts;
     this.status = packets.find(packetOfOrder(order)) < 0 ? NOT_THERE : OK;
     if (this.status === OK && cell.leavesOut("share")) this.degraded = true;
@@ -254,7 +255,7 @@ export class SetService {
   }
 
   /** Answers a repeated opening from the caches while the database is down; false if they do not have the amount. */
-  private openedBefore(cell: SetCell, order: number, member: number): boolean {
+  private openedBefore(cell: SetCell, order: OrderNumber, member: number): boolean {
     const { packets } = cell.parts;
     const slot = packets.find(packetOfOrder(order));
     const claim = slot < 0 ? -1 : packets.claimOf(slot, member);
@@ -270,7 +271,7 @@ export class SetService {
    * Tells the user to come back later, because only this set can write the order and its database is down. The packet's page is
    * shown if caches or copies have it.
    */
-  private answerLater(cell: SetCell, order: number, atMs: number): void {
+  private answerLater(cell: SetCell, order: OrderNumber, atMs: number): void {
     if (cell.databaseHangs) {
       this.failWithoutDatabase(cell, atMs);
       return;
@@ -282,7 +283,7 @@ export class SetService {
   }
 
   /** Reads a packet's page while its database cannot write. `doneMs` is when the page is read, or `atMs` if no source has it. */
-  private readPage(cell: SetCell, order: number, atMs: number): ReadSource {
+  private readPage(cell: SetCell, order: OrderNumber, atMs: number): ReadSource {
     const slot = cell.parts.packets.find(packetOfOrder(order));
     this.doneMs = atMs;
     return slot < 0 ? READ_SOURCE.none : this.read(cell, slot, atMs);

@@ -22,6 +22,7 @@ import {
   toRegion,
   UNAVAILABLE,
 } from "../base/mail.ts";
+import type { RegionIndex, SetStatus } from "../base/numbers.ts";
 import type { Line } from "../lines/line.ts";
 import { around } from "../measure/around.ts";
 import type { World } from "../world.ts";
@@ -55,7 +56,7 @@ const BACK: readonly number[] = [REPLY, TRIP_BACK, HANDSHAKE_BACK];
 /** Records calls and answers in a region's mail: their lines, losses and results. */
 export class MailWitness {
   private readonly world: World;
-  private readonly region: number;
+  private readonly region: RegionIndex;
   private readonly of: DraftOf;
   /** The request of the current message, and when the message leaves [ms]. */
   private current: Draft | undefined;
@@ -64,7 +65,7 @@ export class MailWitness {
   /** Description of the time between the edge and its campuses. */
   private onCampus = "data centre network";
 
-  constructor(world: World, region: number, draftOf: DraftOf) {
+  constructor(world: World, region: RegionIndex, draftOf: DraftOf) {
     this.world = world;
     this.region = region;
     this.of = draftOf;
@@ -183,7 +184,7 @@ export class MailWitness {
     });
   }
 
-  private says(draft: Draft | undefined, status: number): void {
+  private says(draft: Draft | undefined, status: SetStatus): void {
     if (draft !== undefined)
       addTraceSpan(draft, this.edge.sim.now, "back at the edge", `the response says "${SAYS[status]}"`);
   }

@@ -1,3 +1,4 @@
+import type { RegionIndex, RequestSlot, StepNumber } from "../base/numbers.ts";
 import type { Ending, RequestTrace, TraceFilter } from "./story.ts";
 
 /** An unfinished story. */
@@ -14,7 +15,7 @@ export interface Draft extends Omit<RequestTrace, "ending"> {
 }
 
 /** The story of the request that made the call with this tag; undefined if the request is not traced. */
-export type DraftOf = (region: number, slot: number, tag: number) => Draft | undefined;
+export type DraftOf = (region: RegionIndex, slot: RequestSlot, tag: number) => Draft | undefined;
 
 /**
  * Unfinished stories, and the requested number of finished ones, in the order in which the requests became known. Once
@@ -35,7 +36,7 @@ export class TraceRecorder {
   }
 
   /** Whether a request of this step that leaves its handset at beganMs may be one of the requested stories. */
-  follows(step: number, beganMs: number): boolean {
+  follows(step: StepNumber, beganMs: number): boolean {
     return (
       step === this.wanted.step && beganMs >= this.wanted.fromMs && this.found.length < this.wanted.count
     );

@@ -1,3 +1,5 @@
+import type { StepNumber } from "../base/numbers.ts";
+
 /** One part of a request's path. */
 export interface Hop {
   /** When it began and ended [ms since the scenario's start]; equal if it takes no time. */
@@ -40,7 +42,7 @@ export interface RequestTrace {
 /** Which stories to record. */
 export interface TraceFilter {
   /** Number of the step. */
-  step: number;
+  step: StepNumber;
   /** Minimum time at which the first attempt leaves the handset [ms]. */
   fromMs: number;
   /** Maximum number of stories: the first requests to begin. */

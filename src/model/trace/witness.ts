@@ -1,3 +1,11 @@
+import type {
+  AirPath,
+  OrderNumber,
+  RegionIndex,
+  RequestSlot,
+  SetIndex,
+  StepNumber,
+} from "../base/numbers.ts";
 import { packetOfOrder, setOfOrder } from "../base/order-number.ts";
 import { FIRST_OWN, SEND, SHAKE } from "../base/step.ts";
 import { ACCESS_TYPES } from "../carriers/access-type.ts";
@@ -36,14 +44,14 @@ export function recordTraces(world: World, book: TraceRecorder): void {
  */
 class EdgeWitness {
   private readonly world: World;
-  private readonly region: number;
+  private readonly region: RegionIndex;
   private readonly book: TraceRecorder;
   private readonly drafts = new Map<number, Draft>();
   /** Tags of all calls made for a request in progress, by its slot. */
   private readonly tags = new Map<number, Set<number>>();
   private readonly turn = new Turn();
 
-  constructor(world: World, region: number, book: TraceRecorder, draftOf: DraftOf) {
+  constructor(world: World, region: RegionIndex, book: TraceRecorder, draftOf: DraftOf) {
     this.world = world;
     this.region = region;
     this.book = book;
@@ -60,7 +68,7 @@ class EdgeWitness {
   }
 
   /** The story of the request that made the call with this tag; undefined if it is not traced, or ended long ago. */
-  draftOf(slot: number, tag: number): Draft | undefined {
+  draftOf(slot: RequestSlot, tag: number): Draft | undefined {
     return this.tags.get(slot)?.has(tag) === true ? this.drafts.get(slot) : undefined;
   }
 
@@ -126,14 +134,14 @@ class EdgeWitness {
     });
   }
 
-  private begin(step: number, slot: number, ms: number): Draft {
+  private begin(step: StepNumber, slot: RequestSlot, ms: number): Draft {
     const { requests } = this.edge;
     const draft = this.draft(step, requests.entry(slot), requests.path(slot), ms);
     draft.order = this.orderOf(step, requests.order(slot));
     return draft;
   }
 
-  private draft(step: number, entry: number, path: number, beganMs: number): Draft {
+  private draft(step: StepNumber, entry: number, path: AirPath, beganMs: number): Draft {
     const access = ACCESS_TYPES[accessOf(path)];
     const draft = this.book.begin({
       step: this.world.params.steps[step] as string,
@@ -157,19 +165,19 @@ class EdgeWitness {
     return draft;
   }
 
-  private orderOf(step: number, order: number): Draft["order"] {
+  private orderOf(step: StepNumber, order: OrderNumber): Draft["order"] {
     if (order < 0) return null;
     const set = this.setName(setOfOrder(order));
     return step < FIRST_OWN ? { set, packet: packetOfOrder(order) } : { set };
   }
 
-  private setName(set: number): string {
+  private setName(set: SetIndex): string {
     return this.world.plan.sets[set]?.name;
   }
 
   private watchJourney(): void {
     const { journey, tallies } = this.edge;
-    const draftAt = (slot: number) => this.drafts.get(slot);
+    const draftAt = (slot: RequestSlot) => this.drafts.get(slot);
     around(journey, "enter", (go, slot) => this.turn.of(draftAt(slot), go));
     around(journey, "serve", (go, slot, nowMs, clearMs) => {
       const draft = draftAt(slot);

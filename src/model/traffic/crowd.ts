@@ -2,6 +2,7 @@ import type { Distribution } from "../../kernel/distribution.ts";
 import { enlarge } from "../../kernel/enlarge.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { AirPath } from "../base/numbers.ts";
 
 /** Draws the path of a member's attempt, and how long it takes to reach the shared network. */
 export interface AttemptDraw {
@@ -10,7 +11,7 @@ export interface AttemptDraw {
    * once there.
    */
   entry: number;
-  path: number;
+  path: AirPath;
   airMs: number;
   resent: boolean;
   /** @param idleMs time since the packet was shown [ms] */
@@ -19,7 +20,7 @@ export interface AttemptDraw {
 
 /** Receives a member's attempt, which was sent at sentMs, when it leaves the access network. */
 interface AttemptReceiver {
-  reach(packet: number, member: number, entry: number, path: number, sentMs: number, resent: boolean): void;
+  reach(packet: number, member: number, entry: number, path: AirPath, sentMs: number, resent: boolean): void;
 }
 
 /**

@@ -1,4 +1,5 @@
 import type { RandomStream } from "../../kernel/random.ts";
+import type { AirPath } from "../base/numbers.ts";
 import type { Curve } from "./curve.ts";
 
 /** Draws how attempts travel, and how long they take to reach the shared network. */
@@ -8,9 +9,9 @@ export interface Transit {
   /** Maximum time in the access network of attempts that are sent once [ms]. */
   readonly onceMaxMs: number;
   /** The path for a uniform draw, of an attempt that is sent more than once (`resent`) or once. */
-  pathAt(draw: number, resent: boolean): number;
+  pathAt(draw: number, resent: boolean): AirPath;
   /** How long the attempt spends in the access network [ms]. */
-  airMs(path: number, resent: boolean, stream: RandomStream): number;
+  airMs(path: AirPath, resent: boolean, stream: RandomStream): number;
 }
 
 interface TransitArrivalsOptions {

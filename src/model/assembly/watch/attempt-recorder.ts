@@ -1,5 +1,6 @@
 import { range } from "d3-array";
 import type { Attempts } from "../../../result/schema/attempts.ts";
+import type { CallEnding, RequestSlot, SetStatus } from "../../base/numbers.ts";
 import { History } from "../../databases/history.ts";
 import { ownLagOf } from "../../databases/measures.ts";
 import { around } from "../../measure/around.ts";
@@ -29,7 +30,7 @@ const FAILED_WITH: Readonly<Record<number, number>> = {
   [FAILED_LAPSED]: 409,
 };
 /** How a service answers an attempt, by its ending. A client that has given up counts as 499, as in nginx. */
-const SERVICE_ENDINGS: Readonly<Record<number, readonly [status: number, cause: string]>> = {
+const SERVICE_ENDINGS: Readonly<Record<number, readonly [status: SetStatus, cause: string]>> = {
   [OK]: [200, "answered"],
   [REFUSED]: [503, "refused"],
   [FAILED]: [500, "failed"],
@@ -37,7 +38,7 @@ const SERVICE_ENDINGS: Readonly<Record<number, readonly [status: number, cause: 
 };
 
 /** How a caller's proxy counts an attempt, by its ending. Attempts that never leave the caller have no status. */
-const CALLER_ENDINGS: Readonly<Record<number, readonly [status: number, cause: string]>> = {
+const CALLER_ENDINGS: Readonly<Record<number, readonly [status: SetStatus, cause: string]>> = {
   ...SERVICE_ENDINGS,
   [TIMED_OUT]: [504, "timeout"],
   [LOST]: [503, "lost"],
@@ -115,14 +116,14 @@ export class AttemptRecorder {
     return Object.fromEntries(lags);
   }
 
-  private add(part: string, status: number, cause: string, fromMs: number, toMs: number): void {
+  private add(part: string, status: SetStatus, cause: string, fromMs: number, toMs: number): void {
     const key = `${part} ${status} ${cause}`;
     const group = this.ended.get(key) ?? { part, ...this.noCounts(status, cause) };
     this.ended.set(key, group);
     this.count(group, fromMs, toMs);
   }
 
-  private noCounts(status: number, cause: string): Counts {
+  private noCounts(status: SetStatus, cause: string): Counts {
     return { status, cause, attempts: [], tookMs: [], longer: this.limitsMs.map(() => []) };
   }
 
@@ -143,7 +144,7 @@ export class AttemptRecorder {
   private watchGateway({ requests, journey, tallies, sim }: RegionEdge): void {
     /** When each attempt under way reached its access server, by its place in the request table [ms]. */
     const entered = new Map<number, number>();
-    const end = (slot: number, status: number, cause: string | undefined, atMs: number): void => {
+    const end = (slot: RequestSlot, status: SetStatus, cause: string | undefined, atMs: number): void => {
       const fromMs = entered.get(slot);
       if (fromMs === undefined) return;
       entered.delete(slot);
@@ -204,7 +205,12 @@ export class AttemptRecorder {
     );
     this.servers.push(servers);
     const groups = new Map<number, Call>();
-    const countCall = (link: number, server: Process | undefined, ending: number, fromMs: number): void => {
+    const countCall = (
+      link: number,
+      server: Process | undefined,
+      ending: CallEnding,
+      fromMs: number,
+    ): void => {
       const [status, cause] = (server === undefined ? CALLER_ENDINGS : SERVICE_ENDINGS)[ending] ?? [0, ""];
       const key = ((link + 1) * SERVERS + (server?.number ?? -1)) * ENDINGS + ending;
       let group = groups.get(key);

@@ -2,6 +2,7 @@ import { sum } from "d3-array";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { campusesOfQueue, regionOfCampus } from "../../../scenario/places/locations.ts";
 import type { Watched } from "../../../scenario/rungs.ts";
+import type { RegionIndex, SetIndex } from "../../base/numbers.ts";
 import { movingMean, movingRatio, troubleMeters } from "../../degradation/ladder-look.ts";
 import { counterIncrease } from "../../measure/part-series.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
@@ -16,11 +17,11 @@ import { type Load, loadOf } from "./loads.ts";
 /** A piece of a watched part that one district can measure: a shard in a region, a set, or a set's queue. */
 export interface LoadSource {
   readonly district: number;
-  readonly region: number;
+  readonly region: RegionIndex;
   /** The set that it belongs to; undefined if all sets share it. */
-  readonly set: number | undefined;
+  readonly set: SetIndex | undefined;
   /** Whether its figures matter to the callers in a region. */
-  readonly serves: (region: number) => boolean;
+  readonly serves: (region: RegionIndex) => boolean;
   /** Its utilisation, then the figures of `FIGURES`. */
   readonly meters: readonly Load[];
 }

@@ -1,4 +1,5 @@
 import type { Attempts } from "../../../result/schema/attempts.ts";
+import type { ServerIndex } from "../../base/numbers.ts";
 import { around } from "../../measure/around.ts";
 import type { Services } from "../../services/services.ts";
 
@@ -35,7 +36,7 @@ export class RunningServers {
     const { servers } = services;
     for (const server of servers.members.flat()) this.update(server);
     for (const change of ["enter", "lose"] as const)
-      around(servers, change, (go: () => void, server: number) => {
+      around(servers, change, (go: () => void, server: ServerIndex) => {
         go();
         this.update(server);
       });
@@ -53,7 +54,7 @@ export class RunningServers {
   }
 
   /** The process that reports a server's metrics; undefined if there is no such server. */
-  processOf(server: number): Process | undefined {
+  processOf(server: ServerIndex): Process | undefined {
     const known = this.processes[server];
     if (known !== undefined) return known;
     const { graph, servers, firstGroup } = this.services;
@@ -72,7 +73,7 @@ export class RunningServers {
     return process;
   }
 
-  private update(server: number): void {
+  private update(server: ServerIndex): void {
     const { servers, sim } = this.services;
     const found = this.byName.get(this.processOf(server)?.name ?? "");
     if (found === undefined) return;

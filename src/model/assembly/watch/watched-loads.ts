@@ -2,6 +2,7 @@ import { group, max, range } from "d3-array";
 import type { Federation } from "../../../kernel/federation.ts";
 import { hostOf } from "../../../scenario/places/service-places.ts";
 import { orderOf, planOfRung, type RungPlan } from "../../../scenario/rungs.ts";
+import type { RegionIndex, SetIndex } from "../../base/numbers.ts";
 import type { Ladder } from "../../degradation/ladder.ts";
 import { FIGURES } from "../../degradation/ladder-look.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
@@ -11,7 +12,7 @@ interface PlacedLadder {
   readonly ladder: Ladder;
   readonly district: number;
   /** Undefined for the ladder of a region. */
-  readonly set: number | undefined;
+  readonly set: SetIndex | undefined;
 }
 
 /** A load, then the figures of `FIGURES`. */
@@ -53,7 +54,11 @@ export function startWatchedLoads(world: Districts, federation: Federation): voi
 }
 
 /** The sets of the requests for which a region does the parts of some rungs. The rows of items are in all sets. */
-function setsBehind(region: number, plans: readonly RungPlan[], { scenario, plan }: WorldParams): number[] {
+function setsBehind(
+  region: RegionIndex,
+  plans: readonly RungPlan[],
+  { scenario, plan }: WorldParams,
+): number[] {
   const services = plans.flatMap(({ parts }) => scenario.services?.[parts[0]?.service ?? ""] ?? []);
   const homes = plan.ordersIn.filter(
     (_, from) => from === region || services.some((service) => hostOf(scenario, from, service) === region),

@@ -1,4 +1,5 @@
 import { enlarge } from "../../../kernel/enlarge.ts";
+import type { CallEnding, RequestSlot, SetIndex } from "../../base/numbers.ts";
 import { orderNumber, setOfOrder } from "../../base/order-number.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import { END_ANSWERED, END_FAILED, END_REFUSED } from "../../measure/blast-counts.ts";
@@ -40,22 +41,22 @@ export class CellCalls {
   }
 
   /** A request begins an attempt. */
-  begin(slot: number): void {
+  begin(slot: RequestSlot): void {
     if (this.slow.size > 0) this.slow.delete(slot);
   }
 
-  wasSlow(slot: number): void {
+  wasSlow(slot: RequestSlot): void {
     this.slow.add(slot);
   }
 
   /** Whether the request's current call reaches a cell. */
-  takes(slot: number): boolean {
+  takes(slot: RequestSlot): boolean {
     const { program, requests } = this.options;
     return program.entersCell[requests.place(slot)] === 1;
   }
 
   /** Makes the call in the request's set. A new order gets its set now, and keeps it once a call has succeeded. */
-  call(slot: number): void {
+  call(slot: RequestSlot): void {
     const { requests, calls } = this.options;
     const order = requests.order(slot);
     const set = order >= 0 ? setOfOrder(order) : calls.firstSet(slot);
@@ -63,7 +64,7 @@ export class CellCalls {
     else this.callIn(set, slot);
   }
 
-  private callIn(set: number, slot: number): void {
+  private callIn(set: SetIndex, slot: RequestSlot): void {
     const { sim, requests, calls, journey, program, services } = this.options;
     if (slot >= this.calledMs.length) this.calledMs = enlarge(this.calledMs, 2 * slot);
     this.calledMs[slot] = sim.now;
@@ -75,7 +76,7 @@ export class CellCalls {
   }
 
   /** Counts the end of a call. True if it has failed, and the new order is now tried in another set. */
-  triesOtherAfter(slot: number, ending: number): boolean {
+  triesOtherAfter(slot: RequestSlot, ending: CallEnding): boolean {
     const { sim, requests, calls } = this.options;
     this.ended[requests.set(slot)]++;
     if (ending === OK && sim.now - this.calledMs[slot] > this.options.slowMs) this.wasSlow(slot);
@@ -100,12 +101,12 @@ export class CellCalls {
   }
 
   /** An attempt has done all its work. */
-  succeeded(slot: number): void {
+  succeeded(slot: RequestSlot): void {
     const order = this.options.requests.order(slot);
     if (order >= 0) this.report(slot, setOfOrder(order), true);
   }
 
-  private report(slot: number, set: number, isOk: boolean): void {
+  private report(slot: RequestSlot, set: SetIndex, isOk: boolean): void {
     const { sim, requests, calls, program } = this.options;
     const { usesCell, isNew, commits } = program.requests[requests.step(slot) - FIRST_OWN];
     if (usesCell) calls.tellRouter(set, isOk, this.slow.has(slot), sim.now, isNew || commits);

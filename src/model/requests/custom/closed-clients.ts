@@ -2,6 +2,7 @@ import type { Distribution } from "../../../kernel/distribution.ts";
 import { enlarge } from "../../../kernel/enlarge.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
+import type { RequestSlot } from "../../base/numbers.ts";
 
 /** Clients of one carrier entry that repeat the same request. */
 export interface ClientGroup {
@@ -48,7 +49,7 @@ export class ClosedClients {
   }
 
   /** Lets the client pause and continue after a request that ended at `atMs`. */
-  ended(slot: number, atMs: number): void {
+  ended(slot: RequestSlot, atMs: number): void {
     const asker = this.waiting[slot] ?? NOBODY;
     if (asker === NOBODY) return;
     this.waiting[slot] = NOBODY;
@@ -56,14 +57,14 @@ export class ClosedClients {
   }
 
   /** Records that a request continues in another slot. */
-  continueInSlot(slot: number, next: number): void {
+  continueInSlot(slot: RequestSlot, next: number): void {
     const asker = this.waiting[slot] ?? NOBODY;
     if (asker === NOBODY) return;
     this.waiting[slot] = NOBODY;
     this.expect(next, asker);
   }
 
-  private expect(slot: number, asker: number): void {
+  private expect(slot: RequestSlot, asker: number): void {
     const before = this.waiting.length;
     if (slot >= before) this.waiting = enlarge(this.waiting, 2 * slot).fill(NOBODY, before);
     this.waiting[slot] = asker;

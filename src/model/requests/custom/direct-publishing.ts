@@ -1,5 +1,6 @@
 import { range } from "d3-array";
 import type { RandomStream } from "../../../kernel/random.ts";
+import type { StepNumber } from "../../base/numbers.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { Outbox } from "../../queues/outbox.ts";
@@ -39,7 +40,14 @@ export class DirectPublishing {
   }
 
   /** Publishes the messages of a visit from a location; false if a queue rejects one. */
-  publish(first: number, location: number, atMs: number, user: number, step: number, call: number): boolean {
+  publish(
+    first: number,
+    location: number,
+    atMs: number,
+    user: number,
+    step: StepNumber,
+    call: number,
+  ): boolean {
     const { program, outbox, confirmations, done, stream } = this.options;
     const { unrecognised } = program.requests[step - FIRST_OWN];
     const key = keyOfCall(user, step, call);

@@ -1,3 +1,4 @@
+import type { StepNumber } from "../../base/numbers.ts";
 import { scattered } from "../../services/scattered.ts";
 
 /** The user has no entry. */
@@ -95,7 +96,7 @@ class Notes {
 const SPREAD = 0x9e3779b9;
 
 /** The key of one call that a request or a message of a user causes. */
-export function keyOfCall(user: number, step: number, call: number): number {
+export function keyOfCall(user: number, step: StepNumber, call: number): number {
   // Unique for a user's calls, and for a call's users. The other half of the number distinguishes nearly all other pairs.
   const half = scattered(user ^ Math.imul(call, SPREAD));
   return half + (scattered(call + step + Math.imul(user, 31)) >>> 11) * 2 ** 32;

@@ -1,6 +1,7 @@
 import { compileDistribution } from "../../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../../kernel/distribution.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import type { SetIndex } from "../../base/numbers.ts";
 import type { SitePlan } from "../../parameters/plan.ts";
 
 /** The rows of an item at scale 1/k. All districts use the same plan. */
@@ -57,17 +58,17 @@ export function planItems(scenario: Scenario, plan: SitePlan, k: number): ItemPl
 }
 
 /** Number of an item's rows in a set. */
-export function rowsIn(item: ItemPlan, set: number): number {
+export function rowsIn(item: ItemPlan, set: SetIndex): number {
   return countIn(item, set, item.rows);
 }
 
 /** Number of an item's hot rows in a set, or of all rows if none is hot. Hot rows come first. */
-export function hotIn(item: ItemPlan, set: number): number {
+export function hotIn(item: ItemPlan, set: SetIndex): number {
   return countIn(item, set, item.hot?.rows ?? item.rows);
 }
 
 /** Number of an item's first rows that are in a set. */
-function countIn({ sets, placeOf }: ItemPlan, set: number, first: number): number {
+function countIn({ sets, placeOf }: ItemPlan, set: SetIndex, first: number): number {
   const place = placeOf[set];
   return place < 0 ? 0 : Math.max(0, Math.ceil((first - place) / sets.length));
 }

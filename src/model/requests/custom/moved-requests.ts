@@ -1,5 +1,6 @@
 import { enlarge } from "../../../kernel/enlarge.ts";
 import type { Federation } from "../../../kernel/federation.ts";
+import type { RegionIndex, RequestSlot } from "../../base/numbers.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { Steps } from "../../network/step-function.ts";
 import { scattered } from "../../services/scattered.ts";
@@ -14,14 +15,14 @@ const [M_FIRST, M_ATTEMPT, M_PATH, M_USER, M_ABOUT, M_HOME] = [0, 1, 2, 3, 4, 5]
 /** The requests of a region, as far as they know more than its request table. */
 export interface RequestOwner {
   /** The row or order of a request's first attempt. */
-  aboutOf(slot: number): number;
+  aboutOf(slot: RequestSlot): number;
   /** Prepares a request that has come from another region for its next attempt. */
-  adopt(slot: number, about: number): void;
+  adopt(slot: RequestSlot, about: number): void;
 }
 
 interface MovedRequestsOptions {
   federation: Federation;
-  region: number;
+  region: RegionIndex;
   journey: Journey;
   owner: RequestOwner;
   /** By the users' home and by region: the share of them that enters there. */
@@ -31,7 +32,7 @@ interface MovedRequestsOptions {
   /** The shortest time of a message between regions [ms]. */
   apartMs: number;
   /** By region: its `handler`. */
-  handlerOf: (region: number) => number;
+  handlerOf: (region: RegionIndex) => number;
 }
 
 /**
@@ -53,21 +54,21 @@ export class MovedRequests implements Travellers {
     this.releaseHandler = journey.parts.sim.register((slot) => this.release(slot), "request has moved");
   }
 
-  homeOf(slot: number): number {
+  homeOf(slot: RequestSlot): number {
     return this.options.journey.parts.requests.step(slot) < FIRST_OWN ? STAYS : this.homes[slot];
   }
 
-  setHome(slot: number, home: number): void {
+  setHome(slot: RequestSlot, home: number): void {
     if (slot >= this.homes.length) this.homes = enlarge(this.homes, 2 * slot);
     this.homes[slot] = home;
   }
 
-  delayMs(slot: number): number {
+  delayMs(slot: RequestSlot): number {
     const home = this.homeOf(slot);
     return home === STAYS ? 0 : this.options.delaysMs[home][this.options.region];
   }
 
-  takesAway(slot: number): boolean {
+  takesAway(slot: RequestSlot): boolean {
     const { federation, region, journey, owner, shares, delaysMs, apartMs, handlerOf } = this.options;
     const { sim, requests } = journey.parts;
     const home = this.homeOf(slot);

@@ -1,6 +1,15 @@
 import { enlarge } from "../../../kernel/enlarge.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { AccessServer } from "../../access/access-server.ts";
+import type {
+  AnswerOutcome,
+  CallEnding,
+  OrderNumber,
+  RegionIndex,
+  RequestSlot,
+  StepNumber,
+  TaskSlot,
+} from "../../base/numbers.ts";
 import { orderNumber, setOfOrder } from "../../base/order-number.ts";
 import type { RequestTable } from "../../base/request-table.ts";
 import type { OrderKeys, Ring } from "../../base/ring.ts";
@@ -62,7 +71,7 @@ export interface OwnRequestsOptions extends StepParts {
   publishing: DirectPublishing | undefined;
   /** Only if a queue has `confirms`. */
   confirmations: Confirmations | undefined;
-  region: number;
+  region: RegionIndex;
   /** Sets with the data of this region's users, and the ring that chooses a user's set. */
   ownSets: readonly number[];
   homes: Ring;
@@ -173,7 +182,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
    * both are for the same item, otherwise a random row. Without an item it is what a set created for the user, or the user's
    * data.
    */
-  private address(slot: number, number: number, before: number, orderBefore: number): void {
+  private address(slot: RequestSlot, number: number, before: number, orderBefore: number): void {
     const { program, requests, options } = this;
     const request = program.requests[number];
     const user = requests.member(slot);
@@ -186,24 +195,24 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     else this.restart(slot, orderNumber(this.homeSet(slot, user), 0));
   }
 
-  private homeSet(slot: number, user: number): number {
+  private homeSet(slot: RequestSlot, user: number): number {
     const { ownSets, homes } = this.options;
     const sets = this.keptSets(slot);
     return sets === undefined ? ownSets[homes.lookup(user)] : sets[scattered(user) % sets.length];
   }
 
   /** The sets of a guest who keeps them. */
-  private keptSets(slot: number): readonly number[] | undefined {
+  private keptSets(slot: RequestSlot): readonly number[] | undefined {
     const home = this.moved?.homeOf(slot) ?? STAYS;
     return home === STAYS ? undefined : this.options.setsOfGuests[home];
   }
 
-  aboutOf(slot: number): number {
+  aboutOf(slot: RequestSlot): number {
     return this.about[slot];
   }
 
   /** A row is the same everywhere. A user's own data are here now, unless guests keep their sets. */
-  adopt(slot: number, about: number): void {
+  adopt(slot: RequestSlot, about: number): void {
     const request = this.requests.step(slot) - FIRST_OWN;
     const isKept = this.program.requests[request].item !== NONE || this.keptSets(slot) !== undefined;
     this.address(slot, request, NONE, NO_ORDER);
@@ -211,7 +220,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   /** Begins an attempt at the start of the program. */
-  private restart(slot: number, about: number): void {
+  private restart(slot: RequestSlot, about: number): void {
     if (slot >= this.about.length) this.about = enlarge(this.about, 2 * slot);
     this.about[slot] = about;
     const { start } = this.program.requests[this.requests.step(slot) - FIRST_OWN];
@@ -221,11 +230,11 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     this.options.cells?.begin(slot);
   }
 
-  retried(slot: number): void {
+  retried(slot: RequestSlot): void {
     this.restart(slot, this.about[slot]);
   }
 
-  left(slot: number, next: number): void {
+  left(slot: RequestSlot, next: number): void {
     this.closed?.continueInSlot(slot, next);
     this.moved?.setHome(next, this.moved.homeOf(slot));
     this.restart(next, this.about[slot]);
@@ -238,12 +247,12 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     return orderNumber(sets[row % sets.length], 2 * Math.floor(row / sets.length));
   }
 
-  entered(slot: number, _server: AccessServer, nowMs: number, doneMs: number): void {
+  entered(slot: RequestSlot, _server: AccessServer, nowMs: number, doneMs: number): void {
     this.goOn(slot, nowMs, doneMs);
   }
 
   /** Continues after a set's answer, at the place where the visit ended. */
-  visited(slot: number, nowMs: number, degraded: boolean, order: number, waitMs: number): void {
+  visited(slot: RequestSlot, nowMs: number, degraded: boolean, order: OrderNumber, waitMs: number): void {
     const { requests, program } = this;
     if (waitMs > 0) {
       if (degraded) requests.setDegraded(slot, true);
@@ -266,7 +275,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   /** Waits for the confirmation of a visit's messages: a user until the attempt times out, a service for the timeout of its request. */
-  private awaitBroker(slot: number, confirmedMs: number): void {
+  private awaitBroker(slot: RequestSlot, confirmedMs: number): void {
     const { requests } = this;
     const { sim, journey, confirmations } = this.options;
     const isOfService = requests.isOfService(slot);
@@ -279,14 +288,14 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     else journey.abandon(slot, untilMs);
   }
 
-  private confirmed(slot: number): void {
+  private confirmed(slot: RequestSlot): void {
     const { requests, options } = this;
     options.journey.catchUp();
     this.visited(slot, options.sim.now, requests.isDegraded(slot), requests.order(slot), 0);
   }
 
   /** Continues when the access layer has finished its work at `doneMs`: it calls a service or a set, or answers. */
-  private goOn(slot: number, nowMs: number, doneMs: number): void {
+  private goOn(slot: RequestSlot, nowMs: number, doneMs: number): void {
     const { program, requests, options } = this;
     const place = requests.place(slot);
     const verb = program.verb[place];
@@ -305,7 +314,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   /** Whether a request does a part with calls. If a rung leaves the part out, the answer is degraded. */
-  private doesPart(slot: number, place: number): boolean {
+  private doesPart(slot: RequestSlot, place: number): boolean {
     const { program, requests, options } = this;
     const draw = drawOfRequest(
       options.salt,
@@ -320,7 +329,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     return false;
   }
 
-  private publish(slot: number, publishing: DirectPublishing, nowMs: number, doneMs: number): void {
+  private publish(slot: RequestSlot, publishing: DirectPublishing, nowMs: number, doneMs: number): void {
     const { program, requests, options } = this;
     const place = requests.place(slot);
     const atMs = Math.max(doneMs, options.sim.now);
@@ -333,7 +342,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     }
   }
 
-  private call(slot: number): void {
+  private call(slot: RequestSlot): void {
     const { requests, program, options } = this;
     const kind = program.which[requests.place(slot)];
     const partner = options.services?.callPartner(kind);
@@ -348,7 +357,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       options.journey.abandon(slot);
   }
 
-  private partnerAnswered(slot: number, isAnswered: boolean): void {
+  private partnerAnswered(slot: RequestSlot, isAnswered: boolean): void {
     const { requests, program, options } = this;
     options.services?.endPartnerCall(program.which[requests.place(slot)]);
     if (isAnswered) this.afterCall(slot);
@@ -356,21 +365,21 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   /** Continues after a service's answer. */
-  private afterCall(slot: number): void {
+  private afterCall(slot: RequestSlot): void {
     const { requests, options } = this;
     options.journey.catchUp();
     requests.setPlace(slot, requests.place(slot) + 1);
     this.goOn(slot, options.sim.now, options.sim.now);
   }
 
-  private partnerFails(slot: number): void {
+  private partnerFails(slot: RequestSlot): void {
     const { journey, sim } = this.options;
     journey.catchUp();
     journey.fail(slot, sim.now, sim.now, FAILED_PARTNER);
   }
 
   /** Sends the request of a service's task to a set. @param call distinguishes the visits of one request or message */
-  visit(task: number, place: number, user: number, about: number, step: number, call: number): void {
+  visit(task: TaskSlot, place: number, user: number, about: number, step: StepNumber, call: number): void {
     const { requests, options } = this;
     // A health check belongs to no request. Its work is done as for the first one.
     const ownStep = Math.max(FIRST_OWN, step);
@@ -404,19 +413,19 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   /** The set did not answer, had nothing left, or the hold had expired. */
-  refused(slot: number, reply: VisitReply): void {
+  refused(slot: RequestSlot, reply: VisitReply): void {
     const about = reply === "soldOut" ? NONE_LEFT : reply === "lapsed" ? HOLD_EXPIRED : NO_ORDER;
     this.endVisit(slot, about === NO_ORDER ? FAILED : OK, false, about);
   }
 
-  private endVisit(slot: number, ending: number, degraded: boolean, about: number): void {
+  private endVisit(slot: RequestSlot, ending: CallEnding, degraded: boolean, about: number): void {
     const task = this.requests.task(slot);
     this.requests.free(slot);
     this.options.services?.visited(task, ending, degraded, about);
   }
 
   /** Handles a service's answer. The request may have ended before. */
-  served(slot: number, tag: number, ending: number, degraded: boolean, about: number): void {
+  served(slot: RequestSlot, tag: number, ending: CallEnding, degraded: boolean, about: number): void {
     const { requests, options } = this;
     if (requests.generation(slot) !== tag) return;
     if (options.cells?.takes(slot) && options.cells.triesOtherAfter(slot, ending)) return;
@@ -442,11 +451,11 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     }
   }
 
-  ended(slot: number, atMs: number): void {
+  ended(slot: RequestSlot, atMs: number): void {
     this.closed?.ended(slot, atMs);
   }
 
-  settled(slot: number, outcome: number, atMs: number): void {
+  settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
     this.closed?.ended(slot, atMs);
     if (outcome !== DONE) return;
     const { requests, options } = this;

@@ -2,6 +2,7 @@ import { ConstantLaw } from "../../../kernel/laws.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
 import { LATER, NONE_LEFT, NOT_THERE, OK, SET_BUSY, SILENT, TOO_LATE, UNAVAILABLE } from "../../base/mail.ts";
+import type { OrderNumber, SetIndex, SetStatus, StepNumber } from "../../base/numbers.ts";
 import { orderNumber, packetOfOrder } from "../../base/order-number.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
@@ -110,12 +111,12 @@ export class SetWork {
     from: number,
     caller: number,
     tag: number,
-    set: number,
+    set: SetIndex,
     user: number,
-    order: number,
+    order: OrderNumber,
     place: number,
     untilMs: number,
-    step: number,
+    step: StepNumber,
     call: number,
   ): void {
     const { program, sim } = this;
@@ -183,7 +184,7 @@ export class SetWork {
     this.end(number, visit, visit.status, visit.doneMs);
   }
 
-  private end(number: number, visit: Visit, status: number, doneMs: number): void {
+  private end(number: number, visit: Visit, status: SetStatus, doneMs: number): void {
     visit.status = status;
     visit.doneMs = doneMs;
     visit.value = status === OK ? orderNumber(visit.set, visit.ref) : 0;
