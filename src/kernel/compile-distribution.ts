@@ -1,67 +1,67 @@
 import type { Distribution, DistributionSpec } from "./distribution.ts";
 import {
-  ConstantLaw,
-  EmpiricalLaw,
-  ExponentialLaw,
-  GammaLaw,
-  LognormalLaw,
-  MixtureLaw,
-  NormalLaw,
-  ParetoLaw,
-  ShiftedLaw,
-  UniformLaw,
+  ConstantDistribution,
+  EmpiricalDistribution,
+  ExponentialDistribution,
+  GammaDistribution,
+  LognormalDistribution,
+  MixtureDistribution,
+  NormalDistribution,
+  ParetoDistribution,
+  ShiftedDistribution,
+  UniformDistribution,
 } from "./laws.ts";
 
 /**
- * Turns a description into a law to draw from.
+ * Turns a description into a distribution to draw from.
  *
  * @throws RangeError for parameters that make no distribution on x >= 0.
  */
 export function compileDistribution(spec: DistributionSpec): Distribution {
   switch (spec.kind) {
     case "constant":
-      return new ConstantLaw(spec.value);
+      return new ConstantDistribution(spec.value);
     case "exponential":
-      return new ExponentialLaw(spec.mean);
+      return new ExponentialDistribution(spec.mean);
     case "uniform":
-      return new UniformLaw(spec.min, spec.max);
+      return new UniformDistribution(spec.min, spec.max);
     case "normal":
-      return new NormalLaw(spec.mean, spec.sd);
+      return new NormalDistribution(spec.mean, spec.sd);
     case "lognormal":
-      return new LognormalLaw(spec.median, spec.sigma);
+      return new LognormalDistribution(spec.median, spec.sigma);
     case "pareto":
-      return new ParetoLaw(spec.xm, spec.alpha);
+      return new ParetoDistribution(spec.xm, spec.alpha);
     case "erlang":
       if (!Number.isInteger(spec.k)) throw new RangeError(`erlang: k must be an integer, not ${spec.k}`);
-      return new GammaLaw(spec.k, spec.mean);
+      return new GammaDistribution(spec.k, spec.mean);
     case "gamma":
-      return new GammaLaw(spec.shape, spec.mean);
+      return new GammaDistribution(spec.shape, spec.mean);
     case "hyperexponential":
-      return new MixtureLaw(
-        spec.parts.map((part) => ({ weight: part.weight, law: new ExponentialLaw(part.mean) })),
+      return new MixtureDistribution(
+        spec.parts.map((part) => ({ weight: part.weight, distribution: new ExponentialDistribution(part.mean) })),
       );
     case "mixture":
-      return new MixtureLaw(
-        spec.parts.map((part) => ({ weight: part.weight, law: compileDistribution(part.of) })),
+      return new MixtureDistribution(
+        spec.parts.map((part) => ({ weight: part.weight, distribution: compileDistribution(part.of) })),
       );
     case "empirical":
-      return EmpiricalLaw.ofValues(spec.values);
+      return EmpiricalDistribution.ofValues(spec.values);
     case "quantiles":
-      return EmpiricalLaw.ofQuantiles(spec.points);
+      return EmpiricalDistribution.ofQuantiles(spec.points);
     case "shifted":
-      return new ShiftedLaw(spec.by, compileDistribution(spec.of));
+      return new ShiftedDistribution(spec.by, compileDistribution(spec.of));
   }
 }
 
 /** Standard normal quantile at 0.99. */
 const Z99 = 2.3263478740408408;
 
-/** The lognormal law with this median and 99th percentile. */
+/** The lognormal distribution with this median and 99th percentile. */
 export function lognormalFromMedianP99(median: number, p99: number): DistributionSpec {
   return { kind: "lognormal", median, sigma: portable(Math.log(p99 / median) / Z99) };
 }
 
-/** The lognormal law with this mean and standard deviation. */
+/** The lognormal distribution with this mean and standard deviation. */
 export function lognormalFromMeanSd(mean: number, sd: number): DistributionSpec {
   const variance = Math.log1p((sd / mean) ** 2);
   return {

@@ -5,7 +5,7 @@ export type DistributionSpec =
   | { kind: "constant"; value: number }
   | { kind: "exponential"; mean: number }
   | { kind: "uniform"; min: number; max: number }
-  /** A normal law cut off below 0; mean and sd are those before the cut. */
+  /** A normal distribution cut off below 0; mean and sd are those before the cut. */
   | { kind: "normal"; mean: number; sd: number }
   /** exp(ln(median) + sigma Z). */
   | { kind: "lognormal"; median: number; sigma: number }
@@ -26,11 +26,11 @@ export type DistributionSpec =
 /** A probability distribution to draw from. */
 export interface Distribution {
   /**
-   * Draws one value. The number of uniform numbers that it uses depends only on the law, except for gamma and laws built on
+   * Draws one value. The number of uniform numbers that it uses depends only on the distribution, except for gamma and distributions built on
    * it.
    */
   sample(stream: RandomStream): number;
-  /** Infinity for a Pareto law with alpha <= 1. */
+  /** Infinity for a Pareto distribution with alpha <= 1. */
   readonly mean: number;
   /** The p-quantile, 0 <= p <= 1: in closed form if possible, otherwise found numerically. */
   quantile(p: number): number;

@@ -20,8 +20,8 @@ import {
  * How often a thread polls for the other threads before it sleeps. They are usually ready within microseconds, and waking up takes longer.
  * The number doubles when polling succeeded, and halves when it did not, because then other processes use the cores.
  */
-const LOOKS_MIN = 250;
-const LOOKS_MAX = 16_000;
+const POLLS_MIN = 250;
+const POLLS_MAX = 16_000;
 /** Maximum sleep of a thread while a mailbox is full [ms]. */
 const NAP_MS = 1;
 /** Steps in a window. With more, threads can drift further apart before one waits, but poll more often. */
@@ -58,7 +58,7 @@ export class Exchange {
   private readonly times: Float64Array;
   private readonly mailboxes: Mailboxes;
   private done = 0;
-  private looks = LOOKS_MIN;
+  private polls = POLLS_MIN;
   private parity = 0;
   /** Work that a thread does while it waits, because it will be needed later. Returns false when there is none. */
   workAhead: () => boolean = () => false;
@@ -142,7 +142,7 @@ export class Exchange {
   private wait(steps: number, deliver?: Delivery): void {
     let isReady = this.othersHave(steps);
     while (!isReady && this.workAhead()) isReady = this.othersHave(steps);
-    if (!isReady && !this.look(steps)) {
+    if (!isReady && !this.poll(steps)) {
       do {
         if (deliver !== undefined) this.mailboxes.takeAll(deliver);
         this.sleepUntil(steps);
@@ -152,13 +152,13 @@ export class Exchange {
   }
 
   /** Polls for a while whether all others have taken `steps` steps. */
-  private look(steps: number): boolean {
-    for (let look = 0; look < this.looks; look++) {
+  private poll(steps: number): boolean {
+    for (let poll = 0; poll < this.polls; poll++) {
       if (!this.othersHave(steps)) continue;
-      this.looks = Math.min(2 * this.looks, LOOKS_MAX);
+      this.polls = Math.min(2 * this.polls, POLLS_MAX);
       return true;
     }
-    this.looks = Math.max(this.looks / 2, LOOKS_MIN);
+    this.polls = Math.max(this.polls / 2, POLLS_MIN);
     return false;
   }
 
@@ -232,7 +232,7 @@ class Mailboxes {
   private readonly putTaken: Int32Array;
   private readonly taken: Int32Array;
   /** A checksum of prefetched data. It has no meaning. */
-  looked = -0;
+  prefetched = -0;
 
   constructor(mail: SharedMail, self: number) {
     this.self = self;
@@ -299,7 +299,7 @@ class Mailboxes {
     const put = Atomics.load(this.control, this.boards[from] + putIn(this.self));
     const taken = this.taken[from];
     if (put === taken) return;
-    this.lookAhead(from, taken, put);
+    this.prefetch(from, taken, put);
     for (let i = taken; i !== put; i = (i + 1) | 0) {
       const at = this.place(from, this.self, i);
       deliver(
@@ -322,14 +322,14 @@ class Mailboxes {
    * Reads one number from each cache line of the messages before any is delivered: fetching many lines takes hardly
    * longer than fetching one.
    */
-  private lookAhead(from: number, taken: number, put: number): void {
+  private prefetch(from: number, taken: number, put: number): void {
     const { records } = this;
-    let looked = 0;
+    let prefetched = 0;
     for (let i = taken; i !== put; i = (i + 1) | 0) {
       const at = this.place(from, this.self, i);
-      looked += records[at] + records[at + RECORD / 2];
+      prefetched += records[at] + records[at + RECORD / 2];
     }
-    this.looked = looked;
+    this.prefetched = prefetched;
   }
 
   private lying(thread: number): number {

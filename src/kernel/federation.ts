@@ -55,7 +55,7 @@ export class Federation {
   /** By group: events scheduled when it last ran. If there are more now, an event was scheduled from outside. */
   private readonly scheduledSeen: Float64Array;
   private readonly exchange: Exchange | undefined;
-  /** With several threads: number of steps until they look again for empty time ahead. */
+  /** With several threads: number of steps until they check again for empty time ahead. */
   private stepsAtOnce = 1;
   private inOutboxes = 0;
   private nowMs = 0;
@@ -118,13 +118,13 @@ export class Federation {
   }
 
   /** Registers, during set-up, what district i does with a message: `fn` gets the slot in its inbox. */
-  onMessage(i: number, fn: (slot: number) => void, name?: string, look?: PrefetchReads): number {
+  onMessage(i: number, fn: (slot: number) => void, name?: string, prefetch?: PrefetchReads): number {
     const inbox = this.inbox(i);
     const handler = (slot: number) => {
       fn(slot);
       inbox.freeUnlessKept(slot);
     };
-    return this.district(i).register(handler, name ?? fn.name, look);
+    return this.district(i).register(handler, name ?? fn.name, prefetch);
   }
 
   /**

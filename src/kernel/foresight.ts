@@ -14,46 +14,46 @@ export type PrefetchReads = (args: Int32Array, count: number) => void;
  * coming events is read together, which saves 6 to 9 % of a round's CPU time. No result depends on it.
  */
 export class Prefetcher {
-  private readonly looks: PrefetchReads[] = [];
-  /** By look: the arguments gathered for it, and their number. */
+  private readonly prefetches: PrefetchReads[] = [];
+  /** By prefetch function: the arguments gathered for it, and their number. */
   private readonly args: Int32Array[] = [];
   private readonly counts: number[] = [];
-  /** By handler: its look, or -1. */
-  private lookOf = new Int16Array(64).fill(-1);
+  /** By handler: its prefetch function, or -1. */
+  private prefetchOf = new Int16Array(64).fill(-1);
 
-  /** Registers a look for the events of a handler, during set-up. */
-  register(handler: number, look: PrefetchReads): void {
-    if (handler >= this.lookOf.length) {
-      const { length } = this.lookOf;
-      this.lookOf = enlarge(this.lookOf, 2 * handler).fill(-1, length);
+  /** Registers a prefetch function for the events of a handler, during set-up. */
+  register(handler: number, prefetch: PrefetchReads): void {
+    if (handler >= this.prefetchOf.length) {
+      const { length } = this.prefetchOf;
+      this.prefetchOf = enlarge(this.prefetchOf, 2 * handler).fill(-1, length);
     }
-    this.lookOf[handler] = this.looks.length;
-    this.looks.push(look);
+    this.prefetchOf[handler] = this.prefetches.length;
+    this.prefetches.push(prefetch);
     this.args.push(new Int32Array(64));
     this.counts.push(0);
   }
 
   /** Adds an event that will fire soon. */
   add(handler: number, arg: number): void {
-    const look = this.lookOf[handler] ?? -1;
-    if (look < 0) return;
-    const count = this.counts[look];
-    let args = this.args[look];
+    const prefetch = this.prefetchOf[handler] ?? -1;
+    if (prefetch < 0) return;
+    const count = this.counts[prefetch];
+    let args = this.args[prefetch];
     if (count === args.length) {
       args = enlarge(args, 2 * count);
-      this.args[look] = args;
+      this.args[prefetch] = args;
     }
     args[count] = arg;
-    this.counts[look] = count + 1;
+    this.counts[prefetch] = count + 1;
   }
 
   /** Prefetches the data for all events that were added. */
-  look(): void {
-    const { looks, args, counts } = this;
-    for (let i = 0; i < looks.length; i++) {
+  prefetch(): void {
+    const { prefetches, args, counts } = this;
+    for (let i = 0; i < prefetches.length; i++) {
       const count = counts[i];
       if (count === 0) continue;
-      looks[i](args[i], count);
+      prefetches[i](args[i], count);
       counts[i] = 0;
     }
   }

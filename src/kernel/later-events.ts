@@ -2,7 +2,7 @@ import { enlarge } from "./enlarge.ts";
 import type { EventSlots } from "./event-slots.ts";
 import { NONE } from "./event-slots.ts";
 import type { Prefetcher } from "./foresight.ts";
-import { FAR, Piles } from "./piles.ts";
+import { FAR_PILE, Piles } from "./piles.ts";
 
 const ROWS_MAX = 12;
 const BUCKETS_MAX = 2 ** 22;
@@ -24,7 +24,7 @@ const COARSE_FROM = 16_384;
 const EVENTS_PER_PILE = 256;
 const PILES_MAX = 16_384;
 /** Number of events that are prefetched together. Their data fits into the nearest cache. */
-const LOOK_AT = 128;
+const PREFETCH_EVENTS = 128;
 /** The rows are rebuilt when there are this many times more events than they were built for. */
 const CROWDED = 4;
 
@@ -70,7 +70,7 @@ export class LaterEvents {
     const { piles } = this;
     piles.timeMs = timeMs;
     piles.tieKey = tieKey;
-    piles.add(isFar ? FAR : (bucket | 0) + 1, handler, arg);
+    piles.add(isFar ? FAR_PILE : (bucket | 0) + 1, handler, arg);
     return true;
   }
 
@@ -81,7 +81,7 @@ export class LaterEvents {
     if (bucket < first.firstOpen) return this.depth > 1 && this.placeDeeper(slot, timeMs);
     if (bucket >= first.buckets) {
       this.farCount++;
-      this.piles.addSlot(FAR, timeMs, slot);
+      this.piles.addSlot(FAR_PILE, timeMs, slot);
     } else if (this.isCoarse) {
       this.piles.addSlot((bucket | 0) + 1, timeMs, slot);
     } else {
@@ -100,7 +100,7 @@ export class LaterEvents {
     const lists = this.isCoarse ? 1 : 0;
     while (this.depth > lists) {
       const row = this.rows[this.depth - 1];
-      if (row.firstOpen >= row.seen) this.lookAhead(row);
+      if (row.firstOpen >= row.seen) this.prefetch(row);
       const head = row.takeNext();
       if (head !== NONE) return head;
       row.close();
@@ -110,19 +110,19 @@ export class LaterEvents {
   }
 
   /** Prefetches the next few dozen events of a row. */
-  private lookAhead(row: BucketRow): void {
+  private prefetch(row: BucketRow): void {
     const { foresight, slots } = this;
     const { heads, buckets } = row;
     let bucket = row.firstOpen;
     if (foresight === undefined) bucket = buckets;
     else {
-      for (let left = LOOK_AT; left > 0 && bucket < buckets; bucket++) {
+      for (let left = PREFETCH_EVENTS; left > 0 && bucket < buckets; bucket++) {
         for (let slot = heads[bucket]; slot >= 0; slot = slots.next(slot)) {
           if (slots.isLive(slot)) foresight.add(slots.handler(slot), slots.arg(slot));
           left--;
         }
       }
-      foresight.look();
+      foresight.prefetch();
     }
     row.seen = bucket;
   }
@@ -205,7 +205,7 @@ export class LaterEvents {
     const { batch, slots, piles } = this;
     for (let i = 0; i < count; i++) {
       const slot = batch[i];
-      piles.addSlot(FAR, slots.timeMs(slot), slot);
+      piles.addSlot(FAR_PILE, slots.timeMs(slot), slot);
     }
     this.farCount += count;
     return this.farCount >= COARSE_FROM && this.dealFar() ? 0 : this.unpackFar();
@@ -216,7 +216,7 @@ export class LaterEvents {
    */
   private dealFar(): boolean {
     const { piles, sample, farCount } = this;
-    piles.scan(FAR, farCount, sample);
+    piles.scan(FAR_PILE, farCount, sample);
     const { minMs, maxMs } = piles;
     const buckets = Math.min(Math.ceil((farCount * PILES_PER_NEAR_ONE) / EVENTS_PER_PILE), PILES_MAX);
     const perMs = this.bucketsPerMs(minMs, maxMs, Math.min(0.75 * (farCount / EVENTS_PER_PILE), buckets));
@@ -237,7 +237,7 @@ export class LaterEvents {
   private unpackFar(): number {
     const { farCount } = this;
     this.farCount = 0;
-    return this.unpack(FAR, farCount);
+    return this.unpack(FAR_PILE, farCount);
   }
 
   private unpack(pile: number, count: number): number {

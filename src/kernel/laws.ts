@@ -3,7 +3,7 @@ import { power } from "./power.ts";
 import type { RandomStream } from "./random.ts";
 import { gammaCdf, normalCdf, normalQuantile } from "./special-functions.ts";
 
-export class ConstantLaw implements Distribution {
+export class ConstantDistribution implements Distribution {
   readonly mean: number;
 
   constructor(value: number) {
@@ -23,7 +23,7 @@ export class ConstantLaw implements Distribution {
   }
 }
 
-export class ExponentialLaw implements Distribution {
+export class ExponentialDistribution implements Distribution {
   readonly mean: number;
 
   constructor(mean: number) {
@@ -43,7 +43,7 @@ export class ExponentialLaw implements Distribution {
   }
 }
 
-export class UniformLaw implements Distribution {
+export class UniformDistribution implements Distribution {
   readonly mean: number;
   private readonly min: number;
   private readonly width: number;
@@ -69,7 +69,7 @@ export class UniformLaw implements Distribution {
 }
 
 /** A normal distribution cut off below 0, drawn by inversion of the rest. */
-export class NormalLaw implements Distribution {
+export class NormalDistribution implements Distribution {
   readonly mean: number;
   private readonly centre: number;
   private readonly sd: number;
@@ -100,7 +100,7 @@ export class NormalLaw implements Distribution {
   }
 }
 
-export class LognormalLaw implements Distribution {
+export class LognormalDistribution implements Distribution {
   readonly mean: number;
   private readonly mu: number;
   private readonly sigma: number;
@@ -125,7 +125,7 @@ export class LognormalLaw implements Distribution {
   }
 }
 
-export class ParetoLaw implements Distribution {
+export class ParetoDistribution implements Distribution {
   readonly mean: number;
   private readonly xm: number;
   private readonly alpha: number;
@@ -150,7 +150,7 @@ export class ParetoLaw implements Distribution {
 }
 
 /** Gamma; with a whole shape up to 8 (Erlang) drawn as a sum of exponentials. */
-export class GammaLaw implements Distribution {
+export class GammaDistribution implements Distribution {
   readonly mean: number;
   private readonly shape: number;
   private readonly scale: number;
@@ -179,23 +179,23 @@ export class GammaLaw implements Distribution {
   }
 }
 
-export class MixtureLaw implements Distribution {
+export class MixtureDistribution implements Distribution {
   readonly mean: number;
   private readonly laws: readonly Distribution[];
   /** Cumulative weights; the last one is 1. */
   private readonly cumulative: Float64Array;
 
-  constructor(parts: readonly { weight: number; law: Distribution }[]) {
+  constructor(parts: readonly { weight: number; distribution: Distribution }[]) {
     const total = parts.reduce((sum, part) => sum + checkNotNegative("mixture weight", part.weight), 0);
     above0("sum of mixture weights", total);
-    this.laws = parts.map((part) => part.law);
+    this.laws = parts.map((part) => part.distribution);
     this.cumulative = new Float64Array(parts.length);
     let sum = 0;
     let mean = 0;
     parts.forEach((part, i) => {
       sum += part.weight;
       this.cumulative[i] = sum / total;
-      if (part.weight > 0) mean += (part.weight / total) * part.law.mean;
+      if (part.weight > 0) mean += (part.weight / total) * part.distribution.mean;
     });
     this.cumulative[parts.length - 1] = 1;
     this.mean = mean;
@@ -215,17 +215,17 @@ export class MixtureLaw implements Distribution {
   cdf(x: number): number {
     let below = 0;
     let sum = 0;
-    this.laws.forEach((law, i) => {
+    this.laws.forEach((distribution, i) => {
       const upTo = this.cumulative[i];
-      sum += (upTo - below) * law.cdf(x);
+      sum += (upTo - below) * distribution.cdf(x);
       below = upTo;
     });
     return sum;
   }
 }
 
-/** A measured law: steps at values, or straight lines between quantiles. */
-export class EmpiricalLaw implements Distribution {
+/** A measured distribution: steps at values, or straight lines between quantiles. */
+export class EmpiricalDistribution implements Distribution {
   readonly mean: number;
   private readonly p: Float64Array;
   private readonly x: Float64Array;
@@ -243,7 +243,7 @@ export class EmpiricalLaw implements Distribution {
     this.mean = mean;
   }
 
-  static ofValues(values: readonly number[]): EmpiricalLaw {
+  static ofValues(values: readonly number[]): EmpiricalDistribution {
     if (values.length === 0) throw new RangeError("an empirical law needs a value");
     const sorted = Float64Array.from(values, (value) => checkNotNegative("empirical value", value)).sort();
     const n = sorted.length;
@@ -255,16 +255,16 @@ export class EmpiricalLaw implements Distribution {
       p[2 * i + 1] = (i + 1) / n;
       x[2 * i] = x[2 * i + 1] = sorted[i];
     }
-    return new EmpiricalLaw(p, x);
+    return new EmpiricalDistribution(p, x);
   }
 
-  static ofQuantiles(points: readonly (readonly [number, number])[]): EmpiricalLaw {
+  static ofQuantiles(points: readonly (readonly [number, number])[]): EmpiricalDistribution {
     const p = Float64Array.from(points, (point) => point[0]);
     const x = Float64Array.from(points, (point) => checkNotNegative("quantile value", point[1]));
     if (points.length < 2 || p[0] !== 0 || p[p.length - 1] !== 1) {
       throw new RangeError("quantile points must run from p = 0 to p = 1");
     }
-    return new EmpiricalLaw(p, x);
+    return new EmpiricalDistribution(p, x);
   }
 
   sample(stream: RandomStream): number {
@@ -291,27 +291,27 @@ export class EmpiricalLaw implements Distribution {
   }
 }
 
-export class ShiftedLaw implements Distribution {
+export class ShiftedDistribution implements Distribution {
   readonly mean: number;
   private readonly by: number;
-  private readonly law: Distribution;
+  private readonly distribution: Distribution;
 
-  constructor(by: number, law: Distribution) {
+  constructor(by: number, distribution: Distribution) {
     this.by = checkNotNegative("shift", by);
-    this.law = law;
-    this.mean = by + law.mean;
+    this.distribution = distribution;
+    this.mean = by + distribution.mean;
   }
 
   sample(stream: RandomStream): number {
-    return this.by + this.law.sample(stream);
+    return this.by + this.distribution.sample(stream);
   }
 
   quantile(p: number): number {
-    return this.by + this.law.quantile(p);
+    return this.by + this.distribution.quantile(p);
   }
 
   cdf(x: number): number {
-    return this.law.cdf(x - this.by);
+    return this.distribution.cdf(x - this.by);
   }
 }
 
@@ -328,16 +328,16 @@ function lastNotAbove(sorted: Float64Array, value: number): number {
 }
 
 /** Inverts a distribution function by bisection, to the last bits of a float64. */
-function invert(law: Distribution, p: number, guess: number): number {
+function invert(distribution: Distribution, p: number, guess: number): number {
   if (p <= 0) return 0;
   if (p >= 1) return Number.POSITIVE_INFINITY;
   let high = guess;
-  while (law.cdf(high) < p) high *= 2;
+  while (distribution.cdf(high) < p) high *= 2;
   let low = 0;
   for (let i = 0; i < 200; i++) {
     const middle = (low + high) / 2;
     if (middle <= low || middle >= high) break;
-    if (law.cdf(middle) < p) low = middle;
+    if (distribution.cdf(middle) < p) low = middle;
     else high = middle;
   }
   return high;

@@ -3,14 +3,14 @@ import type { EventSlots } from "./event-slots.ts";
 import { NONE } from "./event-slots.ts";
 
 /** The pile for everything beyond the others. */
-export const FAR = 0;
+export const FAR_PILE = 0;
 
 /** Handler of an entry that refers to a slot; the slot is its argument. */
 const IN_SLOT = -1;
 
 /**
  * Unordered heaps of events: one for distant events, and one for each bucket of a coarse row. They are chunks of 64
- * cells in one array: 21 events of three cells each (time, tie key, handler and argument), and a link to the previous
+ * doubles in one array: 21 events of three doubles each (time, tie key, handler and argument), and a link to the previous
  * chunk.
  *
  * Events are stored here by value, so adding writes next to the last write, and taking reads whole cache lines in
@@ -29,14 +29,14 @@ export class Piles {
   minMs = 0;
   maxMs = 0;
 
-  private cells = new Float64Array(64 * 64);
-  private words = new Int32Array(this.cells.buffer);
+  private doubles = new Float64Array(64 * 64);
+  private words = new Int32Array(this.doubles.buffer);
   private used = 0;
   private freeChunk = NONE;
   /** By pile: where its next event goes; NONE when it is empty. */
   private ends: Int32Array = new Int32Array(1).fill(NONE);
 
-  /** Makes room for the piles FAR and 1 to `piles`. */
+  /** Makes room for the piles FAR_PILE and 1 to `piles`. */
   open(piles: number): void {
     if (this.ends.length > piles) return;
     const ends = new Int32Array(2 * piles + 1).fill(NONE);
@@ -47,11 +47,11 @@ export class Piles {
   /** Adds the event of `timeMs` and `tieKey`. */
   add(pile: number, handler: number, arg: number): void {
     let end = this.ends[pile];
-    // The last cell of a chunk is its link.
+    // The last double of a chunk is its link.
     if ((end & 63) === 63) end = this.takeChunk(end);
-    const { cells, words } = this;
-    cells[end] = this.timeMs;
-    cells[end + 1] = this.tieKey;
+    const { doubles, words } = this;
+    doubles[end] = this.timeMs;
+    doubles[end + 1] = this.tieKey;
     words[2 * end + 4] = handler;
     words[2 * end + 5] = arg;
     this.ends[pile] = end + 3;
@@ -80,7 +80,7 @@ export class Piles {
    * number.
    */
   unpack(pile: number, slots: EventSlots, into: Int32Array): number {
-    const { cells, words } = this;
+    const { doubles, words } = this;
     let count = 0;
     let end = this.ends[pile];
     this.ends[pile] = NONE;
@@ -89,7 +89,7 @@ export class Piles {
       for (let at = begin; at < end; at += 3) {
         const handler = words[2 * at + 4];
         const arg = words[2 * at + 5];
-        if (handler !== IN_SLOT) into[count++] = slots.take(cells[at], cells[at + 1], handler, arg);
+        if (handler !== IN_SLOT) into[count++] = slots.take(doubles[at], doubles[at + 1], handler, arg);
         else if (slots.isLive(arg)) into[count++] = arg;
         else slots.dropDead(arg);
       }
@@ -100,7 +100,7 @@ export class Piles {
 
   /** Finds the earliest and latest time in a pile of `count` events, and fills `sample` with evenly chosen times. */
   scan(pile: number, count: number, sample: Float64Array): void {
-    const { cells } = this;
+    const { doubles } = this;
     let minMs = Number.POSITIVE_INFINITY;
     let maxMs = 0;
     let seen = 0;
@@ -108,7 +108,7 @@ export class Piles {
     let end = this.ends[pile];
     while (end !== NONE) {
       for (let at = end & ~63; at < end; at += 3) {
-        const timeMs = cells[at];
+        const timeMs = doubles[at];
         if (timeMs < minMs) minMs = timeMs;
         if (timeMs > maxMs) maxMs = timeMs;
         if (seen++ === Math.floor((sampled * count) / sample.length)) sample[sampled++] = timeMs;
@@ -120,20 +120,20 @@ export class Piles {
   }
 
   /**
-   * Spreads the events of FAR over piles 1 to `piles`, by (time - startMs) x perMs. Later events stay; returns their
+   * Spreads the events of FAR_PILE over piles 1 to `piles`, by (time - startMs) x perMs. Later events stay; returns their
    * number.
    */
   deal(startMs: number, perMs: number, piles: number): number {
     let far = 0;
-    let end = this.ends[FAR];
-    this.ends[FAR] = NONE;
+    let end = this.ends[FAR_PILE];
+    this.ends[FAR_PILE] = NONE;
     while (end !== NONE) {
       const begin = end & ~63;
       for (let at = begin; at < end; at += 3) {
-        const timeMs = this.cells[at];
+        const timeMs = this.doubles[at];
         const place = (timeMs - startMs) * perMs;
-        const pile = place < piles ? 1 + (place | 0) : FAR;
-        if (pile === FAR) far++;
+        const pile = place < piles ? 1 + (place | 0) : FAR_PILE;
+        if (pile === FAR_PILE) far++;
         this.addAsAt(at, pile);
       }
       end = this.freeChunkOf(begin);
@@ -142,13 +142,13 @@ export class Piles {
   }
 
   /**
-   * Moves the events of piles 1 to `piles` to FAR and drops all entries that refer to slots. Returns how many events
-   * are in FAR.
+   * Moves the events of piles 1 to `piles` to FAR_PILE and drops all entries that refer to slots. Returns how many events
+   * are in FAR_PILE.
    */
   gather(piles: number): number {
     let count = 0;
-    // FAR comes first: its old events are checked, those added to it are not.
-    for (let pile = FAR; pile <= piles; pile++) {
+    // FAR_PILE comes first: its old events are checked, those added to it are not.
+    for (let pile = FAR_PILE; pile <= piles; pile++) {
       let end = this.ends[pile];
       this.ends[pile] = NONE;
       while (end !== NONE) {
@@ -156,7 +156,7 @@ export class Piles {
         for (let at = begin; at < end; at += 3) {
           if (this.words[2 * at + 4] === IN_SLOT) continue;
           count++;
-          this.addAsAt(at, FAR);
+          this.addAsAt(at, FAR_PILE);
         }
         end = this.freeChunkOf(begin);
       }
@@ -164,11 +164,11 @@ export class Piles {
     return count;
   }
 
-  /** Adds the event at this cell to a pile. */
+  /** Adds the event at this double to a pile. */
   private addAsAt(at: number, pile: number): void {
-    const { cells, words } = this;
-    this.timeMs = cells[at];
-    this.tieKey = cells[at + 1];
+    const { doubles, words } = this;
+    this.timeMs = doubles[at];
+    this.tieKey = doubles[at + 1];
     this.add(pile, words[2 * at + 4], words[2 * at + 5]);
   }
 
@@ -184,9 +184,9 @@ export class Piles {
   private takeChunk(end: number): number {
     let chunk = this.freeChunk;
     if (chunk === NONE) {
-      if (this.used === this.cells.length) {
-        this.cells = enlarge(this.cells, 2 * this.used);
-        this.words = new Int32Array(this.cells.buffer);
+      if (this.used === this.doubles.length) {
+        this.doubles = enlarge(this.doubles, 2 * this.used);
+        this.words = new Int32Array(this.doubles.buffer);
       }
       chunk = this.used;
       this.used += 64;

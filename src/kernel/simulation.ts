@@ -39,7 +39,7 @@ export interface SimulationCounters {
 const TIE_KEYS_PER_DISTRICT = 2 ** 44;
 const DISTRICTS_MAX = 512;
 /** Events between two checks of the clock and of `pause`: about 25 ms of CPU time. */
-const LOOK_EVERY = 32_768;
+const CHECK_EVERY = 32_768;
 const AT_ONCE_MAX = 10_000_000;
 /** Number of events whose names are collected for the error when time stands still. */
 const STANDSTILL_SAMPLE = 1000;
@@ -55,7 +55,7 @@ interface Engine {
   nowMs: number;
   fired: number;
   /** The next check is due when this number of events has fired. */
-  lookAt: number;
+  checkAt: number;
   capHit: boolean;
 }
 
@@ -99,7 +99,7 @@ export class Simulation {
       watch: new ClockWatch(options.atOnceMax ?? AT_ONCE_MAX),
       nowMs: 0,
       fired: 0,
-      lookAt: Math.min(LOOK_EVERY, options.eventsMax ?? LOOK_EVERY),
+      checkAt: Math.min(CHECK_EVERY, options.eventsMax ?? CHECK_EVERY),
       capHit: false,
     };
     this.events = this.engine.events;
@@ -137,12 +137,12 @@ export class Simulation {
   /**
    * Registers `fn` as a handler and returns its number. Call it during set-up, not for each event.
    *
-   * @param look gets the arguments of the handler's next events, some dozens before their turn
+   * @param prefetch gets the arguments of the handler's next events, some dozens before their turn
    */
-  register(fn: Handler, name?: string, look?: PrefetchReads): number {
+  register(fn: Handler, name?: string, prefetch?: PrefetchReads): number {
     const { handlers, handlerNames, foresight } = this.engine;
     handlers.push(fn);
-    if (look !== undefined) foresight.register(handlers.length - 1, look);
+    if (prefetch !== undefined) foresight.register(handlers.length - 1, prefetch);
     handlerNames.push(name ?? (fn.name || `handler ${handlers.length - 1}`));
     return handlers.length - 1;
   }
@@ -215,7 +215,7 @@ export class Simulation {
     const { engine, events } = this;
     const { handlers, eventsMax } = engine;
     for (;;) {
-      while (engine.fired < engine.lookAt) {
+      while (engine.fired < engine.checkAt) {
         if (!events.popBefore(endMs)) return true;
         engine.nowMs = events.timeMs;
         engine.fired++;
@@ -226,7 +226,7 @@ export class Simulation {
         engine.capHit = true;
         return false;
       }
-      engine.lookAt = Math.min(engine.fired + LOOK_EVERY, eventsMax);
+      engine.checkAt = Math.min(engine.fired + CHECK_EVERY, eventsMax);
       if (engine.watch.standsStill(engine.nowMs, engine.fired, events.size)) this.refuseStandstill();
       if (pause?.() === true) return false;
     }
@@ -236,7 +236,7 @@ export class Simulation {
    * Reports that the present event took as much work as `events` events, so that the next check, at which a run may pause, is due sooner.
    */
   tookWorkOf(events: number): void {
-    this.engine.lookAt -= events;
+    this.engine.checkAt -= events;
   }
 
   /** Fires events until none is pending; the clock stays at the last. False when the cap stopped it. */

@@ -15,7 +15,7 @@ const SLACK = 1e-6;
  * A sentence for each invariant that a run has violated, which means a bug in hongbao. Every run checks that no request is lost in any step
  * and window, and that no link or server exceeded its capacity. `collectMoney` checks the money.
  */
-export function brokenLaws(world: WorldSnapshot, result: Result): string[] {
+export function violatedInvariants(world: WorldSnapshot, result: Result): string[] {
   return [
     ...unaccountedRequests(result),
     ...negativeInFlight(result),

@@ -20,7 +20,7 @@ import { observed } from "./observe/observe.ts";
 import { figuresOf } from "./observe/observed.ts";
 
 const MINUTE_MS = 60_000;
-const NEARLY_ALL = 0.999999;
+const WRITTEN_SHARE_MAX = 0.999999;
 
 /** Each figure of a budget with its limit and its worst minute. */
 export function goalsOf(
@@ -68,7 +68,7 @@ export function verdictOn(figure: Figure, { max = null, min = null }: Limits) {
   const isKept = isClose || (isWithin && (unsettled !== undefined || few !== undefined)) ? null : isWithin;
   // Figures are written with six digits, and a share below 1 must not become 1.
   const written =
-    value !== null && figure.unit === "share" && value < 1 ? Math.min(value, NEARLY_ALL) : value;
+    value !== null && figure.unit === "share" && value < 1 ? Math.min(value, WRITTEN_SHARE_MAX) : value;
   return { better, value: written, inTime, few, between, isClose, unsettled, isKept };
 }
 

@@ -4,9 +4,9 @@ import {
   END_ANSWERED,
   END_LATER,
   ENDS,
-  INSIDE,
-  OUTSIDE,
-  UNSEEN,
+  BLAST_INSIDE,
+  BLAST_OUTSIDE,
+  BLAST_UNSEEN,
 } from "../model/measure/blast-counts.ts";
 import type { Latencies, LatencyWindows } from "../model/measure/latencies.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";
@@ -39,7 +39,7 @@ const SLOW_MS = 1000;
 /** Round times that say how slow most of these answers were, the longest first [ms]. */
 const SLOWER_MS = [60, 30, 20, 15, 10, 7, 5, 3, 2].map((seconds) => 1000 * seconds);
 /** A step names the harm if it has at least this share of it. */
-const NEARLY_ALL = 0.9;
+const MAIN_SHARE_MIN = 0.9;
 
 /**
  * The harm of a fault: the largest of its effects on users; slow answers only if it had no other effect. Unanswered requests are kept beside a
@@ -75,9 +75,9 @@ export function harmOfFault(
   );
   const ownSpan: Span = [span[0], Math.min(span[1], nextOutageMs ?? nowMs)];
   const inParts = { fromMs: series.fromMs, windowMs: series.partWindowMs };
-  const isMet = params.scenario.requests === undefined && rows.some((row) => ended(row, OUTSIDE) > 0);
+  const isMet = params.scenario.requests === undefined && rows.some((row) => ended(row, BLAST_OUTSIDE) > 0);
   const met = isMet ? hurtInside(rows.slice(0, Math.ceil((span[1] - atMs) / BLAST_WINDOW_MS))) : [];
-  const putOff = sum(rows.map((row) => row[INSIDE + END_LATER] ?? 0));
+  const putOff = sum(rows.map((row) => row[BLAST_INSIDE + END_LATER] ?? 0));
   const run = { series, clock: { ...params, start: "", endedMs: nowMs } };
   const lost: Harm = isMet
     ? {
@@ -144,8 +144,8 @@ function hurtInside(rows: readonly Counts[]): Counts {
   const lost = (row: Counts, side: number) => ended(row, side) - (row[side + END_ANSWERED] ?? 0);
   const share = (side: number) =>
     sum(rows.map((row) => lost(row, side))) / Math.max(1, sum(rows.map((row) => ended(row, side))));
-  const isMore = hasGrown(share(INSIDE), share(OUTSIDE));
-  return rows.map((row) => (isMore ? lost(row, INSIDE) : 0) + (row[UNSEEN] ?? 0));
+  const isMore = hasGrown(share(BLAST_INSIDE), share(BLAST_OUTSIDE));
+  return rows.map((row) => (isMore ? lost(row, BLAST_INSIDE) : 0) + (row[BLAST_UNSEEN] ?? 0));
 }
 
 /** The windows of a series that a span covers. */
@@ -179,7 +179,7 @@ function hasRecovered(series: Series, sinceMs: number, byMs: number): boolean {
   const share = lostShare(series, recent);
   const hasEnded =
     !hasGrown(share, lostShare(series, before)) ||
-    share < (1 - NEARLY_ALL) * lostShare(series, [sinceMs, recent[1]]);
+    share < (1 - MAIN_SHARE_MIN) * lostShare(series, [sinceMs, recent[1]]);
   // By Little's law, the ratio of these counts is the further time that a request takes, in windows.
   const waiting = totalIn(series, recent, "inFlight") - totalIn(series, before, "inFlight");
   return hasEnded && waiting * series.stepWindowMs < SLOW_MS * totalIn(series, recent, "offered");
@@ -221,7 +221,7 @@ function unanswered(
 function ofMainStep(steps: readonly { step: string; counts: Counts }[]): Pick<Harm, "of" | "counts"> {
   const longest = Math.max(0, ...steps.map(({ counts }) => counts.length));
   const counts = Array.from({ length: longest }, (_, w) => sum(steps.map((step) => step.counts[w] ?? 0)));
-  const main = steps.find((step) => sum(counts) > 0 && sum(step.counts) >= NEARLY_ALL * sum(counts));
+  const main = steps.find((step) => sum(counts) > 0 && sum(step.counts) >= MAIN_SHARE_MIN * sum(counts));
   return main === undefined ? { counts } : { of: main.step, counts: main.counts };
 }
 

@@ -3,7 +3,7 @@ import { counterIncrease } from "../model/measure/part-series.ts";
 import type { World } from "../model/world.ts";
 
 /** Interval between samples of the lags [ms]. One sample a window would miss short lags. */
-const LOOK_MS = 1000;
+const SAMPLE_MS = 1000;
 
 /**
  * Records how consistent the data is over time: money owed and stale reads by campus, mean and longest lag by replica. Call it before the
@@ -56,30 +56,30 @@ function watchLags(world: World, idc: IdcDistrict): { part: string; take: () => 
   );
   const sumMs = new Float64Array(replicas.length);
   const maxMs = new Float64Array(replicas.length);
-  const looks = new Float64Array(replicas.length);
+  const samples = new Float64Array(replicas.length);
   const handler = idc.sim.register(() => {
     const nowMs = idc.sim.now;
     replicas.forEach(({ group, i }, at) => {
       const lagMs = group.lagOfMs(i, nowMs);
       sumMs[at] = (sumMs[at] as number) + lagMs;
       maxMs[at] = Math.max(maxMs[at] as number, lagMs);
-      looks[at] = (looks[at] as number) + 1;
+      samples[at] = (samples[at] as number) + 1;
     });
-    if (nowMs + LOOK_MS <= endMs) idc.sim.after(LOOK_MS, handler);
+    if (nowMs + SAMPLE_MS <= endMs) idc.sim.after(SAMPLE_MS, handler);
   }, "look at lags");
   // Samples are taken in the middle of a second, because faults begin on whole seconds and have an effect only afterwards.
-  if (fromMs + LOOK_MS / 2 <= endMs) idc.sim.at(fromMs + LOOK_MS / 2, handler);
+  if (fromMs + SAMPLE_MS / 2 <= endMs) idc.sim.at(fromMs + SAMPLE_MS / 2, handler);
   return replicas.map(({ name, i }, at) => ({
     part: `${name}/${i}`,
     take: () => {
-      const seen = looks[at] as number;
+      const seen = samples[at] as number;
       const lag =
         seen === 0
           ? { meanMs: null, maxMs: null }
           : { meanMs: (sumMs[at] as number) / seen, maxMs: maxMs[at] as number };
       sumMs[at] = 0;
       maxMs[at] = 0;
-      looks[at] = 0;
+      samples[at] = 0;
       return lag;
     },
   }));

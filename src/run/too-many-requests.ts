@@ -11,7 +11,7 @@ import { ScenarioFault } from "./scenario-fault.ts";
 const ADVISED_RPS = 100_000;
 
 /**
- * A run looks once a simulated second whether too many requests are in flight, so those of one second must fit into memory.
+ * A run checks once a simulated second whether too many requests are in flight, so those of one second must fit into memory.
  *
  * @throws ScenarioFault if they may not
  */

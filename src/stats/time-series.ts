@@ -6,7 +6,7 @@ export interface CountedWindows {
   /** Number of the first window that has a row. */
   first: number;
   /** Row by row. */
-  cells: Float64Array;
+  values: Float64Array;
   beyond: Float64Array;
 }
 
@@ -23,7 +23,7 @@ export class WindowedCounts {
   /** Counts at or after the horizon, by column, so that totals are complete. */
   readonly beyond: Float64Array;
   /** A row for each window from `first` on, so that a run of the gala's last minutes needs no rows for the hours before. */
-  private cells: Float64Array;
+  private values: Float64Array;
   /** Number of the first window that has a row, and when it begins [ms]. */
   private first = 0;
   private firstMs = 0;
@@ -44,7 +44,7 @@ export class WindowedCounts {
     if (!(this.windowMs > 0)) throw new RangeError(`windows of ${this.windowMs} ms`);
     this.windowsMax = Math.ceil(this.horizonMs / this.windowMs);
     this.beyond = new Float64Array(this.columns);
-    this.cells = new Float64Array(this.columns * Math.min(64, this.windowsMax));
+    this.values = new Float64Array(this.columns * Math.min(64, this.windowsMax));
   }
 
   /** The present counts as plain data. They share the memory of this object, as does an object created from them with `of`. */
@@ -56,15 +56,15 @@ export class WindowedCounts {
       horizonMs,
       first,
       beyond,
-      cells: this.cells.subarray(0, (this.used - first) * columns),
+      values: this.values.subarray(0, (this.used - first) * columns),
     };
   }
 
-  static of({ columns, windowMs, horizonMs, first, cells, beyond }: CountedWindows): WindowedCounts {
+  static of({ columns, windowMs, horizonMs, first, values, beyond }: CountedWindows): WindowedCounts {
     const counts = new WindowedCounts(columns, windowMs, horizonMs);
-    counts.cells = cells;
+    counts.values = values;
     counts.begin(first);
-    counts.used = first + cells.length / columns;
+    counts.used = first + values.length / columns;
     counts.usedMs = counts.used * windowMs;
     counts.beyond.set(beyond);
     return counts;
@@ -79,8 +79,8 @@ export class WindowedCounts {
   add(column: number, timeMs: number, n = 1): void {
     const window = (timeMs / this.windowMs) | 0;
     if (timeMs >= this.firstMs && timeMs < this.usedMs && window < this.used) {
-      const cell = (window - this.first) * this.columns + column;
-      this.cells[cell] = this.cells[cell] + n;
+      const index = (window - this.first) * this.columns + column;
+      this.values[index] = this.values[index] + n;
     } else this.addAnywhere(column, timeMs, n);
   }
 
@@ -88,9 +88,9 @@ export class WindowedCounts {
   addTwo(column: number, timeMs: number): void {
     const window = (timeMs / this.windowMs) | 0;
     if (timeMs >= this.firstMs && timeMs < this.usedMs && window < this.used) {
-      const cell = (window - this.first) * this.columns + column;
-      this.cells[cell] = this.cells[cell] + 1;
-      this.cells[cell + 1] = this.cells[cell + 1] + 1;
+      const index = (window - this.first) * this.columns + column;
+      this.values[index] = this.values[index] + 1;
+      this.values[index + 1] = this.values[index + 1] + 1;
     } else {
       this.addAnywhere(column, timeMs, 1);
       this.addAnywhere(column + 1, timeMs, 1);
@@ -117,14 +117,14 @@ export class WindowedCounts {
         fromMs = window * windowMs;
         toMs = fromMs + windowMs;
       }
-      this.cells[row + column] = this.cells[row + column] + 1;
+      this.values[row + column] = this.values[row + column] + 1;
     }
   }
 
   /** The count of a column in a window. */
   at(column: number, window: number): number {
     const row = window - this.first;
-    return row >= 0 && window < this.used ? this.cells[row * this.columns + column] : 0;
+    return row >= 0 && window < this.used ? this.values[row * this.columns + column] : 0;
   }
 
   /** The column over windows 0 to `windows` - 1, `beyond` left out. */
@@ -147,7 +147,7 @@ export class WindowedCounts {
     for (let window = other.first; window < other.used; window++) {
       this.reach(window, window * this.windowMs);
       const row = (window - this.first) * this.columns;
-      for (let c = 0; c < this.columns; c++) this.cells[row + c] = this.cells[row + c] + other.at(c, window);
+      for (let c = 0; c < this.columns; c++) this.values[row + c] = this.values[row + c] + other.at(c, window);
     }
     for (let c = 0; c < this.columns; c++) {
       this.beyond[c] = this.beyond[c] + other.beyond[c];
@@ -157,8 +157,8 @@ export class WindowedCounts {
   private addAnywhere(column: number, timeMs: number, n: number): void {
     const window = Math.floor(timeMs / this.windowMs);
     if (this.reach(window, timeMs)) {
-      const cell = (window - this.first) * this.columns + column;
-      this.cells[cell] = this.cells[cell] + n;
+      const index = (window - this.first) * this.columns + column;
+      this.values[index] = this.values[index] + n;
     } else this.beyond[column] = this.beyond[column] + n;
   }
 
@@ -170,10 +170,10 @@ export class WindowedCounts {
     else if (window < this.first) this.makeRoomBefore(window);
     if (window < this.used) return true;
     const needed = (window + 1 - this.first) * this.columns;
-    if (needed > this.cells.length) {
-      const cells = new Float64Array(Math.max(needed, this.cells.length * 2));
-      cells.set(this.cells);
-      this.cells = cells;
+    if (needed > this.values.length) {
+      const values = new Float64Array(Math.max(needed, this.values.length * 2));
+      values.set(this.values);
+      this.values = values;
     }
     this.used = window + 1;
     this.usedMs = this.used * this.windowMs;
@@ -191,8 +191,8 @@ export class WindowedCounts {
     const rows = this.used - this.first;
     const before = this.first;
     this.begin(Math.max(0, Math.min(window, before - rows)));
-    const cells = new Float64Array((this.used - this.first) * this.columns);
-    cells.set(this.cells.subarray(0, rows * this.columns), (before - this.first) * this.columns);
-    this.cells = cells;
+    const values = new Float64Array((this.used - this.first) * this.columns);
+    values.set(this.values.subarray(0, rows * this.columns), (before - this.first) * this.columns);
+    this.values = values;
   }
 }

@@ -16,7 +16,7 @@ import {
 const { openStream, Simulation } = await built("kernel/index.js");
 const { World } = await built("model/world.js");
 const { advance } = await built("run/advance.js");
-const { brokenLaws } = await built("run/broken-laws.js");
+const { violatedInvariants } = await built("run/broken-laws.js");
 const { collect } = await built("run/collect/collect.js");
 const { recordConsistency } = await built("run/record-consistency.js");
 const { loadScenario } = await built("scenario/load.js");
@@ -76,7 +76,7 @@ const runSeconds = secondsSince(begin);
 const result = collect(world.snapshot, [], "");
 let broken = [];
 const lawsSeconds = cpuSeconds(() => {
-  broken = brokenLaws(world.snapshot, result);
+  broken = violatedInvariants(world.snapshot, result);
 });
 if (broken.length > 0) throw new Error(broken.join("; "));
 report({

@@ -56,7 +56,7 @@ test("a prefetch callback gets all arguments of its own handler in one call, and
   foresight.add(3, 7);
   foresight.add(4, 8);
   foresight.add(5000, 9);
-  foresight.look();
-  foresight.look();
+  foresight.prefetch();
+  foresight.prefetch();
   expect(looks).toEqual([many, [7]]);
 });

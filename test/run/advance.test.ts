@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { World } from "../../src/model/world.ts";
 import { advance } from "../../src/run/advance.ts";
-import { brokenLaws } from "../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../src/run/broken-laws.ts";
 import { collect } from "../../src/run/collect/collect.ts";
 import { run, runObserved } from "../../src/run/run.ts";
 import { smallNight } from "../system/laws/small-night.ts";
@@ -67,7 +67,7 @@ test("a run with too many requests under way ends at the next whole second and i
   expect([why, world.nowMs]).toEqual([[expect.stringContaining("too many requests were in flight")], 5000]);
   const result = collect(world.snapshot, why, "0.0.0");
   expect(result.complete).toBe(false);
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
 });
 
 test("series include the last ten seconds of a run", async () => {

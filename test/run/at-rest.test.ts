@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { address, FAN_OUT } from "../../src/model/base/mail.ts";
+import { address, MAIL_FAN_OUT } from "../../src/model/base/mail.ts";
 import { SHARE } from "../../src/model/base/step.ts";
 import { World } from "../../src/model/world.ts";
 import { advance } from "../../src/run/advance.ts";
@@ -32,6 +32,6 @@ test("a run does not end while a packet is on its way to a group", () => {
   const from = 0;
   const to = 1;
   const handler = world.edges[to]?.mail.handler as number;
-  world.federation.send(from, to, 1020, handler, address(FAN_OUT, from, to, SHARE), 0, 3, 0);
+  world.federation.send(from, to, 1020, handler, address(MAIL_FAN_OUT, from, to, SHARE), 0, 3, 0);
   expect(world.atRest()).toBe(false);
 });

@@ -16,8 +16,8 @@ test.each([
     const out = join(tmpdir(), `hongbao-order-${name}`);
     const { order } = capacityResultSchema.parse(await documentOf("capacity", file, "--out", out));
     if (order === undefined) throw new Error(`${file} has no order`);
-    const expectCheck = async (title: string, isMet: boolean, command = "", ...sets: string[]) => {
-      const hasPassed = await passes(command, ...sets);
+    const expectCheck = async (title: string, isMet: boolean, command = "", ...overrides: string[]) => {
+      const hasPassed = await passes(command, ...overrides);
       process.stdout.write(`${name}, ${title}: ${hasPassed ? "passes" : "does not pass"}\n`);
       expect.soft(hasPassed, title).toBe(isMet);
     };

@@ -39,13 +39,13 @@ test.each(ASKED)(
   async (file, set, question) => {
     const executor = workerPool({ workers: availableParallelism(), worker: WORKER });
     try {
-      const read = (sets: readonly string[]) =>
-        withGoals(scenarioOf(`version: 1\nextends: ${file}.yaml`, [...set, ...sets]));
+      const read = (overrides: readonly string[]) =>
+        withGoals(scenarioOf(`version: 1\nextends: ${file}.yaml`, [...set, ...overrides]));
       const answers: AskResult[] = [];
       for (const seed of [read([]).run.seed, ...SEEDS]) {
         const night = { sets: [], read, window: windowOf(read([])), seeds: seedsOf(seed, 20) };
         const trials = new Trials(night, { version: "study", store: memoryStore(), executor });
-        const commandOf = (sets: readonly string[]) => sets.join(" ");
+        const commandOf = (overrides: readonly string[]) => overrides.join(" ");
         answers.push(await answer(question, { trials, scenario: read([]), commandOf }));
         console.log(file, question, seed, answers.at(-1)?.headline, answers.at(-1)?.runs);
       }

@@ -76,10 +76,10 @@ faults: [{kind: grayService, service: db, slower: 10, at: 3min, for: 30s}]`,
   ["outages/github-proxysql-2020", undefined],
 ];
 
-function reader(name: string, text: string | undefined): (sets: readonly string[]) => Scenario {
+function reader(name: string, text: string | undefined): (overrides: readonly string[]) => Scenario {
   const file = fileURLToPath(new URL(`../../scenarios/${name}.yaml`, import.meta.url));
-  return (sets) => {
-    const loaded = loadScenario({ text: text ?? readFileSync(file, "utf8"), name: file }, { set: [...sets] });
+  return (overrides) => {
+    const loaded = loadScenario({ text: text ?? readFileSync(file, "utf8"), name: file }, { set: [...overrides] });
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     return loaded.scenario;
   };

@@ -21,9 +21,9 @@ async function capacityOf(text: string, set: readonly string[]): Promise<number>
   try {
     const file = join(folder, "system.yaml");
     await writeFile(file, text);
-    const sets = set.flatMap((text) => ["--set", text]);
+    const flags = set.flatMap((text) => ["--set", text]);
     const options = ["--vary", "traffic.load=1..3", "--runs", "24", "--quiet", "--json", "--out", folder];
-    const args = [BIN, "capacity", file, ...options, ...sets];
+    const args = [BIN, "capacity", file, ...options, ...flags];
     // Without proof from the few runs, the search still has a limit.
     const { stdout } = await promisify(execFile)(process.execPath, args).catch((error) => error);
     return JSON.parse(stdout).limit.at.number;

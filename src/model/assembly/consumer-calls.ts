@@ -2,7 +2,7 @@ import type { Federation } from "../../kernel/federation.ts";
 import type { RegionIndex, SetIndex, StepNumber } from "../base/numbers.ts";
 import { NOWHERE, type Paths } from "../network/paths.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
-import { OK } from "../services/link.ts";
+import { ENDING_OK } from "../services/link.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 
 /** Lets services do work for a queue's consumer, who gets the answer as `MessageQueue.worked`. */
@@ -35,7 +35,7 @@ export function callsOfCampus(
     district,
     (slot) => {
       const { office } = (cells()[inbox.get(slot, 0)] as SetCell).parts;
-      office.bookAt(inbox.get(slot, 1)).queue.worked(inbox.get(slot, 2), inbox.get(slot, 3) === OK);
+      office.bookAt(inbox.get(slot, 1)).queue.worked(inbox.get(slot, 2), inbox.get(slot, 3) === ENDING_OK);
     },
     "service answers a consumer",
   );

@@ -5,7 +5,7 @@ import { activeFaults } from "../../scenario/names.ts";
 import { faultTarget, isMarked } from "../../scenario/parts/faults.ts";
 import { campusesTakenBy } from "../../scenario/places/locations.ts";
 import { type AccessLayer, servesEntry } from "../access/access-layer.ts";
-import { FAN_OUT } from "../base/mail.ts";
+import { MAIL_FAN_OUT } from "../base/mail.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { FIRST_OWN, SHARE } from "../base/step.ts";
 import { ACCESS_TYPES, AccessType } from "../carriers/access-type.ts";
@@ -229,8 +229,8 @@ export function makeShowings(
     timeoutMs: callTimeout,
     regions: scenario.regions.length,
     post: (to, packet, members, first, number) =>
-      post.send(sim.now, FAN_OUT, region, to, SHARE, packet, members, first, number, showings.oldest),
-    giveUp: (to, members) => post.lost(FAN_OUT, members, to),
+      post.send(sim.now, MAIL_FAN_OUT, region, to, SHARE, packet, members, first, number, showings.oldest),
+    giveUp: (to, members) => post.lost(MAIL_FAN_OUT, members, to),
   });
   return showings;
 }

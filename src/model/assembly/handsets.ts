@@ -49,7 +49,7 @@ export function callUntil(
   const handset = new Client(policyOf(params));
   const timeouts = timeoutsByStep(params);
   return (slot, leaveMs) => {
-    const timeoutMs = timeouts[requests.step(slot)]?.[accessOf(requests.path(slot))];
+    const timeoutMs = timeouts[requests.step(slot)]?.[accessOf(requests.airPath(slot))];
     return Math.min(leaveMs + network.callTimeout, handset.workUntilMs(requests.attemptMs(slot) + timeoutMs));
   };
 }

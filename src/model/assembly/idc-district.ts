@@ -4,10 +4,10 @@ import type { Federation } from "../../kernel/federation.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { Histogram } from "../../stats/histogram.ts";
-import { address, COPY } from "../base/mail.ts";
+import { address, MAIL_COPY } from "../base/mail.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { type PlaceInLoad, SharedLoad } from "../base/shared-load.ts";
-import { LadderLook, takeRungsByHand } from "../degradation/ladder-look.ts";
+import { LadderCheck, takeRungsByHand } from "../degradation/ladder-look.ts";
 import type { TimelineLog } from "../measure/timeline.ts";
 import type { PlannedIdc } from "../parameters/plan.ts";
 import { keptShares, type WorldParams } from "../parameters/world-params.ts";
@@ -147,7 +147,7 @@ export class IdcDistrict {
             region,
             atMs + campusDelayMs,
             edgeHandler(region),
-            address(COPY, region, to, 0),
+            address(MAIL_COPY, region, to, 0),
           );
     };
   }
@@ -156,21 +156,21 @@ export class IdcDistrict {
   start(params: WorldParams): void {
     const { ladder, regions } = params.scenario;
     const { every: everyMs, catchUp: catchUpMs } = ladder;
-    const looks = this.cells.map((cell) => new LadderLook(cell, this.sim, params));
-    const showLooks = Math.max(1, Math.round(catchUpMs / everyMs));
+    const checks = this.cells.map((cell) => new LadderCheck(cell, this.sim, params));
+    const showChecks = Math.max(1, Math.round(catchUpMs / everyMs));
     const region = (regions[this.idc.region] as { id: string }).id;
     for (const cell of this.cells)
       takeRungsByHand(params.scenario, region, this.sim, cell, cell.parts.ladder);
     const tick = this.sim.register(() => {
       const nowMs = this.sim.now;
-      this.alike.look(this.cells, nowMs);
+      this.alike.check(this.cells, nowMs);
       this.cells.forEach((cell, i) => {
         // A refund is a write, too, so it waits until the database is up.
         if (!this.door.lost && !cell.databaseDown) cell.parts.engine.expireUntil(nowMs);
-        const look = looks[i];
-        look.take(everyMs);
-        cell.climb(nowMs, look.logicUtilisation, look.utilisation, look.figures);
-        this.door.showLate(cell, nowMs, showLooks);
+        const check = checks[i];
+        check.take(everyMs);
+        cell.climb(nowMs, check.logicUtilisation, check.utilisation, check.figures);
+        this.door.showLate(cell, nowMs, showChecks);
       });
       if (nowMs + everyMs <= params.endMs) this.sim.after(everyMs, tick);
     }, "ladder");
@@ -227,7 +227,7 @@ class AlikeSets {
   private readonly apartUntilMs: Float64Array;
   private readonly logicWeights: Float64Array;
   private readonly commitWeights: Float64Array;
-  private lookedMs = 0;
+  private checkedMs = 0;
 
   constructor(sets: number) {
     this.logic = new SharedLoad(sets);
@@ -247,11 +247,11 @@ class AlikeSets {
   }
 
   /** Updates the shares from the sets' figures since the last call. */
-  look(cells: readonly SetCell[], nowMs: number): void {
+  check(cells: readonly SetCell[], nowMs: number): void {
     const { created, recent, newest, troubles, apartUntilMs } = this;
-    const recentFades = Math.exp((this.lookedMs - nowMs) / FOLLOWS_MS);
-    const newestFades = Math.exp((this.lookedMs - nowMs) / TURNS_MS);
-    this.lookedMs = nowMs;
+    const recentFades = Math.exp((this.checkedMs - nowMs) / FOLLOWS_MS);
+    const newestFades = Math.exp((this.checkedMs - nowMs) / TURNS_MS);
+    this.checkedMs = nowMs;
     let recentSum = 0;
     let newestSum = 0;
     for (let set = 0; set < cells.length; set++) {

@@ -16,7 +16,7 @@ import { hotIn, rowsIn } from "../requests/custom/item-plan.ts";
 import type { OwnData } from "../requests/custom/own-data.ts";
 import type { OwnRequestsOptions } from "../requests/custom/own-requests.ts";
 import type { Program } from "../requests/custom/program.ts";
-import { NONE, READ } from "../requests/custom/program.ts";
+import { NONE, REQUEST_VERB_READ } from "../requests/custom/program.ts";
 import { Rows } from "../requests/custom/rows.ts";
 import type { Database } from "../sets/database.ts";
 import { Arrivals } from "../traffic/arrivals.ts";
@@ -38,7 +38,7 @@ export function makeOwnData(
 ): OwnData | undefined {
   if (own === undefined) return undefined;
   const { program, items } = own;
-  const pages = program.verb.includes(READ) ? Math.max(16, Math.round(PAGES / k)) : 0;
+  const pages = program.verb.includes(REQUEST_VERB_READ) ? Math.max(16, Math.round(PAGES / k)) : 0;
   return {
     database,
     pageMs: new Float64Array(pages),

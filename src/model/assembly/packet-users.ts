@@ -40,7 +40,7 @@ export class PacketUsers {
     const { params, sim } = edge;
     const making = { newPacket: this.makeNewPacket(), sharing: this.makeSharing() };
     const grabbing = this.makeGrabbing();
-    this.crowd = new Crowd(sim, params.laws.reaction, this.stream("reaction"), grabbing, grabbing);
+    this.crowd = new Crowd(sim, params.distributions.reaction, this.stream("reaction"), grabbing, grabbing);
     this.shake = this.makeShake(making);
     this.send = this.makeSend(making);
   }
@@ -86,7 +86,7 @@ export class PacketUsers {
     const { params } = this.edge;
     return new Sharing(this.edge, {
       kept: keptShares(params.scenario, params.steps.length),
-      delay: params.laws.shareDelay,
+      delay: params.distributions.shareDelay,
       draws: this.evenly("sharing", SILVER),
     });
   }
@@ -94,7 +94,7 @@ export class PacketUsers {
   private makeGrabbing(): Grabbing {
     const { requests, journey, entries, params } = this.edge;
     const opening = new Opening(this.edge, {
-      delay: params.laws.openDelay,
+      delay: params.distributions.openDelay,
       neverOpened: params.scenario.packets.neverOpened,
       stream: this.stream("opening"),
       later: makeOpenLater(params, this.edge.name, requests, journey),

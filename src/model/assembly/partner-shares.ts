@@ -101,7 +101,7 @@ function share(
   for (const { own, caller, district, sim, catchUp } of listeners.filter(({ isFirst }) => isFirst)) {
     const tick = sim.register(() => {
       catchUp?.();
-      own.look(sim.now, SHARE_MS);
+      own.check(sim.now, SHARE_MS);
       const { wantsCalls, wantsConnections } = own;
       const atMs = sim.now + delayMs;
       for (const to of listeners)

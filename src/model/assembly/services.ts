@@ -24,7 +24,7 @@ import { AccessCampuses } from "../places/access-campuses.ts";
 import { compileServices, type ServersAtScale } from "../services/compile.ts";
 import { LimitedPool } from "../services/connection-limit.ts";
 import { type ServicePlan, UNLIMITED } from "../services/graph.ts";
-import { OK } from "../services/link.ts";
+import { ENDING_OK } from "../services/link.ts";
 import type { Placement, ServicePlace } from "../services/placement.ts";
 import type { Servers } from "../services/servers.ts";
 import { Services, type ServicesOptions } from "../services/services.ts";
@@ -201,7 +201,7 @@ export function watchServices(
     // Counts finished calls only: slow calls in progress have not failed.
     record.share("failShare", () => {
       const ended = link.endings.reduce((total, count) => total + count, 0);
-      return [ended - link.endings[OK], ended];
+      return [ended - link.endings[ENDING_OK], ended];
     });
     const { cache } = link;
     if (cache !== undefined) record.share("hitShare", () => [cache.hits, cache.asked]);

@@ -11,7 +11,7 @@ import { MessageStreams } from "./message-streams.ts";
 /** The set whose books include the queues that all sets share. */
 export const FIRST_SET = 0;
 
-/** How often a full queue looks whether it can tell publishers that it has room again [ms]. */
+/** How often a full queue checks whether it can tell publishers that it has room again [ms]. */
 const ROOM_CHECK_MS = 10;
 
 /** What a publisher's mail says. */

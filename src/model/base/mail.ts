@@ -7,68 +7,68 @@ import type { SetStatus, StepNumber } from "./numbers.ts";
  */
 
 /** A call of an access server to a set. */
-export const CALL = 0;
+export const MAIL_CALL = 0;
 /** The set's answer. */
-export const REPLY = 1;
+export const MAIL_REPLY = 1;
 /** A packet shown to the members of a group in one region. */
-export const FAN_OUT = 2;
+export const MAIL_FAN_OUT = 2;
 /** A probe of a path between two regions, and its echo. */
-export const PROBE = 3;
-export const ECHO = 4;
+export const MAIL_PROBE = 3;
+export const MAIL_ECHO = 4;
 
 /** A round trip to an order's data before the last one, and its return; then those of a handshake. */
-export const TRIP = 5;
-export const TRIP_BACK = 6;
-export const HANDSHAKE = 7;
-export const HANDSHAKE_BACK = 8;
+export const MAIL_TRIP = 5;
+export const MAIL_TRIP_BACK = 6;
+export const MAIL_HANDSHAKE = 7;
+export const MAIL_HANDSHAKE_BACK = 8;
 
 /** A write to a copy in another region, for the line's load. On the second line of a detour: any such load, of `M_BYTES`. */
-export const COPY = 9;
+export const MAIL_COPY = 9;
 
 /** Confirms to the sending edge that a packet has been shown in another region. */
-export const RECEIPT = 10;
+export const MAIL_RECEIPT = 10;
 
 /** A call to a service in another region, and its answer. Their size is `M_BYTES`; `RemoteCalls` has the other fields. */
-export const SERVICE_CALL = 11;
-export const SERVICE_REPLY = 12;
+export const MAIL_SERVICE_CALL = 11;
+export const MAIL_SERVICE_REPLY = 12;
 
-/** CALL, REPLY and trips: request slot at the edge that called, the call's tag, the set. */
+/** MAIL_CALL, MAIL_REPLY and trips: request slot at the edge that called, the call's tag, the set. */
 export const M_SLOT = 0;
 export const M_TAG = 1;
 export const M_SET = 2;
-/** CALL: the order, or the amount of a new packet [fen]. REPLY: the new order, or the amount opened [fen]. */
+/** MAIL_CALL: the order, or the amount of a new packet [fen]. MAIL_REPLY: the new order, or the amount opened [fen]. */
 export const M_VALUE = 3;
-/** CALL: user or member. REPLY: status. */
+/** MAIL_CALL: user or member. MAIL_REPLY: status. */
 export const M_MEMBER = 4;
 export const M_STATUS = 4;
 /**
- * CALL: the caller's deadline, if known to the set [ms]; else Infinity. REPLY: 1 if the answer is degraded, plus twice the number
+ * MAIL_CALL: the caller's deadline, if known to the set [ms]; else Infinity. MAIL_REPLY: 1 if the answer is degraded, plus twice the number
  * of priorities that the set rejects, plus `mailedWait`.
  */
 export const M_UNTIL = 5;
 export const M_DEGRADED = 5;
 /**
- * CALL: shares of the new packet, or `mailedPlace` of an own request. REPLY: when it left the IDC [ms].
+ * MAIL_CALL: shares of the new packet, or `mailedPlace` of an own request. MAIL_REPLY: when it left the IDC [ms].
  */
 export const M_SHARES = 6;
 export const M_PLACE = 6;
 export const M_LEFT = 6;
 /** Trips and handshakes: number of remaining ones, including this one. */
 export const M_TRIPS = 3;
-/** FAN_OUT: packet, members, number of the first. */
+/** MAIL_FAN_OUT: packet, members, number of the first. */
 export const M_PACKET = 0;
 export const M_MEMBERS = 1;
 export const M_FIRST = 2;
-/** FAN_OUT over a line, if it is repeated: its number, and the oldest number without a receipt. */
+/** MAIL_FAN_OUT over a line, if it is repeated: its number, and the oldest number without a receipt. */
 export const M_NUMBER = 3;
 export const M_OLDEST = 4;
-/** RECEIPT: number of the received message. */
+/** MAIL_RECEIPT: number of the received message. */
 export const M_RECEIVED = 0;
-/** PROBE and ECHO: index of the path in the sender's route, number of the probe, its size [bytes]. */
+/** MAIL_PROBE and MAIL_ECHO: index of the path in the sender's route, number of the probe, its size [bytes]. */
 export const M_PATH = 0;
 export const M_PROBE = 1;
 export const M_BYTES = 2;
-/** SERVICE_CALL and SERVICE_REPLY: when the caller gives up [ms]. */
+/** MAIL_SERVICE_CALL and MAIL_SERVICE_REPLY: when the caller gives up [ms]. */
 export const M_DUE = 5;
 /**
  * Any kind, on a line: when it was put on the line [ms]. If TCP resends it: its stamp (`Resends`). Minus the stamp if the second line of a
@@ -120,31 +120,31 @@ const WAIT_MAX = 2 ** 29;
 
 /** Whether an inbox contains a packet to be shown to a group, here or in another region. */
 export function bringsPacket(inbox: Inbox): boolean {
-  return inbox.some((arg) => kindOf(arg) === FAN_OUT);
+  return inbox.some((arg) => kindOf(arg) === MAIL_FAN_OUT);
 }
 
 /** Status of a set's answer. */
-export const OK: SetStatus = 0;
+export const STATUS_OK: SetStatus = 0;
 /** No share is left. */
-export const NONE_LEFT: SetStatus = 1;
+export const STATUS_NONE_LEFT: SetStatus = 1;
 /** The packet, or the requested share, does not exist or has expired. */
-export const NOT_THERE: SetStatus = 2;
+export const STATUS_NOT_THERE: SetStatus = 2;
 /** The set's overload control rejected the call. */
-export const SET_BUSY: SetStatus = 3;
+export const STATUS_SET_BUSY: SetStatus = 3;
 /** Too many of the packet's transactions are in the database. */
-export const PACKET_BUSY: SetStatus = 4;
+export const STATUS_PACKET_BUSY: SetStatus = 4;
 /** The database does not take writes. */
-export const UNAVAILABLE: SetStatus = 5;
+export const STATUS_UNAVAILABLE: SetStatus = 5;
 /** The set's ladder has given up the requested step. */
-export const GIVEN_UP: SetStatus = 7;
+export const STATUS_GIVEN_UP: SetStatus = 7;
 /** The order's database cannot write now. The user should come back later. */
-export const LATER: SetStatus = 8;
+export const STATUS_LATER: SetStatus = 8;
 /** The caller's deadline passed before the call's turn. */
-export const TOO_LATE: SetStatus = 9;
+export const STATUS_TOO_LATE: SetStatus = 9;
 /** The call waits in the database. Never sent as a message. */
-export const PENDING: SetStatus = 6;
+export const STATUS_PENDING: SetStatus = 6;
 /** The database hangs, so the call never gets an answer. Never sent as a message. */
-export const SILENT: SetStatus = 10;
+export const STATUS_SILENT: SetStatus = 10;
 
 /** Districts and mail handlers of all parts. */
 export interface Directory {

@@ -17,7 +17,7 @@ export class RequestTable {
   private used = 0;
   private live = 0;
   /** A checksum of prefetched data. It has no meaning. */
-  looked = 0;
+  prefetched = 0;
 
   /** Number of requests in progress. */
   get size(): number {
@@ -30,7 +30,7 @@ export class RequestTable {
   }
 
   /** Takes a slot for a request of this step, without an attempt, order or set. */
-  take(step: StepNumber, entry: number, path: AirPath): RequestSlot {
+  take(step: StepNumber, entry: number, airPath: AirPath): RequestSlot {
     let slot = this.freeHead;
     if (slot === -1) {
       if (this.used === this.times.length / 8) this.grow();
@@ -39,7 +39,7 @@ export class RequestTable {
       this.freeHead = this.words[(slot << 4) | 13];
     }
     this.live++;
-    this.times[(slot << 3) | 3] = path;
+    this.times[(slot << 3) | 3] = airPath;
     this.times[(slot << 3) | 4] = -1;
     this.bytes[(slot << 6) | 56] = step;
     this.bytes[(slot << 6) | 57] = entry;
@@ -49,7 +49,7 @@ export class RequestTable {
 
   /** Takes a slot for the next request of the same user about the same order, from the same place in the network. */
   takeNext(step: StepNumber, after: RequestSlot): RequestSlot {
-    const slot = this.take(step, this.entry(after), this.path(after));
+    const slot = this.take(step, this.entry(after), this.airPath(after));
     this.setOrder(slot, this.order(after));
     this.setMember(slot, this.member(after));
     this.bytes[(slot << 6) | 59] = FOLLOWS;
@@ -112,8 +112,8 @@ export class RequestTable {
     this.times[(slot << 3) | 2] = ms;
   }
 
-  /** Path through the carrier's network, as the entry drew it: access type and round trip. */
-  path(slot: RequestSlot): AirPath {
+  /** Air path through the carrier's network, as the entry drew it: access type and round trip. */
+  airPath(slot: RequestSlot): AirPath {
     return this.times[(slot << 3) | 3];
   }
 
@@ -302,11 +302,11 @@ export class RequestTable {
   }
 
   /** Prefetches the records of requests that will be needed soon. */
-  lookAhead(slots: Int32Array, count: number): void {
+  prefetch(slots: Int32Array, count: number): void {
     const { words } = this;
-    let looked = 0;
-    for (let i = 0; i < count; i++) looked ^= words[slots[i] << 4];
-    this.looked = looked;
+    let prefetched = 0;
+    for (let i = 0; i < count; i++) prefetched ^= words[slots[i] << 4];
+    this.prefetched = prefetched;
   }
 
   private grow(): void {

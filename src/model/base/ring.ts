@@ -70,12 +70,12 @@ export class Ring {
     return this.owners[this.pointOf(key)];
   }
 
-  /** The first node from the key's point on that is not masked (mask[node] is 0), or `NO_NODE`. */
-  lookupExcluding(mask: Uint8Array, key: number): number {
+  /** The first node from the key's point on that is not masked (excluded[node] is 0), or `NO_NODE`. */
+  lookupExcluding(excluded: Uint8Array, key: number): number {
     let point = this.pointOf(key);
     for (let tried = this.owners.length; tried > 0; tried--) {
       const node = this.owners[point];
-      if (mask[node] === 0) return node;
+      if (excluded[node] === 0) return node;
       if (++point === this.owners.length) point = 0;
     }
     return NO_NODE;

@@ -3,7 +3,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import { GilbertElliott, type GilbertElliottParams } from "../network/gilbert-elliott.ts";
 import { burstRetransmissionMs, retransmissionMs } from "../network/retransmission.ts";
 
-/** How handsets connect, in the order of typed arrays. A path encodes the index. */
+/** How handsets connect, in the order of typed arrays. An air path encodes the index. */
 export const ACCESS_TYPES = ["wifi", "4g", "3g", "2g"] as const;
 export const WIFI = 0;
 /** Access type of clients in the data centre, which need no carrier. */
@@ -32,7 +32,7 @@ interface RadioSleep {
   wake: Distribution;
 }
 
-const CELLS = 1024;
+const BINS = 1024;
 /** Rounding may move a position to the end of the distribution, where the value may be infinite. */
 const POSITION_MAX = 1 - 2 ** -32;
 
@@ -40,7 +40,7 @@ const POSITION_MAX = 1 - 2 ** -32;
  * A type of access: its round trip times as a table of quantiles, its losses and retransmissions, and the wake-up time
  * of its radios.
  *
- * Quantiles are interpolated between table points. They are exact in the first and the last of 1,024 cells, to keep
+ * Quantiles are interpolated between table points. They are exact in the first and the last of 1,024 bins, to keep
  * the tails of the distribution. All entries share one object.
  */
 export class AccessType {
@@ -52,7 +52,7 @@ export class AccessType {
   /** The channel of the last lost message. Each handset has its own, but all are alike, so one object is reused. */
   private readonly channel: GilbertElliott | undefined;
   private readonly rtt: Distribution;
-  private readonly table = new Float32Array(CELLS);
+  private readonly table = new Float32Array(BINS);
 
   constructor(params: AccessTypeParams) {
     const { rtt, loss, bursts, retransmit, sleep } = params;
@@ -64,16 +64,16 @@ export class AccessType {
     this.sleep = sleep;
     this.retransmit = retransmit;
     this.giveUpMs = params.giveUpMs ?? Number.POSITIVE_INFINITY;
-    for (let i = 0; i < CELLS; i++) this.table[i] = rtt.quantile(i / CELLS);
+    for (let i = 0; i < BINS; i++) this.table[i] = rtt.quantile(i / BINS);
   }
 
   /** The p-quantile of round trip times, 0 <= p < 1 [ms]. */
   rttMs(p: number): number {
-    const x = p * CELLS;
-    const cell = x | 0;
-    if (cell === 0 || cell >= CELLS - 1) return +this.rtt.quantile(Math.min(p, POSITION_MAX));
-    const lower = this.table[cell];
-    return lower + (x - cell) * (this.table[cell + 1] - lower);
+    const x = p * BINS;
+    const bin = x | 0;
+    if (bin === 0 || bin >= BINS - 1) return +this.rtt.quantile(Math.min(p, POSITION_MAX));
+    const lower = this.table[bin];
+    return lower + (x - bin) * (this.table[bin + 1] - lower);
   }
 
   /**

@@ -9,7 +9,7 @@ import {
   retransmissionMs,
 } from "../network/retransmission.ts";
 import { ACCESS_TYPES, type AccessType } from "./access-type.ts";
-import { accessOf, halfMsOf, PathMix } from "./path-mix.ts";
+import { accessOf, halfMsOf, AirPathMix } from "./path-mix.ts";
 
 /** Quantile at which an unbounded distribution of round trip times is cut off. */
 const ROUND_TRIP_QUANTILE_MAX = 1 - 1e-9;
@@ -59,7 +59,7 @@ export function entryWeights(mix: readonly number[], shares: CarrierShares): num
  * Where a carrier's users of a region enter: access networks by type, with an uplink and a downlink that all users
  * share.
  *
- * An attempt's *path* is one number. It encodes the access type, and half of a round trip time from the type's
+ * An attempt's *air path* is one number. It encodes the access type, and half of a round trip time from the type's
  * distribution. Both directions take that half, so their sum has exactly that distribution. A message that the access
  * network loses is delayed by the retransmission timeout R, then by 2R, 4R and so on: on average by q/(1-2q) R. Losses
  * by congestion add such delays of their own. An attempt fails only if the entry is down, or if a link is full and nothing
@@ -109,10 +109,10 @@ export class CarrierEntry {
   private eveningShare = 1;
   private outages = 0;
   private detourFromMs = 0;
-  /** Paths of all attempts, of attempts that the access network does not lose, and of those that it loses. */
-  private readonly paths: PathMix;
-  private readonly pathsOnce: PathMix;
-  private readonly pathsLost: PathMix;
+  /** Air paths of all attempts, of attempts that the access network does not lose, and of those that it loses. */
+  private readonly airPaths: AirPathMix;
+  private readonly airPathsOnce: AirPathMix;
+  private readonly airPathsLost: AirPathMix;
   /** Current effects of congestion: whether there are any, additional loss, additional one-way delay [ms]. */
   private impaired = false;
   private extraLoss = -0;
@@ -139,13 +139,13 @@ export class CarrierEntry {
       weights.map((weight, type) => weight * share(access[type].loss));
     const lost = mix((loss) => loss);
     const sum = (shares: readonly number[]) => shares.reduce((total, share) => total + share, 0);
-    this.paths = new PathMix(weights, access, name);
-    this.pathsOnce = new PathMix(
+    this.airPaths = new AirPathMix(weights, access, name);
+    this.airPathsOnce = new AirPathMix(
       mix((loss) => 1 - loss),
       access,
       name,
     );
-    this.pathsLost = sum(lost) > 0 ? new PathMix(lost, access, name) : this.paths;
+    this.airPathsLost = sum(lost) > 0 ? new AirPathMix(lost, access, name) : this.airPaths;
     this.resentShare = sum(lost) / sum(weights);
     const inUse = access.filter((_, type) => weights[type] > 0);
     this.onceMaxMs = Math.max(...inUse.map((type) => type.rttMs(ROUND_TRIP_QUANTILE_MAX))) / 2;
@@ -171,32 +171,32 @@ export class CarrierEntry {
     return this.impaired;
   }
 
-  /** Draws an attempt's path, for `enter` and `down`. Takes one random number. */
+  /** Draws an attempt's air path, for `enter` and `down`. Takes one random number. */
   draw(stream: RandomStream): AirPath {
-    return this.paths.pathAt(stream.uniform());
+    return this.airPaths.airPathAt(stream.uniform());
   }
 
-  /** The path for a uniform draw, of an attempt that the access network loses (`resent`) or does not lose. */
-  pathAt(draw: number, resent: boolean): AirPath {
-    return (resent ? this.pathsLost : this.pathsOnce).pathAt(draw);
+  /** The air path for a uniform draw, of an attempt that the access network loses (`resent`) or does not lose. */
+  airPathAt(draw: number, resent: boolean): AirPath {
+    return (resent ? this.airPathsLost : this.airPathsOnce).airPathAt(draw);
   }
 
-  /** How long a message with this path and outcome spends in the access network [ms]. */
-  airMs(path: AirPath, resent: boolean, stream: RandomStream): number {
-    const halfMs = halfMsOf(path);
+  /** How long a message with this air path and outcome spends in the access network [ms]. */
+  airMs(airPath: AirPath, resent: boolean, stream: RandomStream): number {
+    const halfMs = halfMsOf(airPath);
     if (!resent) return halfMs;
-    const type = accessOf(path);
+    const type = accessOf(airPath);
     const draw = stream.uniform() * this.loss[type];
     return halfMs + this.access[type].retransmissionMs(draw, stream);
   }
 
   /**
-   * How long a message on this path spends in the access network, one way: half a round trip, plus retransmissions
+   * How long a message on this air path spends in the access network, one way: half a round trip, plus retransmissions
    * [ms].
    */
-  accessMs(path: AirPath, stream: RandomStream): number {
-    const type = accessOf(path);
-    const halfMs = halfMsOf(path);
+  accessMs(airPath: AirPath, stream: RandomStream): number {
+    const type = accessOf(airPath);
+    const halfMs = halfMsOf(airPath);
     const draw = stream.uniform();
     const loss = this.loss[type];
     this.lastLost = draw < loss;
@@ -204,11 +204,11 @@ export class CarrierEntry {
   }
 
   /**
-   * How long a message on this path waits for its radio after idleMs without traffic [ms]; 0, without a random draw,
+   * How long a message on this air path waits for its radio after idleMs without traffic [ms]; 0, without a random draw,
    * while the radio is awake.
    */
-  wakeMs(path: AirPath, idleMs: number, stream: RandomStream): number {
-    const ms = this.access[accessOf(path)].wakeMs(idleMs, stream);
+  wakeMs(airPath: AirPath, idleMs: number, stream: RandomStream): number {
+    const ms = this.access[accessOf(airPath)].wakeMs(idleMs, stream);
     this.radios++;
     if (ms > 0) this.woken++;
     return ms;
@@ -226,9 +226,9 @@ export class CarrierEntry {
   }
 
   /** The additional delay by congestion [ms]; 0, without a random draw, if there is none. */
-  congestionMs(path: AirPath, bytes: number, stream: RandomStream): number {
+  congestionMs(airPath: AirPath, bytes: number, stream: RandomStream): number {
     if (!this.impaired) return 0;
-    const access = this.access[accessOf(path)];
+    const access = this.access[accessOf(airPath)];
     const draw = stream.uniform();
     let delayMs = this.extraHalfMs;
     if (draw < this.extraLoss) {
@@ -236,7 +236,7 @@ export class CarrierEntry {
       delayMs += retransmissionMs(access.retransmit, this.extraLoss, draw);
     }
     if (this.resends) {
-      const roundTripMs = 2 * (halfMsOf(path) + this.cityHalfMs + this.extraHalfMs);
+      const roundTripMs = 2 * (halfMsOf(airPath) + this.cityHalfMs + this.extraHalfMs);
       delayMs += furtherRoundsMs(bytes, this.extraLoss, roundTripMs, access.retransmit, stream);
     }
     // The message in the other direction is delayed, too.
@@ -248,10 +248,10 @@ export class CarrierEntry {
    * When TCP repeats a message that was first sent at `firstMs`, and has been dropped at `nowMs`; Infinity if never [ms]. The pauses
    * double. A connection through an entry that is down is broken for good.
    */
-  resendMs(path: AirPath, firstMs: number, nowMs: number): number {
+  resendMs(airPath: AirPath, firstMs: number, nowMs: number): number {
     if (!this.resends || (this.outages > 0 && !this.takesDetour(nowMs))) return Number.POSITIVE_INFINITY;
     const sentMs = Math.max(firstMs, nowMs);
-    const firstPauseMs = Math.max(RETRANSMIT_MIN_MS, this.access[accessOf(path)].retransmit);
+    const firstPauseMs = Math.max(RETRANSMIT_MIN_MS, this.access[accessOf(airPath)].retransmit);
     return sentMs + Math.min(RETRANSMIT_MAX_MS, firstPauseMs + (sentMs - firstMs));
   }
 
@@ -270,12 +270,12 @@ export class CarrierEntry {
    * A reply leaves the access cluster at nowMs. Returns when it reaches the handset [ms]; Infinity if it is lost. If
    * it leaves `aheadMs` later, the current queue of the downlink is used as an estimate.
    */
-  down(nowMs: number, path: AirPath, bytes: number, stream: RandomStream, aheadMs = 0): number {
+  down(nowMs: number, airPath: AirPath, bytes: number, stream: RandomStream, aheadMs = 0): number {
     const sentMs = this.leave(nowMs, bytes);
     if (sentMs === Number.POSITIVE_INFINITY) return sentMs;
-    const accessMs = this.accessMs(path, stream);
+    const accessMs = this.accessMs(airPath, stream);
     this.countTransit();
-    const delayMs = accessMs + this.congestionMs(path, bytes, stream);
+    const delayMs = accessMs + this.congestionMs(airPath, bytes, stream);
     return sentMs + aheadMs + this.cityHalfMs + delayMs;
   }
 

@@ -3,10 +3,10 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { AirPath } from "../base/numbers.ts";
 import { AccessType, DIRECT } from "./access-type.ts";
 import { CarrierEntry } from "./carrier.ts";
-import { pathOf } from "./path-mix.ts";
+import { airPathOf } from "./path-mix.ts";
 
-/** The path of every client in the data centre. */
-export const DIRECT_PATH = pathOf(DIRECT, 0);
+/** The air path of every client in the data centre. */
+export const DIRECT_AIR_PATH = airPathOf(DIRECT, 0);
 
 /** One way between a client in the data centre and an access server [ms]: a client that is refused at once needs some time, too. */
 const ONE_WAY_MS = 0.05;
@@ -34,10 +34,10 @@ export class DirectEntry extends CarrierEntry {
   }
 
   override draw(_stream: RandomStream): AirPath {
-    return DIRECT_PATH;
+    return DIRECT_AIR_PATH;
   }
 
-  override accessMs(_path: AirPath, _stream: RandomStream): number {
+  override accessMs(_airPath: AirPath, _stream: RandomStream): number {
     return ONE_WAY_MS;
   }
 
@@ -49,7 +49,7 @@ export class DirectEntry extends CarrierEntry {
     return nowMs - this.cityHalfMs;
   }
 
-  override down(nowMs: number, _path: AirPath, _bytes: number, _stream: RandomStream, aheadMs = 0): number {
+  override down(nowMs: number, _airPath: AirPath, _bytes: number, _stream: RandomStream, aheadMs = 0): number {
     return nowMs + aheadMs + ONE_WAY_MS;
   }
 }

@@ -2,35 +2,35 @@ import type { AirPath } from "../base/numbers.ts";
 import type { AccessType } from "./access-type.ts";
 
 /**
- * A path is (access type) x HALF_MAX_MS + half a round trip time [ms]. That half must be below HALF_MAX_MS, which is
+ * An air path is (access type) x HALF_MAX_MS + half a round trip time [ms]. That half must be below HALF_MAX_MS, which is
  * 17 minutes.
  */
 const HALF_MAX_MS = 2 ** 20;
 const TYPES_PER_MS = 1 / HALF_MAX_MS;
 
-/** The access type of a path, an index of `ACCESS_TYPES`. */
-export function accessOf(path: AirPath): number {
-  return (path * TYPES_PER_MS) | 0;
+/** The access type of an air path, an index of `ACCESS_TYPES`. */
+export function accessOf(airPath: AirPath): number {
+  return (airPath * TYPES_PER_MS) | 0;
 }
 
-/** The path with this access type and round trip time, which is limited to 35 minutes. */
-export function pathOf(type: number, rttMs: number): AirPath {
+/** The air path with this access type and round trip time, which is limited to 35 minutes. */
+export function airPathOf(type: number, rttMs: number): AirPath {
   return type * HALF_MAX_MS + Math.min(rttMs / 2, HALF_MAX_MS - 1);
 }
 
-/** Half of a path's round trip time [ms]. */
-export function halfMsOf(path: AirPath): number {
-  return path - accessOf(path) * HALF_MAX_MS;
+/** Half of an air path's round trip time [ms]. */
+export function halfMsOf(airPath: AirPath): number {
+  return airPath - accessOf(airPath) * HALF_MAX_MS;
 }
 
 /** Number of equal parts of [0, 1) in the guide table. */
 const PARTS = 256;
 
 /**
- * Draws paths for messages with the given shares of access types. Each type has an interval of [0, 1) as long as its
+ * Draws air paths for messages with the given shares of access types. Each type has an interval of [0, 1) as long as its
  * share. A guide table holds the type at the start of each part (Chen and Asau 1974).
  */
-export class PathMix {
+export class AirPathMix {
   private readonly access: readonly AccessType[];
   /** Start and end of each type's interval, and 1 / its length. */
   private readonly from: Float64Array;
@@ -58,12 +58,12 @@ export class PathMix {
       this.guide[part] = this.upTo.findIndex((end) => part / PARTS < end);
   }
 
-  /** The path for a uniform draw. */
-  pathAt(draw: number): AirPath {
+  /** The air path for a uniform draw. */
+  airPathAt(draw: number): AirPath {
     let type = this.guide[(draw * PARTS) | 0];
     while (draw >= this.upTo[type]) type++;
     // The position of the draw within the type's interval is uniform again, and selects the round trip.
     const p = (draw - this.from[type]) * this.inverse[type];
-    return pathOf(type, this.access[type].rttMs(p));
+    return airPathOf(type, this.access[type].rttMs(p));
   }
 }

@@ -5,7 +5,7 @@ import { kindsCalled } from "../../scenario/services/work.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import type { RegionIndex, TaskSlot } from "../base/numbers.ts";
 import { FIRST_OWN } from "../base/step.ts";
-import { HURT } from "../services/tasks.ts";
+import { TASK_HURT } from "../services/tasks.ts";
 import { Endpoints } from "./endpoints.ts";
 import { emptyJournal, NO_STEP } from "./journal.ts";
 import { Primary, type PrimaryOptions } from "./primary.ts";
@@ -96,7 +96,7 @@ export class NamedDatabase {
   commit(task: TaskSlot): boolean {
     const { tasks } = this.options;
     if (!this.isAtPrimary(task)) {
-      tasks.flags[task] |= HURT;
+      tasks.flags[task] |= TASK_HURT;
       return true;
     }
     const user = this.hasRereads && tasks.step[task] >= FIRST_OWN ? tasks.user[task] : -1;

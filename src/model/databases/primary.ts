@@ -2,7 +2,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { TaskSlot } from "../base/numbers.ts";
 import { NO_REGION, Stream, type StreamLines } from "../lines/stream.ts";
-import { COMMITS, GONE, HURT, type Tasks } from "../services/tasks.ts";
+import { TASK_COMMITS, CALLER_GONE, TASK_HURT, type Tasks } from "../services/tasks.ts";
 import type { TermLog } from "./journal.ts";
 import type { Term, Topology } from "./topology.ts";
 
@@ -67,7 +67,7 @@ export class Primary {
       this.acknowledge(task, write);
       return true;
     }
-    tasks.flags[task] |= COMMITS;
+    tasks.flags[task] |= TASK_COMMITS;
     this.waiting.push(task);
     this.writes.push(write);
     this.setTimer(sim.now + this.ackTimeoutMs);
@@ -149,7 +149,7 @@ export class Primary {
     while (this.writes.length > 0 && this.writes[0] <= last) {
       const task = this.waiting.shift() as number;
       const write = this.writes.shift() as number;
-      tasks.flags[task] = (tasks.flags[task] & ~COMMITS) | (isGood ? 0 : HURT);
+      tasks.flags[task] = (tasks.flags[task] & ~TASK_COMMITS) | (isGood ? 0 : TASK_HURT);
       if (isGood) this.acknowledge(task, write);
       goOn(task);
     }
@@ -157,6 +157,6 @@ export class Primary {
 
   private acknowledge(task: TaskSlot, write: number): void {
     const { sim, tasks } = this.options;
-    if (tasks.caller[task] !== GONE) this.log.ackMs[write] = sim.now;
+    if (tasks.caller[task] !== CALLER_GONE) this.log.ackMs[write] = sim.now;
   }
 }

@@ -57,10 +57,10 @@ export class AccessLadder {
     const { scenario, endMs } = this.params;
     const { every: everyMs } = scenario.ladder;
     if (this.ladder.rungs.length === 0) return;
-    const look = this.lookAt(access, sim);
+    const check = this.makeCheck(access, sim);
     const tick = sim.register(() => {
       disturb(() => {
-        const [utilisation = 0, ...figures] = look();
+        const [utilisation = 0, ...figures] = check();
         this.ladder.update(sim.now, utilisation, figures);
         this.apply();
       });
@@ -79,19 +79,19 @@ export class AccessLadder {
   }
 
   /** Means over the window: utilisation, then the figures of `FIGURES`. */
-  private lookAt(access: AccessLayer, sim: Simulation): () => number[] {
+  private makeCheck(access: AccessLayer, sim: Simulation): () => number[] {
     const { every, access: own } = this.params.scenario.ladder;
     const cores = coresOf(this.params.scenario.access);
     const lanes = [...new Set(access.clusters.flatMap((cluster) => cluster.lanes))];
-    const looks = Math.max(1, Math.round(own.window / every));
+    const checks = Math.max(1, Math.round(own.window / every));
     // Servers of a lost campus are idle, but cannot take over load.
     const presentServers = () => Math.max(1, lanes.filter((lane) => !lane.isGone).length);
     const sum = (figureOf: (lane: AccessServer) => number) => () =>
       lanes.reduce((total, lane) => total + figureOf(lane), 0);
     const busyMs = counterIncrease(sum((lane) => lane.busyMs(sim.now)));
-    const ratio = (a: () => number, b: () => number) => movingRatio(a, b, looks);
+    const ratio = (a: () => number, b: () => number) => movingRatio(a, b, checks);
     const figures = [
-      movingMean((everyMs) => busyMs() / (everyMs * presentServers() * cores), looks),
+      movingMean((everyMs) => busyMs() / (everyMs * presentServers() * cores), checks),
       ratio(
         sum((lane) => lane.waitSumMs),
         sum((lane) => lane.arrived - lane.rejected - lane.expired),

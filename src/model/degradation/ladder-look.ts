@@ -50,28 +50,28 @@ export function makeLadder(
   return new Ladder({ ...ladder, part, rungs }, sink);
 }
 
-/** The mean ratio of two totals' increases over the last `looks`; a look without an increase counts as 0. */
-export function movingRatio(sum: () => number, base: () => number, looks: number): Load {
+/** The mean ratio of two totals' increases over the last `checks`; a check without an increase counts as 0. */
+export function movingRatio(sum: () => number, base: () => number, checks: number): Load {
   const ratio = growthRatio(sum, base);
-  return movingMean((everyMs) => ratio(everyMs) ?? 0, looks);
+  return movingMean((everyMs) => ratio(everyMs) ?? 0, checks);
 }
 
 /** The mean wait in a set [ms], and the share of its requests that were refused or failed. */
-export const troubleMeters = (cell: SetCell, looks: number): Load[] => [
+export const troubleMeters = (cell: SetCell, checks: number): Load[] => [
   movingRatio(
     () => cell.waitedMs,
     () => cell.parts.logic.arrived,
-    looks,
+    checks,
   ),
   movingRatio(
     () => cell.refused + cell.expired + cell.unavailable,
     () => cell.refused + cell.expired + cell.entered,
-    looks,
+    checks,
   ),
 ];
 
 /** The figures for the gala's rungs in a set's ladder: means over the ladder's window, and the current queue depth. */
-export class LadderLook {
+export class LadderCheck {
   utilisation = 0;
   /** Utilisation of the logic servers alone. */
   logicUtilisation = 0;
@@ -84,44 +84,44 @@ export class LadderLook {
 
   constructor(cell: SetCell, sim: Simulation, { scenario, k }: WorldParams) {
     const { every, window, rungs } = scenario.ladder;
-    const looks = Math.max(1, Math.round(window / every));
+    const checks = Math.max(1, Math.round(window / every));
     const now = () => sim.now;
     const logicLoad = logicMeter(cell, now);
     const databaseLoad = databaseMeter(cell, now);
     let ofLogic = 0;
-    this.logicBusy = movingMean((everyMs) => (ofLogic = logicLoad(everyMs)), looks);
-    this.busy = movingMean((everyMs) => Math.max(ofLogic, databaseLoad(everyMs)), looks);
+    this.logicBusy = movingMean((everyMs) => (ofLogic = logicLoad(everyMs)), checks);
+    this.busy = movingMean((everyMs) => Math.max(ofLogic, databaseLoad(everyMs)), checks);
     // Figures that no rung uses are not computed.
     this.others = rungs.every(({ also }) => also.length === 0)
       ? []
-      : [...troubleMeters(cell, looks), () => k * cell.wallet.queue.depth];
+      : [...troubleMeters(cell, checks), () => k * cell.wallet.queue.depth];
   }
 
   /** Updates the figures for the last everyMs. */
   take(everyMs: number): void {
     this.logicUtilisation = this.logicBusy(everyMs);
     this.utilisation = this.busy(everyMs);
-    this.others.forEach((look, figure) => {
-      this.figures[figure] = look(everyMs);
+    this.others.forEach((meter, figure) => {
+      this.figures[figure] = meter(everyMs);
     });
   }
 }
 
-/** The mean of a meter's last `looks` values. */
-export function movingMean(meter: (windowMs: number) => number, looks: number): (windowMs: number) => number {
-  const last = new Float64Array(looks);
+/** The mean of a meter's last `checks` values. */
+export function movingMean(meter: (windowMs: number) => number, checks: number): (windowMs: number) => number {
+  const last = new Float64Array(checks);
   let at = 0;
   return (windowMs) => {
     last[at] = meter(windowMs);
-    at = (at + 1) % looks;
+    at = (at + 1) % checks;
     // Not `reduce`, which calls a function for each value: this runs for every set in every simulated second.
     let sum = 0;
-    for (let i = 0; i < looks; i++) sum += last[i];
-    return sum / looks;
+    for (let i = 0; i < checks; i++) sum += last[i];
+    return sum / checks;
   };
 }
 
-/** Utilisation of a set's logic servers since the last look. */
+/** Utilisation of a set's logic servers since the last check. */
 const logicMeter = ({ parts: { logic } }: SetCell, now: () => number): Load => poolLoad(logic, now);
 
 /** Utilisation of a set's commits or of its database's workers, whichever is higher. */

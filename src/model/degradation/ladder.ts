@@ -72,7 +72,7 @@ export class Ladder {
   /** Rungs that the load has taken: bit i stands for rung i. */
   private takenByLoad = 0;
   /** Rungs that are taken, by the load or by hand: bit i stands for rung i. */
-  mask = 0;
+  activeRungs = 0;
   /** By rung, including by hand: how often it was taken, and for how long until it was last given back [ms]. */
   readonly taken: Float64Array;
   private readonly lastedMs: Float64Array;
@@ -109,12 +109,12 @@ export class Ladder {
   }
 
   active(rung: number): boolean {
-    return (this.mask & (1 << rung)) !== 0;
+    return (this.activeRungs & (1 << rung)) !== 0;
   }
 
   /** Number of the highest rung that is taken, by the load or by hand, counted from 1; 0 without a taken rung. */
   get highest(): number {
-    return 32 - Math.clz32(this.mask);
+    return 32 - Math.clz32(this.activeRungs);
   }
 
   /** How long the rung has been taken, in total until nowMs [ms]. */
@@ -190,7 +190,7 @@ export class Ladder {
   private record(nowMs: number, rung: number, suffix: string): void {
     const on = (this.takenByLoad & (1 << rung)) !== 0 || this.byHand[rung] > 0;
     if (on === this.active(rung)) return;
-    this.mask ^= 1 << rung;
+    this.activeRungs ^= 1 << rung;
     if (on) {
       this.taken[rung] = this.taken[rung] + 1;
       this.takenAtMs[rung] = nowMs;

@@ -45,9 +45,9 @@ export class LabBalancer {
     const { masked } = among;
     if (masked === 0) return this.ring?.lookup(user) ?? this.pickOf(among.length);
     if (masked === among.length) return NO_NODE;
-    const mask = Uint8Array.from({ length: among.length }, (_, place) => (among.isMasked(place) ? 1 : 0));
-    if (this.ring !== undefined) return this.ring.lookupExcluding(mask, user);
-    const open = [...mask.keys()].filter((place) => mask[place] === 0);
+    const excluded = Uint8Array.from({ length: among.length }, (_, place) => (among.isMasked(place) ? 1 : 0));
+    if (this.ring !== undefined) return this.ring.lookupExcluding(excluded, user);
+    const open = [...excluded.keys()].filter((place) => excluded[place] === 0);
     return open[this.pickOf(open.length, open)];
   }
 

@@ -4,7 +4,7 @@ import type { LabStep, PlainLabStep } from "../../scenario/lab/path.ts";
 import { type ChoosableStations, LabBalancer } from "./choice.ts";
 
 /** Number that stands for the end of the path. */
-export const END = -1;
+export const PATH_END = -1;
 
 /** A step of a path. Steps refer to each other by number. */
 export type Node =
@@ -34,14 +34,14 @@ export class Itinerary {
 
   constructor(options: ItineraryOptions) {
     this.options = options;
-    this.first = this.compile(options.plan.path, END);
+    this.first = this.compile(options.plan.path, PATH_END);
   }
 
   /** Draws the next node after a branch. */
   static draw({ ways, stream }: Node & { kind: "branch" }): number {
     const u = stream.uniform();
     const way = ways.find(({ upTo }) => u < upTo) ?? ways.at(-1);
-    return way?.to ?? END;
+    return way?.to ?? PATH_END;
   }
 
   /** Steps that lead to a node, from the last to the first; returns where they begin. */
@@ -65,7 +65,7 @@ export class Itinerary {
       return this.add({ kind: "branch", ways, stream: openStream(seed, this.named("branch")) });
     }
     if (allOf !== undefined) {
-      const to = allOf.map((path) => this.compile(path, END));
+      const to = allOf.map((path) => this.compile(path, PATH_END));
       return this.add({ kind: "fork", to, need: step.need ?? to.length, next });
     }
     return this.compilePlain(step, next, plan.id);

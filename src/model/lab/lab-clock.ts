@@ -10,8 +10,8 @@ import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
  * they fire in the order of the members below, and those of one member in the order of scheduling.
  */
 export class LabClock {
-  /** Reads counts at the edges of windows. What happens at an edge belongs to the next window. */
-  readonly edges: TickingSimulation;
+  /** Reads counts at the boundaries of windows. What happens at a boundary belongs to the next window. */
+  readonly boundaries: TickingSimulation;
   /** Begins and ends outages and masks. They include their first instant, not their last. */
   readonly spells: TickingSimulation;
   /** Services and transmissions end, answers arrive. */
@@ -29,13 +29,13 @@ export class LabClock {
 
   constructor(scenario: LabScenario) {
     const ticks = ticksPerMs(scenario);
-    this.edges = new TickingSimulation({ name: "lab", ticksPerMs: ticks });
+    this.boundaries = new TickingSimulation({ name: "lab", ticksPerMs: ticks });
     let id = 0;
     const next = () =>
-      new TickingSimulation({ name: "lab", ticksPerMs: ticks, beside: this.edges, id: ++id });
+      new TickingSimulation({ name: "lab", ticksPerMs: ticks, beside: this.boundaries, id: ++id });
     this.spells = next();
     this.ends = next();
-    this.databases = new Simulation({ name: "lab", beside: this.edges, id: ++id });
+    this.databases = new Simulation({ name: "lab", beside: this.boundaries, id: ++id });
     this.speeds = next();
     this.givesUp = next();
     this.arrivals = new Map(
@@ -73,28 +73,28 @@ function ticksPerMs(scenario: LabScenario): number {
 }
 
 function isAllRandom({ sources, stations, links, replicaGroups, sets }: LabScenario): boolean {
-  const laws = [
+  const specs = [
     ...sources.flatMap(({ arrivals }) => [arrivals.renewal, arrivals.closed?.think]),
     ...stations.flatMap(({ service, patience }) => [service, patience]),
   ];
   return (
     links.length + replicaGroups.length + sets.length === 0 &&
     sources.every(({ client, slowerThan }) => client === undefined && slowerThan.length === 0) &&
-    laws.every((law) => law === undefined || isSmooth(law))
+    specs.every((spec) => spec === undefined || isSmooth(spec))
   );
 }
 
-/** Whether a law practically never gives the same value twice. */
-function isSmooth(law: DistributionSpec): boolean {
-  switch (law.kind) {
+/** Whether a distribution practically never gives the same value twice. */
+function isSmooth(spec: DistributionSpec): boolean {
+  switch (spec.kind) {
     case "constant":
     case "empirical":
     case "quantiles":
       return false;
     case "mixture":
-      return law.parts.every(({ of }) => isSmooth(of));
+      return spec.parts.every(({ of }) => isSmooth(of));
     case "shifted":
-      return isSmooth(law.of);
+      return isSmooth(spec.of);
     default:
       return true;
   }
@@ -152,6 +152,6 @@ function rateOf(source: LabScenario["sources"][number], { stations, traffic }: L
   return Math.min((load * closed.clients) / cycleMs, ...capacities);
 }
 
-function meanOf(law: DistributionSpec): number {
-  return compileDistribution(law).mean;
+function meanOf(spec: DistributionSpec): number {
+  return compileDistribution(spec).mean;
 }

@@ -162,31 +162,31 @@ export class LabReplicaGroup {
  * therefore determines the replica of each draw, so that some replicas can be further away or get no message.
  */
 function legsOf({ replicas, write, legs, away, sentTo }: LabReplicaGroupPlan, stream: RandomStream): Legs {
-  const law = (leg: keyof typeof legs) => compileDistribution(legs[leg]);
+  const distribution = (leg: keyof typeof legs) => compileDistribution(legs[leg]);
   if (away === 0 && sentTo === "all")
-    return { write: law("write"), ack: law("ack"), read: law("read"), reply: law("reply") };
+    return { write: distribution("write"), ack: distribution("ack"), read: distribution("read"), reply: distribution("reply") };
   const writes = new Round(replicas, stream);
   const reads = new Round(replicas, stream);
   const sent = sentTo === "quorum" ? write : replicas;
   const awayMs = (rank: number) => (rank === 0 ? 0 : away);
   return {
-    write: leg(law("write"), () => {
+    write: leg(distribution("write"), () => {
       const rank = writes.next();
       return rank < sent ? awayMs(rank) : Number.POSITIVE_INFINITY;
     }),
-    ack: leg(law("ack"), () => awayMs(writes.rank)),
-    read: leg(law("read"), () => awayMs(reads.next())),
-    reply: leg(law("reply"), () => awayMs(reads.rank)),
+    ack: leg(distribution("ack"), () => awayMs(writes.rank)),
+    read: leg(distribution("read"), () => awayMs(reads.next())),
+    reply: leg(distribution("reply"), () => awayMs(reads.rank)),
   };
 }
 
 /** A distribution with an extra time added to each draw. */
-function leg(law: Distribution, extraMs: () => number): Distribution {
+function leg(distribution: Distribution, extraMs: () => number): Distribution {
   return {
-    mean: law.mean,
-    sample: (stream) => extraMs() + law.sample(stream),
-    quantile: (p) => law.quantile(p),
-    cdf: (x) => law.cdf(x),
+    mean: distribution.mean,
+    sample: (stream) => extraMs() + distribution.sample(stream),
+    quantile: (p) => distribution.quantile(p),
+    cdf: (x) => distribution.cdf(x),
   };
 }
 

@@ -73,7 +73,7 @@ export class LabSource {
         ? undefined
         : new LabClient({ ...options, source: this, id: plan.id, plan: plan.client });
     this.sentAt = plan.sentAt.map((atMs) => ({ atMs, done: Number.NaN, attempts: Number.NaN }));
-    this.countSeconds(clock.edges);
+    this.countSeconds(clock.boundaries);
     const { closed } = plan.arrivals;
     if (closed === undefined) {
       // One of 2^31 users; 0 if no part of the lab distinguishes users.

@@ -36,7 +36,7 @@ interface Copy {
   readonly admission: Admission | undefined;
 }
 
-/** A station, or several copies of it, with its laws of service and patience and its measurements. */
+/** A station, or several copies of it, with its distributions of service and patience and its measurements. */
 export class LabStation {
   readonly id: string;
   /** Number of servers of all copies together. */
@@ -91,8 +91,8 @@ export class LabStation {
     );
     this.reporting = this.copies[0];
     this.presentAt = plan.presentAt.map((atMs) => ({ atMs, present: Number.NaN }));
-    const look = clock.last.register((moment) => this.look(moment), `${plan.id} looked at`);
-    plan.presentAt.forEach((atMs, moment) => void clock.last.at(atMs, look, moment));
+    const countPresent = clock.last.register((moment) => this.countPresent(moment), `${plan.id} looked at`);
+    plan.presentAt.forEach((atMs, moment) => void clock.last.at(atMs, countPresent, moment));
     this.choice = plan.copies > 1 ? choiceAmong(this.copies, plan, seed) : undefined;
     scheduleSpells(clock.spells, plan.outages, `${plan.id} outages`, (_, on) => this.turn(on));
     scheduleSpells(clock.speeds, plan.speed, `${plan.id} speed`, ({ factor }, on) => this.hurry(factor, on));
@@ -128,7 +128,7 @@ export class LabStation {
     for (const { server } of this.copies) server.setSpeed(speed);
   }
 
-  private look(moment: number): void {
+  private countPresent(moment: number): void {
     const at = this.presentAt[moment];
     if (at !== undefined) at.present = this.present;
   }

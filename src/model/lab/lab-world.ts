@@ -24,7 +24,7 @@ interface LabWorldOptions {
 }
 
 /** By stop: requests there at a moment, and how many of those that count have arrived so far. */
-interface Look {
+interface Checkpoint {
   atMs: number;
   stops: readonly { id: string; present: number; offered: number }[];
 }
@@ -49,7 +49,7 @@ export class LabWorld {
   readonly samples: LabSampler;
 
   /** Levels when half of the requests that count have begun, and when all have: they show whether queues grow. */
-  readonly looks: Look[] = [];
+  readonly checkpoints: Checkpoint[] = [];
 
   /** The stops of paths: stations, replica groups, links, packets. */
   private readonly stops: readonly Stop[];
@@ -87,7 +87,7 @@ export class LabWorld {
     this.way = new LabRouter({ sim, slots, stops, sources, onOver: (ending) => this.over(ending) });
     this.quantities = quantitiesOf(this);
     const reads = this.quantities.map(({ read }) => read);
-    this.samples = new LabSampler(clock.edges, reads, windowMs);
+    this.samples = new LabSampler(clock.boundaries, reads, windowMs);
     if (this.warmup === 0) this.beginCounting();
   }
 
@@ -197,9 +197,9 @@ export class LabWorld {
   private begin(sourceNumber: number, user: number): void {
     const number = this.begun++;
     if (number === this.warmup && this.warmup > 0) this.beginCounting();
-    if (number === this.warmup + (this.requests >> 1)) this.look();
+    if (number === this.warmup + (this.requests >> 1)) this.addCheckpoint();
     if (number === this.warmup + this.requests) {
-      this.look();
+      this.addCheckpoint();
       this.endCounting(this.sim.now);
     }
     const counts = number >= this.warmup && number < this.warmup + this.requests;
@@ -246,14 +246,14 @@ export class LabWorld {
     source.ended(ending.user);
   }
 
-  private look(): void {
+  private addCheckpoint(): void {
     const present = this.way.present();
     const stops = this.stops.map(({ id, passage: { offered } }, i) => ({
       id,
       present: present[i] ?? 0,
       offered,
     }));
-    this.looks.push({ atMs: this.sim.now, stops });
+    this.checkpoints.push({ atMs: this.sim.now, stops });
   }
 
   private beginCounting(): void {
@@ -295,12 +295,12 @@ const WINDOWS_MAX = 500;
 const COARSER = 10;
 
 /**
- * Counters and integrals of a lab, read at the edges of windows: what they grow by is what happened in each. Windows
+ * Counters and integrals of a lab, read at the boundaries of windows: what they grow by is what happened in each. Windows
  * become ten times as long whenever there would be more than 500, so that a run of any length has 50 to 500.
  */
 class LabSampler {
-  /** By quantity: its value at each edge, from time 0 on. */
-  readonly edges: readonly number[][];
+  /** By quantity: its value at each boundary, from time 0 on. */
+  readonly atBoundaries: readonly number[][];
 
   private readonly sim: Simulation;
   private readonly read: readonly (() => number)[];
@@ -313,7 +313,7 @@ class LabSampler {
     this.sim = sim;
     this.read = read;
     this.widthMs = windowMs;
-    this.edges = read.map(() => []);
+    this.atBoundaries = read.map(() => []);
     this.tick = sim.register(() => this.sample(), "samples");
     this.sample();
   }
@@ -334,16 +334,16 @@ class LabSampler {
   }
 
   private sample(): void {
-    const [first = []] = this.edges;
-    this.read.forEach((read, i) => void this.edges[i]?.push(read()));
+    const [first = []] = this.atBoundaries;
+    this.read.forEach((read, i) => void this.atBoundaries[i]?.push(read()));
     if (first.length > WINDOWS_MAX) {
       this.widthMs *= COARSER;
-      for (const edges of this.edges) {
-        const kept = edges.filter((_, i) => i % COARSER === 0);
-        edges.splice(0, edges.length, ...kept);
+      for (const atBoundaries of this.atBoundaries) {
+        const kept = atBoundaries.filter((_, i) => i % COARSER === 0);
+        atBoundaries.splice(0, atBoundaries.length, ...kept);
       }
     }
-    // Computed from the edge's number: a sum of widths would add up rounding errors.
+    // Computed from the boundary's number: a sum of widths would add up rounding errors.
     this.nextEvent = this.sim.at(first.length * this.widthMs, this.tick);
   }
 }

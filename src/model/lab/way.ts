@@ -1,6 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NO_NODE } from "../base/ring.ts";
-import { END, Itinerary, type Node } from "./itinerary.ts";
+import { PATH_END, Itinerary, type Node } from "./itinerary.ts";
 import type { LabLink } from "./lab-link.ts";
 import type { LabPackets } from "./lab-packets.ts";
 import type { LabReplicaGroup } from "./lab-replica-group.ts";
@@ -147,7 +147,7 @@ export class LabRouter {
   private go(request: number, source: LabSource, from: number, hasTurn = false): void {
     const { arrivals } = source;
     let node = from;
-    while (node !== END) {
+    while (node !== PATH_END) {
       const step = source.itinerary.nodes[node];
       if (!hasTurn && step.kind !== "branch" && arrivals.nextTime() === arrivals.now) {
         this.slots.stop[request] = BETWEEN;

@@ -7,12 +7,12 @@ import { WindowedCounts } from "../../stats/time-series.ts";
 import type { Directory } from "../base/mail.ts";
 import {
   address,
-  CALL,
-  COPY,
-  ECHO,
-  FAN_OUT,
+  MAIL_CALL,
+  MAIL_COPY,
+  MAIL_ECHO,
+  MAIL_FAN_OUT,
   fromRegion,
-  HANDSHAKE,
+  MAIL_HANDSHAKE,
   kindOf,
   lineOf,
   M_BYTES,
@@ -21,8 +21,8 @@ import {
   M_PATH,
   M_PROBE,
   onLine,
-  PROBE,
-  SERVICE_CALL,
+  MAIL_PROBE,
+  MAIL_SERVICE_CALL,
   stepOf,
   toRegion,
 } from "../base/mail.ts";
@@ -189,7 +189,7 @@ export class LinePost {
     const use = hop === to && from === this.region ? USE_OF[kind] : USE_TRANSIT;
     const state =
       this.resends !== undefined && stamp === FIRST_TRY
-        ? firstStamp(kind >= SERVICE_CALL ? f5 : leaveMs + this.callTimeoutMs)
+        ? firstStamp(kind >= MAIL_SERVICE_CALL ? f5 : leaveMs + this.callTimeoutMs)
         : stamp;
     const arg = address(kind, from, to, step);
     this.over(index, hop, use, leaveMs, arg, f0, f1, f2, f3, f4, f5, f6, state, this.region);
@@ -236,7 +236,7 @@ export class LinePost {
     const hop = dueMs === NEVER ? to : this.lines.firstHop(to);
     if (hop === to) return;
     const { edgeDistrict, edgeHandler } = this.directory;
-    const arg = address(COPY, this.region, to, 0);
+    const arg = address(MAIL_COPY, this.region, to, 0);
     this.federation.send(this.district, edgeDistrict[hop], dueMs, edgeHandler[hop], arg, 0, 0, bytes);
   }
 
@@ -262,7 +262,7 @@ export class LinePost {
     stamp = FIRST_TRY,
     sender = from,
   ): void {
-    const use = kind === PROBE || kind === ECHO ? USE_PROBES : USE_TRANSIT;
+    const use = kind === MAIL_PROBE || kind === MAIL_ECHO ? USE_PROBES : USE_TRANSIT;
     const arg = address(kind, from, to, step);
     this.over(this.lines.indexTo(to), to, use, nowMs, arg, f0, f1, f2, f3, f4, f5, f6, stamp, sender);
   }
@@ -271,7 +271,7 @@ export class LinePost {
   probe(nowMs: number, to: number, path: number, probe: number, bytes: number): void {
     const hop = this.lines.hopOn(path, to);
     const index = this.lines.indexOn(path, hop, to);
-    this.over(index, hop, USE_PROBES, nowMs, address(PROBE, this.region, to, 0), path, probe, bytes);
+    this.over(index, hop, USE_PROBES, nowMs, address(MAIL_PROBE, this.region, to, 0), path, probe, bytes);
   }
 
   /** Sets the receiver of echoes, during set-up. */
@@ -293,10 +293,10 @@ export class LinePost {
     const bytes = inbox.get(slot, M_BYTES);
     if (toRegion(arg) !== this.region)
       this.relay(nowMs, kind, from, toRegion(arg), 0, path, probe, bytes, 0, 0, 0, 0);
-    else if (kind === ECHO) this.echoSink(from, path, probe);
+    else if (kind === MAIL_ECHO) this.echoSink(from, path, probe);
     else {
       const back = this.lines.indexOn(lineOf(arg), hop, from);
-      this.over(back, hop, USE_PROBES, nowMs, address(ECHO, this.region, from, 0), path, probe, bytes);
+      this.over(back, hop, USE_PROBES, nowMs, address(MAIL_ECHO, this.region, from, 0), path, probe, bytes);
     }
   }
 
@@ -308,7 +308,7 @@ export class LinePost {
   /** Whether a message from a region was lost because its line was cut meanwhile. */
   died(hop: number, line: number, sentMs: number, nowMs: number, kind: number, members: number): boolean {
     // With TCP the sender has taken such messages back.
-    if (this.resends !== undefined && kind !== PROBE && kind !== ECHO) return false;
+    if (this.resends !== undefined && kind !== MAIL_PROBE && kind !== MAIL_ECHO) return false;
     const paths = this.ways[hop] as WayTo;
     if (!paths.back[line].cuts.diedIn(sentMs, nowMs)) return false;
     this.swallowed(kind, members, hop);
@@ -336,8 +336,8 @@ export class LinePost {
     const to = toRegion(arg);
     const line = index === NO_LINE ? undefined : (this.ways[hop] as WayTo).lines[index];
     if (line === undefined && use !== USE_PROBES) this.unsent[to] = this.unsent[to] + 1;
-    const hasSize = use === USE_PROBES || kind >= SERVICE_CALL;
-    const bytes = hasSize ? f2 : kind < HANDSHAKE ? this.serviceBytes : HEADER_BYTES;
+    const hasSize = use === USE_PROBES || kind >= MAIL_SERVICE_CALL;
+    const bytes = hasSize ? f2 : kind < MAIL_HANDSHAKE ? this.serviceBytes : HEADER_BYTES;
     let atEdgeMs = line === undefined ? NEVER : this.transmit(line, use, leaveMs, stepOf(arg), bytes);
     const isTcp = this.resends !== undefined && use !== USE_PROBES;
     if (isTcp) {
@@ -356,7 +356,7 @@ export class LinePost {
       return;
     }
     const { directory } = this;
-    const isStraight = directory.callsGoStraight && kind === CALL && hop === to;
+    const isStraight = directory.callsGoStraight && kind === MAIL_CALL && hop === to;
     // The hop from that region's edge to the campus is counted here, because the message bypasses the edge.
     if (isStraight) this.chain.hop(stepOf(arg));
     this.federation.send(
@@ -466,7 +466,7 @@ export class LinePost {
 
   /** Counts a message that is lost for good. If it would have shown a packet, all group members there are affected. */
   lost(kind: number, members: number, district: number): void {
-    if (kind !== FAN_OUT) return;
+    if (kind !== MAIL_FAN_OUT) return;
     const nowMs = this.sim.now;
     this.unseen.add(0, nowMs, members);
     for (const blast of this.blasts) blast.countUnseen(district, members, nowMs);

@@ -11,8 +11,8 @@ import type { RegionLines } from "./region-lines.ts";
  */
 const CONNECT_PAUSES_MS = [1000, 1000, 1000, 1000, 1000, 2000, 4000, 8000, 16_000, 32_000, 64_000];
 
-/** Time between two looks whether messages without a deadline have a path again [ms]. */
-const LOOK_MS = 50;
+/** Time between two checks whether messages without a deadline have a path again [ms]. */
+const CHECK_MS = 50;
 
 /** Stands for a missing deadline in a stamp [ms]. */
 const UNTIL_MAX_MS = 2 ** 44;
@@ -56,7 +56,7 @@ export class Resends {
   readonly held = new Inbox();
   private readonly options: ResendsOptions;
   private readonly dueHandler: number;
-  private readonly lookHandler: number;
+  private readonly checkHandler: number;
   /**
    * By region: messages without a deadline whose path is cut, each followed by the time of its last try [ms]. Their tries have no events,
    * which would grow with the square of the cut's length.
@@ -66,7 +66,7 @@ export class Resends {
   constructor(options: ResendsOptions) {
     this.options = options;
     this.dueHandler = options.sim.register((slot) => this.due(slot), "TCP sends again");
-    this.lookHandler = options.sim.register((to) => this.look(to), "TCP looks for a path");
+    this.checkHandler = options.sim.register((to) => this.check(to), "TCP looks for a path");
   }
 
   /** Holds a message until `atMs`. Returns its slot in `held`, whose fields the caller fills. */
@@ -84,16 +84,16 @@ export class Resends {
     else if (untilMsOf(held.get(slot, M_ON_LINE)) < UNTIL_MAX_MS || !this.isCut(to)) send(held, slot);
     else {
       this.parked[to] ??= [];
-      if (this.parked[to].push(slot, sim.now) === 2) sim.post(sim.now + LOOK_MS, this.lookHandler, to);
+      if (this.parked[to].push(slot, sim.now) === 2) sim.post(sim.now + CHECK_MS, this.checkHandler, to);
       return;
     }
     held.free(slot);
   }
 
-  private look(to: number): void {
+  private check(to: number): void {
     const { sim, lost } = this.options;
     if (this.isCut(to) && lost.at(sim.now) === 0) {
-      sim.post(sim.now + LOOK_MS, this.lookHandler, to);
+      sim.post(sim.now + CHECK_MS, this.checkHandler, to);
       return;
     }
     const parked = this.parked[to];

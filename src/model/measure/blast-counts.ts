@@ -11,10 +11,10 @@ export const END_LATER = 3;
 export const FIRST_CALL_FAILED = 4;
 /** Number of columns inside, and outside, the fault's blast radius. */
 const COLUMNS_PER_SIDE = 5;
-export const INSIDE = 0;
-export const OUTSIDE = COLUMNS_PER_SIDE;
+export const BLAST_INSIDE = 0;
+export const BLAST_OUTSIDE = COLUMNS_PER_SIDE;
 /** Members who were not shown a packet, because the message was lost on a line or could not leave its campus. */
-export const UNSEEN = 2 * COLUMNS_PER_SIDE;
+export const BLAST_UNSEEN = 2 * COLUMNS_PER_SIDE;
 
 /** Width of the windows in which requests are counted [ms]. */
 export const BLAST_WINDOW_MS = 1000;
@@ -52,7 +52,7 @@ export class BlastCounts {
     this.untilMs = options.untilMs;
     this.setsUntilMs = options.setsUntilMs;
     this.districts = options.districts;
-    this.windows = new WindowedCounts(UNSEEN + 1, BLAST_WINDOW_MS, options.untilMs - options.fromMs);
+    this.windows = new WindowedCounts(BLAST_UNSEEN + 1, BLAST_WINDOW_MS, options.untilMs - options.fromMs);
   }
 
   /**
@@ -62,13 +62,13 @@ export class BlastCounts {
     if (nowMs < this.fromMs || nowMs >= this.untilMs) return;
     const insideUntilMs = this.setsUntilMs[home];
     if (insideUntilMs > 0 && nowMs >= insideUntilMs) return;
-    const side = insideUntilMs > 0 ? INSIDE : OUTSIDE;
+    const side = insideUntilMs > 0 ? BLAST_INSIDE : BLAST_OUTSIDE;
     this.windows.add(side + end, nowMs - this.fromMs);
   }
 
   /** Counts members who were not shown a packet, on the way to or from a region or out of a campus. */
   countUnseen(district: number, members: number, nowMs: number): void {
     if (this.districts[district] === 1 && nowMs >= this.fromMs && nowMs < this.untilMs)
-      this.windows.add(UNSEEN, nowMs - this.fromMs, members);
+      this.windows.add(BLAST_UNSEEN, nowMs - this.fromMs, members);
   }
 }

@@ -2,13 +2,13 @@ import { type CountedWindows, WindowedCounts } from "../../stats/time-series.ts"
 import type { AnswerOutcome, CountColumn, FailureReason, Refuser, StepNumber } from "../base/numbers.ts";
 
 /** Columns of the counts per step and window. */
-export const OFFERED: CountColumn = 0;
-export const ATTEMPTS: CountColumn = 1;
-export const FULL: CountColumn = 2;
-export const DEGRADED: CountColumn = 3;
-export const REFUSED: CountColumn = 4;
-export const FAILED: CountColumn = 5;
-/** Offset of four more columns, which count the ends of requests (FULL to FAILED) in the window in which the request began. */
+export const COLUMN_OFFERED: CountColumn = 0;
+export const COLUMN_ATTEMPTS: CountColumn = 1;
+export const COLUMN_FULL: CountColumn = 2;
+export const COLUMN_DEGRADED: CountColumn = 3;
+export const COLUMN_REFUSED: CountColumn = 4;
+export const COLUMN_FAILED: CountColumn = 5;
+/** Offset of four more columns, which count the ends of requests (COLUMN_FULL to COLUMN_FAILED) in the window in which the request began. */
 export const BEGUN = 4;
 export const COLUMNS = 10;
 
@@ -82,18 +82,18 @@ export const OUTCOMES = [
   "done",
   "noneLeft",
 ] as const;
-export const NO_LUCK: AnswerOutcome = 0;
-export const WON: AnswerOutcome = 1;
-export const SENT: AnswerOutcome = 2;
-export const GRANTED: AnswerOutcome = 3;
-export const EMPTY: AnswerOutcome = 4;
-export const OPENED: AnswerOutcome = 5;
+export const OUTCOME_NO_LUCK: AnswerOutcome = 0;
+export const OUTCOME_WON: AnswerOutcome = 1;
+export const OUTCOME_SENT: AnswerOutcome = 2;
+export const OUTCOME_GRANTED: AnswerOutcome = 3;
+export const OUTCOME_EMPTY: AnswerOutcome = 4;
+export const OUTCOME_OPENED: AnswerOutcome = 5;
 /** The share did not exist any more when it was opened: its hold had expired, or it was never reserved. */
-export const GONE: AnswerOutcome = 6;
-export const SHARED: AnswerOutcome = 7;
+export const OUTCOME_GONE: AnswerOutcome = 6;
+export const OUTCOME_SHARED: AnswerOutcome = 7;
 /** A request that the scenario defines is done, or the item is sold out. */
-export const DONE: AnswerOutcome = 8;
-export const SOLD_OUT: AnswerOutcome = 9;
+export const OUTCOME_DONE: AnswerOutcome = 8;
+export const OUTCOME_SOLD_OUT: AnswerOutcome = 9;
 
 /** `StepCounts` as plain data. */
 export interface CountedSteps {
@@ -122,7 +122,7 @@ export class RequestCounts {
   /** By step: failed requests that the carrier's network lost, in the window in which they began. */
   readonly lostByCarrier: WindowedCounts;
   /**
-   * Index of the packets that shakes have won, which are counted like another step. OFFERED is every packet due. FULL
+   * Index of the packets that shakes have won, which are counted like another step. COLUMN_OFFERED is every packet due. COLUMN_FULL
    * is every packet whose winner got the message. Both count in the window in which the shake's first attempt left the
    * handset.
    */
@@ -184,19 +184,19 @@ export class RequestCounts {
     const { windows } = this;
     let sum = 0;
     for (let window = fromMs / windows.windowMs; window < windows.windows; window++)
-      sum += windows.at(step * COLUMNS + REFUSED, window) + windows.at(step * COLUMNS + FAILED, window);
+      sum += windows.at(step * COLUMNS + COLUMN_REFUSED, window) + windows.at(step * COLUMNS + COLUMN_FAILED, window);
     return sum;
   }
 
   /** Counts a request as offered, and its first attempt. */
   began(step: StepNumber, timeMs: number): void {
-    this.windows.addTwo(step * COLUMNS + OFFERED, timeMs);
+    this.windows.addTwo(step * COLUMNS + COLUMN_OFFERED, timeMs);
   }
 
   /** Adds (1) or removes (-1) a request that moves between regions, with its current attempt. */
   moved(step: StepNumber, firstMs: number, attemptMs: number, by: 1 | -1): void {
-    this.windows.add(step * COLUMNS + OFFERED, firstMs, by);
-    this.windows.add(step * COLUMNS + ATTEMPTS, attemptMs, by);
+    this.windows.add(step * COLUMNS + COLUMN_OFFERED, firstMs, by);
+    this.windows.add(step * COLUMNS + COLUMN_ATTEMPTS, attemptMs, by);
   }
 
   /** Counts a user who will come back after a request without success. */
@@ -245,15 +245,15 @@ export class RequestCounts {
   }
 
   refused(step: StepNumber, by: Refuser, askedMs: number, timeMs: number): void {
-    this.windows.add(step * COLUMNS + REFUSED, timeMs, 1);
-    this.windows.add(step * COLUMNS + REFUSED + BEGUN, askedMs, 1);
+    this.windows.add(step * COLUMNS + COLUMN_REFUSED, timeMs, 1);
+    this.windows.add(step * COLUMNS + COLUMN_REFUSED + BEGUN, askedMs, 1);
     const at = step * REFUSERS.length + by;
     this.refusedBy[at] = this.refusedBy[at] + 1;
   }
 
   failed(step: StepNumber, why: FailureReason, askedMs: number, timeMs: number): void {
-    this.windows.add(step * COLUMNS + FAILED, timeMs, 1);
-    this.windows.add(step * COLUMNS + FAILED + BEGUN, askedMs, 1);
+    this.windows.add(step * COLUMNS + COLUMN_FAILED, timeMs, 1);
+    this.windows.add(step * COLUMNS + COLUMN_FAILED + BEGUN, askedMs, 1);
     if (why === FAILED_CARRIER) this.lostByCarrier.add(step, askedMs, 1);
     const at = step * FAILURES.length + why;
     this.failedBy[at] = this.failedBy[at] + 1;

@@ -109,8 +109,8 @@ export class AnswerTally {
   }
 
   /**
-   * Adds an answer that is read at readMs, to a request whose first attempt was sent at firstMs. `column` is FULL or
-   * DEGRADED.
+   * Adds an answer that is read at readMs, to a request whose first attempt was sent at firstMs. `column` is COLUMN_FULL or
+   * COLUMN_DEGRADED.
    */
   answered(
     column: CountColumn,

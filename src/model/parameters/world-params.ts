@@ -5,7 +5,7 @@ import { remember } from "../../scenario/remember.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { priorityOf, stepNames } from "../../scenario/steps.ts";
 import { SEND, SHAKE } from "../base/step.ts";
-import { TabulatedLaw } from "../base/tabulated-law.ts";
+import { TabulatedDistribution } from "../base/tabulated-law.ts";
 import type { Topology } from "../databases/topology.ts";
 import type { Paths } from "../network/paths.ts";
 import type { Steps } from "../network/step-function.ts";
@@ -46,7 +46,7 @@ export interface WorldParams {
   endMs: number;
   shakes: Curve;
   sends: Curve;
-  laws: Laws;
+  distributions: Distributions;
   /** The scenario's own requests; absent without own requests. */
   own?: OwnParams;
 }
@@ -59,7 +59,7 @@ export interface OwnParams {
 }
 
 /** Distributions that every request uses, compiled once and shared by all parts of a world. */
-interface Laws extends Legs {
+interface Distributions extends Legs {
   /** Delay of asynchronous copies [ms]. */
   asyncLag: Distribution;
   /**
@@ -75,12 +75,12 @@ interface Laws extends Legs {
  * Tables are reused for equal distributions. Computing them takes a quarter of the time in which a small world is
  * built.
  */
-const tables = remember<TabulatedLaw>(64);
+const tables = remember<TabulatedDistribution>(64);
 
-const table = (spec: DistributionSpec): TabulatedLaw =>
-  tables(JSON.stringify(spec), () => new TabulatedLaw(compileDistribution(spec)));
+const table = (spec: DistributionSpec): TabulatedDistribution =>
+  tables(JSON.stringify(spec), () => new TabulatedDistribution(compileDistribution(spec)));
 
-export function compileLaws({ sets, packets }: Scenario): Laws {
+export function compileDistributions({ sets, packets }: Scenario): Distributions {
   const { legs, asyncLag } = sets.storage;
   return {
     write: table(legs.write),

@@ -158,6 +158,6 @@ export class Deliveries {
     delivery.isAwaited = false;
     if (options.ordered !== true || --this.awaited[partition] > 0) return;
     partitions.hold(partition, this.retryMs[partition]);
-    if (ring.waiting[partition] > 0) partitions.lookLater(partition);
+    if (ring.waiting[partition] > 0) partitions.pollLater(partition);
   }
 }

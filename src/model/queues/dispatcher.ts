@@ -59,7 +59,7 @@ export class Dispatcher {
       const partition = turns[reader];
       const next = partition + readers < partitions.count ? partition + readers : reader;
       if (!partitions.isReady(partition, nowMs)) {
-        if (this.ring.waiting[partition] !== 0) partitions.lookLater(partition);
+        if (this.ring.waiting[partition] !== 0) partitions.pollLater(partition);
         turns[reader] = next;
         idle += readers;
         continue;

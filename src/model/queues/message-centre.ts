@@ -76,7 +76,7 @@ export class MessageCentre {
    */
   private times = new Float64Array(64 * 4);
   private words = new Int32Array(this.times.buffer);
-  private mask = 63;
+  private indexMask = 63;
 
   constructor(options: MessageCentreOptions) {
     this.name = options.name;
@@ -90,9 +90,9 @@ export class MessageCentre {
    * Adds a claim for a share that was opened at openedMs, with a message published at publishedMs. Returns its number.
    */
   owe(openedMs: number, publishedMs: number, amountFen: number, user = 0, publisher = 0): number {
-    if (this.claims - this.oldestClaim > this.mask) this.enlarge();
+    if (this.claims - this.oldestClaim > this.indexMask) this.enlarge();
     const claim = this.claims++;
-    const at = claim & this.mask;
+    const at = claim & this.indexMask;
     this.times[at * 4] = openedMs;
     this.times[at * 4 + PUBLISHED] = publishedMs;
     this.words[at * 8 + FEN] = amountFen;
@@ -105,7 +105,7 @@ export class MessageCentre {
 
   /** Credits a claim at atMs; `repaired` if reconciliation does it. Returns false if the claim was credited before. */
   credit(claim: number, atMs: number, repaired = false): boolean {
-    const at = claim & this.mask;
+    const at = claim & this.indexMask;
     if (claim < this.oldestClaim || this.words[at * 8 + WRITTEN] !== OWED) {
       if (!this.writesAgain(at, atMs)) this.duplicatesStopped++;
       return false;
@@ -125,7 +125,7 @@ export class MessageCentre {
     if (this.unrecognised !== undefined) return true;
     while (
       this.oldestClaim < this.claims &&
-      this.words[(this.oldestClaim & this.mask) * 8 + WRITTEN] === CREDITED
+      this.words[(this.oldestClaim & this.indexMask) * 8 + WRITTEN] === CREDITED
     )
       this.oldestClaim++;
     return true;
@@ -148,12 +148,12 @@ export class MessageCentre {
   excessOf(claim: number): number {
     return claim < this.oldestClaim
       ? 0
-      : Math.max(0, this.words[(claim & this.mask) * 8 + WRITTEN] - CREDITED);
+      : Math.max(0, this.words[(claim & this.indexMask) * 8 + WRITTEN] - CREDITED);
   }
 
   /** Takes the duplicate credits of a claim out of the wallet, at atMs. */
   takeBack(claim: number, atMs: number): void {
-    const at = claim & this.mask;
+    const at = claim & this.indexMask;
     const duplicates = this.excessOf(claim);
     this.words[at * 8 + WRITTEN] = CREDITED;
     this.takenBack += duplicates;
@@ -176,32 +176,32 @@ export class MessageCentre {
 
   /** Whether a claim is still owed. */
   isOwed(claim: number): boolean {
-    return claim >= this.oldestClaim && this.words[(claim & this.mask) * 8 + WRITTEN] === OWED;
+    return claim >= this.oldestClaim && this.words[(claim & this.indexMask) * 8 + WRITTEN] === OWED;
   }
 
   /** When a claim was opened [ms]. It must not be older than `oldest`. */
   openedAtMs(claim: number): number {
-    return this.times[(claim & this.mask) * 4];
+    return this.times[(claim & this.indexMask) * 4];
   }
 
   publishedAtMs(claim: number): number {
-    return this.times[(claim & this.mask) * 4 + PUBLISHED];
+    return this.times[(claim & this.indexMask) * 4 + PUBLISHED];
   }
 
   publisherOf(claim: number): number {
-    return this.words[(claim & this.mask) * 8 + SOURCE] >> 1;
+    return this.words[(claim & this.indexMask) * 8 + SOURCE] >> 1;
   }
 
   /** Notes that reconciliation publishes the message of a claim again at atMs. */
   republish(claim: number, atMs: number): void {
-    const at = claim & this.mask;
+    const at = claim & this.indexMask;
     this.times[at * 4 + PUBLISHED] = atMs;
     this.words[at * 8 + SOURCE] |= 1;
   }
 
   /** The user of a claim: the messages of a user may have to stay in order. */
   userOf(claim: number): number {
-    return this.words[(claim & this.mask) * 8 + USER];
+    return this.words[(claim & this.indexMask) * 8 + USER];
   }
 
   /** Number of claims that are overdue and not credited at nowMs. */
@@ -218,7 +218,7 @@ export class MessageCentre {
     let fen = 0;
     for (let claim = this.oldestClaim; claim < this.claims; claim++)
       if (this.isOwed(claim) && this.publishedAtMs(claim) < beforeMs)
-        fen += this.words[(claim & this.mask) * 8 + FEN];
+        fen += this.words[(claim & this.indexMask) * 8 + FEN];
     return fen;
   }
 
@@ -324,6 +324,6 @@ export class MessageCentre {
   private enlarge(): void {
     this.times = doubleRing(this.times);
     this.words = new Int32Array(this.times.buffer);
-    this.mask = 2 * this.mask + 1;
+    this.indexMask = 2 * this.indexMask + 1;
   }
 }

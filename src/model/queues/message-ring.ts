@@ -40,7 +40,7 @@ export class MessageRing extends MessageTable {
   held = 0;
   /** No message before this one ages. */
   private ageingFrom = 0;
-  private mask = 63;
+  private indexMask = 63;
   /** By partition: first and last message of its list, and its length. */
   private readonly heads: Float64Array;
   private readonly tails: Float64Array;
@@ -59,9 +59,9 @@ export class MessageRing extends MessageTable {
 
   /** Adds a message that was published at ms, and returns its number. The message is not in a list yet. */
   add(message: number, ms: number, partition: number): number {
-    if (this.next - this.first > this.mask) this.enlarge();
+    if (this.next - this.first > this.indexMask) this.enlarge();
     const number = this.next++;
-    const at = number & this.mask;
+    const at = number & this.indexMask;
     this.messages[at] = message;
     this.published[at] = ms;
     this.attempts[at] = 0;
@@ -72,33 +72,33 @@ export class MessageRing extends MessageTable {
   }
 
   message(number: number): number {
-    return this.messages[number & this.mask];
+    return this.messages[number & this.indexMask];
   }
 
   publishedMs(number: number): number {
-    return this.published[number & this.mask];
+    return this.published[number & this.indexMask];
   }
 
   partition(number: number): number {
-    return this.partitions[number & this.mask];
+    return this.partitions[number & this.indexMask];
   }
 
   move(number: number, partition: number): void {
-    this.partitions[number & this.mask] = partition;
+    this.partitions[number & this.indexMask] = partition;
   }
 
   tries(number: number): number {
-    return this.attempts[number & this.mask];
+    return this.attempts[number & this.indexMask];
   }
 
   countTry(number: number): void {
-    const at = number & this.mask;
+    const at = number & this.indexMask;
     this.attempts[at] = this.attempts[at] + 1;
   }
 
   finish(number: number): void {
     if (this.has(number, HELD)) this.held--;
-    this.states[number & this.mask] = FINISHED;
+    this.states[number & this.indexMask] = FINISHED;
   }
 
   isFinished(number: number): boolean {
@@ -150,15 +150,15 @@ export class MessageRing extends MessageTable {
   }
 
   private has(number: number, bits: number): boolean {
-    return (this.states[number & this.mask] & bits) !== 0;
+    return (this.states[number & this.indexMask] & bits) !== 0;
   }
 
   private mark(number: number, bits: number): void {
-    this.states[number & this.mask] |= bits;
+    this.states[number & this.indexMask] |= bits;
   }
 
   private unmark(number: number, bits: number): void {
-    this.states[number & this.mask] &= ~bits;
+    this.states[number & this.indexMask] &= ~bits;
   }
 
   /** Removes finished messages from the old end of the ring. */
@@ -170,11 +170,11 @@ export class MessageRing extends MessageTable {
   enqueue(number: number): boolean {
     const partition = this.partition(number);
     const last = this.tails[partition];
-    this.following[number & this.mask] = NO_MESSAGE;
+    this.following[number & this.indexMask] = NO_MESSAGE;
     this.tails[partition] = number;
     this.waiting[partition] = this.waiting[partition] + 1;
     if (last === NO_MESSAGE) this.heads[partition] = number;
-    else this.following[last & this.mask] = number;
+    else this.following[last & this.indexMask] = number;
     return last === NO_MESSAGE;
   }
 
@@ -183,7 +183,7 @@ export class MessageRing extends MessageTable {
     const partition = this.partition(number);
     const first = this.heads[partition];
     if (first === NO_MESSAGE) return this.enqueue(number);
-    this.following[number & this.mask] = first;
+    this.following[number & this.indexMask] = first;
     this.heads[partition] = number;
     this.waiting[partition] = this.waiting[partition] + 1;
     return false;
@@ -191,35 +191,35 @@ export class MessageRing extends MessageTable {
 
   /** Puts a message before all later ones in its partition's list. Returns whether the list was empty. */
   enqueueInOrder(number: number): boolean {
-    const { following, mask } = this;
+    const { following, indexMask } = this;
     const partition = this.partition(number);
     let before = this.heads[partition];
     if (before === NO_MESSAGE || before > number) return this.enqueueFirst(number);
-    while (following[before & mask] !== NO_MESSAGE && following[before & mask] < number)
-      before = following[before & mask];
+    while (following[before & indexMask] !== NO_MESSAGE && following[before & indexMask] < number)
+      before = following[before & indexMask];
     if (before === this.tails[partition]) return this.enqueue(number);
-    following[number & mask] = following[before & mask];
-    following[before & mask] = number;
+    following[number & indexMask] = following[before & indexMask];
+    following[before & indexMask] = number;
     this.waiting[partition] = this.waiting[partition] + 1;
     return false;
   }
 
   isListed(number: number): boolean {
-    return this.following[number & this.mask] !== UNLISTED;
+    return this.following[number & this.indexMask] !== UNLISTED;
   }
 
   /** Takes a message out of its partition's list. The search is short for old messages, which are near the front. */
   remove(number: number): void {
-    const { following, mask } = this;
+    const { following, indexMask } = this;
     const partition = this.partition(number);
     let before = this.heads[partition];
     if (before === number) {
       this.dequeue(partition);
       return;
     }
-    while (following[before & mask] !== number) before = following[before & mask];
-    following[before & mask] = following[number & mask];
-    following[number & mask] = UNLISTED;
+    while (following[before & indexMask] !== number) before = following[before & indexMask];
+    following[before & indexMask] = following[number & indexMask];
+    following[number & indexMask] = UNLISTED;
     if (this.tails[partition] === number) this.tails[partition] = before;
     this.waiting[partition] = this.waiting[partition] - 1;
   }
@@ -231,8 +231,8 @@ export class MessageRing extends MessageTable {
 
   dequeue(partition: number): number {
     const number = this.heads[partition];
-    const following = this.following[number & this.mask];
-    this.following[number & this.mask] = UNLISTED;
+    const following = this.following[number & this.indexMask];
+    this.following[number & this.indexMask] = UNLISTED;
     this.heads[partition] = following;
     if (following === NO_MESSAGE) this.tails[partition] = NO_MESSAGE;
     this.waiting[partition] = this.waiting[partition] - 1;
@@ -241,6 +241,6 @@ export class MessageRing extends MessageTable {
 
   private enlarge(): void {
     this.moveInto(new MessageTable(2 * this.room), true);
-    this.mask = this.room - 1;
+    this.indexMask = this.room - 1;
   }
 }

@@ -44,22 +44,22 @@ export class Partitions {
   private readonly brokers: Brokers | undefined;
   /** Whether the user decides the partition of a message. Otherwise messages go to the partitions in turn. */
   private readonly isKeyed: boolean;
-  private lookGapMs = -0;
-  /** By partition: when a consumer may next look at it, and until when a consumer has exclusive access [ms]. */
+  private pollGapMs = -0;
+  /** By partition: when a consumer may next poll it, and until when a consumer has exclusive access [ms]. */
   private readonly dueMs: Float64Array;
   private readonly heldMs: Float64Array;
-  private readonly lookPending: Uint8Array;
-  private readonly lookHandler: number;
+  private readonly pollPending: Uint8Array;
+  private readonly pollHandler: number;
   /** Recent rate of simulated messages [1/ms], and when it was updated [ms]. */
   private ratePerMs = 0;
   private rateUpdatedMs = 0;
 
-  /** @param look called when a partition may have a batch */
+  /** @param poll called when a partition may have a batch */
   constructor(
     options: MessageQueueOptions,
     ring: MessageRing,
     brokers: Brokers | undefined,
-    look: (partition: number) => void,
+    poll: (partition: number) => void,
   ) {
     const { partitions, consumers, simulation, name } = options;
     this.count = partitions;
@@ -75,19 +75,19 @@ export class Partitions {
     this.setConsumers(consumers);
     this.dueMs = new Float64Array(partitions);
     this.heldMs = new Float64Array(partitions);
-    this.lookPending = new Uint8Array(partitions);
-    this.lookHandler = simulation.register((partition) => {
-      this.lookPending[partition] = 0;
-      look(partition);
+    this.pollPending = new Uint8Array(partitions);
+    this.pollHandler = simulation.register((partition) => {
+      this.pollPending[partition] = 0;
+      poll(partition);
     }, `${name} flush`);
   }
 
   /**
-   * Sets the number of consumers. The idle consumers of a partition, consumers / partitions of them, look in turn,
+   * Sets the number of consumers. The idle consumers of a partition, consumers / partitions of them, poll in turn,
    * each every pollIdle.
    */
   setConsumers(consumers: number): void {
-    this.lookGapMs = (this.options.pollIdle * this.count) / consumers;
+    this.pollGapMs = (this.options.pollIdle * this.count) / consumers;
   }
 
   /** The partition of a user's message, which is the ring's next. */
@@ -105,8 +105,8 @@ export class Partitions {
   /** A partition received its first message at sinceMs. A consumer notices it after a while. */
   filled(partition: number, sinceMs: number, message: number): void {
     const { batchWait, stream } = this.options;
-    const lookMs = this.lookGapMs > 0 ? stream.uniform() * this.lookGapMs : 0;
-    const waitMs = batchWait + lookMs;
+    const pollMs = this.pollGapMs > 0 ? stream.uniform() * this.pollGapMs : 0;
+    const waitMs = batchWait + pollMs;
     this.dueMs[partition] = sinceMs + (this.options.k === 1 ? waitMs : this.waitInBatchMs(message, waitMs));
   }
 
@@ -165,14 +165,14 @@ export class Partitions {
     return isFull || this.dueMs[partition] <= nowMs;
   }
 
-  /** Schedules a look at a partition for when it may have a batch. */
-  lookLater(partition: number): void {
-    if (this.lookPending[partition] === 1 || this.isCut(partition)) return;
+  /** Schedules a poll of a partition for when it may have a batch. */
+  pollLater(partition: number): void {
+    if (this.pollPending[partition] === 1 || this.isCut(partition)) return;
     if (this.heldMs[partition] === Number.POSITIVE_INFINITY) return;
-    this.lookPending[partition] = 1;
+    this.pollPending[partition] = 1;
     const { now } = this.simulation;
     const atMs = Math.max(now, this.dueMs[partition], this.heldMs[partition]);
-    this.simulation.post(atMs, this.lookHandler, partition);
+    this.simulation.post(atMs, this.pollHandler, partition);
   }
 
   private isCut(partition: number): boolean {

@@ -1,5 +1,5 @@
 import { sum } from "d3-array";
-import { OK } from "../services/link.ts";
+import { ENDING_OK } from "../services/link.ts";
 import { ConsumerPool } from "./consumer-pool.ts";
 import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
 import { NEVER_MS } from "./message-attempts.ts";
@@ -153,7 +153,7 @@ export class PooledConsumers implements Consumers {
     // A partner may do its work after the consumer has stopped waiting.
     const effectMs = partner === undefined ? atMs : atMs + (partner.effectMs - partner.doneMs);
     const isAcknowledged =
-      attempts.process(ring.message(number), effectMs) && (partner === undefined || partner.ending === OK);
+      attempts.process(ring.message(number), effectMs) && (partner === undefined || partner.ending === ENDING_OK);
     if (visibilityTimeout !== undefined && atMs - nowMs > visibilityTimeout && !attempts.isLast(number)) {
       if (isAcknowledged) simulation.post(atMs, this.ackHandler, number);
       return attempts.fail(number, nowMs, visibilityTimeout);

@@ -323,7 +323,7 @@ export class MessageQueue extends QueueCounts {
       this.partitions.filled(partition, Math.max(this.simulation.now, publishedMs), number);
     }
     if (this.partitions.isReady(partition, this.simulation.now)) this.dispatcher.offer(partition);
-    else if (!this.dispatcher.isStopped) this.partitions.lookLater(partition);
+    else if (!this.dispatcher.isStopped) this.partitions.pollLater(partition);
   }
 
   private putBack(number: number): void {

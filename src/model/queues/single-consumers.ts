@@ -2,7 +2,7 @@ import { max } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import { Gauges } from "../services/levels.ts";
-import { OK } from "../services/link.ts";
+import { ENDING_OK } from "../services/link.ts";
 import { type Consumer, ConsumerGroup } from "./consumer-group.ts";
 import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
 import { Deliveries } from "./deliveries.ts";
@@ -118,7 +118,7 @@ export class SingleConsumers implements Consumers {
       partner.call(nowMs, 0);
       partner.release();
       workMs = partner.doneMs;
-      delivery.isAnswered = partner.ending === OK;
+      delivery.isAnswered = partner.ending === ENDING_OK;
       // A partner may do its work after the consumer has stopped waiting.
       delivery.effectAfterMs = partner.effectMs - partner.doneMs;
     } else if (batchMs === undefined) workMs = serviceMs.sample(stream);

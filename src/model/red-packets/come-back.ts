@@ -100,7 +100,7 @@ export class ShakeAgain {
     const { requests, comeBack, afterFailure, afterBusy } = this.options;
     const againMs = comeBack.againMs(atMs, refusedBy === NOT_REFUSED ? afterFailure : afterBusy);
     if (!(againMs < Number.POSITIVE_INFINITY)) return;
-    const again = requests.take(SHAKE, requests.entry(slot), requests.path(slot));
+    const again = requests.take(SHAKE, requests.entry(slot), requests.airPath(slot));
     requests.setMember(again, requests.member(slot));
     comeBack.begin(again, atMs, againMs);
   }

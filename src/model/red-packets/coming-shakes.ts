@@ -12,10 +12,10 @@ import type { TransitArrivals } from "../traffic/transit-arrivals.ts";
 const AT_MS = 0;
 export const SENT_MS = 1;
 export const DEADLINE_MS = 2;
-/** Carrier entry, user, path, and the user's pause before the shake [ms]. */
+/** Carrier entry, user, air path, and the user's pause before the shake [ms]. */
 export const ENTRY = 3;
 export const USER = 4;
-export const PATH = 5;
+export const AIR_PATH = 5;
 export const RESTED_MS = 6;
 /** Uniform draw for the choice of a server, the server's work, and the answer's time on the air [ms]. */
 export const CHOICE = 7;
@@ -118,7 +118,7 @@ export class ComingShakes {
     return this.fields[this.row + AT_MS];
   }
 
-  /** Carrier entry, sending time [ms] and path of the next shake. */
+  /** Carrier entry, sending time [ms] and air path of the next shake. */
   get entry(): number {
     return this.fields[this.row + ENTRY];
   }
@@ -127,8 +127,8 @@ export class ComingShakes {
     return this.fields[this.row + SENT_MS];
   }
 
-  get path(): AirPath {
-    return this.fields[this.row + PATH];
+  get airPath(): AirPath {
+    return this.fields[this.row + AIR_PATH];
   }
 
   /** Number of shakes before the next one. */
@@ -169,7 +169,7 @@ export class ComingShakes {
   /** Fills a block with arrivals. Returns where they end. */
   private fillArrivals(first: number, end: number): number {
     const { fields, nextMs, shakers } = this;
-    for (const { population } of shakers) population.lookAhead(BLOCK / shakers.length);
+    for (const { population } of shakers) population.prefetch(BLOCK / shakers.length);
     for (let row = first; row < end; row += FIELDS) {
       let entry = 0;
       let atMs = nextMs[0];
@@ -186,7 +186,7 @@ export class ComingShakes {
       fields[row + AT_MS] = atMs;
       fields[row + ENTRY] = entry;
       fields[row + SENT_MS] = arrivals.sentMs;
-      fields[row + PATH] = arrivals.path;
+      fields[row + AIR_PATH] = arrivals.airPath;
       fields[row + RESENT] = arrivals.resent ? SHAKE_RESENT : 0;
       fields[row + USER] = population.next(atMs);
       fields[row + RESTED_MS] = population.restedMs;
@@ -200,11 +200,11 @@ export class ComingShakes {
     const { fields, client, entries, service, stream } = this;
     for (let row = first; row < end; row += FIELDS) {
       const carrier = entries[fields[row + ENTRY]];
-      const path = fields[row + PATH];
-      fields[row + DEADLINE_MS] = client.deadlineMs(fields[row + SENT_MS], accessOf(path));
+      const airPath = fields[row + AIR_PATH];
+      fields[row + DEADLINE_MS] = client.deadlineMs(fields[row + SENT_MS], accessOf(airPath));
       fields[row + CHOICE] = stream.uniform();
       fields[row + WORK_MS] = service.sample(stream);
-      fields[row + BACK_MS] = carrier.accessMs(path, stream);
+      fields[row + BACK_MS] = carrier.accessMs(airPath, stream);
       if (carrier.resent) fields[row + RESENT] = fields[row + RESENT] + ANSWER_RESENT;
     }
   }

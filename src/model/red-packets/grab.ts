@@ -2,7 +2,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { AirPath, AnswerOutcome, OrderNumber, RequestSlot } from "../base/numbers.ts";
 import { GRAB } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
-import { GRANTED } from "../measure/step-counts.ts";
+import { OUTCOME_GRANTED } from "../measure/step-counts.ts";
 import type { AttemptDraw } from "../traffic/crowd.ts";
 import type { Opening } from "./open.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
@@ -12,9 +12,9 @@ import { PacketStep, type StepParts } from "./packet-step.ts";
  * who gets a share opens it next. Most members come too late, and get their answer as fast.
  */
 export class Grabbing extends PacketStep implements AttemptDraw {
-  /** Network path of the last drawn member. */
+  /** Air path of the last drawn member. */
   entry = 0;
-  path = -0;
+  airPath = -0;
   airMs = -0;
   resent = false;
 
@@ -41,7 +41,7 @@ export class Grabbing extends PacketStep implements AttemptDraw {
   }
 
   /**
-   * Draws the network path of a member's attempt, through any carrier. The radio has been idle since the message that showed the
+   * Draws the air path of a member's attempt, through any carrier. The radio has been idle since the message that showed the
    * packet, `idleMs` ago.
    */
   draw(idleMs: number): void {
@@ -50,9 +50,9 @@ export class Grabbing extends PacketStep implements AttemptDraw {
     while (entry < this.entries.length - 1 && u >= this.entryUpTo[entry]) entry++;
     const carrier = this.entries[entry];
     this.entry = entry;
-    this.path = carrier.draw(this.stream);
-    this.airMs = carrier.accessMs(this.path, this.stream);
-    if (carrier.radiosSleep) this.airMs += carrier.wakeMs(this.path, idleMs, this.stream);
+    this.airPath = carrier.draw(this.stream);
+    this.airMs = carrier.accessMs(this.airPath, this.stream);
+    if (carrier.radiosSleep) this.airMs += carrier.wakeMs(this.airPath, idleMs, this.stream);
     this.resent = carrier.resent;
   }
 
@@ -61,12 +61,12 @@ export class Grabbing extends PacketStep implements AttemptDraw {
     order: OrderNumber,
     member: number,
     entry: number,
-    path: AirPath,
+    airPath: AirPath,
     sentMs: number,
     resent: boolean,
   ): void {
     this.entries[entry].count(resent);
-    const slot = this.requests.take(GRAB, entry, path);
+    const slot = this.requests.take(GRAB, entry, airPath);
     this.requests.setOrder(slot, order);
     this.requests.setMember(slot, member);
     this.requests.setFirstMs(slot, sentMs);
@@ -75,6 +75,6 @@ export class Grabbing extends PacketStep implements AttemptDraw {
   }
 
   override settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
-    if (outcome === GRANTED) this.opening.follow(slot, atMs);
+    if (outcome === OUTCOME_GRANTED) this.opening.follow(slot, atMs);
   }
 }

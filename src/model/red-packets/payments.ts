@@ -2,7 +2,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
-import { OK } from "../services/link.ts";
+import { ENDING_OK } from "../services/link.ts";
 import type { Partner } from "../services/partner.ts";
 
 /** Settings for payments of access servers at the bank. */
@@ -139,7 +139,7 @@ export class Payments {
       this.counts.waitedMs += bank.waitedMs - waitedMs;
     }
     if (bank.effectMs < Number.POSITIVE_INFINITY) this.take(slot, payment);
-    sim.post(bank.doneMs, bank.ending === OK ? this.paidHandler : this.unansweredHandler, slot);
+    sim.post(bank.doneMs, bank.ending === ENDING_OK ? this.paidHandler : this.unansweredHandler, slot);
   }
 
   private take(slot: RequestSlot, payment: Payment): void {

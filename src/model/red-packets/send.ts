@@ -3,7 +3,7 @@ import type { AccessServer } from "../access/access-server.ts";
 import type { AnswerOutcome, RequestSlot } from "../base/numbers.ts";
 import { SEND } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
-import { FAILED_PARTNER, SENT } from "../measure/step-counts.ts";
+import { FAILED_PARTNER, OUTCOME_SENT } from "../measure/step-counts.ts";
 import type { Arrivals } from "../traffic/arrivals.ts";
 import type { NewPacket } from "./new-packet.ts";
 import { PacketStep, type StepParts } from "./packet-step.ts";
@@ -74,7 +74,7 @@ export class Send extends PacketStep {
   override entered(slot: RequestSlot, _server: AccessServer, nowMs: number, doneMs: number): void {
     if (this.requests.order(slot) >= 0) {
       // An earlier attempt has paid for and created the packet, but its answer was lost.
-      this.journey.answer(slot, nowMs, doneMs, false, SENT);
+      this.journey.answer(slot, nowMs, doneMs, false, OUTCOME_SENT);
       return;
     }
     this.payments.pay(slot, doneMs);
@@ -82,7 +82,7 @@ export class Send extends PacketStep {
 
   override settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
     this.payments.settle(slot);
-    if (outcome === SENT) this.options.sharing.follow(slot, atMs);
+    if (outcome === OUTCOME_SENT) this.options.sharing.follow(slot, atMs);
   }
 
   ended(slot: RequestSlot): void {

@@ -5,7 +5,7 @@ import type { AnswerOutcome, CountColumn, Refuser, RequestSlot } from "../base/n
 import { SHAKE } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { RequestCounts } from "../measure/step-counts.ts";
-import { BEGUN, DEGRADED, FULL, NO_LUCK, OFFERED, WON } from "../measure/step-counts.ts";
+import { BEGUN, COLUMN_DEGRADED, COLUMN_FULL, OUTCOME_NO_LUCK, COLUMN_OFFERED, OUTCOME_WON } from "../measure/step-counts.ts";
 import type { AnswerTally, ShakeTally } from "../measure/tallies.ts";
 import { DEGRADED_ANSWER, FULL_ANSWER } from "../requests/dropped-answers.ts";
 import type { Feed } from "../requests/step-workflow.ts";
@@ -20,7 +20,7 @@ import {
   ComingShakes,
   DEADLINE_MS,
   ENTRY,
-  PATH,
+  AIR_PATH,
   RESENT,
   RESTED_MS,
   SENT_MS,
@@ -189,7 +189,7 @@ export class Shake extends PacketStep implements Feed {
     // `| 0` marks integers for V8, which then needs no checks.
     const entry = fields[row + ENTRY] | 0;
     const user = fields[row + USER] | 0;
-    const path = fields[row + PATH];
+    const airPath = fields[row + AIR_PATH];
     const sentMs = fields[row + SENT_MS];
     const deadlineMs = fields[row + DEADLINE_MS];
     const restedMs = fields[row + RESTED_MS];
@@ -205,7 +205,7 @@ export class Shake extends PacketStep implements Feed {
     const counted = sentMs >= this.countFromMs;
     if (counted) this.begun[entry].began(sentMs);
     if (carrier.radiosSleep) {
-      const wakeMs = carrier.wakeMs(path, restedMs, this.stream);
+      const wakeMs = carrier.wakeMs(airPath, restedMs, this.stream);
       if (wakeMs > 0) {
         this.journey.enterNetworkAfterRadio(this.record(row), nowMs, wakeMs);
         return;
@@ -248,20 +248,20 @@ export class Shake extends PacketStep implements Feed {
       const slot = this.record(row);
       this.requests.setEnteredMs(slot, enteredMs + waitedMs);
       const kind = server.rungs.degrades ? DEGRADED_ANSWER : FULL_ANSWER;
-      this.journey.endWithLateAnswer(slot, readMs, leaveMs, kind, NO_LUCK);
+      this.journey.endWithLateAnswer(slot, readMs, leaveMs, kind, OUTCOME_NO_LUCK);
       return;
     }
     if (!counted) return;
-    const column = server.rungs.degrades ? DEGRADED : FULL;
+    const column = server.rungs.degrades ? COLUMN_DEGRADED : COLUMN_FULL;
     const answers = this.answers[entry];
-    answers.answered(column, NO_LUCK, sentMs, readMs, server.departureMs - enteredMs);
+    answers.answered(column, OUTCOME_NO_LUCK, sentMs, readMs, server.departureMs - enteredMs);
   }
 
   /** Creates a record for the last processed shake, whose fields begin at `row`. */
   private record(row: number): number {
     const { fields } = this.coming;
     const sentMs = fields[row + SENT_MS];
-    const slot = this.requests.take(SHAKE, fields[row + ENTRY], fields[row + PATH]);
+    const slot = this.requests.take(SHAKE, fields[row + ENTRY], fields[row + AIR_PATH]);
     this.requests.setMember(slot, fields[row + USER]);
     this.requests.setFirstMs(slot, sentMs);
     this.requests.attempt(slot, sentMs);
@@ -273,7 +273,7 @@ export class Shake extends PacketStep implements Feed {
     const { requests } = this;
     if (requests.order(slot) >= 0) {
       // The answer about a win was lost. The user gets it again, not a second win.
-      this.journey.answer(slot, nowMs, doneMs, server.rungs.degrades, WON);
+      this.journey.answer(slot, nowMs, doneMs, server.rungs.degrades, OUTCOME_WON);
       return;
     }
     const { population } = this.shakers[requests.entry(slot)];
@@ -284,21 +284,21 @@ export class Shake extends PacketStep implements Feed {
       this.newPacket.none(slot);
       this.sim.post(Math.max(doneMs, this.sim.now), this.createHandler, slot);
     } else {
-      this.journey.answer(slot, nowMs, doneMs, server.rungs.degrades, NO_LUCK);
+      this.journey.answer(slot, nowMs, doneMs, server.rungs.degrades, OUTCOME_NO_LUCK);
     }
   }
 
   private won(slot: RequestSlot, server: AccessServer, nowMs: number, leaveMs: number): void {
     server.release.take(nowMs);
-    this.countWin(slot, OFFERED);
+    this.countWin(slot, COLUMN_OFFERED);
     this.newPacket.won(slot);
     this.sim.post(Math.max(leaveMs, this.sim.now), this.createHandler, slot);
   }
 
   override settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
-    if (outcome !== WON) return;
-    this.countWin(slot, FULL);
-    this.countWin(slot, FULL + BEGUN);
+    if (outcome !== OUTCOME_WON) return;
+    this.countWin(slot, COLUMN_FULL);
+    this.countWin(slot, COLUMN_FULL + BEGUN);
     this.sharing.follow(slot, atMs);
   }
 

@@ -3,7 +3,7 @@ import { InvariantError } from "../../kernel/invariant.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { ApplyLimit } from "./appliers.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
-import { type Failover, type FailoverLaws, Replicas } from "./replicas.ts";
+import { type Failover, type FailoverDelays, Replicas } from "./replicas.ts";
 import { type Recorder, Staleness } from "./staleness.ts";
 import { APART, MISSED } from "./write-log.ts";
 
@@ -43,7 +43,7 @@ export interface ReplicaGroupOptions {
   /** Speed at which a replica applies missed writes, relative to their original rate, > 1; default: always `recovery`. */
   catchUpFactor?: number | undefined;
   /** In `log`: time until another replica is primary; default: none. */
-  failover?: FailoverLaws;
+  failover?: FailoverDelays;
   stream: RandomStream;
   /** Draws the side of each caller while the group is divided; default: all on one side. */
   sidesStream?: RandomStream;
@@ -448,7 +448,7 @@ export class ReplicaGroup {
  * (a full disk queue, a stalled thread) affect a period, not a single write.
  */
 class AsyncLags {
-  private readonly law: Distribution;
+  private readonly distribution: Distribution;
   private readonly holdMs: number;
   private readonly stream: RandomStream;
   /**
@@ -459,8 +459,8 @@ class AsyncLags {
   private readonly untilMs: Float64Array;
   private readonly behindMs: Float64Array;
 
-  constructor(replicas: number, law: Distribution, holdMs: number, stream: RandomStream) {
-    this.law = law;
+  constructor(replicas: number, distribution: Distribution, holdMs: number, stream: RandomStream) {
+    this.distribution = distribution;
     this.holdMs = holdMs;
     this.stream = stream;
     this.lateMs = new Float64Array(replicas);
@@ -485,7 +485,7 @@ class AsyncLags {
     if (nowMs >= untilMs) {
       const arrivedMs = untilMs + this.lateMs[replica];
       this.behindMs[replica] = Math.max(this.behindMs[replica], arrivedMs);
-      this.lateMs[replica] = legMs + this.law.sample(this.stream) * slowness;
+      this.lateMs[replica] = legMs + this.distribution.sample(this.stream) * slowness;
       this.untilMs[replica] = (Math.floor(nowMs / this.holdMs) + 1) * this.holdMs;
     }
     return Math.max(this.lateMs[replica], this.behindMs[replica] - nowMs);

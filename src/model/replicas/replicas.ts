@@ -11,7 +11,7 @@ interface ReplicasOptions extends ReplicaLogsOptions {
   /** Number of answers before a write is acknowledged (W). */
   write: number;
   /** Time until another primary serves; default: none. */
-  failover: FailoverLaws | undefined;
+  failover: FailoverDelays | undefined;
 }
 
 /**
@@ -271,7 +271,7 @@ class Sides {
 }
 
 /** How long a failover takes, and whether the copies decide on it. */
-export interface FailoverLaws {
+export interface FailoverDelays {
   /** Whether a separate system chooses the leader, so that it needs no majority. Default: the copies choose it. */
   isDecidedOutside?: boolean;
   /** Time until the other replicas consider the leader dead, and then until they have elected another [ms]. */
@@ -300,15 +300,15 @@ class Leader {
   /** Changes of the leader, including those in progress. A leader that fails before it serves does not count. */
   readonly failovers: Failover[] = [];
 
-  private readonly laws: FailoverLaws | undefined;
+  private readonly delays: FailoverDelays | undefined;
   private servesMs = -NEVER;
   private from = 0;
   private goneMs = -NEVER;
   private detectedMs = -NEVER;
 
-  /** @param laws undefined: another replica leads at once */
-  constructor(laws: FailoverLaws | undefined) {
-    this.laws = laws;
+  /** @param delays undefined: another replica leads at once */
+  constructor(delays: FailoverDelays | undefined) {
+    this.delays = delays;
   }
 
   /** Whether the leader serves at nowMs. */
@@ -325,14 +325,14 @@ class Leader {
     }
     this.replica = -1;
     this.servesMs = NEVER;
-    this.detectedMs = nowMs + (this.laws?.detectionMs.sample(this.laws.stream) ?? 0);
+    this.detectedMs = nowMs + (this.delays?.detectionMs.sample(this.delays.stream) ?? 0);
   }
 
   /** Makes a replica the leader, at `nowMs`. It serves no sooner than `appliedMs`, when it has applied the writes that it received. */
   elect(replica: number, nowMs: number, appliedMs: number): void {
     this.replica = replica;
     const knownMs = Math.max(nowMs, this.detectedMs);
-    this.servesMs = Math.max(appliedMs, knownMs + (this.laws?.electionMs.sample(this.laws.stream) ?? 0));
+    this.servesMs = Math.max(appliedMs, knownMs + (this.delays?.electionMs.sample(this.delays.stream) ?? 0));
     const { from, goneMs, detectedMs, servesMs } = this;
     this.failovers.push({ from, to: replica, goneMs, detectedMs, servesMs });
   }

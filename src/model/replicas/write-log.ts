@@ -26,7 +26,7 @@ export class WriteLog {
   /** By `at(version) x replicas + replica`: when the copy arrived [ms], MISSED or APART. */
   arrivalMs: Float64Array;
 
-  private mask = 63;
+  private indexMask = 63;
   private readonly versionsMax: number;
 
   constructor(replicas: number, versionsMax: number) {
@@ -37,7 +37,7 @@ export class WriteLog {
 
   /** Index of a version's columns. It must not be older than the tail. */
   at(version: number): number {
-    return version & this.mask;
+    return version & this.indexMask;
   }
 
   /**
@@ -59,7 +59,7 @@ export class WriteLog {
   }
 
   private push(): number {
-    if (this.head - this.tail > this.mask) {
+    if (this.head - this.tail > this.indexMask) {
       if (this.head - this.tail < this.versionsMax) this.enlarge();
       else {
         this.tail++;
@@ -75,6 +75,6 @@ export class WriteLog {
     this.previous = doubleRing(this.previous);
     this.item = doubleRing(this.item);
     this.arrivalMs = doubleRing(this.arrivalMs);
-    this.mask = this.beganMs.length - 1;
+    this.indexMask = this.beganMs.length - 1;
   }
 }

@@ -63,7 +63,7 @@ export class Attempts {
   deadlineMs(slot: RequestSlot): number {
     const { requests } = this;
     const timeouts = this.timeoutsMs[requests.step(slot)];
-    return requests.attemptMs(slot) + timeouts[accessOf(requests.path(slot))];
+    return requests.attemptMs(slot) + timeouts[accessOf(requests.airPath(slot))];
   }
 
   /** Starts the timeout of an attempt that an access server has accepted. */

@@ -1,6 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Directory } from "../base/mail.ts";
-import { fromRegion, HANDSHAKE, M_SET, M_SLOT, M_TAG, M_TRIPS, stepOf, TRIP } from "../base/mail.ts";
+import { fromRegion, MAIL_HANDSHAKE, M_SET, M_SLOT, M_TAG, M_TRIPS, stepOf, MAIL_TRIP } from "../base/mail.ts";
 import type { RegionIndex, RequestSlot, SetIndex } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import type { LinePost } from "../lines/line-post.ts";
@@ -155,7 +155,7 @@ export class CallTrips {
   private send(slot: RequestSlot, tag: number, set: SetIndex, left: number, leaveMs: number): void {
     const to = this.directory.setRegion[set];
     // Trips beyond those that the data need are handshakes.
-    const kind = left > this.chain.tripsOf(slot) ? HANDSHAKE : TRIP;
+    const kind = left > this.chain.tripsOf(slot) ? MAIL_HANDSHAKE : MAIL_TRIP;
     const step = this.requests.step(slot);
     this.post.send(this.fromLogic(slot, leaveMs), kind, this.region, to, step, slot, tag, set, left);
   }

@@ -17,17 +17,17 @@ import type {
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN, GRAB, OPEN, SEND, SHAKE, SHARE } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
-import { DIRECT_PATH } from "../carriers/direct-entry.ts";
+import { DIRECT_AIR_PATH } from "../carriers/direct-entry.ts";
 import type { ChainCounts } from "../measure/chain-counts.ts";
 import type { RequestCounts } from "../measure/step-counts.ts";
 import {
-  ATTEMPTS,
-  DEGRADED,
+  COLUMN_ATTEMPTS,
+  COLUMN_DEGRADED,
   FAILED_ACCESS,
   FAILED_CARRIER,
   FAILED_LAPSED,
   FAILED_TIMEOUT,
-  FULL,
+  COLUMN_FULL,
   TOLD_LATER,
 } from "../measure/step-counts.ts";
 import type { Tallies } from "../measure/tallies.ts";
@@ -131,8 +131,8 @@ export class Journey {
     this.downBytes = options.downBytes;
     this.countFromMs = options.countFromMs;
     this.stream = options.stream;
-    const look: PrefetchReads = (slots, count) => this.requests.lookAhead(slots, count);
-    this.arriveHandler = this.sim.register((slot) => this.arrive(slot), "first attempt off the air", look);
+    const prefetch: PrefetchReads = (slots, count) => this.requests.prefetch(slots, count);
+    this.arriveHandler = this.sim.register((slot) => this.arrive(slot), "first attempt off the air", prefetch);
     this.enterHandler = this.sim.register((slot) => this.comeOffAir(slot), "come off the air");
     this.serveHandler = this.sim.register((slot) => this.leaveUplink(slot), "through");
     this.attempts = new Attempts({
@@ -171,10 +171,10 @@ export class Journey {
    */
   begin(slot: RequestSlot, sentMs: number, idleMs: number): void {
     const entry = this.entryOf(slot);
-    const path = this.requests.path(slot);
-    let airMs = entry.accessMs(path, this.stream);
+    const airPath = this.requests.airPath(slot);
+    let airMs = entry.accessMs(airPath, this.stream);
     entry.countTransit();
-    if (entry.radiosSleep) airMs += entry.wakeMs(path, idleMs, this.stream);
+    if (entry.radiosSleep) airMs += entry.wakeMs(airPath, idleMs, this.stream);
     if (this.travellers !== undefined) airMs += this.travellers.delayMs(slot);
     this.requests.setFirstMs(slot, sentMs);
     this.requests.attempt(slot, sentMs);
@@ -190,7 +190,7 @@ export class Journey {
       const step = this.requests.step(slot);
       const firstMs = this.requests.firstMs(slot);
       // A user who returns was counted before.
-      if (this.requests.isBack(slot)) this.countsOf(slot).count(step, ATTEMPTS, firstMs);
+      if (this.requests.isBack(slot)) this.countsOf(slot).count(step, COLUMN_ATTEMPTS, firstMs);
       else this.countsOf(slot).began(step, firstMs);
     }
     const nowMs = this.sim.now;
@@ -255,14 +255,14 @@ export class Journey {
 
   /** When TCP repeats a message of a request that was first sent at `firstMs`, and has just been dropped; Infinity if never [ms]. */
   private resendMs(slot: RequestSlot, firstMs: number): number {
-    return this.entryOf(slot).resendMs(this.requests.path(slot), firstMs, this.sim.now);
+    return this.entryOf(slot).resendMs(this.requests.airPath(slot), firstMs, this.sim.now);
   }
 
   /** The delay of an attempt by a congested network [ms]. */
   private congestionMs(slot: RequestSlot): number {
     const { requests } = this;
     const bytes = this.upBytes[requests.step(slot)];
-    return this.entryOf(slot).congestionMs(requests.path(slot), bytes, this.stream);
+    return this.entryOf(slot).congestionMs(requests.airPath(slot), bytes, this.stream);
   }
 
   /**
@@ -280,7 +280,7 @@ export class Journey {
     if (this.isCounted(slot)) {
       const tally = this.tallies.answersTo(step, this.requests.entry(slot));
       const isBack = this.requests.isBack(slot);
-      const column = degraded || isBack || this.services?.lacksAny(slot) ? DEGRADED : FULL;
+      const column = degraded || isBack || this.services?.lacksAny(slot) ? COLUMN_DEGRADED : COLUMN_FULL;
       const serviceMs = leaveMs - this.requests.enteredMs(slot);
       const firstMs = this.requests.firstMs(slot);
       tally.answered(column, outcome, firstMs, readMs, serviceMs);
@@ -385,10 +385,10 @@ export class Journey {
     this.steps.retried(this.requests.step(slot), slot);
     this.requests.attempt(slot, nowMs);
     this.attemptsMost = Math.max(this.attemptsMost, this.requests.attempts(slot));
-    if (this.isCounted(slot)) this.countsOf(slot).count(this.requests.step(slot), ATTEMPTS, nowMs);
+    if (this.isCounted(slot)) this.countsOf(slot).count(this.requests.step(slot), COLUMN_ATTEMPTS, nowMs);
     const entry = this.entryOf(slot);
-    const path = this.requests.path(slot);
-    let accessMs = entry.accessMs(path, this.stream);
+    const airPath = this.requests.airPath(slot);
+    let accessMs = entry.accessMs(airPath, this.stream);
     if (this.travellers !== undefined) accessMs += this.travellers.delayMs(slot);
     entry.countTransit();
     // The previous attempt has woken the radio.
@@ -523,7 +523,7 @@ export class Journey {
 
   private entryOf(slot: RequestSlot): CarrierEntry {
     const { requests, direct } = this;
-    return direct !== undefined && requests.path(slot) === DIRECT_PATH
+    return direct !== undefined && requests.airPath(slot) === DIRECT_AIR_PATH
       ? direct
       : this.entries[requests.entry(slot)];
   }
@@ -538,11 +538,11 @@ export class Journey {
   ): number {
     const { requests } = this;
     const entry = this.entryOf(slot);
-    const path = requests.path(slot);
+    const airPath = requests.airPath(slot);
     const bytes = this.downBytes[requests.step(slot)];
     // An answer that is sent again has its first `leaveMs`, in the past.
     const aheadMs = Math.max(0, leaveMs - nowMs);
-    let readMs = entry.down(nowMs, path, bytes, this.stream, aheadMs);
+    let readMs = entry.down(nowMs, airPath, bytes, this.stream, aheadMs);
     if (this.travellers !== undefined) readMs += this.travellers.delayMs(slot);
     if (readMs <= this.attempts.deadlineMs(slot) && readMs < Number.POSITIVE_INFINITY) return readMs;
     this.endWithLateAnswer(slot, readMs, leaveMs, kind, detail);

@@ -5,13 +5,13 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import type { Directory } from "../base/mail.ts";
 import {
   address,
-  CALL,
-  COPY,
-  ECHO,
-  FAN_OUT,
+  MAIL_CALL,
+  MAIL_COPY,
+  MAIL_ECHO,
+  MAIL_FAN_OUT,
   fromRegion,
-  HANDSHAKE,
-  HANDSHAKE_BACK,
+  MAIL_HANDSHAKE,
+  MAIL_HANDSHAKE_BACK,
   kindOf,
   lineOf,
   M_BYTES,
@@ -30,14 +30,14 @@ import {
   M_TAG,
   M_VALUE,
   mailedPlace,
-  PROBE,
-  RECEIPT,
-  REPLY,
-  SERVICE_CALL,
+  MAIL_PROBE,
+  MAIL_RECEIPT,
+  MAIL_REPLY,
+  MAIL_SERVICE_CALL,
   stepOf,
-  TOO_LATE,
-  TRIP,
-  TRIP_BACK,
+  STATUS_TOO_LATE,
+  MAIL_TRIP,
+  MAIL_TRIP_BACK,
   toRegion,
 } from "../base/mail.ts";
 import type { RegionIndex, RequestSlot, SetIndex } from "../base/numbers.ts";
@@ -126,8 +126,8 @@ export class RegionMail {
     this.idcGone = options.idcGone;
     this.showings = options.showings;
     this.untilMs = options.untilMs;
-    const look = answersAhead(this.inbox, this.region, this.requests);
-    this.handler = this.federation.onMessage(this.district, (slot) => this.arrived(slot), "mail", look);
+    const prefetch = answersAhead(this.inbox, this.region, this.requests);
+    this.handler = this.federation.onMessage(this.district, (slot) => this.arrived(slot), "mail", prefetch);
   }
 
   /** Sets the receivers of answers, of shown packets, and of calls between services, during set-up. */
@@ -166,7 +166,7 @@ export class RegionMail {
         directory.setDistrict[set],
         leaveMs + this.campusDelayMs,
         directory.setHandler[set],
-        address(CALL, this.region, to, step),
+        address(MAIL_CALL, this.region, to, step),
         slot,
         tag,
         set,
@@ -178,7 +178,7 @@ export class RegionMail {
     } else
       this.post.send(
         this.trips.fromLogic(slot, leaveMs),
-        CALL,
+        MAIL_CALL,
         this.region,
         to,
         step,
@@ -198,12 +198,12 @@ export class RegionMail {
     const arg = addresses[slot];
     const kind = kindOf(arg);
     const nowMs = this.sim.now;
-    if (kind === COPY) {
+    if (kind === MAIL_COPY) {
       if (from[slot] >= this.directory.edgeDistrict.length) this.post.copy(toRegion(arg));
       else this.post.relayLoad(toRegion(arg), fields[slot * 8 + M_BYTES]);
       return;
     }
-    if (kind === PROBE || kind === ECHO) {
+    if (kind === MAIL_PROBE || kind === MAIL_ECHO) {
       this.post.probeArrived(slot);
       return;
     }
@@ -225,19 +225,19 @@ export class RegionMail {
       if (this.post.died(hop, line, sentMs, nowMs, kind, fields[slot * 8 + M_MEMBERS])) return;
     }
     if (toRegion(arg) !== this.region) this.passOn(slot, fromIdc, nowMs);
-    else if (kind === CALL) this.forward(slot, nowMs);
-    else if (kind === REPLY) this.answer(slot, nowMs);
-    else if (kind === TRIP || kind === HANDSHAKE) this.trips.turnBack(slot, kind, nowMs);
-    else if (kind === TRIP_BACK || kind === HANDSHAKE_BACK) this.trips.back(slot, nowMs);
-    else if (kind >= SERVICE_CALL) this.remoteCalls?.arrived(slot);
-    else if (kind === RECEIPT) this.showings?.received(fields[slot * 8 + M_RECEIVED]);
+    else if (kind === MAIL_CALL) this.forward(slot, nowMs);
+    else if (kind === MAIL_REPLY) this.answer(slot, nowMs);
+    else if (kind === MAIL_TRIP || kind === MAIL_HANDSHAKE) this.trips.turnBack(slot, kind, nowMs);
+    else if (kind === MAIL_TRIP_BACK || kind === MAIL_HANDSHAKE_BACK) this.trips.back(slot, nowMs);
+    else if (kind >= MAIL_SERVICE_CALL) this.remoteCalls?.arrived(slot);
+    else if (kind === MAIL_RECEIPT) this.showings?.received(fields[slot * 8 + M_RECEIVED]);
     else this.show(slot, nowMs);
   }
 
   /** The location that a message from a set goes to. */
   private receiverOf(slot: number, gate: CampusGate): number {
     const arg = this.inbox.arg[slot];
-    const isForRequest = kindOf(arg) === REPLY && toRegion(arg) === this.region;
+    const isForRequest = kindOf(arg) === MAIL_REPLY && toRegion(arg) === this.region;
     return isForRequest ? gate.callerOf(this.inbox.get(slot, M_SLOT)) : toRegion(arg);
   }
 
@@ -257,7 +257,7 @@ export class RegionMail {
     const f4 = fields[at + 4];
     const f5 = fields[at + 5];
     const f6 = fields[at + 6];
-    if (fromIdc && kind === FAN_OUT && this.showings !== undefined) this.showings.send(to, f0, f1, f2);
+    if (fromIdc && kind === MAIL_FAN_OUT && this.showings !== undefined) this.showings.send(to, f0, f1, f2);
     else if (fromIdc) this.post.send(nowMs, kind, from, to, step, f0, f1, f2, f3, f4, f5, f6);
     else
       this.post.relay(
@@ -308,7 +308,7 @@ export class RegionMail {
     const status = fields[at + M_STATUS] | 0;
     const caller = fields[at + M_SLOT] | 0;
     const tag = fields[at + M_TAG] | 0;
-    if (status === TOO_LATE) {
+    if (status === STATUS_TOO_LATE) {
       if (this.requests.generation(caller) === tag) this.calls?.overdue(caller);
       return;
     }
@@ -321,7 +321,7 @@ export class RegionMail {
     const from = fromRegion(arg[slot]);
     if (this.showings !== undefined && from !== this.region) {
       const number = fields[at + M_NUMBER];
-      this.post.send(nowMs, RECEIPT, this.region, from, SHARE, number);
+      this.post.send(nowMs, MAIL_RECEIPT, this.region, from, SHARE, number);
       if (!this.showings.isNew(from, number, fields[at + M_OLDEST])) return;
     }
     const members = fields[at + M_MEMBERS] | 0;
@@ -338,9 +338,9 @@ function answersAhead(inbox: Inbox, region: RegionIndex, requests: RequestTable)
     for (let i = 0; i < count; i++) {
       const slot = slots[i];
       const address = arg[slot];
-      if (kindOf(address) === REPLY && toRegion(address) === region)
+      if (kindOf(address) === MAIL_REPLY && toRegion(address) === region)
         slots[answered++] = fields[(slot << 3) | M_SLOT];
     }
-    requests.lookAhead(slots, answered);
+    requests.prefetch(slots, answered);
   };
 }

@@ -1,6 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
-import { fromRegion, kindOf, M_DUE, SERVICE_CALL, SERVICE_REPLY, stepOf } from "../base/mail.ts";
+import { fromRegion, kindOf, M_DUE, MAIL_SERVICE_CALL, MAIL_SERVICE_REPLY, stepOf } from "../base/mail.ts";
 import type { CallEnding, RegionIndex, StepNumber, TaskSlot } from "../base/numbers.ts";
 import { orderNumber } from "../base/order-number.ts";
 import type { LinePost } from "../lines/line-post.ts";
@@ -8,16 +8,16 @@ import type { StreamLines } from "../lines/stream.ts";
 import type { Paths } from "../network/paths.ts";
 import type { WayAbroad } from "../services/crossings.ts";
 import type { LinkPlan } from "../services/graph.ts";
-import { TIMED_OUT } from "../services/link.ts";
+import { ENDING_TIMED_OUT } from "../services/link.ts";
 import { callNumber } from "../services/scattered.ts";
 import type { Services } from "../services/services.ts";
-import { CANCELS, DEGRADED, OUTSIDE } from "../services/tasks.ts";
+import { TASK_CANCELS, TASK_DEGRADED, CALLER_OUTSIDE } from "../services/tasks.ts";
 
 /** Slots of requests are not negative, so those of calls from other districts cannot be mistaken for them. */
 const slotOf = (number: number): number => -1 - number;
 export const isRemoteCall = (slot: number): boolean => slot < 0;
 
-/** Fields of `SERVICE_CALL` and `SERVICE_REPLY`. The ticket is the caller's task with its version. */
+/** Fields of `MAIL_SERVICE_CALL` and `MAIL_SERVICE_REPLY`. The ticket is the caller's task with its version. */
 const M_TICKET = 0;
 /** Call: link, kind of work, shard, whether it is for a message, and whether the caller cancels. Answer: its ending, and whether it is degraded. */
 const M_WHAT = 1;
@@ -98,19 +98,19 @@ export class RemoteCalls implements WayAbroad {
     const { tasks, sim, graph, firstGroup } = services;
     const kind = tasks.kind[task];
     // Consumers use the links of the access layer, but do not send the user's request.
-    const isOfConsumer = tasks.caller[task] === OUTSIDE && isRemoteCall(tasks.slot[task]);
+    const isOfConsumer = tasks.caller[task] === CALLER_OUTSIDE && isRemoteCall(tasks.slot[task]);
     const link = isOfConsumer ? graph.links.length : tasks.link[task];
     const shard = tasks.group[task] - firstGroup[graph.serviceOf[kind]];
     post.send(
       sim.now,
-      SERVICE_CALL,
+      MAIL_SERVICE_CALL,
       region,
       to,
       tasks.step[task],
       this.ticketOf(task),
       4 * ((link * KINDS + kind) * SHARDS + shard) +
         2 * tasks.isOfMessage[task] +
-        ((tasks.flags[task] & CANCELS) === 0 ? 0 : 1),
+        ((tasks.flags[task] & TASK_CANCELS) === 0 ? 0 : 1),
       this.bytesOf(link, tasks.step[task])?.up ?? serviceBytes,
       tasks.about[task],
       tasks.user[task],
@@ -122,7 +122,7 @@ export class RemoteCalls implements WayAbroad {
   /** Handles a call from another region, or its answer to a call from here. */
   arrived(slot: number): void {
     const { inbox } = this;
-    if (kindOf(inbox.arg[slot]) === SERVICE_CALL) {
+    if (kindOf(inbox.arg[slot]) === MAIL_SERVICE_CALL) {
       this.callForRegion(slot);
       return;
     }
@@ -134,7 +134,7 @@ export class RemoteCalls implements WayAbroad {
     this.options.services.crossings?.answered(
       task,
       what >> 1,
-      (what & 1) * DEGRADED,
+      (what & 1) * TASK_DEGRADED,
       inbox.get(slot, M_ABOUT),
     );
   }
@@ -147,10 +147,10 @@ export class RemoteCalls implements WayAbroad {
     this.idle.push(slotOf(slot));
     if (paths.regionOf[district] !== district)
       federation.send(region, district, nowMs + paths.campusDelayMs, handler, 0, set, queue, hand, ending);
-    else if (ending !== TIMED_OUT)
+    else if (ending !== ENDING_TIMED_OUT)
       post.send(
         nowMs,
-        SERVICE_REPLY,
+        MAIL_SERVICE_REPLY,
         region,
         district,
         step,

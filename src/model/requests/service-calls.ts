@@ -5,7 +5,7 @@ import type { CallEnding, RequestSlot, StepNumber } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import { FAILED_SERVICE, REFUSED_BY_SERVICE } from "../measure/step-counts.ts";
-import { OK, REFUSED, TIMED_OUT } from "../services/link.ts";
+import { ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "../services/link.ts";
 import type { Services } from "../services/services.ts";
 import type { Journey } from "./journey.ts";
 import type { NeededServices } from "./step-workflow.ts";
@@ -54,8 +54,8 @@ export function callService(
 /** Ends or retries a request after a failed call to a service. */
 export function serviceFailed({ sim, journey }: CallerParts, slot: RequestSlot, ending: CallEnding): void {
   const nowMs = sim.now;
-  if (ending === TIMED_OUT) journey.abandon(slot);
-  else if (ending === REFUSED) journey.refuse(slot, nowMs, nowMs, REFUSED_BY_SERVICE);
+  if (ending === ENDING_TIMED_OUT) journey.abandon(slot);
+  else if (ending === ENDING_REFUSED) journey.refuse(slot, nowMs, nowMs, REFUSED_BY_SERVICE);
   else journey.fail(slot, nowMs, nowMs, FAILED_SERVICE);
 }
 
@@ -102,7 +102,7 @@ export class ServiceCalls implements NeededServices {
     const { journey, sim } = this.options;
     const nowMs = sim.now;
     journey.catchUp();
-    if (ending === OK) {
+    if (ending === ENDING_OK) {
       if (degraded) this.lacking[slot] = 1;
       journey.steps.entered(requests.step(slot), slot, this.servers[slot], nowMs, nowMs);
     } else serviceFailed(this.options, slot, ending);

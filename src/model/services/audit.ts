@@ -1,6 +1,6 @@
 import type { ServiceLink } from "./link.ts";
 import type { Servers } from "./servers.ts";
-import { BALANCED, GONE, HOLDS, type Tasks } from "./tasks.ts";
+import { TASK_BALANCED, CALLER_GONE, TASK_HOLDS, type Tasks } from "./tasks.ts";
 
 /** Contradictions between the counts of calls and threads, in words. */
 export function audit(tasks: Tasks, servers: Servers, links: readonly ServiceLink[]): string[] {
@@ -9,10 +9,10 @@ export function audit(tasks: Tasks, servers: Servers, links: readonly ServiceLin
   const open = new Int32Array(servers.count);
   for (let task = 0; task < tasks.used; task++) {
     // The two tries of a hedged call are one call.
-    if (tasks.caller[task] !== GONE && !(tasks.twin[task] > 0 && tasks.twin[task] <= task))
+    if (tasks.caller[task] !== CALLER_GONE && !(tasks.twin[task] > 0 && tasks.twin[task] <= task))
       waiting[tasks.link[task]]++;
-    if ((tasks.flags[task] & HOLDS) !== 0) held[tasks.server[task]]++;
-    if ((tasks.flags[task] & BALANCED) !== 0) open[tasks.server[task]]++;
+    if ((tasks.flags[task] & TASK_HOLDS) !== 0) held[tasks.server[task]]++;
+    if ((tasks.flags[task] & TASK_BALANCED) !== 0) open[tasks.server[task]]++;
   }
   return [
     ...links.flatMap(({ name, calls, outcomes, waiting: { value } }, link) => {

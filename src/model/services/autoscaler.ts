@@ -86,7 +86,7 @@ export class Autoscaler {
     this.options = options;
     const { sim, terms, fleet } = options;
     this.enough = [{ atMs: sim.now, count: fleet.size }];
-    this.handler = sim.register(() => this.look(), "autoscaler looks");
+    this.handler = sim.register(() => this.evaluate(), "autoscaler looks");
     sim.post(sim.now + terms.everyMs, this.handler);
   }
 
@@ -116,7 +116,7 @@ export class Autoscaler {
     sink?.({ atMs: sim.now, kind: "scale", part: name, text, servers });
   }
 
-  private look(): void {
+  private evaluate(): void {
     const { sim, fleet, terms, capacity, usedMs, serversMs, name, sink } = this.options;
     const { target, add, everyMs } = terms;
     sim.post(sim.now + everyMs, this.handler);

@@ -12,24 +12,24 @@ import { type CallCache, NO_ENTRY } from "./call-cache.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
 import type { ServiceGraph } from "./graph.ts";
 import type { HealthChecks } from "./health-checks.ts";
-import { ConnectionPool, LOST, NO_CONNECTION, OK, ServiceLink, STOPPED, TIMED_OUT } from "./link.ts";
+import { ConnectionPool, ENDING_LOST, ENDING_NO_CONNECTION, ENDING_OK, ServiceLink, ENDING_STOPPED, ENDING_TIMED_OUT } from "./link.ts";
 import type { Partner } from "./partner.ts";
 import { PartnerCalls } from "./partner-calls.ts";
 import { callNumber, scattered } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
 import { ANY_CAMPUS } from "./servers.ts";
 import {
-  BALANCED,
-  CANCELS,
-  CHECK,
-  COMMITS,
-  CONNECTED,
-  DEGRADED,
-  GONE,
-  LINGERS,
-  NO_ORDER,
-  OUTSIDE,
-  SILENT,
+  TASK_BALANCED,
+  TASK_CANCELS,
+  CALLER_CHECK,
+  TASK_COMMITS,
+  TASK_CONNECTED,
+  TASK_DEGRADED,
+  CALLER_GONE,
+  TASK_LINGERS,
+  ABOUT_NO_ORDER,
+  CALLER_OUTSIDE,
+  TASK_SILENT,
   type Tasks,
 } from "./tasks.ts";
 
@@ -124,7 +124,7 @@ export class Calls {
               : undefined,
         tasks,
         servers: options.servers,
-        due: (task) => this.leave(task, TIMED_OUT),
+        due: (task) => this.leave(task, ENDING_TIMED_OUT),
         hedge: (task) => this.hedge(task),
         k,
         sink,
@@ -135,7 +135,7 @@ export class Calls {
     this.answerHandler = sim.register((task) => this.over(task, tasks.status[task]), "service answers");
     this.dueHandler = sim.register((task) => {
       // Another task may use the record by now, but with another deadline.
-      if (tasks.dueMs[task] === sim.now) this.leave(task, TIMED_OUT);
+      if (tasks.dueMs[task] === sim.now) this.leave(task, ENDING_TIMED_OUT);
     }, "call overdue");
     const { patienceMs = Number.POSITIVE_INFINITY } = options;
     // The event has to come before that of the client's own timeout, which `Attempts` schedules after half of it.
@@ -173,7 +173,7 @@ export class Calls {
         graph.services[from].isInCells && graph.services[service].isInCells
           ? group - firstGroup[from]
           : undefined,
-      dismiss: (task) => this.over(task, LOST),
+      dismiss: (task) => this.over(task, ENDING_LOST),
       groups: shards.map((_, shard) => firstGroup[service] + shard),
       each: maxConnections * size,
       serve: (pool, server, shard) => {
@@ -226,11 +226,11 @@ export class Calls {
     link.waiting.change(0, 1, this.sim.now);
     const { madeShare } = link;
     if (madeShare < 1 && !this.streamOf(task).chance(madeShare)) {
-      this.endCall(task, link, STOPPED);
+      this.endCall(task, link, ENDING_STOPPED);
       return;
     }
     if (link.cache !== undefined && this.isKept(task, link.cache)) {
-      this.endCall(task, link, OK);
+      this.endCall(task, link, ENDING_OK);
       return;
     }
     link.client.countFirstAttempt();
@@ -300,7 +300,7 @@ export class Calls {
     else {
       pool.crowded++;
       if (!pool.waits) {
-        this.over(task, NO_CONNECTION);
+        this.over(task, ENDING_NO_CONNECTION);
         return;
       }
       pool.join(from, shard, task, nowMs);
@@ -313,10 +313,10 @@ export class Calls {
   private hedge(task: TaskSlot): void {
     const { tasks } = this;
     const caller = tasks.caller[task];
-    if (caller === GONE || tasks.isDead(caller)) return;
+    if (caller === CALLER_GONE || tasks.isDead(caller)) return;
     const second = tasks.takeNext(task);
     tasks.tries[second] = tasks.tries[task] - 1;
-    tasks.flags[second] = tasks.flags[task] & CANCELS;
+    tasks.flags[second] = tasks.flags[task] & TASK_CANCELS;
     tasks.pair(task, second);
     this.attempt(second);
   }
@@ -333,7 +333,7 @@ export class Calls {
       if (to === NOBODY) return false;
       tasks.server[task] = to;
     }
-    tasks.flags[task] = tasks.flags[task] | CONNECTED;
+    tasks.flags[task] = tasks.flags[task] | TASK_CONNECTED;
     return true;
   }
 
@@ -373,8 +373,8 @@ export class Calls {
       return;
     }
     // A caller that stops when it is cancelled waits no longer than its own caller.
-    const callersMs = (tasks.flags[caller] & CANCELS) === 0 ? Number.POSITIVE_INFINITY : tasks.dueMs[caller];
-    if (cancels) tasks.flags[task] = tasks.flags[task] | CANCELS;
+    const callersMs = (tasks.flags[caller] & TASK_CANCELS) === 0 ? Number.POSITIVE_INFINITY : tasks.dueMs[caller];
+    if (cancels) tasks.flags[task] = tasks.flags[task] | TASK_CANCELS;
     if (dueMs <= callersMs) {
       tasks.dueMs[task] = dueMs;
       link.setDeadline(task);
@@ -399,7 +399,7 @@ export class Calls {
     if (link.breakers !== undefined && !this.breakerOf(task, link.breakers).admits(this.sim.now)) {
       // Otherwise an open breaker would hide a failing service from the rungs that watch it.
       this.countTry(task, false);
-      this.over(task, STOPPED);
+      this.over(task, ENDING_STOPPED);
       return;
     }
     const { networkMs } = link;
@@ -441,21 +441,21 @@ export class Calls {
   over(task: TaskSlot, ending: CallEnding): void {
     const { tasks } = this;
     const caller = tasks.caller[task];
-    if (caller === GONE) {
+    if (caller === CALLER_GONE) {
       tasks.free(task);
       return;
     }
     const link = this.links[tasks.link[task]];
     const twin = tasks.part(task);
     // The slower try goes first, so that it does not remove the answer from the caller's cache.
-    if (twin !== NOBODY && ending === OK) this.withdraw(twin, link, caller, STOPPED);
+    if (twin !== NOBODY && ending === ENDING_OK) this.withdraw(twin, link, caller, ENDING_STOPPED);
     this.close(task, link, caller, ending);
-    if (twin !== NOBODY && ending !== OK) {
+    if (twin !== NOBODY && ending !== ENDING_OK) {
       // The other try may still succeed.
       tasks.free(task);
       return;
     }
-    if (ending !== OK && this.triesAgain(task, link, caller)) {
+    if (ending !== ENDING_OK && this.triesAgain(task, link, caller)) {
       tasks.endTry(task);
       tasks.flags[task] = 0;
       this.again(task, link);
@@ -467,7 +467,7 @@ export class Calls {
     const { tasks } = this;
     this.leaveConnection(task, link, caller);
     this.close(task, link, caller, ending);
-    const cancels = (tasks.flags[task] & CANCELS) !== 0;
+    const cancels = (tasks.flags[task] & TASK_CANCELS) !== 0;
     tasks.abandon(task);
     if (cancels) this.options.cancel(task);
   }
@@ -483,7 +483,7 @@ export class Calls {
     }
     this.leaveConnection(task, link, caller);
     this.close(task, link, caller, ending);
-    const cancels = (tasks.flags[task] & CANCELS) !== 0;
+    const cancels = (tasks.flags[task] & TASK_CANCELS) !== 0;
     if (this.triesAgain(task, link, caller)) {
       const next = tasks.takeNext(task);
       tasks.abandon(task);
@@ -495,32 +495,32 @@ export class Calls {
     const tag = tasks.tag[task];
     tasks.abandon(task);
     if (cancels) this.options.cancel(task);
-    this.notifyCaller(link, caller, slot, tag, ending, false, NO_ORDER);
+    this.notifyCaller(link, caller, slot, tag, ending, false, ABOUT_NO_ORDER);
   }
 
   /** Counts how a try ended, and gives its connection to the next waiting caller. */
   close(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): void {
     const { tasks } = this;
     link.endings[ending] = link.endings[ending] + 1;
-    if (ending === OK && !link.plan.isFromAfar) this.options.databases[link.plan.to]?.succeeded(task);
-    if ((tasks.flags[task] & BALANCED) !== 0) {
+    if (ending === ENDING_OK && !link.plan.isFromAfar) this.options.databases[link.plan.to]?.succeeded(task);
+    if ((tasks.flags[task] & TASK_BALANCED) !== 0) {
       this.options.servers.openCalls[tasks.server[task]]--;
-      tasks.flags[task] &= ~BALANCED;
+      tasks.flags[task] &= ~TASK_BALANCED;
     }
     if (link.cache !== undefined) {
       const server = this.callerIndex(caller);
-      if (ending === OK) link.cache.keep(tasks.entry[task], server);
+      if (ending === ENDING_OK) link.cache.keep(tasks.entry[task], server);
       else if (link.plan.cache?.lostByErrors) link.cache.drop(tasks.entry[task], server);
     }
     const checks = this.checks[link.plan.to];
     // A call that a caller's breaker stopped says nothing about the server.
-    if (caller !== CHECK && ending !== STOPPED) {
-      this.countTry(task, ending === OK);
-      if (checks?.looksAtCalls === true) checks.called(tasks.server[task], ending);
+    if (caller !== CALLER_CHECK && ending !== ENDING_STOPPED) {
+      this.countTry(task, ending === ENDING_OK);
+      if (checks?.countsFailedCalls === true) checks.called(tasks.server[task], ending);
     }
-    if (link.breakers !== undefined && ending !== STOPPED && ending !== NO_CONNECTION)
-      this.breakerOf(task, link.breakers).report(ending === OK, tasks.calledMs[task], this.sim.now);
-    if ((tasks.flags[task] & CONNECTED) !== 0) this.disconnect(task, link, caller);
+    if (link.breakers !== undefined && ending !== ENDING_STOPPED && ending !== ENDING_NO_CONNECTION)
+      this.breakerOf(task, link.breakers).report(ending === ENDING_OK, tasks.calledMs[task], this.sim.now);
+    if ((tasks.flags[task] & TASK_CONNECTED) !== 0) this.disconnect(task, link, caller);
   }
 
   private countTry(task: TaskSlot, isOk: boolean): void {
@@ -533,14 +533,14 @@ export class Calls {
   private leaveConnection(task: TaskSlot, { pool }: ServiceLink, caller: number): void {
     const { tasks } = this;
     const flags = tasks.flags[task];
-    if (!(pool instanceof LimitedPool) || (flags & (CONNECTED | SILENT)) !== CONNECTED) return;
-    if ((flags & CANCELS) === 0) {
+    if (!(pool instanceof LimitedPool) || (flags & (TASK_CONNECTED | TASK_SILENT)) !== TASK_CONNECTED) return;
+    if ((flags & TASK_CANCELS) === 0) {
       pool.abandon(this.callerIndex(caller), this.shard(task));
-      tasks.flags[task] = flags | LINGERS;
-    } else if ((flags & COMMITS) !== 0) {
+      tasks.flags[task] = flags | TASK_LINGERS;
+    } else if ((flags & TASK_COMMITS) !== 0) {
       // A statement's timeout does not end a commit that waits for a replica, so its connection stays in use.
       pool.blocked.set(task, this.callerIndex(caller));
-      tasks.flags[task] = (flags & ~CONNECTED) | LINGERS;
+      tasks.flags[task] = (flags & ~TASK_CONNECTED) | TASK_LINGERS;
     }
   }
 
@@ -554,7 +554,7 @@ export class Calls {
     const { tasks } = this;
     const { pool } = link;
     if (pool === undefined) return;
-    tasks.flags[task] = tasks.flags[task] & ~CONNECTED;
+    tasks.flags[task] = tasks.flags[task] & ~TASK_CONNECTED;
     const server = this.callerIndex(caller);
     const shard = this.shard(task);
     pool.giveBack(server, shard, tasks.server[task], this.sim.now);
@@ -567,11 +567,11 @@ export class Calls {
     const nowMs = this.sim.now;
     for (let next = pool.first(server, shard); next !== NOBODY; next = pool.first(server, shard)) {
       const waiting = tasks.caller[next];
-      const isWanted = waiting !== GONE && !tasks.isDead(waiting);
+      const isWanted = waiting !== CALLER_GONE && !tasks.isDead(waiting);
       if (isWanted && !this.connects(next, pool, waiting)) return;
       pool.leave(server, shard, nowMs);
       if (isWanted) this.send(next, link);
-      else this.over(next, STOPPED);
+      else this.over(next, ENDING_STOPPED);
     }
   }
 
@@ -594,7 +594,7 @@ export class Calls {
     const { tasks } = this;
     if (tasks.isDead(tasks.caller[task])) {
       tasks.server[task] = NOBODY;
-      this.over(task, LOST);
+      this.over(task, ENDING_LOST);
     } else this.attempt(task);
   }
 
@@ -605,7 +605,7 @@ export class Calls {
     const slot = tasks.slot[task];
     const tag = tasks.tag[task];
     const about = tasks.about[task];
-    const degraded = (tasks.flags[task] & DEGRADED) !== 0;
+    const degraded = (tasks.flags[task] & TASK_DEGRADED) !== 0;
     tasks.free(task);
     this.notifyCaller(link, caller, slot, tag, ending, degraded, about);
   }
@@ -622,9 +622,9 @@ export class Calls {
     const { isOptional, fallback } = link.plan;
     link.waiting.change(0, -1, this.sim.now);
     link.outcomes[ending] = link.outcomes[ending] + 1;
-    if (caller === OUTSIDE) this.options.ended(slot, tag, ending, degraded, about);
-    else if (caller === CHECK) this.checks[link.plan.to]?.answered(slot, ending);
-    else if (ending !== OK && fallback !== undefined && !this.tasks.isDead(caller))
+    if (caller === CALLER_OUTSIDE) this.options.ended(slot, tag, ending, degraded, about);
+    else if (caller === CALLER_CHECK) this.checks[link.plan.to]?.answered(slot, ending);
+    else if (ending !== ENDING_OK && fallback !== undefined && !this.tasks.isDead(caller))
       this.from(caller, fallback);
     else this.options.heard(caller, ending, isOptional, degraded, about);
   }

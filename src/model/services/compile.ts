@@ -14,7 +14,7 @@ import { fallbackOf, isOfSet, kindsCalled, listsOf, splitIntoVisits } from "../.
 import type { OverloadParams } from "../overload/create-overload-control.ts";
 import type { ScalingTerms } from "./autoscaler.ts";
 import type { LinkPlan, ServiceGraph, ServicePlan } from "./graph.ts";
-import * as verbs from "./graph.ts";
+import { SERVICE_VERB_ALL,SERVICE_VERB_CALL,SERVICE_VERB_COMMIT,SERVICE_VERB_END,SERVICE_VERB_LOCKED,SERVICE_VERB_LOGIC,SERVICE_VERB_PART,SERVICE_VERB_READ,SERVICE_VERB_VISIT,SERVICE_VERB_WAIT,UNLIMITED } from "./graph.ts";
 
 export type ServiceSpec = NonNullable<Scenario["services"]>[string];
 export type CallSpec = ServiceSpec["calls"][string];
@@ -51,7 +51,7 @@ interface CompileOptions {
 /** One step of the compiled work. */
 interface Place {
   verb: number;
-  law?: Distribution;
+  distribution?: Distribution;
   /** The called kind of work, the visit to a set, or the number of following steps that belong to this one. */
   which?: number;
   link?: number;
@@ -105,7 +105,7 @@ export function compileServices({
   const callBy =
     (service: number) =>
     (called: string): Place => ({
-      verb: verbs.CALL,
+      verb: SERVICE_VERB_CALL,
       which: kinds.indexOf(called),
       link: linkTo(service, called),
     });
@@ -117,17 +117,17 @@ export function compileServices({
       const query = queryKind({ databases }, kinds[start.length]);
       serviceOf.push(service);
       start.push(places.length);
-      if (query === "reads") places.push({ verb: verbs.READ });
+      if (query === "reads") places.push({ verb: SERVICE_VERB_READ });
       places.push(...placesOf(work, callOf, visits).map(named));
-      if (query === "writes") places.push({ verb: verbs.COMMIT });
-      places.push({ verb: verbs.END });
+      if (query === "writes") places.push({ verb: SERVICE_VERB_COMMIT });
+      places.push({ verb: SERVICE_VERB_END });
     }
   }
   for (const partner of Object.keys(partners).keys()) {
     serviceOf.push(Object.keys(services).length + partner);
     start.push(places.length - 1);
   }
-  // A health check without work of its own starts at the last `END`.
+  // A health check without work of its own starts at the last `SERVICE_VERB_END`.
   const idle = places.length - 1;
   const plans = Object.entries(services).map(([name, spec], service): ServicePlan => {
     const { health } = spec;
@@ -136,7 +136,7 @@ export function compileServices({
     if (isWork) {
       serviceOf.push(service);
       start.push(needs === undefined ? idle : places.length);
-      if (needs !== undefined) places.push(callBy(service)(needs), { verb: verbs.END });
+      if (needs !== undefined) places.push(callBy(service)(needs), { verb: SERVICE_VERB_END });
       links.push({ ...linkPlan(), timeoutMs: health.timeout, from: -1, to: service });
     }
     const serversFor = (servers: ServerCounts) => serversOf(name, spec, servers).servers;
@@ -175,14 +175,14 @@ export function compileServices({
         linkFromAfar: links.push({ ...linkPlan(), from: -1, to, isFromAfar: true }) - 1,
       };
   for (const { link, place } of fallbacks) links[link] = { ...links[link], fallback: places.push(place) - 1 };
-  places.push({ verb: verbs.LOCKED });
+  places.push({ verb: SERVICE_VERB_LOCKED });
   return {
     services: [...plans, ...Object.entries(partners).map(planOfPartner)],
     links,
     serviceOf: Int32Array.from(serviceOf),
     start: Int32Array.from(start),
     verb: Uint8Array.from(places, ({ verb }) => verb),
-    law: places.map(({ law }) => law),
+    distribution: places.map(({ distribution }) => distribution),
     which: Int32Array.from(places, ({ which = -1 }) => which),
     link: Int32Array.from(places, ({ link = -1 }) => link),
     shard: Int32Array.from(places, ({ shard = -1 }) => shard),
@@ -204,7 +204,7 @@ function shrunk(plan: ServicePlan): ServicePlan {
   const { size, cores, cpuLimit, takeTurns, queueMax } = plan;
   if (size === 1 || cpuLimit < cores) return plan;
   const places = { ...plan, threadsSize: size, queueMax: Math.ceil(queueMax * size) };
-  if (cores === verbs.UNLIMITED) return { ...places, coreSpeed: 1 };
+  if (cores === UNLIMITED) return { ...places, coreSpeed: 1 };
   if (!takeTurns) return plan;
   const left = Math.max(1, CORE_GRAIN * Math.round((cores * size) / CORE_GRAIN));
   return { ...places, cores: left, cpuLimit: left, coreSpeed: Math.min(1, cores * size) };
@@ -280,12 +280,12 @@ function planOf(
     largest,
   } = spec;
   // With 2.5 cores, 3 cores or all of the node can work at the same time, for 250 ms together in each 100 ms.
-  const wholeCores = cores === undefined ? verbs.UNLIMITED : Math.max(Math.ceil(cores), spec.nodeCores ?? 0);
+  const wholeCores = cores === undefined ? UNLIMITED : Math.max(Math.ceil(cores), spec.nodeCores ?? 0);
   return {
     name,
     largest,
     isInCells: isInCells(spec),
-    threads: threads === "none" ? verbs.UNLIMITED : threads,
+    threads: threads === "none" ? UNLIMITED : threads,
     threadsPerPeer,
     maxConnections,
     cores: wholeCores,
@@ -370,13 +370,13 @@ function placesOf(
 ): Place[] {
   return splitIntoVisits(work).flatMap(([first]): Place[] => {
     const { part, share = 1, does = [], ...step } = first;
-    if (isOfSet(first)) return [{ verb: verbs.VISIT, which: visits.get(first as object) ?? 0 }];
+    if (isOfSet(first)) return [{ verb: SERVICE_VERB_VISIT, which: visits.get(first as object) ?? 0 }];
     if (part === undefined) return placesOfVerb(step, callOf);
     const inside = placesOf(does as ServiceWork[], callOf, visits);
     return [
-      { verb: verbs.PART, share, which: inside.length, part },
+      { verb: SERVICE_VERB_PART, share, which: inside.length, part },
       // Optional calls inside keep their own share.
-      ...inside.map((place) => (place.verb === verbs.PART ? place : { ...place, part })),
+      ...inside.map((place) => (place.verb === SERVICE_VERB_PART ? place : { ...place, part })),
     ];
   });
 }
@@ -385,8 +385,8 @@ function placesOfVerb(
   { logic, wait, call, from, times, hit, all }: Verbs,
   callOf: (called: string) => Place,
 ): Place[] {
-  if (logic !== undefined) return [{ verb: verbs.LOGIC, law: compileDistribution(logic) }];
-  if (wait !== undefined) return [{ verb: verbs.WAIT, law: compileDistribution(wait) }];
+  if (logic !== undefined) return [{ verb: SERVICE_VERB_LOGIC, distribution: compileDistribution(logic) }];
+  if (wait !== undefined) return [{ verb: SERVICE_VERB_WAIT, distribution: compileDistribution(wait) }];
   if (call !== undefined)
     return repeated({ ...callOf(call), from, ...(hit !== undefined && { hit }) }, times);
   const calls = (all ?? []).flatMap((spec) =>
@@ -395,7 +395,7 @@ function placesOfVerb(
       return spec.shards === "all" ? { ...place, shard: i } : place;
     }),
   );
-  return [{ verb: verbs.ALL, which: calls.length }, ...calls];
+  return [{ verb: SERVICE_VERB_ALL, which: calls.length }, ...calls];
 }
 
 /** 2.9 calls become 2 calls, and a third one with a chance of 90 %. */
@@ -403,5 +403,5 @@ function repeated(call: Place, times = 1): Place[] {
   const whole = Math.floor(times);
   const lastShare = times - whole;
   const calls = Array.from({ length: whole }, () => call);
-  return lastShare === 0 ? calls : [...calls, { verb: verbs.PART, share: lastShare, which: 1 }, call];
+  return lastShare === 0 ? calls : [...calls, { verb: SERVICE_VERB_PART, share: lastShare, which: 1 }, call];
 }

@@ -4,7 +4,7 @@ import { Table } from "../../kernel/table.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { Servers } from "./servers.ts";
-import { DEAD, FROZEN, type Tasks } from "./tasks.ts";
+import { TASK_DEAD, TASK_FROZEN, type Tasks } from "./tasks.ts";
 
 export interface CoresOptions {
   sim: Simulation;
@@ -91,7 +91,7 @@ export class Cores extends CoreTable {
   protected end(task: TaskSlot): void {
     const { tasks, servers, sim } = this;
     const flags = tasks.flags[task];
-    if ((flags & (DEAD | FROZEN)) === 0) {
+    if ((flags & (TASK_DEAD | TASK_FROZEN)) === 0) {
       const server = tasks.server[task];
       const takesTurns = servers.takeTurns[server] === 1;
       const isCrowded = this.present[server] > servers.cores[server];
@@ -106,7 +106,7 @@ export class Cores extends CoreTable {
       if (takesTurns) {
         if (this.top[server] !== NOBODY) this.plan(server);
       } else if (isCrowded) this.callNext(server);
-    } else if ((flags & DEAD) === 0) {
+    } else if ((flags & TASK_DEAD) === 0) {
       this.halted.join(tasks.server[task], task);
       return;
     }

@@ -6,10 +6,10 @@ import type { StreamLines } from "../lines/stream.ts";
 import { turnsOf } from "../network/step-function.ts";
 import type { Calls } from "./calls.ts";
 import type { ServiceGraph } from "./graph.ts";
-import { LOST } from "./link.ts";
+import { ENDING_LOST } from "./link.ts";
 import type { Placement } from "./placement.ts";
 import type { Servers } from "./servers.ts";
-import { ADRIFT, CHECK, SILENT, type Tasks } from "./tasks.ts";
+import { TASK_ADRIFT, CALLER_CHECK, TASK_SILENT, type Tasks } from "./tasks.ts";
 import type { Work } from "./work.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
@@ -107,7 +107,7 @@ export class Crossings {
     }
     const server = work.serverFor(task, service);
     if (server === NOBODY) {
-      calls.reply(task, LOST);
+      calls.reply(task, ENDING_LOST);
       return;
     }
     tasks.server[task] = server;
@@ -121,7 +121,7 @@ export class Crossings {
   /** Sends the answer of a server in this region. */
   sendBack(task: TaskSlot, ending: CallEnding): void {
     const { sim, tasks, calls, placement } = this.options;
-    if (tasks.server[task] === NOBODY || tasks.caller[task] === CHECK) calls.deliver(task, ending, 0);
+    if (tasks.server[task] === NOBODY || tasks.caller[task] === CALLER_CHECK) calls.deliver(task, ending, 0);
     else if (placement.paths.carriesAnswer(tasks.origin[task], tasks.target[task], sim.now))
       calls.deliver(task, ending, this.delayMs(task));
     else this.setAdrift(task);
@@ -131,7 +131,7 @@ export class Crossings {
   answered(task: TaskSlot, ending: CallEnding, flags: number, about: number): void {
     const { sim, tasks, calls, placement } = this.options;
     if (!placement.paths.isPresent(tasks.origin[task], sim.now)) return;
-    tasks.flags[task] = (tasks.flags[task] & ~(SILENT | ADRIFT)) | flags;
+    tasks.flags[task] = (tasks.flags[task] & ~(TASK_SILENT | TASK_ADRIFT)) | flags;
     tasks.about[task] = about;
     // Both ways between the caller's campus and the line.
     calls.deliver(task, ending, 2 * this.delayMs(task));
@@ -160,7 +160,7 @@ export class Crossings {
 
   private setAdrift(task: TaskSlot): void {
     const { tasks } = this.options;
-    tasks.flags[task] |= ADRIFT;
+    tasks.flags[task] |= TASK_ADRIFT;
     tasks.rest(task);
   }
 
@@ -188,12 +188,12 @@ export class Crossings {
   private reset(beforeMs: number): void {
     const { sim, tasks, calls } = this.options;
     const isReset = (task: TaskSlot) =>
-      (tasks.flags[task] & ADRIFT) !== 0 &&
+      (tasks.flags[task] & TASK_ADRIFT) !== 0 &&
       tasks.dueMs[task] === NEVER &&
       tasks.calledMs[task] < sim.now &&
       !this.isResent(task) &&
       !this.connects(tasks.origin[task], tasks.target[task], beforeMs) &&
       this.connects(tasks.origin[task], tasks.target[task], sim.now);
-    for (let task = 0; task < tasks.used; task++) if (isReset(task)) calls.leave(task, LOST);
+    for (let task = 0; task < tasks.used; task++) if (isReset(task)) calls.leave(task, ENDING_LOST);
   }
 }

@@ -34,15 +34,15 @@ export class FaultSchedule {
 
   add(trouble: FaultEffect, fromMs: number, untilMs: number): void {
     this.all.push({ trouble, fromMs, untilMs });
-    this.look(this.presentFromMs);
+    this.moveTo(this.presentFromMs);
   }
 
   at(ms: number): FaultEffect {
-    if (ms < this.presentFromMs || ms >= this.presentUntilMs) this.look(ms);
+    if (ms < this.presentFromMs || ms >= this.presentUntilMs) this.moveTo(ms);
     return this.present;
   }
 
-  private look(ms: number): void {
+  private moveTo(ms: number): void {
     const { all } = this;
     this.present = combinedEffect(
       all.filter(({ fromMs, untilMs }) => fromMs <= ms && ms < untilMs).map(({ trouble }) => trouble),

@@ -1,6 +1,6 @@
 import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { Cores } from "./cores.ts";
-import { FROZEN, HOLDS, type Tasks } from "./tasks.ts";
+import { TASK_FROZEN, TASK_HOLDS, type Tasks } from "./tasks.ts";
 
 interface FrozenServersOptions {
   tasks: Tasks;
@@ -26,7 +26,7 @@ export class FrozenServers {
   freeze(server: ServerIndex): void {
     const { tasks, cores } = this.options;
     this.kept.set(server, []);
-    for (const task of tasks.heldBy(server)) tasks.flags[task] = tasks.flags[task] | FROZEN;
+    for (const task of tasks.heldBy(server)) tasks.flags[task] = tasks.flags[task] | TASK_FROZEN;
     cores.freeze(server);
   }
 
@@ -46,10 +46,10 @@ export class FrozenServers {
     const { tasks, cores, admit, goOn } = this.options;
     const kept = this.kept.get(server) ?? [];
     this.kept.delete(server);
-    for (const task of tasks.heldBy(server)) tasks.flags[task] = tasks.flags[task] & ~FROZEN;
+    for (const task of tasks.heldBy(server)) tasks.flags[task] = tasks.flags[task] & ~TASK_FROZEN;
     cores.thaw(server);
     for (const task of kept)
-      if ((tasks.flags[task] & HOLDS) === 0) admit(task);
+      if ((tasks.flags[task] & TASK_HOLDS) === 0) admit(task);
       else goOn(task);
   }
 

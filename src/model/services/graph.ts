@@ -7,25 +7,25 @@ import type { StartTerms } from "./fleet.ts";
 import type { ServerChoice } from "./servers.ts";
 
 /** Verbs: what a step of a service's work does. */
-export const END = 0;
+export const SERVICE_VERB_END = 0;
 /** Needs a thread and a core. */
-export const LOGIC = 1;
+export const SERVICE_VERB_LOGIC = 1;
 /** Needs only a thread. */
-export const WAIT = 2;
+export const SERVICE_VERB_WAIT = 2;
 /** Calls another service and waits for the answer. */
-export const CALL = 3;
+export const SERVICE_VERB_CALL = 3;
 /** Makes the calls that follow in parallel, and continues when all have ended. */
-export const ALL = 4;
+export const SERVICE_VERB_ALL = 4;
 /** Only a share of the tasks does the steps that follow. */
-export const PART = 5;
+export const SERVICE_VERB_PART = 5;
 /** Sends a request to a set. */
-export const VISIT = 6;
+export const SERVICE_VERB_VISIT = 6;
 
 /** Waits until a lock ends. Work that needs a locked table starts here. */
-export const LOCKED = 7;
+export const SERVICE_VERB_LOCKED = 7;
 /** The first step of a database's read, and the last one of its write. */
-export const READ = 8;
-export const COMMIT = 9;
+export const SERVICE_VERB_READ = 8;
+export const SERVICE_VERB_COMMIT = 9;
 
 /** No limit on threads, cores or places. */
 export const UNLIMITED = 2 ** 30;
@@ -35,14 +35,14 @@ export interface ServiceGraph {
   readonly services: readonly ServicePlan[];
   /** Links between callers and services. */
   readonly links: readonly LinkPlan[];
-  /** By kind of work: the service that does it, and its first place, which is the last one (`LOCKED`) during a lock. */
+  /** By kind of work: the service that does it, and its first place, which is the last one (`SERVICE_VERB_LOCKED`) during a lock. */
   readonly serviceOf: Int32Array;
   readonly start: Int32Array;
   /** By place: its verb, and the distribution of its duration. */
   readonly verb: Uint8Array;
-  readonly law: readonly (Distribution | undefined)[];
+  readonly distribution: readonly (Distribution | undefined)[];
   /**
-   * By place: the called kind of work; for `ALL` and `PART`, the number of places inside; for `VISIT`, the first place in the
+   * By place: the called kind of work; for `SERVICE_VERB_ALL` and `SERVICE_VERB_PART`, the number of places inside; for `SERVICE_VERB_VISIT`, the first place in the
    * program of the sets.
    */
   readonly which: Int32Array;

@@ -3,7 +3,7 @@ import { NOBODY } from "../../kernel/waiting-lines.ts";
 import type { CallEnding, ServerIndex } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { HealthTerms } from "./graph.ts";
-import { OK, TIMED_OUT } from "./link.ts";
+import { ENDING_OK, ENDING_TIMED_OUT } from "./link.ts";
 import { PodStatus } from "./pod-status.ts";
 import type { Servers } from "./servers.ts";
 
@@ -53,7 +53,7 @@ export class HealthChecks {
   private readonly pods: PodStatus | undefined;
   /** Whether the timeline says that a server is out. */
   private isAnyOut = false;
-  readonly looksAtCalls: boolean;
+  readonly countsFailedCalls: boolean;
   private readonly options: HealthChecksOptions;
   private readonly handler: number;
   private readonly askHandler: number;
@@ -62,11 +62,11 @@ export class HealthChecks {
   constructor(options: HealthChecksOptions) {
     this.options = options;
     const { sim, servers, groups, terms, phase } = options;
-    this.looksAtCalls = terms.failedCalls < Number.POSITIVE_INFINITY;
+    this.countsFailedCalls = terms.failedCalls < Number.POSITIVE_INFINITY;
     this.handler = sim.register((server) => this.check(server), "health check");
     this.askHandler = sim.register((server) => this.ask(server), "delayed health check");
     this.timeoutHandler = sim.register((server) => {
-      if (this.timeoutsMs.get(server) === sim.now) this.answered(server, TIMED_OUT);
+      if (this.timeoutsMs.get(server) === sim.now) this.answered(server, ENDING_TIMED_OUT);
     }, "health check times out");
     if (terms.nodeGraceMs !== undefined)
       this.pods = new PodStatus({
@@ -105,8 +105,8 @@ export class HealthChecks {
   called(server: ServerIndex, ending: CallEnding): void {
     if (server === NOBODY || this.resting.has(server)) return;
     const { sim, terms, servers } = this.options;
-    if (ending === TIMED_OUT && !terms.hearsTimeouts) return;
-    const failed = ending === OK ? 0 : (this.failedCalls.get(server) ?? 0) + 1;
+    if (ending === ENDING_TIMED_OUT && !terms.hearsTimeouts) return;
+    const failed = ending === ENDING_OK ? 0 : (this.failedCalls.get(server) ?? 0) + 1;
     this.failedCalls.set(server, failed);
     if (failed < terms.failedCalls) return;
     this.failedCalls.delete(server);
@@ -143,7 +143,7 @@ export class HealthChecks {
     if (this.pods !== undefined && this.options.isNodeLost(server)) return;
     const isOut = this.out.has(server);
     // Only outcomes that contradict the server's current state count.
-    const streak = (ending === OK) === isOut ? (this.streak.get(server) ?? 0) + 1 : 0;
+    const streak = (ending === ENDING_OK) === isOut ? (this.streak.get(server) ?? 0) + 1 : 0;
     this.streak.set(server, streak);
     if (streak < (isOut ? terms.successes : terms.failures)) return;
     this.streak.set(server, 0);

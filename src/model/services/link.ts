@@ -14,18 +14,18 @@ import type { Servers } from "./servers.ts";
 import type { Tasks } from "./tasks.ts";
 
 /** How a try ends. */
-export const OK: CallEnding = 0;
+export const ENDING_OK: CallEnding = 0;
 /** The server's queue was full, or its overload control rejected the task. */
-export const REFUSED: CallEnding = 1;
-export const TIMED_OUT: CallEnding = 2;
+export const ENDING_REFUSED: CallEnding = 1;
+export const ENDING_TIMED_OUT: CallEnding = 2;
 /** The caller's pool had no free connection. */
-export const NO_CONNECTION: CallEnding = 3;
+export const ENDING_NO_CONNECTION: CallEnding = 3;
 /** The caller's circuit breaker was open, or the caller made no call. */
-export const STOPPED: CallEnding = 4;
+export const ENDING_STOPPED: CallEnding = 4;
 /** No server was available, or the server was lost. */
-export const LOST: CallEnding = 5;
+export const ENDING_LOST: CallEnding = 5;
 /** The server returned an error: one of its own calls had failed, or it is faulty. */
-export const FAILED: CallEnding = 6;
+export const ENDING_FAILED: CallEnding = 6;
 export const TRY_ENDINGS = [
   "answered",
   "refused",

@@ -3,9 +3,9 @@ import type { ServerIndex } from "../base/numbers.ts";
 import type { Calls } from "./calls.ts";
 import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
-import { LOST, STOPPED } from "./link.ts";
+import { ENDING_LOST, ENDING_STOPPED } from "./link.ts";
 import type { Servers } from "./servers.ts";
-import { ADRIFT, CONNECTED, DEAD, GONE, HOLDS, SILENT, type Tasks } from "./tasks.ts";
+import { TASK_ADRIFT, TASK_CONNECTED, TASK_DEAD, CALLER_GONE, TASK_HOLDS, TASK_SILENT, type Tasks } from "./tasks.ts";
 
 interface ServiceParts {
   sim: Simulation;
@@ -27,25 +27,25 @@ export function loseServer(
   // No event is scheduled for these tasks.
   const idle = cores.lose(server);
   for (const task of frozen.lose(server))
-    if ((tasks.flags[task] & HOLDS) === 0) queued.push(task);
+    if ((tasks.flags[task] & TASK_HOLDS) === 0) queued.push(task);
     else idle.add(task);
   const held = tasks.heldBy(server);
   for (const task of held) {
     servers.takeThread(server, -1, sim.now);
-    tasks.flags[task] = (tasks.flags[task] & ~HOLDS) | DEAD;
+    tasks.flags[task] = (tasks.flags[task] & ~TASK_HOLDS) | TASK_DEAD;
   }
-  for (const task of queued) calls.over(task, LOST);
+  for (const task of queued) calls.over(task, ENDING_LOST);
   for (const task of held) {
     // A task that has ended meanwhile may have passed its record on.
-    if ((tasks.flags[task] & DEAD) !== 0 && tasks.caller[task] !== GONE) calls.leave(task, LOST);
+    if ((tasks.flags[task] & TASK_DEAD) !== 0 && tasks.caller[task] !== CALLER_GONE) calls.leave(task, ENDING_LOST);
     if (idle.has(task)) tasks.rest(task);
   }
   // Closes the server's connections: those of its own calls, and those of callers that it never answered.
   for (let task = 0; task < tasks.used; task++) {
     const caller = tasks.caller[task];
-    const isSilent = (tasks.flags[task] & SILENT) !== 0 && tasks.server[task] === server && caller !== GONE;
-    if (isSilent) calls.leave(task, LOST);
-    else if ((tasks.flags[task] & (CONNECTED | ADRIFT)) !== 0 && tasks.isDead(caller))
-      calls.leave(task, STOPPED);
+    const isSilent = (tasks.flags[task] & TASK_SILENT) !== 0 && tasks.server[task] === server && caller !== CALLER_GONE;
+    if (isSilent) calls.leave(task, ENDING_LOST);
+    else if ((tasks.flags[task] & (TASK_CONNECTED | TASK_ADRIFT)) !== 0 && tasks.isDead(caller))
+      calls.leave(task, ENDING_STOPPED);
   }
 }

@@ -1,7 +1,7 @@
 import { UNLIMITED } from "./graph.ts";
-import { TIMED_OUT } from "./link.ts";
+import { ENDING_TIMED_OUT } from "./link.ts";
 import type { Services } from "./services.ts";
-import { CONNECTED, HOLDS, SILENT } from "./tasks.ts";
+import { TASK_CONNECTED, TASK_HOLDS, TASK_SILENT } from "./tasks.ts";
 
 /** Threads of a service, or connections of its pool, that are blocked when a run ends, because a call gets no answer in time. */
 export interface LostThreads {
@@ -26,8 +26,8 @@ export function lostThreads(services: Services, nowMs: number): LostThreads[] {
   const connected = new Map<number, LostThreads["blocked"][number]>();
   for (let task = 0; task < tasks.used; task++) {
     const isSilent = calls.partners.isOfPartner(tasks.kind[task])
-      ? tasks.status[task] === TIMED_OUT
-      : (tasks.flags[task] & SILENT) !== 0;
+      ? tasks.status[task] === ENDING_TIMED_OUT
+      : (tasks.flags[task] & TASK_SILENT) !== 0;
     if (tasks.caller[task] < 0 || !isSilent) continue;
     const fromMs = tasks.calledMs[task];
     const call = links[tasks.link[task]].name;
@@ -35,8 +35,8 @@ export function lostThreads(services: Services, nowMs: number): LostThreads[] {
     for (let waiting = task; tasks.caller[waiting] >= 0; waiting = tasks.caller[waiting]) {
       untilMs = Math.min(untilMs, tasks.dueMs[waiting]);
       const caller = tasks.caller[waiting];
-      if (untilMs <= nowMs || (tasks.flags[caller] & HOLDS) === 0) break;
-      if ((tasks.flags[waiting] & CONNECTED) !== 0) connected.set(waiting, { call, fromMs, untilMs });
+      if (untilMs <= nowMs || (tasks.flags[caller] & TASK_HOLDS) === 0) break;
+      if ((tasks.flags[waiting] & TASK_CONNECTED) !== 0) connected.set(waiting, { call, fromMs, untilMs });
       if (untilMs > (blocked.get(caller)?.untilMs ?? 0)) blocked.set(caller, { call, fromMs, untilMs });
     }
   }

@@ -1,6 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { TaskSlot } from "../base/numbers.ts";
-import { type ServiceLink, TIMED_OUT } from "./link.ts";
+import { type ServiceLink, ENDING_TIMED_OUT } from "./link.ts";
 import type { Partner } from "./partner.ts";
 import type { Tasks } from "./tasks.ts";
 
@@ -81,7 +81,7 @@ export class PartnerCalls {
     const partner = this.partnerOf[tasks.kind[task]];
     if (partner === undefined) return false;
     partner.lose();
-    tasks.status[task] = TIMED_OUT;
+    tasks.status[task] = ENDING_TIMED_OUT;
     sim.post(sim.now + partner.timeoutMs, this.options.answerHandler, task);
     return true;
   }

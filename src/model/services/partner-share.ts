@@ -38,7 +38,7 @@ export class PartnerShare {
   }
 
   /** Updates the caller's demand: calls since the last update, `overMs` ago, and calls that still wait. */
-  look(nowMs: number, overMs: number): void {
+  check(nowMs: number, overMs: number): void {
     const { partner } = this;
     const { calls, wantedMs, pool, limit } = partner;
     const limitPerMs = (limit?.ratePerMs ?? NONE) / partner.limitShare;

@@ -4,7 +4,7 @@ import { COARSE_BURST } from "../../scenario/scale/partners.ts";
 import { Pool } from "../base/pool.ts";
 import { RateLimit } from "../base/rate-limit.ts";
 import { type FaultEffect, FaultSchedule } from "./fault-effect.ts";
-import { FAILED, OK, REFUSED, STOPPED, TIMED_OUT } from "./link.ts";
+import { ENDING_FAILED, ENDING_OK, ENDING_REFUSED, ENDING_STOPPED, ENDING_TIMED_OUT } from "./link.ts";
 
 interface PartnerOptions {
   serviceMs: Distribution;
@@ -42,7 +42,7 @@ export class Partner {
   wantedMs = 0;
   /** When the last call ended [ms], and its ending (`TRY_ENDINGS`). */
   doneMs = -0;
-  ending = OK;
+  ending = ENDING_OK;
   /** When the partner did the work, possibly after the timeout; Infinity: never [ms]. */
   effectMs = -0;
 
@@ -74,7 +74,7 @@ export class Partner {
     const { options, pool, limit } = this;
     const { serviceMs, stream } = options;
     if (this.madeShare < 1 && !stream.chance(this.madeShare)) {
-      this.ending = STOPPED;
+      this.ending = ENDING_STOPPED;
       this.doneMs = atMs;
       this.effectMs = Number.POSITIVE_INFINITY;
       return;
@@ -83,7 +83,7 @@ export class Partner {
     if (options.refuses === true && this.isFull(nowMs, options.burst ?? 1)) {
       this.refused++;
       this.crowdedOut++;
-      this.ending = REFUSED;
+      this.ending = ENDING_REFUSED;
       this.doneMs = atMs;
       this.effectMs = Number.POSITIVE_INFINITY;
       return;
@@ -99,7 +99,7 @@ export class Partner {
     if (!fails && draw < failShare + silentShare) neededMs = Number.POSITIVE_INFINITY;
     this.wantedMs += Math.min(neededMs, timeoutMs);
     const isLate = waitMs + neededMs > timeoutMs;
-    this.ending = isLate ? TIMED_OUT : fails ? FAILED : OK;
+    this.ending = isLate ? ENDING_TIMED_OUT : fails ? ENDING_FAILED : ENDING_OK;
     this.doneMs = atMs + Math.min(waitMs + neededMs, timeoutMs);
     // A caller that gives up while it waits for a connection never sends the call.
     const hasTurn = waitMs < timeoutMs;

@@ -19,14 +19,14 @@ import { Fleet } from "./fleet.ts";
 import { FrozenServers } from "./frozen.ts";
 import type { HealthTerms, ServiceGraph, ServicePlan } from "./graph.ts";
 import { HealthChecks } from "./health-checks.ts";
-import { FAILED, OK, type ServiceLink } from "./link.ts";
+import { ENDING_FAILED, ENDING_OK, type ServiceLink } from "./link.ts";
 import { loseServer } from "./loss.ts";
 import type { Partner } from "./partner.ts";
 import type { Placement } from "./placement.ts";
 import { CampusChoice } from "./placement.ts";
 import { ServerConnections } from "./server-connections.ts";
 import { Servers } from "./servers.ts";
-import { CANCELS, CHECK, NO_ORDER, OUTSIDE, Tasks } from "./tasks.ts";
+import { TASK_CANCELS, CALLER_CHECK, ABOUT_NO_ORDER, CALLER_OUTSIDE, Tasks } from "./tasks.ts";
 import { Work } from "./work.ts";
 
 export interface ServicesOptions {
@@ -186,7 +186,7 @@ export class Services {
       balancing,
       salt: options.salt ?? 0,
       priorities: options.priorities ?? [],
-      visit: visit ?? ((task) => this.visited(task, FAILED, false, NO_ORDER)),
+      visit: visit ?? ((task) => this.visited(task, ENDING_FAILED, false, ABOUT_NO_ORDER)),
     });
     if (crosses)
       this.crossings = new Crossings({
@@ -370,7 +370,7 @@ export class Services {
     tag: number,
     untilMs = Number.POSITIVE_INFINITY,
     cancels = false,
-    about = NO_ORDER,
+    about = ABOUT_NO_ORDER,
     step = 0,
     number = 0,
     origin = -1,
@@ -383,13 +383,13 @@ export class Services {
     tasks.step[task] = step;
     tasks.isOfMessage[task] = isOfMessage ? 1 : 0;
     tasks.call[task] = number;
-    tasks.caller[task] = OUTSIDE;
+    tasks.caller[task] = CALLER_OUTSIDE;
     tasks.source[task] = 0;
     tasks.slot[task] = slot;
     tasks.tag[task] = tag;
     tasks.user[task] = user;
     calls.setEnd(task, untilMs);
-    if (cancels) tasks.flags[task] = CANCELS;
+    if (cancels) tasks.flags[task] = TASK_CANCELS;
     if (this.crossings !== undefined)
       tasks.origin[task] = origin < 0 ? (this.placement as Placement).accessAt(this.sim.now) : origin;
     const service = graph.serviceOf[kind];
@@ -427,18 +427,18 @@ export class Services {
       const { away, failShare, silentShare } = servers;
       const badShare = failShare[server] + silentShare[server];
       const draw = away[server] + badShare > 0 ? this.streams[service].uniform() : 1;
-      if (away[server] > 0 || draw < failShare[server]) checks.answered(server, FAILED);
+      if (away[server] > 0 || draw < failShare[server]) checks.answered(server, ENDING_FAILED);
       else if (draw < badShare) checks.unanswered(server);
-      else checks.answered(server, OK);
+      else checks.answered(server, ENDING_OK);
       return;
     }
     const task = tasks.take();
-    tasks.caller[task] = CHECK;
+    tasks.caller[task] = CALLER_CHECK;
     tasks.slot[task] = server;
     tasks.user[task] = server;
     tasks.about[task] = this.graph.services[service].isInCells
       ? orderNumber(servers.group[server] - this.firstGroup[service], 0)
-      : NO_ORDER;
+      : ABOUT_NO_ORDER;
     tasks.step[task] = 0;
     tasks.isOfMessage[task] = 0;
     // No check is a retry of another.
@@ -453,7 +453,7 @@ export class Services {
     to.calls++;
     to.tries++;
     to.waiting.change(0, 1, this.sim.now);
-    this.calls.setDeadline(task, to, CHECK, this.sim.now);
+    this.calls.setDeadline(task, to, CALLER_CHECK, this.sim.now);
     this.work.arriveAt(task, server, service);
   }
 

@@ -3,48 +3,48 @@ import { NOBODY } from "../../kernel/waiting-lines.ts";
 import type { ServerIndex, TaskSlot } from "../base/numbers.ts";
 
 /** Callers that are not tasks: the access layer, a caller that has given up or was lost, and a health check. */
-export const OUTSIDE = -1;
-export const GONE = -2;
-export const CHECK = -3;
+export const CALLER_OUTSIDE = -1;
+export const CALLER_GONE = -2;
+export const CALLER_CHECK = -3;
 
 /** A task is about no order or stock, the stock is sold out, or the hold on its unit has expired. */
-export const NO_ORDER = -1;
-export const NONE_LEFT = -2;
-export const HOLD_EXPIRED = -3;
+export const ABOUT_NO_ORDER = -1;
+export const ABOUT_NONE_LEFT = -2;
+export const ABOUT_HOLD_EXPIRED = -3;
 
 /** Whether a request ends with a reply that no further call can change. The services have not failed. */
-export const isFinal = (about: number): boolean => about <= NONE_LEFT;
+export const isFinal = (about: number): boolean => about <= ABOUT_NONE_LEFT;
 
 /** The task has a thread. */
-export const HOLDS = 1;
+export const TASK_HOLDS = 1;
 /** The task has a connection from its caller's pool. */
-export const CONNECTED = 2;
+export const TASK_CONNECTED = 2;
 /** The task stops at its next step after its caller has given up. */
-export const CANCELS = 4;
+export const TASK_CANCELS = 4;
 /** A call of the task has failed. */
-export const HURT = 8;
+export const TASK_HURT = 8;
 /** The answer lacks an optional part. */
-export const DEGRADED = 16;
+export const TASK_DEGRADED = 16;
 /** The task's server was lost. */
-export const DEAD = 32;
+export const TASK_DEAD = 32;
 /** The task has no further events, and will not be answered. */
-export const SILENT = 64;
+export const TASK_SILENT = 64;
 /** The task is executing a step. */
-export const ACTIVE = 128;
+export const TASK_ACTIVE = 128;
 /** The task's server is frozen. */
-export const FROZEN = 256;
+export const TASK_FROZEN = 256;
 /** The caller has given up, but the server keeps the connection until the task ends. */
-export const LINGERS = 512;
+export const TASK_LINGERS = 512;
 /** The task's call or answer was lost on its path, or is with another region. */
-export const ADRIFT = 1024;
+export const TASK_ADRIFT = 1024;
 /** The balancer counts the call among the open calls of its server. */
-export const BALANCED = 4096;
+export const TASK_BALANCED = 4096;
 /** The task has committed a write, and waits for a synchronous replica. */
-export const COMMITS = 32768;
+export const TASK_COMMITS = 32768;
 
 /**
  * Tasks under way. A task is one try of a call, with the work that it causes; its number is the index of its record. If its
- * caller gives up, the task continues with the caller `GONE`, and the next try is a new task.
+ * caller gives up, the task continues with the caller `CALLER_GONE`, and the next try is a new task.
  *
  * A record is in use while a caller waits for the task or the task has events to come. `abandon` ends the first, `rest` the
  * second, `free` both.
@@ -101,7 +101,7 @@ export class Tasks extends Table {
   /** Records ever used. */
   used = 0;
 
-  /** Called when a task with `LINGERS` ends. */
+  /** Called when a task with `TASK_LINGERS` ends. */
   closeConnection: (task: TaskSlot) => void = () => {};
 
   private freeHead = -1;
@@ -162,18 +162,18 @@ export class Tasks extends Table {
 
   /** Marks that a task's caller has given up or was lost. */
   abandon(task: TaskSlot): void {
-    if ((this.flags[task] & SILENT) !== 0) {
+    if ((this.flags[task] & TASK_SILENT) !== 0) {
       this.free(task);
       return;
     }
-    this.caller[task] = GONE;
+    this.caller[task] = CALLER_GONE;
     this.endTry(task);
   }
 
   /** Marks that a task has no further events. */
   rest(task: TaskSlot): void {
-    if (this.caller[task] === GONE) this.free(task);
-    else this.flags[task] = this.flags[task] | SILENT;
+    if (this.caller[task] === CALLER_GONE) this.free(task);
+    else this.flags[task] = this.flags[task] | TASK_SILENT;
   }
 
   /** Makes the deadlines of this try, and of earlier tries in the same record, void. */
@@ -184,28 +184,28 @@ export class Tasks extends Table {
 
   /** Whether a task must stop because its caller has given up. */
   isCancelled(task: TaskSlot, nowMs: number): boolean {
-    if ((this.flags[task] & CANCELS) === 0) return false;
-    return this.caller[task] === GONE || this.dueMs[task] <= nowMs;
+    if ((this.flags[task] & TASK_CANCELS) === 0) return false;
+    return this.caller[task] === CALLER_GONE || this.dueMs[task] <= nowMs;
   }
 
   /** Whether a task was on a server that is lost. False for callers that are not tasks. */
   isDead(task: TaskSlot): boolean {
-    return task >= 0 && (this.flags[task] & DEAD) !== 0;
+    return task >= 0 && (this.flags[task] & TASK_DEAD) !== 0;
   }
 
   /** The tasks that hold a thread of a server. */
   heldBy(server: ServerIndex): number[] {
     const held: number[] = [];
     for (let task = 0; task < this.used; task++)
-      if ((this.flags[task] & HOLDS) !== 0 && this.server[task] === server) held.push(task);
+      if ((this.flags[task] & TASK_HOLDS) !== 0 && this.server[task] === server) held.push(task);
     return held;
   }
 
   free(task: TaskSlot): void {
-    if ((this.flags[task] & LINGERS) !== 0) this.closeConnection(task);
+    if ((this.flags[task] & TASK_LINGERS) !== 0) this.closeConnection(task);
     this.size--;
     this.endTry(task);
-    this.caller[task] = GONE;
+    this.caller[task] = CALLER_GONE;
     this.flags[task] = 0;
     this.next[task] = this.freeHead;
     this.freeHead = task;

@@ -8,24 +8,24 @@ import type { Priorities } from "../overload/priorities.ts";
 import type { Calls } from "./calls.ts";
 import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
-import { ALL, CALL, COMMIT, LOCKED, LOGIC, PART, READ, type ServiceGraph, VISIT, WAIT } from "./graph.ts";
-import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "./link.ts";
+import { SERVICE_VERB_ALL, SERVICE_VERB_CALL, SERVICE_VERB_COMMIT, SERVICE_VERB_LOCKED, SERVICE_VERB_LOGIC, SERVICE_VERB_PART, SERVICE_VERB_READ, type ServiceGraph, SERVICE_VERB_VISIT, SERVICE_VERB_WAIT } from "./graph.ts";
+import { ENDING_FAILED, ENDING_LOST, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "./link.ts";
 import { callNumber, drawOfRequest } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
 import { ANY_CAMPUS } from "./servers.ts";
 import {
-  ACTIVE,
-  BALANCED,
-  CANCELS,
-  CHECK,
-  DEAD,
-  DEGRADED,
-  FROZEN,
-  GONE,
-  HOLDS,
-  HURT,
+  TASK_ACTIVE,
+  TASK_BALANCED,
+  TASK_CANCELS,
+  CALLER_CHECK,
+  TASK_DEAD,
+  TASK_DEGRADED,
+  TASK_FROZEN,
+  CALLER_GONE,
+  TASK_HOLDS,
+  TASK_HURT,
   isFinal,
-  NO_ORDER,
+  ABOUT_NO_ORDER,
   type Tasks,
 } from "./tasks.ts";
 
@@ -93,7 +93,7 @@ export class Work {
   arrive(task: TaskSlot): void {
     const service = this.graph.serviceOf[this.tasks.kind[task]];
     const server = this.serverFor(task, service);
-    if (server === NOBODY) this.calls.reply(task, LOST);
+    if (server === NOBODY) this.calls.reply(task, ENDING_LOST);
     else this.arriveAt(task, server, service);
   }
 
@@ -101,9 +101,9 @@ export class Work {
   serverFor(task: TaskSlot, service: number): number {
     const { tasks, servers } = this;
     const server = this.choose(task, service);
-    if (server !== NOBODY && tasks.caller[task] !== GONE) {
+    if (server !== NOBODY && tasks.caller[task] !== CALLER_GONE) {
       servers.openCalls[server]++;
-      tasks.flags[task] |= BALANCED;
+      tasks.flags[task] |= TASK_BALANCED;
     }
     return server;
   }
@@ -127,7 +127,7 @@ export class Work {
     servers.came[group] = servers.came[group] + 1;
     tasks.server[task] = server;
     if (servers.away[server] !== 0) {
-      this.calls.reply(task, LOST);
+      this.calls.reply(task, ENDING_LOST);
       return;
     }
     tasks.arrivedMs[task] = nowMs;
@@ -161,13 +161,13 @@ export class Work {
   private priorityOf(task: TaskSlot, service: number): number {
     const { tasks } = this;
     const priorities = this.options.priorities[service];
-    if (priorities === undefined || tasks.caller[task] === CHECK) return 0;
-    return priorities.of(tasks.step[task], NO_ORDER, tasks.user[task], this.sim.now);
+    if (priorities === undefined || tasks.caller[task] === CALLER_CHECK) return 0;
+    return priorities.of(tasks.step[task], ABOUT_NO_ORDER, tasks.user[task], this.sim.now);
   }
 
   private refuse(task: TaskSlot, group: number): void {
     this.servers.refused[group] = this.servers.refused[group] + 1;
-    this.calls.reply(task, REFUSED);
+    this.calls.reply(task, ENDING_REFUSED);
   }
 
   /** Discards a task without an answer, because the queue is full. */
@@ -184,7 +184,7 @@ export class Work {
     if (this.options.frozen.keeps(task)) return true;
     const draw = stream.uniform();
     if (draw >= failShare + silentShare) return false;
-    if (draw < failShare) this.calls.reply(task, FAILED);
+    if (draw < failShare) this.calls.reply(task, ENDING_FAILED);
     else this.tasks.rest(task);
     return true;
   }
@@ -204,7 +204,7 @@ export class Work {
       control.observe(waitMs, nowMs);
     }
     servers.takeThread(server, 1, nowMs);
-    tasks.flags[task] = tasks.flags[task] | HOLDS;
+    tasks.flags[task] = tasks.flags[task] | TASK_HOLDS;
     tasks.place[task] = this.graph.start[tasks.kind[task]];
     this.step(task);
   }
@@ -215,21 +215,21 @@ export class Work {
     for (;;) {
       const flags = tasks.flags[task];
       const server = tasks.server[task];
-      if ((flags & (DEAD | HURT | CANCELS | FROZEN)) !== 0 && this.stops(task, server, flags)) return;
+      if ((flags & (TASK_DEAD | TASK_HURT | TASK_CANCELS | TASK_FROZEN)) !== 0 && this.stops(task, server, flags)) return;
       const place = tasks.place[task];
       tasks.place[task] = place + 1;
       switch (graph.verb[place]) {
-        case LOGIC:
+        case SERVICE_VERB_LOGIC:
           tasks.needMs[task] =
             this.draw(task, place) * this.servers.coreMs[server] * this.slower(server, place);
           this.options.cores.use(task, server);
           return;
-        case WAIT: {
+        case SERVICE_VERB_WAIT: {
           const waitMs = this.draw(task, place) * this.slower(server, place);
           this.sim.post(this.sim.now + waitMs, this.waitedHandler, task);
           return;
         }
-        case VISIT: {
+        case SERVICE_VERB_VISIT: {
           const { visit } = this.options;
           visit(
             task,
@@ -241,31 +241,31 @@ export class Work {
           );
           return;
         }
-        case CALL:
+        case SERVICE_VERB_CALL:
           tasks.open[task] = 1;
-          tasks.flags[task] = flags | ACTIVE;
+          tasks.flags[task] = flags | TASK_ACTIVE;
           this.calls.from(task, place);
           break;
-        case ALL:
+        case SERVICE_VERB_ALL:
           this.callAll(task, place, flags);
           break;
-        case READ:
+        case SERVICE_VERB_READ:
           this.options.databases[graph.serviceOf[tasks.kind[task]]]?.read(task);
           continue;
-        case COMMIT:
+        case SERVICE_VERB_COMMIT:
           if (this.options.databases[graph.serviceOf[tasks.kind[task]]]?.commit(task)) continue;
           return;
-        case LOCKED:
+        case SERVICE_VERB_LOCKED:
           this.locked.join(tasks.kind[task], task);
           return;
-        case PART:
+        case SERVICE_VERB_PART:
           if (!this.doesPart(task, place)) tasks.place[task] = place + 1 + graph.which[place];
           continue;
         default:
           this.end(task, server);
           return;
       }
-      tasks.flags[task] = tasks.flags[task] & ~ACTIVE;
+      tasks.flags[task] = tasks.flags[task] & ~TASK_ACTIVE;
       if (tasks.open[task] > 0) return;
     }
   }
@@ -273,13 +273,13 @@ export class Work {
   /** Whether a task stops early: its server is lost or frozen, its caller has given up, or a call has failed. */
   private stops(task: TaskSlot, server: ServerIndex, flags: number): boolean {
     const { tasks } = this;
-    if ((flags & DEAD) !== 0) {
+    if ((flags & TASK_DEAD) !== 0) {
       // The server was lost during a call to a server that was lost with it. The task's caller does not know yet.
-      if (tasks.caller[task] !== GONE) this.calls.leave(task, LOST);
+      if (tasks.caller[task] !== CALLER_GONE) this.calls.leave(task, ENDING_LOST);
       tasks.rest(task);
-    } else if ((flags & FROZEN) !== 0) this.options.frozen.keeps(task);
-    else if (tasks.isCancelled(task, this.sim.now)) this.finish(task, server, TIMED_OUT);
-    else if ((flags & HURT) !== 0) this.finish(task, server, isFinal(tasks.about[task]) ? OK : FAILED);
+    } else if ((flags & TASK_FROZEN) !== 0) this.options.frozen.keeps(task);
+    else if (tasks.isCancelled(task, this.sim.now)) this.finish(task, server, ENDING_TIMED_OUT);
+    else if ((flags & TASK_HURT) !== 0) this.finish(task, server, isFinal(tasks.about[task]) ? ENDING_OK : ENDING_FAILED);
     else return false;
     return true;
   }
@@ -288,7 +288,7 @@ export class Work {
     const { tasks, graph } = this;
     const calls = graph.which[place];
     tasks.open[task] = calls;
-    tasks.flags[task] = flags | ACTIVE;
+    tasks.flags[task] = flags | TASK_ACTIVE;
     for (let i = 1; i <= calls; i++) this.calls.from(task, place + i);
     tasks.place[task] = place + 1 + calls;
   }
@@ -297,23 +297,23 @@ export class Work {
   heard(task: TaskSlot, ending: CallEnding, isOptional: boolean, degraded: boolean, about: number): void {
     const { tasks } = this;
     let flags = tasks.flags[task];
-    if (ending !== OK) flags |= isOptional ? DEGRADED : HURT;
-    else if (degraded) flags |= DEGRADED;
-    if (ending === OK && about !== NO_ORDER) {
+    if (ending !== ENDING_OK) flags |= isOptional ? TASK_DEGRADED : TASK_HURT;
+    else if (degraded) flags |= TASK_DEGRADED;
+    if (ending === ENDING_OK && about !== ABOUT_NO_ORDER) {
       tasks.about[task] = about;
-      if (isFinal(about)) flags |= HURT;
+      if (isFinal(about)) flags |= TASK_HURT;
     }
     tasks.flags[task] = flags;
     const open = tasks.open[task] - 1;
     tasks.open[task] = open;
-    if (open === 0 && (flags & ACTIVE) === 0) this.step(task);
+    if (open === 0 && (flags & TASK_ACTIVE) === 0) this.step(task);
   }
 
   /** Continues a task after its visit to a set, which says what the request is about now; a final reply ends the request. */
   visited(task: TaskSlot, ending: CallEnding, degraded: boolean, about: number): void {
     const { tasks } = this;
-    if (ending === OK) tasks.about[task] = about;
-    const more = (ending !== OK || isFinal(about) ? HURT : 0) | (degraded ? DEGRADED : 0);
+    if (ending === ENDING_OK) tasks.about[task] = about;
+    const more = (ending !== ENDING_OK || isFinal(about) ? TASK_HURT : 0) | (degraded ? TASK_DEGRADED : 0);
     tasks.flags[task] = tasks.flags[task] | more;
     this.step(task);
   }
@@ -323,7 +323,7 @@ export class Work {
   }
 
   private draw(task: TaskSlot, place: number): number {
-    return (this.graph.law[place] as Distribution).sample(this.streamOf(task));
+    return (this.graph.distribution[place] as Distribution).sample(this.streamOf(task));
   }
 
   /** Factor by which faults slow a place of a server's work. */
@@ -343,7 +343,7 @@ export class Work {
     const call = callNumber(tasks.call[task], place);
     if (drawOfRequest(this.options.salt, tasks.user[task], tasks.step[task], call) >= share) return false;
     if (isOn && this.rungs.get(place)?.(tasks.group[task]) !== true) return true;
-    tasks.flags[task] |= DEGRADED;
+    tasks.flags[task] |= TASK_DEGRADED;
     return false;
   }
 
@@ -376,25 +376,25 @@ export class Work {
   doPart(part: string, share?: number): void {
     const { graph, doneShare } = this;
     for (const [place, verb] of graph.verb.entries())
-      if (verb === PART && graph.part[place] === part) doneShare[place] = share ?? graph.share[place];
+      if (verb === SERVICE_VERB_PART && graph.part[place] === part) doneShare[place] = share ?? graph.share[place];
   }
 
   /** Lets a rung decide on a part of the work. */
   leaveOut(part: string, isLeftOut: (group: number) => boolean): void {
     const { graph } = this;
     for (const [place, verb] of graph.verb.entries())
-      if (verb === PART && graph.part[place] === part) this.rungs.set(place, isLeftOut);
+      if (verb === SERVICE_VERB_PART && graph.part[place] === part) this.rungs.set(place, isLeftOut);
   }
 
   /** Answers a task whose work is done, after the delay that faults add. */
   private end(task: TaskSlot, server: ServerIndex): void {
     const delayMs = this.servers.delayMs[server];
     if (delayMs === 0) {
-      this.finish(task, server, OK);
+      this.finish(task, server, ENDING_OK);
       return;
     }
     this.sim.callAt(this.sim.now + delayMs, () => {
-      if ((this.tasks.flags[task] & DEAD) === 0) this.finish(task, server, OK);
+      if ((this.tasks.flags[task] & TASK_DEAD) === 0) this.finish(task, server, ENDING_OK);
       else this.tasks.rest(task);
     });
   }
@@ -404,9 +404,9 @@ export class Work {
     const { tasks, graph } = this;
     const flags = tasks.flags[task];
     const verb = graph.verb[tasks.place[task] - 1];
-    if ((flags & (HOLDS | FROZEN)) !== HOLDS || (verb !== WAIT && verb !== LOCKED)) return;
+    if ((flags & (TASK_HOLDS | TASK_FROZEN)) !== TASK_HOLDS || (verb !== SERVICE_VERB_WAIT && verb !== SERVICE_VERB_LOCKED)) return;
     // The event for the end of the wait is still scheduled, or the task still waits for the end of a lock.
-    tasks.flags[task] = flags | DEAD;
+    tasks.flags[task] = flags | TASK_DEAD;
     this.release(task, tasks.server[task]);
   }
 
@@ -419,7 +419,7 @@ export class Work {
 
   private release(task: TaskSlot, server: ServerIndex): void {
     const { tasks, servers, sim } = this;
-    tasks.flags[task] = tasks.flags[task] & ~(HOLDS | HURT);
+    tasks.flags[task] = tasks.flags[task] & ~(TASK_HOLDS | TASK_HURT);
     servers.takeThread(server, -1, sim.now);
     servers.controls[server]?.ended(sim.now - tasks.arrivedMs[task], sim.now);
     this.serveWaiting(server);
@@ -435,7 +435,7 @@ export class Work {
       const task = servers.call(server, sim.now);
       if (tasks.isCancelled(task, sim.now)) {
         servers.controls[server]?.gone(sim.now);
-        this.calls.reply(task, TIMED_OUT);
+        this.calls.reply(task, ENDING_TIMED_OUT);
       } else this.start(task, server);
     }
     servers.calling[server] = 0;

@@ -3,15 +3,15 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import type { AccessRungs } from "../access/access-server.ts";
 import type { CallDeadlines } from "../base/call-deadlines.ts";
 import {
-  GIVEN_UP,
-  LATER,
+  STATUS_GIVEN_UP,
+  STATUS_LATER,
   levelsOf,
-  NONE_LEFT,
-  NOT_THERE,
-  OK,
-  PACKET_BUSY,
-  SET_BUSY,
-  UNAVAILABLE,
+  STATUS_NONE_LEFT,
+  STATUS_NOT_THERE,
+  STATUS_OK,
+  STATUS_PACKET_BUSY,
+  STATUS_SET_BUSY,
+  STATUS_UNAVAILABLE,
   waitOf,
 } from "../base/mail.ts";
 import type {
@@ -37,23 +37,23 @@ import {
   FIRST_CALL_FAILED,
 } from "../measure/blast-counts.ts";
 import {
-  EMPTY,
+  OUTCOME_EMPTY,
   FAILED_CALL,
   FAILED_LAPSED,
   FAILED_STORAGE,
-  GONE,
-  GRANTED,
-  NO_LUCK,
-  OPENED,
+  OUTCOME_GONE,
+  OUTCOME_GRANTED,
+  OUTCOME_NO_LUCK,
+  OUTCOME_OPENED,
   REFUSED_BY_LADDER,
   REFUSED_BY_PACKET,
   REFUSED_BY_SET,
   REFUSED_EARLY,
-  SENT,
-  SHARED,
-  SOLD_OUT,
+  OUTCOME_SENT,
+  OUTCOME_SHARED,
+  OUTCOME_SOLD_OUT,
   TOLD_LATER,
-  WON,
+  OUTCOME_WON,
 } from "../measure/step-counts.ts";
 import type { CalleeBreakers } from "../overload/callee-breakers.ts";
 import type { CalleeLevels } from "../overload/callee-levels.ts";
@@ -114,8 +114,8 @@ export interface OwnVisits {
 /** Why a set has not done the work of a service. */
 export type VisitReply = "failed" | "soldOut" | "lapsed";
 
-/** By step: outcome for the user if the set's answer is OK. */
-const OUTCOME_WHEN_OK = [WON, SENT, GRANTED, OPENED, SHARED];
+/** By step: outcome for the user if the set's answer is STATUS_OK. */
+const OUTCOME_WHEN_OK = [OUTCOME_WON, OUTCOME_SENT, OUTCOME_GRANTED, OUTCOME_OPENED, OUTCOME_SHARED];
 
 /** A call that is known in advance may be made early by this share of its timeout. */
 const AHEAD_SHARE = 0.01;
@@ -281,14 +281,14 @@ export class SetCalls {
     requests.renew(slot);
     const step = requests.step(slot);
     this.count(this.replied, slot);
-    this.report(slot, status !== UNAVAILABLE && status !== LATER, nowMs);
-    this.tellBreaker(slot, status !== UNAVAILABLE, nowMs);
+    this.report(slot, status !== STATUS_UNAVAILABLE && status !== STATUS_LATER, nowMs);
+    this.tellBreaker(slot, status !== STATUS_UNAVAILABLE, nowMs);
     if (requests.isProbe(slot)) {
       requests.free(slot);
       return;
     }
     switch (status) {
-      case OK:
+      case STATUS_OK:
         this.tried.forget(slot);
         if (step >= FIRST_OWN) {
           this.again.forget(slot);
@@ -300,24 +300,24 @@ export class SetCalls {
         if (step === SHAKE || step === SEND) requests.setOrder(slot, value);
         this.answer(slot, nowMs, degraded, OUTCOME_WHEN_OK[step]);
         return;
-      case NONE_LEFT:
-        this.answer(slot, nowMs, degraded, step === SHAKE ? NO_LUCK : step < FIRST_OWN ? EMPTY : SOLD_OUT);
+      case STATUS_NONE_LEFT:
+        this.answer(slot, nowMs, degraded, step === SHAKE ? OUTCOME_NO_LUCK : step < FIRST_OWN ? OUTCOME_EMPTY : OUTCOME_SOLD_OUT);
         return;
-      case NOT_THERE:
-        if (step < FIRST_OWN) this.answer(slot, nowMs, degraded, GONE);
+      case STATUS_NOT_THERE:
+        if (step < FIRST_OWN) this.answer(slot, nowMs, degraded, OUTCOME_GONE);
         else this.fail(slot, nowMs, FAILED_LAPSED);
         return;
-      case PACKET_BUSY:
+      case STATUS_PACKET_BUSY:
         this.refuse(slot, nowMs, nowMs, REFUSED_BY_PACKET);
         return;
-      case GIVEN_UP:
+      case STATUS_GIVEN_UP:
         this.refuse(slot, nowMs, nowMs, REFUSED_BY_LADDER);
         return;
-      case LATER:
+      case STATUS_LATER:
         this.countFirstFailure(slot, nowMs);
         this.tellLater(slot, nowMs, nowMs);
         return;
-      case SET_BUSY:
+      case STATUS_SET_BUSY:
         if (!this.triesOther(slot, nowMs)) this.refuse(slot, nowMs, nowMs, REFUSED_BY_SET);
         return;
       default:
@@ -375,7 +375,7 @@ export class SetCalls {
     this.again.forget(slot);
     this.countForFaults(slot, END_ANSWERED, nowMs);
     if (this.requests.isOfService(slot)) {
-      this.own?.refused(slot, outcome === SOLD_OUT ? "soldOut" : "failed");
+      this.own?.refused(slot, outcome === OUTCOME_SOLD_OUT ? "soldOut" : "failed");
       return;
     }
     const plain = this.rungs.degrades && this.requests.step(slot) === SHAKE;

@@ -101,11 +101,11 @@ export class SetCell {
   private databaseHangings = 0;
   /** Factors by which current faults slow the database. */
   private readonly slownesses: number[] = [];
-  /** Postponed books, and the ladder's state at the last update. */
+  /** Postponed books, and the active rungs at the last update. */
   private readonly putOff = new Set<Book>();
-  private putOffMask = 0;
-  /** The ladder's state for which `workLeft` was computed. */
-  private reckonedMask = 0;
+  private putOffRungs = 0;
+  /** The active rungs for which `workLeft` was computed. */
+  private workLeftRungs = 0;
   private workLeft = 1;
 
   constructor(parts: SetCellParts) {
@@ -265,8 +265,8 @@ export class SetCell {
 
   /** Whether the ladder leaves a part out now. */
   givesUp(what: LadderFeature): boolean {
-    const { mask } = this.parts.ladder;
-    return mask !== 0 && ((mask >> this.parts.gives.indexOf(what)) & 1) === 1;
+    const { activeRungs } = this.parts.ladder;
+    return activeRungs !== 0 && ((activeRungs >> this.parts.gives.indexOf(what)) & 1) === 1;
   }
 
   /** Whether a request's answer lacks a part. If so, it is counted. */
@@ -301,9 +301,9 @@ export class SetCell {
 
   /** Stops the consumers of a book while its rung is taken. */
   private rungsChanged(): void {
-    const { mask } = this.parts.ladder;
-    if (mask === this.putOffMask) return;
-    this.putOffMask = mask;
+    const { activeRungs } = this.parts.ladder;
+    if (activeRungs === this.putOffRungs) return;
+    this.putOffRungs = activeRungs;
     for (const book of this.parts.office.books) {
       const gives = PUT_OFF_BY[book.name];
       const deferring = gives !== undefined && this.givesUp(gives);
@@ -335,12 +335,12 @@ export class SetCell {
   /** Remaining service time after the savings of the active rungs [ms]. */
   private lighten(serviceMs: number): number {
     const { ladder, saves } = this.parts;
-    const { mask } = ladder;
-    if (mask !== this.reckonedMask) {
-      this.reckonedMask = mask;
+    const { activeRungs } = ladder;
+    if (activeRungs !== this.workLeftRungs) {
+      this.workLeftRungs = activeRungs;
       this.workLeft = saves.reduce((left, saved, rung) => (ladder.active(rung) ? left - saved : left), 1);
     }
-    if (mask === 0) return serviceMs;
+    if (activeRungs === 0) return serviceMs;
     saves.forEach((saved, rung) => {
       if (ladder.active(rung)) this.savedMs[rung] = this.savedMs[rung] + saved * serviceMs;
     });

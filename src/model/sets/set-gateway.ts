@@ -4,7 +4,7 @@ import type { Inbox } from "../../kernel/inbox.ts";
 import {
   address,
   callOf,
-  FAN_OUT,
+  MAIL_FAN_OUT,
   fromRegion,
   M_MEMBER,
   M_PLACE,
@@ -15,11 +15,11 @@ import {
   M_UNTIL,
   M_VALUE,
   mailedWait,
-  OK,
-  PENDING,
+  STATUS_OK,
+  STATUS_PENDING,
   placeOf,
-  REPLY,
-  SILENT,
+  MAIL_REPLY,
+  STATUS_SILENT,
   stepOf,
 } from "../base/mail.ts";
 import type { OrderNumber, RegionIndex, SetIndex, SetStatus, StepNumber } from "../base/numbers.ts";
@@ -90,8 +90,8 @@ export class SetGateway {
       (visit) => this.answerVisit(visit),
     );
     this.service.onAnswered = (call) => this.answered(call);
-    const look = callsAhead(this.inbox, this.cells);
-    this.handler = this.federation.onMessage(this.district, (slot) => this.call(slot), "call", look);
+    const prefetch = callsAhead(this.inbox, this.cells);
+    this.handler = this.federation.onMessage(this.district, (slot) => this.call(slot), "call", prefetch);
   }
 
   /** Handles a call to a set. */
@@ -128,11 +128,11 @@ export class SetGateway {
     const from = fromRegion(inbox.arg[slot]);
     const caller = inbox.get(slot, M_SLOT);
     const tag = inbox.get(slot, M_TAG);
-    if (status === SILENT) return;
-    if (status === PENDING) this.waiting.set(this.service.call, { from, caller, tag, set, step });
+    if (status === STATUS_SILENT) return;
+    if (status === STATUS_PENDING) this.waiting.set(this.service.call, { from, caller, tag, set, step });
     else {
       // After a lost answer the user repeats the call, but the group sees the packet only once.
-      if (step === SHARE && status === OK && cell.parts.packets.shareOnce(packetOfOrder(value))) {
+      if (step === SHARE && status === STATUS_OK && cell.parts.packets.shareOnce(packetOfOrder(value))) {
         if (cell.givesUp("share")) cell.unshown.push({ order: value, home: from });
         else this.show(cell, value, from, this.service.doneMs);
       }
@@ -142,13 +142,13 @@ export class SetGateway {
 
   /**
    * Shows packets that were postponed by the ladder, once it gives the step back. Each check shows a part, so that all are shown
-   * after `looks` checks.
+   * after `checks` checks.
    */
-  showLate(cell: SetCell, nowMs: number, looks: number): void {
+  showLate(cell: SetCell, nowMs: number, checks: number): void {
     if (cell.unshown.length === 0 || this.lost) return;
     if (cell.givesUp("share")) cell.showAtOnce = 0;
     else {
-      if (cell.showAtOnce === 0) cell.showAtOnce = Math.ceil(cell.unshown.length / looks);
+      if (cell.showAtOnce === 0) cell.showAtOnce = Math.ceil(cell.unshown.length / checks);
       for (const { order, home } of cell.unshown.splice(0, cell.showAtOnce))
         this.show(cell, order, home, nowMs);
       if (cell.unshown.length === 0) cell.showAtOnce = 0;
@@ -200,7 +200,7 @@ export class SetGateway {
       this.region,
       doneMs + this.campusDelayMs,
       this.edgeHandler(this.region),
-      address(REPLY, this.region, from, step),
+      address(MAIL_REPLY, this.region, from, step),
       caller,
       tag,
       set,
@@ -229,7 +229,7 @@ export class SetGateway {
           this.region,
           atMs + this.campusDelayMs,
           this.edgeHandler(this.region),
-          address(FAN_OUT, this.region, region, SHARE),
+          address(MAIL_FAN_OUT, this.region, region, SHARE),
           order,
           count,
           first,
@@ -252,11 +252,11 @@ function callsAhead(inbox: Inbox, cells: readonly (SetCell | undefined)[]): Pref
       const slot = slots[i];
       const step = stepOf(inbox.arg[slot]);
       const ref = packetOfOrder(inbox.get(slot, M_VALUE));
-      claims[i] = step === GRAB || step === OPEN ? packetsOf(slot).lookAhead(ref, step === OPEN) : -1;
+      claims[i] = step === GRAB || step === OPEN ? packetsOf(slot).prefetch(ref, step === OPEN) : -1;
     }
     for (let i = 0; i < count; i++) {
       const claim = claims[i];
-      if (claim >= 0) packetsOf(slots[i]).claimed.lookAhead(claim);
+      if (claim >= 0) packetsOf(slots[i]).claimed.prefetch(claim);
     }
   };
 }

@@ -1,16 +1,16 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import {
-  GIVEN_UP,
-  LATER,
-  NONE_LEFT,
-  NOT_THERE,
-  OK,
-  PACKET_BUSY,
-  PENDING,
-  SET_BUSY,
-  SILENT,
-  TOO_LATE,
-  UNAVAILABLE,
+  STATUS_GIVEN_UP,
+  STATUS_LATER,
+  STATUS_NONE_LEFT,
+  STATUS_NOT_THERE,
+  STATUS_OK,
+  STATUS_PACKET_BUSY,
+  STATUS_PENDING,
+  STATUS_SET_BUSY,
+  STATUS_SILENT,
+  STATUS_TOO_LATE,
+  STATUS_UNAVAILABLE,
 } from "../base/mail.ts";
 import type { OrderNumber, StepNumber } from "../base/numbers.ts";
 import { orderNumber, packetOfOrder, userOfMember } from "../base/order-number.ts";
@@ -38,14 +38,14 @@ interface PendingCall {
  */
 export class SetService {
   /** Status of the last call, see `mail.ts`. */
-  status = OK;
+  status = STATUS_OK;
   /** Order created, or amount opened [fen]. */
   value = 0;
   /** Whether an optional part is missing in the answer. */
   degraded = false;
   /** When the answer leaves the set [ms]. */
   doneMs = 0;
-  /** Number of a `PENDING` call, when it is served and when it is answered. */
+  /** Number of a `STATUS_PENDING` call, when it is served and when it is answered. */
   call = 0;
   /** Called when a pending call has its answer. */
   onAnswered: (call: number) => void = () => {};
@@ -81,11 +81,11 @@ export class SetService {
     const creates = step === SHAKE || step === SEND;
     this.user = creates ? member : userOfMember(value, member);
     if ((step === OPEN && cell.leavesOut("open")) || (step === GRAB && cell.leavesOut("grab"))) {
-      this.status = GIVEN_UP;
+      this.status = STATUS_GIVEN_UP;
       return;
     }
     if (!cell.enter(nowMs, cell.priorityOf(step, creates ? -1 : value, member, nowMs), untilMs)) {
-      this.status = cell.skipped ? TOO_LATE : SET_BUSY;
+      this.status = cell.skipped ? STATUS_TOO_LATE : STATUS_SET_BUSY;
       this.doneMs = cell.readyMs;
       return;
     }
@@ -99,12 +99,12 @@ export class SetService {
     else if (step === GRAB) this.grab(cell, value, member);
     else if (step === OPEN) this.open(cell, value, member);
     else this.share(cell, value);
-    if (this.status !== PENDING) cell.left(nowMs, this.doneMs);
+    if (this.status !== STATUS_PENDING) cell.left(nowMs, this.doneMs);
   }
 
   /** Answers a shake that has not won. It needs only the set's logic servers. */
   private noLuck(cell: SetCell): void {
-    this.status = NONE_LEFT;
+    this.status = STATUS_NONE_LEFT;
     this.doneMs = cell.readyMs;
   }
 
@@ -113,7 +113,7 @@ export class SetService {
     const { commits, replicas } = cell.parts;
     const atMs = cell.readyMs + commits.backlogMs(this.sim.now);
     this.doneMs = cell.databaseDown ? Number.POSITIVE_INFINITY : replicas.write(atMs, -1);
-    this.status = OK;
+    this.status = STATUS_OK;
     if (this.doneMs === Number.POSITIVE_INFINITY) this.failWithoutDatabase(cell, atMs);
   }
 
@@ -208,7 +208,7 @@ export class SetService {
     const { engine } = cell.parts;
     this.doneMs = engine.doneAtMs;
     if (outcome === GRAB_OUTCOME.pending) {
-      this.status = PENDING;
+      this.status = STATUS_PENDING;
       this.call = callNumber(cell, engine.ticket);
       this.pending.set(this.call, { step, order, user: this.user, enteredMs: this.sim.now });
       return false;
@@ -219,7 +219,7 @@ export class SetService {
       return false;
     }
     this.status = statusOf(outcome);
-    return this.status === OK;
+    return this.status === STATUS_OK;
   }
 
   private pay(cell: SetCell): void {
@@ -249,8 +249,8 @@ export class SetService {
 
   private share(cell: SetCell, order: OrderNumber): void {
     const { packets } = cell.parts;
-    this.status = packets.find(packetOfOrder(order)) < 0 ? NOT_THERE : OK;
-    if (this.status === OK && cell.leavesOut("share")) this.degraded = true;
+    this.status = packets.find(packetOfOrder(order)) < 0 ? STATUS_NOT_THERE : STATUS_OK;
+    if (this.status === STATUS_OK && cell.leavesOut("share")) this.degraded = true;
     this.doneMs = cell.readyMs;
   }
 
@@ -262,7 +262,7 @@ export class SetService {
     if (claim < 0 || !packets.isOpened(claim)) return false;
     if (this.readPage(cell, order, cell.readyMs) === READ_SOURCE.none) return false;
     cell.readAgain++;
-    this.status = OK;
+    this.status = STATUS_OK;
     this.value = packets.claimed.fen(claim);
     return true;
   }
@@ -279,7 +279,7 @@ export class SetService {
     const source = this.readPage(cell, order, atMs);
     cell.unavailable++;
     cell.later[source] = cell.later[source] + 1;
-    this.status = LATER;
+    this.status = STATUS_LATER;
   }
 
   /** Reads a packet's page while its database cannot write. `doneMs` is when the page is read, or `atMs` if no source has it. */
@@ -304,13 +304,13 @@ export class SetService {
   }
 
   private busy(cell: SetCell): void {
-    this.status = SET_BUSY;
+    this.status = STATUS_SET_BUSY;
     this.doneMs = cell.readyMs;
   }
 
   private failWithoutDatabase(cell: SetCell, atMs: number): void {
     cell.unavailable++;
-    this.status = cell.databaseHangs ? SILENT : UNAVAILABLE;
+    this.status = cell.databaseHangs ? STATUS_SILENT : STATUS_UNAVAILABLE;
     this.doneMs = atMs;
   }
 }
@@ -328,17 +328,17 @@ function statusOf(outcome: GrabOutcome): number {
     case GRAB_OUTCOME.created:
     case GRAB_OUTCOME.granted:
     case GRAB_OUTCOME.opened:
-      return OK;
+      return STATUS_OK;
     case GRAB_OUTCOME.empty:
-      return NONE_LEFT;
+      return STATUS_NONE_LEFT;
     case GRAB_OUTCOME.gone:
     case GRAB_OUTCOME.notGranted:
-      return NOT_THERE;
+      return STATUS_NOT_THERE;
     case GRAB_OUTCOME.refused:
-      return PACKET_BUSY;
+      return STATUS_PACKET_BUSY;
     case GRAB_OUTCOME.unavailable:
-      return UNAVAILABLE;
+      return STATUS_UNAVAILABLE;
     case GRAB_OUTCOME.pending:
-      return PENDING;
+      return STATUS_PENDING;
   }
 }

@@ -1,26 +1,26 @@
 import { MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import {
-  CALL,
+  MAIL_CALL,
   fromRegion,
-  GIVEN_UP,
-  HANDSHAKE,
-  HANDSHAKE_BACK,
+  STATUS_GIVEN_UP,
+  MAIL_HANDSHAKE,
+  MAIL_HANDSHAKE_BACK,
   kindOf,
-  LATER,
+  STATUS_LATER,
   M_SLOT,
   M_STATUS,
   M_TAG,
-  NONE_LEFT,
-  NOT_THERE,
-  OK,
-  PACKET_BUSY,
-  REPLY,
-  SET_BUSY,
-  TOO_LATE,
-  TRIP,
-  TRIP_BACK,
+  STATUS_NONE_LEFT,
+  STATUS_NOT_THERE,
+  STATUS_OK,
+  STATUS_PACKET_BUSY,
+  MAIL_REPLY,
+  STATUS_SET_BUSY,
+  STATUS_TOO_LATE,
+  MAIL_TRIP,
+  MAIL_TRIP_BACK,
   toRegion,
-  UNAVAILABLE,
+  STATUS_UNAVAILABLE,
 } from "../base/mail.ts";
 import type { RegionIndex, SetStatus } from "../base/numbers.ts";
 import type { Line } from "../lines/line.ts";
@@ -30,28 +30,28 @@ import { addTraceEvent, addTraceSpan, type Draft, type DraftOf } from "./story-b
 
 /** Meaning of a set's answer, by status. */
 const SAYS: Readonly<Record<number, string>> = {
-  [OK]: "done",
-  [NONE_LEFT]: "nothing is left",
-  [NOT_THERE]: "the requested item no longer exists",
-  [SET_BUSY]: "the set is overloaded",
-  [PACKET_BUSY]: "too many of the packet's openings are in the database",
-  [UNAVAILABLE]: "the database is unavailable",
-  [LATER]: "the database is unavailable: come back later, nothing is lost",
-  [GIVEN_UP]: "a degradation rule has turned this request type off",
-  [TOO_LATE]: "the set skips the call: the caller has timed out by then",
+  [STATUS_OK]: "done",
+  [STATUS_NONE_LEFT]: "nothing is left",
+  [STATUS_NOT_THERE]: "the requested item no longer exists",
+  [STATUS_SET_BUSY]: "the set is overloaded",
+  [STATUS_PACKET_BUSY]: "too many of the packet's openings are in the database",
+  [STATUS_UNAVAILABLE]: "the database is unavailable",
+  [STATUS_LATER]: "the database is unavailable: come back later, nothing is lost",
+  [STATUS_GIVEN_UP]: "a degradation rule has turned this request type off",
+  [STATUS_TOO_LATE]: "the set skips the call: the caller has timed out by then",
 };
 
 /** Purpose of a round trip before the call itself, and its part in the campus. */
 const TRIPS: Readonly<Record<number, string>> = {
-  [TRIP]: "asks for an operation on the order's data",
-  [HANDSHAKE]: "opens a connection",
+  [MAIL_TRIP]: "asks for an operation on the order's data",
+  [MAIL_HANDSHAKE]: "opens a connection",
 };
 const TURNS: Readonly<Record<number, string>> = {
-  [TRIP_BACK]: "data centre network, to the order's data and back",
-  [HANDSHAKE_BACK]: "data centre network, to the other data centre and back",
+  [MAIL_TRIP_BACK]: "data centre network, to the order's data and back",
+  [MAIL_HANDSHAKE_BACK]: "data centre network, to the other data centre and back",
 };
-const AWAY: readonly number[] = [CALL, TRIP, HANDSHAKE];
-const BACK: readonly number[] = [REPLY, TRIP_BACK, HANDSHAKE_BACK];
+const AWAY: readonly number[] = [MAIL_CALL, MAIL_TRIP, MAIL_HANDSHAKE];
+const BACK: readonly number[] = [MAIL_REPLY, MAIL_TRIP_BACK, MAIL_HANDSHAKE_BACK];
 
 /** Records calls and answers in a region's mail: their lines, losses and results. */
 export class MailWitness {
@@ -165,8 +165,8 @@ export class MailWitness {
       const caller = inbox.get(slot, M_SLOT);
       const tag = inbox.get(slot, M_TAG);
       const draft = this.byKind(kindOf(arg), fromRegion(arg), toRegion(arg), caller, tag);
-      const comesBack = kindOf(arg) === REPLY && toRegion(arg) === this.region;
-      if (comesBack && inbox.get(slot, M_STATUS) === TOO_LATE) this.says(draft, TOO_LATE);
+      const comesBack = kindOf(arg) === MAIL_REPLY && toRegion(arg) === this.region;
+      if (comesBack && inbox.get(slot, M_STATUS) === STATUS_TOO_LATE) this.says(draft, STATUS_TOO_LATE);
       this.carry(draft, go);
     });
     // A message that is lost on the last part counts as arrived, and the caller learns nothing.

@@ -1,8 +1,8 @@
 import type { IdcDistrict } from "../assembly/idc-district.ts";
-import { fromRegion, LATER, M_SLOT, M_TAG, PENDING, UNAVAILABLE } from "../base/mail.ts";
+import { fromRegion, STATUS_LATER, M_SLOT, M_TAG, STATUS_PENDING, STATUS_UNAVAILABLE } from "../base/mail.ts";
 import { around } from "../measure/around.ts";
 import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
-import { KEEP, LOGIC, PUBLISH, TAKE } from "../requests/custom/program.ts";
+import { REQUEST_VERB_KEEP, REQUEST_VERB_LOGIC, REQUEST_VERB_PUBLISH, REQUEST_VERB_TAKE } from "../requests/custom/program.ts";
 import { READ_SOURCE, type ReadSource } from "../sets/read-path.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 import { callNumber } from "../sets/set-service.ts";
@@ -23,10 +23,10 @@ const SOURCE_WORDS = ["the cache", "the backup cache", "a replica", "the primary
 
 /** Work of a set for a request that the scenario defines. Reads and commits are recorded elsewhere. */
 const VERBS: Readonly<Record<number, string>> = {
-  [LOGIC]: "continues its work",
-  [TAKE]: "is asked for a unit",
-  [KEEP]: "is asked to keep the unit",
-  [PUBLISH]: "publishes messages",
+  [REQUEST_VERB_LOGIC]: "continues its work",
+  [REQUEST_VERB_TAKE]: "is asked for a unit",
+  [REQUEST_VERB_KEEP]: "is asked to keep the unit",
+  [REQUEST_VERB_PUBLISH]: "publishes messages",
 };
 
 /** Records the work of an IDC's sets: logic servers, the packet's queue, the database, reads, and the credit. */
@@ -50,7 +50,7 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
     if (draft !== undefined && door.lost)
       addTraceEvent(draft, idc.sim.now, idc.idc.id, "the data centre is down: there is no response");
     serve(draft, go);
-    if (draft !== undefined && !door.lost && door.service.status === PENDING)
+    if (draft !== undefined && !door.lost && door.service.status === STATUS_PENDING)
       pending.set(door.service.call, draft);
   });
   around(door, "reply", (go, from, caller, tag, set) => {
@@ -59,7 +59,7 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
     const name = world.plan.sets[set]?.name;
     if (draft !== undefined) {
       const down = idc.cells.some((cell) => cell.parts.index === set && cell.databaseDown);
-      if ((door.service.status === UNAVAILABLE || door.service.status === LATER) && down)
+      if ((door.service.status === STATUS_UNAVAILABLE || door.service.status === STATUS_LATER) && down)
         addTraceEvent(draft, doneMs, `${name} database`, "is down");
       draft.atMs = Math.max(draft.atMs, doneMs);
     }

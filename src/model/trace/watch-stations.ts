@@ -39,7 +39,7 @@ export function watchCarriers(edge: RegionEdge, turn: Turn): void {
       addTraceSpan(draft, readMs, "air", airText(draft, readMs - draft.atMs));
       return readMs;
     };
-    around(entry, "down", (go, nowMs, _path, bytes, _stream, aheadMs = 0) =>
+    around(entry, "down", (go, nowMs, _airPath, bytes, _stream, aheadMs = 0) =>
       tellWayBack(go(), nowMs + aheadMs, aheadMs, bytes),
     );
     around(entry, "downIn", (go, _airMs, nowMs, bytes, aheadMs) =>
@@ -57,7 +57,7 @@ export function watchDirectEntry({ journey }: RegionEdge, turn: Turn): void {
     if (turn.draft !== undefined) addTraceSpan(turn.draft, nowMs, where, "on the way to the access server");
     return go();
   });
-  around(direct, "down", (go, nowMs, _path, _bytes, _stream, aheadMs = 0) => {
+  around(direct, "down", (go, nowMs, _airPath, _bytes, _stream, aheadMs = 0) => {
     const readMs = go();
     if (turn.draft === undefined) return readMs;
     addTraceSpan(turn.draft, nowMs + aheadMs, "access server", "forwards the response");

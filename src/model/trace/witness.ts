@@ -9,11 +9,11 @@ import type {
 import { packetOfOrder, setOfOrder } from "../base/order-number.ts";
 import { FIRST_OWN, SEND, SHAKE } from "../base/step.ts";
 import { ACCESS_TYPES } from "../carriers/access-type.ts";
-import { accessOf, pathOf } from "../carriers/path-mix.ts";
+import { accessOf, airPathOf } from "../carriers/path-mix.ts";
 import { around } from "../measure/around.ts";
-import { DEGRADED, FAILURES, OUTCOMES, REFUSERS, type RequestCounts } from "../measure/step-counts.ts";
-import { OK } from "../services/link.ts";
-import { OUTSIDE } from "../services/tasks.ts";
+import { COLUMN_DEGRADED, FAILURES, OUTCOMES, REFUSERS, type RequestCounts } from "../measure/step-counts.ts";
+import { ENDING_OK } from "../services/link.ts";
+import { CALLER_OUTSIDE } from "../services/tasks.ts";
 import type { World } from "../world.ts";
 import { MailWitness } from "./mail-witness.ts";
 import { watchSets } from "./set-witness.ts";
@@ -136,13 +136,13 @@ class EdgeWitness {
 
   private begin(step: StepNumber, slot: RequestSlot, ms: number): Draft {
     const { requests } = this.edge;
-    const draft = this.draft(step, requests.entry(slot), requests.path(slot), ms);
+    const draft = this.draft(step, requests.entry(slot), requests.airPath(slot), ms);
     draft.order = this.orderOf(step, requests.order(slot));
     return draft;
   }
 
-  private draft(step: StepNumber, entry: number, path: AirPath, beganMs: number): Draft {
-    const access = ACCESS_TYPES[accessOf(path)];
+  private draft(step: StepNumber, entry: number, airPath: AirPath, beganMs: number): Draft {
+    const access = ACCESS_TYPES[accessOf(airPath)];
     const draft = this.book.begin({
       step: this.world.params.steps[step] as string,
       region: this.edge.name,
@@ -159,7 +159,7 @@ class EdgeWitness {
       atMs: beganMs,
       owed: 0,
       calledMs: beganMs,
-      airMs: path - pathOf(accessOf(path), 0),
+      airMs: airPath - airPathOf(accessOf(airPath), 0),
     });
     addTraceEvent(draft, beganMs, "client", "sends attempt 1");
     return draft;
@@ -221,7 +221,7 @@ class EdgeWitness {
     for (const answers of new Set(tallies.answers.flat())) {
       around(answers, "answered", (go, column, outcome, _firstMs, ms) => {
         go();
-        this.ended(column === DEGRADED ? "degraded" : "full", OUTCOMES[outcome] as string, ms);
+        this.ended(column === COLUMN_DEGRADED ? "degraded" : "full", OUTCOMES[outcome] as string, ms);
       });
     }
   }
@@ -255,8 +255,8 @@ class EdgeWitness {
     const { shake } = this.edge;
     if (shake === undefined) return;
     around(shake, "take", (go) => {
-      const { entry, sentMs, path } = shake.coming;
-      const draft = this.book.follows(SHAKE, sentMs) ? this.draft(SHAKE, entry, path, sentMs) : undefined;
+      const { entry, sentMs, airPath } = shake.coming;
+      const draft = this.book.follows(SHAKE, sentMs) ? this.draft(SHAKE, entry, airPath, sentMs) : undefined;
       this.turn.of(draft, () => {
         this.turn.uplinkMs = 0;
         go();
@@ -277,7 +277,7 @@ class EdgeWitness {
     around(services, "callPartner", () => undefined);
     around(services.calls, "attempt", (go, task) => {
       const caller = tasks.caller[task];
-      const draft = caller === OUTSIDE ? this.drafts.get(tasks.slot[task]) : drafts.get(caller);
+      const draft = caller === CALLER_OUTSIDE ? this.drafts.get(tasks.slot[task]) : drafts.get(caller);
       if (draft === undefined) drafts.delete(task);
       else drafts.set(task, draft);
       go();
@@ -287,7 +287,7 @@ class EdgeWitness {
       drafts.delete(task);
       go();
       if (draft === undefined || draft.ending !== undefined) return;
-      const what = ending === OK ? "responds" : FAILS[ending];
+      const what = ending === ENDING_OK ? "responds" : FAILS[ending];
       draft.hops.push({ fromMs: tasks.calledMs[task], toMs: sim.now, where: link.name, what });
       draft.atMs = Math.max(draft.atMs, sim.now);
     });

@@ -4,14 +4,14 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { AirPath } from "../base/numbers.ts";
 
-/** Draws the path of a member's attempt, and how long it takes to reach the shared network. */
+/** Draws the air path of a member's attempt, and how long it takes to reach the shared network. */
 export interface AttemptDraw {
   /**
-   * Results of the last draw: carrier entry, path, time in the access network [ms], and whether it was sent more than
+   * Results of the last draw: carrier entry, air path, time in the access network [ms], and whether it was sent more than
    * once there.
    */
   entry: number;
-  path: AirPath;
+  airPath: AirPath;
   airMs: number;
   resent: boolean;
   /** @param idleMs time since the packet was shown [ms] */
@@ -20,14 +20,14 @@ export interface AttemptDraw {
 
 /** Receives a member's attempt, which was sent at sentMs, when it leaves the access network. */
 interface AttemptReceiver {
-  reach(packet: number, member: number, entry: number, path: AirPath, sentMs: number, resent: boolean): void;
+  reach(packet: number, member: number, entry: number, airPath: AirPath, sentMs: number, resent: boolean): void;
 }
 
 /**
  * A member's record has four fields of 8 bytes:
  * - when its attempt leaves the access network [ms]; later the packet's order,
  * - when it was sent [ms],
- * - its path,
+ * - its air path,
  * - two int32: the member's number with entry and `resent`, and the field of the packet's next member.
  *
  * Two members share a cache line, which is freed when both have asked for their share.
@@ -89,7 +89,7 @@ export class Crowd {
     this.handler = sim.register(
       (at) => this.react(at),
       "crowd",
-      (at, count) => this.lookAhead(at, count),
+      (at, count) => this.prefetch(at, count),
     );
   }
 
@@ -138,18 +138,18 @@ export class Crowd {
     const { fields, words } = this;
     const packet = fields[at];
     const sentMs = fields[at + 1];
-    const path = fields[at + 2];
+    const airPath = fields[at + 2];
     const code = words[at * 2 + 6];
     const next = words[at * 2 + 7];
     if (next !== NONE) this.waitFor(next, packet);
     else this.live--;
     const isSecond = ((at - FIRST) & FIELDS) !== 0;
     if (isSecond || next === NONE) this.releasePair(isSecond ? at - FIELDS : at);
-    this.receiver.reach(packet, code >>> MEMBER_SHIFT, (code >> 1) & ENTRY, path, sentMs, (code & 1) === 1);
+    this.receiver.reach(packet, code >>> MEMBER_SHIFT, (code >> 1) & ENTRY, airPath, sentMs, (code & 1) === 1);
   }
 
   /** Prefetches the records of the next members and their successors. */
-  private lookAhead(ats: Int32Array, count: number): void {
+  private prefetch(ats: Int32Array, count: number): void {
     const { words } = this;
     let checksum = 0;
     for (let i = 0; i < count; i++) {
@@ -170,7 +170,7 @@ export class Crowd {
       attemptDraw.draw(reactionMs);
       const at = this.placeFor(sentMs + attemptDraw.airMs, members > INSERT_MAX ? 0 : i, i);
       this.drawn[at + 1] = sentMs;
-      this.drawn[at + 2] = attemptDraw.path;
+      this.drawn[at + 2] = attemptDraw.airPath;
       this.drawn[at + 3] =
         ((firstMember + i) << MEMBER_SHIFT) | (attemptDraw.entry << 1) | (attemptDraw.resent ? 1 : 0);
     }

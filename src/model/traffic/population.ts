@@ -108,8 +108,8 @@ export class Population {
   }
 
   /** Prefetches the users of the next n shakes. */
-  lookAhead(n: number): void {
-    this.resting.lookAhead(n);
+  prefetch(n: number): void {
+    this.resting.prefetch(n);
   }
 
   winsOf(user: number): number {
@@ -187,9 +187,9 @@ function gcd(a: number, b: number): number {
 const TICKS_PER_MS = 16;
 const MS_PER_TICK = 1 / TICKS_PER_MS;
 /** Cells of a chunk. A user takes two: its number, and when it began to rest. */
-const CHUNK_CELLS = 1 << 14;
+const CHUNK_WORDS = 1 << 14;
 /** Cells of a cache line. */
-const LINE_CELLS = 16;
+const LINE_WORDS = 16;
 
 /**
  * Resting users, first in, first out. Each takes eight bytes, in chunks, so that nothing is copied when there are
@@ -203,8 +203,8 @@ export class RestQueue {
   /** A checksum that keeps the compiler from removing the prefetching reads. */
   prefetchChecksum = 0;
 
-  /** Chunks of the first and the last user, and the positions of the first user and of the next free cell. */
-  private head: Int32Array = new Int32Array(CHUNK_CELLS);
+  /** Chunks of the first and the last user, and the positions of the first user and of the next free word. */
+  private head: Int32Array = new Int32Array(CHUNK_WORDS);
   private tail: Int32Array = this.head;
   private headAt = 0;
   private tailAt = 0;
@@ -214,7 +214,7 @@ export class RestQueue {
 
   /** Adds a user who rests from nowMs on. Calls must be in the order of time. */
   add(user: number, nowMs: number): void {
-    if (this.tailAt === CHUNK_CELLS) this.openTail();
+    if (this.tailAt === CHUNK_WORDS) this.openTail();
     const { tail, tailAt } = this;
     tail[tailAt] = user;
     tail[tailAt + 1] = (nowMs * TICKS_PER_MS + 1) | 0;
@@ -232,11 +232,11 @@ export class RestQueue {
    * Prefetches the first n users. They have rested for long, so no cache holds their data. This fetches all of it at
    * once.
    */
-  lookAhead(n: number): void {
+  prefetch(n: number): void {
     const { head } = this;
-    const end = Math.min(this.headAt + 2 * n, CHUNK_CELLS);
+    const end = Math.min(this.headAt + 2 * n, CHUNK_WORDS);
     let checksum = 0;
-    for (let at = this.headAt; at < end; at += LINE_CELLS) checksum ^= head[at];
+    for (let at = this.headAt; at < end; at += LINE_WORDS) checksum ^= head[at];
     this.prefetchChecksum = checksum;
   }
 
@@ -245,12 +245,12 @@ export class RestQueue {
     const user = this.head[this.headAt];
     this.headAt += 2;
     this.size--;
-    if (this.headAt === CHUNK_CELLS) this.leaveHead();
+    if (this.headAt === CHUNK_WORDS) this.leaveHead();
     return user;
   }
 
   private openTail(): void {
-    this.tail = this.spare.pop() ?? new Int32Array(CHUNK_CELLS);
+    this.tail = this.spare.pop() ?? new Int32Array(CHUNK_WORDS);
     this.tailAt = 0;
     this.laterChunks.push(this.tail);
   }

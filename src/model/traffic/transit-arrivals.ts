@@ -8,10 +8,10 @@ export interface Transit {
   readonly resentShare: number;
   /** Maximum time in the access network of attempts that are sent once [ms]. */
   readonly onceMaxMs: number;
-  /** The path for a uniform draw, of an attempt that is sent more than once (`resent`) or once. */
-  pathAt(draw: number, resent: boolean): AirPath;
+  /** The air path for a uniform draw, of an attempt that is sent more than once (`resent`) or once. */
+  airPathAt(draw: number, resent: boolean): AirPath;
   /** How long the attempt spends in the access network [ms]. */
-  airMs(path: AirPath, resent: boolean, stream: RandomStream): number;
+  airMs(airPath: AirPath, resent: boolean, stream: RandomStream): number;
 }
 
 interface TransitArrivalsOptions {
@@ -51,9 +51,9 @@ const TRANSIT_MAX_MS = 64_000;
  * The simulation does not affect the draws, so arrivals are drawn in advance, a block at a time.
  */
 export class TransitArrivals {
-  /** Details of the last arrival: when it left its handset [ms], its path, and whether it was sent more than once. */
+  /** Details of the last arrival: when it left its handset [ms], its air path, and whether it was sent more than once. */
   sentMs = 0;
-  path = 0;
+  airPath = 0;
   resent = false;
 
   private readonly transit: Transit;
@@ -74,13 +74,13 @@ export class TransitArrivals {
   private readonly onceMinRate: Float64Array;
   private readonly resentMaxRate: Float64Array;
   /**
-   * Arrivals drawn in advance: when they arrive and were sent [ms], path, and whether they were sent more than once.
+   * Arrivals drawn in advance: when they arrive and were sent [ms], air path, and whether they were sent more than once.
    * For a proposed arrival, these hold the minimum rate to keep it [1/ms], below 0 if it is kept at any rate, and a
-   * draw for the path.
+   * draw for the air path.
    */
   private readonly aheadMs = new Float64Array(BLOCK);
   private readonly aheadSentMs = new Float64Array(BLOCK);
-  private readonly aheadPath = new Float64Array(BLOCK);
+  private readonly aheadAirPath = new Float64Array(BLOCK);
   private readonly aheadResent = new Uint8Array(BLOCK);
   /** Number of arrivals drawn, and how many of them were returned. */
   private drawn = 0;
@@ -115,12 +115,12 @@ export class TransitArrivals {
     this.resentMaxRate = movingMaximum(peaks, TRANSIT_MAX_MS, fromMs);
   }
 
-  /** The next arrival [ms], with its details in `sentMs`, `path` and `resent`; Infinity if there is none. */
+  /** The next arrival [ms], with its details in `sentMs`, `airPath` and `resent`; Infinity if there is none. */
   next(): number {
     if (this.returned === this.drawn) this.draw();
     const at = this.returned++;
     this.sentMs = this.aheadSentMs[at];
-    this.path = this.aheadPath[at];
+    this.airPath = this.aheadAirPath[at];
     this.resent = this.aheadResent[at] === 1;
     return this.aheadMs[at];
   }
@@ -145,7 +145,7 @@ export class TransitArrivals {
   /** Proposes arrivals until the block is full or the traffic ends. Returns their number. */
   private propose(): number {
     const { stream, onceMaxRate, onceMinRate, resentMaxRate, resentShare } = this;
-    const { aheadMs, aheadSentMs, aheadPath, aheadResent } = this;
+    const { aheadMs, aheadSentMs, aheadAirPath, aheadResent } = this;
     let atMs = this.proposedUntilMs;
     let bin = Math.max(0, Math.floor(atMs / BIN_MS));
     let proposed = 0;
@@ -171,7 +171,7 @@ export class TransitArrivals {
         const resent = draw < resents;
         const level = stream.uniform() * (resent ? resentPeak : oncePeak);
         aheadMs[proposed] = atMs;
-        aheadPath[proposed] = resent ? draw / resents : (draw - resents) * toShare;
+        aheadAirPath[proposed] = resent ? draw / resents : (draw - resents) * toShare;
         // If the rate hardly changes, most are kept without computing it.
         aheadSentMs[proposed] = resent || level >= onceLow ? level : -1;
         aheadResent[proposed++] = resent ? 1 : 0;
@@ -181,26 +181,26 @@ export class TransitArrivals {
     return proposed;
   }
 
-  /** Turns draws into paths. This loop is separate because the tables for it are too large for the cache. */
+  /** Turns draws into air paths. This loop is separate because the tables for it are too large for the cache. */
   private findPaths(proposed: number): void {
-    const { transit, aheadPath, aheadResent } = this;
-    for (let i = 0; i < proposed; i++) aheadPath[i] = transit.pathAt(aheadPath[i], aheadResent[i] === 1);
+    const { transit, aheadAirPath, aheadResent } = this;
+    for (let i = 0; i < proposed; i++) aheadAirPath[i] = transit.airPathAt(aheadAirPath[i], aheadResent[i] === 1);
   }
 
   /** Keeps the arrivals that were sent while the rate was high enough. Returns their number. */
   private thin(proposed: number): number {
-    const { stream, transit, aheadMs, aheadSentMs, aheadPath, aheadResent } = this;
+    const { stream, transit, aheadMs, aheadSentMs, aheadAirPath, aheadResent } = this;
     let kept = 0;
     for (let i = 0; i < proposed; i++) {
-      const path = aheadPath[i];
+      const airPath = aheadAirPath[i];
       const resent = aheadResent[i] === 1;
       const atMs = aheadMs[i];
-      const sentMs = atMs - transit.airMs(path, resent, stream);
+      const sentMs = atMs - transit.airMs(airPath, resent, stream);
       const level = aheadSentMs[i];
       if (level >= 0 && level >= this.rateAt(sentMs)) continue;
       aheadMs[kept] = atMs;
       aheadSentMs[kept] = sentMs;
-      aheadPath[kept] = path;
+      aheadAirPath[kept] = airPath;
       aheadResent[kept++] = resent ? 1 : 0;
     }
     return kept;

@@ -6,9 +6,9 @@ import {
   END_ANSWERED,
   ENDS,
   FIRST_CALL_FAILED,
-  INSIDE,
-  OUTSIDE,
-  UNSEEN,
+  BLAST_INSIDE,
+  BLAST_OUTSIDE,
+  BLAST_UNSEEN,
 } from "../../model/measure/blast-counts.ts";
 import type { Latencies } from "../../model/measure/latencies.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
@@ -84,8 +84,8 @@ export function collectIncidents(
             ? endOfHarm(harms.unanswered ?? harms.harm, atMs, world.params)
             : recovery(windows, own, Math.max(0, startMs - atMs)),
         touched: {
-          requests: k * sum(INSIDE + FIRST_CALL_FAILED),
-          membersUnseen: k * sum(UNSEEN),
+          requests: k * sum(BLAST_INSIDE + FIRST_CALL_FAILED),
+          membersUnseen: k * sum(BLAST_UNSEEN),
           attemptsWithoutAccess: k * missed,
           ...messagesLost(parts, world.params.fromMs, incident),
           ...(part === "wallet"
@@ -153,7 +153,7 @@ function unanswered(window: readonly number[], side: number): number {
 
 /** Whether clearly more requests went unanswered inside the blast radius than outside. */
 const isAffected = (window: readonly number[]): boolean =>
-  isOutage(unanswered(window, INSIDE), unanswered(window, OUTSIDE));
+  isOutage(unanswered(window, BLAST_INSIDE), unanswered(window, BLAST_OUTSIDE));
 
 /**
  * The number of seconds that belong to the fault of a line: until the backup route has ended the outage. A later outage belongs to the
@@ -185,7 +185,7 @@ function windowsUntilRerouted(
  */
 function recovery(windows: readonly (readonly number[])[], own: number, quietMs: number): number | null {
   const last = windows.slice(0, own).findLastIndex(isAffected);
-  const lastSeen = windows.findLastIndex((window) => endedRequests(window, INSIDE) > 0);
+  const lastSeen = windows.findLastIndex((window) => endedRequests(window, BLAST_INSIDE) > 0);
   return last >= 0 && last === lastSeen ? null : Math.max(0, (last + 1) * BLAST_WINDOW_MS - quietMs);
 }
 
@@ -218,8 +218,8 @@ function blastOf(
       availability: requests > 0 ? answered / requests : null,
     };
   };
-  const inside = side(INSIDE);
-  const outside = side(OUTSIDE);
+  const inside = side(BLAST_INSIDE);
+  const outside = side(BLAST_OUTSIDE);
   const all = inside.requests + outside.requests;
   const present = world.plan.sets.filter(({ joinsAtMs }) => joinsAtMs <= atMs);
   const broken = present.filter(({ index }) => sets.includes(index));

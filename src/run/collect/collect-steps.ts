@@ -1,16 +1,16 @@
 import { GRAB, OPEN } from "../../model/base/step.ts";
 import type { Latencies, LatencyWindows } from "../../model/measure/latencies.ts";
 import {
-  ATTEMPTS,
+  COLUMN_ATTEMPTS,
   BEGUN,
   COLUMNS,
-  DEGRADED,
-  FAILED,
+  COLUMN_DEGRADED,
+  COLUMN_FAILED,
   FAILURES,
-  FULL,
-  OFFERED,
+  COLUMN_FULL,
+  COLUMN_OFFERED,
   OUTCOMES,
-  REFUSED,
+  COLUMN_REFUSED,
   REFUSERS,
   type RequestCounts,
 } from "../../model/measure/step-counts.ts";
@@ -72,9 +72,9 @@ export function collectTotals(
   return perStep(steps, (step) => {
     const long = waited[step] as number;
     const column = (index: number) => k * counts.windows.total(step * COLUMNS + index);
-    const offered = column(OFFERED);
-    const answered = { full: column(FULL), degraded: column(DEGRADED) };
-    const ended = answered.full + answered.degraded + column(REFUSED) + column(FAILED);
+    const offered = column(COLUMN_OFFERED);
+    const answered = { full: column(COLUMN_FULL), degraded: column(COLUMN_DEGRADED) };
+    const ended = answered.full + answered.degraded + column(COLUMN_REFUSED) + column(COLUMN_FAILED);
     const failed = countsByName(FAILURES, counts.failedBy, step, k);
     // Keeping a unit after its hold has expired gets a reply, though it counts as failed.
     const { lapsed } = failed;
@@ -82,7 +82,7 @@ export function collectTotals(
       offered,
       // Users who got "later" send their open request again, so these are not counted again.
       ...repeatedRequests(step === OPEN ? 0 : k * (counts.offeredAgain[step] as number)),
-      attempts: column(ATTEMPTS),
+      attempts: column(COLUMN_ATTEMPTS),
       answered,
       refused: countsByName(REFUSERS, counts.refusedBy, step, k),
       failed,
@@ -124,12 +124,12 @@ export function collectStepSeries(counts: RequestCounts, params: WorldParams): R
         return params.k * counts.windows.at(step * COLUMNS + index, first + i);
       });
     const series = {
-      offered: column(OFFERED),
-      attempts: column(ATTEMPTS),
-      full: column(FULL),
-      degraded: column(DEGRADED),
-      refused: column(REFUSED),
-      failed: column(FAILED),
+      offered: column(COLUMN_OFFERED),
+      attempts: column(COLUMN_ATTEMPTS),
+      full: column(COLUMN_FULL),
+      degraded: column(COLUMN_DEGRADED),
+      refused: column(COLUMN_REFUSED),
+      failed: column(COLUMN_FAILED),
     };
     let level = 0;
     const inFlight = series.offered.map((offered, i) => {
@@ -153,7 +153,7 @@ export function collectUnanswered(counts: RequestCounts, params: WorldParams): R
     const at = (column: number, i: number) => counts.windows.at(step * COLUMNS + column, first + i);
     const lost = Array.from(
       { length: Math.max(0, windows - first) },
-      (_, i) => params.k * Math.max(0, at(OFFERED, i) - at(FULL + BEGUN, i) - at(DEGRADED + BEGUN, i)),
+      (_, i) => params.k * Math.max(0, at(COLUMN_OFFERED, i) - at(COLUMN_FULL + BEGUN, i) - at(COLUMN_DEGRADED + BEGUN, i)),
     );
     return [name, lost] as const;
   });

@@ -6,12 +6,12 @@ import { NO_SET } from "../../model/counts.ts";
 import { Latencies } from "../../model/measure/latencies.ts";
 import {
   COLUMNS,
-  OFFERED,
-  OPENED,
+  COLUMN_OFFERED,
+  OUTCOME_OPENED,
   OUTCOMES,
   RequestCounts,
-  SENT,
-  WON,
+  OUTCOME_SENT,
+  OUTCOME_WON,
 } from "../../model/measure/step-counts.ts";
 import { meanOf, times, totalOf } from "../../model/measure/totals.ts";
 import { joinsOf } from "../../model/parameters/plan.ts";
@@ -145,15 +145,15 @@ function mergeEdges({ params, edges }: WorldSnapshot): { counts: RequestCounts; 
 /** The figures that were published about the 2015 gala. */
 function collectHeadline(world: WorldSnapshot, counts: RequestCounts): Result["headline"] {
   const { k, fromMs } = world.params;
-  const shakes = counts.windows.column(SHAKE * COLUMNS + OFFERED).map((count) => k * count);
+  const shakes = counts.windows.column(SHAKE * COLUMNS + COLUMN_OFFERED).map((count) => k * count);
   const first = Math.floor(fromMs / counts.windows.windowMs);
   let peak = first;
   for (let second = first; second < shakes.length; second++) {
     if ((shakes[second] as number) > (shakes[peak] as number)) peak = second;
   }
   const { won: wonPackets, personal } = world.params.scenario.packets;
-  const won = k * outcome(counts, SHAKE, WON);
-  const sent = k * outcome(counts, SEND, SENT);
+  const won = k * outcome(counts, SHAKE, OUTCOME_WON);
+  const sent = k * outcome(counts, SEND, OUTCOME_SENT);
   /** Winners and senders receive the shares that they keep without opening them. */
   const kept = won * wonPackets.kept + sent * personal.kept;
   return {
@@ -162,9 +162,9 @@ function collectHeadline(world: WorldSnapshot, counts: RequestCounts): Result["h
     peakSecondAtMs: peak * counts.windows.windowMs,
     bestMinute: bestMinute(shakes),
     packetsWon: won,
-    packetsDue: k * counts.windows.total(counts.wins * COLUMNS + OFFERED),
+    packetsDue: k * counts.windows.total(counts.wins * COLUMNS + COLUMN_OFFERED),
     packetsSent: won + sent,
-    packetsReceived: kept + k * outcome(counts, OPEN, OPENED),
+    packetsReceived: kept + k * outcome(counts, OPEN, OUTCOME_OPENED),
     accessLoadRps: accessLoad(world, peak),
   };
 }

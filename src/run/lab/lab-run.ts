@@ -270,11 +270,11 @@ class LabSeriesTally {
   add({ samples, quantities }: LabWorld): void {
     this.quantities = quantities;
     const coarser = Math.max(this.windowMs, samples.windowMs);
-    const own = samples.edges.map((edges) => every(edges, coarser / samples.windowMs));
-    const before = this.sums.map((edges) => every(edges, coarser / this.windowMs));
+    const own = samples.atBoundaries.map((atBoundaries) => every(atBoundaries, coarser / samples.windowMs));
+    const before = this.sums.map((atBoundaries) => every(atBoundaries, coarser / this.windowMs));
     this.windowMs = coarser;
     // Replications differ in length, so only windows that all of them have count.
-    this.sums = this.replications === 0 ? own : own.map((edges, i) => added(edges, before[i] ?? []));
+    this.sums = this.replications === 0 ? own : own.map((atBoundaries, i) => added(atBoundaries, before[i] ?? []));
     this.replications++;
   }
 
@@ -283,11 +283,11 @@ class LabSeriesTally {
     const windows = Math.max(0, (this.sums[0]?.length ?? 0) - 1);
     if (this.replications === 0 || windows === 0) return null;
     const parts = this.quantities.map(({ of, name, perMs }, i) => {
-      const edges = this.sums[i] ?? [];
-      const values = edges
+      const atBoundaries = this.sums[i] ?? [];
+      const values = atBoundaries
         .slice(1)
         .map((sum, k) =>
-          roundFigure(((sum - (edges[k] ?? 0)) * perMs) / this.replications / this.windowMs, "figure"),
+          roundFigure(((sum - (atBoundaries[k] ?? 0)) * perMs) / this.replications / this.windowMs, "figure"),
         );
       return { of, quantity: name, values };
     });
@@ -295,8 +295,8 @@ class LabSeriesTally {
   }
 }
 
-function every(edges: readonly number[], nth: number): number[] {
-  return nth === 1 ? [...edges] : edges.filter((_, i) => i % nth === 0);
+function every(atBoundaries: readonly number[], nth: number): number[] {
+  return nth === 1 ? [...atBoundaries] : atBoundaries.filter((_, i) => i % nth === 0);
 }
 
 function added(a: readonly number[], b: readonly number[]): number[] {

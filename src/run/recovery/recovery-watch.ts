@@ -87,7 +87,7 @@ export class RecoveryWatch {
     const endMs = world.nowMs;
     if (endMs < this.lastMs + STRETCH_MS) return undefined;
     this.lastMs = endMs;
-    const now = { ...lookAt(world, trouble), messages: this.messagesSinceLastLook(world) };
+    const now = { ...countStretch(world, trouble), messages: this.messagesSinceLastCheck(world) };
     if (endMs <= trouble.atMs) {
       seen.push(now);
       return undefined;
@@ -114,7 +114,7 @@ export class RecoveryWatch {
     return this.isDown(world.params.scenario, this.usual) ? this.end("down") : undefined;
   }
 
-  private messagesSinceLastLook(world: World): Outcomes {
+  private messagesSinceLastCheck(world: World): Outcomes {
     const before = this.messages;
     this.messages = messagesIn(world);
     return { answered: this.messages.answered - before.answered, ended: this.messages.ended - before.ended };
@@ -178,7 +178,7 @@ const callTimeoutsOf = ({ partners = {}, services = {} }: Scenario): number[] =>
   ].flatMap((terms) => terms?.timeout ?? []);
 
 /** Measurements at the end of a stretch. */
-function lookAt(world: World, trouble: Trouble): Omit<StretchCounts, "messages"> {
+function countStretch(world: World, trouble: Trouble): Omit<StretchCounts, "messages"> {
   // Counts that are updated lazily are brought up to date.
   for (const edge of world.edges) edge.catchUp();
   const counts = world.edges.flatMap(({ tallies }) => tallies.countsOf());

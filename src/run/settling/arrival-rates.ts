@@ -33,18 +33,18 @@ export function endOfRun({ run, sources, traffic }: LabScenario): number {
         : (1000 * load * closedSource.clients) / compileDistribution(closedSource.think).mean),
     0,
   );
-  const edges = sources.flatMap(({ arrivals }) =>
+  const changesMs = sources.flatMap(({ arrivals }) =>
     (arrivals.curve ?? []).flatMap(({ from, to }) => [from, to]),
   );
   let left = run.warmup + run.requests;
   let sinceMs = 0;
-  for (const edgeMs of [...edges.sort((a, b) => a - b), Number.POSITIVE_INFINITY]) {
-    if (edgeMs <= sinceMs) continue;
+  for (const changeMs of [...changesMs.sort((a, b) => a - b), Number.POSITIVE_INFINITY]) {
+    if (changeMs <= sinceMs) continue;
     const rate = sources.reduce((sum, source) => sum + meanRate(source, load, sinceMs), closed);
     const lastsMs = (1000 * left) / rate;
-    if (sinceMs + lastsMs <= edgeMs) return sinceMs + lastsMs;
-    left -= (rate * (edgeMs - sinceMs)) / 1000;
-    sinceMs = edgeMs;
+    if (sinceMs + lastsMs <= changeMs) return sinceMs + lastsMs;
+    left -= (rate * (changeMs - sinceMs)) / 1000;
+    sinceMs = changeMs;
   }
   return Number.POSITIVE_INFINITY;
 }
@@ -72,8 +72,8 @@ const POINTS = 1000;
 /** Squared coefficient of variation. */
 function variationOf(spec: DistributionSpec): number {
   if (spec.kind === "constant") return 0;
-  const law = compileDistribution(spec);
-  const values = Array.from({ length: POINTS }, (_, i) => law.quantile((i + 0.5) / POINTS));
+  const distribution = compileDistribution(spec);
+  const values = Array.from({ length: POINTS }, (_, i) => distribution.quantile((i + 0.5) / POINTS));
   const mean = values.reduce((sum, x) => sum + x, 0) / POINTS;
   return mean === 0 ? 0 : values.reduce((sum, x) => sum + (x / mean - 1) ** 2, 0) / POINTS;
 }

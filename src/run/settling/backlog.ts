@@ -12,8 +12,8 @@ import { serverCount } from "../../scenario/services/work.ts";
 const STEP_MS = 1000;
 
 /** Two queues count as equal if they differ by less than this share, or by less than this time [ms]. */
-const ALIKE = 0.05;
-const ALIKE_MS = 1000;
+const QUEUE_TOLERANCE = 0.05;
+const QUEUE_TOLERANCE_MS = 1000;
 
 /**
  * How long before `atMs` a run has to begin so that its queues are complete by then [ms]: `leastMs`, or longer if earlier traffic leaves a
@@ -34,7 +34,7 @@ export function warmUpFor(scenario: Scenario, atMs: number, leastMs: number): nu
     );
   const whole = queuesAfter(atMs);
   for (let ms = leastMs; ms < atMs; ms *= 2)
-    if (queuesAfter(ms).every((queue, i) => (whole[i] ?? 0) - queue <= ALIKE_MS + ALIKE * queue)) return ms;
+    if (queuesAfter(ms).every((queue, i) => (whole[i] ?? 0) - queue <= QUEUE_TOLERANCE_MS + QUEUE_TOLERANCE * queue)) return ms;
   return atMs;
 }
 

@@ -228,8 +228,8 @@ function stationAt(station: LabStationPlan, atMs: number): Place {
       : 1 / copies;
   const capacityRps = (1000 * servers * factor) / largest / compileDistribution(service).mean;
   const gated = overload?.kind === "tokenBucket";
-  const looksAtQueue = overload !== undefined && !["none", "tokenBucket"].includes(overload.kind);
-  const bounded = patience !== undefined || looksAtQueue;
+  const limitsQueue = overload !== undefined && !["none", "tokenBucket"].includes(overload.kind);
+  const bounded = patience !== undefined || limitsQueue;
   const gateRps = gated ? overload.rate * copies : Number.POSITIVE_INFINITY;
   return {
     capacityRps: Number.isNaN(capacityRps) ? 0 : capacityRps,

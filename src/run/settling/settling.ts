@@ -149,7 +149,7 @@ class LabGrowth {
   }
 
   /** Adds a replication, unless a planned change falls into its second half. */
-  add({ looks: [half, end] }: LabWorld): void {
+  add({ checkpoints: [half, end] }: LabWorld): void {
     if (half === undefined || end === undefined) return;
     const ms = end.atMs - half.atMs;
     const changes = this.changesMs.some((atMs) => half.atMs < atMs && atMs < end.atMs);

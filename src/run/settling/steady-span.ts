@@ -9,7 +9,7 @@ import { repetitionMs } from "./repetition.ts";
 /** Events that do not change the capacity of a part. */
 const HARMLESS: readonly Result["timeline"][number]["kind"][] = ["phase", "detect", "clear", "probe", "lag"];
 /** Traffic that differs by less than this share has not changed. */
-const ALIKE = 0.02;
+const RATE_TOLERANCE = 0.02;
 /** Minimum length of a steady period, as a share of the run. Shortly after a change, waits may grow only temporarily. */
 const STEADY_MIN = 0.25;
 
@@ -46,7 +46,7 @@ export function steadySpan(
   const since = Math.max(halfMs, ...happened, ...changed);
   if (toMs - since >= STEADY_MIN * (toMs - fromMs)) return { fromMs: since, toMs };
   const uneven = curves.filter((_, i) => (changed[i] ?? 0) > halfMs);
-  const repeatsMs = repetitionMs(uneven, { fromMs, toMs }, ALIKE * allRps);
+  const repeatsMs = repetitionMs(uneven, { fromMs, toMs }, RATE_TOLERANCE * allRps);
   const whole = repeatsMs === undefined ? 0 : Math.floor((toMs - Math.max(halfMs, ...happened)) / repeatsMs);
   return repeatsMs === undefined || whole * repeatsMs < STEADY_MIN * (toMs - fromMs)
     ? { fromMs: toMs, toMs }
@@ -71,7 +71,7 @@ export function trafficSteadySince({ params }: Pick<WorldSnapshot, "params">, st
   const lastRps = (curve: Curve) => curve.rateRps(toMs - 1);
   const allRps = sum(curves, lastRps);
   return curves.map((curve) => {
-    const tolerance = ALIKE * (curve === ownCurve ? lastRps(curve) : allRps);
+    const tolerance = RATE_TOLERANCE * (curve === ownCurve ? lastRps(curve) : allRps);
     let sinceMs = fromMs;
     for (let i = 0; i < curve.segments; i++) {
       const startMs = curve.knotMs[i] as number;

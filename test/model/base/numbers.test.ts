@@ -3,7 +3,7 @@ import type { OrderNumber, RegionIndex, RequestSlot, TaskSlot } from "../../../s
 import { orderNumber } from "../../../src/model/base/order-number.ts";
 import type { RequestTable } from "../../../src/model/base/request-table.ts";
 import { GRAB } from "../../../src/model/base/step.ts";
-import { FAILED_TIMEOUT, GRANTED, REFUSED, REFUSED_BY_SET } from "../../../src/model/measure/step-counts.ts";
+import { FAILED_TIMEOUT, OUTCOME_GRANTED, COLUMN_REFUSED, REFUSED_BY_SET } from "../../../src/model/measure/step-counts.ts";
 import { BUSY_PAGE } from "../../../src/model/requests/dropped-answers.ts";
 import type { Journey } from "../../../src/model/requests/journey.ts";
 
@@ -22,11 +22,11 @@ test("a code of another family is rejected", () => {
     // @ts-expect-error a refuser for a failure reason
     journey.fail(slot, 0, 0, REFUSED_BY_SET);
     // @ts-expect-error a column of the counts for a refuser
-    journey.refuse(slot, 0, 0, REFUSED);
+    journey.refuse(slot, 0, 0, COLUMN_REFUSED);
     // @ts-expect-error a failure reason for an outcome
     journey.answer(slot, 0, 0, false, FAILED_TIMEOUT);
     // @ts-expect-error the detail for the kind of a response
-    journey.endWithLateAnswer(slot, 0, 0, GRANTED, GRANTED);
+    journey.endWithLateAnswer(slot, 0, 0, OUTCOME_GRANTED, OUTCOME_GRANTED);
   }).toBeFunction();
 });
 

@@ -5,7 +5,7 @@ import { GRAB, SHAKE } from "../../../src/model/base/step.ts";
 test("A new request has no attempt and no order.", () => {
   const table = new RequestTable();
   const slot = table.take(GRAB, 2, 1.25);
-  expect([table.step(slot), table.entry(slot), table.path(slot)]).toEqual([GRAB, 2, 1.25]);
+  expect([table.step(slot), table.entry(slot), table.airPath(slot)]).toEqual([GRAB, 2, 1.25]);
   expect([table.attempts(slot), table.order(slot)]).toEqual([0, -1]);
 });
 
@@ -34,7 +34,7 @@ test("A freed slot is reused with cleared fields, and other slots keep theirs.",
   table.free(first);
   expect(table.take(GRAB, 2, 0.25)).toBe(first);
   expect([table.attempts(first), table.order(first), table.size]).toEqual([0, -1, 2]);
-  expect([table.step(second), table.path(second)]).toEqual([GRAB, 0.75]);
+  expect([table.step(second), table.airPath(second)]).toEqual([GRAB, 0.75]);
 });
 
 test("A late answer has another generation if the call or the request has ended.", () => {

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
 import { compileDistribution, lognormalFromMedianP99 } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { TabulatedLaw } from "../../../src/model/base/tabulated-law.ts";
+import { TabulatedDistribution } from "../../../src/model/base/tabulated-law.ts";
 
 const lognormal = compileDistribution(lognormalFromMedianP99(1.5, 6));
-const table = new TabulatedLaw(lognormal);
+const table = new TabulatedDistribution(lognormal);
 
 test("Every quantile is within 0.05 % of the exact distribution, and equal in the tails.", () => {
   let worst = 0;
@@ -34,7 +34,7 @@ test("Draws stay in step with the exact distribution, and have its mean.", () =>
 
 test("A distribution with a jump is exact except in the cell of the jump.", () => {
   const two = compileDistribution({ kind: "empirical", values: [1, 3] });
-  const tabulated = new TabulatedLaw(two);
+  const tabulated = new TabulatedDistribution(two);
   expect(tabulated.quantile(0.4)).toBe(1);
   expect(tabulated.quantile(0.6)).toBe(3);
   expect(tabulated.mean).toBe(2);

@@ -3,7 +3,7 @@ import { compileDistribution, lognormalFromMeanSd } from "../../../src/kernel/co
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { AccessType } from "../../../src/model/carriers/access-type.ts";
 import { CarrierEntry, type CarrierEntryParams, entryWeights } from "../../../src/model/carriers/carrier.ts";
-import { accessOf, pathOf } from "../../../src/model/carriers/path-mix.ts";
+import { accessOf, airPathOf } from "../../../src/model/carriers/path-mix.ts";
 
 /** When a message that reaches the uplink at nowMs arrives, with its time in the access network added at the end. */
 function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, stream: RandomStream): number {
@@ -127,7 +127,7 @@ describe("CarrierEntry", () => {
     });
     const separate = sums((stream) => {
       const resent = stream.chance(carrier.resentShare);
-      const path = carrier.pathAt(stream.uniform(), resent);
+      const path = carrier.airPathAt(stream.uniform(), resent);
       return { path, airMs: carrier.airMs(path, resent, stream), resent };
     });
     expect(separate[0]?.resent).toBe(0);
@@ -197,9 +197,9 @@ describe("CarrierEntry", () => {
     const uplink = { bandwidth: 8000, buffer: 25 };
     const carrier = entry({ uplink, access: access().map(() => access()[1] as AccessType) });
     const stream = new RandomStream("shared");
-    const arrivals = [0, 1, 2, 3].map((type) => up(carrier, 0, pathOf(type, 75), 10, stream) - 37.5);
+    const arrivals = [0, 1, 2, 3].map((type) => up(carrier, 0, airPathOf(type, 75), 10, stream) - 37.5);
     expect(arrivals).toEqual([10, 20, 30, Infinity]);
-    expect(carrier.down(0, pathOf(0, 75), 0, stream)).toBe(37.5);
+    expect(carrier.down(0, airPathOf(0, 75), 0, stream)).toBe(37.5);
     expect([carrier.uplink.messages, carrier.uplink.drops, carrier.downlink.messages]).toEqual([3, 1, 1]);
   });
 
@@ -208,20 +208,20 @@ describe("CarrierEntry", () => {
     const jam = { capacityShare: 0.5, extraRttMs: 80, extraLoss: 0 };
     const storm = { capacityShare: 0.5, extraRttMs: 40, extraLoss: 0.9 };
     const stream = new RandomStream("jam");
-    const before = up(carrier, 0, pathOf(1, 75), 10, stream);
+    const before = up(carrier, 0, airPathOf(1, 75), 10, stream);
     carrier.impair(1000, jam);
-    expect(up(carrier, 1000, pathOf(1, 75), 10, stream) - 1000).toBe(before + 10 + 40);
+    expect(up(carrier, 1000, airPathOf(1, 75), 10, stream) - 1000).toBe(before + 10 + 40);
     carrier.impair(2000, storm);
     const hit = Array.from(
       { length: 50 },
-      (_, i) => up(carrier, 2000 + 100 * i, pathOf(1, 75), 10, stream) - 2000 - 100 * i,
+      (_, i) => up(carrier, 2000 + 100 * i, airPathOf(1, 75), 10, stream) - 2000 - 100 * i,
     );
     expect(Math.min(...hit)).toBe(before + 30 + 60);
     expect(hit.filter((ms) => ms > before + 500).length).toBeGreaterThan(30);
     carrier.unimpair(8000, storm);
-    expect(up(carrier, 8000, pathOf(1, 75), 10, stream) - 8000).toBe(before + 10 + 40);
+    expect(up(carrier, 8000, airPathOf(1, 75), 10, stream) - 8000).toBe(before + 10 + 40);
     carrier.unimpair(9000, jam);
-    expect(up(carrier, 9000, pathOf(1, 75), 10, stream) - 9000).toBe(before);
+    expect(up(carrier, 9000, airPathOf(1, 75), 10, stream) - 9000).toBe(before);
   });
 
   it("loses messages only during an outage", () => {
@@ -242,8 +242,8 @@ describe("CarrierEntry", () => {
   it("sends a later reply through the current queue", () => {
     const carrier = entry();
     const stream = new RandomStream("ahead");
-    const now = carrier.down(0, pathOf(1, 75), 10, stream);
-    expect(carrier.down(1, pathOf(1, 75), 10, stream, 7) - 8).toBeCloseTo(now, 9);
+    const now = carrier.down(0, airPathOf(1, 75), 10, stream);
+    expect(carrier.down(1, airPathOf(1, 75), 10, stream, 7) - 8).toBeCloseTo(now, 9);
   });
 
   it("rejects weights of the wrong number, or all 0", () => {

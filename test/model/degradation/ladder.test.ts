@@ -147,7 +147,7 @@ describe("Ladder", () => {
     steps.update(20_000, 0.1);
     expect([0, 1, 2].map((rung) => steps.active(rung))).toEqual([true, false, false]);
     steps.letGo(30_000, 0);
-    expect(steps.mask).toBe(0);
+    expect(steps.activeRungs).toBe(0);
     expect([steps.taken[1], steps.heldMs(1, 99_000), steps.heldMs(0, 99_000)]).toEqual([1, 20_000, 29_000]);
     expect(events.map(({ atMs, text }) => [atMs, text])).toEqual([
       [0, "detail pages turned off by hand"],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
-import { DEGRADED, EMPTY, FULL, GRANTED } from "../../../src/model/measure/step-counts.ts";
+import { COLUMN_DEGRADED, OUTCOME_EMPTY, COLUMN_FULL, OUTCOME_GRANTED } from "../../../src/model/measure/step-counts.ts";
 import { Tallies } from "../../../src/model/measure/tallies.ts";
 import { said } from "./said.ts";
 
@@ -16,8 +16,8 @@ test("Counting answers in batches gives the same counts as counting each answer.
     const firstMs = i + stream.uniform();
     const readMs = firstMs + stream.lognormal(Math.log(40), 3);
     const serviceMs = stream.exponential(0.01);
-    const column = stream.chance(0.9) ? FULL : DEGRADED;
-    const outcome = stream.chance(0.5) ? GRANTED : EMPTY;
+    const column = stream.chance(0.9) ? COLUMN_FULL : COLUMN_DEGRADED;
+    const outcome = stream.chance(0.5) ? OUTCOME_GRANTED : OUTCOME_EMPTY;
     batches.answersTo(step, entry).answered(column, outcome, firstMs, readMs, serviceMs);
     singly.counts[entry]?.answered(step, column, outcome, firstMs, readMs);
     singly.latencies[entry]?.add(step, firstMs, readMs - firstMs, serviceMs);

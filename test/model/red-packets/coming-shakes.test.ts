@@ -95,7 +95,7 @@ function all(meanwhile: (coming: ComingShakes) => void = () => {}): Shake[] {
   const shakes: Shake[] = [];
   coming.start(0);
   for (; coming.atMs < Infinity; coming.advance()) {
-    const { passed, atMs, entry, sentMs, path, fields, row } = coming;
+    const { passed, atMs, entry, sentMs, airPath: path, fields, row } = coming;
     shakes.push({ passed, atMs, entry, sentMs, path, fields: fields.slice(row, row + 12) });
     meanwhile(coming);
   }
@@ -118,7 +118,7 @@ describe("The next shakes of a region", () => {
       const drawn = shakesOfEntry.map(() => [
         arrivals.next(),
         arrivals.sentMs,
-        arrivals.path,
+        arrivals.airPath,
         arrivals.resent,
       ]);
       const wasResent = ({ fields }: Shake) => ((fields[RESENT] as number) & SHAKE_RESENT) > 0;

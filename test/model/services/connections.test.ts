@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { NO_CONNECTION, REFUSED, TIMED_OUT } from "../../../src/model/services/link.ts";
+import { ENDING_NO_CONNECTION, ENDING_REFUSED, ENDING_TIMED_OUT } from "../../../src/model/services/link.ts";
 import { type Served, served } from "./served.ts";
 
 /** Servers that share a database, whose queries take 10 ms. */
@@ -120,7 +120,7 @@ test("Callers without a pool hold a connection for each call, and fail if none i
   system.sim.runUntil(20);
   for (let i = 0; i < 3; i++) system.call("db");
   system.sim.runUntil(40);
-  expect([system.endings[0], system.endings[NO_CONNECTION], system.endings[REFUSED]]).toEqual([6, 2, 0]);
+  expect([system.endings[0], system.endings[ENDING_NO_CONNECTION], system.endings[ENDING_REFUSED]]).toEqual([6, 2, 0]);
 });
 
 test("A pool for each called server counts against the limit, too.", () => {
@@ -139,7 +139,7 @@ test("Calls that gave up leave the queue of a server without a connection.", () 
   const system = shop({ servers: 2, db: "maxConnections: 4" });
   expect(answered(system, 0, 60)).toBeCloseTo(1 / 2, 1);
   expect(system.services.tasks.used).toBeLessThan(1000);
-  expect(system.endings[TIMED_OUT]).toBe(0);
+  expect(system.endings[ENDING_TIMED_OUT]).toBe(0);
   expect(system.services.audit()).toEqual([]);
 });
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LOST, OK } from "../../../src/model/services/link.ts";
+import { ENDING_LOST, ENDING_OK } from "../../../src/model/services/link.ts";
 import { timeWithLimit } from "../../../src/scenario/services/cpu-limit.ts";
 import { type Served, served } from "./served.ts";
 
@@ -65,7 +65,7 @@ test("A server that is lost while it stands still loses all its tasks, and comes
   system.sim.callAt(80, () => system.services.loseServer(0));
   system.sim.callAt(90, () => system.services.restoreServer(0));
   expect(endsOf(system, 0, 70, 90)).toEqual([80, 80, 150]);
-  expect([system.endings[LOST], system.endings[OK]]).toEqual([2, 1]);
+  expect([system.endings[ENDING_LOST], system.endings[ENDING_OK]]).toEqual([2, 1]);
   expect([system.services.tasks.size, system.services.audit()]).toEqual([0, []]);
   expect(system.services.servers.working.value[0]).toBe(0);
 });

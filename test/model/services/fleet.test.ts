@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LOST } from "../../../src/model/services/link.ts";
+import { ENDING_LOST } from "../../../src/model/services/link.ts";
 import { expectMean } from "../../kernel/expect-mean.ts";
 import { served } from "./served.ts";
 
@@ -15,7 +15,7 @@ test("A lost server returns after its start time, and is slower at first.", () =
   callAt(200);
   system.services.restoreServer(0);
   callAt(3199);
-  expect(system.endings[LOST]).toBe(2);
+  expect(system.endings[ENDING_LOST]).toBe(2);
   callAt(3200);
   callAt(13_199);
   callAt(13_200);
@@ -47,7 +47,7 @@ test("A fault that takes down all servers takes down servers that are added duri
   system.services.resize(0, 6);
   system.sim.runUntil(100);
   system.call("a", 100);
-  expect(system.endings[LOST]).toBe(1);
+  expect(system.endings[ENDING_LOST]).toBe(1);
   system.services.restoreAll(groups);
   system.sim.runUntil(200);
   expect(system.services.servers.serving.value[0]).toBe(6);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LOST, OK, TIMED_OUT } from "../../../src/model/services/link.ts";
+import { ENDING_LOST, ENDING_OK, ENDING_TIMED_OUT } from "../../../src/model/services/link.ts";
 import { type Served, served } from "./served.ts";
 
 const STILL = { slower: 1, delayMs: 0, failShare: 0, silentShare: 0, frozen: true };
@@ -47,7 +47,7 @@ test("A frozen server that is lost also loses the tasks that it kept.", () => {
   system.sim.callAt(500, () => system.services.restoreServer(0));
   system.sim.callAt(2000, () => system.call("a", 4));
   system.sim.runIdle();
-  expect([system.endings[LOST], system.endings[OK], system.endedMs.get(4)]).toEqual([4, 1, 2020]);
+  expect([system.endings[ENDING_LOST], system.endings[ENDING_OK], system.endedMs.get(4)]).toEqual([4, 1, 2020]);
   expect([system.services.tasks.size, system.services.audit()]).toEqual([0, []]);
 });
 
@@ -74,7 +74,7 @@ a: {threads: 9, does: [call: b], calls: {b: {timeout: 100ms, ${cancel}}}}
 b: {threads: 1, does: [wait: 10s]}`);
     system.call("a");
     system.sim.runIdle();
-    expect(system.services.links.find(({ name }) => name === "a > b")?.endings[TIMED_OUT]).toBe(1);
+    expect(system.services.links.find(({ name }) => name === "a > b")?.endings[ENDING_TIMED_OUT]).toBe(1);
     expect(system.services.servers.held.sumMs(1, system.sim.now)).toBe(heldMs);
     expect([system.services.tasks.size, system.services.audit()]).toEqual([0, []]);
   },

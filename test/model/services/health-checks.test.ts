@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
-import { FAILED, LOST, OK } from "../../../src/model/services/link.ts";
+import { ENDING_FAILED, ENDING_LOST, ENDING_OK } from "../../../src/model/services/link.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
 import { type Served, served } from "./served.ts";
 
 const answeredShare = ({ endings }: Served) =>
-  (endings[OK] as number) / endings.reduce((sum, count) => sum + count, 0);
+  (endings[ENDING_OK] as number) / endings.reduce((sum, count) => sum + count, 0);
 
 test.each([
   ["random", "", 0.94, 0.96],
@@ -109,7 +109,7 @@ test("A server with a failed call gets no calls for 10 s, then one: nginx' max_f
   system.flow("a", 3000, 0, 100_000);
   system.sim.runIdle();
   // One failure every 10 s, plus the time until the server's next turn.
-  expect(system.endings[FAILED]).toBe(10);
+  expect(system.endings[ENDING_FAILED]).toBe(10);
 });
 
 test("A lost server gets no calls for a while after a call that fails on it.", () => {
@@ -119,7 +119,7 @@ test("A lost server gets no calls for a while after a call that fails on it.", (
   system.services.loseServer(0);
   system.flow("a", 3000, 0, 100_000);
   system.sim.runUntil(100_000);
-  expect(system.endings[LOST]).toBe(10);
+  expect(system.endings[ENDING_LOST]).toBe(10);
 });
 
 test("If a caller is lost before its retry, no server is taken out of service for this retry.", () => {
@@ -142,10 +142,10 @@ test("A server that fails a liveness probe loses its tasks, and returns after it
   );
   system.call("a", 7);
   system.sim.runUntil(1599);
-  expect(system.endings[LOST]).toBe(0);
+  expect(system.endings[ENDING_LOST]).toBe(0);
   system.sim.runUntil(1600);
   expect(system.endedMs.get(7)).toBe(1600);
-  expect(system.endings[LOST]).toBe(1);
+  expect(system.endings[ENDING_LOST]).toBe(1);
   const { away } = system.services.servers;
   system.sim.runUntil(6599);
   expect([away[0], away[1]]).toEqual([1, 0]);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { LOST, OK } from "../../../src/model/services/link.ts";
+import { ENDING_LOST, ENDING_OK } from "../../../src/model/services/link.ts";
 import { served } from "./served.ts";
 
 const DB = `
@@ -51,7 +51,7 @@ test("A lost database loses the queries that wait for a lock.", () => {
   sim.callAt(300, () => services.restoreServer(1));
   sim.callAt(400, () => call("db/order"));
   sim.runIdle();
-  expect([endings[LOST], endings[OK], services.tasks.size, services.audit()]).toEqual([1, 1, 0, []]);
+  expect([endings[ENDING_LOST], endings[ENDING_OK], services.tasks.size, services.audit()]).toEqual([1, 1, 0, []]);
 });
 
 test("A query whose caller gives up with cancel: true waits no longer for a lock.", () => {

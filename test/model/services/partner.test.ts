@@ -1,8 +1,8 @@
 import { describe, expect, test } from "vitest";
-import { ConstantLaw } from "../../../src/kernel/laws.ts";
+import { ConstantDistribution } from "../../../src/kernel/laws.ts";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import type { FaultEffect } from "../../../src/model/services/fault-effect.ts";
-import { FAILED, OK, REFUSED, TIMED_OUT } from "../../../src/model/services/link.ts";
+import { ENDING_FAILED, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "../../../src/model/services/link.ts";
 import { Partner } from "../../../src/model/services/partner.ts";
 
 const NONE = Number.POSITIVE_INFINITY;
@@ -10,7 +10,7 @@ const NONE = Number.POSITIVE_INFINITY;
 /** A partner that takes 1 s for each call, with a timeout of 3 s. */
 const partner = (connections = NONE, ratePerS = NONE, serviceMs = 1000) =>
   new Partner({
-    serviceMs: new ConstantLaw(serviceMs),
+    serviceMs: new ConstantDistribution(serviceMs),
     connections,
     ratePerS,
     timeoutMs: 3000,
@@ -29,10 +29,10 @@ describe("A partner's connections", () => {
   test("serve one call each, while other calls wait until their timeout.", () => {
     const bank = partner(1);
     expect(called(bank, 0, 0, 0, 0)).toEqual([
-      [1000, OK],
-      [2000, OK],
-      [3000, OK],
-      [3000, TIMED_OUT],
+      [1000, ENDING_OK],
+      [2000, ENDING_OK],
+      [3000, ENDING_OK],
+      [3000, ENDING_TIMED_OUT],
     ]);
     expect(bank).toMatchObject({ calls: 4, timedOut: 1, crowdedOut: 1, waitedMs: 0 + 1000 + 2000 + 3000 });
   });
@@ -41,9 +41,9 @@ describe("A partner's connections", () => {
     const waiting = partner(1);
     called(waiting, 0, 0, 0, 0);
     // The fourth call never had a connection, so the next finds a free one at 3 s.
-    expect(called(waiting, 3000)).toEqual([[4000, OK]]);
+    expect(called(waiting, 3000)).toEqual([[4000, ENDING_OK]]);
     const slow = partner(1, NONE, 10_000);
-    expect(called(slow, 0)).toEqual([[3000, TIMED_OUT]]);
+    expect(called(slow, 0)).toEqual([[3000, ENDING_TIMED_OUT]]);
     expect(slow.pool?.backlogMs(2999)).toBe(1);
     expect(slow.pool?.backlogMs(3000)).toBe(0);
     // The call was slow, but did not wait for a connection.
@@ -72,7 +72,7 @@ test("A partner with a rate limit delays further calls, and does the work even a
   expect(called(bank, 0, 0, 0).map(([doneMs]) => doneMs)).toEqual([1000, 1500, 2000]);
   const slow = partner(NONE, NONE, 10_000);
   called(slow, 0);
-  expect(slow).toMatchObject({ ending: TIMED_OUT, doneMs: 3000, effectMs: 10_000 });
+  expect(slow).toMatchObject({ ending: ENDING_TIMED_OUT, doneMs: 3000, effectMs: 10_000 });
 });
 
 test("A faulty partner is slower, fails or is silent until the fault ends.", () => {
@@ -81,17 +81,17 @@ test("A faulty partner is slower, fails or is silent until the fault ends.", () 
   bank.impair({ ...well, delayMs: 500, failShare: 1 }, 0, 3000);
   bank.impair({ ...well, slower: 2 }, 2000, 5000);
   bank.impair({ ...well, silentShare: 1 }, 6000, 7000);
-  expect(called(bank, 0)).toEqual([[1500, FAILED]]);
+  expect(called(bank, 0)).toEqual([[1500, ENDING_FAILED]]);
   expect(bank).toMatchObject({ failed: 1, timedOut: 0, effectMs: NONE });
   expect(called(bank, 2000, 3000, 5000, 6000)).toEqual([
-    [4500, FAILED],
-    [5000, OK],
-    [6000, OK],
-    [9000, TIMED_OUT],
+    [4500, ENDING_FAILED],
+    [5000, ENDING_OK],
+    [6000, ENDING_OK],
+    [9000, ENDING_TIMED_OUT],
   ]);
   // The silent partner did not do the work, and was not full.
   expect(bank).toMatchObject({ timedOut: 1, crowdedOut: 0, effectMs: NONE });
-  expect(called(bank, 7000)).toEqual([[8000, OK]]);
+  expect(called(bank, 7000)).toEqual([[8000, ENDING_OK]]);
 });
 
 test("A fault affects a call if it is active when the call gets its connection.", () => {
@@ -99,15 +99,15 @@ test("A fault affects a call if it is active when the call gets its connection."
   bank.impair({ slower: 1, delayMs: 1000, failShare: 0, silentShare: 0 }, 400, 2000);
   // The second call gets its connection during the fault, the third after it.
   expect(called(bank, 0, 0, 0)).toEqual([
-    [500, OK],
-    [2000, OK],
-    [2500, OK],
+    [500, ENDING_OK],
+    [2000, ENDING_OK],
+    [2500, ENDING_OK],
   ]);
 });
 
 test("With a burst of 3, the first three calls do not wait, and the others come at the rate of the limit.", () => {
   const quota = new Partner({
-    serviceMs: new ConstantLaw(100),
+    serviceMs: new ConstantDistribution(100),
     connections: NONE,
     ratePerS: 1,
     burst: 3,
@@ -121,7 +121,7 @@ test("With a burst of 3, the first three calls do not wait, and the others come 
 describe("A partner that rejects calls", () => {
   const refusing = (connections: number, ratePerS: number, burst: number) =>
     new Partner({
-      serviceMs: new ConstantLaw(100),
+      serviceMs: new ConstantDistribution(100),
       connections,
       ratePerS,
       burst,
@@ -140,7 +140,7 @@ describe("A partner that rejects calls", () => {
     for (let i = 0; i < 1_000_000; i++) {
       atMs += stream.exponential(1000 / 120);
       bank.call(atMs, atMs);
-      if (bank.ending === REFUSED) refused++;
+      if (bank.ending === ENDING_REFUSED) refused++;
     }
     expect(Math.abs(refused / 1_000_000 / 0.17091077 - 1)).toBeLessThan(0.01);
     expect(bank.crowdedOut).toBe(refused);
@@ -148,10 +148,10 @@ describe("A partner that rejects calls", () => {
 
   test("rejects a call at once if no connection is free.", () => {
     expect(called(refusing(2, NONE, 1), 0, 0, 0, 100)).toEqual([
-      [100, OK],
-      [100, OK],
-      [0, REFUSED],
-      [200, OK],
+      [100, ENDING_OK],
+      [100, ENDING_OK],
+      [0, ENDING_REFUSED],
+      [200, ENDING_OK],
     ]);
   });
 });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { OK } from "../../../src/model/services/link.ts";
+import { ENDING_OK } from "../../../src/model/services/link.ts";
 import { served } from "./served.ts";
 
 /** Servers of 100 threads, each of which reserves 5 for every other server. */
@@ -8,11 +8,11 @@ const front = (servers: number, k?: number) =>
 
 /** Number of simultaneous requests that get a thread. */
 function taken(system: ReturnType<typeof served>): number {
-  const before = system.endings[OK] ?? 0;
+  const before = system.endings[ENDING_OK] ?? 0;
   for (let i = 0; i < 3000; i++) system.call("front");
   system.sim.runIdle();
   expect(system.services.audit()).toEqual([]);
-  return (system.endings[OK] ?? 0) - before;
+  return (system.endings[ENDING_OK] ?? 0) - before;
 }
 
 test("n servers of T threads that reserve p for each other server accept n (T - (n - 1) p) requests at once.", () => {

@@ -2,7 +2,7 @@ import { openStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
 import { serversAtScale } from "../../../src/model/assembly/services.ts";
 import { compileServices } from "../../../src/model/services/compile.ts";
-import { OK } from "../../../src/model/services/link.ts";
+import { ENDING_OK } from "../../../src/model/services/link.ts";
 import { Services } from "../../../src/model/services/services.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
@@ -87,7 +87,7 @@ export function served(text: string, seed = "1", k = 1): Served {
       if (isDegraded) degraded.add(slot);
       const counts = byKind[kind] as { ended: number; answered: number };
       counts.ended++;
-      if (ending === OK) counts.answered++;
+      if (ending === ENDING_OK) counts.answered++;
       endings[ending] = (endings[ending] as number) + 1;
       endedMs.set(slot, sim.now);
     },

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import {
-  FAILED,
-  LOST,
-  NO_CONNECTION,
-  OK,
-  REFUSED,
-  STOPPED,
-  TIMED_OUT,
+  ENDING_FAILED,
+  ENDING_LOST,
+  ENDING_NO_CONNECTION,
+  ENDING_OK,
+  ENDING_REFUSED,
+  ENDING_STOPPED,
+  ENDING_TIMED_OUT,
 } from "../../../src/model/services/link.ts";
 import { type Served, served } from "./served.ts";
 
@@ -27,7 +27,7 @@ slow: {threads: none, does: [wait: 5s]}`);
   for (let i = 0; i < 4; i++) system.call("front/report", i);
   system.sim.runUntil(1000);
   system.call("front/home", 10);
-  expect(system.endings[REFUSED]).toBe(1);
+  expect(system.endings[ENDING_REFUSED]).toBe(1);
   system.sim.runUntil(6000);
   system.call("front/home", 11);
   system.sim.runIdle();
@@ -41,7 +41,7 @@ slow: {threads: none, does: [wait: 5s]}`);
   for (let i = 0; i < 100; i++) system.call("front/report", i);
   system.call("front/home", 100);
   system.sim.runUntil(10);
-  expect(system.endings[OK]).toBe(1);
+  expect(system.endings[ENDING_OK]).toBe(1);
 });
 
 test("Threads share cores: 20 ms of work take 20 ms, and 40 ms for two tasks.", () => {
@@ -57,7 +57,7 @@ test("Threads share cores: 20 ms of work take 20 ms, and 40 ms for two tasks.", 
 test("A request is rejected at once if the queue is full.", () => {
   const system = served("a: {threads: 2, queue: 3, does: [logic: 10ms]}");
   for (let i = 0; i < 7; i++) system.call("a", i);
-  expect(system.endings[REFUSED]).toBe(2);
+  expect(system.endings[ENDING_REFUSED]).toBe(2);
   system.sim.runIdle();
   expect([...system.endedMs.values()]).toEqual([0, 0, 10, 10, 20, 20, 30]);
 });
@@ -74,7 +74,7 @@ c: {threads: 9, does: [logic: 30ms]}`);
   system.services.servers.failShare[serversOf(system, "b")[0] as number] = 1;
   system.call("a", 2);
   system.sim.runIdle();
-  expect(system.endings[FAILED]).toBe(1);
+  expect(system.endings[ENDING_FAILED]).toBe(1);
   expect(system.endedMs.get(2)).toBe(61);
 });
 
@@ -95,7 +95,7 @@ b: {threads: 9, does: [logic: 250ms]}`);
   system.call("a", 1);
   system.sim.runIdle();
   expect(system.endedMs.get(1)).toBe(300);
-  expect(link(system, "a > b").endings[TIMED_OUT]).toBe(3);
+  expect(link(system, "a > b").endings[ENDING_TIMED_OUT]).toBe(3);
   expect(system.services.servers.working.sumMs(1, 1000)).toBe(750);
   expect(system.services.tasks.size).toBe(0);
 });
@@ -111,7 +111,7 @@ c: {threads: none, does: [wait: 500ms]}`);
   expect(system.services.servers.held.value[1]).toBe(1);
   system.sim.runUntil(100);
   expect(system.services.servers.held.value[1]).toBe(0);
-  expect(system.endings[FAILED]).toBe(2);
+  expect(system.endings[ENDING_FAILED]).toBe(2);
   system.sim.runIdle();
   expect(system.services.servers.working.sumMs(1, 1000)).toBe(60);
   expect(system.services.tasks.size).toBe(0);
@@ -126,7 +126,7 @@ b: {threads: 9, does: [logic: 100ms]}`;
     for (let i = 0; i < 3; i++) system.call("a", i);
     system.sim.runIdle();
     const { endings } = link(system, "a > b");
-    return [endings[OK], endings[NO_CONNECTION], endings[TIMED_OUT], system.endedMs.get(2)];
+    return [endings[ENDING_OK], endings[ENDING_NO_CONNECTION], endings[ENDING_TIMED_OUT], system.endedMs.get(2)];
   };
   expect(ends("fail")).toEqual([1, 2, 0, 0]);
   expect(ends("wait")).toEqual([1, 0, 2, 150]);
@@ -149,17 +149,17 @@ b: {shards: 2, threads: none, does: [logic: 1ms]}`);
   for (let i = 0; i < 200; i++) system.call("a", i);
   system.sim.runUntil(100);
   const { endings } = link(system, "a > b");
-  expect(endings[FAILED]).toBe(10);
-  expect(endings[OK]).toBeGreaterThan(80);
-  expect(endings[STOPPED]).toBe(190 - (endings[OK] as number));
+  expect(endings[ENDING_FAILED]).toBe(10);
+  expect(endings[ENDING_OK]).toBeGreaterThan(80);
+  expect(endings[ENDING_STOPPED]).toBe(190 - (endings[ENDING_OK] as number));
   system.services.servers.failShare[bad] = 0;
   system.sim.runUntil(5001);
-  const stopped = endings[STOPPED];
+  const stopped = endings[ENDING_STOPPED];
   for (let i = 0; i < 50; i++) {
     system.call("a", i);
     system.sim.runUntil(system.sim.now + 10);
   }
-  expect(endings[STOPPED]).toBe(stopped);
+  expect(endings[ENDING_STOPPED]).toBe(stopped);
 });
 
 test("A retry budget of 10 % allows one retry for ten calls, after an initial reserve of ten.", () => {
@@ -177,7 +177,7 @@ a: {threads: 9, does: [call: b, logic: 1ms], calls: {b: {timeout: 10ms, whenFail
 b: {threads: 9, does: [logic: 1s]}`);
   system.call("a", 1);
   system.sim.runIdle();
-  expect(system.endings[OK]).toBe(1);
+  expect(system.endings[ENDING_OK]).toBe(1);
   expect(system.endedMs.get(1)).toBe(11);
 });
 
@@ -200,9 +200,9 @@ c: {threads: none, does: [wait: 1s]}`);
   for (let i = 0; i < 4; i++) system.call("a", i);
   system.sim.runUntil(150);
   system.services.loseServer(server);
-  expect(link(system, "a > b").endings[LOST]).toBe(4);
+  expect(link(system, "a > b").endings[ENDING_LOST]).toBe(4);
   system.call("a", 5);
-  expect(link(system, "a > b").endings[LOST]).toBe(5);
+  expect(link(system, "a > b").endings[ENDING_LOST]).toBe(5);
   system.services.restoreServer(server);
   system.call("a", 6);
   system.sim.runIdle();
@@ -244,7 +244,7 @@ b: {threads: 1, queue: 1M, does: [{call: c, times: 1000}]}
 c: {threads: 1, queue: 1M, does: [{part: rare, share: 0%, does: [logic: 1ms]}]}`);
   for (let i = 0; i < 100; i++) system.call("b", i);
   system.sim.runIdle();
-  expect(system.endings[OK]).toBe(100);
+  expect(system.endings[ENDING_OK]).toBe(100);
 });
 
 test("The deadline of an answered call does not end another call.", () => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { FAILED, OK } from "../../../src/model/services/link.ts";
+import { ENDING_FAILED, ENDING_OK } from "../../../src/model/services/link.ts";
 import { served } from "./served.ts";
 
 test.each([
@@ -84,7 +84,7 @@ b: {servers: 2, threads: 99, choose: inTurn, does: [wait: 100ms]}`);
   const fromMs = system.sim.now;
   for (let user = 10; user < 20; user++) system.call("a", user);
   system.sim.runIdle();
-  expect([system.endings[OK], system.endings[FAILED], system.sim.now - fromMs]).toEqual([7, 8, 100]);
+  expect([system.endings[ENDING_OK], system.endings[ENDING_FAILED], system.sim.now - fromMs]).toEqual([7, 8, 100]);
   expect([system.services.tasks.size, system.services.audit()]).toEqual([0, []]);
 });
 

@@ -14,7 +14,7 @@ describe("RestQueue", () => {
       const most = stream.integer(200_000);
       for (let i = 0; i < most; i++) {
         // Looking ahead removes no user.
-        if (i % 100 === 0) queue.lookAhead(i % 20_000);
+        if (i % 100 === 0) queue.prefetch(i % 20_000);
         queue.add(added, added);
         added++;
         if (i % 3 === 0 && queue.take() !== taken++) wrong++;

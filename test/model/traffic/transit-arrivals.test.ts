@@ -26,7 +26,7 @@ function way(once: DistributionSpec, resent: DistributionSpec): Transit {
   return {
     resentShare: 0.1,
     onceMaxMs: laws[0].quantile(1 - 1e-9),
-    pathAt: (_draw, resent) => (resent ? 1 : 0),
+    airPathAt: (_draw, resent) => (resent ? 1 : 0),
     airMs: (_path, resent, stream) => laws[resent ? 1 : 0].sample(stream),
   };
 }
@@ -104,7 +104,7 @@ describe("TransitArrivals", () => {
     let drawn = 0;
     const counted: Transit = {
       ...slow,
-      pathAt: (_draw, resent) => {
+      airPathAt: (_draw, resent) => {
         drawn++;
         return resent ? 1 : 0;
       },

@@ -19,7 +19,7 @@ replicaGroups:
     legs: {write: {exponential: 1s}, ack: 0s, read: {exponential: 1s}, reply: 10ms}
 `;
 
-const BUSY = lab(`
+const BUSY_LAB = lab(`
 run: {requests: 3k, warmup: 500, replications: 3}
 sources:
   - {id: users, arrivals: {poisson: 3/s}, path: [desk, till]}
@@ -31,7 +31,7 @@ stations:
 `);
 
 test("every counted request is done, refused, abandoned or in flight, at sources and at stations", async () => {
-  const { sources, stations, requests, replications } = await runLab(BUSY);
+  const { sources, stations, requests, replications } = await runLab(BUSY_LAB);
   for (const { counts } of [...sources, ...stations])
     expect(counts.done + counts.refused + counts.abandoned + counts.inFlight).toBe(counts.offered);
   const sum = (pick: "offered" | "refused" | "abandoned", sourceList: typeof sources) =>
@@ -44,7 +44,7 @@ test("every counted request is done, refused, abandoned or in flight, at sources
 });
 
 test("Little's law holds at a station: mean number waiting = rate of accepted requests x mean wait", async () => {
-  const [desk] = (await runLab(labTwin(BUSY, 1 / 20))).stations;
+  const [desk] = (await runLab(labTwin(BUSY_LAB, 1 / 20))).stations;
   const figure = (name: string) => desk?.figures[name]?.estimate ?? Number.NaN;
   const entering =
     (figure("throughput") * (1 - figure("refused"))) / (1 - figure("refused") - figure("abandoned"));
@@ -52,9 +52,9 @@ test("Little's law holds at a station: mean number waiting = rate of accepted re
 });
 
 test("the same lab gives the same result with the same seed, and another result with another seed", async () => {
-  const a = await runLab(BUSY);
-  const b = await runLab(BUSY);
-  const c = await runLab(BUSY, { seed: "else" });
+  const a = await runLab(BUSY_LAB);
+  const b = await runLab(BUSY_LAB);
+  const c = await runLab(BUSY_LAB, { seed: "else" });
   expect(b).toEqual(a);
   expect(c.sources).not.toEqual(a.sources);
 });
@@ -223,14 +223,14 @@ stations: [{id: desk, servers: 1000, service: {exponential: 0.001us}}]
 
 test("an interrupted run keeps its complete replications, and is marked incomplete", async () => {
   let asked = 0;
-  const long = labTwin(BUSY, 1 / 20);
+  const long = labTwin(BUSY_LAB, 1 / 20);
   const result = await runLab(long, { shouldStop: () => ++asked > 2 });
   expect(result.incompleteBecause).toEqual([expect.stringMatching(/^interrupted in replication [23] of 3$/)]);
 });
 
 test("the result of a lab matches its schema, and its summary and CSV tables contain every part", async () => {
-  const single = { ...BUSY, run: { ...BUSY.run, replications: 1 } };
-  for (const result of [await runLab(BUSY), await runLab(single), await runLab(lab(STORE))]) {
+  const single = { ...BUSY_LAB, run: { ...BUSY_LAB.run, replications: 1 } };
+  for (const result of [await runLab(BUSY_LAB), await runLab(single), await runLab(lab(STORE))]) {
     expect(labResultSchema.parse(JSON.parse(JSON.stringify(result)))).toEqual(result);
     const text = labSummary(result);
     expect(text).not.toMatch(/NaN|undefined|Infinity|null/);
@@ -326,8 +326,8 @@ exact:
 
 test("the short version of a lab has fewer requests and wider tolerances, or fewer replications if it has no warm-up", () => {
   const known = { of: "desk", figure: "wait.mean" as const, is: { value: 1, isTime: true }, tolerance: 0.01 };
-  const twin = labTwin({ ...BUSY, exact: [known] }, 4);
+  const twin = labTwin({ ...BUSY_LAB, exact: [known] }, 4);
   expect([twin.run.requests, twin.run.replications, twin.exact[0]?.tolerance]).toEqual([750, 3, 0.02]);
-  const cold = labTwin({ ...BUSY, run: { ...BUSY.run, warmup: 0, replications: 400 } }, 4);
+  const cold = labTwin({ ...BUSY_LAB, run: { ...BUSY_LAB.run, warmup: 0, replications: 400 } }, 4);
   expect([cold.run.requests, cold.run.replications]).toEqual([3000, 100]);
 });

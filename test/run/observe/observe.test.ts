@@ -19,8 +19,8 @@ async function observeUnder(
   ...budgets: string[]
 ): Promise<{ figures: Figure[]; result: Result }> {
   const list = `budgets=[${budgets.map((budget) => `{${budget}}`).join(", ")}]`;
-  const sets = ["run.to=20:01", "run.drain=30s", "run.seed=seven", "run.scale=1/100", ...set];
-  const { result, budgets: figures } = await runObserved(smallNight(...sets, list));
+  const overrides = ["run.to=20:01", "run.drain=30s", "run.seed=seven", "run.scale=1/100", ...set];
+  const { result, budgets: figures } = await runObserved(smallNight(...overrides, list));
   return { figures, result };
 }
 

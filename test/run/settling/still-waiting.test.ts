@@ -93,8 +93,8 @@ describe("a healthy system passes a check", () => {
       system("20/s", "services: {hall: {servers: 1, threads: none, does: [wait: 90s]}}", "2min"),
       ["requests.visit.timeout=1h"],
     ],
-  ])("%s", async (_, text, sets) => {
-    expect(await verdictsOf(text, ...sets)).toEqual({ answered: "pass" });
+  ])("%s", async (_, text, overrides) => {
+    expect(await verdictsOf(text, ...overrides)).toEqual({ answered: "pass" });
   });
 });
 

@@ -5,10 +5,10 @@ import type { CheckReport } from "../../../src/analysis/check/check-report.ts";
 import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";
 
-async function check(name: string, ...sets: string[]) {
+async function check(name: string, ...overrides: string[]) {
   const file = fileURLToPath(new URL(`files/${name}.yaml`, import.meta.url));
   const terminal = fakeTerminal();
-  const flags = ["--json", "--workers", "1", ...sets.flatMap((set) => ["--set", set])];
+  const flags = ["--json", "--workers", "1", ...overrides.flatMap((set) => ["--set", set])];
   const code = await main(["check", file, ...flags], terminal);
   const [{ verdicts, caveat, seeds }] = JSON.parse(terminal.printed.stdout).scenarios as [
     CheckReport["scenarios"][number],
@@ -85,33 +85,33 @@ test("At a coarse scale, no lost write does not meet a limit below one simulated
 test.each([1, 5])(
   "An outage to the end does not pass because %i closed clients wait for their timeouts.",
   async (clients) => {
-    const sets = [
+    const overrides = [
       "requests.get.timeout=29.5s",
       "services.api.threads=none",
       `traffic.get.closed.clients=${clients}`,
       "budgets=[{id: up, figure: availability, min: 90%}, {id: rate, figure: goodput, min: 0.5/s}]",
     ];
-    expect(await check("closed-clients-hang", ...sets)).toMatchObject(UNDECIDED);
-    expect(await check("closed-clients-hang", ...sets, "faults.0.for=1min")).toMatchObject(PASS);
+    expect(await check("closed-clients-hang", ...overrides)).toMatchObject(UNDECIDED);
+    expect(await check("closed-clients-hang", ...overrides, "faults.0.for=1min")).toMatchObject(PASS);
   },
 );
 
 test("Slices do not hide an outage at the end.", async () => {
-  const sets = [
+  const overrides = [
     "budgets=[{id: long, figure: availability, min: 70%, slices: {each: 1min}}, {id: spare, figure: latency, step: get, quantile: 50%, max: 1s, slices: {each: 10s, bad: 1}}]",
     "faults=[{kind: grayService, service: api, failures: 100%, at: 170s}]",
   ];
-  expect(await check("down-at-the-end", ...sets)).toMatchObject(UNDECIDED);
-  expect(await check("down-at-the-end", ...sets, "faults.0.for=4s")).toMatchObject(PASS);
+  expect(await check("down-at-the-end", ...overrides)).toMatchObject(UNDECIDED);
+  expect(await check("down-at-the-end", ...overrides, "faults.0.for=4s")).toMatchObject(PASS);
 });
 
 test("Steady rare losses do not prolong an outage that has ended.", async () => {
-  const sets = [
+  const overrides = [
     "traffic.load=4",
     "faults=[{kind: grayService, service: api, failures: 100%, at: 171s, for: 3s}, {kind: degradeCalls, from: access, to: api, loss: 2%, at: 0s}]",
     "services.api.threads=none",
   ];
-  expect(await check("down-at-the-end", ...sets)).toMatchObject(PASS);
+  expect(await check("down-at-the-end", ...overrides)).toMatchObject(PASS);
 });
 
 test("A queue that stops after the period of a budget leaves it its verdict.", async () => {
@@ -162,9 +162,9 @@ test("A client that hangs for good with a few seeds only would do so with all in
 });
 
 test("Lost credits that reconciliation may still find leave the books undecided.", async () => {
-  const sets = ["queues.reconciliation.enabled=true", "faults.0.for=20s"];
-  expect(await check("money-lost", ...sets, "queues.reconciliation.every=1h")).toMatchObject(UNDECIDED);
-  expect(await check("money-lost", ...sets)).toMatchObject(PASS);
+  const overrides = ["queues.reconciliation.enabled=true", "faults.0.for=20s"];
+  expect(await check("money-lost", ...overrides, "queues.reconciliation.every=1h")).toMatchObject(UNDECIDED);
+  expect(await check("money-lost", ...overrides)).toMatchObject(PASS);
 });
 
 test("A budget that only warns does not excuse lost messages, but an error does.", async () => {

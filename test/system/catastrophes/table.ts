@@ -219,7 +219,7 @@ const pair = (storage: Keys = {}, more: Keys = {}) =>
 
 const NEAR = { replicas: [{ in: "b" }] };
 const NEAR_SYNC = { replicas: [{ in: "b", sync: true }] };
-const FAR = { replicas: [{ in: "e" }] };
+const REMOTE_REPLICA = { replicas: [{ in: "e" }] };
 const FAR_SET = { placement: [0, 0], regions: [0, 1] };
 const OF_NEAR = { ...ofServers({ in: "b" }), ...ofCampus("b"), ...APART };
 const LAG = [...endless("lag"), ...inPeriods("lag", { max: "5s" })];
@@ -229,7 +229,7 @@ const replicas = [
   row("replica:database/sync", database({ ...NEAR_SYNC, ackTimeout: "500ms" }), OF_NEAR, LAG),
   row(
     "replica:database/remote",
-    database(FAR, TWO_REGIONS),
+    database(REMOTE_REPLICA, TWO_REGIONS),
     { ...ofServers({ in: "e" }), ...ofCampus("e"), ...OF_FAR_REGION },
     LAG,
   ),
@@ -325,8 +325,8 @@ const PAUSED = {
 
 const losses = [
   row("loss:alone", database({}), OF_PRIMARY, LOSS),
-  row("loss:async", database(FAR, BEHIND), OF_PRIMARY, LOSS),
-  row("loss:failover", database({ ...FAR, failover: "10s" }, BEHIND), OF_PRIMARY, LOSS),
+  row("loss:async", database(REMOTE_REPLICA, BEHIND), OF_PRIMARY, LOSS),
+  row("loss:failover", database({ ...REMOTE_REPLICA, failover: "10s" }, BEHIND), OF_PRIMARY, LOSS),
   row(
     "loss:semiSync",
     database({ replicas: [{ in: "e", sync: true }], ackTimeout: "200ms", failover: "10s" }, BEHIND),

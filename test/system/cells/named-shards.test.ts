@@ -17,8 +17,8 @@ services: {api: {shards: sets, servers: 8, threads: 25, does: [logic: 2ms]}}
 /** The first shard has 70 % of the users, and each other one 10 %. */
 const SHARDS = ["services.api.shards=4", "services.api.largest=70%"];
 
-const withFault = (keys: string, ...sets: string[]) =>
-  scenarioOf(CELLS, [...sets, `faults=[{kind: loseServers, service: api, at: 0s, ${keys}}]`]);
+const withFault = (keys: string, ...overrides: string[]) =>
+  scenarioOf(CELLS, [...overrides, `faults=[{kind: loseServers, service: api, at: 0s, ${keys}}]`]);
 
 test.each([
   ["shard: 1", 0.7],
@@ -44,8 +44,8 @@ test.each([
   ["shard: 2", [], "faults.0.shard"],
   ["cell: set-09", [], "faults.0.cell"],
   ["cell: set-01, shards: 1", [], "faults.0.shards"],
-])("A fault with %s is refused if the service has no such part.", (keys, sets, path) => {
-  expect(() => withFault(keys, ...sets)).toThrow(path);
+])("A fault with %s is refused if the service has no such part.", (keys, overrides, path) => {
+  expect(() => withFault(keys, ...overrides)).toThrow(path);
 });
 
 test("A fault of a set that cannot reach its cell names the key that can.", () => {

@@ -214,7 +214,7 @@ test.each([
   "the gate passes the loss of a region with %j, and names the assumed promotion: %s",
   async (set, isNamed) => {
     const key = "databases.db.promotion.candidates";
-    const sets = [
+    const overrides = [
       "faults=[]",
       "traffic.save.background.0.rate=4/s",
       "budgets=[{id: up, figure: availability, min: 95%}, {id: rpo, figure: rpo, of: db, max: 5s}]",
@@ -222,10 +222,10 @@ test.each([
       ...set,
     ];
     const read = (all: readonly string[]) => systemOf("standby-lost-too", ...all);
-    const scenario = read(sets);
+    const scenario = read(overrides);
     const gate = new Gate(requiredFailures(scenario), (flags) => flags.join(" "));
     const trials = new Trials(
-      { sets, read, window: windowOf(scenario), seeds: ["1"] },
+      { sets: overrides, read, window: windowOf(scenario), seeds: ["1"] },
       { version: "", store: memoryStore(), executor: inProcess() },
     );
     for (const seed of seedsOf("1", SHIFTS_MS.length)) await gate.addSeed(trials, seed);

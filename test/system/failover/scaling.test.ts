@@ -146,7 +146,7 @@ test.each([[[]], [["services.app.servers=6"]], [["services.app.scaling=null"]]])
     const fixes = [
       ...settingChanges(scenario, result).map(({ sets }) => sets),
       ...sizes.map((size) => resizeOverrides(scenario, size, 3 * size.count)),
-    ].filter((sets) => sets.some((one) => /^services\.app\.(servers|scaling\.m)/.test(one)));
+    ].filter((overrides) => overrides.some((one) => /^services\.app\.(servers|scaling\.m)/.test(one)));
     expect(fixes).not.toEqual([]);
     for (const fix of fixes) {
       const fixed = light(...set, ...fix);

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { FIRST_OWN } from "../../../src/model/base/step.ts";
-import { COLUMNS, OFFERED } from "../../../src/model/measure/step-counts.ts";
+import { COLUMNS, COLUMN_OFFERED } from "../../../src/model/measure/step-counts.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { expectLawful } from "../laws/expect-lawful.ts";
@@ -93,7 +93,7 @@ test.each([
   // Each region accounts for the requests that it counts.
   for (const { counts } of world.snapshot.edges)
     expect(sum(counts, (one) => sum(one.outcomes))).toBe(
-      sum(counts, (one) => sum(one.windows.column(FIRST_OWN * COLUMNS + OFFERED))),
+      sum(counts, (one) => sum(one.windows.column(FIRST_OWN * COLUMNS + COLUMN_OFFERED))),
     );
 });
 

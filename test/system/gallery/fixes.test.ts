@@ -14,9 +14,9 @@ import { formatProblem } from "../../../src/scenario/problem.ts";
 
 /** An outage without changes, and with the first cure that a run finds by itself. */
 async function cured(file: string, own: readonly string[]) {
-  const read = (sets: readonly string[]) => {
+  const read = (overrides: readonly string[]) => {
     const path = fileURLToPath(new URL(`../../../scenarios/outages/${file}.yaml`, import.meta.url));
-    const loaded = loadScenario({ file: path }, { set: [...own, ...sets] });
+    const loaded = loadScenario({ file: path }, { set: [...own, ...overrides] });
     if (!loaded.ok) throw new InputError(loaded.problems.map(formatProblem).join("\n"));
     return withGoals(loaded.scenario);
   };

@@ -20,7 +20,7 @@ const IN_TOWN = [
   "budgets.money-soon.max=1%",
 ];
 
-const BUSY = ["traffic.load=1.7", "packets.release.rate=80/s"];
+const HIGH_LOAD = ["traffic.load=1.7", "packets.release.rate=80/s"];
 
 /** From before the messages' faults on, and long enough for what is reconciled to be right. */
 const BOOKS = [
@@ -62,7 +62,7 @@ const TWINS: Twin[] = [
     file: "set-db-failure.yaml",
     // Otherwise a second set takes the order, and nobody who shakes notices.
     town: [
-      ...BUSY,
+      ...HIGH_LOAD,
       "run.to=22:34:10",
       "faults.0.for=30s",
       "sets.createTries=1",
@@ -145,7 +145,7 @@ const TWINS: Twin[] = [
     file: "flexible-service.yaml",
     // Sets of one logic server each that are asked for more than they can do.
     town: [
-      ...BUSY,
+      ...HIGH_LOAD,
       "traffic.load=2",
       "run.to=22:34:00",
       "sets.count=4",

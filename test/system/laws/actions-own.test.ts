@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { messages } from "../../scenario/small.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
@@ -18,7 +18,7 @@ queues: {mails: {consumers: 40, serviceTime: 100ms}}
 
 function shop(...actions: string[]): Result {
   const { world, result } = runWorld(scenarioOf(SHOP, [`actions=[${actions.join(", ")}]`]));
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   return result;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { World } from "../../../src/model/world.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { expectLawful } from "./expect-lawful.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 
@@ -34,7 +34,7 @@ function night(breaks: (edge: Inside) => void): string {
   const { world, result } = runWorld(smallNight(...BAD_NIGHT), { warmUpMs: 0 }, (made) => {
     for (const edge of insides(made)) breaks(edge);
   });
-  return brokenLaws(world.snapshot, result).join("; ");
+  return violatedInvariants(world.snapshot, result).join("; ");
 }
 
 test("no client retries more often than the scenario allows, and every client can retry that often", () => {

@@ -5,15 +5,15 @@ import { OPEN, SEND } from "../../../src/model/base/step.ts";
 import { Health } from "../../../src/model/masking/health.ts";
 import {
   COLUMNS,
-  FULL,
-  OFFERED,
-  REFUSED,
+  COLUMN_FULL,
+  COLUMN_OFFERED,
+  COLUMN_REFUSED,
   type RequestCounts,
-  SENT,
+  OUTCOME_SENT,
 } from "../../../src/model/measure/step-counts.ts";
 import type { Book } from "../../../src/model/queues/book.ts";
 import type { World } from "../../../src/model/world.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { collect } from "../../../src/run/collect/collect.ts";
 import { Histogram } from "../../../src/stats/histogram.ts";
 import { runWorld, smallNight } from "./small-night.ts";
@@ -24,7 +24,7 @@ function afterBreaking(breaks: (world: World) => void): string[] {
   breaks(world);
   const { snapshot } = world;
   const result = collect(snapshot, [], "0.0.0");
-  return [...brokenLaws(snapshot, result), ...result.money.violations];
+  return [...violatedInvariants(snapshot, result), ...result.money.violations];
 }
 
 const countsOf = ({ edges }: World) => edges[0]?.tallies.counts[0] as RequestCounts;
@@ -39,19 +39,19 @@ const BROKEN: readonly [law: string, breaks: (world: World) => void, message: Re
   ["no law", () => {}, /^$/],
   [
     "a request that nobody hears of again",
-    (world) => countsOf(world).windows.add(OPEN * COLUMNS + FULL, 20_000, -1),
+    (world) => countsOf(world).windows.add(OPEN * COLUMNS + COLUMN_FULL, 20_000, -1),
     /open: \d+ replies had \d+ outcomes; 1 requests count as in flight, but 0 are on their way/,
   ],
   [
     "an answer that counts twice",
-    (world) => countsOf(world).answered(SEND, FULL, SENT, 1000, 1000),
+    (world) => countsOf(world).answered(SEND, COLUMN_FULL, OUTCOME_SENT, 1000, 1000),
     /send: -1 in flight at \d+ ms/,
   ],
   [
     "a refusal without anybody who refused",
     (world) => {
-      countsOf(world).windows.add(OPEN * COLUMNS + OFFERED, 1000, 1);
-      countsOf(world).windows.add(OPEN * COLUMNS + REFUSED, 1000, 1);
+      countsOf(world).windows.add(OPEN * COLUMNS + COLUMN_OFFERED, 1000, 1);
+      countsOf(world).windows.add(OPEN * COLUMNS + COLUMN_REFUSED, 1000, 1);
     },
     /open: \d+ were offered, but \d+ are accounted for; open: \d+ were offered in \d+ attempts/,
   ],

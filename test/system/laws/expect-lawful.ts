@@ -7,7 +7,7 @@ import { encodeResult } from "../../../src/result/encode.ts";
 import { type Result, resultSchema } from "../../../src/result/result.ts";
 import { stepsOf } from "../../../src/result/steps.ts";
 import { msg, plainText } from "../../../src/result/text/message.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { collectMoney } from "../../../src/run/collect/collect-money.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
 
@@ -16,7 +16,7 @@ const HOURS_MAX = 24;
 
 /** Expects of a world that has drained what must hold in every world, whatever was set and whatever broke. */
 export function expectLawful(world: World, result: Result): void {
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   expectConserved(result);
   expectBalanced(result);
   expectKept(world, result);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result, Step } from "../../../src/result/result.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 function run(seconds: number, more: string, ...set: string[]): Result {
@@ -11,7 +11,7 @@ defaults: neutral
 run: {from: 2026-01-01 09:00, to: ${seconds}s, drain: 1min}
 ${more}`;
   const { world, result } = runWorld(scenarioOf(text, set));
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   return result;
 }
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result, Step } from "../../../src/result/result.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 /** One set that can do 300 requests a second is asked for 270, and for 600 during ten seconds. */
@@ -20,7 +20,7 @@ requests: {ask: {does: [logic: 3.333ms]}}
 
 function night(text: string, ...set: string[]): Result {
   const { world, result } = runWorld(scenarioOf(text, set), { warmUpMs: 0 });
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   return result;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { trace } from "../../../src/run/trace/trace.ts";
 import { accepts, tracedSteps } from "../../../src/run/trace/wanted.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
@@ -22,7 +22,7 @@ requests:
 
 function sale(...set: string[]) {
   const { world, result } = runWorld(scenarioOf(SALE, set));
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   const { buy, pay } = result.simulated as unknown as Record<string, typeof result.simulated.shake>;
   const { seats } = result.items ?? {};
   const { mails } = result.books ?? {};

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { CALLS, jobs } from "../brokers/jobs.ts";
 
 const WORK_MS = 100;
@@ -81,7 +81,7 @@ test("Every message is accounted for; and if none is lost, the highest age is at
     const [book] = run.world.idcs.flatMap(({ cells }) => cells.flatMap((cell) => cell.book("jobs") ?? []));
     if (book === undefined) throw new Error("no queue");
     const { queue, centre } = book;
-    expect(brokenLaws(run.world.snapshot, run.result)).toEqual([]);
+    expect(violatedInvariants(run.world.snapshot, run.result)).toEqual([]);
     // Messages that fail for good and are replayed never leave.
     const left = queue.depth + queue.onDisk + queue.atPublishers;
     expect(centre.claims).toBe(queue.acked + queue.dead + queue.lost + left);

@@ -103,12 +103,12 @@ test("a rung that an operator takes in a region is taken only in this region", (
 });
 
 /** Access servers that can do three quarters of the round's shakes. */
-const BUSY = ["run.scale=1/40", "access.servers=18", "access.workers=1", "access.serviceTime=1.2ms"];
+const BUSY_ACCESS = ["run.scale=1/40", "access.servers=18", "access.workers=1", "access.serviceTime=1.2ms"];
 const PICTURES = "{name: pictures, gives: pictures, on: 80%, off: 50%, saves: 40%}";
 
 test("access servers that leave out pictures answer more shakes, with degraded answers", () => {
-  const without = night(...BUSY).result.totals.shake;
-  const run = night(...BUSY, `ladder.access={window: 2s, rungs: [${PICTURES}]}`);
+  const without = night(...BUSY_ACCESS).result.totals.shake;
+  const run = night(...BUSY_ACCESS, `ladder.access={window: 2s, rungs: [${PICTURES}]}`);
   const { refused, answered } = run.result.totals.shake;
   expect(without.refused.access ?? 0).toBeGreaterThan(0.02 * without.offered);
   expect(refused.access ?? 0).toBeLessThan(0.2 * (without.refused.access ?? 0));

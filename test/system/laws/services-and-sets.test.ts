@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result, Step } from "../../../src/result/result.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 const SECONDS = 30;
@@ -17,7 +17,7 @@ services:
 ${services}
 ${more}`;
   const { world, result } = runWorld(scenarioOf(text, set));
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   return result;
 }
 

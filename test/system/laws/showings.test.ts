@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { expectLawful } from "./expect-lawful.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 
@@ -60,11 +60,11 @@ describe("a packet to be shown to a group in another city", () => {
 
   test("violates an invariant if it is lost without a record", () => {
     const { world, result } = night("network.showRetries=3", "run.to=20:00:30");
-    expect(brokenLaws(world.snapshot, result)).toEqual([]);
+    expect(violatedInvariants(world.snapshot, result)).toEqual([]);
     const counts = world.edges[0]?.mail.showings?.counts;
     if (counts === undefined) throw new Error("no showings");
     counts.sent++;
-    expect(brokenLaws(world.snapshot, result).join()).toMatch(
+    expect(violatedInvariants(world.snapshot, result).join()).toMatch(
       /\d+ packets were sent to be shown: \d+ were, 0 were given up/,
     );
   });

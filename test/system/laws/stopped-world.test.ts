@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { World } from "../../../src/model/world.ts";
 import { resultSchema } from "../../../src/result/result.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { collect } from "../../../src/run/collect/collect.ts";
 import { recordConsistency } from "../../../src/run/record-consistency.ts";
 import { anyWorld } from "./any-world.ts";
@@ -34,7 +34,7 @@ test("a run that is stopped between any two events violates no invariant, and it
         world.finish();
         const { snapshot } = world;
         const result = collect(snapshot, ["interrupted"], "0.0.0");
-        expect(brokenLaws(snapshot, result)).toEqual([]);
+        expect(violatedInvariants(snapshot, result)).toEqual([]);
         expect(result.money.violations).toEqual([]);
         expect(resultSchema.safeParse(result).error).toBe(undefined);
       }

@@ -6,15 +6,15 @@ import { limitsOf } from "../../../src/scenario/budgets/limits-of.ts";
 import { scenarioOf } from "./small-night.ts";
 
 /** What `hongbao check` says of each budget of a file: "pass", "fail", "undecided" or "no data". */
-export const verdictsOf = (text: string, ...sets: string[]) => verdictsAfter(undefined, text, ...sets);
+export const verdictsOf = (text: string, ...overrides: string[]) => verdictsAfter(undefined, text, ...overrides);
 
 /** Like `verdictsOf`, with the looks of `--seeds`. */
 export async function verdictsAfter(
   looks: readonly number[] | undefined,
   text: string,
-  ...sets: string[]
+  ...overrides: string[]
 ): Promise<Record<string, string>> {
-  const scenario = scenarioOf(text, sets);
+  const scenario = scenarioOf(text, overrides);
   const decision = new Decision(limitsOf(scenario), looks);
   const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
   const { error } = await replicate({ scenario }, seeds, decision, inProcess());

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { RegionEdge } from "../../../src/model/assembly/region-edge.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
 import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { runWorld, scenarioOf, smallNight } from "./small-night.ts";
@@ -31,7 +31,7 @@ budgets: []
 
 test("The number of workers that a step blocks is its arrival rate times its wait for other parts (Little's law).", () => {
   const { world, result } = runWorld(scenarioOf(SENDERS));
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   const [taken = []] = Object.values(result.series.parts.clusters ?? {}).map(
     ({ workersUtilisation = [] }) => workersUtilisation,
   );

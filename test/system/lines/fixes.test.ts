@@ -15,8 +15,8 @@ const FLAP = "faults=[{kind: flapLine, line: main, down: 2s, up: 6s, at: 10s}]";
 test.each([FLAP, "faults=[{kind: degradeLine, line: main, loss: 10%, at: 10s}]"])(
   "probes and operators each move the traffic to the backup: %s",
   async (fault) => {
-    const isKept = async (sets: readonly string[]) =>
-      (await run(scenarioOf(RIG, [...SET, fault, ...sets]))).goals?.[0]?.isKept;
+    const isKept = async (overrides: readonly string[]) =>
+      (await run(scenarioOf(RIG, [...SET, fault, ...overrides]))).goals?.[0]?.isKept;
     const changes = backupLines(scenarioOf(RIG, [...SET, fault]));
     expect(changes).toHaveLength(2);
     expect(await isKept([])).toBe(false);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { OK } from "../../../src/model/services/link.ts";
+import { ENDING_OK } from "../../../src/model/services/link.ts";
 import { served } from "../../model/services/served.ts";
 
 /** Share of the calls that find all places taken (Erlang B). */
@@ -17,7 +17,7 @@ test("the least busy of all servers has a free place as long as there is any: Er
     system.flow("game", 45, 0, 2_000_000);
     system.sim.runIdle();
     const all = system.endings.reduce((sum, count) => sum + (count ?? 0), 0);
-    return 1 - (system.endings[OK] ?? 0) / all;
+    return 1 - (system.endings[ENDING_OK] ?? 0) / all;
   };
   const law = erlangB(50, 45);
   expect(Math.abs(refused("leastBusy") / law - 1)).toBeLessThan(0.1);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
-import { brokenLaws } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/broken-laws.ts";
 import { runWorld, scenarioOf } from "../laws/small-night.ts";
 
 /** Requests from a scenario's file to its result, with nothing in their way but what a case speaks of. */
@@ -14,7 +14,7 @@ run: {from: 2026-01-01 10:00, to: ${seconds}s, seed: "1"}
 sets: {count: 4}
 ${more}`),
   );
-  expect(brokenLaws(world.snapshot, result)).toEqual([]);
+  expect(violatedInvariants(world.snapshot, result)).toEqual([]);
   return result;
 }
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { OK, REFUSED } from "../../../src/model/services/link.ts";
+import { ENDING_OK, ENDING_REFUSED } from "../../../src/model/services/link.ts";
 import { expectMean } from "../../kernel/expect-mean.ts";
 import { served } from "../../model/services/served.ts";
 
@@ -54,7 +54,7 @@ test.each([
       );
       flow("a", 100 * threads * load, 0, 1000 * seconds);
       sim.runUntil(1000 * seconds);
-      return (endings[REFUSED] as number) / ((endings[REFUSED] as number) + (endings[OK] as number));
+      return (endings[ENDING_REFUSED] as number) / ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number));
     });
     expectMean(refused, exact, tolerance);
   },
@@ -108,7 +108,7 @@ b: {threads: 4, does: [logic: {exponential: 14ms}]}`,
     );
     flow("a", 300, 0, 100_000);
     sim.runUntil(100_000);
-    return (endings[REFUSED] as number) / ((endings[REFUSED] as number) + (endings[OK] as number));
+    return (endings[ENDING_REFUSED] as number) / ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number));
   });
   expectMean(refused, exact, 0.05);
 });
@@ -142,7 +142,7 @@ test("three attempts at each of five levels turn one request into 243 calls if t
   sim.runIdle();
   const last = services.links.find(({ name }) => name === "e > f");
   expect(last?.tries).toBe(243);
-  expect(endings[OK]).toBe(0);
+  expect(endings[ENDING_OK]).toBe(0);
 });
 
 test.each([
@@ -154,7 +154,7 @@ users: {threads: none, does: [call: busy], calls: {busy: {timeout: 1s, retries: 
 busy: {threads: 1, queue: 1M, does: [logic: 3.333ms]}`);
   flow("users", rateRps, 0, 400_000);
   flow("users", 300, 30_000, 40_000);
-  const answered = () => services.links.find(({ name }) => name === "users > busy")?.endings[OK] ?? 0;
+  const answered = () => services.links.find(({ name }) => name === "users > busy")?.endings[ENDING_OK] ?? 0;
   sim.runUntil(30_000);
   expect(answered() / 30).toBeGreaterThan(0.95 * rateRps);
   sim.runUntil(300_000);
@@ -178,7 +178,7 @@ test.each([
       );
       flow("a", (18 * servers) / scale, 0, 100_000);
       sim.runUntil(100_000);
-      return (endings[REFUSED] as number) / ((endings[REFUSED] as number) + (endings[OK] as number));
+      return (endings[ENDING_REFUSED] as number) / ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number));
     };
     expect(Math.abs(refusedAt(k) - refusedAt(1))).toBeLessThan(0.01);
   },

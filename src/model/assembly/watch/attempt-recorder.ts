@@ -13,8 +13,8 @@ import {
   FAILURES,
   REFUSERS,
 } from "../../measure/step-counts.ts";
-import { FAILED, LOST, OK, REFUSED, TIMED_OUT } from "../../services/link.ts";
-import { CHECK } from "../../services/tasks.ts";
+import { ENDING_FAILED, ENDING_LOST, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "../../services/link.ts";
+import { CALLER_CHECK } from "../../services/tasks.ts";
 import type { World } from "../../world.ts";
 import type { RegionEdge } from "../region-edge.ts";
 import { type Process, RunningServers } from "./running-servers.ts";
@@ -31,17 +31,17 @@ const FAILED_WITH: Readonly<Record<number, number>> = {
 };
 /** How a service answers an attempt, by its ending. A client that has given up counts as 499, as in nginx. */
 const SERVICE_ENDINGS: Readonly<Record<number, readonly [status: SetStatus, cause: string]>> = {
-  [OK]: [200, "answered"],
-  [REFUSED]: [503, "refused"],
-  [FAILED]: [500, "failed"],
-  [TIMED_OUT]: [499, "cancelled"],
+  [ENDING_OK]: [200, "answered"],
+  [ENDING_REFUSED]: [503, "refused"],
+  [ENDING_FAILED]: [500, "failed"],
+  [ENDING_TIMED_OUT]: [499, "cancelled"],
 };
 
 /** How a caller's proxy counts an attempt, by its ending. Attempts that never leave the caller have no status. */
 const CALLER_ENDINGS: Readonly<Record<number, readonly [status: SetStatus, cause: string]>> = {
   ...SERVICE_ENDINGS,
-  [TIMED_OUT]: [504, "timeout"],
-  [LOST]: [503, "lost"],
+  [ENDING_TIMED_OUT]: [504, "timeout"],
+  [ENDING_LOST]: [503, "lost"],
 };
 
 /** Upper limits on the servers of a run, and on the ways in which a call can end. */
@@ -226,7 +226,7 @@ export class AttemptRecorder {
     around(calls, "reply", (go, task, ending) => {
       const answer = SERVICE_ENDINGS[ending];
       // A lost server counts nothing, and health checks are no requests.
-      if (answer !== undefined && ending !== LOST && tasks.caller[task] !== CHECK) {
+      if (answer !== undefined && ending !== ENDING_LOST && tasks.caller[task] !== CALLER_CHECK) {
         const arrivedMs = tasks.arrivedMs[task];
         this.add(nameOf(graph.serviceOf[tasks.kind[task]]), ...answer, arrivedMs, sim.now);
         const server = servers.processOf(tasks.server[task]);
@@ -235,7 +235,7 @@ export class AttemptRecorder {
       go();
     });
     around(calls, "close", (go, task, { plan }, caller, ending) => {
-      const isCounted = caller !== CHECK && graph.services[plan.to].partner === undefined;
+      const isCounted = caller !== CALLER_CHECK && graph.services[plan.to].partner === undefined;
       if (isCounted && ending in CALLER_ENDINGS)
         countCall(tasks.link[task], undefined, ending, tasks.calledMs[task]);
       go();

@@ -36,30 +36,30 @@ const NOTHING: Load = () => 0;
 
 export function sourcesOf({ kind, name }: Watched, world: Districts): LoadSource[] {
   const { ladder, queues } = world.params.scenario;
-  const looks = Math.max(1, Math.round(ladder.window / ladder.every));
-  if (kind === "service") return ofService(name, world, looks);
-  if (kind === "queue") return ofQueue(name, world, looks);
+  const checks = Math.max(1, Math.round(ladder.window / ladder.every));
+  if (kind === "service") return ofService(name, world, checks);
+  if (kind === "queue") return ofQueue(name, world, checks);
   const depths = [...queuesByName(queues).keys()]
-    .flatMap((queue) => ofQueue(queue, world, looks))
+    .flatMap((queue) => ofQueue(queue, world, checks))
     .map((source) => ({ ...source, meters: [NOTHING, NOTHING, ...source.meters.slice(2)] }));
-  return [...ofSets(world, looks), ...depths];
+  return [...ofSets(world, checks), ...depths];
 }
 
-const busiest = (loads: readonly Load[], looks: number): Load =>
-  movingMean((everyMs) => Math.max(0, ...loads.map((load) => load(everyMs))), looks);
+const busiest = (loads: readonly Load[], checks: number): Load =>
+  movingMean((everyMs) => Math.max(0, ...loads.map((load) => load(everyMs))), checks);
 
-const ofSets = ({ idcs }: Districts, looks: number): LoadSource[] =>
+const ofSets = ({ idcs }: Districts, checks: number): LoadSource[] =>
   idcs.flatMap(({ cells, district, idc, sim }) =>
     cells.map((cell) => {
       const loads = Object.values(cell.parts.canBeFull).flatMap((part) =>
         part === undefined ? [] : loadOf(part, () => sim.now),
       );
-      const meters = [busiest(loads, looks), ...troubleMeters(cell, looks), NOTHING];
+      const meters = [busiest(loads, checks), ...troubleMeters(cell, checks), NOTHING];
       return { district, region: idc.region, set: cell.parts.index, serves: () => true, meters };
     }),
   );
 
-function ofQueue(name: string, { idcs, params: { scenario, k } }: Districts, looks: number): LoadSource[] {
+function ofQueue(name: string, { idcs, params: { scenario, k } }: Districts, checks: number): LoadSource[] {
   const spec = queuesByName(scenario.queues).get(name);
   const sharedIn = spec?.isShared ? regionOfCampus(scenario, campusesOfQueue(scenario, spec)[0]) : undefined;
   return idcs.flatMap(({ cells, district, idc, sim }) =>
@@ -74,7 +74,7 @@ function ofQueue(name: string, { idcs, params: { scenario, k } }: Districts, loo
         set: sharedIn === undefined ? cell.parts.index : undefined,
         serves: () => true,
         meters: [
-          movingMean((everyMs) => busyMs() / everyMs, looks),
+          movingMean((everyMs) => busyMs() / everyMs, checks),
           () => queue().oldestAgeMs(sim.now),
           NOTHING,
           () => k * queue().depth,
@@ -85,7 +85,7 @@ function ofQueue(name: string, { idcs, params: { scenario, k } }: Districts, loo
 }
 
 /** A region without servers of a shard still sees its own calls fail. */
-function ofService(name: string, { edges }: Districts, looks: number): LoadSource[] {
+function ofService(name: string, { edges }: Districts, checks: number): LoadSource[] {
   const all = edges.map(({ users }) => users.services as Services);
   const service = all[0].graph.services.findIndex((plan) => plan.name === name);
   const plans = all.map(({ graph }) => graph.services[service]);
@@ -95,12 +95,12 @@ function ofService(name: string, { edges }: Districts, looks: number): LoadSourc
       region,
       set: plans[region].isInCells ? shard : undefined,
       serves: (other: number) => other === region || (count > 0 && plans[other].servers[shard] === 0),
-      meters: metersOfShard(services, service, shard, looks),
+      meters: metersOfShard(services, service, shard, checks),
     })),
   );
 }
 
-function metersOfShard(services: Services, service: number, shard: number, looks: number): Load[] {
+function metersOfShard(services: Services, service: number, shard: number, checks: number): Load[] {
   const { servers, sim, graph, firstGroup } = services;
   const { threads, threadsSize, maxConnections = threads, cpuLimit } = graph.services[service];
   const group = firstGroup[service] + shard;
@@ -115,25 +115,25 @@ function metersOfShard(services: Services, service: number, shard: number, looks
   return [
     busiest(
       [use(servers.held, threadsSize * Math.min(threads, maxConnections)), use(servers.working, cpuLimit)],
-      looks,
+      checks,
     ),
     meanPerCall(
       (everyMs) => waitedMs() + everyMs * stalled(),
       counterIncrease(() => servers.came[group]),
-      looks,
+      checks,
     ),
     meanPerCall(
       counterIncrease(() => servers.failed[group]),
       counterIncrease(() => servers.closed[group]),
-      looks,
+      checks,
     ),
     () => (services.waitingIn(group) + stalled()) / Math.max(1, servers.serving.value[group]),
   ];
 }
 
-/** A mean over all calls of the last `looks`, so that looks without a call do not lower it. */
-function meanPerCall(amount: Load, calls: Load, looks: number): Load {
-  const meanAmount = movingMean(amount, looks);
-  const meanCalls = movingMean(calls, looks);
-  return (everyMs) => meanAmount(everyMs) / Math.max(1 / looks, meanCalls(everyMs));
+/** A mean over all calls of the last `checks`, so that checks without a call do not lower it. */
+function meanPerCall(amount: Load, calls: Load, checks: number): Load {
+  const meanAmount = movingMean(amount, checks);
+  const meanCalls = movingMean(calls, checks);
+  return (everyMs) => meanAmount(everyMs) / Math.max(1 / checks, meanCalls(everyMs));
 }

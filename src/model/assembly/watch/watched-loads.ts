@@ -45,7 +45,7 @@ export function startWatchedLoads(world: Districts, federation: Federation): voi
       const seen = sources
         .filter((source) => source.serves(region) && (source.set === undefined || sets.includes(source.set)))
         .map((source) => readings.subscribe(district, source));
-      readings.afterEachLook(district, (nowMs) => {
+      readings.afterEachCheck(district, (nowMs) => {
         const [load, ...figures] = COLUMNS.map((column) => max(seen, (reading) => reading[column]) ?? 0);
         ladder.follow(order, nowMs, load, figures);
       });
@@ -68,7 +68,7 @@ function setsBehind(
   );
 }
 
-/** What a district does at each look, and what it knows. */
+/** What a district does at each check, and what it knows. */
 interface Monitor {
   /** By source here: the districts that get its readings, each with a place in their `readings`. */
   readonly subscribers: Map<LoadSource, Map<number, number>>;
@@ -98,7 +98,7 @@ class Readings {
     return readings[place];
   }
 
-  afterEachLook(district: number, update: (nowMs: number) => void): void {
+  afterEachCheck(district: number, update: (nowMs: number) => void): void {
     this.monitorOf(district).updates.push(update);
   }
 
@@ -113,7 +113,7 @@ class Readings {
     const inbox = federation.inbox(district);
     const { every: everyMs } = params.scenario.ladder;
     const tick = sim.register(() => {
-      this.look(district, sim.now);
+      this.check(district, sim.now);
       if (sim.now + everyMs <= params.endMs) sim.after(everyMs, tick);
     }, "watch loads");
     sim.at(params.startMs + everyMs, tick);
@@ -129,7 +129,7 @@ class Readings {
     };
   }
 
-  private look(district: number, nowMs: number): void {
+  private check(district: number, nowMs: number): void {
     const { scenario, paths, regionsApartMs } = this.params;
     const { subscribers, readings, updates } = this.monitors[district];
     for (const [{ meters, region }, places] of subscribers) {

@@ -34,7 +34,7 @@ export class PacketStore extends PacketRecords {
   readonly claimed = new ClaimRecords();
 
   /** Stores the prefetched data. Otherwise the compiler would drop the reads. */
-  looked = 0;
+  prefetched = 0;
   private readonly graceMs: number;
   private slotCount = 0;
   private readonly blocks = new ClaimBlocks();
@@ -91,13 +91,13 @@ export class PacketStore extends PacketRecords {
    * Prefetches the record of a packet that will be needed soon. Returns the first of its claims if one is to be
    * opened, otherwise -1.
    */
-  lookAhead(ref: number, opens: boolean): number {
+  prefetch(ref: number, opens: boolean): number {
     const slot = (ref - Math.floor(ref / REF_SLOTS) * REF_SLOTS) | 0;
     if (slot >= this.slotCount) return NONE;
     const claim = this.claims(slot);
-    this.looked ^= claim;
+    this.prefetched ^= claim;
     if (!opens) return NONE;
-    this.looked ^= this.older(slot);
+    this.prefetched ^= this.older(slot);
     return claim;
   }
 
@@ -297,7 +297,7 @@ export class PacketStore extends PacketRecords {
 /** Records of a set's granted shares: 16 bytes each. The shares of a packet are adjacent. */
 class ClaimRecords {
   /** Stores the prefetched data. Otherwise the compiler would drop the reads. */
-  looked = 0;
+  prefetched = 0;
   private times = new Float64Array(64 * 2);
   private words = new Int32Array(this.times.buffer);
 
@@ -334,8 +334,8 @@ class ClaimRecords {
   }
 
   /** Prefetches a packet's claims, from `claim` on. */
-  lookAhead(claim: number): void {
-    this.looked ^= this.words[claim << 2];
+  prefetch(claim: number): void {
+    this.prefetched ^= this.words[claim << 2];
   }
 
   /** Enlarges the capacity to `claims`. */

@@ -5,7 +5,7 @@ import { NOBODY, WaitingLines } from "../../../kernel/waiting-lines.ts";
 export const NO_ROW = -1;
 
 /** The time of a lock whose end is unknown. */
-const NEVER = Number.NEGATIVE_INFINITY;
+const UNKNOWN_END = Number.NEGATIVE_INFINITY;
 
 /** Columns, by row with a ticket. */
 class LockTable extends Table {
@@ -66,7 +66,7 @@ export class RowLocks extends LockTable {
   /** When the row's lock ends [ms]; Infinity if unknown. */
   lockedUntilMs(row: number): number {
     const place = this.placeOf(row);
-    return place === undefined ? NEVER : this.until[place];
+    return place === undefined ? UNKNOWN_END : this.until[place];
   }
 
   /** Locks the row for one of its tickets. */
@@ -111,7 +111,7 @@ export class RowLocks extends LockTable {
   private takePlace(row: number): number {
     const place = this.freePlaces.pop() ?? this.places.size;
     if (place === this.room) this.moveInto(new LockTable(2 * place));
-    this.until[place] = NEVER;
+    this.until[place] = UNKNOWN_END;
     this.places.set(row, place);
     return place;
   }

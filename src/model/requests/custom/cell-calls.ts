@@ -4,7 +4,7 @@ import { orderNumber, setOfOrder } from "../../base/order-number.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import { END_ANSWERED, END_FAILED, END_REFUSED } from "../../measure/blast-counts.ts";
 import type { StepParts } from "../../red-packets/packet-step.ts";
-import { LOST, OK, REFUSED, STOPPED, TIMED_OUT } from "../../services/link.ts";
+import { ENDING_LOST, ENDING_OK, ENDING_REFUSED, ENDING_STOPPED, ENDING_TIMED_OUT } from "../../services/link.ts";
 import type { Services } from "../../services/services.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
 import type { Program } from "./program.ts";
@@ -60,7 +60,7 @@ export class CellCalls {
     const { requests, calls } = this.options;
     const order = requests.order(slot);
     const set = order >= 0 ? setOfOrder(order) : calls.firstSet(slot);
-    if (set === undefined) serviceFailed(this.options, slot, LOST);
+    if (set === undefined) serviceFailed(this.options, slot, ENDING_LOST);
     else this.callIn(set, slot);
   }
 
@@ -79,13 +79,13 @@ export class CellCalls {
   triesOtherAfter(slot: RequestSlot, ending: CallEnding): boolean {
     const { sim, requests, calls } = this.options;
     this.ended[requests.set(slot)]++;
-    if (ending === OK && sim.now - this.calledMs[slot] > this.options.slowMs) this.wasSlow(slot);
+    if (ending === ENDING_OK && sim.now - this.calledMs[slot] > this.options.slowMs) this.wasSlow(slot);
     // A call that operators have switched off says nothing about the cell.
-    if (ending !== OK && ending !== STOPPED) {
+    if (ending !== ENDING_OK && ending !== ENDING_STOPPED) {
       this.failed[requests.set(slot)]++;
       this.report(slot, requests.set(slot), false);
       calls.countFirstFailure(slot, sim.now);
-      const other = ending === TIMED_OUT ? undefined : calls.nextSet(slot);
+      const other = ending === ENDING_TIMED_OUT ? undefined : calls.nextSet(slot);
       if (other !== undefined) {
         this.callIn(other, slot);
         return true;
@@ -94,7 +94,7 @@ export class CellCalls {
     calls.tried.forget(slot);
     calls.countForFaults(
       slot,
-      ending === OK ? END_ANSWERED : ending === REFUSED ? END_REFUSED : END_FAILED,
+      ending === ENDING_OK ? END_ANSWERED : ending === ENDING_REFUSED ? END_REFUSED : END_FAILED,
       sim.now,
     );
     return false;

@@ -13,7 +13,7 @@ import {
   splitIntoVisits,
 } from "../../../scenario/services/work.ts";
 import type { CustomRequest, Program } from "./program.ts";
-import * as verbs from "./program.ts";
+import { NONE,REQUEST_VERB_CALL,REQUEST_VERB_CALLING_PART,REQUEST_VERB_END,REQUEST_VERB_KEEP,REQUEST_VERB_LOGIC,REQUEST_VERB_PART,REQUEST_VERB_PUBLISH,REQUEST_VERB_READ,REQUEST_VERB_READ_ROW,REQUEST_VERB_TAKE,REQUEST_VERB_WRITE,REQUEST_VERB_WRITE_ROW,endsVisit } from "./program.ts";
 
 type Work = NonNullable<Scenario["requests"]>[string]["does"][number];
 
@@ -21,7 +21,7 @@ type Work = NonNullable<Scenario["requests"]>[string]["does"][number];
 interface Place {
   verb: number;
   which: number;
-  law?: Distribution | undefined;
+  distribution?: Distribution | undefined;
   share: number;
   /** Number of places inside a part. */
   length?: number;
@@ -43,7 +43,7 @@ export function compileRequests(scenario: Scenario): Program | undefined {
   const requests = Object.entries(specs).map(([name, spec], number): CustomRequest => {
     const start = places.length;
     places.push(...messagesLast(spec.does).flatMap((work) => placesOf(work, lookup)));
-    places.push({ verb: verbs.END, which: 0, share: 1 });
+    places.push({ verb: REQUEST_VERB_END, which: 0, share: 1 });
     while (requestOf.length < places.length) requestOf.push(number);
     const { usesCell, commits } = reachOf(spec.does, scenario);
     return {
@@ -71,19 +71,19 @@ export function compileRequests(scenario: Scenario): Program | undefined {
       if (!isOfSet(first)) continue;
       visits.set(first, places.length);
       places.push(...messagesLast(visit.map(asOfRequest)).flatMap((work) => placesOf(work, lookup)));
-      places.push({ verb: verbs.END, which: 0, share: 1 });
+      places.push({ verb: REQUEST_VERB_END, which: 0, share: 1 });
     }
-  while (requestOf.length < places.length) requestOf.push(verbs.NONE);
+  while (requestOf.length < places.length) requestOf.push(NONE);
   return {
     visits,
     verb: Uint8Array.from(places, ({ verb }) => verb),
     which: Int32Array.from(places, ({ which }) => which),
-    law: places.map(({ law }) => law),
+    distribution: places.map(({ distribution }) => distribution),
     share: Float64Array.from(places, ({ share }) => share),
     next: Int32Array.from(places, (_, at) => endOfVisit(places, at)),
     afterPart: Int32Array.from(places, ({ length = 0 }, at) => at + 1 + length),
     entersCell: Uint8Array.from(places, ({ verb, which }, at) => {
-      if (verb !== verbs.CALL || !requests[requestOf[at]].usesCell) return 0;
+      if (verb !== REQUEST_VERB_CALL || !requests[requestOf[at]].usesCell) return 0;
       const { usesCell, usesSet } = reachOf([{ call: lookup.called[which] }], scenario);
       return Number(usesCell || usesSet);
     }),
@@ -95,12 +95,12 @@ export function compileRequests(scenario: Scenario): Program | undefined {
   };
 }
 
-const CHANGES: readonly number[] = [verbs.WRITE, verbs.WRITE_ROW, verbs.TAKE, verbs.KEEP];
+const CHANGES: readonly number[] = [REQUEST_VERB_WRITE, REQUEST_VERB_WRITE_ROW, REQUEST_VERB_TAKE, REQUEST_VERB_KEEP];
 
 /** Converts a service's step at a set to the form of a request's step. */
 function asOfRequest({ read, hit, write, take, keep, publish, times }: ServiceWork): Work {
-  const law = times === undefined ? undefined : ({ kind: "constant", value: times } as const);
-  return { read, hit, write, take, keep, publish, times: law } as Work;
+  const distribution = times === undefined ? undefined : ({ kind: "constant", value: times } as const);
+  return { read, hit, write, take, keep, publish, times: distribution } as Work;
 }
 
 /** Moves messages to the end of their visit, because they go out after all commits. */
@@ -118,7 +118,7 @@ function messagesLast(does: readonly Work[]): Work[] {
 }
 
 function endOfVisit(places: readonly Place[], from: number): number {
-  const length = places.slice(from).findIndex(({ verb }) => verbs.endsVisit(verb));
+  const length = places.slice(from).findIndex(({ verb }) => endsVisit(verb));
   return from + length;
 }
 
@@ -132,21 +132,21 @@ interface Lookup {
 function placesOf(work: Work, lookup: Lookup): Place[] {
   const { logic, read, hit, write, take, keep, call, publish, times, part, does = [], share = 1 } = work;
   if (logic !== undefined)
-    return [{ verb: verbs.LOGIC, which: 0, law: compileDistribution(logic), share: 1 }];
-  if (read !== undefined) return [touch(read, verbs.READ, verbs.READ_ROW, lookup, hit ?? 1)];
-  if (write !== undefined) return [touch(write, verbs.WRITE, verbs.WRITE_ROW, lookup, 1)];
-  if (take !== undefined) return [{ verb: verbs.TAKE, which: lookup.items.indexOf(take), share: 1 }];
-  if (keep !== undefined) return [{ verb: verbs.KEEP, which: lookup.items.indexOf(keep), share: 1 }];
-  if (call !== undefined) return [{ verb: verbs.CALL, which: lookup.called.indexOf(call), share: 1 }];
+    return [{ verb: REQUEST_VERB_LOGIC, which: 0, distribution: compileDistribution(logic), share: 1 }];
+  if (read !== undefined) return [touch(read, REQUEST_VERB_READ, REQUEST_VERB_READ_ROW, lookup, hit ?? 1)];
+  if (write !== undefined) return [touch(write, REQUEST_VERB_WRITE, REQUEST_VERB_WRITE_ROW, lookup, 1)];
+  if (take !== undefined) return [{ verb: REQUEST_VERB_TAKE, which: lookup.items.indexOf(take), share: 1 }];
+  if (keep !== undefined) return [{ verb: REQUEST_VERB_KEEP, which: lookup.items.indexOf(keep), share: 1 }];
+  if (call !== undefined) return [{ verb: REQUEST_VERB_CALL, which: lookup.called.indexOf(call), share: 1 }];
   if (publish !== undefined) {
-    const law = times && compileDistribution(times);
-    return [{ verb: verbs.PUBLISH, which: lookup.queues.indexOf(publish), share: 1, law }];
+    const distribution = times && compileDistribution(times);
+    return [{ verb: REQUEST_VERB_PUBLISH, which: lookup.queues.indexOf(publish), share: 1, distribution }];
   }
   const isCalling = hasCalls(work);
   const inside = (isCalling ? messagesLast(does) : does).flatMap((work) => placesOf(work, lookup));
   const which = lookup.rungs.indexOf(part ?? "");
   return [
-    { verb: isCalling ? verbs.CALLING_PART : verbs.PART, which, share, length: inside.length },
+    { verb: isCalling ? REQUEST_VERB_CALLING_PART : REQUEST_VERB_PART, which, share, length: inside.length },
     ...inside,
   ];
 }

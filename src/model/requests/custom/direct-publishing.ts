@@ -6,7 +6,7 @@ import type { Confirmations } from "../../queues/confirmations.ts";
 import type { Outbox } from "../../queues/outbox.ts";
 import { type IdempotencyStore, keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { Program } from "./program.ts";
-import { PUBLISH } from "./program.ts";
+import { REQUEST_VERB_PUBLISH } from "./program.ts";
 
 interface DirectPublishingOptions {
   program: Program;
@@ -30,7 +30,7 @@ export class DirectPublishing {
     const { verb, which, next } = options.program;
     this.options = options;
     this.isDirect = Array.from(next, (end, first) =>
-      range(first, end).every((place) => verb[place] === PUBLISH && options.isPlaced[which[place]]),
+      range(first, end).every((place) => verb[place] === REQUEST_VERB_PUBLISH && options.isPlaced[which[place]]),
     );
   }
 
@@ -64,7 +64,7 @@ export class DirectPublishing {
       const confirmedMs = confirmations?.confirmedMs(queue, 0, location, user, step, atMs) ?? 0;
       this.confirmedMs = Math.max(this.confirmedMs, confirmedMs);
       if (confirmedMs === Number.POSITIVE_INFINITY) break;
-      const messages = Math.round(program.law[place]?.sample(stream) ?? 1);
+      const messages = Math.round(program.distribution[place]?.sample(stream) ?? 1);
       for (let i = 0; i < messages; i++) outbox.publish(queue, location, atMs, user, isAgain);
       done[place].note(key, confirmedMs, atMs);
     }

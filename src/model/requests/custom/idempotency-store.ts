@@ -71,11 +71,11 @@ class Notes {
    */
   private slotOf(user: number): number {
     const { users } = this;
-    const mask = users.length - 1;
+    const indexMask = users.length - 1;
     // An odd step reaches every slot.
     const jump = Math.imul(user, 0x9e3779b1) | 1;
-    let at = user & mask;
-    while (users[at] !== user && !Number.isNaN(users[at])) at = (at + jump) & mask;
+    let at = user & indexMask;
+    while (users[at] !== user && !Number.isNaN(users[at])) at = (at + jump) & indexMask;
     return at;
   }
 

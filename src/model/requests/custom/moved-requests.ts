@@ -10,7 +10,7 @@ import type { Journey, Travellers } from "../journey.ts";
 export const STAYS = -1;
 
 /** Fields of the message that takes a request to another region. Its argument has the step, the entry, the attempts and a flag. */
-const [M_FIRST, M_ATTEMPT, M_PATH, M_USER, M_ABOUT, M_HOME] = [0, 1, 2, 3, 4, 5];
+const [M_FIRST, M_ATTEMPT, M_AIR_PATH, M_USER, M_ABOUT, M_HOME] = [0, 1, 2, 3, 4, 5];
 
 /** The requests of a region, as far as they know more than its request table. */
 export interface RequestOwner {
@@ -88,7 +88,7 @@ export class MovedRequests implements Travellers {
         (Number(requests.follows(slot)) << 24),
       requests.firstMs(slot),
       requests.attemptMs(slot),
-      requests.path(slot),
+      requests.airPath(slot),
       requests.member(slot),
       owner.aboutOf(slot),
       home,
@@ -122,7 +122,7 @@ export class MovedRequests implements Travellers {
     const { requests } = journey.parts;
     const inbox = federation.inbox(region);
     const arg = inbox.arg[mail];
-    const slot = requests.take(arg & 255, (arg >> 8) & 255, inbox.get(mail, M_PATH));
+    const slot = requests.take(arg & 255, (arg >> 8) & 255, inbox.get(mail, M_AIR_PATH));
     requests.setFirstMs(slot, inbox.get(mail, M_FIRST));
     requests.resume(slot, inbox.get(mail, M_ATTEMPT), (arg >> 16) & 255, arg >> 24 === 1);
     requests.setMember(slot, inbox.get(mail, M_USER));

@@ -15,13 +15,13 @@ import type { RequestTable } from "../../base/request-table.ts";
 import type { OrderKeys, Ring } from "../../base/ring.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { CarrierEntry } from "../../carriers/carrier.ts";
-import { DONE, FAILED_LAPSED, FAILED_PARTNER, REFUSED_BY_SET, SOLD_OUT } from "../../measure/step-counts.ts";
+import { OUTCOME_DONE, FAILED_LAPSED, FAILED_PARTNER, REFUSED_BY_SET, OUTCOME_SOLD_OUT } from "../../measure/step-counts.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { StepParts } from "../../red-packets/packet-step.ts";
-import { FAILED, OK } from "../../services/link.ts";
+import { ENDING_FAILED, ENDING_OK } from "../../services/link.ts";
 import { callNumber, drawOfRequest, scattered } from "../../services/scattered.ts";
 import type { Services } from "../../services/services.ts";
-import { HOLD_EXPIRED, isFinal, NONE_LEFT } from "../../services/tasks.ts";
+import { ABOUT_HOLD_EXPIRED, isFinal, ABOUT_NONE_LEFT } from "../../services/tasks.ts";
 import type { VisitReply } from "../../sets/set-calls.ts";
 import type { Arrivals } from "../../traffic/arrivals.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
@@ -32,7 +32,7 @@ import type { DirectPublishing } from "./direct-publishing.ts";
 import type { ItemPlan } from "./item-plan.ts";
 import { type MovedRequests, type RequestOwner, STAYS } from "./moved-requests.ts";
 import type { Program } from "./program.ts";
-import { CALL, CALLING_PART, END, NONE } from "./program.ts";
+import { REQUEST_VERB_CALL, REQUEST_VERB_CALLING_PART, REQUEST_VERB_END, NONE } from "./program.ts";
 
 /** The request is not about any row or order yet. */
 const NO_ORDER = -1;
@@ -261,16 +261,16 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       return;
     }
     if (requests.isOfService(slot)) {
-      this.endVisit(slot, OK, degraded, order);
+      this.endVisit(slot, ENDING_OK, degraded, order);
       return;
     }
     const place = program.next[requests.place(slot)];
     requests.setPlace(slot, place);
     if (degraded) requests.setDegraded(slot, true);
     requests.setOrder(slot, order);
-    if (program.verb[place] === END) {
+    if (program.verb[place] === REQUEST_VERB_END) {
       this.options.cells?.succeeded(slot);
-      this.options.calls.answer(slot, nowMs, requests.isDegraded(slot), DONE);
+      this.options.calls.answer(slot, nowMs, requests.isDegraded(slot), OUTCOME_DONE);
     } else this.goOn(slot, nowMs, nowMs);
   }
 
@@ -299,13 +299,13 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     const { program, requests, options } = this;
     const place = requests.place(slot);
     const verb = program.verb[place];
-    if (verb === END) {
+    if (verb === REQUEST_VERB_END) {
       options.cells?.succeeded(slot);
-      options.journey.answer(slot, nowMs, doneMs, requests.isDegraded(slot), DONE);
-    } else if (verb === CALLING_PART) {
+      options.journey.answer(slot, nowMs, doneMs, requests.isDegraded(slot), OUTCOME_DONE);
+    } else if (verb === REQUEST_VERB_CALLING_PART) {
       requests.setPlace(slot, this.doesPart(slot, place) ? place + 1 : program.afterPart[place]);
       this.goOn(slot, nowMs, doneMs);
-    } else if (verb === CALL) {
+    } else if (verb === REQUEST_VERB_CALL) {
       if (doneMs > options.sim.now) options.sim.post(doneMs, this.callHandler, slot);
       else this.call(slot);
     } else if (options.publishing?.replaces(place)) this.publish(slot, options.publishing, nowMs, doneMs);
@@ -349,7 +349,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     if (partner !== undefined)
       options.sim.post(
         partner.doneMs,
-        partner.ending === OK ? this.partnerOkHandler : this.partnerFailedHandler,
+        partner.ending === ENDING_OK ? this.partnerOkHandler : this.partnerFailedHandler,
         slot,
       );
     else if (options.cells?.takes(slot)) options.cells.call(slot);
@@ -395,7 +395,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
         call,
       );
       if (!isTaken || publishing.confirmedMs <= options.sim.now) {
-        services?.visited(task, isTaken ? OK : FAILED, false, about);
+        services?.visited(task, isTaken ? ENDING_OK : ENDING_FAILED, false, about);
         return;
       }
     }
@@ -414,8 +414,8 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
 
   /** The set did not answer, had nothing left, or the hold had expired. */
   refused(slot: RequestSlot, reply: VisitReply): void {
-    const about = reply === "soldOut" ? NONE_LEFT : reply === "lapsed" ? HOLD_EXPIRED : NO_ORDER;
-    this.endVisit(slot, about === NO_ORDER ? FAILED : OK, false, about);
+    const about = reply === "soldOut" ? ABOUT_NONE_LEFT : reply === "lapsed" ? ABOUT_HOLD_EXPIRED : NO_ORDER;
+    this.endVisit(slot, about === NO_ORDER ? ENDING_FAILED : ENDING_OK, false, about);
   }
 
   private endVisit(slot: RequestSlot, ending: CallEnding, degraded: boolean, about: number): void {
@@ -430,13 +430,13 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     if (requests.generation(slot) !== tag) return;
     if (options.cells?.takes(slot) && options.cells.triesOtherAfter(slot, ending)) return;
     const nowMs = options.sim.now;
-    if (ending === OK) {
+    if (ending === ENDING_OK) {
       if (degraded) requests.setDegraded(slot, true);
       if (isFinal(about)) {
         options.cells?.succeeded(slot);
         options.journey.catchUp();
-        if (about === HOLD_EXPIRED) options.journey.fail(slot, nowMs, nowMs, FAILED_LAPSED);
-        else options.journey.answer(slot, nowMs, nowMs, requests.isDegraded(slot), SOLD_OUT);
+        if (about === ABOUT_HOLD_EXPIRED) options.journey.fail(slot, nowMs, nowMs, FAILED_LAPSED);
+        else options.journey.answer(slot, nowMs, nowMs, requests.isDegraded(slot), OUTCOME_SOLD_OUT);
         return;
       }
       requests.setOrder(slot, about);
@@ -457,7 +457,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
 
   settled(slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
     this.closed?.ended(slot, atMs);
-    if (outcome !== DONE) return;
+    if (outcome !== OUTCOME_DONE) return;
     const { requests, options } = this;
     const number = requests.step(slot) - FIRST_OWN;
     const { then } = this.program.requests[number];

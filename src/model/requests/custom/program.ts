@@ -1,24 +1,24 @@
 import type { Distribution } from "../../../kernel/distribution.ts";
 
 /** Verbs: what a step of the program does. */
-export const END = 0;
+export const REQUEST_VERB_END = 0;
 /** The access layer calls a service or a partner. The verbs before and after it are two visits to the set. */
-export const CALL = 1;
-export const LOGIC = 2;
-export const READ = 3;
-export const WRITE = 4;
-export const READ_ROW = 5;
-export const WRITE_ROW = 6;
-export const TAKE = 7;
-export const KEEP = 8;
-export const PUBLISH = 9;
+export const REQUEST_VERB_CALL = 1;
+export const REQUEST_VERB_LOGIC = 2;
+export const REQUEST_VERB_READ = 3;
+export const REQUEST_VERB_WRITE = 4;
+export const REQUEST_VERB_READ_ROW = 5;
+export const REQUEST_VERB_WRITE_ROW = 6;
+export const REQUEST_VERB_TAKE = 7;
+export const REQUEST_VERB_KEEP = 8;
+export const REQUEST_VERB_PUBLISH = 9;
 /** Only a share of the requests does the verbs inside. All skip them while the ladder has given up their rung. */
-export const PART = 10;
+export const REQUEST_VERB_PART = 10;
 /** A part with a call, on which the access layer decides. */
-export const CALLING_PART = 11;
+export const REQUEST_VERB_CALLING_PART = 11;
 
 /** Whether a verb ends a visit to a set, because the access layer does it. */
-export const endsVisit = (verb: number): boolean => verb === END || verb === CALL || verb === CALLING_PART;
+export const endsVisit = (verb: number): boolean => verb === REQUEST_VERB_END || verb === REQUEST_VERB_CALL || verb === REQUEST_VERB_CALLING_PART;
 
 /** No item, rung or row. */
 export const NONE = -1;
@@ -34,7 +34,7 @@ export interface Program {
    */
   readonly verb: Uint8Array;
   readonly which: Int32Array;
-  readonly law: readonly (Distribution | undefined)[];
+  readonly distribution: readonly (Distribution | undefined)[];
   /** By place: the share of pages that caches may hold, or of requests that do a part. */
   readonly share: Float64Array;
   /** By place: where the visit that begins here ends, and where the part does. */

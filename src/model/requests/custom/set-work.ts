@@ -1,7 +1,7 @@
-import { ConstantLaw } from "../../../kernel/laws.ts";
+import { ConstantDistribution } from "../../../kernel/laws.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
-import { LATER, NONE_LEFT, NOT_THERE, OK, SET_BUSY, SILENT, TOO_LATE, UNAVAILABLE } from "../../base/mail.ts";
+import { STATUS_LATER, STATUS_NONE_LEFT, STATUS_NOT_THERE, STATUS_OK, STATUS_SET_BUSY, STATUS_SILENT, STATUS_TOO_LATE, STATUS_UNAVAILABLE } from "../../base/mail.ts";
 import type { OrderNumber, SetIndex, SetStatus, StepNumber } from "../../base/numbers.ts";
 import { orderNumber, packetOfOrder } from "../../base/order-number.ts";
 import { FIRST_OWN } from "../../base/step.ts";
@@ -13,11 +13,11 @@ import type { SetCell } from "../../sets/set-cell.ts";
 import { keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { OwnData } from "./own-data.ts";
 import type { CustomRequest, Program } from "./program.ts";
-import { endsVisit, KEEP, LOGIC, NONE, PART, PUBLISH, READ, READ_ROW, TAKE, WRITE } from "./program.ts";
+import { endsVisit, REQUEST_VERB_KEEP, REQUEST_VERB_LOGIC, NONE, REQUEST_VERB_PART, REQUEST_VERB_PUBLISH, REQUEST_VERB_READ, REQUEST_VERB_READ_ROW, REQUEST_VERB_TAKE, REQUEST_VERB_WRITE } from "./program.ts";
 import type { Rows } from "./rows.ts";
 
 const NEVER = Number.POSITIVE_INFINITY;
-const NO_TIME = new ConstantLaw(0);
+const NO_TIME = new ConstantDistribution(0);
 
 /** A call that a set works on. Its record is reused after the answer. */
 export class Visit {
@@ -37,7 +37,7 @@ export class Visit {
   ref = -0;
   enteredMs = -0;
   /** Content of the answer, and when it leaves the set [ms]. */
-  status = OK;
+  status = STATUS_OK;
   value = -0;
   degraded = false;
   doneMs = -0;
@@ -137,9 +137,9 @@ export class SetWork {
     visit.confirmedMs = 0;
     const cell = this.cells[set] as SetCell;
     const priority = cell.priorityOf(step, order, user, nowMs);
-    const hasLogic = program.verb[place] === LOGIC;
-    if (!cell.enter(nowMs, priority, untilMs, hasLogic ? program.law[place] : NO_TIME)) {
-      this.end(number, visit, cell.skipped ? TOO_LATE : SET_BUSY, cell.readyMs);
+    const hasLogic = program.verb[place] === REQUEST_VERB_LOGIC;
+    if (!cell.enter(nowMs, priority, untilMs, hasLogic ? program.distribution[place] : NO_TIME)) {
+      this.end(number, visit, cell.skipped ? STATUS_TOO_LATE : STATUS_SET_BUSY, cell.readyMs);
       return;
     }
     cell.created++;
@@ -147,10 +147,10 @@ export class SetWork {
     if (cell.parts.grays.fails("judged")) {
       cell.unavailable++;
       cell.left(nowMs, cell.readyMs);
-      this.end(number, visit, UNAVAILABLE, cell.readyMs);
+      this.end(number, visit, STATUS_UNAVAILABLE, cell.readyMs);
     } else if (this.isOver(visit)) {
       cell.left(nowMs, cell.readyMs);
-      this.end(number, visit, OK, cell.readyMs);
+      this.end(number, visit, STATUS_OK, cell.readyMs);
     } else if (cell.readyMs > nowMs) sim.post(cell.readyMs, this.handler, number);
     else this.goOn(number);
   }
@@ -168,15 +168,15 @@ export class SetWork {
       return;
     }
     const cell = this.cells[visit.set] as SetCell;
-    visit.status = OK;
+    visit.status = STATUS_OK;
     visit.doneMs = nowMs;
     let isOver = this.isOver(visit);
-    while (visit.status === OK && visit.doneMs === nowMs && !isOver) {
+    while (visit.status === STATUS_OK && visit.doneMs === nowMs && !isOver) {
       this.perform(visit, cell, this.program.verb[visit.place], visit.place++);
       isOver = this.isOver(visit);
     }
     // An answer can be sent ahead of time.
-    if (visit.status === OK && !isOver) {
+    if (visit.status === STATUS_OK && !isOver) {
       this.sim.post(visit.doneMs, this.handler, number);
       return;
     }
@@ -187,36 +187,36 @@ export class SetWork {
   private end(number: number, visit: Visit, status: SetStatus, doneMs: number): void {
     visit.status = status;
     visit.doneMs = doneMs;
-    visit.value = status === OK ? orderNumber(visit.set, visit.ref) : 0;
-    if (status !== SILENT) this.answer(visit);
+    visit.value = status === STATUS_OK ? orderNumber(visit.set, visit.ref) : 0;
+    if (status !== STATUS_SILENT) this.answer(visit);
     this.idle.push(number);
   }
 
   /** Executes one verb of a visit, and sets when it is done and whether it succeeded. */
   perform(visit: Visit, cell: SetCell, verb: number, place: number): void {
     const which = this.program.which[place];
-    if (verb === LOGIC) this.doLogic(visit, cell, place);
-    else if (verb === READ) this.readPages(visit, cell, which, this.program.share[place]);
-    else if (verb === READ_ROW) this.readRow(visit, cell, which);
-    else if (verb === PART) this.part(visit, cell, which, place);
-    else if (verb === PUBLISH) this.publish(visit, cell, which, place);
+    if (verb === REQUEST_VERB_LOGIC) this.doLogic(visit, cell, place);
+    else if (verb === REQUEST_VERB_READ) this.readPages(visit, cell, which, this.program.share[place]);
+    else if (verb === REQUEST_VERB_READ_ROW) this.readRow(visit, cell, which);
+    else if (verb === REQUEST_VERB_PART) this.part(visit, cell, which, place);
+    else if (verb === REQUEST_VERB_PUBLISH) this.publish(visit, cell, which, place);
     else if (cell.databaseDown) this.failWithoutDatabase(visit, cell);
-    else if (!cell.admitsWrite(visit.doneMs)) visit.status = SET_BUSY;
-    else if (verb === WRITE) this.write(visit, cell, which, place);
-    else if (verb === KEEP) this.keep(visit, cell, which, place);
+    else if (!cell.admitsWrite(visit.doneMs)) visit.status = STATUS_SET_BUSY;
+    else if (verb === REQUEST_VERB_WRITE) this.write(visit, cell, which, place);
+    else if (verb === REQUEST_VERB_KEEP) this.keep(visit, cell, which, place);
     else this.change(visit, cell, which, place);
   }
 
   /** Executes logic. `begin` has already done logic at the start of a visit. */
   private doLogic(visit: Visit, { parts }: SetCell, place: number): void {
-    const serviceMs = (this.program.law[place] ?? NO_TIME).sample(parts.stream);
+    const serviceMs = (this.program.distribution[place] ?? NO_TIME).sample(parts.stream);
     visit.doneMs = parts.logic.arrive(visit.doneMs, serviceMs) + serviceMs;
   }
 
   private readPages(visit: Visit, cell: SetCell, pages: number, hitShare: number): void {
     const { pageMs, backupPageMs } = dataOf(cell);
     const { reads } = cell.parts;
-    for (let i = 0; i < pages && visit.status === OK; i++) {
+    for (let i = 0; i < pages && visit.status === STATUS_OK; i++) {
       const page = this.stream.integer(pageMs.length);
       const mayHit = hitShare === 1 || this.stream.chance(hitShare);
       const cachedMs = mayHit ? pageMs[page] : Number.NaN;
@@ -247,7 +247,7 @@ export class SetWork {
       return;
     }
     cell.unavailable++;
-    visit.status = cell.databaseHangs ? SILENT : LATER;
+    visit.status = cell.databaseHangs ? STATUS_SILENT : STATUS_LATER;
   }
 
   /** Writes rows without contention, one commit after another. A service writes them for each call. */
@@ -270,7 +270,7 @@ export class SetWork {
   private change(visit: Visit, cell: SetCell, item: number, place: number): void {
     const rows = rowsOf(cell, item);
     const row = rowOf(visit, rows);
-    const takes = this.program.verb[place] === TAKE;
+    const takes = this.program.verb[place] === REQUEST_VERB_TAKE;
     const nowMs = visit.doneMs;
     if (!takes && this.isDone(visit, cell, place)) return;
     const earlierUnit = takes ? this.earlierResult(visit, cell, place) : NOT_DONE;
@@ -284,7 +284,7 @@ export class SetWork {
     if (takes && !rows.hasFree(row, turnMs)) {
       rows.noneLeft++;
       rows.occupy(row, nowMs, lockMs ?? 0);
-      visit.status = NONE_LEFT;
+      visit.status = STATUS_NONE_LEFT;
       visit.doneMs = turnMs + (lockMs ?? 0);
       return;
     }
@@ -308,7 +308,7 @@ export class SetWork {
     if (this.isDone(visit, cell, place)) return;
     if (visit.ref % 2 === 0 || !rows.hasOwner(unit, visit.doneMs)) {
       rows.tooLate++;
-      visit.status = NOT_THERE;
+      visit.status = STATUS_NOT_THERE;
       return;
     }
     const ackMs = this.commit(cell, item, rows.rowOf(unit), visit.doneMs);
@@ -338,15 +338,15 @@ export class SetWork {
     const office = outbox.isShared(queue) ? undefined : cell.parts.office;
     if (office?.refuses(queue) ?? outbox.refuses(queue, publisher)) {
       cell.turnsBack();
-      visit.status = SET_BUSY;
+      visit.status = STATUS_SET_BUSY;
       return;
     }
     const { set, user, step, doneMs } = visit;
     const confirmedMs = this.confirmations?.confirmedMs(queue, set, publisher, user, step, doneMs) ?? 0;
     visit.confirmedMs = Math.max(visit.confirmedMs, confirmedMs);
     if (confirmedMs === NEVER) return;
-    const law = this.program.law[place];
-    const messages = law === undefined ? 1 : Math.round(law.sample(this.stream));
+    const distribution = this.program.distribution[place];
+    const messages = distribution === undefined ? 1 : Math.round(distribution.sample(this.stream));
     for (let i = 0; i < messages; i++)
       if (office === undefined) outbox.publish(queue, publisher, doneMs, user, this.isTwice);
       else office.publish(queue, doneMs, user);
@@ -393,7 +393,7 @@ export class SetWork {
   /** Fails because the database is down, without an answer if it hangs. A new order can go to another set; other requests must come back later. */
   private failWithoutDatabase(visit: Visit, cell: SetCell): void {
     cell.unavailable++;
-    visit.status = cell.databaseHangs ? SILENT : this.requestOf(visit).isNew ? UNAVAILABLE : LATER;
+    visit.status = cell.databaseHangs ? STATUS_SILENT : this.requestOf(visit).isNew ? STATUS_UNAVAILABLE : STATUS_LATER;
   }
 
   private requestOf({ step }: Visit): CustomRequest {
