@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { SetIndex } from "../base/numbers.ts";
@@ -6,7 +7,6 @@ import { during, Steps, turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { BrokerCluster, CRASHED, HUNG, UP } from "../queues/broker-cluster.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** The brokers of a set's queue during the whole run. */
 export interface QueueBrokers {

@@ -1,9 +1,9 @@
+import { NEVER } from "../base/never.ts";
 import { range, sort } from "d3-array";
 import { exposureMs } from "../replicas/exposure.ts";
 import type { Journal, TermLog } from "./journal.ts";
 import type { LagCheck, Term, Topology } from "./topology.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** What the loss of a primary has cost. */
 interface Loss {

@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { TaskSlot } from "../base/numbers.ts";
@@ -6,7 +7,6 @@ import { TASK_COMMITS, CALLER_GONE, TASK_HURT, type Tasks } from "../services/ta
 import type { TermLog } from "./journal.ts";
 import type { Term, Topology } from "./topology.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 export interface PrimaryOptions {
   sim: Simulation;

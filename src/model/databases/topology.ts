@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import { greatest, max, range, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
@@ -20,7 +21,6 @@ import { CUT, Path, type Paths } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import { LogPath } from "./log-path.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** The period in which an instance is the primary. It begins when the term before it ends, so no two instances take writes at once. */
 export interface Term extends Span {

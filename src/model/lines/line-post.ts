@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import type { Federation } from "../../kernel/federation.ts";
 import { type Inbox, MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { RandomStream } from "../../kernel/random.ts";
@@ -45,7 +46,6 @@ import { NO_LINE, RegionLines, type WayTo } from "./region-lines.ts";
 import { firstStamp, nextStamp, pauseMsOf, Resends, untilMsOf } from "./resends.ts";
 import { NO_PATH } from "./route.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** In place of a stamp: the message is sent for the first time. */
 export const FIRST_TRY = -1;

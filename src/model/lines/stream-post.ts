@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import type { Federation } from "../../kernel/federation.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { RegionIndex } from "../base/numbers.ts";
@@ -6,7 +7,6 @@ import { LossPace } from "./loss-pace.ts";
 import type { RegionLines } from "./region-lines.ts";
 import { RETRY_MS, type Stream, type StreamLines } from "./stream.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** A stream may be ahead of a detour's second line by the round trip to it, and by this time [ms]. */
 const AHEAD_MS = 100;

@@ -1,8 +1,8 @@
+import { NEVER } from "../base/never.ts";
 import { bisectRight, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Span } from "../../result/span.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** A number that changes at times which are known before the run. */
 export class Steps {

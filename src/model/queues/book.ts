@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import { sum } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { BROKERS_MAX } from "../../scenario/parts/queues.ts";
@@ -7,7 +8,6 @@ import type { MessageCentre } from "./message-centre.ts";
 import type { MessageQueue } from "./queue.ts";
 import type { Reconciliation } from "./reconciliation.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** In place of a broker: the message has yet to cross the lines from another region. */
 const ON_LINES = BROKERS_MAX;

@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import { bisectRight, range, sort } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
@@ -5,7 +6,6 @@ import { during, Steps, turnsOf } from "../network/step-function.ts";
 import { scattered } from "../services/scattered.ts";
 import { partitionOfUser } from "./partitions.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** States of a broker, and of the partitions that it serves. A broker that hangs keeps its connections and its memory. */
 export const UP = 0;

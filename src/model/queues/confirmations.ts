@@ -1,8 +1,8 @@
+import { NEVER } from "../base/never.ts";
 import type { SetIndex, StepNumber } from "../base/numbers.ts";
 import type { Path } from "../network/paths.ts";
 import type { BrokerCluster } from "./broker-cluster.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 interface ConfirmationParts {
   /** By queue: whether its publishers wait for the broker. */

@@ -1,6 +1,6 @@
+import { NEVER } from "../base/never.ts";
 import type { QueueParts } from "./consumers.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** A message that was given to a consumer. Its record is reused when neither the broker nor the consumer needs it any more. */
 export class Delivery {

@@ -1,8 +1,8 @@
+import { NEVER } from "../base/never.ts";
 import { sum } from "d3-array";
 import { type MessageRing, NO_MESSAGE } from "./message-ring.ts";
 import { Spill } from "./spill.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** How old the unfinished messages of a queue are: in the queue, with its consumers, or still at their publishers. */
 export class MessageAges {

@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import { max } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
@@ -10,7 +11,6 @@ import { NEVER_MS } from "./message-attempts.ts";
 import { NO_MESSAGE } from "./message-ring.ts";
 import { keepsHeld } from "./queue-options.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /**
  * Consumers that each hold their own messages, and can fail alone. The broker deals batches out in turn to all that have room, whether or

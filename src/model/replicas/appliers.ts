@@ -1,8 +1,8 @@
+import { NEVER } from "../base/never.ts";
 import { doubleRing } from "../../kernel/enlarge.ts";
 import { BURST_REQUESTS, backlogWaitedFor } from "../base/pool.ts";
 import type { WriteLog } from "./write-log.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 export interface ApplyLimit {
   /** Writes that a real replica can apply [1/s]. */

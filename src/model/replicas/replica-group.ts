@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import type { Distribution } from "../../kernel/distribution.ts";
 import { InvariantError } from "../../kernel/invariant.ts";
 import type { RandomStream } from "../../kernel/random.ts";
@@ -67,7 +68,6 @@ const LAG_HOLD_MS = 1000;
  */
 const RANK_HOLD_MS = 60_000;
 const ENTRIES_MAX = 2 ** 20;
-const NEVER = Number.POSITIVE_INFINITY;
 
 /**
  * N copies of a set's data: a write is acknowledged by the W-th parallel answer, and a read asks R.

@@ -1,9 +1,9 @@
+import { NEVER } from "../base/never.ts";
 import { Appliers, type ApplyLimit } from "./appliers.ts";
 import { APART, MISSED, WriteLog } from "./write-log.ts";
 
 /** Writes that reached every replica this long ago are deleted [ms], because writes may be computed this far ahead of reads. */
 const TRIM_SLACK_MS = 2000;
-const NEVER = Number.POSITIVE_INFINITY;
 
 export interface ReplicaLogsOptions {
   count: number;

@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import { range } from "d3-array";
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
@@ -5,7 +6,6 @@ import { exposureMs } from "./exposure.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
 import { APART, MISSED } from "./write-log.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 interface ReplicasOptions extends ReplicaLogsOptions {
   /** Number of answers before a write is acknowledged (W). */

@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import { pairs, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
@@ -12,7 +13,6 @@ import type { Servers } from "./servers.ts";
 import { TASK_ADRIFT, CALLER_CHECK, TASK_SILENT, type Tasks } from "./tasks.ts";
 import type { Work } from "./work.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 
 /** The lines to other regions, as calls use them. */
 export interface WayAbroad {

@@ -1,5 +1,6 @@
 /** Doubts about databases and their replicas. */
 
+import { NEVER } from "../../model/base/never.ts";
 import { greatest } from "d3-array";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
@@ -12,7 +13,6 @@ import { doubtfulPromotions } from "../databases/promotion-rules.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 /** A replica stands still if its lag grows by more than this share of the time. */
 const STALLED = 0.8;
 

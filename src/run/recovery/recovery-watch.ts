@@ -26,8 +26,10 @@ const HALF_MS = 60 * SECOND_MS;
 const LONG_MS = 300 * SECOND_MS;
 /** Standard deviations that none of some hundred stretches exceeds by chance. */
 const SIGMAS = 4.5;
-/** A backlog counts as smaller, or as larger, only if it differs by these shares. */
-const [LESS, MORE_BY] = [0.01, 0.1];
+/** A backlog counts as smaller only if it has shrunk by this share. */
+const LESS = 0.01;
+/** A backlog counts as larger only if it has grown by this share. */
+const MORE_BY = 0.1;
 /** A backlog grows clearly if it is this many times as large at the end of both periods. */
 const CLEARLY = 1.25;
 /** A kind of request is dead only if this many of them failed in a period. */

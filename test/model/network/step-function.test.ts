@@ -1,8 +1,8 @@
+import { NEVER } from "../../../src/model/base/never.ts";
 import { expect, test } from "vitest";
 import { CUT, Path } from "../../../src/model/network/paths.ts";
 import { during } from "../../../src/model/network/step-function.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 const valuesAt = (timesMs: number[], ...periods: [number, number][]) =>
   timesMs.map((atMs) => during(periods.map(([fromMs, toMs]) => ({ fromMs, toMs }))).at(atMs));
 

@@ -10,7 +10,12 @@ import type { Journey, Travellers } from "../journey.ts";
 export const STAYS = -1;
 
 /** Fields of the message that takes a request to another region. Its argument has the step, the entry, the attempts and a flag. */
-const [M_FIRST, M_ATTEMPT, M_AIR_PATH, M_USER, M_ABOUT, M_HOME] = [0, 1, 2, 3, 4, 5];
+const M_FIRST = 0;
+const M_ATTEMPT = 1;
+const M_AIR_PATH = 2;
+const M_USER = 3;
+const M_ABOUT = 4;
+const M_HOME = 5;
 
 /** The requests of a region, as far as they know more than its request table. */
 export interface RequestOwner {

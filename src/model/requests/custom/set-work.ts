@@ -1,3 +1,4 @@
+import { NEVER } from "../../base/never.ts";
 import { ConstantDistribution } from "../../../kernel/laws.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
@@ -16,7 +17,6 @@ import type { CustomRequest, Program } from "./program.ts";
 import { endsVisit, REQUEST_VERB_KEEP, REQUEST_VERB_LOGIC, NONE, REQUEST_VERB_PART, REQUEST_VERB_PUBLISH, REQUEST_VERB_READ, REQUEST_VERB_READ_ROW, REQUEST_VERB_TAKE, REQUEST_VERB_WRITE } from "./program.ts";
 import type { Rows } from "./rows.ts";
 
-const NEVER = Number.POSITIVE_INFINITY;
 const NO_TIME = new ConstantDistribution(0);
 
 /** A call that a set works on. Its record is reused after the answer. */

@@ -15,8 +15,10 @@ import {
 import { curvesOf, LASTING, troubleIn } from "./troubles.ts";
 
 const MINUTE_MS = 60_000;
-/** The trouble begins here, and the system is watched for this long after it. */
-const [AT_MS, WATCHED_MS] = [2 * MINUTE_MS, 6 * MINUTE_MS];
+/** When the fault begins. */
+const AT_MS = 2 * MINUTE_MS;
+/** How long the system is watched after the fault. */
+const WATCHED_MS = 6 * MINUTE_MS;
 
 function rateIn({ at, frames }: Round, ms: number): number {
   const next = frames.findIndex(({ after }) => at + after >= ms);
