@@ -10,7 +10,7 @@ import {
   ParetoDistribution,
   ShiftedDistribution,
   UniformDistribution,
-} from "./laws.ts";
+} from "./distribution-kinds.ts";
 
 /**
  * Turns a description into a distribution to draw from.

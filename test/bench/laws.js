@@ -16,7 +16,7 @@ import {
 const { openStream, Simulation } = await built("kernel/index.js");
 const { World } = await built("model/world.js");
 const { advance } = await built("run/advance.js");
-const { violatedInvariants } = await built("run/broken-laws.js");
+const { violatedInvariants } = await built("run/violated-invariants.js");
 const { collect } = await built("run/collect/collect.js");
 const { recordConsistency } = await built("run/record-consistency.js");
 const { loadScenario } = await built("scenario/load.js");

@@ -6,7 +6,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import type { RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { ACCESS_TYPES, WIFI } from "../carriers/access-type.ts";
-import { accessOf } from "../carriers/path-mix.ts";
+import { accessOf } from "../carriers/air-path.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { ComeBack, OpenLater, ShakeAgain } from "../red-packets/come-back.ts";
 import type { ShakeGap } from "../red-packets/coming-shakes.ts";

@@ -7,7 +7,7 @@ import { Histogram } from "../../stats/histogram.ts";
 import { address, MAIL_COPY } from "../base/mail.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { type PlaceInLoad, SharedLoad } from "../base/shared-load.ts";
-import { LadderCheck, takeRungsByHand } from "../degradation/ladder-look.ts";
+import { LadderCheck, takeRungsByHand } from "../degradation/ladder-check.ts";
 import type { TimelineLog } from "../measure/timeline.ts";
 import type { PlannedIdc } from "../parameters/plan.ts";
 import { keptShares, type WorldParams } from "../parameters/world-params.ts";

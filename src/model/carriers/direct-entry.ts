@@ -3,7 +3,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { AirPath } from "../base/numbers.ts";
 import { AccessType, DIRECT } from "./access-type.ts";
 import { CarrierEntry } from "./carrier.ts";
-import { airPathOf } from "./path-mix.ts";
+import { airPathOf } from "./air-path.ts";
 
 /** The air path of every client in the data centre. */
 export const DIRECT_AIR_PATH = airPathOf(DIRECT, 0);

@@ -6,7 +6,7 @@ import { counterIncrease } from "../measure/part-series.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { Ladder } from "./ladder.ts";
-import { movingMean, movingRatio, rungParams, takeRungsByHand } from "./ladder-look.ts";
+import { movingMean, movingRatio, rungParams, takeRungsByHand } from "./ladder-check.ts";
 
 /**
  * The ladder of a region's access servers. All servers switch off the same features, based on their mean load. In the real system, the

@@ -7,7 +7,7 @@ import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { Services } from "../services/services.ts";
 import type { Ladder } from "./ladder.ts";
-import { makeLadder, takeRungsByHand } from "./ladder-look.ts";
+import { makeLadder, takeRungsByHand } from "./ladder-check.ts";
 
 /** The ladders for the parts of a region's services, and for the parts of requests that make calls. Each cell has its own. */
 export class ServiceLadders {

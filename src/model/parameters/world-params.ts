@@ -5,7 +5,7 @@ import { remember } from "../../scenario/remember.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { priorityOf, stepNames } from "../../scenario/steps.ts";
 import { SEND, SHAKE } from "../base/step.ts";
-import { TabulatedDistribution } from "../base/tabulated-law.ts";
+import { TabulatedDistribution } from "../base/tabulated-distribution.ts";
 import type { Topology } from "../databases/topology.ts";
 import type { Paths } from "../network/paths.ts";
 import type { Steps } from "../network/step-function.ts";

@@ -3,7 +3,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
 import type { FailureReason, RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
-import { accessOf } from "../carriers/path-mix.ts";
+import { accessOf } from "../carriers/air-path.ts";
 import { FAILED_TIMEOUT } from "../measure/step-counts.ts";
 import type { Client } from "../traffic/client.ts";
 

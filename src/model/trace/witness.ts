@@ -9,7 +9,7 @@ import type {
 import { packetOfOrder, setOfOrder } from "../base/order-number.ts";
 import { FIRST_OWN, SEND, SHAKE } from "../base/step.ts";
 import { ACCESS_TYPES } from "../carriers/access-type.ts";
-import { accessOf, airPathOf } from "../carriers/path-mix.ts";
+import { accessOf, airPathOf } from "../carriers/air-path.ts";
 import { around } from "../measure/around.ts";
 import { COLUMN_DEGRADED, FAILURES, OUTCOMES, REFUSERS, type RequestCounts } from "../measure/step-counts.ts";
 import { ENDING_OK } from "../services/link.ts";

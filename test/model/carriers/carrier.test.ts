@@ -3,7 +3,7 @@ import { compileDistribution, lognormalFromMeanSd } from "../../../src/kernel/co
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { AccessType } from "../../../src/model/carriers/access-type.ts";
 import { CarrierEntry, type CarrierEntryParams, entryWeights } from "../../../src/model/carriers/carrier.ts";
-import { accessOf, airPathOf } from "../../../src/model/carriers/path-mix.ts";
+import { accessOf, airPathOf } from "../../../src/model/carriers/air-path.ts";
 
 /** When a message that reaches the uplink at nowMs arrives, with its time in the access network added at the end. */
 function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, stream: RandomStream): number {

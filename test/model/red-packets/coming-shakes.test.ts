@@ -3,7 +3,7 @@ import { compileDistribution } from "../../../src/kernel/compile-distribution.ts
 import { openStream } from "../../../src/kernel/random.ts";
 import { AccessType } from "../../../src/model/carriers/access-type.ts";
 import { CarrierEntry } from "../../../src/model/carriers/carrier.ts";
-import { accessOf, halfMsOf } from "../../../src/model/carriers/path-mix.ts";
+import { accessOf, halfMsOf } from "../../../src/model/carriers/air-path.ts";
 import {
   ANSWER_RESENT,
   BACK_MS,

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { ConstantDistribution } from "../../../src/kernel/laws.ts";
+import { ConstantDistribution } from "../../../src/kernel/distribution-kinds.ts";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import type { FaultEffect } from "../../../src/model/services/fault-effect.ts";
 import { ENDING_FAILED, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "../../../src/model/services/link.ts";

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { messages } from "../../scenario/small.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { World } from "../../../src/model/world.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { expectLawful } from "./expect-lawful.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 

@@ -7,7 +7,7 @@ import { encodeResult } from "../../../src/result/encode.ts";
 import { type Result, resultSchema } from "../../../src/result/result.ts";
 import { stepsOf } from "../../../src/result/steps.ts";
 import { msg, plainText } from "../../../src/result/text/message.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { collectMoney } from "../../../src/run/collect/collect-money.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
 

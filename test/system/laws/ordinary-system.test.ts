@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result, Step } from "../../../src/result/result.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 function run(seconds: number, more: string, ...set: string[]): Result {

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result, Step } from "../../../src/result/result.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 /** One set that can do 300 requests a second is asked for 270, and for 600 during ten seconds. */

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { expectLawful } from "./expect-lawful.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 

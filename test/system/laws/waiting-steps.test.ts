@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { RegionEdge } from "../../../src/model/assembly/region-edge.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { estimateLoad } from "../../../src/scenario/flow/flow.ts";
 import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { runWorld, scenarioOf, smallNight } from "./small-night.ts";

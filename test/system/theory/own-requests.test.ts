@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { Result } from "../../../src/result/result.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { runWorld, scenarioOf } from "../laws/small-night.ts";
 
 /** Requests from a scenario's file to its result, with nothing in their way but what a case speaks of. */

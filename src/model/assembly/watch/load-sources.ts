@@ -3,7 +3,7 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { campusesOfQueue, regionOfCampus } from "../../../scenario/places/locations.ts";
 import type { Watched } from "../../../scenario/rungs.ts";
 import type { RegionIndex, SetIndex } from "../../base/numbers.ts";
-import { movingMean, movingRatio, troubleMeters } from "../../degradation/ladder-look.ts";
+import { movingMean, movingRatio, troubleMeters } from "../../degradation/ladder-check.ts";
 import { counterIncrease } from "../../measure/part-series.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
 import type { Book } from "../../queues/book.ts";

@@ -4,7 +4,7 @@ import { hostOf } from "../../../scenario/places/service-places.ts";
 import { orderOf, planOfRung, type RungPlan } from "../../../scenario/rungs.ts";
 import type { RegionIndex, SetIndex } from "../../base/numbers.ts";
 import type { Ladder } from "../../degradation/ladder.ts";
-import { FIGURES } from "../../degradation/ladder-look.ts";
+import { FIGURES } from "../../degradation/ladder-check.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
 import { type Districts, type LoadSource, sourcesOf } from "./load-sources.ts";
 

@@ -1,5 +1,5 @@
 import { NEVER } from "../../base/never.ts";
-import { ConstantDistribution } from "../../../kernel/laws.ts";
+import { ConstantDistribution } from "../../../kernel/distribution-kinds.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
 import { STATUS_LATER, STATUS_NONE_LEFT, STATUS_NOT_THERE, STATUS_OK, STATUS_SET_BUSY, STATUS_SILENT, STATUS_TOO_LATE, STATUS_UNAVAILABLE } from "../../base/mail.ts";

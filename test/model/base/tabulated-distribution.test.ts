@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { compileDistribution, lognormalFromMedianP99 } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { TabulatedDistribution } from "../../../src/model/base/tabulated-law.ts";
+import { TabulatedDistribution } from "../../../src/model/base/tabulated-distribution.ts";
 
 const lognormal = compileDistribution(lognormalFromMedianP99(1.5, 6));
 const table = new TabulatedDistribution(lognormal);

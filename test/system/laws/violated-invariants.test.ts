@@ -13,7 +13,7 @@ import {
 } from "../../../src/model/measure/step-counts.ts";
 import type { Book } from "../../../src/model/queues/book.ts";
 import type { World } from "../../../src/model/world.ts";
-import { violatedInvariants } from "../../../src/run/broken-laws.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { collect } from "../../../src/run/collect/collect.ts";
 import { Histogram } from "../../../src/stats/histogram.ts";
 import { runWorld, smallNight } from "./small-night.ts";
