@@ -38,7 +38,10 @@ export function compileDistribution(spec: DistributionSpec): Distribution {
       return new GammaDistribution(spec.shape, spec.mean);
     case "hyperexponential":
       return new MixtureDistribution(
-        spec.parts.map((part) => ({ weight: part.weight, distribution: new ExponentialDistribution(part.mean) })),
+        spec.parts.map((part) => ({
+          weight: part.weight,
+          distribution: new ExponentialDistribution(part.mean),
+        })),
       );
     case "mixture":
       return new MixtureDistribution(

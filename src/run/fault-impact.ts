@@ -1,12 +1,12 @@
 import { median, min, range } from "d3-array";
 import {
+  BLAST_INSIDE,
+  BLAST_OUTSIDE,
+  BLAST_UNSEEN,
   BLAST_WINDOW_MS,
   END_ANSWERED,
   END_LATER,
   ENDS,
-  BLAST_INSIDE,
-  BLAST_OUTSIDE,
-  BLAST_UNSEEN,
 } from "../model/measure/blast-counts.ts";
 import type { Latencies, LatencyWindows } from "../model/measure/latencies.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../model/world-snapshot.ts";

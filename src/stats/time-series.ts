@@ -147,7 +147,8 @@ export class WindowedCounts {
     for (let window = other.first; window < other.used; window++) {
       this.reach(window, window * this.windowMs);
       const row = (window - this.first) * this.columns;
-      for (let c = 0; c < this.columns; c++) this.values[row + c] = this.values[row + c] + other.at(c, window);
+      for (let c = 0; c < this.columns; c++)
+        this.values[row + c] = this.values[row + c] + other.at(c, window);
     }
     for (let c = 0; c < this.columns; c++) {
       this.beyond[c] = this.beyond[c] + other.beyond[c];

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
 import { World } from "../../src/model/world.ts";
 import { advance } from "../../src/run/advance.ts";
-import { violatedInvariants } from "../../src/run/violated-invariants.ts";
 import { collect } from "../../src/run/collect/collect.ts";
 import { run, runObserved } from "../../src/run/run.ts";
+import { violatedInvariants } from "../../src/run/violated-invariants.ts";
 import { smallNight } from "../system/laws/small-night.ts";
 
 interface Told {

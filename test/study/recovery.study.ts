@@ -79,7 +79,10 @@ faults: [{kind: grayService, service: db, slower: 10, at: 3min, for: 30s}]`,
 function reader(name: string, text: string | undefined): (overrides: readonly string[]) => Scenario {
   const file = fileURLToPath(new URL(`../../scenarios/${name}.yaml`, import.meta.url));
   return (overrides) => {
-    const loaded = loadScenario({ text: text ?? readFileSync(file, "utf8"), name: file }, { set: [...overrides] });
+    const loaded = loadScenario(
+      { text: text ?? readFileSync(file, "utf8"), name: file },
+      { set: [...overrides] },
+    );
     if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
     return loaded.scenario;
   };

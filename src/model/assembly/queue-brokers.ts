@@ -1,12 +1,11 @@
-import { NEVER } from "../base/never.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
+import { NEVER } from "../base/never.ts";
 import type { SetIndex } from "../base/numbers.ts";
 import { NOWHERE } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { BrokerCluster, CRASHED, HUNG, UP } from "../queues/broker-cluster.ts";
-
 
 /** The brokers of a set's queue during the whole run. */
 export interface QueueBrokers {

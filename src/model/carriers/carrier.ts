@@ -9,7 +9,7 @@ import {
   retransmissionMs,
 } from "../network/retransmission.ts";
 import { ACCESS_TYPES, type AccessType } from "./access-type.ts";
-import { accessOf, halfMsOf, AirPathMix } from "./air-path.ts";
+import { AirPathMix, accessOf, halfMsOf } from "./air-path.ts";
 
 /** Quantile at which an unbounded distribution of round trip times is cut off. */
 const ROUND_TRIP_QUANTILE_MAX = 1 - 1e-9;

@@ -2,8 +2,8 @@ import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { AirPath } from "../base/numbers.ts";
 import { AccessType, DIRECT } from "./access-type.ts";
-import { CarrierEntry } from "./carrier.ts";
 import { airPathOf } from "./air-path.ts";
+import { CarrierEntry } from "./carrier.ts";
 
 /** The air path of every client in the data centre. */
 export const DIRECT_AIR_PATH = airPathOf(DIRECT, 0);
@@ -49,7 +49,13 @@ export class DirectEntry extends CarrierEntry {
     return nowMs - this.cityHalfMs;
   }
 
-  override down(nowMs: number, _airPath: AirPath, _bytes: number, _stream: RandomStream, aheadMs = 0): number {
+  override down(
+    nowMs: number,
+    _airPath: AirPath,
+    _bytes: number,
+    _stream: RandomStream,
+    aheadMs = 0,
+  ): number {
     return nowMs + aheadMs + ONE_WAY_MS;
   }
 }

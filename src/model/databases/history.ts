@@ -1,9 +1,8 @@
-import { NEVER } from "../base/never.ts";
 import { range, sort } from "d3-array";
+import { NEVER } from "../base/never.ts";
 import { exposureMs } from "../replicas/exposure.ts";
 import type { Journal, TermLog } from "./journal.ts";
 import type { LagCheck, Term, Topology } from "./topology.ts";
-
 
 /** What the loss of a primary has cost. */
 interface Loss {

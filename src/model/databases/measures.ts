@@ -1,11 +1,10 @@
-import { NEVER } from "../base/never.ts";
 import { bisectLeft, max, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
+import { NEVER } from "../base/never.ts";
 import { Steps, turnsOf } from "../network/step-function.ts";
 import type { History } from "./history.ts";
 import type { Journal } from "./journal.ts";
-
 
 /** This shortly before the traffic ends, a write may just have had no successor, or no time to leave for a replica [ms]. */
 const LAST_MS = 1000;

@@ -1,12 +1,11 @@
-import { NEVER } from "../base/never.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { NEVER } from "../base/never.ts";
 import type { TaskSlot } from "../base/numbers.ts";
 import { NO_REGION, Stream, type StreamLines } from "../lines/stream.ts";
-import { TASK_COMMITS, CALLER_GONE, TASK_HURT, type Tasks } from "../services/tasks.ts";
+import { CALLER_GONE, TASK_COMMITS, TASK_HURT, type Tasks } from "../services/tasks.ts";
 import type { TermLog } from "./journal.ts";
 import type { Term, Topology } from "./topology.ts";
-
 
 export interface PrimaryOptions {
   sim: Simulation;

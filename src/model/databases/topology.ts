@@ -1,4 +1,3 @@
-import { NEVER } from "../base/never.ts";
 import { greatest, max, range, sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
@@ -16,11 +15,11 @@ import type { DatabaseSpec } from "../../scenario/parts/databases.ts";
 import { locationOfCampus } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
+import { NEVER } from "../base/never.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { CUT, Path, type Paths } from "../network/paths.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import { LogPath } from "./log-path.ts";
-
 
 /** The period in which an instance is the primary. It begins when the term before it ends, so no two instances take writes at once. */
 export interface Term extends Span {

@@ -108,7 +108,10 @@ export class LadderCheck {
 }
 
 /** The mean of a meter's last `checks` values. */
-export function movingMean(meter: (windowMs: number) => number, checks: number): (windowMs: number) => number {
+export function movingMean(
+  meter: (windowMs: number) => number,
+  checks: number,
+): (windowMs: number) => number {
   const last = new Float64Array(checks);
   let at = 0;
   return (windowMs) => {

@@ -164,7 +164,12 @@ export class LabReplicaGroup {
 function legsOf({ replicas, write, legs, away, sentTo }: LabReplicaGroupPlan, stream: RandomStream): Legs {
   const distribution = (leg: keyof typeof legs) => compileDistribution(legs[leg]);
   if (away === 0 && sentTo === "all")
-    return { write: distribution("write"), ack: distribution("ack"), read: distribution("read"), reply: distribution("reply") };
+    return {
+      write: distribution("write"),
+      ack: distribution("ack"),
+      read: distribution("read"),
+      reply: distribution("reply"),
+    };
   const writes = new Round(replicas, stream);
   const reads = new Round(replicas, stream);
   const sent = sentTo === "quorum" ? write : replicas;

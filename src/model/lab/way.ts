@@ -1,6 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NO_NODE } from "../base/ring.ts";
-import { PATH_END, Itinerary, type Node } from "./itinerary.ts";
+import { Itinerary, type Node, PATH_END } from "./itinerary.ts";
 import type { LabLink } from "./lab-link.ts";
 import type { LabPackets } from "./lab-packets.ts";
 import type { LabReplicaGroup } from "./lab-replica-group.ts";

@@ -1,4 +1,3 @@
-import { NEVER } from "../base/never.ts";
 import type { Federation } from "../../kernel/federation.ts";
 import { type Inbox, MESSAGE_FIELDS } from "../../kernel/inbox.ts";
 import type { RandomStream } from "../../kernel/random.ts";
@@ -8,12 +7,7 @@ import { WindowedCounts } from "../../stats/time-series.ts";
 import type { Directory } from "../base/mail.ts";
 import {
   address,
-  MAIL_CALL,
-  MAIL_COPY,
-  MAIL_ECHO,
-  MAIL_FAN_OUT,
   fromRegion,
-  MAIL_HANDSHAKE,
   kindOf,
   lineOf,
   M_BYTES,
@@ -21,12 +15,18 @@ import {
   M_ON_LINE,
   M_PATH,
   M_PROBE,
-  onLine,
+  MAIL_CALL,
+  MAIL_COPY,
+  MAIL_ECHO,
+  MAIL_FAN_OUT,
+  MAIL_HANDSHAKE,
   MAIL_PROBE,
   MAIL_SERVICE_CALL,
+  onLine,
   stepOf,
   toRegion,
 } from "../base/mail.ts";
+import { NEVER } from "../base/never.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import type { BlastCounts } from "../measure/blast-counts.ts";
 import type { ChainCounts } from "../measure/chain-counts.ts";
@@ -45,7 +45,6 @@ import {
 import { NO_LINE, RegionLines, type WayTo } from "./region-lines.ts";
 import { firstStamp, nextStamp, pauseMsOf, Resends, untilMsOf } from "./resends.ts";
 import { NO_PATH } from "./route.ts";
-
 
 /** In place of a stamp: the message is sent for the first time. */
 export const FIRST_TRY = -1;

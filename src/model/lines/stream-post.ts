@@ -1,12 +1,11 @@
-import { NEVER } from "../base/never.ts";
 import type { Federation } from "../../kernel/federation.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { NEVER } from "../base/never.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { type Line, USE_TRANSIT } from "./line.ts";
 import { LossPace } from "./loss-pace.ts";
 import type { RegionLines } from "./region-lines.ts";
 import { RETRY_MS, type Stream, type StreamLines } from "./stream.ts";
-
 
 /** A stream may be ahead of a detour's second line by the round trip to it, and by this time [ms]. */
 const AHEAD_MS = 100;

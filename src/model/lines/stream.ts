@@ -1,10 +1,9 @@
-import { NEVER } from "../base/never.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { furtherRounds } from "../../scenario/places/tcp.ts";
+import { NEVER } from "../base/never.ts";
 import type { Path } from "../network/paths.ts";
 import { meanRoundMs } from "../network/retransmission.ts";
 import { LossPace } from "./loss-pace.ts";
-
 
 /** Time until a stream tries again if its line takes nothing [ms]. */
 export const RETRY_MS = 10;

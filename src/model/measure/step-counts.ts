@@ -184,7 +184,9 @@ export class RequestCounts {
     const { windows } = this;
     let sum = 0;
     for (let window = fromMs / windows.windowMs; window < windows.windows; window++)
-      sum += windows.at(step * COLUMNS + COLUMN_REFUSED, window) + windows.at(step * COLUMNS + COLUMN_FAILED, window);
+      sum +=
+        windows.at(step * COLUMNS + COLUMN_REFUSED, window) +
+        windows.at(step * COLUMNS + COLUMN_FAILED, window);
     return sum;
   }
 

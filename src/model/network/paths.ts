@@ -1,7 +1,6 @@
 import { NEVER } from "../base/never.ts";
 import { Steps, turnsOf } from "./step-function.ts";
 
-
 /** In place of a delay: no line or detour works; or messages have to wait until the route has found one that does. */
 export const CUT = -1;
 export const SWITCHING = -2;

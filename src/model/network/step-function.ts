@@ -1,8 +1,7 @@
-import { NEVER } from "../base/never.ts";
 import { bisectRight, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Span } from "../../result/span.ts";
-
+import { NEVER } from "../base/never.ts";
 
 /** A number that changes at times which are known before the run. */
 export class Steps {

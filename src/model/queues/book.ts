@@ -1,13 +1,12 @@
-import { NEVER } from "../base/never.ts";
 import { sum } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { BROKERS_MAX } from "../../scenario/parts/queues.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
+import { NEVER } from "../base/never.ts";
 import type { BrokerCluster } from "./broker-cluster.ts";
 import type { MessageCentre } from "./message-centre.ts";
 import type { MessageQueue } from "./queue.ts";
 import type { Reconciliation } from "./reconciliation.ts";
-
 
 /** In place of a broker: the message has yet to cross the lines from another region. */
 const ON_LINES = BROKERS_MAX;

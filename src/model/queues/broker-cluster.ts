@@ -1,11 +1,10 @@
-import { NEVER } from "../base/never.ts";
 import { bisectRight, range, sort } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
+import { NEVER } from "../base/never.ts";
 import { during, Steps, turnsOf } from "../network/step-function.ts";
 import { scattered } from "../services/scattered.ts";
 import { partitionOfUser } from "./partitions.ts";
-
 
 /** States of a broker, and of the partitions that it serves. A broker that hangs keeps its connections and its memory. */
 export const UP = 0;

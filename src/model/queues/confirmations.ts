@@ -3,7 +3,6 @@ import type { SetIndex, StepNumber } from "../base/numbers.ts";
 import type { Path } from "../network/paths.ts";
 import type { BrokerCluster } from "./broker-cluster.ts";
 
-
 interface ConfirmationParts {
   /** By queue: whether its publishers wait for the broker. */
   confirms: readonly boolean[];

@@ -1,7 +1,6 @@
 import { NEVER } from "../base/never.ts";
 import type { QueueParts } from "./consumers.ts";
 
-
 /** A message that was given to a consumer. Its record is reused when neither the broker nor the consumer needs it any more. */
 export class Delivery {
   /** The message, its number in the ring, and its partition. */

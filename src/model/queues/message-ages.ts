@@ -1,8 +1,7 @@
-import { NEVER } from "../base/never.ts";
 import { sum } from "d3-array";
+import { NEVER } from "../base/never.ts";
 import { type MessageRing, NO_MESSAGE } from "./message-ring.ts";
 import { Spill } from "./spill.ts";
-
 
 /** How old the unfinished messages of a queue are: in the queue, with its consumers, or still at their publishers. */
 export class MessageAges {

@@ -153,7 +153,8 @@ export class PooledConsumers implements Consumers {
     // A partner may do its work after the consumer has stopped waiting.
     const effectMs = partner === undefined ? atMs : atMs + (partner.effectMs - partner.doneMs);
     const isAcknowledged =
-      attempts.process(ring.message(number), effectMs) && (partner === undefined || partner.ending === ENDING_OK);
+      attempts.process(ring.message(number), effectMs) &&
+      (partner === undefined || partner.ending === ENDING_OK);
     if (visibilityTimeout !== undefined && atMs - nowMs > visibilityTimeout && !attempts.isLast(number)) {
       if (isAcknowledged) simulation.post(atMs, this.ackHandler, number);
       return attempts.fail(number, nowMs, visibilityTimeout);

@@ -1,7 +1,7 @@
-import { NEVER } from "../base/never.ts";
 import { max } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
+import { NEVER } from "../base/never.ts";
 import { Gauges } from "../services/levels.ts";
 import { ENDING_OK } from "../services/link.ts";
 import { type Consumer, ConsumerGroup } from "./consumer-group.ts";
@@ -10,7 +10,6 @@ import { Deliveries } from "./deliveries.ts";
 import { NEVER_MS } from "./message-attempts.ts";
 import { NO_MESSAGE } from "./message-ring.ts";
 import { keepsHeld } from "./queue-options.ts";
-
 
 /**
  * Consumers that each hold their own messages, and can fail alone. The broker deals batches out in turn to all that have room, whether or

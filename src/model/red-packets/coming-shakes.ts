@@ -1,8 +1,8 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { AirPath } from "../base/numbers.ts";
-import type { CarrierEntry } from "../carriers/carrier.ts";
 import { accessOf } from "../carriers/air-path.ts";
+import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { Client } from "../traffic/client.ts";
 import type { Phase } from "../traffic/curve.ts";
 import type { Population } from "../traffic/population.ts";

@@ -5,7 +5,14 @@ import type { AnswerOutcome, CountColumn, Refuser, RequestSlot } from "../base/n
 import { SHAKE } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import type { RequestCounts } from "../measure/step-counts.ts";
-import { BEGUN, COLUMN_DEGRADED, COLUMN_FULL, OUTCOME_NO_LUCK, COLUMN_OFFERED, OUTCOME_WON } from "../measure/step-counts.ts";
+import {
+  BEGUN,
+  COLUMN_DEGRADED,
+  COLUMN_FULL,
+  COLUMN_OFFERED,
+  OUTCOME_NO_LUCK,
+  OUTCOME_WON,
+} from "../measure/step-counts.ts";
 import type { AnswerTally, ShakeTally } from "../measure/tallies.ts";
 import { DEGRADED_ANSWER, FULL_ANSWER } from "../requests/dropped-answers.ts";
 import type { Feed } from "../requests/step-workflow.ts";
@@ -14,13 +21,13 @@ import type { Client } from "../traffic/client.ts";
 import type { Phase } from "../traffic/curve.ts";
 import type { ShakeAgain } from "./come-back.ts";
 import {
+  AIR_PATH,
   ANSWER_RESENT,
   BACK_MS,
   CHOICE,
   ComingShakes,
   DEADLINE_MS,
   ENTRY,
-  AIR_PATH,
   RESENT,
   RESTED_MS,
   SENT_MS,

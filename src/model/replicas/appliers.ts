@@ -1,8 +1,7 @@
-import { NEVER } from "../base/never.ts";
 import { doubleRing } from "../../kernel/enlarge.ts";
+import { NEVER } from "../base/never.ts";
 import { BURST_REQUESTS, backlogWaitedFor } from "../base/pool.ts";
 import type { WriteLog } from "./write-log.ts";
-
 
 export interface ApplyLimit {
   /** Writes that a real replica can apply [1/s]. */

@@ -1,7 +1,7 @@
-import { NEVER } from "../base/never.ts";
 import type { Distribution } from "../../kernel/distribution.ts";
 import { InvariantError } from "../../kernel/invariant.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import { NEVER } from "../base/never.ts";
 import type { ApplyLimit } from "./appliers.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
 import { type Failover, type FailoverDelays, Replicas } from "./replicas.ts";

@@ -1,11 +1,10 @@
-import { NEVER } from "../base/never.ts";
 import { range } from "d3-array";
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
+import { NEVER } from "../base/never.ts";
 import { exposureMs } from "./exposure.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
 import { APART, MISSED } from "./write-log.ts";
-
 
 interface ReplicasOptions extends ReplicaLogsOptions {
   /** Number of answers before a write is acknowledged (W). */

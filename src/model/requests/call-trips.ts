@@ -1,6 +1,15 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Directory } from "../base/mail.ts";
-import { fromRegion, MAIL_HANDSHAKE, M_SET, M_SLOT, M_TAG, M_TRIPS, stepOf, MAIL_TRIP } from "../base/mail.ts";
+import {
+  fromRegion,
+  M_SET,
+  M_SLOT,
+  M_TAG,
+  M_TRIPS,
+  MAIL_HANDSHAKE,
+  MAIL_TRIP,
+  stepOf,
+} from "../base/mail.ts";
 import type { RegionIndex, RequestSlot, SetIndex } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import type { LinePost } from "../lines/line-post.ts";

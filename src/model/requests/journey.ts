@@ -23,11 +23,11 @@ import type { RequestCounts } from "../measure/step-counts.ts";
 import {
   COLUMN_ATTEMPTS,
   COLUMN_DEGRADED,
+  COLUMN_FULL,
   FAILED_ACCESS,
   FAILED_CARRIER,
   FAILED_LAPSED,
   FAILED_TIMEOUT,
-  COLUMN_FULL,
   TOLD_LATER,
 } from "../measure/step-counts.ts";
 import type { Tallies } from "../measure/tallies.ts";
@@ -132,7 +132,11 @@ export class Journey {
     this.countFromMs = options.countFromMs;
     this.stream = options.stream;
     const prefetch: PrefetchReads = (slots, count) => this.requests.prefetch(slots, count);
-    this.arriveHandler = this.sim.register((slot) => this.arrive(slot), "first attempt off the air", prefetch);
+    this.arriveHandler = this.sim.register(
+      (slot) => this.arrive(slot),
+      "first attempt off the air",
+      prefetch,
+    );
     this.enterHandler = this.sim.register((slot) => this.comeOffAir(slot), "come off the air");
     this.serveHandler = this.sim.register((slot) => this.leaveUplink(slot), "through");
     this.attempts = new Attempts({

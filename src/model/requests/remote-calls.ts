@@ -11,7 +11,7 @@ import type { LinkPlan } from "../services/graph.ts";
 import { ENDING_TIMED_OUT } from "../services/link.ts";
 import { callNumber } from "../services/scattered.ts";
 import type { Services } from "../services/services.ts";
-import { TASK_CANCELS, TASK_DEGRADED, CALLER_OUTSIDE } from "../services/tasks.ts";
+import { CALLER_OUTSIDE, TASK_CANCELS, TASK_DEGRADED } from "../services/tasks.ts";
 
 /** Slots of requests are not negative, so those of calls from other districts cannot be mistaken for them. */
 const slotOf = (number: number): number => -1 - number;

@@ -1,6 +1,6 @@
 import type { ServiceLink } from "./link.ts";
 import type { Servers } from "./servers.ts";
-import { TASK_BALANCED, CALLER_GONE, TASK_HOLDS, type Tasks } from "./tasks.ts";
+import { CALLER_GONE, TASK_BALANCED, TASK_HOLDS, type Tasks } from "./tasks.ts";
 
 /** Contradictions between the counts of calls and threads, in words. */
 export function audit(tasks: Tasks, servers: Servers, links: readonly ServiceLink[]): string[] {

@@ -12,23 +12,31 @@ import { type CallCache, NO_ENTRY } from "./call-cache.ts";
 import { ConnectionLimit, LimitedPool } from "./connection-limit.ts";
 import type { ServiceGraph } from "./graph.ts";
 import type { HealthChecks } from "./health-checks.ts";
-import { ConnectionPool, ENDING_LOST, ENDING_NO_CONNECTION, ENDING_OK, ServiceLink, ENDING_STOPPED, ENDING_TIMED_OUT } from "./link.ts";
+import {
+  ConnectionPool,
+  ENDING_LOST,
+  ENDING_NO_CONNECTION,
+  ENDING_OK,
+  ENDING_STOPPED,
+  ENDING_TIMED_OUT,
+  ServiceLink,
+} from "./link.ts";
 import type { Partner } from "./partner.ts";
 import { PartnerCalls } from "./partner-calls.ts";
 import { callNumber, scattered } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
 import { ANY_CAMPUS } from "./servers.ts";
 import {
+  ABOUT_NO_ORDER,
+  CALLER_CHECK,
+  CALLER_GONE,
+  CALLER_OUTSIDE,
   TASK_BALANCED,
   TASK_CANCELS,
-  CALLER_CHECK,
   TASK_COMMITS,
   TASK_CONNECTED,
   TASK_DEGRADED,
-  CALLER_GONE,
   TASK_LINGERS,
-  ABOUT_NO_ORDER,
-  CALLER_OUTSIDE,
   TASK_SILENT,
   type Tasks,
 } from "./tasks.ts";
@@ -373,7 +381,8 @@ export class Calls {
       return;
     }
     // A caller that stops when it is cancelled waits no longer than its own caller.
-    const callersMs = (tasks.flags[caller] & TASK_CANCELS) === 0 ? Number.POSITIVE_INFINITY : tasks.dueMs[caller];
+    const callersMs =
+      (tasks.flags[caller] & TASK_CANCELS) === 0 ? Number.POSITIVE_INFINITY : tasks.dueMs[caller];
     if (cancels) tasks.flags[task] = tasks.flags[task] | TASK_CANCELS;
     if (dueMs <= callersMs) {
       tasks.dueMs[task] = dueMs;

@@ -14,7 +14,19 @@ import { fallbackOf, isOfSet, kindsCalled, listsOf, splitIntoVisits } from "../.
 import type { OverloadParams } from "../overload/create-overload-control.ts";
 import type { ScalingTerms } from "./autoscaler.ts";
 import type { LinkPlan, ServiceGraph, ServicePlan } from "./graph.ts";
-import { SERVICE_VERB_ALL,SERVICE_VERB_CALL,SERVICE_VERB_COMMIT,SERVICE_VERB_END,SERVICE_VERB_LOCKED,SERVICE_VERB_LOGIC,SERVICE_VERB_PART,SERVICE_VERB_READ,SERVICE_VERB_VISIT,SERVICE_VERB_WAIT,UNLIMITED } from "./graph.ts";
+import {
+  SERVICE_VERB_ALL,
+  SERVICE_VERB_CALL,
+  SERVICE_VERB_COMMIT,
+  SERVICE_VERB_END,
+  SERVICE_VERB_LOCKED,
+  SERVICE_VERB_LOGIC,
+  SERVICE_VERB_PART,
+  SERVICE_VERB_READ,
+  SERVICE_VERB_VISIT,
+  SERVICE_VERB_WAIT,
+  UNLIMITED,
+} from "./graph.ts";
 
 export type ServiceSpec = NonNullable<Scenario["services"]>[string];
 export type CallSpec = ServiceSpec["calls"][string];

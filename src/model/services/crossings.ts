@@ -1,7 +1,7 @@
-import { NEVER } from "../base/never.ts";
 import { pairs, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY } from "../../kernel/waiting-lines.ts";
+import { NEVER } from "../base/never.ts";
 import type { CallEnding, RegionIndex, ServerIndex, TaskSlot } from "../base/numbers.ts";
 import type { StreamLines } from "../lines/stream.ts";
 import { turnsOf } from "../network/step-function.ts";
@@ -10,9 +10,8 @@ import type { ServiceGraph } from "./graph.ts";
 import { ENDING_LOST } from "./link.ts";
 import type { Placement } from "./placement.ts";
 import type { Servers } from "./servers.ts";
-import { TASK_ADRIFT, CALLER_CHECK, TASK_SILENT, type Tasks } from "./tasks.ts";
+import { CALLER_CHECK, TASK_ADRIFT, TASK_SILENT, type Tasks } from "./tasks.ts";
 import type { Work } from "./work.ts";
-
 
 /** The lines to other regions, as calls use them. */
 export interface WayAbroad {

@@ -5,7 +5,15 @@ import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
 import { ENDING_LOST, ENDING_STOPPED } from "./link.ts";
 import type { Servers } from "./servers.ts";
-import { TASK_ADRIFT, TASK_CONNECTED, TASK_DEAD, CALLER_GONE, TASK_HOLDS, TASK_SILENT, type Tasks } from "./tasks.ts";
+import {
+  CALLER_GONE,
+  TASK_ADRIFT,
+  TASK_CONNECTED,
+  TASK_DEAD,
+  TASK_HOLDS,
+  TASK_SILENT,
+  type Tasks,
+} from "./tasks.ts";
 
 interface ServiceParts {
   sim: Simulation;
@@ -37,13 +45,15 @@ export function loseServer(
   for (const task of queued) calls.over(task, ENDING_LOST);
   for (const task of held) {
     // A task that has ended meanwhile may have passed its record on.
-    if ((tasks.flags[task] & TASK_DEAD) !== 0 && tasks.caller[task] !== CALLER_GONE) calls.leave(task, ENDING_LOST);
+    if ((tasks.flags[task] & TASK_DEAD) !== 0 && tasks.caller[task] !== CALLER_GONE)
+      calls.leave(task, ENDING_LOST);
     if (idle.has(task)) tasks.rest(task);
   }
   // Closes the server's connections: those of its own calls, and those of callers that it never answered.
   for (let task = 0; task < tasks.used; task++) {
     const caller = tasks.caller[task];
-    const isSilent = (tasks.flags[task] & TASK_SILENT) !== 0 && tasks.server[task] === server && caller !== CALLER_GONE;
+    const isSilent =
+      (tasks.flags[task] & TASK_SILENT) !== 0 && tasks.server[task] === server && caller !== CALLER_GONE;
     if (isSilent) calls.leave(task, ENDING_LOST);
     else if ((tasks.flags[task] & (TASK_CONNECTED | TASK_ADRIFT)) !== 0 && tasks.isDead(caller))
       calls.leave(task, ENDING_STOPPED);

@@ -1,6 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { TaskSlot } from "../base/numbers.ts";
-import { type ServiceLink, ENDING_TIMED_OUT } from "./link.ts";
+import { ENDING_TIMED_OUT, type ServiceLink } from "./link.ts";
 import type { Partner } from "./partner.ts";
 import type { Tasks } from "./tasks.ts";
 

@@ -26,7 +26,7 @@ import type { Placement } from "./placement.ts";
 import { CampusChoice } from "./placement.ts";
 import { ServerConnections } from "./server-connections.ts";
 import { Servers } from "./servers.ts";
-import { TASK_CANCELS, CALLER_CHECK, ABOUT_NO_ORDER, CALLER_OUTSIDE, Tasks } from "./tasks.ts";
+import { ABOUT_NO_ORDER, CALLER_CHECK, CALLER_OUTSIDE, TASK_CANCELS, Tasks } from "./tasks.ts";
 import { Work } from "./work.ts";
 
 export interface ServicesOptions {

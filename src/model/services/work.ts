@@ -8,24 +8,35 @@ import type { Priorities } from "../overload/priorities.ts";
 import type { Calls } from "./calls.ts";
 import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
-import { SERVICE_VERB_ALL, SERVICE_VERB_CALL, SERVICE_VERB_COMMIT, SERVICE_VERB_LOCKED, SERVICE_VERB_LOGIC, SERVICE_VERB_PART, SERVICE_VERB_READ, type ServiceGraph, SERVICE_VERB_VISIT, SERVICE_VERB_WAIT } from "./graph.ts";
+import {
+  SERVICE_VERB_ALL,
+  SERVICE_VERB_CALL,
+  SERVICE_VERB_COMMIT,
+  SERVICE_VERB_LOCKED,
+  SERVICE_VERB_LOGIC,
+  SERVICE_VERB_PART,
+  SERVICE_VERB_READ,
+  SERVICE_VERB_VISIT,
+  SERVICE_VERB_WAIT,
+  type ServiceGraph,
+} from "./graph.ts";
 import { ENDING_FAILED, ENDING_LOST, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "./link.ts";
 import { callNumber, drawOfRequest } from "./scattered.ts";
 import type { Servers } from "./servers.ts";
 import { ANY_CAMPUS } from "./servers.ts";
 import {
+  ABOUT_NO_ORDER,
+  CALLER_CHECK,
+  CALLER_GONE,
+  isFinal,
   TASK_ACTIVE,
   TASK_BALANCED,
   TASK_CANCELS,
-  CALLER_CHECK,
   TASK_DEAD,
   TASK_DEGRADED,
   TASK_FROZEN,
-  CALLER_GONE,
   TASK_HOLDS,
   TASK_HURT,
-  isFinal,
-  ABOUT_NO_ORDER,
   type Tasks,
 } from "./tasks.ts";
 
@@ -215,7 +226,11 @@ export class Work {
     for (;;) {
       const flags = tasks.flags[task];
       const server = tasks.server[task];
-      if ((flags & (TASK_DEAD | TASK_HURT | TASK_CANCELS | TASK_FROZEN)) !== 0 && this.stops(task, server, flags)) return;
+      if (
+        (flags & (TASK_DEAD | TASK_HURT | TASK_CANCELS | TASK_FROZEN)) !== 0 &&
+        this.stops(task, server, flags)
+      )
+        return;
       const place = tasks.place[task];
       tasks.place[task] = place + 1;
       switch (graph.verb[place]) {
@@ -279,7 +294,8 @@ export class Work {
       tasks.rest(task);
     } else if ((flags & TASK_FROZEN) !== 0) this.options.frozen.keeps(task);
     else if (tasks.isCancelled(task, this.sim.now)) this.finish(task, server, ENDING_TIMED_OUT);
-    else if ((flags & TASK_HURT) !== 0) this.finish(task, server, isFinal(tasks.about[task]) ? ENDING_OK : ENDING_FAILED);
+    else if ((flags & TASK_HURT) !== 0)
+      this.finish(task, server, isFinal(tasks.about[task]) ? ENDING_OK : ENDING_FAILED);
     else return false;
     return true;
   }
@@ -376,7 +392,8 @@ export class Work {
   doPart(part: string, share?: number): void {
     const { graph, doneShare } = this;
     for (const [place, verb] of graph.verb.entries())
-      if (verb === SERVICE_VERB_PART && graph.part[place] === part) doneShare[place] = share ?? graph.share[place];
+      if (verb === SERVICE_VERB_PART && graph.part[place] === part)
+        doneShare[place] = share ?? graph.share[place];
   }
 
   /** Lets a rung decide on a part of the work. */
@@ -404,7 +421,11 @@ export class Work {
     const { tasks, graph } = this;
     const flags = tasks.flags[task];
     const verb = graph.verb[tasks.place[task] - 1];
-    if ((flags & (TASK_HOLDS | TASK_FROZEN)) !== TASK_HOLDS || (verb !== SERVICE_VERB_WAIT && verb !== SERVICE_VERB_LOCKED)) return;
+    if (
+      (flags & (TASK_HOLDS | TASK_FROZEN)) !== TASK_HOLDS ||
+      (verb !== SERVICE_VERB_WAIT && verb !== SERVICE_VERB_LOCKED)
+    )
+      return;
     // The event for the end of the wait is still scheduled, or the task still waits for the end of a lock.
     tasks.flags[task] = flags | TASK_DEAD;
     this.release(task, tasks.server[task]);

@@ -3,9 +3,9 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import type { AccessRungs } from "../access/access-server.ts";
 import type { CallDeadlines } from "../base/call-deadlines.ts";
 import {
+  levelsOf,
   STATUS_GIVEN_UP,
   STATUS_LATER,
-  levelsOf,
   STATUS_NONE_LEFT,
   STATUS_NOT_THERE,
   STATUS_OK,
@@ -37,23 +37,23 @@ import {
   FIRST_CALL_FAILED,
 } from "../measure/blast-counts.ts";
 import {
-  OUTCOME_EMPTY,
   FAILED_CALL,
   FAILED_LAPSED,
   FAILED_STORAGE,
+  OUTCOME_EMPTY,
   OUTCOME_GONE,
   OUTCOME_GRANTED,
   OUTCOME_NO_LUCK,
   OUTCOME_OPENED,
+  OUTCOME_SENT,
+  OUTCOME_SHARED,
+  OUTCOME_SOLD_OUT,
+  OUTCOME_WON,
   REFUSED_BY_LADDER,
   REFUSED_BY_PACKET,
   REFUSED_BY_SET,
   REFUSED_EARLY,
-  OUTCOME_SENT,
-  OUTCOME_SHARED,
-  OUTCOME_SOLD_OUT,
   TOLD_LATER,
-  OUTCOME_WON,
 } from "../measure/step-counts.ts";
 import type { CalleeBreakers } from "../overload/callee-breakers.ts";
 import type { CalleeLevels } from "../overload/callee-levels.ts";
@@ -301,7 +301,12 @@ export class SetCalls {
         this.answer(slot, nowMs, degraded, OUTCOME_WHEN_OK[step]);
         return;
       case STATUS_NONE_LEFT:
-        this.answer(slot, nowMs, degraded, step === SHAKE ? OUTCOME_NO_LUCK : step < FIRST_OWN ? OUTCOME_EMPTY : OUTCOME_SOLD_OUT);
+        this.answer(
+          slot,
+          nowMs,
+          degraded,
+          step === SHAKE ? OUTCOME_NO_LUCK : step < FIRST_OWN ? OUTCOME_EMPTY : OUTCOME_SOLD_OUT,
+        );
         return;
       case STATUS_NOT_THERE:
         if (step < FIRST_OWN) this.answer(slot, nowMs, degraded, OUTCOME_GONE);

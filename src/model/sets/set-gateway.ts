@@ -4,7 +4,6 @@ import type { Inbox } from "../../kernel/inbox.ts";
 import {
   address,
   callOf,
-  MAIL_FAN_OUT,
   fromRegion,
   M_MEMBER,
   M_PLACE,
@@ -14,11 +13,12 @@ import {
   M_TAG,
   M_UNTIL,
   M_VALUE,
+  MAIL_FAN_OUT,
+  MAIL_REPLY,
   mailedWait,
+  placeOf,
   STATUS_OK,
   STATUS_PENDING,
-  placeOf,
-  MAIL_REPLY,
   STATUS_SILENT,
   stepOf,
 } from "../base/mail.ts";

@@ -1,8 +1,13 @@
 import type { IdcDistrict } from "../assembly/idc-district.ts";
-import { fromRegion, STATUS_LATER, M_SLOT, M_TAG, STATUS_PENDING, STATUS_UNAVAILABLE } from "../base/mail.ts";
+import { fromRegion, M_SLOT, M_TAG, STATUS_LATER, STATUS_PENDING, STATUS_UNAVAILABLE } from "../base/mail.ts";
 import { around } from "../measure/around.ts";
 import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
-import { REQUEST_VERB_KEEP, REQUEST_VERB_LOGIC, REQUEST_VERB_PUBLISH, REQUEST_VERB_TAKE } from "../requests/custom/program.ts";
+import {
+  REQUEST_VERB_KEEP,
+  REQUEST_VERB_LOGIC,
+  REQUEST_VERB_PUBLISH,
+  REQUEST_VERB_TAKE,
+} from "../requests/custom/program.ts";
 import { READ_SOURCE, type ReadSource } from "../sets/read-path.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 import { callNumber } from "../sets/set-service.ts";

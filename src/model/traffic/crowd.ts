@@ -20,7 +20,14 @@ export interface AttemptDraw {
 
 /** Receives a member's attempt, which was sent at sentMs, when it leaves the access network. */
 interface AttemptReceiver {
-  reach(packet: number, member: number, entry: number, airPath: AirPath, sentMs: number, resent: boolean): void;
+  reach(
+    packet: number,
+    member: number,
+    entry: number,
+    airPath: AirPath,
+    sentMs: number,
+    resent: boolean,
+  ): void;
 }
 
 /**
@@ -145,7 +152,14 @@ export class Crowd {
     else this.live--;
     const isSecond = ((at - FIRST) & FIELDS) !== 0;
     if (isSecond || next === NONE) this.releasePair(isSecond ? at - FIELDS : at);
-    this.receiver.reach(packet, code >>> MEMBER_SHIFT, (code >> 1) & ENTRY, airPath, sentMs, (code & 1) === 1);
+    this.receiver.reach(
+      packet,
+      code >>> MEMBER_SHIFT,
+      (code >> 1) & ENTRY,
+      airPath,
+      sentMs,
+      (code & 1) === 1,
+    );
   }
 
   /** Prefetches the records of the next members and their successors. */

@@ -184,7 +184,8 @@ export class TransitArrivals {
   /** Turns draws into air paths. This loop is separate because the tables for it are too large for the cache. */
   private findPaths(proposed: number): void {
     const { transit, aheadAirPath, aheadResent } = this;
-    for (let i = 0; i < proposed; i++) aheadAirPath[i] = transit.airPathAt(aheadAirPath[i], aheadResent[i] === 1);
+    for (let i = 0; i < proposed; i++)
+      aheadAirPath[i] = transit.airPathAt(aheadAirPath[i], aheadResent[i] === 1);
   }
 
   /** Keeps the arrivals that were sent while the rate was high enough. Returns their number. */

@@ -2,13 +2,13 @@ import { transpose } from "d3-array";
 import { missedBefore } from "../../model/access/access-layer.ts";
 import { nextFaultMs } from "../../model/faults/incidents.ts";
 import {
+  BLAST_INSIDE,
+  BLAST_OUTSIDE,
+  BLAST_UNSEEN,
   BLAST_WINDOW_MS,
   END_ANSWERED,
   ENDS,
   FIRST_CALL_FAILED,
-  BLAST_INSIDE,
-  BLAST_OUTSIDE,
-  BLAST_UNSEEN,
 } from "../../model/measure/blast-counts.ts";
 import type { Latencies } from "../../model/measure/latencies.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";

@@ -1,6 +1,6 @@
 import { BACKLOGS } from "../../model/assembly/services.ts";
 import { SHAKE } from "../../model/base/step.ts";
-import { COLUMNS, COLUMN_OFFERED } from "../../model/measure/step-counts.ts";
+import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
@@ -103,7 +103,9 @@ const higherValue = (a: number | null, b: number | null): number | null =>
  * window the last attempts are still in transit.
  */
 function offeredShakes({ params }: WorldSnapshot, edge: EdgeSnapshot, windows: number): Metrics {
-  const counts = edge.counts.map((requestCounts) => requestCounts.windows.column(SHAKE * COLUMNS + COLUMN_OFFERED));
+  const counts = edge.counts.map((requestCounts) =>
+    requestCounts.windows.column(SHAKE * COLUMNS + COLUMN_OFFERED),
+  );
   const offeredShakesRps = Array.from({ length: windows }, (_, i) => {
     const first = (params.fromMs + i * PART_WINDOW_MS) / STEP_WINDOW_MS;
     const sent = counts.flatMap((column) => [

@@ -1,16 +1,16 @@
 import { GRAB, OPEN } from "../../model/base/step.ts";
 import type { Latencies, LatencyWindows } from "../../model/measure/latencies.ts";
 import {
-  COLUMN_ATTEMPTS,
   BEGUN,
-  COLUMNS,
+  COLUMN_ATTEMPTS,
   COLUMN_DEGRADED,
   COLUMN_FAILED,
-  FAILURES,
   COLUMN_FULL,
   COLUMN_OFFERED,
-  OUTCOMES,
   COLUMN_REFUSED,
+  COLUMNS,
+  FAILURES,
+  OUTCOMES,
   REFUSERS,
   type RequestCounts,
 } from "../../model/measure/step-counts.ts";
@@ -153,7 +153,9 @@ export function collectUnanswered(counts: RequestCounts, params: WorldParams): R
     const at = (column: number, i: number) => counts.windows.at(step * COLUMNS + column, first + i);
     const lost = Array.from(
       { length: Math.max(0, windows - first) },
-      (_, i) => params.k * Math.max(0, at(COLUMN_OFFERED, i) - at(COLUMN_FULL + BEGUN, i) - at(COLUMN_DEGRADED + BEGUN, i)),
+      (_, i) =>
+        params.k *
+        Math.max(0, at(COLUMN_OFFERED, i) - at(COLUMN_FULL + BEGUN, i) - at(COLUMN_DEGRADED + BEGUN, i)),
     );
     return [name, lost] as const;
   });

@@ -5,13 +5,13 @@ import { OPEN, SEND, SHAKE } from "../../model/base/step.ts";
 import { NO_SET } from "../../model/counts.ts";
 import { Latencies } from "../../model/measure/latencies.ts";
 import {
-  COLUMNS,
   COLUMN_OFFERED,
+  COLUMNS,
   OUTCOME_OPENED,
-  OUTCOMES,
-  RequestCounts,
   OUTCOME_SENT,
   OUTCOME_WON,
+  OUTCOMES,
+  RequestCounts,
 } from "../../model/measure/step-counts.ts";
 import { meanOf, times, totalOf } from "../../model/measure/totals.ts";
 import { joinsOf } from "../../model/parameters/plan.ts";

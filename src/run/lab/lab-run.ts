@@ -274,7 +274,8 @@ class LabSeriesTally {
     const before = this.sums.map((atBoundaries) => every(atBoundaries, coarser / this.windowMs));
     this.windowMs = coarser;
     // Replications differ in length, so only windows that all of them have count.
-    this.sums = this.replications === 0 ? own : own.map((atBoundaries, i) => added(atBoundaries, before[i] ?? []));
+    this.sums =
+      this.replications === 0 ? own : own.map((atBoundaries, i) => added(atBoundaries, before[i] ?? []));
     this.replications++;
   }
 

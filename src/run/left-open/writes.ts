@@ -1,7 +1,7 @@
 /** Doubts about databases and their replicas. */
 
-import { NEVER } from "../../model/base/never.ts";
 import { greatest } from "d3-array";
+import { NEVER } from "../../model/base/never.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";

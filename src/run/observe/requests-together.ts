@@ -1,5 +1,11 @@
 import { max } from "d3-array";
-import { BEGUN, COLUMNS, COLUMN_DEGRADED, COLUMN_FULL, COLUMN_OFFERED } from "../../model/measure/step-counts.ts";
+import {
+  BEGUN,
+  COLUMN_DEGRADED,
+  COLUMN_FULL,
+  COLUMN_OFFERED,
+  COLUMNS,
+} from "../../model/measure/step-counts.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
 import { isBuiltIn, queuesByName } from "../../scenario/parts/queues.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
@@ -24,7 +30,11 @@ export function requestsTogether({ edges, params }: WorldSnapshot): number | und
   const first = Math.floor(fromMs / STEP_WINDOW_MS);
   const end = Math.ceil(toMs / STEP_WINDOW_MS);
   const offered = countIn(columnsOf(COLUMN_OFFERED), first, end);
-  const answered = countIn([...columnsOf(COLUMN_FULL + BEGUN), ...columnsOf(COLUMN_DEGRADED + BEGUN)], first, end);
+  const answered = countIn(
+    [...columnsOf(COLUMN_FULL + BEGUN), ...columnsOf(COLUMN_DEGRADED + BEGUN)],
+    first,
+    end,
+  );
   const isDense = k * offered > end - first;
   const hasMessages = [...queuesByName(scenario.queues)].some(([name, spec]) => !isBuiltIn(name, spec));
   if (offered === 0 || isDense || hasMessages || answered < offered) return undefined;

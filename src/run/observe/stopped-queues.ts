@@ -1,7 +1,8 @@
 /** Queues that hold messages when the run ends, and have no working broker or consumer, and no repair to come. */
-import { NEVER } from "../../model/base/never.ts";
+
 import { greatest, sum } from "d3-array";
 import { queueBrokers } from "../../model/assembly/queue-brokers.ts";
+import { NEVER } from "../../model/base/never.ts";
 import { NOWHERE } from "../../model/network/paths.ts";
 import type { Steps } from "../../model/network/step-function.ts";
 import { UP } from "../../model/queues/broker-cluster.ts";
@@ -12,7 +13,6 @@ import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { allowsLost, neverAgeMs } from "./lost-messages.ts";
 import { type BudgetMeasurements, slicesOf } from "./observed.ts";
-
 
 /** The books of the sets in which a queue has stopped permanently. Messages that a working consumer has taken may still be finished. */
 export function stoppedBooks(queue: string, world: WorldSnapshot) {

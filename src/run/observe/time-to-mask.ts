@@ -1,11 +1,10 @@
-import { NEVER } from "../../model/base/never.ts";
 import { max, rollup } from "d3-array";
+import { NEVER } from "../../model/base/never.ts";
 import type { Span } from "../../result/span.ts";
 import { activeActions, activeFaults, periodOfFault } from "../../scenario/names.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
 import type { BudgetMeasurements, ObservedRun } from "./observed.ts";
-
 
 /** The longest time from the start of a fault with this name until a set that it hits was masked. */
 export function observeTimeToMask(

@@ -34,7 +34,12 @@ export function warmUpFor(scenario: Scenario, atMs: number, leastMs: number): nu
     );
   const whole = queuesAfter(atMs);
   for (let ms = leastMs; ms < atMs; ms *= 2)
-    if (queuesAfter(ms).every((queue, i) => (whole[i] ?? 0) - queue <= QUEUE_TOLERANCE_MS + QUEUE_TOLERANCE * queue)) return ms;
+    if (
+      queuesAfter(ms).every(
+        (queue, i) => (whole[i] ?? 0) - queue <= QUEUE_TOLERANCE_MS + QUEUE_TOLERANCE * queue,
+      )
+    )
+      return ms;
   return atMs;
 }
 

@@ -3,7 +3,12 @@ import type { OrderNumber, RegionIndex, RequestSlot, TaskSlot } from "../../../s
 import { orderNumber } from "../../../src/model/base/order-number.ts";
 import type { RequestTable } from "../../../src/model/base/request-table.ts";
 import { GRAB } from "../../../src/model/base/step.ts";
-import { FAILED_TIMEOUT, OUTCOME_GRANTED, COLUMN_REFUSED, REFUSED_BY_SET } from "../../../src/model/measure/step-counts.ts";
+import {
+  COLUMN_REFUSED,
+  FAILED_TIMEOUT,
+  OUTCOME_GRANTED,
+  REFUSED_BY_SET,
+} from "../../../src/model/measure/step-counts.ts";
 import { BUSY_PAGE } from "../../../src/model/requests/dropped-answers.ts";
 import type { Journey } from "../../../src/model/requests/journey.ts";
 

@@ -2,8 +2,8 @@ import { describe, expect, it } from "vitest";
 import { compileDistribution, lognormalFromMeanSd } from "../../../src/kernel/compile-distribution.ts";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import { AccessType } from "../../../src/model/carriers/access-type.ts";
-import { CarrierEntry, type CarrierEntryParams, entryWeights } from "../../../src/model/carriers/carrier.ts";
 import { accessOf, airPathOf } from "../../../src/model/carriers/air-path.ts";
+import { CarrierEntry, type CarrierEntryParams, entryWeights } from "../../../src/model/carriers/carrier.ts";
 
 /** When a message that reaches the uplink at nowMs arrives, with its time in the access network added at the end. */
 function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, stream: RandomStream): number {

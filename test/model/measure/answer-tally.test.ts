@@ -1,6 +1,11 @@
 import { expect, test } from "vitest";
 import { RandomStream } from "../../../src/kernel/random.ts";
-import { COLUMN_DEGRADED, OUTCOME_EMPTY, COLUMN_FULL, OUTCOME_GRANTED } from "../../../src/model/measure/step-counts.ts";
+import {
+  COLUMN_DEGRADED,
+  COLUMN_FULL,
+  OUTCOME_EMPTY,
+  OUTCOME_GRANTED,
+} from "../../../src/model/measure/step-counts.ts";
 import { Tallies } from "../../../src/model/measure/tallies.ts";
 import { said } from "./said.ts";
 

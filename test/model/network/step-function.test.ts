@@ -1,5 +1,5 @@
-import { NEVER } from "../../../src/model/base/never.ts";
 import { expect, test } from "vitest";
+import { NEVER } from "../../../src/model/base/never.ts";
 import { CUT, Path } from "../../../src/model/network/paths.ts";
 import { during } from "../../../src/model/network/step-function.ts";
 

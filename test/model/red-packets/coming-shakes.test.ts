@@ -2,8 +2,8 @@ import { describe, expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import { AccessType } from "../../../src/model/carriers/access-type.ts";
-import { CarrierEntry } from "../../../src/model/carriers/carrier.ts";
 import { accessOf, halfMsOf } from "../../../src/model/carriers/air-path.ts";
+import { CarrierEntry } from "../../../src/model/carriers/carrier.ts";
 import {
   ANSWER_RESENT,
   BACK_MS,

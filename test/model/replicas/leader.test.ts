@@ -1,8 +1,7 @@
-import { NEVER } from "../../../src/model/base/never.ts";
 import { expect, test } from "vitest";
+import { NEVER } from "../../../src/model/base/never.ts";
 import { failoverAfter } from "../../system/laws/failover-after.ts";
 import { threeCopies } from "./three-copies.ts";
-
 
 const group = () => threeCopies(1, "leader", { recovery: 50, failover: failoverAfter(70, 30) });
 

@@ -1,9 +1,8 @@
-import { NEVER } from "../../../src/model/base/never.ts";
 import { describe, expect, test } from "vitest";
+import { NEVER } from "../../../src/model/base/never.ts";
 import type { ReplicaGroupOptions } from "../../../src/model/replicas/replica-group.ts";
 import { failoverAfter } from "../../system/laws/failover-after.ts";
 import { threeCopies } from "./three-copies.ts";
-
 
 const group = (options: Partial<ReplicaGroupOptions> = {}) =>
   threeCopies(1, "sides", { failover: failoverAfter(20, 10), ...options });

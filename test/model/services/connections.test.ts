@@ -120,7 +120,9 @@ test("Callers without a pool hold a connection for each call, and fail if none i
   system.sim.runUntil(20);
   for (let i = 0; i < 3; i++) system.call("db");
   system.sim.runUntil(40);
-  expect([system.endings[0], system.endings[ENDING_NO_CONNECTION], system.endings[ENDING_REFUSED]]).toEqual([6, 2, 0]);
+  expect([system.endings[0], system.endings[ENDING_NO_CONNECTION], system.endings[ENDING_REFUSED]]).toEqual([
+    6, 2, 0,
+  ]);
 });
 
 test("A pool for each called server counts against the limit, too.", () => {

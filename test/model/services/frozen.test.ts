@@ -47,7 +47,9 @@ test("A frozen server that is lost also loses the tasks that it kept.", () => {
   system.sim.callAt(500, () => system.services.restoreServer(0));
   system.sim.callAt(2000, () => system.call("a", 4));
   system.sim.runIdle();
-  expect([system.endings[ENDING_LOST], system.endings[ENDING_OK], system.endedMs.get(4)]).toEqual([4, 1, 2020]);
+  expect([system.endings[ENDING_LOST], system.endings[ENDING_OK], system.endedMs.get(4)]).toEqual([
+    4, 1, 2020,
+  ]);
   expect([system.services.tasks.size, system.services.audit()]).toEqual([0, []]);
 });
 

@@ -51,7 +51,12 @@ test("A lost database loses the queries that wait for a lock.", () => {
   sim.callAt(300, () => services.restoreServer(1));
   sim.callAt(400, () => call("db/order"));
   sim.runIdle();
-  expect([endings[ENDING_LOST], endings[ENDING_OK], services.tasks.size, services.audit()]).toEqual([1, 1, 0, []]);
+  expect([endings[ENDING_LOST], endings[ENDING_OK], services.tasks.size, services.audit()]).toEqual([
+    1,
+    1,
+    0,
+    [],
+  ]);
 });
 
 test("A query whose caller gives up with cancel: true waits no longer for a lock.", () => {

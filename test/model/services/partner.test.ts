@@ -2,7 +2,12 @@ import { describe, expect, test } from "vitest";
 import { ConstantDistribution } from "../../../src/kernel/distribution-kinds.ts";
 import { RandomStream } from "../../../src/kernel/random.ts";
 import type { FaultEffect } from "../../../src/model/services/fault-effect.ts";
-import { ENDING_FAILED, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "../../../src/model/services/link.ts";
+import {
+  ENDING_FAILED,
+  ENDING_OK,
+  ENDING_REFUSED,
+  ENDING_TIMED_OUT,
+} from "../../../src/model/services/link.ts";
 import { Partner } from "../../../src/model/services/partner.ts";
 
 const NONE = Number.POSITIVE_INFINITY;

@@ -126,7 +126,12 @@ b: {threads: 9, does: [logic: 100ms]}`;
     for (let i = 0; i < 3; i++) system.call("a", i);
     system.sim.runIdle();
     const { endings } = link(system, "a > b");
-    return [endings[ENDING_OK], endings[ENDING_NO_CONNECTION], endings[ENDING_TIMED_OUT], system.endedMs.get(2)];
+    return [
+      endings[ENDING_OK],
+      endings[ENDING_NO_CONNECTION],
+      endings[ENDING_TIMED_OUT],
+      system.endedMs.get(2),
+    ];
   };
   expect(ends("fail")).toEqual([1, 2, 0, 0]);
   expect(ends("wait")).toEqual([1, 0, 2, 150]);

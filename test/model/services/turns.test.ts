@@ -84,7 +84,9 @@ b: {servers: 2, threads: 99, choose: inTurn, does: [wait: 100ms]}`);
   const fromMs = system.sim.now;
   for (let user = 10; user < 20; user++) system.call("a", user);
   system.sim.runIdle();
-  expect([system.endings[ENDING_OK], system.endings[ENDING_FAILED], system.sim.now - fromMs]).toEqual([7, 8, 100]);
+  expect([system.endings[ENDING_OK], system.endings[ENDING_FAILED], system.sim.now - fromMs]).toEqual([
+    7, 8, 100,
+  ]);
   expect([system.services.tasks.size, system.services.audit()]).toEqual([0, []]);
 });
 

@@ -1,7 +1,7 @@
 import { sum } from "d3-array";
 import { expect, test } from "vitest";
 import { FIRST_OWN } from "../../../src/model/base/step.ts";
-import { COLUMNS, COLUMN_OFFERED } from "../../../src/model/measure/step-counts.ts";
+import { COLUMN_OFFERED, COLUMNS } from "../../../src/model/measure/step-counts.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { run } from "../../../src/run/run.ts";
 import { expectLawful } from "../laws/expect-lawful.ts";

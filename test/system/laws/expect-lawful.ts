@@ -7,8 +7,8 @@ import { encodeResult } from "../../../src/result/encode.ts";
 import { type Result, resultSchema } from "../../../src/result/result.ts";
 import { stepsOf } from "../../../src/result/steps.ts";
 import { msg, plainText } from "../../../src/result/text/message.ts";
-import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { collectMoney } from "../../../src/run/collect/collect-money.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
 
 /** Fifteen retransmissions, each after twice as long as the one before, the first after two seconds, take less than this. */

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { trace } from "../../../src/run/trace/trace.ts";
 import { accepts, tracedSteps } from "../../../src/run/trace/wanted.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { runWorld, scenarioOf } from "./small-night.ts";
 
 const SALE = `

@@ -2,9 +2,9 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { World } from "../../../src/model/world.ts";
 import { resultSchema } from "../../../src/result/result.ts";
-import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { collect } from "../../../src/run/collect/collect.ts";
 import { recordConsistency } from "../../../src/run/record-consistency.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { anyWorld } from "./any-world.ts";
 
 /** Has a world ask after every event whether to leave off, not only now and then. */

@@ -6,7 +6,8 @@ import { limitsOf } from "../../../src/scenario/budgets/limits-of.ts";
 import { scenarioOf } from "./small-night.ts";
 
 /** What `hongbao check` says of each budget of a file: "pass", "fail", "undecided" or "no data". */
-export const verdictsOf = (text: string, ...overrides: string[]) => verdictsAfter(undefined, text, ...overrides);
+export const verdictsOf = (text: string, ...overrides: string[]) =>
+  verdictsAfter(undefined, text, ...overrides);
 
 /** Like `verdictsOf`, with the looks of `--seeds`. */
 export async function verdictsAfter(

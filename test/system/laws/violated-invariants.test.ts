@@ -4,17 +4,17 @@ import { Simulation } from "../../../src/kernel/simulation.ts";
 import { OPEN, SEND } from "../../../src/model/base/step.ts";
 import { Health } from "../../../src/model/masking/health.ts";
 import {
-  COLUMNS,
   COLUMN_FULL,
   COLUMN_OFFERED,
   COLUMN_REFUSED,
-  type RequestCounts,
+  COLUMNS,
   OUTCOME_SENT,
+  type RequestCounts,
 } from "../../../src/model/measure/step-counts.ts";
 import type { Book } from "../../../src/model/queues/book.ts";
 import type { World } from "../../../src/model/world.ts";
-import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { collect } from "../../../src/run/collect/collect.ts";
+import { violatedInvariants } from "../../../src/run/violated-invariants.ts";
 import { Histogram } from "../../../src/stats/histogram.ts";
 import { runWorld, smallNight } from "./small-night.ts";
 

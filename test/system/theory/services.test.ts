@@ -54,7 +54,10 @@ test.each([
       );
       flow("a", 100 * threads * load, 0, 1000 * seconds);
       sim.runUntil(1000 * seconds);
-      return (endings[ENDING_REFUSED] as number) / ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number));
+      return (
+        (endings[ENDING_REFUSED] as number) /
+        ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number))
+      );
     });
     expectMean(refused, exact, tolerance);
   },
@@ -108,7 +111,10 @@ b: {threads: 4, does: [logic: {exponential: 14ms}]}`,
     );
     flow("a", 300, 0, 100_000);
     sim.runUntil(100_000);
-    return (endings[ENDING_REFUSED] as number) / ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number));
+    return (
+      (endings[ENDING_REFUSED] as number) /
+      ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number))
+    );
   });
   expectMean(refused, exact, 0.05);
 });
@@ -178,7 +184,10 @@ test.each([
       );
       flow("a", (18 * servers) / scale, 0, 100_000);
       sim.runUntil(100_000);
-      return (endings[ENDING_REFUSED] as number) / ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number));
+      return (
+        (endings[ENDING_REFUSED] as number) /
+        ((endings[ENDING_REFUSED] as number) + (endings[ENDING_OK] as number))
+      );
     };
     expect(Math.abs(refusedAt(k) - refusedAt(1))).toBeLessThan(0.01);
   },

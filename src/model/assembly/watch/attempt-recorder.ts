@@ -13,7 +13,13 @@ import {
   FAILURES,
   REFUSERS,
 } from "../../measure/step-counts.ts";
-import { ENDING_FAILED, ENDING_LOST, ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "../../services/link.ts";
+import {
+  ENDING_FAILED,
+  ENDING_LOST,
+  ENDING_OK,
+  ENDING_REFUSED,
+  ENDING_TIMED_OUT,
+} from "../../services/link.ts";
 import { CALLER_CHECK } from "../../services/tasks.ts";
 import type { World } from "../../world.ts";
 import type { RegionEdge } from "../region-edge.ts";

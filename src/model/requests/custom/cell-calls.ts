@@ -4,7 +4,13 @@ import { orderNumber, setOfOrder } from "../../base/order-number.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import { END_ANSWERED, END_FAILED, END_REFUSED } from "../../measure/blast-counts.ts";
 import type { StepParts } from "../../red-packets/packet-step.ts";
-import { ENDING_LOST, ENDING_OK, ENDING_REFUSED, ENDING_STOPPED, ENDING_TIMED_OUT } from "../../services/link.ts";
+import {
+  ENDING_LOST,
+  ENDING_OK,
+  ENDING_REFUSED,
+  ENDING_STOPPED,
+  ENDING_TIMED_OUT,
+} from "../../services/link.ts";
 import type { Services } from "../../services/services.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
 import type { Program } from "./program.ts";

@@ -13,7 +13,22 @@ import {
   splitIntoVisits,
 } from "../../../scenario/services/work.ts";
 import type { CustomRequest, Program } from "./program.ts";
-import { NONE,REQUEST_VERB_CALL,REQUEST_VERB_CALLING_PART,REQUEST_VERB_END,REQUEST_VERB_KEEP,REQUEST_VERB_LOGIC,REQUEST_VERB_PART,REQUEST_VERB_PUBLISH,REQUEST_VERB_READ,REQUEST_VERB_READ_ROW,REQUEST_VERB_TAKE,REQUEST_VERB_WRITE,REQUEST_VERB_WRITE_ROW,endsVisit } from "./program.ts";
+import {
+  endsVisit,
+  NONE,
+  REQUEST_VERB_CALL,
+  REQUEST_VERB_CALLING_PART,
+  REQUEST_VERB_END,
+  REQUEST_VERB_KEEP,
+  REQUEST_VERB_LOGIC,
+  REQUEST_VERB_PART,
+  REQUEST_VERB_PUBLISH,
+  REQUEST_VERB_READ,
+  REQUEST_VERB_READ_ROW,
+  REQUEST_VERB_TAKE,
+  REQUEST_VERB_WRITE,
+  REQUEST_VERB_WRITE_ROW,
+} from "./program.ts";
 
 type Work = NonNullable<Scenario["requests"]>[string]["does"][number];
 
@@ -95,7 +110,12 @@ export function compileRequests(scenario: Scenario): Program | undefined {
   };
 }
 
-const CHANGES: readonly number[] = [REQUEST_VERB_WRITE, REQUEST_VERB_WRITE_ROW, REQUEST_VERB_TAKE, REQUEST_VERB_KEEP];
+const CHANGES: readonly number[] = [
+  REQUEST_VERB_WRITE,
+  REQUEST_VERB_WRITE_ROW,
+  REQUEST_VERB_TAKE,
+  REQUEST_VERB_KEEP,
+];
 
 /** Converts a service's step at a set to the form of a request's step. */
 function asOfRequest({ read, hit, write, take, keep, publish, times }: ServiceWork): Work {

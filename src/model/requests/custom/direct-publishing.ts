@@ -30,7 +30,9 @@ export class DirectPublishing {
     const { verb, which, next } = options.program;
     this.options = options;
     this.isDirect = Array.from(next, (end, first) =>
-      range(first, end).every((place) => verb[place] === REQUEST_VERB_PUBLISH && options.isPlaced[which[place]]),
+      range(first, end).every(
+        (place) => verb[place] === REQUEST_VERB_PUBLISH && options.isPlaced[which[place]],
+      ),
     );
   }
 

@@ -15,13 +15,19 @@ import type { RequestTable } from "../../base/request-table.ts";
 import type { OrderKeys, Ring } from "../../base/ring.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { CarrierEntry } from "../../carriers/carrier.ts";
-import { OUTCOME_DONE, FAILED_LAPSED, FAILED_PARTNER, REFUSED_BY_SET, OUTCOME_SOLD_OUT } from "../../measure/step-counts.ts";
+import {
+  FAILED_LAPSED,
+  FAILED_PARTNER,
+  OUTCOME_DONE,
+  OUTCOME_SOLD_OUT,
+  REFUSED_BY_SET,
+} from "../../measure/step-counts.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { StepParts } from "../../red-packets/packet-step.ts";
 import { ENDING_FAILED, ENDING_OK } from "../../services/link.ts";
 import { callNumber, drawOfRequest, scattered } from "../../services/scattered.ts";
 import type { Services } from "../../services/services.ts";
-import { ABOUT_HOLD_EXPIRED, isFinal, ABOUT_NONE_LEFT } from "../../services/tasks.ts";
+import { ABOUT_HOLD_EXPIRED, ABOUT_NONE_LEFT, isFinal } from "../../services/tasks.ts";
 import type { VisitReply } from "../../sets/set-calls.ts";
 import type { Arrivals } from "../../traffic/arrivals.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
@@ -32,7 +38,7 @@ import type { DirectPublishing } from "./direct-publishing.ts";
 import type { ItemPlan } from "./item-plan.ts";
 import { type MovedRequests, type RequestOwner, STAYS } from "./moved-requests.ts";
 import type { Program } from "./program.ts";
-import { REQUEST_VERB_CALL, REQUEST_VERB_CALLING_PART, REQUEST_VERB_END, NONE } from "./program.ts";
+import { NONE, REQUEST_VERB_CALL, REQUEST_VERB_CALLING_PART, REQUEST_VERB_END } from "./program.ts";
 
 /** The request is not about any row or order yet. */
 const NO_ORDER = -1;

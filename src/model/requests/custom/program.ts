@@ -18,7 +18,8 @@ export const REQUEST_VERB_PART = 10;
 export const REQUEST_VERB_CALLING_PART = 11;
 
 /** Whether a verb ends a visit to a set, because the access layer does it. */
-export const endsVisit = (verb: number): boolean => verb === REQUEST_VERB_END || verb === REQUEST_VERB_CALL || verb === REQUEST_VERB_CALLING_PART;
+export const endsVisit = (verb: number): boolean =>
+  verb === REQUEST_VERB_END || verb === REQUEST_VERB_CALL || verb === REQUEST_VERB_CALLING_PART;
 
 /** No item, rung or row. */
 export const NONE = -1;

@@ -1,8 +1,17 @@
-import { NEVER } from "../../base/never.ts";
 import { ConstantDistribution } from "../../../kernel/distribution-kinds.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
-import { STATUS_LATER, STATUS_NONE_LEFT, STATUS_NOT_THERE, STATUS_OK, STATUS_SET_BUSY, STATUS_SILENT, STATUS_TOO_LATE, STATUS_UNAVAILABLE } from "../../base/mail.ts";
+import {
+  STATUS_LATER,
+  STATUS_NONE_LEFT,
+  STATUS_NOT_THERE,
+  STATUS_OK,
+  STATUS_SET_BUSY,
+  STATUS_SILENT,
+  STATUS_TOO_LATE,
+  STATUS_UNAVAILABLE,
+} from "../../base/mail.ts";
+import { NEVER } from "../../base/never.ts";
 import type { OrderNumber, SetIndex, SetStatus, StepNumber } from "../../base/numbers.ts";
 import { orderNumber, packetOfOrder } from "../../base/order-number.ts";
 import { FIRST_OWN } from "../../base/step.ts";
@@ -14,7 +23,18 @@ import type { SetCell } from "../../sets/set-cell.ts";
 import { keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { OwnData } from "./own-data.ts";
 import type { CustomRequest, Program } from "./program.ts";
-import { endsVisit, REQUEST_VERB_KEEP, REQUEST_VERB_LOGIC, NONE, REQUEST_VERB_PART, REQUEST_VERB_PUBLISH, REQUEST_VERB_READ, REQUEST_VERB_READ_ROW, REQUEST_VERB_TAKE, REQUEST_VERB_WRITE } from "./program.ts";
+import {
+  endsVisit,
+  NONE,
+  REQUEST_VERB_KEEP,
+  REQUEST_VERB_LOGIC,
+  REQUEST_VERB_PART,
+  REQUEST_VERB_PUBLISH,
+  REQUEST_VERB_READ,
+  REQUEST_VERB_READ_ROW,
+  REQUEST_VERB_TAKE,
+  REQUEST_VERB_WRITE,
+} from "./program.ts";
 import type { Rows } from "./rows.ts";
 
 const NO_TIME = new ConstantDistribution(0);
@@ -393,7 +413,11 @@ export class SetWork {
   /** Fails because the database is down, without an answer if it hangs. A new order can go to another set; other requests must come back later. */
   private failWithoutDatabase(visit: Visit, cell: SetCell): void {
     cell.unavailable++;
-    visit.status = cell.databaseHangs ? STATUS_SILENT : this.requestOf(visit).isNew ? STATUS_UNAVAILABLE : STATUS_LATER;
+    visit.status = cell.databaseHangs
+      ? STATUS_SILENT
+      : this.requestOf(visit).isNew
+        ? STATUS_UNAVAILABLE
+        : STATUS_LATER;
   }
 
   private requestOf({ step }: Visit): CustomRequest {
