@@ -127,7 +127,7 @@ export class RequestCounts {
    * handset.
    */
   readonly wins: number;
-  /** By step: StepNumber of new requests of users whose earlier request was unsuccessful. */
+  /** By step: number of new requests of users whose earlier request was unsuccessful. */
   readonly offeredAgain: Float64Array;
   /** Refused requests, by step and refusing part. */
   readonly refusedBy: Float64Array;

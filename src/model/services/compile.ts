@@ -319,7 +319,6 @@ function planOfPartner(
   [name, { made }]: readonly [string, Pick<PartnerSpec, "made">],
   partner: number,
 ): ServicePlan {
-  const { UNLIMITED } = verbs;
   const unlimited = {
     threads: UNLIMITED,
     threadsPerPeer: 0,

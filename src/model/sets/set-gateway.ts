@@ -142,7 +142,7 @@ export class SetGateway {
 
   /**
    * Shows packets that were postponed by the ladder, once it gives the step back. Each check shows a part, so that all are shown
-   * after `checks` checks.
+   * after the given number of `checks`.
    */
   showLate(cell: SetCell, nowMs: number, checks: number): void {
     if (cell.unshown.length === 0 || this.lost) return;

@@ -72,7 +72,7 @@ interface Shake {
   atMs: number;
   entry: number;
   sentMs: number;
-  path: number;
+  airPath: number;
   fields: Float64Array;
 }
 
@@ -95,8 +95,8 @@ function all(meanwhile: (coming: ComingShakes) => void = () => {}): Shake[] {
   const shakes: Shake[] = [];
   coming.start(0);
   for (; coming.atMs < Infinity; coming.advance()) {
-    const { passed, atMs, entry, sentMs, airPath: path, fields, row } = coming;
-    shakes.push({ passed, atMs, entry, sentMs, path, fields: fields.slice(row, row + 12) });
+    const { passed, atMs, entry, sentMs, airPath, fields, row } = coming;
+    shakes.push({ passed, atMs, entry, sentMs, airPath, fields: fields.slice(row, row + 12) });
     meanwhile(coming);
   }
   expect(coming.passed).toBe(shakes.length);
@@ -122,9 +122,9 @@ describe("The next shakes of a region", () => {
         arrivals.resent,
       ]);
       const wasResent = ({ fields }: Shake) => ((fields[RESENT] as number) & SHAKE_RESENT) > 0;
-      expect(shakesOfEntry.map((shake) => [shake.atMs, shake.sentMs, shake.path, wasResent(shake)])).toEqual(
-        drawn,
-      );
+      expect(
+        shakesOfEntry.map((shake) => [shake.atMs, shake.sentMs, shake.airPath, wasResent(shake)]),
+      ).toEqual(drawn);
       expect(arrivals.next()).toBe(Infinity);
     });
   });
@@ -154,7 +154,9 @@ describe("The next shakes of a region", () => {
   });
 
   test("are given up when their handset times out", () => {
-    const deadlines = shakes.map(({ sentMs, path }) => sentMs + (TIMEOUTS_MS[accessOf(path)] as number));
+    const deadlines = shakes.map(
+      ({ sentMs, airPath }) => sentMs + (TIMEOUTS_MS[accessOf(airPath)] as number),
+    );
     expect(cell(DEADLINE_MS)).toEqual(deadlines);
   });
 
@@ -163,7 +165,7 @@ describe("The next shakes of a region", () => {
     expect(Math.abs(mean(cell(CHOICE)) - 0.5)).toBeLessThan(4 / Math.sqrt(12 * n));
     expect(Math.abs(mean(cell(WORK_MS)) - 2)).toBeLessThan((4 * 2) / Math.sqrt(n));
     const isResent = ({ fields }: Shake) => ((fields[RESENT] as number) & ANSWER_RESENT) > 0;
-    const extraMs = ({ path, fields }: Shake) => (fields[BACK_MS] as number) - halfMsOf(path);
+    const extraMs = ({ airPath, fields }: Shake) => (fields[BACK_MS] as number) - halfMsOf(airPath);
     const resent = shakes.filter(isResent);
     // Repeated messages come after 300 ms, 900 ms, ...
     expect(Math.min(...resent.map(extraMs))).toBeGreaterThan(299);

@@ -9,7 +9,7 @@ interface Reach {
   packet: number;
   member: number;
   entry: number;
-  path: number;
+  airPath: number;
   sentMs: number;
   resent: boolean;
   atMs: number;
@@ -22,19 +22,19 @@ function crowd(reaction: DistributionSpec = { kind: "exponential", mean: 1000 },
   const stream = openStream("air", "x");
   const way = {
     entry: 0,
-    path: 0,
+    airPath: 0,
     airMs: 0,
     resent: false,
     draw() {
       this.entry = stream.integer(3);
       this.airMs = stream.uniform() * airMaxMs;
-      this.path = this.airMs + 1000 * this.entry;
+      this.airPath = this.airMs + 1000 * this.entry;
       this.resent = this.airMs > airMaxMs / 2;
     },
   };
   const made = new Crowd(simulation, compileDistribution(reaction), openStream("crowd", "x"), way, {
-    reach: (packet, member, entry, path, sentMs, resent) =>
-      reached.push({ packet, member, entry, path, sentMs, resent, atMs: simulation.now }),
+    reach: (packet, member, entry, airPath, sentMs, resent) =>
+      reached.push({ packet, member, entry, airPath, sentMs, resent, atMs: simulation.now }),
   });
   return { simulation, made, reached };
 }
@@ -53,11 +53,11 @@ test.each([[30], [300]])(
       Array.from({ length: n }, (_, i) => 20 + i),
     );
     expect(ofPacket.map(({ atMs }) => atMs)).toEqual(ofPacket.map(({ atMs }) => atMs).sort((a, b) => a - b));
-    for (const { entry, path, sentMs, resent, atMs } of ofPacket) {
+    for (const { entry, airPath, sentMs, resent, atMs } of ofPacket) {
       expect(sentMs).toBeGreaterThanOrEqual(50);
       // What was drawn for a member is handed on with it.
-      expect(Math.abs(atMs - sentMs - (path - 1000 * entry))).toBeLessThan(1e-9);
-      expect(resent).toBe(path - 1000 * entry > 2500);
+      expect(Math.abs(atMs - sentMs - (airPath - 1000 * entry))).toBeLessThan(1e-9);
+      expect(resent).toBe(airPath - 1000 * entry > 2500);
     }
   },
 );
