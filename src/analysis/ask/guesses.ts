@@ -159,7 +159,8 @@ const NAMING_KEYS = ["call", "part", "publish", "request"];
 
 /** "services.web.does.1.times (call: users)". Nobody knows a step by its number. */
 function keyText(scenario: Scenario, path: string): string {
-  let [value, name]: [unknown, string] = [scenario, ""];
+  let value: unknown = scenario;
+  let name = "";
   for (const step of path.split(".")) {
     const isEntry = Array.isArray(value);
     value = Reflect.get(Object(value), step);

@@ -128,11 +128,7 @@ async function largestLoad(
     close: CLOSE,
   });
   if (holds === null) return null;
-  for (
-    let [factor, step] = [holds, Math.sqrt(CLOSE)];
-    ;
-    factor = Math.max(least, factor / step), step *= step
-  ) {
+  for (let factor = holds, step = Math.sqrt(CLOSE); ; factor = Math.max(least, factor / step), step *= step) {
     // Whether today's traffic survives matters more than the last few per cent.
     const isTodayOpen = loadAt(factor) < today && today < (loads.missedAt ?? limit);
     if (isTodayOpen && (await loads.holds(today, "confirm"))) return today;

@@ -23,10 +23,14 @@ export interface Guess {
 /** With fewer events in a run, a search can afford many seeds on both sides of the limit. Beyond the maximum, it tries no load. */
 const EVENTS_MIN = 500_000;
 export const EVENTS_MAX = 30e6;
-/** The limit is looked for up to this multiple of the load at which a part should be full, and to this share. */
-const [REACH, CLOSE] = [1.5, 0.03];
-/** Factors on the limit: where a check is soon decided, and where a goal is clearly missed. */
-const [BELOW, ABOVE] = [0.94, 1.03];
+/** The limit is searched up to this multiple of the load at which a component should be saturated. */
+const REACH = 1.5;
+/** Precision of the limit, as a share of it. */
+const CLOSE = 0.03;
+/** Factor on the limit at which a check is soon decided. */
+const BELOW = 0.94;
+/** Factor on the limit at which a budget is clearly missed. */
+const ABOVE = 1.03;
 /** A single run is enough to show a miss by this logarithm. */
 const FAR = Math.log(2);
 
@@ -40,8 +44,10 @@ export async function loadWhenFull(
   return load / Math.max(0, ...parts.map(({ busy }) => busy));
 }
 
-/** Factors on the load at which a part is full: where a check is soon decided, and where a goal is clearly missed. */
-export const [BELOW_FULL, ABOVE_FULL] = [0.92, 1.06];
+/** Factor on the saturating load at which a check is soon decided. */
+export const BELOW_FULL = 0.92;
+/** Factor on the saturating load at which a budget is clearly missed. */
+export const ABOVE_FULL = 1.06;
 /** Below this multiple of the first load, each per cent of the limit matters. */
 const NEAR = 1.25;
 

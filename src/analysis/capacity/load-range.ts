@@ -16,8 +16,10 @@ export const TIMES_MAX = 100;
 const TIMES_MIN = 1 / 100;
 /** Factor on the planned load, at which a run is always made. */
 const BEYOND_PLAN = 1.25;
-/** Where a limit is expected, loads at these factors on it are tried first. */
-const [BELOW, ABOVE] = [0.9, 1.06];
+/** Factor on an expected limit for the first load below it. */
+const BELOW = 0.9;
+/** Factor on an expected limit for the first load above it. */
+const ABOVE = 1.06;
 /** The range ends this factor beyond a missed goal, because other seeds may meet it there. */
 export const FURTHER = 1.2;
 
@@ -108,7 +110,7 @@ export async function rangeAroundLimit(searching: SearchContext, isFaulty: boole
   if (missed !== undefined) return { range: upTo(missed), tested, guess };
   const full = isArchitecture ? await loadWhenFull(searching, tested, own) : 0;
   const above = full * ABOVE <= most ? rounded(ABOVE * full) : 0;
-  for (let [load, events] = [own, eventsAt(own)]; ; ) {
+  for (let load = own, events = eventsAt(own); ; ) {
     const isTooMuch = (next: number) =>
       (next > high && events + (eventsAt(load) * next) / load > EVENTS_MAX) || !isPossible(next);
     const next = above > load && !isTooMuch(above) ? above : rounded(Math.min(2 * load, most));

@@ -127,8 +127,10 @@ function firstCollapse(tested: SearchRuns, { good, bad }: Bracket, proven: numbe
   return undefined;
 }
 
-/** Maximum number of values that are tried between two ends that miss different budgets, or the same budgets. */
-const [STEPS_INSIDE, STEPS_ALIKE] = [8, 3];
+/** Maximum number of values that are tried between two ends that miss different budgets. */
+const STEPS_INSIDE = 8;
+/** Maximum number of values that are tried between two ends that miss the same budgets. */
+const STEPS_ALIKE = 3;
 
 /** Looks for a value that meets all budgets between two ends that do not: a timeout or a pool may be too small or too large. */
 export async function searchInside(tested: SearchRuns): Promise<number | undefined> {

@@ -21,8 +21,10 @@ import { coreWithoutGoal, counterOf, earlyCounterId, goalsOf, isTimed } from "./
 const LENGTHS_MS = [120_000, 480_000, 1_920_000] as const;
 /** A run is not lengthened beyond this number of simulated requests. */
 const REQUESTS_MAX = 300_000;
-/** A quantile needs this share of the samples that a check demands, which is 300 for a p99, but at least this number. */
-const [SAMPLES_SHARE, SAMPLES_MIN] = [0.3, 20];
+/** A quantile needs this share of the samples that a check demands, which is 300 for a p99. */
+const SAMPLES_SHARE = 0.3;
+/** Minimum number of samples for a quantile. */
+const SAMPLES_MIN = 20;
 
 /** Figures of a whole run that the first seconds of a failure would spoil. They are missed only while their queue grows or stands still. */
 export const isByTrend = ({ figure }: Budget): boolean =>

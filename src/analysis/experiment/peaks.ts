@@ -30,8 +30,10 @@ export function busiestMs(scenario: Scenario, { fromMs, toMs }: Span): number {
 
 /** Maximum number of moments at which the traffic is read. */
 const MOMENTS_MAX = 2000;
-/** Shares of the highest rate from which on traffic counts as the peak, and as the rush around it. */
-const [TOP, RUSH] = [0.999, 0.8];
+/** Traffic at or above this share of the highest rate counts as the peak. */
+const TOP = 0.999;
+/** Traffic at or above this share of the highest rate counts as the spike around the peak. */
+const RUSH = 0.8;
 
 /** The first period in which the traffic is at its highest. */
 export interface Peak extends Span {

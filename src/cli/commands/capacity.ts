@@ -49,8 +49,10 @@ import type { VariedKey } from "../sweep/vary-option.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 import { withSearch } from "../with-runs.ts";
 
-/** Maximum number of runs to search one range, and to search a mix of several. */
-const [RUNS, MIX_RUNS] = [39, 100];
+/** Maximum number of runs to search one range. */
+const RUNS = 39;
+/** Maximum number of runs to search a mix of several ranges. */
+const MIX_RUNS = 100;
 /** Number of further runs for a small system, unless the command limits them. */
 const SPARE_RUNS = 120;
 

@@ -25,7 +25,8 @@ async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode
   knownWord("results", positional(args, "action"), ACTIONS);
   const fileA = positional(args, "a");
   const fileB = positional(args, "b");
-  const [a, b]: [AnyResult, AnyResult] = [await readAnyResult(fileA), await readAnyResult(fileB)];
+  const a: AnyResult = await readAnyResult(fileA);
+  const b: AnyResult = await readAnyResult(fileB);
   if (a.kind !== b.kind)
     throw new InputError(
       `${fileA} is the result of a scenario of kind ${a.kind}, ${fileB} of kind ${b.kind}`,

@@ -16,8 +16,10 @@ const COLUMNS_MAX = 320;
 /** Minimum number of simulated requests in a column, on average. Fewer would show chance. */
 const REQUESTS_MIN = 150;
 const WIDTHS = [1, 2, 4, 6, 12, 30, 60, 120, 300, 600, 1200, 3600];
-/** The chart ends when this share of the requests has ended; after the traffic's end the second share is enough, so that the tail does not look like a collapse. */
-const [SHOWN, SHOWN_LATER] = [0.995, 0.95];
+/** The chart ends when this share of the requests has ended. */
+const SHOWN = 0.995;
+/** After the traffic's end this share is enough, so that the tail does not look like a collapse. */
+const SHOWN_LATER = 0.95;
 
 /** @param untilMs the chart covers at least the time until then */
 export function columnsOf(result: Result, step: Step, untilMs: number): Columns {

@@ -38,8 +38,10 @@ import { incidentsOf } from "./reactions.ts";
 /** A row, with the fault that it names. */
 export type RowWithFault = MissRow & { readonly fault?: FaultGroup };
 
-/** Maximum number of faults that a period names, and of goals whose rows a terminal shows. */
-const [FAULTS_MAX, GOALS_MAX] = [5, 3];
+/** Maximum number of faults that a period names. */
+const FAULTS_MAX = 5;
+/** Maximum number of budgets whose rows a terminal shows. */
+const GOALS_MAX = 3;
 /** A smaller share of refused requests is left out. */
 const NOTABLE = 0.01;
 

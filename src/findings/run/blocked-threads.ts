@@ -6,8 +6,10 @@ import type { Result } from "../../result/result.ts";
 import { msg, type Sentence, sumAt, withText } from "../../result/text/message.ts";
 import { endsOf } from "../moments/moment.ts";
 
-/** Minimum number of windows after a fault, and the share of threads by which each window must exceed twice the usual share. */
-const [WINDOWS_MIN, SHARE_MIN] = [3, 0.1];
+/** Minimum number of windows after a fault. */
+const WINDOWS_MIN = 3;
+/** Share of the threads by which each window must exceed twice the usual share. */
+const SHARE_MIN = 0.1;
 
 const timeoutMs = (result: Result, from: string, to: string): number =>
   Number(

@@ -86,8 +86,10 @@ function laterRush(result: Result): Sentence | undefined {
   return rush && msg`the spike “${{ name: textMember(rush, "name") }}” begins only after the end of the run`;
 }
 
-/** A queue fills up if it gets this many times the messages that it handles, and this share of its places is taken. */
-const [BEHIND, FILLED] = [1.1, 0.1];
+/** A queue that fills up gets at least this many times the messages that it handles. */
+const BEHIND = 1.1;
+/** A queue that fills up has at least this share of its places taken. */
+const FILLED = 0.1;
 
 /** A queue whose consumers fall behind at the end. Once it is full, the requests that publish to it fail. */
 function fillingQueue(result: Result): Sentence | undefined {

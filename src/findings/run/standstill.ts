@@ -9,8 +9,10 @@ import { requestNoun } from "../first-screen/words.ts";
 import { startOf, windowAt } from "../moments/moment.ts";
 import { hasClosedClients } from "./closed-clients.ts";
 
-/** A standstill lasts at least this long [ms], and would usually have had this many answers. */
-const [LASTS_MS, ANSWERS_MIN] = [3000, 30];
+/** Minimum duration of a standstill [ms]. */
+const LASTS_MS = 3000;
+/** Minimum number of responses that would usually fall into a standstill. */
+const ANSWERS_MIN = 30;
 /** A standstill is one of failures if each waiting client fails more often than this. */
 const REPEATED = 2;
 

@@ -16,8 +16,10 @@ const RIGHT = 24;
 const BAR_TOP = 62;
 const BAR = 56;
 const HEIGHT = 168;
-/** Width of a bold letter, and of a tick's label [px]. */
-const [LETTER_PX, TICK_PX] = [7.5, 44];
+/** Width of a bold letter [px]. */
+const LETTER_PX = 7.5;
+/** Width of a tick's label [px]. */
+const TICK_PX = 44;
 /** Ticks for the duration [s]. */
 const SECONDS = [1, 2, 5, 10, 20, 60, 120, 300, 600, 1200, 3600, 7200, 18_000, 43_200];
 

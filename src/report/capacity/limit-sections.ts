@@ -14,8 +14,10 @@ import { withNbsp } from "../words.ts";
 import { type CapacityLine, chartPeriodText, demandChart } from "./demand-chart.ts";
 import { withKeys } from "./search-page.ts";
 
-/** Maximum number of failures with a line in the chart, and of parts in the table of bottlenecks. */
-const [LINES_MAX, PARTS_MAX] = [4, 4];
+/** Maximum number of failures with a line in the chart. */
+const LINES_MAX = 4;
+/** Maximum number of components in the table of bottlenecks. */
+const PARTS_MAX = 4;
 
 /** The page of the largest load, below its headline. */
 export function limitSections(result: CapacityResult, system: System): Markup {

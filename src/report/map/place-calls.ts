@@ -179,7 +179,8 @@ function align(rows: readonly Slot[][], width: number): number {
   const gaps = rows.map((row) => GAP + Math.min(GAP, (width - breadthOf(row)) / row.length));
   for (let sweep = 0; sweep < SWEEPS; sweep++)
     for (const i of [...rows.keys(), ...[...rows.keys()].reverse()]) {
-      const [row = [], gap = GAP] = [rows[i], gaps[i]];
+      const row = rows[i] ?? [];
+      const gap = gaps[i] ?? GAP;
       const wanted = row.map((slot) =>
         sweep < SWEEPS / 2 ? (mean(slot.neighbours, (other) => other.x) ?? slot.x) : straightened(slot),
       );

@@ -58,8 +58,10 @@ const FAMILIES: Readonly<Record<string, string>> = {
   bank: "Bank",
 };
 
-/** Maximum number of rows in a family, and of outages in a row. */
-const [ROWS_MAX, OUTAGES_MAX] = [64, 24];
+/** Maximum number of rows in a family. */
+const ROWS_MAX = 64;
+/** Maximum number of outages in a row. */
+const OUTAGES_MAX = 24;
 /** Up to this number of rows in a family, the pointer also shows each resource of a part, and the metrics below. */
 const DETAILED_MAX = 16;
 const DETAILS = [

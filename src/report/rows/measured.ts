@@ -15,8 +15,10 @@ import { listText, withNbsp } from "../words.ts";
 import { peakOf, topOf } from "./curves.ts";
 import { area, type Curve, type Key, type Look, line, type Panel, type Row, type Unit } from "./row.ts";
 
-/** Maximum number of figures with a chart, and in the table. */
-const [CHARTS_MAX, TABLE_MAX] = [12, 40];
+/** Maximum number of metrics with a chart. */
+const CHARTS_MAX = 12;
+/** Maximum number of metrics in the table. */
+const TABLE_MAX = 40;
 
 const UNITS: Readonly<Record<string, Unit>> = { ms: "ms", "1/s": "rate", "0..1": "share" };
 

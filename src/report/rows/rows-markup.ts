@@ -22,8 +22,14 @@ const NAME_MAX = 60;
 export const FAULTS_MAX = 40;
 /** Maximum number of outages in the text for screen readers. */
 const SPOKEN_MAX = 3;
-/** Space for the label of the peak, the height of curves and of cells, and the font size of labels [px]. */
-const [HEAD_PX, CURVE_PX, CELL_PX, TEXT_PX] = [17, 25, 13, 11.5];
+/** Space for the label of the peak [px]. */
+const HEAD_PX = 17;
+/** Height of a curve [px]. */
+const CURVE_PX = 25;
+/** Height of a row of cells [px]. */
+const CELL_PX = 13;
+/** Font size of labels [px]. */
+const TEXT_PX = 11.5;
 
 const TEXTS = { count: countText, rate: rateText, share: shareText, ms: durationText };
 

@@ -7,11 +7,17 @@ import type { RunStrips } from "./choose.ts";
 import { BADGE_PX, SPACE_PX, TEXT_PX, WIDTHS } from "./labels.ts";
 import { shareOf } from "./shapes.ts";
 
-/** Height of a line of a fault's name, of a row of bars, and of the times [px]. */
-const [NAME_PX, BAR_PX, TIMES_PX] = [15, 4, 24];
+/** Height of a line of a fault's name [px]. */
+const NAME_PX = 15;
+/** Height of a row of bars [px]. */
+const BAR_PX = 4;
+/** Height of the row of times [px]. */
+const TIMES_PX = 24;
 const BAR_ROWS_MAX = 3;
-/** Least distance between two times, without seconds and with them [px]. */
-const [MINUTE_PX, SECOND_PX] = [50, 84];
+/** Minimum distance between two times without seconds [px]. */
+const MINUTE_PX = 50;
+/** Minimum distance between two times with seconds [px]. */
+const SECOND_PX = 84;
 const TICKS_MAX = 9;
 
 /** A fault's number in a circle around the origin. */

@@ -12,10 +12,18 @@ import type { Label, Tone } from "./strip.ts";
  */
 export const WIDTHS = { large: 720, medium: 560, small: 320 } as const;
 
-/** Font size and height of a label, the space at each of its sides, and the diameter of a fault's number [px]. */
-export const [TEXT_PX, LINE_PX, SPACE_PX, BADGE_PX] = [13, 16, 4, 18];
-/** Distance between the places that are tried, and how far a label may stand from its period [px]. */
-const [STEP_PX, REACH_PX] = [4, 16];
+/** Font size of a label [px]. */
+export const TEXT_PX = 13;
+/** Height of a label [px]. */
+export const LINE_PX = 16;
+/** Space at each side of a label [px]. */
+export const SPACE_PX = 4;
+/** Diameter of a fault's number [px]. */
+export const BADGE_PX = 18;
+/** Distance between the places that are tried for a label [px]. */
+const STEP_PX = 4;
+/** Maximum distance of a label from its period [px]. */
+const REACH_PX = 16;
 
 /** Heights of an area in which a label has plenty of room, and just enough [px]. */
 const AREAS_PX = [2 * LINE_PX, LINE_PX - 1];

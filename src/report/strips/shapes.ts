@@ -25,8 +25,10 @@ export interface LaneShape {
   readonly level: Box | undefined;
 }
 
-/** Space above a lane for a row of labels, and between bars [px]. */
-const [HEAD_PX, BAR_GAP_PX] = [21, 3];
+/** Space above a lane for a row of labels [px]. */
+const HEAD_PX = 21;
+/** Space between bars [px]. */
+const BAR_GAP_PX = 3;
 /** A gap of a second is visible in a run of hours. */
 const SHARE_MIN = 0.003;
 const COLUMNS_MAX = 400;

@@ -56,7 +56,8 @@ export function windowsOf(result: Result, steps: readonly Step[] = stepsOf(resul
 export function windowsWithLosses(result: Result, all: readonly Window[] = windowsOf(result)): Window[] {
   const troubled = new Set<number>();
   for (const step of stepsOf(result)) {
-    let [spell, lost]: [number[], number] = [[], 0];
+    let spell: number[] = [];
+    let lost = 0;
     const windows = windowsOf(result, [step]);
     for (let w = 0; w <= windows.length; w++) {
       const window = windows[w];

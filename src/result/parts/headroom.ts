@@ -205,7 +205,8 @@ function ofBusiestConsumer(result: Result, { name }: PartLoad, mean: NonNullable
 /** The load of a queue's busiest consumer, as a multiple of the mean. Undefined unless partitions have owners, which cannot help each other. */
 export function consumerSkew(result: Result, name: string): number | undefined {
   const setting = (...keys: string[]) => scenarioValue(result, "queues", name, ...keys);
-  const [partitions, largest = 0] = [setting("partitions"), setting("largest")];
+  const partitions = setting("partitions");
+  const largest = setting("largest") ?? 0;
   const consumers = setting("consumers", "all") ?? setting("consumers");
   if (setting("readBy") !== "owner" || typeof partitions !== "number" || typeof consumers !== "number")
     return undefined;

@@ -48,8 +48,10 @@ export function terminalTable(
 
 const COLUMNS_MAX = 80;
 
-/** Width of the longest name in a first column, and of the narrowest wrapped text. */
-const [NAME_MAX, TEXT_MIN] = [48, 24];
+/** Maximum width of a name in the first column. */
+const NAME_MAX = 48;
+/** Minimum width of a wrapped text. */
+const TEXT_MIN = 24;
 
 /**
  * A table within 80 columns, with its caption in the corner of its head; no lines without rows.

@@ -48,7 +48,8 @@ function checkServers(name: string, service: ServiceSpec, scenario: Scenario): F
   const named = namedServers(scenario, service);
   const hosts = hostsOfCells(scenario, named);
   return scenario.regions.flatMap(({ id }, region) => {
-    const [servers = 0, cells] = [named?.[region], hosts.filter((host) => host === region).length];
+    const servers = named?.[region] ?? 0;
+    const cells = hosts.filter((host) => host === region).length;
     if (servers === 0 || (cells > 0 && servers >= cells)) return [];
     const expected =
       cells === 0

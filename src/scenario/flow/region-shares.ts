@@ -62,7 +62,8 @@ export function regionShares(scenario: Scenario, flow: Callers): ReadonlyMap<str
   );
   const shares = new Map<string, readonly number[]>();
   for (const kind of traverseCalls(loads.keys(), callsOfKinds(services)).calledFirst.toReversed()) {
-    const [load, byRegion = []] = [loads.get(kind), calledRps.get(kind)];
+    const load = loads.get(kind);
+    const byRegion = calledRps.get(kind) ?? [];
     const totalRps = sum(byRegion);
     if (load === undefined || totalRps === 0) continue;
     const own = byRegion.map((rps) => rps / totalRps);

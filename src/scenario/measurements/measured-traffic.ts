@@ -225,7 +225,8 @@ function rushNotes({ file }: TimedTable, rates: readonly MeasuredRate[]): string
 /** Whether numbers look like a running total without being called so. */
 function mayRunOn({ values, isOfTotal }: ColumnValues): boolean {
   const present = values.filter((value) => value !== undefined);
-  const [first = 0, last = 0] = [present[0], present.at(-1)];
+  const first = present[0] ?? 0;
+  const last = present.at(-1) ?? 0;
   return (
     !isOfTotal && present.length >= 10 && last > 3 * first && pairs(present, (a, b) => b >= a).every(Boolean)
   );

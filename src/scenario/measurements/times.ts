@@ -167,7 +167,8 @@ function dates(cells: readonly string[], clock: Clock, options: TimeOptions): re
   const isClear = !/^\d{1,2}[-/]\d{1,2}[-/]/.test(cells[0] ?? "");
   const readings = (isClear ? ORDERS.slice(0, 1) : ORDERS).map((order) => {
     // Keeps the last date, because many requests of a log are in the same second.
-    let [last, read]: [string?, Dated?] = [];
+    let last: string | undefined;
+    let read: Dated | undefined;
     return cells.map((text) => {
       if (text !== last) [last, read] = [text, parseDate(text, order)];
       return read;

@@ -63,7 +63,8 @@ export function notesOnScalingLimits(scenario: Scenario): string[] {
           ? []
           : `services.${name}.scaling.max: ${name} begins with ${servers} servers in ${id}, but its scaling rule allows at most ${max} there`;
       });
-    const [servers, max = Number.POSITIVE_INFINITY] = [serverCount(service, scenario), limit];
+    const servers = serverCount(service, scenario);
+    const max = limit ?? Number.POSITIVE_INFINITY;
     return servers <= max
       ? []
       : `services.${name}.scaling.max: ${name} begins with ${servers} servers, but its scaling rule allows at most ${max}. ` +

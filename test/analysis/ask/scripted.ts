@@ -12,8 +12,12 @@ name: scripted
 traffic: {shake: {background: [{from: "20:00", to: "21:00", rate: 1k/s}]}}
 budgets: [{id: a, figure: availability, min: 99%}, {id: b, figure: availability, min: 99%}]`);
 
-/** Figures that meet a goal, miss it, and miss it too narrowly for a verdict. */
-export const [MET, MISSED, CLOSE] = [1, 0.9, 0.98999];
+/** A value that meets a budget. */
+export const MET = 1;
+/** A value that misses a budget. */
+export const MISSED = 0.9;
+/** A value that misses a budget too narrowly for a verdict. */
+export const CLOSE = 0.98999;
 
 /** What a run shows. By default it meets both goals, and harms nobody. */
 export interface Script extends Partial<People>, Pick<Replication, "caveats"> {

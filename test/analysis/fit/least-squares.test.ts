@@ -20,7 +20,9 @@ test("The range of a weight holds the true weight in 99 of 100 cases.", () => {
     explanations(rows(`${i}`, weights), [1e9, 1e9, 1e9])
       .slice(0, 2)
       .map(([least, most], k) => {
-        const [from = 0, to = 0, truth = 0] = [least[k], most[k], weights[k]];
+        const from = least[k] ?? 0;
+        const to = most[k] ?? 0;
+        const truth = weights[k] ?? 0;
         return truth >= from - 1e-6 && truth <= to + 1e-6;
       }),
   );

@@ -105,5 +105,7 @@ const lostWithFirstSeed = ({ peopleBySeed: [first] }: TrialOutcome): number =>
 const SOLD = 0.02;
 /** Each spared request may publish a late message, and delay another one. */
 const LATE = 2;
-/** Of the requests that a change spares, at most this share may wait for more than 10 s; the larger one if it meets a goal on availability. */
-const [WAITING, WAITING_FOR_GOAL] = [0.2, 0.5];
+/** Of the requests that a change spares, at most this share may wait for more than 10 s. */
+const WAITING = 0.2;
+/** Replaces `WAITING` if the change meets a budget on availability. */
+const WAITING_FOR_GOAL = 0.5;

@@ -16,8 +16,10 @@ import { type CureSearch, unchangedAt } from "./fix-list.ts";
 import { MOST_ANSWERED_GOAL } from "./halved-impact.ts";
 import { addIfHarmless, degradesForGood, harmsQuietDay } from "./quiet-day.ts";
 
-/** A quick search tries changes without a price at a scale that allows this many runs, and uses this share of all runs for them. */
-const [FIRST_RUNS, FIRST_SHARE] = [6, 0.7];
+/** A quick search tries changes without a price at a scale that allows this many runs. */
+const FIRST_RUNS = 6;
+/** Share of all runs that a quick search uses for changes without a price. */
+const FIRST_SHARE = 0.7;
 
 /** Returns the values of a fix that are worth confirming, the smallest first. */
 type Fit = (way: SettingFix) => Promise<SettingFix[]>;

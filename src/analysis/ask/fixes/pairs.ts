@@ -54,8 +54,10 @@ const isSmaller = (change: Change, than: Change): boolean =>
   haveSameKeys(change.sets, than.sets) &&
   sizesOf(change).every(({ size }, i) => size.to < Number(sizesOf(than)[i]?.size.to));
 
-/** Maximum number of pairs that are tried if runs are quick, and otherwise. */
-const [PAIRS_MAX, SLOW_PAIRS_MAX] = [40, 20];
+/** Maximum number of pairs that are tried if runs are quick. */
+const PAIRS_MAX = 40;
+/** Maximum number of pairs that are tried if runs are slow. */
+const SLOW_PAIRS_MAX = 20;
 /** A pair whose run has a warning is worse than one with two conditions. */
 const WARNING_WEIGHT = 3;
 /** Factors on a size that are tried once a pair has been found. */

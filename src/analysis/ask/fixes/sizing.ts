@@ -23,8 +23,10 @@ import { type IsKept, MOST_ANSWERED_GOAL } from "./halved-impact.ts";
 import { onlyBuffers, poolsToMatch, resizeOverrides } from "./lacking.ts";
 import { safeFactor } from "./safe-size.ts";
 
-/** Factors by which sizes are enlarged: the second if the first does not help. */
-export const [MORE, MOST] = [4, 16];
+/** Factor by which sizes are enlarged first. */
+export const MORE = 4;
+/** Factor by which sizes are enlarged if `MORE` does not help. */
+export const MOST = 16;
 
 /** Maximum factor on a current size in advice. */
 export const BOUGHT_MAX = 3;
@@ -106,8 +108,10 @@ export interface Closeness {
   /** Number of seeds with which a size must be enough, if runs are short. */
   readonly seeds: number;
 }
-/** Precision of the estimate at a coarse scale, and the number of runs that confirm it at the scenario's own scale. */
-const [GUESSED, CONFIRMED] = [1.1, 2];
+/** Precision of the estimate at a coarse scale, as a factor. */
+const GUESSED = 1.1;
+/** Number of runs that confirm the estimate at the scenario's own scale. */
+const CONFIRMED = 2;
 
 /** Factor on a size that meets the goals, but is saturated at the end of a run. */
 const WITH_HEADROOM = 1.25;

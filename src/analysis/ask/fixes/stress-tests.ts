@@ -55,11 +55,10 @@ function backfiring(when: string, before: TrialOutcome, after: TrialOutcome): Cu
     : undefined;
 }
 
-/**
- * A cure fits only this trouble if a harder one loses this many times as many requests in each minute, and more than this share of the requests
- * that are lost without the cure.
- */
-const [WORSE_MIN, SPARED] = [1.25, 0.1];
+/** A fix fits only this fault if a harder fault causes more than this multiple of the errors in each minute. */
+const WORSE_MIN = 1.25;
+/** Tolerance on top of `WORSE_MIN`, as a share of the errors without the fix. */
+const SPARED = 0.1;
 
 async function inHarderTrouble(
   { scenario }: Search,

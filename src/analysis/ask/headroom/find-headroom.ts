@@ -35,8 +35,10 @@ const HALVINGS = 2;
 /** Factor between the loads at which harm without a goal is looked for. */
 const UNCOVERED_STEP = 1.25;
 
-/** At this share of the load, a system at its limit has less than this share of its losses. */
-const [LOWER, FEWER] = [0.8, 0.25];
+/** Share of the load at which a system is run again, to test whether it is at its limit. */
+const LOWER = 0.8;
+/** At the `LOWER` load, a system at its limit has less than this share of its errors. */
+const FEWER = 0.25;
 
 /** Up to this load, the limit itself may be why seeds disagree at the current one. */
 const AMPLE = 1.15;

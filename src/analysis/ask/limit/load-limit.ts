@@ -58,7 +58,8 @@ async function clearEnd(
   way: "down" | "up",
   unclearAt: (x: number) => Promise<string[]>,
 ) {
-  let [clear, unclear]: [number, string[]] = [end, []];
+  let clear = end;
+  let unclear: string[] = [];
   for (const factor of factors) {
     clear = printedLoad(way === "up" ? end * factor : end / factor, way);
     unclear = await unclearAt(clear);

@@ -19,7 +19,8 @@ export async function combine(
   helpful: readonly Thrown[],
   others: readonly Thrown[],
 ): Promise<Combination> {
-  const [thrown, clashing]: [Thrown[], Thrown[]] = [helpful.slice(0, 1), []];
+  const thrown: Thrown[] = helpful.slice(0, 1);
+  const clashing: Thrown[] = [];
   let before = (await rehearsal.run(...thrown)) as TrialOutcome;
   const duringTroubles =
     rehearsal.isThorough && thrown.length > 0

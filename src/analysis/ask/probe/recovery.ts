@@ -15,8 +15,10 @@ import { findEdge } from "../limit/edge.ts";
 
 /** A window is good if at least this share of its core requests is answered. */
 const GOOD_SHARE = 0.99;
-/** Requests count as answered again after this number of good stretches in a row, which have to last until the traffic ends. */
-const [STRETCH_S, STRETCHES] = [5, 3];
+/** Length of a period in which responses are counted [s]. */
+const STRETCH_S = 5;
+/** The system has recovered after this number of good periods in a row, which have to last until the traffic ends. */
+const STRETCHES = 3;
 /** Minimum time after the trigger [ms]. */
 const LEFT_MIN_MS = 30_000;
 /** Loads to try until the outcome changes, as factors on the scenario's own. */

@@ -32,8 +32,10 @@ export function readingsOf(
 
 /** A goal is undecided if it is closer to its limit than this many standard deviations between seeds, unless all miss it by far. */
 const CLEAR = 1.5;
-/** Seeds miss a limit by far if each exceeds it by the first factor, or if they do so by the second on average. */
-const [EACH_FAR, FAR] = [1.15, 2];
+/** Seeds miss a limit by far if each exceeds it by this factor. */
+const EACH_FAR = 1.15;
+/** Seeds also miss a limit by far if all exceed it, and by this factor on average. */
+const FAR = 2;
 
 export function stateOf(readings: readonly Excess[]): GoalState {
   if (readings.length === 0 || !readings.every(hasFigure)) return "unseen";

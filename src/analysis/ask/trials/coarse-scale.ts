@@ -70,8 +70,10 @@ export interface Screen {
   readonly unjudged: readonly string[];
 }
 
-/** Distances of a goal from its limit, as logarithms: a difference that hardly moves a limit, and a distance that no small change bridges. */
-const [SLIGHT, FAR] = [0.15, Math.log(10)];
+/** A difference between two distances from a budget's limit that hardly moves a result, as a logarithm. */
+const SLIGHT = 0.15;
+/** A distance from a budget's limit that no small change bridges, as a logarithm. */
+const FAR = Math.log(10);
 
 /** A coarse scale may inflate a latency so much that no change meets its goal. */
 const isAlike = (a: number, b: number): boolean =>

@@ -126,7 +126,7 @@ async function trimmed(
   const end = layoutAt(Number.POSITIVE_INFINITY);
   const idlest = min(sizes, busy) ?? 1;
   let guess = 1;
-  for (let [utilisation, last] = [idlest, layout]; !areEqual(last, end); utilisation *= 1 + PRECISION) {
+  for (let utilisation = idlest, last = layout; !areEqual(last, end); utilisation *= 1 + PRECISION) {
     const next = layoutAt(utilisation);
     if (areEqual(next, last)) continue;
     // A busy part that was trimmed with the others has little left to give.
@@ -145,7 +145,7 @@ async function lastSufficient(
 ): Promise<Layout> {
   let good = 0;
   let bad = candidates.length;
-  for (let [at, step] = [guess, 1]; bad - good > 1; step *= 2) {
+  for (let at = guess, step = 1; bad - good > 1; step *= 2) {
     if (at <= good || at >= bad) at = Math.floor((good + bad) / 2);
     if (await isEnough(candidates[at] as Layout)) [good, at] = [at, at + step];
     else [bad, at] = [at, at - step];

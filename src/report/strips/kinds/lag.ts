@@ -34,8 +34,10 @@ import { faultsAt, faultsNear, faultsWith } from "./reaction.ts";
 /** Users notice a replica that is further behind [ms]. */
 const REPLICA_LAG_MS = 1000;
 const LANES_MAX = 3;
-/** Height of the largest lag, and the least height of a lane. */
-const [LARGEST_PX, LANE_PX] = [52, 18];
+/** Height of the largest lag [px]. */
+const LARGEST_PX = 52;
+/** Minimum height of a lane [px]. */
+const LANE_PX = 18;
 
 /** Replicas or a queue that fell behind. */
 interface Lag {

@@ -25,8 +25,10 @@ import {
 import type { Lane, StripSource } from "../strip.ts";
 import { gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
 
-/** Heights of the lane of the failed sets, and the most for the lane of the other sets. */
-const [FAILED_PX, OTHERS_PX] = [18, 72];
+/** Height of the lane of the failed sets [px]. */
+const FAILED_PX = 18;
+/** Maximum height of the lane of the other sets [px]. */
+const OTHERS_PX = 72;
 /** Faults of a set that make its calls fail. */
 const OF_SETS = ["setDatabaseDown", "graySet", "slowDatabase"];
 

@@ -33,8 +33,10 @@ import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";
 const LANE_PX = 84;
 /** A thinner area is hardly visible. */
 const VISIBLE_PX = 4;
-/** Columns are joined until each has this many simulated requests, so that chance hardly shows, or until this few are left. */
-const [SMOOTH_COUNT, COLUMNS_MIN] = [800, 60];
+/** Columns are joined until each has this many simulated requests, so that chance hardly shows. */
+const SMOOTH_COUNT = 800;
+/** Joining stops when this number of columns is left. */
+const COLUMNS_MIN = 60;
 /** Requests pile up if a smaller share of the offered ones ends. */
 const ENDED_MIN = 0.8;
 /** Height of the lane that enlarges such losses. */

@@ -11,8 +11,10 @@ const WINDOW_MS = 10_000;
 const MINUTE_MS = 60_000;
 /** The last half hour of the run decides. */
 const STEADY_MS = 30 * MINUTE_MS;
-/** Standard deviations by which a window may have fewer answers than usual, and the share by which it always may. */
-const [SIGMAS, FEWER] = [5, 0.02];
+/** Standard deviations by which a window may have fewer responses than usual. */
+const SIGMAS = 5;
+/** Share by which a window may always have fewer responses than usual. */
+const FEWER = 0.02;
 
 /**
  * Whether a system recovers from a trouble, seen from outside: a whole run, without anything that ends it early, and the answers of each 10 s

@@ -18,8 +18,10 @@ import { twoDigits } from "../../limit/edge.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
 
-/** A timeout should be this many times the usual response time, but at most this much longer [ms]. */
-const [PATIENCE, LONGER_MAX_MS] = [8, 10_000];
+/** A timeout should be this many times the usual response time. */
+const PATIENCE = 8;
+/** Maximum time by which a timeout exceeds the usual response time [ms]. */
+const LONGER_MAX_MS = 10_000;
 /** A shorter timeout, as a multiple of the usual response time, fails many calls even if their callee is not saturated. */
 export const TOO_SHORT = 1.5;
 /** Advised timeouts are at least this long, because garbage collections and lost messages delay fast answers, too [ms]. */
@@ -79,8 +81,10 @@ export function shortTimeouts(scenario: Scenario, result: Result) {
   );
 }
 
-/** A slowed part gets this multiple of its mean time, if that is at most `GROWTH_MAX` times the timeout. */
-const [SLOWED_MARGIN, GROWTH_MAX] = [1.3, 3];
+/** A timeout gets this multiple of the time that a slow call takes. */
+const SLOWED_MARGIN = 1.3;
+/** Maximum factor by which a timeout grows for a slowed component. */
+const GROWTH_MAX = 3;
 
 /** Calls whose timeout is a little shorter than the time that a fault makes their callee take, with a timeout that outlasts it [ms]. */
 export const timeoutsBelowDelay = (scenario: Scenario) =>

@@ -10,8 +10,10 @@ import type { SettingChange } from "./change.ts";
 import { isDatabase } from "./essential-work.ts";
 import { partsHit } from "./trouble.ts";
 
-/** Number of popular answers that a cache keeps, and the largest share of the calls that may ask for them. */
-const [ENTRIES, POPULAR_MAX] = [1000, 0.9];
+/** Number of popular responses that a cache keeps. */
+const ENTRIES = 1000;
+/** Largest share of the calls that may ask for popular responses. */
+const POPULAR_MAX = 0.9;
 
 /** Caches before services that a rush has saturated. Where a fault hits a service, older answers are a condition of answering without it. */
 export function olderAnswers(scenario: Scenario, result: Result): SettingChange[] {

@@ -35,7 +35,8 @@ const EVERYDAY = 0.8;
 export function troubleOfRun(scenario: Scenario, result: Result): Span | undefined {
   const { fromMs, toMs } = result.clock;
   const lost = windowsWithLosses(result);
-  const [first = fromMs, last = toMs] = [lost[0]?.atMs, lost.at(-1)?.toMs];
+  const first = lost[0]?.atMs ?? fromMs;
+  const last = lost.at(-1)?.toMs ?? toMs;
   const faults = scenario.faults
     .filter(isActiveFault)
     .map(({ at, for: lasts }) => ({ fromMs: at, toMs: lasts === undefined ? toMs : at + lasts }));
@@ -51,8 +52,10 @@ export function troubleOfRun(scenario: Scenario, result: Result): Span | undefin
   return { fromMs: Math.max(fromMs, from), toMs: Math.min(toMs, to) };
 }
 
-/** Losses may have a cause this long before them, and are shown for this long [ms]. */
-const [BEFORE_MS, AFTER_MS] = [600_000, 180_000];
+/** Errors may have a cause this long before them [ms]. */
+const BEFORE_MS = 600_000;
+/** Errors are shown for this long [ms]. */
+const AFTER_MS = 180_000;
 /** Time with usual traffic before a cause [ms]. */
 const USUAL_MS = 30_000;
 
