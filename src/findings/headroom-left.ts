@@ -119,7 +119,7 @@ function busyText(result: Result, part: Headroom): Sentence {
 }
 
 /** "6.4 % more", "12 times as much": a part's headroom, with two digits. */
-export function roomTold(part: Headroom): FormattedNumber {
+function roomTold(part: Headroom): FormattedNumber {
   const asMuch = dividedBy(constant(1), part.full);
   return asMuch.value >= 3
     ? withText(asMuch, (value) => `${countText(value, 2)} times as much`)

@@ -22,9 +22,6 @@ export function scenarioList(result: Pick<Result, "scenario">, ...path: readonly
 export const textMember = (record: JsonRecord, name: string): string =>
   typeof record[name] === "string" ? record[name] : "";
 
-export const numberMember = (record: JsonRecord, name: string): number | null =>
-  typeof record[name] === "number" ? record[name] : null;
-
 /** Whether a rule scales some service. The bill counts its largest number of servers. */
 export function hasScaling(result: Result): boolean {
   const services = scenarioValue(result, "services");

@@ -87,7 +87,7 @@ export const MISS_LABELS = {
 export const MISS_KINDS = ["when", "who", "full", "behind", "lostAt", "broken"] as const;
 
 /** An observation in words: "access servers in Hangzhou", "93 % busy; refuses 22 % of incoming requests". */
-export const missRowSchema = z.strictObject({
+const missRowSchema = z.strictObject({
   kind: z.enum(MISS_KINDS),
   what: z.string(),
   detail: z.string(),

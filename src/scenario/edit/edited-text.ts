@@ -65,12 +65,6 @@ export class EditedText {
     return this.written;
   }
 
-  /** The first error of the text as YAML: its line, counted from 1. */
-  get brokenLine(): number | undefined {
-    const [error] = this.current.document.errors;
-    return error === undefined ? undefined : this.written.slice(0, error.pos[0]).split("\n").length;
-  }
-
   /** The value at a path, with what the file inherits; undefined if there is none. */
   value(path: Path = []): unknown {
     return path.reduce(memberOf, this.current.value);

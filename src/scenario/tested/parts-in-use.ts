@@ -122,7 +122,7 @@ const queuesInUse = ({ scenario, queues }: PartsInUse): QueueSpec[] =>
   [...queuesByName(scenario.queues)].flatMap(([name, queue]) => (queues.has(name) ? [queue] : []));
 
 /** The regions in which calls begin or are served. */
-export function regionsAtWork(use: PartsInUse): ReadonlySet<number> {
+function regionsAtWork(use: PartsInUse): ReadonlySet<number> {
   const { scenario } = use;
   const ofConsumers = queuesInUse(use).flatMap((queue) =>
     queue.calls === undefined ? [] : campusesOfQueue(scenario, queue),

@@ -51,7 +51,7 @@ export function bracketOf(tested: SearchRuns, good: number, bad: number): Bracke
 }
 
 /** Whether the figure of any of these budgets leaps between two values, or is unknown at one. */
-export function leapsBetween(
+function leapsBetween(
   tested: SearchRuns,
   budgets: readonly Judged[],
   good: number,
