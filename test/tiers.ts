@@ -49,7 +49,7 @@ const SLOW = [
   "analysis/ask/fixes/fix",
   "analysis/ask/after-run/deciding-defaults",
   "analysis/ask/duration",
-  "analysis/ask/edge/partner-storm",
+  "analysis/ask/recovery-limit/partner-storm",
   "analysis/ask/after-run/explain",
   "analysis/ask/failures/coverage",
   "analysis/ask/failures/survey",
@@ -181,7 +181,7 @@ const SLOW = [
   "report/hostile",
   "report/incidents",
   "report/large",
-  "report/map/looks",
+  "report/map/appearance",
   "report/moments",
   "report/report-beside",
   "report/several",
@@ -243,7 +243,7 @@ const SECONDS: Readonly<Record<string, number>> = {
   "system/catastrophes/checks": 35,
   "system/limits/capacity-and-compare": 35,
   "cli/interrupt": 30,
-  "analysis/ask/edge/partner-storm": 30,
+  "analysis/ask/recovery-limit/partner-storm": 30,
 };
 const USUAL_SECONDS = 6;
 

@@ -6,8 +6,8 @@ import type { Fault, Scenario } from "../../scenario/scenario.ts";
 import { duration as durationUnit } from "../../scenario/units/unit.ts";
 import { type AnswerDetails, type Experiment, testedAt } from "./answer-details.ts";
 import { segmentOf } from "./causes/suspects.ts";
-import { slowdownText, troubleWords } from "./edge/words.ts";
 import { lastingFindings, lastingLimit, unmetIn } from "./limit/lasting.ts";
+import { slowdownText, troubleWords } from "./recovery-limit/words.ts";
 import { SEEDS } from "./trials/base-run.ts";
 import type { TrialOutcome } from "./trials/outcome.ts";
 

@@ -35,7 +35,7 @@ export const QUESTIONS = {
   },
   edge: {
     asks: "how long can a fault or spike last before the system no longer recovers (its recovery limit)?",
-    load: () => import("./edge/edge.ts"),
+    load: () => import("./recovery-limit/recovery-limit-answer.ts"),
   },
   plan: {
     asks: "which prepared switches should operators turn on, by when, and which should they avoid?",

@@ -6,7 +6,7 @@ import { roundFigure } from "../../result/text/round-figure.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
-import { findEdge } from "../ask/limit/edge.ts";
+import { findEdge } from "../ask/limit/boundary.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import { RunLimitError, Trials, unlessRunLimit } from "../ask/trials/trials.ts";
 import type { Window } from "../execute/task.ts";

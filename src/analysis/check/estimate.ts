@@ -2,7 +2,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { decisive, judgeable } from "../../result/figures/worst.ts";
 import { tQuantile } from "../../stats/student.ts";
 import type { Bounds } from "./bounds.ts";
-import { type Cell, cellsOf } from "./cell.ts";
+import { type Cell, cellsOf } from "./merged-slice.ts";
 
 /** An estimate from all replications, and the bounds of the true value. */
 export interface Estimate {

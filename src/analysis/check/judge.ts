@@ -8,11 +8,11 @@ import { countedSlice, worstIn } from "../../result/figures/worst.ts";
 import { percentText, wholeText } from "../../result/number-text.ts";
 import { seedText } from "../../result/text/seed-text.ts";
 import type { Bounds } from "./bounds.ts";
-import { cellsOf } from "./cell.ts";
 import type { Verdict, VerdictWord } from "./check-report.ts";
 import { type Estimate, type EstimateOptions, estimateOf } from "./estimate.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import type { Limit } from "./limit.ts";
+import { cellsOf } from "./merged-slice.ts";
 import { openText, WITHIN } from "./settle.ts";
 
 /** A budget of a scenario, and its index there. */

@@ -2,10 +2,10 @@ import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import { decisive, judgeable } from "../../result/figures/worst.ts";
-import { type Cell, cellsOf } from "../check/cell.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { isJudged, type Limit } from "../check/limit.ts";
+import { type Cell, cellsOf } from "../check/merged-slice.ts";
 
 /** Distance of a figure from its limit: at most 0 if the limit holds. */
 export interface Excess {

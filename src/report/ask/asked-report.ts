@@ -8,9 +8,9 @@ import { staticPage } from "../static-page.ts";
 import { counted } from "../words.ts";
 import { alertsPicture } from "./alerts-picture.ts";
 import { triesTable } from "./answers-found.ts";
-import { edgePicture } from "./edge-picture.ts";
 import { failuresMarkup } from "./failures-table.ts";
 import { planSheet, useOf } from "./plan-sheet.ts";
+import { edgePicture } from "./recovery-limit-picture.ts";
 
 /** An answer of `hongbao ask` as a page: its sentences, and the runs that support them. */
 export function renderAskResult(answer: AskResult): string {

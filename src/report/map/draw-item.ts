@@ -1,7 +1,7 @@
 import { pairs, range } from "d3-array";
+import type { Look } from "./appearance.ts";
 import type { MapItem } from "./diagram.ts";
 import { BADGE_WIDTH, BAR_HEIGHT, hasBar, INSET, iconOf, type Label, labelOf } from "./label.ts";
-import type { Look } from "./look.ts";
 import { HEAD } from "./place-calls.ts";
 import type { Box, Point, Spot } from "./shapes.ts";
 import { path, rounded, type SvgElement } from "./svg.ts";

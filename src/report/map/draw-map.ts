@@ -1,11 +1,11 @@
 import { group, range } from "d3-array";
 import { html, type Markup } from "../markup.ts";
+import { type Look, lookOf, type Moment } from "./appearance.ts";
 import { type Diagram, diagramOf, type MapItem, sizeKeyOf } from "./diagram.ts";
 import { itemDrawer, tieOf } from "./draw-item.ts";
 import { excerptOf } from "./excerpt.ts";
 import type { MapFigures } from "./figures.ts";
 import { sizeOf } from "./label.ts";
-import { type Look, lookOf, type Moment } from "./look.ts";
 import type { SystemParts } from "./parts.ts";
 import { placementOf } from "./placement.ts";
 import { moved, type Size, type Spot } from "./shapes.ts";

@@ -1,6 +1,6 @@
 import { max, sort } from "d3-array";
+import { FULL_MIN, lookOf, type Moment } from "./appearance.ts";
 import { shareText } from "./figures.ts";
-import { FULL_MIN, lookOf, type Moment } from "./look.ts";
 import {
   BUILT_IN_DATABASE,
   byIds,

@@ -1,8 +1,8 @@
 import { max } from "d3-array";
 import { textWidth } from "../first-screen/text-width.ts";
+import type { Look, Note } from "./appearance.ts";
 import type { MapItem } from "./diagram.ts";
 import { ICONS } from "./icons.ts";
-import type { Look, Note } from "./look.ts";
 import type { Size } from "./shapes.ts";
 
 /** A piece of text on one row, from the upper left corner of its box to the start of its baseline [px]. */

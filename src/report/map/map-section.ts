@@ -5,12 +5,12 @@ import { html, type Markup } from "../markup.ts";
 import { escapeControlsIn } from "../safe-text.ts";
 import type { View } from "../view.ts";
 import { counted, duration } from "../words.ts";
+import type { Moment } from "./appearance.ts";
 import { captionsOf } from "./captions.ts";
 import { overlaps } from "./condition.ts";
 import { drawingMarkup, drawingOf, scenesOf } from "./draw-map.ts";
 import { type Excerpt, excerptOf, WHOLE_MAX } from "./excerpt.ts";
 import { MapFigures } from "./figures.ts";
-import type { Moment } from "./look.ts";
 import { changesOf, type Playback, stepsOfRun } from "./playback.ts";
 import { systemOfResult } from "./system.ts";
 

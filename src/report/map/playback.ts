@@ -1,9 +1,9 @@
 import { pairs, sort } from "d3-array";
 import { packedNumbers } from "../packed-numbers.ts";
+import type { Moment } from "./appearance.ts";
 import type { Caption } from "./captions.ts";
 import { type MapDrawing, windowsOf } from "./draw-map.ts";
 import type { MapFigures } from "./figures.ts";
-import type { Moment } from "./look.ts";
 import { flattened, type SvgElement } from "./svg.ts";
 
 /** Maximum number of further steps, at which a condition begins or ends. */

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { cellsOf } from "../../../src/analysis/check/cell.ts";
+import { cellsOf } from "../../../src/analysis/check/merged-slice.ts";
 import type { Observation } from "../../../src/result/figures/figure.ts";
 import { worstIn } from "../../../src/result/figures/worst.ts";
 import { figureOf, ratio } from "../../analysis/check/figure-of.ts";

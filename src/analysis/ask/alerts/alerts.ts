@@ -2,7 +2,7 @@ import { max } from "d3-array";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Task } from "../../execute/task.ts";
 import { rateAt } from "../../experiment/traffic.ts";
-import { runOf } from "../edge/trouble.ts";
+import { runOf } from "../recovery-limit/trouble.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import type { Trials } from "../trials/trials.ts";
 import type { AlertStates } from "./alert-states.ts";

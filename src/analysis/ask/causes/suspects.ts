@@ -17,7 +17,6 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { usualMs } from "../../../scenario/patience.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
 import { serviceOf } from "../../../scenario/services/work.ts";
-import { faultNoun, namedFault } from "../edge/words.ts";
 import { shortTimeouts, TOO_SHORT } from "../fixes/changes/blocking-calls.ts";
 import { shortVisibility } from "../fixes/changes/consumers.ts";
 import { servicesWithCpuLimit } from "../fixes/changes/cpu-limits.ts";
@@ -33,6 +32,7 @@ import {
   shieldedParts,
   undersizedParameters,
 } from "../fixes/lacking.ts";
+import { faultNoun, namedFault } from "../recovery-limit/words.ts";
 import { slowReturnMs } from "../slow-return.ts";
 
 /** A possible cause, and the overrides that remove it. */

@@ -3,7 +3,7 @@ import type { Task } from "../../execute/task.ts";
 import type { FailureExperiment } from "../../experiment/failure.ts";
 import type { FinishedRun } from "../../experiment/runs.ts";
 import { JUDGED_MS, WATCH_MS } from "../../experiment/timing.ts";
-import { runOf } from "../edge/trouble.ts";
+import { runOf } from "../recovery-limit/trouble.ts";
 import type { Effects } from "./effects.ts";
 
 /** A backlog gets this time to drain [ms]. */

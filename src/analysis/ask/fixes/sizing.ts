@@ -11,7 +11,7 @@ import { hasOnlyCustomRequests } from "../../../scenario/steps.ts";
 import { fewest } from "../causes/causes.ts";
 import { type Change, editsOf, type SizeEdit } from "../change.ts";
 import { allOf, type Condition, onlyIf } from "../condition.ts";
-import { halve } from "../limit/edge.ts";
+import { halve } from "../limit/boundary.ts";
 import { SEEDS, type Trial } from "../trials/base-run.ts";
 import { lossesOf } from "../trials/losses.ts";
 import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";

@@ -3,10 +3,10 @@ import type { AnswerFinding } from "../../../findings/run/answer-text.ts";
 import { warningText } from "../../../findings/run/caveat.ts";
 import { durationText } from "../../../result/number-text.ts";
 import { heldAt, testedAt } from "../answer-details.ts";
-import type { TroubleWords } from "../edge/words.ts";
+import type { TroubleWords } from "../recovery-limit/words.ts";
 import { SEEDS, SEEDS_MAX } from "../trials/base-run.ts";
 import { seedsToConfirm, type TrialOutcome } from "../trials/outcome.ts";
-import { findEdge, twoDigits } from "./edge.ts";
+import { findEdge, twoDigits } from "./boundary.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
 const CLOSE = 1.1;

@@ -8,7 +8,7 @@ import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario, Switch } from "../../../scenario/scenario.ts";
 import type { Suspect } from "../causes/suspects.ts";
 import { trafficPartsOf } from "../causes/traffic-suspects.ts";
-import { disturbancesOf } from "../edge/trouble.ts";
+import { disturbancesOf } from "../recovery-limit/trouble.ts";
 import { beginOf, type Thrown, troubleOf } from "../switches.ts";
 import { reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { effectOf, isAsGood, isHelp, WORTH } from "./effect.ts";

@@ -11,7 +11,7 @@ import { isBad } from "../../../run/recovery/recovered.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { findEdge } from "../limit/edge.ts";
+import { findEdge } from "../limit/boundary.ts";
 
 /** A window is good if at least this share of its core requests is answered. */
 const GOOD_SHARE = 0.99;

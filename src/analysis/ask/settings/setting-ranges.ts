@@ -14,7 +14,7 @@ import { withManySeeds } from "../doubts.ts";
 import { TOO_SHORT } from "../fixes/changes/blocking-calls.ts";
 import { onlyBuffers } from "../fixes/lacking.ts";
 import { harmsQuietDay } from "../fixes/quiet-day.ts";
-import { findEdge } from "../limit/edge.ts";
+import { findEdge } from "../limit/boundary.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import { type Screen, screenOf } from "../trials/coarse-scale.ts";
 import { lossesOf, withMissesOfRun } from "../trials/losses.ts";

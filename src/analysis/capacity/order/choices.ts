@@ -11,7 +11,7 @@ import { roundFigure } from "../../../result/text/round-figure.ts";
 import { connectionsAssumed } from "../connections-assumed.ts";
 import { caveatAt } from "../findings.ts";
 import { partName } from "../parts-full.ts";
-import type { Case, Outcome } from "./cells.ts";
+import type { Case, Outcome } from "./cases.ts";
 import { takenRungs } from "./full-answers.ts";
 import { areEqual, covers, type Layout, TODAY } from "./layout.ts";
 import type { Purchase, Purchases } from "./purchases.ts";

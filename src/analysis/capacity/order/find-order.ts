@@ -19,7 +19,7 @@ import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
 import { faultlessOverrides } from "../trying.ts";
-import { Cells, FAILURE, labelOf, type Outcome, PLANNED } from "./cells.ts";
+import { Cells, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.ts";
 import { addLessWork, addRow, calmParts, choiceOf, nextBottleneck, type Row, rowsOf } from "./choices.ts";
 import { areEqual, countIn, type Layout, Layouts, TODAY } from "./layout.ts";
 import { marginsOf } from "./more-work.ts";

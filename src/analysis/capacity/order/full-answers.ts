@@ -3,7 +3,7 @@ import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { planOfRung } from "../../../scenario/rungs.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import type { Outcome } from "./cells.ts";
+import type { Outcome } from "./cases.ts";
 
 export interface TakenRung {
   readonly name: string;

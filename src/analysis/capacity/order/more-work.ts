@@ -12,7 +12,7 @@ import { type NumberParameter, numberParametersOf } from "../../../scenario/para
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { plainDecimal } from "../../../scenario/units/decimal.ts";
 import { partName } from "../parts-full.ts";
-import type { Case, Cells, Outcome } from "./cells.ts";
+import type { Case, Cells, Outcome } from "./cases.ts";
 
 /** The times in `does`. */
 const OWN_WORK = /^(?:requests|services|databases)\..+\.\d+\.(?:logic|wait)$/;

@@ -6,7 +6,7 @@ import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
 import { overridesForPlan, usualLoads } from "../load-range.ts";
 import type { SearchContext } from "../trying.ts";
-import { TooCoarse } from "./cells.ts";
+import { TooCoarse } from "./cases.ts";
 import { findOrder } from "./find-order.ts";
 
 /** Adds the order to the largest load of an architecture that has a plan, unless the scale is too coarse. */

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { runOf } from "../../../../src/analysis/ask/edge/trouble.ts";
 import { Gate } from "../../../../src/analysis/ask/failures/gate.ts";
+import { runOf } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
 import { requiredFailures } from "../../../../src/scenario/failures/required.ts";
 import { shop, shopTrials } from "./surveyed.ts";
 

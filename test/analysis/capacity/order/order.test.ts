@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { TooCoarse } from "../../../../src/analysis/capacity/order/cells.ts";
+import { TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
 import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
 import { markOf, shareText } from "../../../../src/findings/capacity/order-table.ts";
 import {

@@ -14,7 +14,7 @@ import type { Scenario } from "../../../../scenario/scenario.ts";
 import { callsForRequests, type ServiceSpec, serviceOf } from "../../../../scenario/services/work.ts";
 import { duration, NO_LIMIT } from "../../../../scenario/units/unit.ts";
 import { type TimeoutEdit, timeoutEdit } from "../../change.ts";
-import { twoDigits } from "../../limit/edge.ts";
+import { twoDigits } from "../../limit/boundary.ts";
 import { partsWithoutHeadroom } from "../lacking.ts";
 import { partsHit, partsToSpare } from "./trouble.ts";
 

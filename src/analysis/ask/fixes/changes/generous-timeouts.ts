@@ -1,7 +1,7 @@
 import type { AnyScenario, Scenario } from "../../../../scenario/scenario.ts";
 import { duration, NO_LIMIT } from "../../../../scenario/units/unit.ts";
 import { type Edit, editsOf, isTimeout, type TimeoutEdit } from "../../change.ts";
-import { twoDigits } from "../../limit/edge.ts";
+import { twoDigits } from "../../limit/boundary.ts";
 import type { SettingChange } from "./change.ts";
 
 /** A timeout that a change shortens, or sets for the first time. */

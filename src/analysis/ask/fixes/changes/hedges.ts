@@ -6,7 +6,7 @@ import { shardCount } from "../../../../scenario/services/shards.ts";
 import { callsOfService, serverCount } from "../../../../scenario/services/work.ts";
 import { duration } from "../../../../scenario/units/unit.ts";
 import { onlyIf } from "../../condition.ts";
-import { twoDigits } from "../../limit/edge.ts";
+import { twoDigits } from "../../limit/boundary.ts";
 import type { SettingChange } from "./change.ts";
 import { COSTLY_ATTEMPTS } from "./queues-and-retries.ts";
 

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { disturbancesOf, ownRateOf, runOf } from "../../../../src/analysis/ask/edge/trouble.ts";
+import { disturbancesOf, ownRateOf, runOf } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
 
 const shop = (more: string) =>

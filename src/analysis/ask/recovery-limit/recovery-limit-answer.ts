@@ -15,7 +15,7 @@ import { conditionText } from "../condition.ts";
 import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
 import { lastingFindings } from "../limit/lasting.ts";
 import { SEEDS } from "../trials/base-run.ts";
-import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-edge.ts";
+import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-recovery-limit.ts";
 import { mayStayDown } from "./recovery-limit.ts";
 import { staysDownMs } from "./stays-down.ts";
 import type { Disturbance } from "./trouble.ts";

@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
+import { lookOf } from "../../../src/report/map/appearance.ts";
 import { diagramOf } from "../../../src/report/map/diagram.ts";
 import { drawingOf, scenesOf, windowsOf } from "../../../src/report/map/draw-map.ts";
 import { excerptOf, WHOLE_MAX } from "../../../src/report/map/excerpt.ts";
 import { MapFigures } from "../../../src/report/map/figures.ts";
-import { lookOf } from "../../../src/report/map/look.ts";
 import { partsOfKind } from "../../../src/report/map/parts.ts";
 import { stepsOfRun } from "../../../src/report/map/playback.ts";
 import { flattened } from "../../../src/report/map/svg.ts";

@@ -17,7 +17,7 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
 import { regressedGoals } from "../fixes/drawbacks.ts";
 import { harmsQuietDay } from "../fixes/quiet-day.ts";
-import { type Edge, findEdge, twoDigits } from "../limit/edge.ts";
+import { type Edge, findEdge, twoDigits } from "../limit/boundary.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { edgePicture } from "../../src/report/ask/edge-picture.ts";
+import { edgePicture } from "../../src/report/ask/recovery-limit-picture.ts";
 
 const between = (holds: number | null, fails: number | null) => ({ holds, fails });
 

@@ -1,7 +1,7 @@
 import { range } from "d3-array";
 import { mayRetryUnderStress } from "../../../findings/run/caveat.ts";
 import type { Recovery } from "../../../result/figures/figure.ts";
-import { type Edge, halve, twoDigits } from "../limit/edge.ts";
+import { type Edge, halve, twoDigits } from "../limit/boundary.ts";
 import { SEEDS_MAX } from "../trials/base-run.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { jackknifeError, wilson } from "../../../src/analysis/check/bounds.ts";
-import { cellsOf } from "../../../src/analysis/check/cell.ts";
 import { samplesOf, worstOf } from "../../../src/analysis/check/judge.ts";
+import { cellsOf } from "../../../src/analysis/check/merged-slice.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
 import { histogramTimes } from "../../../src/result/figures/histogram-times.ts";

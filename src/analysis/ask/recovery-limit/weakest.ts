@@ -5,7 +5,7 @@ import { estimateLoad } from "../../../scenario/flow/flow.ts";
 import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { withoutFaults } from "../causes/suspects.ts";
-import { twoDigits } from "../limit/edge.ts";
+import { twoDigits } from "../limit/boundary.ts";
 import type { Trials } from "../trials/trials.ts";
 import { lengthsOf } from "./recovery-limit.ts";
 import { type Disturbance, disturbancesOf, ownRateOf } from "./trouble.ts";

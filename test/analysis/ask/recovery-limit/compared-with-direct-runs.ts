@@ -2,9 +2,9 @@ import {
   type CheckedLimit,
   checkLimit,
   recoveryLimit,
-} from "../../../../src/analysis/ask/edge/recovery-limit.ts";
-import { disturbancesOf } from "../../../../src/analysis/ask/edge/trouble.ts";
-import { TroubleRuns } from "../../../../src/analysis/ask/edge/trouble-runs.ts";
+} from "../../../../src/analysis/ask/recovery-limit/recovery-limit.ts";
+import { disturbancesOf } from "../../../../src/analysis/ask/recovery-limit/trouble.ts";
+import { TroubleRuns } from "../../../../src/analysis/ask/recovery-limit/trouble-runs.ts";
 import { windowOf } from "../../../../src/analysis/ask/trials/base-run.ts";
 import { memoryStore } from "../../../../src/analysis/ask/trials/memory-store.ts";
 import { Trials } from "../../../../src/analysis/ask/trials/trials.ts";
