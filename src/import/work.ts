@@ -18,7 +18,7 @@ export interface Times {
 /** A service whose processor time for a request is this many times its latency does other things, too. */
 const IDLE = 2;
 /** Below this share of its limit, idle use is irrelevant. */
-const BUSY = 0.25;
+const IDLE_USE_MIN = 0.25;
 /** Processor time that a request may need before and after its measured latency, to be read and written [ms]. */
 const OUTSIDE_MS = 5;
 
@@ -31,7 +31,7 @@ export function timesOf({ measured, usedCores, workload }: SystemService): Times
   if (usedCores === undefined || usedCores === 0) return { workMs: 0, waitMs: own, source: "unmeasured" };
   const workMs = (1000 * usedCores) / rate;
   const cores = workload?.cores ?? 1;
-  const isIdle = usedCores < BUSY * cores * (workload?.servers ?? 1);
+  const isIdle = usedCores < IDLE_USE_MIN * cores * (workload?.servers ?? 1);
   // A request cannot compute for longer than its latency on all cores. A limit below 1 core allows a whole core for a short time.
   const longest = latencyMs === undefined ? Number.POSITIVE_INFINITY : latencyMs * Math.max(1, cores);
   if (workMs > IDLE * longest && (isIdle || workMs > longest + OUTSIDE_MS)) {

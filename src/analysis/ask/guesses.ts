@@ -15,7 +15,7 @@ import type { Trials } from "./trials/trials.ts";
 /** Each guess is multiplied and divided by this factor. */
 const WIDE = 2;
 /** Precision of the smallest decisive change, as a factor. */
-const CLOSE = 1.05;
+const BRACKET_RATIO_MAX = 1.05;
 /** Number of guesses whose change is confirmed at the scenario's own scale. */
 const CONFIRMED_MAX = 5;
 /** If a change is not confirmed, a larger one is tried, by this power. */
@@ -249,7 +249,7 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
       high: Math.sqrt(candidate.low * candidate.high),
     });
     const isOpen = (one: Candidate) =>
-      one.low < last && one.high / one.low > CLOSE && trials.isValid(setsOf(halfway(one)));
+      one.low < last && one.high / one.low > BRACKET_RATIO_MAX && trials.isValid(setsOf(halfway(one)));
     const wide = all.filter(isOpen);
     const between = wide.map(halfway);
     if (between.length === 0) return ranked;

@@ -19,7 +19,7 @@ import type { SearchContext } from "./trying.ts";
 /** The most runs for the limit after a failure, for each of its rows of the gate. */
 const RUNS_EACH = 80;
 /** The limit is known to this factor. Closer to it, chance decides. */
-const CLOSE = 1.12;
+const BRACKET_RATIO_MAX = 1.12;
 
 const atLoad = (load: number): string[] => overridesOf([LOAD], [plainDecimal(load)]);
 
@@ -123,12 +123,16 @@ async function largestLoad(
   const least = Math.min(today, guess) / 2 / guess;
   const most = limit / guess;
   const { holds } = await findEdge(await mayHold(1), mayHold, {
-    up: [CLOSE, CLOSE ** 2, most].filter((factor) => factor > 1 && factor <= most),
+    up: [BRACKET_RATIO_MAX, BRACKET_RATIO_MAX ** 2, most].filter((factor) => factor > 1 && factor <= most),
     down: [0.92, 0.75, 0.4, least].filter((factor) => factor >= least),
-    close: CLOSE,
+    close: BRACKET_RATIO_MAX,
   });
   if (holds === null) return null;
-  for (let factor = holds, step = Math.sqrt(CLOSE); ; factor = Math.max(least, factor / step), step *= step) {
+  for (
+    let factor = holds, step = Math.sqrt(BRACKET_RATIO_MAX);
+    ;
+    factor = Math.max(least, factor / step), step *= step
+  ) {
     // Whether today's traffic survives matters more than the last few per cent.
     const isTodayOpen = loadAt(factor) < today && today < (loads.missedAt ?? limit);
     if (isTodayOpen && (await loads.holds(today, "confirm"))) return today;

@@ -26,13 +26,13 @@ export const EVENTS_MAX = 30e6;
 /** The limit is searched up to this multiple of the load at which a component should be saturated. */
 const REACH = 1.5;
 /** Precision of the limit, as a share of it. */
-const CLOSE = 0.03;
+const BRACKET_SHARE_MAX = 0.03;
 /** Factor on the limit at which a check is soon decided. */
 const BELOW = 0.94;
 /** Factor on the limit at which a budget is clearly missed. */
 const ABOVE = 1.03;
 /** A single run is enough to show a miss by this logarithm. */
-const FAR = Math.log(2);
+const CLEAR_LOG_DISTANCE = Math.log(2);
 
 /** The load at which the busiest part of the run at a tested load would be full; infinite if no part has a limit. */
 export async function loadWhenFull(
@@ -108,17 +108,17 @@ export async function guessLimit(
     text: (x) => span.text(x),
   });
   const cheap = new SearchRuns(near, limits, runsMax, (wanted) => measure(atPeak, [LOAD], wanted, isWhole));
-  const pair = await searchNear(cheap, full, { seeds: 1, close: CLOSE });
+  const pair = await searchNear(cheap, full, { seeds: 1, close: BRACKET_SHARE_MAX });
   if (isWhole) await tested.test(cheap.values, 1);
   if (typeof pair === "string" || !cheap.breaks(pair.bad)) return undefined;
 
   const { at } = bracketOf(cheap, pair.good, pair.bad);
   const testedNear = (load: number) =>
-    tested.values.find((x) => span.areClose(x, load, CLOSE / 2)) ?? span.snap(load);
+    tested.values.find((x) => span.areClose(x, load, BRACKET_SHARE_MAX / 2)) ?? span.snap(load);
   const good = Math.max(from, testedNear(BELOW * at));
   const bad = testedNear(ABOVE * at);
   await tested.test([good, bad], 1);
   const misses = tested.broken(bad).map((goal) => tested.reading(goal, bad).excess.log);
-  if (misses.length > 0 && Math.max(...misses) < FAR) await tested.test([bad], SEEDS);
+  if (misses.length > 0 && Math.max(...misses) < CLEAR_LOG_DISTANCE) await tested.test([bad], SEEDS);
   return tested.holds(good) && tested.breaks(bad) ? { good, bad, window } : undefined;
 }

@@ -172,7 +172,7 @@ function notesOnMiss(why: string | null, replications: readonly Replication[]): 
 }
 
 /** A run is far from a limit if it uses more than this multiple of its budget, or less than its inverse. */
-const FAR = 2;
+const CLEAR_BUDGET_FACTOR = 2;
 
 /** If some runs meet a limit by far and others miss it by far, their mean describes no run, and more seeds are the wrong advice. */
 function farMissesText(
@@ -188,8 +188,8 @@ function farMissesText(
     // A few losses are chance, however small the budget.
     return [bad * samples < REPORTED_MIN ? Math.min(1, bad / allowed) : bad / allowed];
   });
-  const missed = used.filter((share) => share > FAR).length;
-  return missed > 0 && used.some((share) => share < 1 / FAR)
+  const missed = used.filter((share) => share > CLEAR_BUDGET_FACTOR).length;
+  return missed > 0 && used.some((share) => share < 1 / CLEAR_BUDGET_FACTOR)
     ? `the result depends on chance: the budget is missed by far in ${missed} of ${figures.length} runs, and met easily in others`
     : undefined;
 }

@@ -4,7 +4,7 @@ import { encodeResult } from "../../result/encode.ts";
 import type { Caveat, Figure } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
-import { BUSY, hasServiceAbove } from "../../result/parts/part-loads.ts";
+import { hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import type { People } from "../../result/schema/people.ts";
 import { lostText } from "../../run/advance.ts";
@@ -118,7 +118,7 @@ async function runOf(scenario: Scenario, settings: ObserveOptions, watch: Watch)
     needs: result.needs,
     isRetrying: hasRetries(result),
     mayRetry: mayRetryUnderStress(result),
-    isBusy: hasServiceAbove(result, BUSY),
+    isBusy: hasServiceAbove(result, UTILISATION_BUSY),
     hasUserRetries: hasRetriesByUsers(result),
     caveats: caveatsOf(result),
     hasMiss: (result.goals ?? []).some(({ miss }) => miss !== undefined),

@@ -85,7 +85,7 @@ export function crowdingOf(
 }
 
 /** The share as in a scenario: "2.1%". */
-export const shareText = (share: number): string => `${Number((100 * share).toPrecision(2))}%`;
+export const scenarioShareText = (share: number): string => `${Number((100 * share).toPrecision(2))}%`;
 
 /** Whether the file leaves the key open, and says how many cores there are. */
 const canLearn = (spec: ServiceSpec | undefined): spec is ServiceSpec & { cores: number } =>

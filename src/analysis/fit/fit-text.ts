@@ -2,7 +2,7 @@ import { durationText, percentText, rateText } from "../../result/number-text.ts
 import type { Span } from "../../result/span.ts";
 import { clockText, timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
-import { shareText } from "./crowding.ts";
+import { scenarioShareText } from "./crowding.ts";
 import { type Fit, isTrusted, type Range, TRUSTED } from "./fit-and-predict.ts";
 import type { Forecast, PredictedFigure, Verdict } from "./predict.ts";
 import type { Stretch } from "./stretches.ts";
@@ -38,11 +38,11 @@ function crowdingText({ learned }: Fit): string[] {
   const isWritten = "verdict" in outcome && isTrusted(outcome);
   const found = crowding.flatMap(({ service, share }) => {
     if (share === undefined) return [];
-    const text = `Each time the number of concurrent requests on the cores of ${service} doubles, a request takes ${shareText(share)} more CPU time.`;
+    const text = `Each time the number of concurrent requests on the cores of ${service} doubles, a request takes ${scenarioShareText(share)} more CPU time.`;
     return [
       isWritten
         ? text
-        : `${text} Add \`crowding: ${shareText(share)}\` to ${service}, and repeat the command.`,
+        : `${text} Add \`crowding: ${scenarioShareText(share)}\` to ${service}, and repeat the command.`,
     ];
   });
   const unknown = crowding.flatMap(({ service, share }) => (share === undefined ? [service] : []));
@@ -93,12 +93,13 @@ export const worthText = ({ figures, verdict }: Forecast): string[] => [
 ];
 
 /** A latency with a larger error is not reliable, even if the load is predicted well. */
-const FAR = 0.3;
+const LATENCY_ERROR_MAX = 0.3;
 
 function notesOnWrongLatencies(figures: readonly PredictedFigure[]): string[] {
   const off = figures.filter(
     ({ unit, least, most, measured }) =>
-      unit === "ms" && (least > measured * (1 + FAR) || most * (1 + FAR) < measured),
+      unit === "ms" &&
+      (least > measured * (1 + LATENCY_ERROR_MAX) || most * (1 + LATENCY_ERROR_MAX) < measured),
   );
   if (off.length === 0) return [];
   return [

@@ -1,6 +1,6 @@
 import { isCollection, isMap, isNode, isPair, isScalar, isSeq, type Node, parseDocument, visit } from "yaml";
 import { inComment } from "../../scenario/write/yaml-comment.ts";
-import { type Crowding, shareText } from "./crowding.ts";
+import { type Crowding, scenarioShareText } from "./crowding.ts";
 import type { Law, Laws, RequestTime } from "./times.ts";
 import type { Work } from "./work.ts";
 
@@ -72,7 +72,7 @@ export function withFitted(text: string, { laws, ranges, crowding = [] }: Fitted
     (range[0]?.size ?? 0) < 2 ? [] : withKey(service, "workRange", rangeText(range)),
   );
   const slower = crowding.flatMap(({ service, share }) =>
-    share === undefined ? [] : withKey(service, "crowding", shareText(share)),
+    share === undefined ? [] : withKey(service, "crowding", scenarioShareText(share)),
   );
   // At the same place, the last edit comes first in the file.
   const edits = [...slower, ...works, ...times];

@@ -18,9 +18,9 @@ const ROUNDS = 10;
 const REQUESTS = 2500;
 const SEEDS = 2;
 /** Measured and simulated figures count as equal within this difference, as a logarithm. */
-const CLOSE = 0.015;
+const LOG_ERROR_TARGET = 0.015;
 /** If a larger difference remains, no times explain the measurements. */
-const FAR = 0.15;
+const LOG_ERROR_MAX = 0.15;
 /** A time that is a smaller share of a latency has no visible effect on it. */
 const VISIBLE_SHARE = 0.02;
 /** Maximum share of requests that the model may lose in the quiet period. */
@@ -95,10 +95,10 @@ export async function learn(
       if (times.length > 0) apart.push(fitLatency(latency, times, results, round));
     }
     const worst = max(apart) ?? 0;
-    if (worst < CLOSE) break;
+    if (worst < LOG_ERROR_TARGET) break;
     if (worst < best.apart) best = { apart: worst, laws: tried };
     if (round < ROUNDS) continue;
-    if (best.apart > FAR) throw new MissingMeasurementError(whyNot(results));
+    if (best.apart > LOG_ERROR_MAX) throw new MissingMeasurementError(whyNot(results));
     for (const [time, law] of best.laws) laws.set(time, law);
     break;
   }
@@ -224,7 +224,7 @@ export async function learn(
       if (lost > LOST_MAX)
         return "with service times that explain the latency, the simulated system has errors even in the quietest period. Either the system is nearly saturated then, or part of the latency is waiting time. Export the CPU use of the services as well, to separate CPU time from waiting time";
       const [wanted, found] = measuredAndSimulated(middle, results);
-      if (found > wanted * (1 + FAR))
+      if (found > wanted * (1 + LOG_ERROR_MAX))
         return `${middle.name} is ${ms(wanted)} in the quietest period, but the scenario already takes ${ms(found)} without the times to be fitted${middle.what.startsWith("client") ? `. If it was measured inside your servers, and not at the users' devices, name the column "${middle.name.replace(request, `${request} service`)}"` : ""}`;
     }
     return "no service times explain both the latency and the CPU use of the quietest period";

@@ -45,7 +45,7 @@ export function predictionOf(
 }
 
 /** If the error of latencies is at most this, the headline states it; otherwise it states the error of the traffic. */
-const CLOSE = 0.2;
+const HEADLINE_ERROR_MAX = 0.2;
 
 function forecastAnswer(forecast: Forecast | Range): Pick<Answer, "tone" | "headline"> {
   if (!("verdict" in forecast))
@@ -63,7 +63,7 @@ function forecastAnswer(forecast: Forecast | Range): Pick<Answer, "tone" | "head
   const tone = isTrusted(forecast) ? "good" : "bad";
   const waits = figures.filter(({ unit }) => unit === "ms");
   const worst = Math.max(...waits.map(({ predicted, measured }) => Math.abs(predicted / measured - 1)));
-  if (tone === "good" && worst <= CLOSE)
+  if (tone === "good" && worst <= HEADLINE_ERROR_MAX)
     return {
       tone,
       headline: `The predicted latencies at the peak are within ${Math.max(1, Math.ceil(100 * worst))} % of the measured ones`,

@@ -9,7 +9,7 @@ import { type Law, type Laws, type RequestTime, withLaws } from "./times.ts";
 /** Tried shares of the time that saturates a part, in a sum of several times. */
 const SHARES = [0.05, 0.2, 0.35, 0.5, 0.65, 0.8, 0.95];
 /** A simulated latency within this difference from the measured one, as a logarithm, may be right. */
-const CLOSE = 0.04;
+const LOG_TOLERANCE = 0.04;
 
 /** Kinds of time, in the order in which their parts usually saturate: CPU, waits in a service, partners. */
 const ORDER = ["logic", "wait", "partner"] as const;
@@ -37,12 +37,10 @@ export async function splits(
   );
   const least = Math.min(...deviations);
   const most = Math.max(...deviations);
-  if (most - least < 2 * CLOSE) return { likely: learned.laws, edges: ends };
-  const [low, likely, high] = [-CLOSE, 0, CLOSE].map((off) => at(shareWhere(deviations, off))) as [
-    Laws,
-    Laws,
-    Laws,
-  ];
+  if (most - least < 2 * LOG_TOLERANCE) return { likely: learned.laws, edges: ends };
+  const [low, likely, high] = [-LOG_TOLERANCE, 0, LOG_TOLERANCE].map((off) =>
+    at(shareWhere(deviations, off)),
+  ) as [Laws, Laws, Laws];
   return { likely, edges: [low, high] };
 }
 

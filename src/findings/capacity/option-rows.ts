@@ -21,9 +21,9 @@ import {
   grownItems,
   growthText,
   isPartlyPriced,
-  shareText,
   signedText,
   VISIBLE_SHARE_MIN,
+  visibleShareText,
 } from "./order-table.ts";
 import { busyText, ifText } from "./search-words.ts";
 
@@ -142,7 +142,7 @@ function utilisationRow({ choices }: Order): OptionRow {
 function degradationRow(order: Order): OptionRow[] {
   const shares = order.choices.map((choice) => cellOf(choice, "planned")?.degraded ?? 0);
   if (shares.every((share) => share < VISIBLE_SHARE_MIN)) return [];
-  const cells = shares.map((share) => ({ text: shareText(share) }));
+  const cells = shares.map((share) => ({ text: visibleShareText(share) }));
   return [{ kind: "degradation", name: "Degraded responses", remarks: [caseName(order, "planned")], cells }];
 }
 
@@ -184,6 +184,6 @@ const VERDICTS: Readonly<Record<OrderCell["verdict"], { text: string; tone: Tone
 
 const verdictCell = (cell: OrderCell): OptionCell => ({
   ...VERDICTS[cell.verdict],
-  errorRate: shareText(judgedLoss(cell)),
+  errorRate: visibleShareText(judgedLoss(cell)),
   ...(judgedLoss(cell) < VISIBLE_SHARE_MIN && cell.goals.length > 0 && { subject: goalIds(cell.goals) }),
 });

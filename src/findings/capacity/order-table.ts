@@ -78,7 +78,7 @@ export const growthText = (items: readonly OrderItem[]): string =>
 /** A smaller share is a handful of simulated requests. */
 export const VISIBLE_SHARE_MIN = 1e-4;
 
-export const shareText = (share: number): string =>
+export const visibleShareText = (share: number): string =>
   share === 0
     ? "0 %"
     : share < VISIBLE_SHARE_MIN

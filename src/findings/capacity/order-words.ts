@@ -22,7 +22,7 @@ import {
   isPartlyPriced,
   letterOf,
   recommendedOf,
-  shareText,
+  visibleShareText,
 } from "./order-table.ts";
 import { limitToday, UNMET, untestedTexts } from "./plan-notes.ts";
 import {
@@ -154,7 +154,7 @@ function todayText(result: CapacityResult, order: Order): string[] {
 /** How many responses an option degrades, and the price of avoiding that. */
 function degradationText(order: Order, choice: Choice): string {
   const { bill, choices } = order;
-  const share = shareText(cellOf(choice, "planned")?.degraded ?? 0);
+  const share = visibleShareText(cellOf(choice, "planned")?.degraded ?? 0);
   const opening = `With option ${letterOf(order, choice)}, ${share} of responses are degraded at the planned traffic.`;
   const full = choices.find(({ purposes }) => purposes.includes("fullAnswers"));
   if (full === undefined) return opening;

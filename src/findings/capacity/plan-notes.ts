@@ -21,7 +21,7 @@ import { listText } from "../../result/text/listed.ts";
 import { capitalised, plainText } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { graceText } from "./option-rows.ts";
-import { caseName, letterOf, recommendedOf, shareText } from "./order-table.ts";
+import { caseName, letterOf, recommendedOf, visibleShareText } from "./order-table.ts";
 import { ifText } from "./search-words.ts";
 
 /** A labelled remark on a capacity plan. Each text begins a line. */
@@ -61,7 +61,7 @@ function missText(order: Order, cell: OrderCell, system: string): string {
         (verdict === "missed"
           ? `${system} misses ${budgets}`
           : `it is undecided whether ${system} meets ${budgets}`));
-  return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (error rate ${shareText(errorRate)})` : ""}`;
+  return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (error rate ${visibleShareText(errorRate)})` : ""}`;
 }
 
 /** Runs have covered the peak if they reach this share of it. */
@@ -113,7 +113,7 @@ export function unmetText(order: Order, { purpose, cell, full }: Order["unmet"][
       : `, even with ${PURCHASE_FACTOR_MAX} times the capacity that the planned traffic needs`;
   const reason =
     purpose === "fullAnswers" && isDegraded(cell)
-      ? `${shareText(cell.degraded ?? 0)} of responses stay degraded`
+      ? `${visibleShareText(cell.degraded ?? 0)} of responses stay degraded`
       : missText(order, cell, "the largest system tested");
   return `${UNMET[purpose]}${most}: ${reason}.${full === null ? "" : ` Still saturated: ${full}.`}`;
 }
@@ -147,7 +147,7 @@ function degradationRisks(order: Order, choice: Choice, cells: readonly OrderCel
     if (kind === "planned" ? degraded === 0 : isAlways || !isDegraded(cell)) return [];
     const rules = kind === "planned" ? choice.rungs : undefined;
     const reason = rules ? `, because degradation rules turn off ${listText(quoted(rules))}` : "";
-    return `${capitalised(whenText(order, cell))}, ${shareText(degraded)} of responses are degraded${reason}.`;
+    return `${capitalised(whenText(order, cell))}, ${visibleShareText(degraded)} of responses are degraded${reason}.`;
   });
 }
 
@@ -156,8 +156,8 @@ function earlyErrorsText({ failure, lost }: OrderCell, option: string): string[]
   if (failure === undefined || lost === 0) return [];
   return [
     failure.lost?.atFirst
-      ? `${capitalised(ifText(failure.label))}, ${option} still has an error rate of ${shareText(failure.lost.atFirst)} in the first ${graceText(failure)}.`
-      : `A failure still causes errors: ${shareText(lost)} of the requests in its run.`,
+      ? `${capitalised(ifText(failure.label))}, ${option} still has an error rate of ${visibleShareText(failure.lost.atFirst)} in the first ${graceText(failure)}.`
+      : `A failure still causes errors: ${visibleShareText(lost)} of the requests in its run.`,
   ];
 }
 

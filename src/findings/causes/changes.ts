@@ -11,7 +11,7 @@ import { recoveryIn } from "../run/outlasted.ts";
 import { WORTH_SAYING } from "../run/run-pair.ts";
 import { clauseOf, faultName, faultNames } from "./fault-names.ts";
 import { shortageOf } from "./too-small.ts";
-import { ALIKE, ENOUGH, isSingle, isWithin, TOGETHER, type Tried } from "./tried.ts";
+import { ENOUGH, isSingle, isWithin, SIMILAR_SAVING_SHARE, TOGETHER, type Tried } from "./tried.ts";
 
 /** Maximum number of faults that a cause names. */
 const NAMED_MAX = 5;
@@ -39,7 +39,7 @@ function isPutBack(one: Tried, all: readonly Tried[]): boolean {
     !isWithin(one.rerun, rerun);
   const isBetter = ({ rerun, goals, comparison }: Tried) =>
     isWithin(one.rerun, rerun) &&
-    (goals.length > one.goals.length || ALIKE * savedBy(comparison) > savedBy(one.comparison));
+    (goals.length > one.goals.length || SIMILAR_SAVING_SHARE * savedBy(comparison) > savedBy(one.comparison));
   return all.some(overlaps) && all.some(isBetter);
 }
 
@@ -173,5 +173,5 @@ export const areOverlappingLists = (cause: FindingOf<"cause">, other: FindingOf<
   cause.isAmbiguous &&
   other.isAmbiguous &&
   cause.goals.length === 0 &&
-  ALIKE * cause.weight <= other.weight &&
+  SIMILAR_SAVING_SHARE * cause.weight <= other.weight &&
   cause.without.set.some((change) => other.without.set.includes(change));

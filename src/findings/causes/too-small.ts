@@ -9,7 +9,7 @@ import type { Sentence } from "../../result/text/message.ts";
 import { type Comparison, harmIn, isMinor, savedBy, savedLike, weightOf } from "../run/comparison.ts";
 import type { FindingOf } from "../run/finding.ts";
 import { isHiddenLimit, shortageText } from "../run/shortage.ts";
-import { ALIKE, isWithin, leavesLittle, TOGETHER, type Tried } from "./tried.ts";
+import { isWithin, leavesLittle, SIMILAR_SAVING_SHARE, TOGETHER, type Tried } from "./tried.ts";
 
 /**
  * Among sizes that help about equally, the first one is that of the bottleneck. A larger size may spare all requests, whatever caused the load. So
@@ -34,11 +34,12 @@ export function tooSmall(
       (!isMinor(comparison, goals) && leftBy(comparison) > (1 - EXPLAINED) * harmIn(comparison)),
   );
   const most = Math.max(...sizes.map(({ comparison }) => savedBy(comparison)));
-  const best = sizes.find(({ comparison }) => savedBy(comparison) >= ALIKE * most);
+  const best = sizes.find(({ comparison }) => savedBy(comparison) >= SIMILAR_SAVING_SHARE * most);
   if (best === undefined) return [];
   const { rerun, comparison, goals } = best;
   const share = most > 0 ? Math.min(1, Math.max(0, leftBy(comparison)) / savedBy(comparison)) : 1;
-  const weight = Math.max(share, enlargesHiddenLimit(comparison) ? ALIKE : 0) * weightOf(comparison);
+  const weight =
+    Math.max(share, enlargesHiddenLimit(comparison) ? SIMILAR_SAVING_SHARE : 0) * weightOf(comparison);
   const shortage = shortageOf(result, rerun);
   return [{ question: "why", kind: "tooSmall", weight, ...shortage, goals, enlarged: comparison }];
 }

@@ -23,7 +23,7 @@ export const ENOUGH = TOGETHER / 2;
 const LEFT = 0.05;
 
 /** Changes help about equally if each saves this share of what the best one saves. */
-export const ALIKE = 0.95;
+export const SIMILAR_SAVING_SHARE = 0.95;
 
 /** A rerun without some faults or another change, or with ten times a size. */
 export interface Tried {
@@ -104,7 +104,9 @@ export function isHelping({ comparison, goals }: Tried): boolean {
 /** Another seed may have the opposite effect. If it has about the same harm either way, a change that ends this run's harm still shows a cause. */
 export function isDueToChance(comparison: Comparison): boolean {
   const { before, after } = comparison.doubt ?? comparison;
-  return isRefuted(comparison) && !(leavesLittle(comparison) && ALIKE * after.value <= before.value);
+  return (
+    isRefuted(comparison) && !(leavesLittle(comparison) && SIMILAR_SAVING_SHARE * after.value <= before.value)
+  );
 }
 
 /** A small effect shows nothing if another seed lacks it. Slow answers come in bunches, so their count varies far more than that of losses. */

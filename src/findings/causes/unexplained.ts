@@ -13,7 +13,7 @@ import { savedBy } from "../run/comparison.ts";
 import { areManyRequests } from "../run/count-text.ts";
 import { comparisonOf, type Finding } from "../run/finding.ts";
 import { slowAnswers } from "../run/slow-answers.ts";
-import { ALIKE, isOfMessages, TOGETHER, type Tried } from "./tried.ts";
+import { isOfMessages, SIMILAR_SAVING_SHARE, TOGETHER, type Tried } from "./tried.ts";
 
 /** Whether a goal is missed that no single cause accounts for. */
 export const goalsLeft = ({ goals = [] }: Result, causes: readonly Finding[]): boolean =>
@@ -65,7 +65,7 @@ export function latenessUnexplained(
   const runs = tried.filter(({ comparison }) => proven.some((cause) => comparisonOf(cause) === comparison));
   const isExplained = runs.some(
     ({ rerun, comparison }) =>
-      comparison.measure === "missing" || sum(Object.values(rerun.late)) < ALIKE * late,
+      comparison.measure === "missing" || sum(Object.values(rerun.late)) < SIMILAR_SAVING_SHARE * late,
   );
   return isLargestHarm &&
     runs.length > 0 &&

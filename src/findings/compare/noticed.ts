@@ -87,10 +87,10 @@ export const directionOf = ({ a, b, better }: MovedFigure): "better" | "worse" =
   b > a === (better === "more") ? "better" : "worse";
 
 /** Other figures move far if they change by this share. */
-const FAR = 0.1;
+const LARGE_CHANGE_MIN = 0.1;
 
 export const movesFar = ({ unit, a, b }: FigureSides): boolean =>
-  Math.abs(b - a) >= (unit === "share" ? MANY : FAR * Math.max(Math.abs(a), Math.abs(b)));
+  Math.abs(b - a) >= (unit === "share" ? MANY : LARGE_CHANGE_MIN * Math.max(Math.abs(a), Math.abs(b)));
 
 /** A part that is less busy on both sides is idle. */
 const IDLE = 0.001;

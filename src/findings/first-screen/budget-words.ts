@@ -4,7 +4,7 @@ import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import { budgetFigure } from "../../result/figures/budget-figures.ts";
 import { countsUnanswered, STOPPED_QUEUE } from "../../result/figures/metric-notes.ts";
 import { percentText } from "../../result/number-text.ts";
-import { BUSY, hasServiceAbove } from "../../result/parts/part-loads.ts";
+import { hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, scenarioList, textMember } from "../../result/resolved.ts";
 import type { Goal, Incident, Result, Step } from "../../result/result.ts";
 import { coreStepsOf, customStep, hasPackets, stepsOfBudget } from "../../result/steps.ts";
@@ -153,7 +153,8 @@ function rangeRemark({
 }: GoalContext): Sentence | undefined {
   if (between === undefined) return undefined;
   // The range assumes that requests fare independently. Before a busy service, they wait and fail in bunches.
-  if (!hasPackets(result) && hasServiceAbove(result, BUSY)) return ["other runs may differ widely"];
+  if (!hasPackets(result) && hasServiceAbove(result, UTILISATION_BUSY))
+    return ["other runs may differ widely"];
   const end = (index: number) =>
     withText(sumAt(result, "goals", place, "between", index), (value) =>
       roughFigureText(value, unit, max, min),

@@ -15,7 +15,7 @@ import { partLabel } from "./words.ts";
 /** Degraded answers are reported if they are at least this share of all answers. */
 const MANY = 0.1;
 /** The missing feature is named if at least this share of the degraded answers lacked it. */
-const NEARLY_ALL = 0.95;
+const DOMINANT_SHARE_MIN = 0.95;
 
 /** Degraded answers, without users who were asked to come back later and then got everything. */
 export const degradedAnswers = (result: Result, step: Step): SourcedNumber =>
@@ -39,7 +39,7 @@ export function mostReduced(result: Result): { step: Step; share: SourcedNumber 
   });
   const largest = max(all, ({ share }) => share.value) ?? 0;
   return greatest(
-    all.filter(({ share }) => share.value >= NEARLY_ALL * largest),
+    all.filter(({ share }) => share.value >= DOMINANT_SHARE_MIN * largest),
     ({ step }) => degradedAnswers(result, step).value,
   );
 }
@@ -54,7 +54,7 @@ export function missingFeatureText(result: Result, step: Step): Sentence {
   );
   const steps = stepsOf(result).filter((other) => (other === "shake") === (step === "shake"));
   const all = steps.reduce((sum, other) => sum + result.totals[other].answered.degraded, 0);
-  return first !== undefined && others.length === 0 && first.requests >= NEARLY_ALL * all
+  return first !== undefined && others.length === 0 && first.requests >= DOMINANT_SHARE_MIN * all
     ? ["without ", { name: first.where === "services" ? first.rung : first.gives }]
     : ["with some features turned off"];
 }

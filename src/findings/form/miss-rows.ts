@@ -46,7 +46,7 @@ const GOALS_MAX = 3;
 const NOTABLE = 0.01;
 
 /** A period with a smaller share of the run's bad requests says so, because the others came at other times. */
-const NEARLY_ALL = 0.9;
+const COVERAGE_MIN = 0.9;
 /** More faults that begin together are counted instead of stated. */
 const STATED_MAX = 3;
 
@@ -131,7 +131,7 @@ function whenRow(result: Result, goal: Goal, when: NonNullable<MissPeriod["when"
   const { were, noun } = badRequestWords(result, goal);
   const which = plainText(kinds(result, stepsOfGoal(result, goal))) || "requests";
   const load = `at ${countText(requests.rps, 2)} requests/s`;
-  const coverage = requests.ofMiss < NEARLY_ALL ? `; ${percent(requests.ofMiss)} of the run's ${noun}` : "";
+  const coverage = requests.ofMiss < COVERAGE_MIN ? `; ${percent(requests.ofMiss)} of the run's ${noun}` : "";
   return {
     kind: "when",
     what,

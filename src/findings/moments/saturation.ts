@@ -40,7 +40,7 @@ import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
 import { RETRIES_MIN } from "./traffic.ts";
 
 /** Work waits for a part that is this busy. */
-const BUSY = 0.9;
+const UTILISATION_QUEUEING = 0.9;
 /** An increase in load by this factor within a window explains an overload. */
 const GROWS = 1.25;
 /** Parts of a family that give way within this time are counted together. */
@@ -82,7 +82,7 @@ export function saturationMoments(
         room.load.kind === load.kind &&
         room.load.part === load.part &&
         !hasNoHeadroom(room) &&
-        room.full.value < BUSY,
+        room.full.value < UTILISATION_QUEUEING,
     );
   const all = partLoads(result)
     // Every caller of a saturated part may run out of connections to it: only bottlenecks count.
@@ -352,7 +352,7 @@ function whyLate(result: Result, load: PartLoad, window: number): Sentence {
   // Beside a hot partition, only a run without one of them tells which it is.
   if (has("poison") && !isDuringFault(result, window))
     return has("largest") ? [] : ["messages that always fail hold up the others"];
-  if ((max(full.slice(window, window + 2), Number) ?? 0) >= BUSY)
+  if ((max(full.slice(window, window + 2), Number) ?? 0) >= UTILISATION_QUEUEING)
     return msg`its ${kind.what ?? "work"} cannot keep up`;
   if (has("largest") && !isDuringFault(result, window)) return [];
   const {
@@ -493,7 +493,8 @@ function waitsFor(
   const isPool = isPoolFull(result, first, span);
   const wait = isPool ? "are waiting for a connection to" : "are waiting for";
   // A smaller share is a mean over some time, which would read as if the other threads were free.
-  const share = first.share.value < BUSY ? [] : msg`${withText(first.share, lossShareText)} of `;
+  const share =
+    first.share.value < UTILISATION_QUEUEING ? [] : msg`${withText(first.share, lossShareText)} of `;
   return msg`: ${share}${isAlone ? "its" : "their"} ${what} ${wait} ${wayText(waited)}`;
 }
 

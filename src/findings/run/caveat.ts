@@ -6,7 +6,7 @@ import { repeatedMessages } from "../../result/derived/people-of.ts";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Caveat } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
-import { BUSY, FULL, hasServiceAbove } from "../../result/parts/part-loads.ts";
+import { FULL, hasServiceAbove, UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { coreStepsOf, hasPackets, stepsOfBudget } from "../../result/steps.ts";
@@ -184,7 +184,7 @@ export function hasRetriesByUsers(result: Result): boolean {
 
 /** Whether retries, a busy service or a warning suggest that a run with other random numbers may fare far worse. */
 export const mayBeLuckyRun = (result: Result): boolean =>
-  hasRetries(result) || hasServiceAbove(result, BUSY) || caveatsOf(result).length > 0;
+  hasRetries(result) || hasServiceAbove(result, UTILISATION_BUSY) || caveatsOf(result).length > 0;
 
 /** Whether services may repeat calls that have timed out, or a saturated service may make users repeat requests. */
 export function mayRetryUnderStress(result: Result): boolean {

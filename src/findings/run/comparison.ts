@@ -19,7 +19,7 @@ import { type Change, RunPair, WORTH_SAYING, type Worse, worseOf } from "./run-p
 import { lossWeight, SLOW_WEIGHT, slowAnswers } from "./slow-answers.ts";
 
 /** If the number of requests changes by more than this share of the saved ones, unanswered requests no longer tell what a change is worth. */
-const ALIKE = 0.5;
+const REQUEST_CHANGE_MAX = 0.5;
 /** A change is told by lost messages if it saves this many times as many of them as of late and lost ones together. */
 const LOST_FIRST = 2;
 /** A change trades slow answers for lost requests if it loses more than this share of the answers that it speeds up. */
@@ -343,7 +343,10 @@ function countsAnswers(
   const gained = after.value - before.value;
   // Fewer answers are no harm if the change is less traffic, or a longer hold, with which fewer users get an item and pay.
   const isOfTraffic = set.some((one) => /^(traffic\.|items\..+\.hold=)/.test(one));
-  return !isOfTraffic && Math.abs(gained - saved) > ALIKE * Math.max(Math.abs(saved), Math.abs(gained));
+  return (
+    !isOfTraffic &&
+    Math.abs(gained - saved) > REQUEST_CHANGE_MAX * Math.max(Math.abs(saved), Math.abs(gained))
+  );
 }
 
 /** Requests that a change saves; below 0 if it does harm. */

@@ -19,7 +19,7 @@ export const STILL_BAD = 0.25;
 /** Kinds of requests with less than this share of the losses are not named. */
 const NAMED_MIN = 0.02;
 /** Kinds of requests share a sentence if at least this part of the share that the most affected kind lost is lost of them, too. */
-export const ALIKE = 0.5;
+export const SIMILAR_LOSS_RATIO = 0.5;
 /** If fewer than this share of the requests that began during an outage ended in it, the others waited. */
 const WAITED = 0.8;
 /** "Nearly all" needs this share of the requests that began during an outage. */
@@ -68,7 +68,7 @@ export function mostAffected(
   const shareOf = (step: Step) => lost(step) / all(step);
   const least = NAMED_MIN * sum(steps, lost);
   const [most, ...others] = steps.filter((step) => lost(step) > least).sort((a, b) => lost(b) - lost(a));
-  const isAlike = (step: Step) => most === undefined || shareOf(step) >= ALIKE * shareOf(most);
+  const isAlike = (step: Step) => most === undefined || shareOf(step) >= SIMILAR_LOSS_RATIO * shareOf(most);
   // Rare kinds are not named, but if all kinds fared alike, none is.
   return most === undefined
     ? [...steps]
@@ -232,7 +232,7 @@ function inTwoOutages(spells: readonly Spell[]): readonly Spell[] {
 function withLosses(result: Result, [from, end]: Spell, steps: readonly Step[], latest: number): Spell {
   const share = lostShare(result, [[from, end]], steps).value;
   let to = end;
-  while (to < latest && lostShare(result, [[to, to + 1]], steps).value >= ALIKE * share) to++;
+  while (to < latest && lostShare(result, [[to, to + 1]], steps).value >= SIMILAR_LOSS_RATIO * share) to++;
   const [lost, answered] = endsByWindow(result, steps);
   const losses = range(from, to).filter((w) => (lost[w] ?? 0) > 0);
   return withoutStrays([losses[0] ?? from, (losses.at(-1) ?? to - 1) + 1], lost, answered);

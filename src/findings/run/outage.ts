@@ -10,7 +10,6 @@ import { startOf, windowAt } from "../moments/moment.ts";
 import { areManyRequests, SHARE_MIN, TENTH } from "./count-text.ts";
 import type { FindingOf } from "./finding.ts";
 import {
-  ALIKE,
   answeredIn,
   endsByWindow,
   GAP_MS,
@@ -19,6 +18,7 @@ import {
   NEARLY_ALL_ENDED,
   offeredIn,
   REST_MS,
+  SIMILAR_LOSS_RATIO,
   STALL_MS,
   STILL_BAD,
   spellOf,
@@ -42,7 +42,7 @@ function unanswered(result: Result, count: SourcedNumber, of: SourcedNumber): Fi
   const shareOf = (step: Step) => lostOf(step) / result.totals[step].offered;
   // A kind that always fails would blur the outage of another one.
   const ofWholeRun = mostAffected(told, lostOf, (step) => result.totals[step].offered).filter(
-    (step, _, [most = step]) => shareOf(step) < 1 - TENTH || shareOf(most) >= ALIKE,
+    (step, _, [most = step]) => shareOf(step) < 1 - TENTH || shareOf(most) >= SIMILAR_LOSS_RATIO,
   );
   // A kind with steady traffic has a small share in the whole run, even if it fares as badly during the outage.
   const { hardHit, spells } = timesOf(result, ofWholeRun, lostSteps);

@@ -1,7 +1,7 @@
 import { pathOf } from "../../result/override-path.ts";
 import { bottlenecks, fullShards } from "../../result/parts/bottlenecks.ts";
 import { inOwnWords, sizeAt, withName } from "../../result/parts/kinds.ts";
-import { BUSY } from "../../result/parts/part-loads.ts";
+import { UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -61,7 +61,7 @@ export function shortageText(result: Result, override: string): string | undefin
   // A part that rejects a burst may be idle on average. More cores are no use without more threads.
   const setting = (key: string) => Number(scenarioValue(result, "services", name, key));
   const lacksBoth = bottleneck?.load.metric === "coresUtilisation" && setting("threads") <= setting("cores");
-  const isBlamed = bottleneck !== undefined && bottleneck.full.value >= BUSY && !lacksBoth;
+  const isBlamed = bottleneck !== undefined && bottleneck.full.value >= UTILISATION_BUSY && !lacksBoth;
   const blamed = (isBlamed ? bottleneck.load.kind.blamed : undefined) ?? size.blamed;
   if (blamed !== undefined) return withPart(blamed);
   return `${size.isCounted ? "too few" : "not enough"} ${withPart(what)}`;

@@ -1,4 +1,4 @@
-import { BUSY, highestLevel, loadOf } from "../../result/figures/part-levels.ts";
+import { BUSY_FAMILIES, highestLevel, loadOf } from "../../result/figures/part-levels.ts";
 import { durationText } from "../../result/number-text.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -32,7 +32,7 @@ function withoutReplica(result: Result, budget: JsonRecord): Sentence | undefine
 
 function withoutLoad(result: Result, budget: JsonRecord): Sentence | undefined {
   const { incidents = [], clock, series } = result;
-  const family = BUSY.find((family) => family === budget.of);
+  const family = BUSY_FAMILIES.find((family) => family === budget.of);
   if (budget.figure !== "utilisation" || family === undefined) return undefined;
   const parts = Array.isArray(budget.parts) ? new Set<string>(budget.parts) : undefined;
   const isIdle = incidents.some(({ atMs, untilMs }) => {

@@ -73,7 +73,7 @@ const HIGH_PX = 130;
 /** The top of the chart, as a multiple of the goal's limit. */
 const USED_MAX = 3;
 /** The right end of the chart, as a multiple of the load at the limit. */
-const FAR = 2.5;
+const CHART_END_FACTOR = 2.5;
 /** Minimum distance of the limit's label from both ends, as a share of the width. */
 const CLEAR = 0.3;
 
@@ -85,7 +85,7 @@ function curve(result: CapacityResult, limit: number): Markup | null {
   const texts = tested.plan.points.map(({ values }) => values[0] ?? "");
   const all = (budget === undefined ? [] : sharesOfLimit(result.tested, budget))
     .map(({ text, value }) => ({ at: numbers[texts.indexOf(text)] ?? 0, value }))
-    .filter(({ at }) => at <= FAR * limit);
+    .filter(({ at }) => at <= CHART_END_FACTOR * limit);
   const last = all.findIndex(({ value }) => value > USED_MAX);
   const points = last === -1 ? all : all.slice(0, last + 1);
   if (points.length < 2) return null;

@@ -14,7 +14,7 @@ interface Level {
 }
 
 /** Estimates that differ by less than this factor share a line. */
-const ALIKE = 1.05;
+const SHARED_LINE_RATIO_MAX = 1.05;
 
 /**
  * The lines of an order's chart, in ascending order. The line of a choice ends where its first part is full, whether the order enlarges that
@@ -32,7 +32,12 @@ export function capacityLines(order: Order, today?: Pick<Level, "perSecond" | "i
   const levels: Level[] = today ? [{ ...today, choices: choices.slice(0, 1) }] : [];
   for (const level of estimates) {
     const last = levels.at(-1);
-    if (last && !last.isProven && last.part === level.part && level.perSecond < ALIKE * last.perSecond)
+    if (
+      last &&
+      !last.isProven &&
+      last.part === level.part &&
+      level.perSecond < SHARED_LINE_RATIO_MAX * last.perSecond
+    )
       levels.splice(-1, 1, {
         ...last,
         choices: [...last.choices, ...level.choices],

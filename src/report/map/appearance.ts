@@ -3,7 +3,7 @@ import { scenarioValue } from "../../result/resolved.ts";
 import type { Span } from "../../result/span.ts";
 import { type Condition, overlaps } from "./condition.ts";
 import { isOneOfMany, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
-import { type Load, type MapFigures, shareText } from "./figures.ts";
+import { type Load, type MapFigures, wholePercentText } from "./figures.ts";
 import { type MapPartKind, titleOf } from "./parts.ts";
 import { placeOf } from "./places.ts";
 import { sizeText } from "./size-text.ts";
@@ -63,7 +63,7 @@ const STATES: Partial<Record<Note["tone"], string>> = {
 
 const noteOf = ({ text, kind, number }: Condition): Note => ({ text, tone: TONES[kind], number });
 const lossNotes = (share: number | undefined, how: string): Note[] =>
-  share ? [{ text: `${shareText(share)} ${how}`, tone: "lost" }] : [];
+  share ? [{ text: `${wholePercentText(share)} ${how}`, tone: "lost" }] : [];
 const rateOf = ({ rate }: Load): string => (rate ? rateText(rate, rate < 100 ? 2 : 3) : "");
 const windowOf = ({ figures, fromMs }: Moment): number => figures.windowAt(fromMs);
 const loadOf = (node: MapNode, moment: Moment | undefined): Load =>
@@ -127,7 +127,7 @@ function nodeLook(node: MapNode, moment: Moment | undefined): Look {
   const busy = part.kind === "access" && (load.busy ?? 0) < IDLE_MAX ? undefined : load.busy;
   // The arrows from users, and the cells in a set, have figures of their own.
   const hasRate = shape !== "frame" && !(part.kind === "users" && shape === "box");
-  const figure = busy !== undefined ? shareText(Math.min(1, busy)) : hasRate ? rateOf(load) : "";
+  const figure = busy !== undefined ? wholePercentText(Math.min(1, busy)) : hasRate ? rateOf(load) : "";
   return { name, figure, busy, notes, states: [] };
 }
 
@@ -246,7 +246,7 @@ function arrowLook(arrow: MapArrow, moment: Moment | undefined): Look {
     ? withoutChance(moment.figures.result, moment.figures.arrow(arrow, windowOf(moment)))
     : {};
   const id = request !== undefined || link.kind === "place" ? `access > ${link.to}` : link.id;
-  const hits = load.hit === undefined ? "" : `${shareText(load.hit)} hits`;
+  const hits = load.hit === undefined ? "" : `${wholePercentText(load.hit)} hits`;
   const isFull = (node: MapNode) => (loadOf(node, moment).busy ?? 0) >= FULL_MIN;
   // The caller is full because its threads wait for a part that is full or faulty.
   const isWaiting = isFull(from) && (isFull(to) || conditionsOf(to, moment).some(({ number }) => number));

@@ -1,6 +1,6 @@
 import { max, sort } from "d3-array";
 import { FULL_MIN, lookOf, type Moment } from "./appearance.ts";
-import { shareText } from "./figures.ts";
+import { wholePercentText } from "./figures.ts";
 import {
   BUILT_IN_DATABASE,
   byIds,
@@ -75,7 +75,7 @@ function byTrouble(parts: readonly MapPart[], moments: readonly Moment[], wanted
     ];
     const level = max(notes, ({ tone }) => TROUBLES.indexOf(tone)) ?? -1;
     const busy = max(looks, (look) => look.busy);
-    const usual = busy === undefined ? "" : `up to ${shareText(Math.min(1, busy))} busy`;
+    const usual = busy === undefined ? "" : `up to ${wholePercentText(Math.min(1, busy))} busy`;
     return {
       part,
       text: notes.find(({ tone }) => tone === TROUBLES[level])?.text ?? usual,

@@ -40,7 +40,7 @@ interface FigureOptions {
 const wholeNames = (names: readonly SeriesName[]): string[] => names.map(({ whole }) => whole);
 
 /** "12 %". Only exact shares are 0 % and 100 %. */
-export const shareText = (share: number): string => {
+export const wholePercentText = (share: number): string => {
   const percent = Math.round(100 * share);
   if (share > 0 && percent === 0) return "<1 %";
   return share < 1 && percent === 100 ? ">99 %" : `${percent} %`;

@@ -26,7 +26,7 @@ import {
   type Panel,
   type Row,
   type RowGroup,
-  shareText,
+  twoDigitPercentText,
   type WindowValues,
 } from "./row.ts";
 
@@ -147,7 +147,8 @@ function rowOf(name: string, losses: WindowValues | undefined, axis: Span, more:
 
 function groupOf(about: RowGroup["about"], rows: readonly Row[], axis: Span): RowGroup {
   const top = max(rows, ({ curves }) => topOf(curves, axis)) ?? 0;
-  const scale = top > 0 && ` The scale${rows.length > 1 ? " of all rows" : ""} is 0 to ${shareText(top)}.`;
+  const scale =
+    top > 0 && ` The scale${rows.length > 1 ? " of all rows" : ""} is 0 to ${twoDigitPercentText(top)}.`;
   return {
     about: html`${about}${scale}`,
     keys: [],
@@ -168,7 +169,7 @@ const figures = (
     : [
         [countIn(result, all, countText)],
         [withText(dividedBy(answered, all), percentText)],
-        [withText(dividedBy(degraded, all), shareText)],
+        [withText(dividedBy(degraded, all), twoDigitPercentText)],
       ];
 
 function figuresOf(result: Result, step: Step): Sentence[] {

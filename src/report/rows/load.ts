@@ -20,14 +20,22 @@ import { overlaps } from "../strips/columns.ts";
 import type { View } from "../view.ts";
 import { duration } from "../words.ts";
 import { highestOfAll, inPartWindows, peakOf } from "./curves.ts";
-import { type Curve, type Key, type Look, type Outage, type Panel, type Row, shareText } from "./row.ts";
+import {
+  type Curve,
+  type Key,
+  type Look,
+  type Outage,
+  type Panel,
+  type Row,
+  twoDigitPercentText,
+} from "./row.ts";
 
 /** The shades are closer together where waiting begins. */
 const STEPS = [0, 0.2, 0.4, 0.6, 0.7, 0.8];
 const SATURATED = "var(--l7)";
 const LATE = "var(--late)";
 const LOST = "var(--lost)";
-const BUSY: Look = {
+const UTILISATION_STYLE: Look = {
   mark: "cells",
   shades: [...STEPS.map((from, i) => [from, `var(--l${i})`] as const), [FULL, SATURATED]],
 };
@@ -175,14 +183,14 @@ function rowOf(result: Result, loads: readonly PartLoad[], axis: Span, isDetaile
     name,
     unit: "share",
   });
-  const busy = { ...curveOf("busy", loads), look: BUSY };
+  const busy = { ...curveOf("busy", loads), look: UTILISATION_STYLE };
   const resources = groups(loads, resourceOf);
   const peak = peakOf([busy], axis);
   const window = peak === undefined ? -1 : Math.round((peak.fromMs - busy.fromMs) / busy.windowMs);
   const busiest = greatest(loads, ({ full }) => full[window] ?? 0) as PartLoad;
   const { kind, part, metric } = busiest;
   const share = withText(sumAt(result, "series", "parts", kind.family, part, metric, window), (value) =>
-    shareText(Math.min(1, value)),
+    twoDigitPercentText(Math.min(1, value)),
   );
   // Only a pool without a limit has calls, but no connections in use.
   const isUnlimited = kind.family === "calls" && result.series.parts.calls?.[part]?.callsRps?.some(Boolean);

@@ -92,7 +92,7 @@ export interface Panel {
 }
 
 /** Two digits, unless a share would be rounded to all. */
-export const shareText = (share: number): string => percentText(share, share > 0.99 ? 3 : 2);
+export const twoDigitPercentText = (share: number): string => percentText(share, share > 0.99 ? 3 : 2);
 
 export const area = (colour: string): Look => ({ mark: "area", shades: [[Number.MIN_VALUE, colour]] });
 

@@ -15,7 +15,15 @@ import { shareOf } from "../strips/shapes.ts";
 import { withNbsp } from "../words.ts";
 import { peakOf } from "./curves.ts";
 import { piecesOf, type Scale } from "./pieces.ts";
-import { type Key, type Outage, type Panel, type Peak, type Row, type RowGroup, shareText } from "./row.ts";
+import {
+  type Key,
+  type Outage,
+  type Panel,
+  type Peak,
+  type Row,
+  type RowGroup,
+  twoDigitPercentText,
+} from "./row.ts";
 
 const NAME_MAX = 60;
 /** Maximum number of faults with a vertical line. More lines would only be a grey ground. */
@@ -31,7 +39,7 @@ const CELL_PX = 13;
 /** Font size of labels [px]. */
 const TEXT_PX = 11.5;
 
-const TEXTS = { count: countText, rate: rateText, share: shareText, ms: durationText };
+const TEXTS = { count: countText, rate: rateText, share: twoDigitPercentText, ms: durationText };
 
 const CELLS: Scale = { max: 1, top: 0, bottom: CELL_PX };
 

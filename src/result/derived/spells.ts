@@ -4,7 +4,7 @@ import { cumsum, greatest, pairs, range, sum } from "d3-array";
 export type Spell = readonly [from: number, to: number];
 
 /** Share of the unanswered requests that the main spells contain. Others are named only if they are close to one of them. */
-const NEARLY_ALL = 0.9;
+const MAIN_LOSS_SHARE = 0.9;
 /** A smaller share of the losses is stray, and prolongs no spell. */
 const STRAY = 0.005;
 /** A calm time beside a spell counts if it takes this part of the time from the first to the last. */
@@ -12,7 +12,7 @@ const CALM = 0.2;
 /** Windows belong to a spell if their requests fare worse, on average, than at this part of its share of unanswered requests. */
 const EDGE = 2 / 3;
 /** Spells are about as bad if one has this share of the losses of the other. */
-const ALIKE = 0.75;
+const SIMILAR_LOSS_RATIO = 0.75;
 /** Edges below this share are not tried. */
 const LOWEST = 1e-9;
 
@@ -28,7 +28,7 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
   /** Spells whose share is above an edge. If these hold too few of the losses, the edge is lowered. */
   const above = (edge: number): Spell[] => {
     const all = highest(lost.map((failed, w) => failed - edge * (failed + (answered[w] ?? 0))));
-    const main = fewest(all, lost, NEARLY_ALL * sum(lost));
+    const main = fewest(all, lost, MAIN_LOSS_SHARE * sum(lost));
     const notable = all.filter((spell) => main.includes(spell) || sumIn(lost, spell) >= STRAY * sum(lost));
     const found = withNeighbours(main, notable);
     return found.length > 0 || !(edge > LOWEST) ? found : above(EDGE * edge);
@@ -56,7 +56,7 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
 
 /** A spell beside a worse one may be only the peak of a mild outage. So its edges are found anew within the time between its neighbours. */
 function widened(spell: Spell, around: Spell, lost: readonly number[], answered: readonly number[]): Spell {
-  if (sumIn(lost, spell) >= NEARLY_ALL * sumIn(lost, around)) return spell;
+  if (sumIn(lost, spell) >= MAIN_LOSS_SHARE * sumIn(lost, around)) return spell;
   const [from] = around;
   const found = spellsOf(lost.slice(...around), answered.slice(...around))
     .map(([first, end]): Spell => [from + first, from + end])
@@ -95,7 +95,7 @@ export function withoutStrays(spell: Spell, lost: readonly number[], answered: r
     const scores = range(...whole).map((w) => (1 - edge) * (lost[w] ?? 0) - edge * (answered[w] ?? 0));
     const parts = highest(scores).map(([first, end]): Spell => [from + first, from + end]);
     const main = greatest(parts, (part) => sumIn(lost, part)) ?? whole;
-    const hasNearlyAll = sumIn(lost, main) >= NEARLY_ALL * sumIn(lost, spell);
+    const hasNearlyAll = sumIn(lost, main) >= MAIN_LOSS_SHARE * sumIn(lost, spell);
     return hasNearlyAll && shareIn(main) > DILUTED * shareIn(whole) ? narrowed(main) : whole;
   };
   return narrowed(spell);
@@ -132,7 +132,7 @@ function inPhases([from, to]: Spell, lost: readonly number[], answered: readonly
   const isApart =
     bad.share >= PHASES_APART * mild.share &&
     mild.windows >= Math.max(MILD.windows, MILD.part * (to - from)) &&
-    Math.min(mild.failed, bad.failed) >= (1 - NEARLY_ALL) * (lostUpTo.at(-1) ?? 0) &&
+    Math.min(mild.failed, bad.failed) >= (1 - MAIN_LOSS_SHARE) * (lostUpTo.at(-1) ?? 0) &&
     // The mild phase has to lose requests all the time.
     2 * range(from, to).filter((w) => (lost[w] ?? 0) > 0).length > to - from + bad.windows;
   // Calm windows at the border belong to neither phase.
@@ -178,7 +178,7 @@ function fewest(spells: readonly Spell[], counts: readonly number[], least: numb
   const enough = cumsum(byCount, (spell) => sumIn(counts, spell)).findIndex((sum) => sum >= least) + 1;
   // A reader would miss a spell that is about as bad as one that is named.
   const smallest = sumIn(counts, byCount[enough - 1] ?? [0, 0]);
-  return enough === 0 ? [] : spells.filter((spell) => sumIn(counts, spell) >= ALIKE * smallest);
+  return enough === 0 ? [] : spells.filter((spell) => sumIn(counts, spell) >= SIMILAR_LOSS_RATIO * smallest);
 }
 
 /** The main spells, joined with all others that have little time between them. */

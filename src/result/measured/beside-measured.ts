@@ -1,7 +1,7 @@
 import { median } from "d3-array";
 import type { Result } from "../result.ts";
 import {
-  CLOSE,
+  CLOSE_DIFFERENCE_MAX,
   MEASURED_FORMAT,
   MEASURED_VERSION,
   type MeasuredRow,
@@ -54,7 +54,7 @@ export function compareWithMeasured(
     k: result.scale.k,
     start: result.clock.start,
     file,
-    close: CLOSE,
+    close: CLOSE_DIFFERENCE_MAX,
     figures: found.flatMap(({ compared }) => (typeof compared === "string" ? [] : [compared])),
     leftOut: found.flatMap(({ column: { column }, compared }) =>
       typeof compared === "string" ? [{ column, why: compared }] : [],
@@ -183,7 +183,8 @@ function errorOf(
     rows.reduce((sum, row) => sum + figureOf(row) * (row.toMs - row.fromMs), 0);
   const simulated = total((row) => row.simulated);
   const apart = (row: MeasuredRow) => Math.abs(row.measured - row.simulated);
-  const isClose = (row: MeasuredRow) => apart(row) <= (CLOSE + SLACK) * Math.abs(row.simulated);
+  const isClose = (row: MeasuredRow) =>
+    apart(row) <= (CLOSE_DIFFERENCE_MAX + SLACK) * Math.abs(row.simulated);
   return {
     difference: simulated === 0 ? null : total((row) => row.measured) / simulated - 1,
     farthest: rows.reduce((most, row, i) => (apart(row) > apart(rows[most] ?? row) ? i : most), 0),

@@ -4,7 +4,7 @@ export const MEASURED_FORMAT = "hongbao-measured";
 export const MEASURED_VERSION = 1;
 
 /** Largest difference at which two values count as close, as a share of the simulated value. */
-export const CLOSE = 0.1;
+export const CLOSE_DIFFERENCE_MAX = 0.1;
 
 const measuredFigure = z.strictObject({
   /** "shake rate", "grab p99", "utilisation of set-07" */

@@ -25,7 +25,7 @@ export interface PartLoad {
 /** A part is saturated if its busiest window is at least this busy. */
 export const FULL = 0.985;
 /** From this utilisation on, requests often wait for a part, and how long differs much from run to run. */
-export const BUSY = 0.6;
+export const UTILISATION_BUSY = 0.6;
 
 /** Whether a service was above this utilisation in some window. */
 export const hasServiceAbove = (result: Result, utilisation: number): boolean =>

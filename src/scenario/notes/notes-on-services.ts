@@ -88,7 +88,7 @@ export function notesOnSecondConnections({ services = {} }: Scenario): string[] 
 }
 
 /** A server that is busier than this cannot take the calls of others. */
-const BUSY = 0.8;
+const TAKEOVER_UTILISATION_MAX = 0.8;
 
 /** Notes on callers with fewer servers than they call. With one connection each, they would not reach all of them. */
 export function notesOnSingleConnections(scenario: Scenario, flow: LoadEstimate): string[] {
@@ -100,7 +100,7 @@ export function notesOnSingleConnections(scenario: Scenario, flow: LoadEstimate)
       const part = flow.services.get(to);
       if (called === undefined || part === undefined || to === name || called.shards !== 1) return [];
       const count = serverCount(called, scenario);
-      const reached = BUSY * (callers / count);
+      const reached = TAKEOVER_UTILISATION_MAX * (callers / count);
       const fits = busyPlaces(part) <= reached * part.places && busyCores(part) <= reached * part.cores;
       if (callers >= count || fits) return [];
       return [

@@ -1,7 +1,7 @@
 import { z } from "zod";
 import { COUNT_PATHS, queueOfCount } from "../../result/derived/counts.ts";
 import { BUDGET_FIGURES, type BudgetFigureName } from "../../result/figures/budget-figures.ts";
-import { BUSY, HURTABLE } from "../../result/figures/part-levels.ts";
+import { BUSY_FAMILIES, HURTABLE } from "../../result/figures/part-levels.ts";
 import { STEPS, type Step } from "../../result/result.ts";
 import { nearest } from "../../result/text/nearest.ts";
 import { addProblem } from "../problem.ts";
@@ -231,7 +231,7 @@ export const budgetsSchema = z
         of: countLeaf(),
       }),
       budget("utilisation", {
-        of: enumLeaf(BUSY, "Type of component that the budget covers"),
+        of: enumLeaf(BUSY_FAMILIES, "Type of component that the budget covers"),
         ...ofParts,
         ...inTime,
       }),

@@ -17,7 +17,7 @@ export const MET = 1;
 /** A value that misses a budget. */
 export const MISSED = 0.9;
 /** A value that misses a budget too narrowly for a verdict. */
-export const CLOSE = 0.98999;
+export const BARELY_MISSED = 0.98999;
 
 /** What a run shows. By default it meets both goals, and harms nobody. */
 export interface Script extends Partial<People>, Pick<Replication, "caveats"> {

@@ -1,7 +1,7 @@
 import { isBeyond } from "../../../findings/run/slow-answers.ts";
 import { windowsWithLosses } from "../../../result/derived/loss-windows.ts";
 import { hasLittleHeadroom, headroomByPart, isGrowing } from "../../../result/parts/headroom.ts";
-import { BUSY } from "../../../result/parts/part-loads.ts";
+import { UTILISATION_BUSY } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -90,7 +90,7 @@ export function stagesOf(scenario: Scenario, result: Result, { fromMs, toMs }: S
       ? partsUnderSuspicion(
           scenario,
           result,
-          headroomByPart(result).filter(({ full }) => full.value >= BUSY),
+          headroomByPart(result).filter(({ full }) => full.value >= UTILISATION_BUSY),
         )
       : [],
   ];

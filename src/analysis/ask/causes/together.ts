@@ -14,7 +14,7 @@ export interface Together {
 }
 
 /** A suspect hardly matters if this share of the effect remains when it is put back. */
-const NEARLY_ALL = 0.95;
+const REMAINING_EFFECT_MIN = 0.95;
 
 export const goalsMetIn = (as: TrialOutcome, outcome: TrialOutcome): string[] =>
   as.goalsThatAre("missed").filter((goal) => outcome.stateOf(goal) === "kept");
@@ -78,7 +78,8 @@ export async function smallestGroup(
     const outcome = await runWithout(suspects);
     if (outcome === undefined) break;
     const isAsGood =
-      savedBy(outcome) >= NEARLY_ALL * savedBy(whole) && goalsMetIn(as, outcome).length >= goals.length;
+      savedBy(outcome) >= REMAINING_EFFECT_MIN * savedBy(whole) &&
+      goalsMetIn(as, outcome).length >= goals.length;
     if (isAsGood) found = { suspects, outcome, helps };
   }
   return found;

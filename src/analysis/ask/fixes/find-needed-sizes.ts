@@ -9,7 +9,7 @@ import { resizeOverrides } from "./lacking.ts";
 import { amountOf, BOUGHT_MAX, sizeEdit, sizeOf } from "./sizing.ts";
 
 /** Utilisation at the peak of a service with some headroom. */
-const BUSY = 0.7;
+const UTILISATION_TARGET = 0.7;
 
 /**
  * Adds the sizes that the load needs by calculation, if services are far too small for a search step by step. Databases get more cores, other
@@ -19,7 +19,7 @@ export async function findNeededSizes({ trials, scenario, list }: CureSearch): P
   if (list.unmet.length === 0) return;
   const sizes = sizeParametersOf(scenario);
   const needed = [...estimateLoad(scenario).services].flatMap(([name, load]) => {
-    const factor = utilisationOf(load) / BUSY;
+    const factor = utilisationOf(load) / UTILISATION_TARGET;
     const what = isDatabase(name, scenario) ? "cores" : "servers";
     const size = sizes.find(({ key }) => key === `${serviceKey(name, scenario.services?.[name])}.${what}`);
     return factor <= BOUGHT_MAX || size === undefined ? [] : [{ size, to: amountOf(size, factor) }];

@@ -10,7 +10,14 @@ import { finestFor } from "../trials/coarse-scale.ts";
 import { brokenGoals, reducedHarms, type TrialOutcome } from "../trials/outcome.ts";
 import { missingTimeouts } from "./changes/blocking-calls.ts";
 import type { SettingChange } from "./changes/change.ts";
-import { ALIKE, leastFirst, type SettingFix, setsIfLonger, settingFixes, wayOf } from "./changes/fixes.ts";
+import {
+  leastFirst,
+  SAME_EFFECT_RATIO_MAX,
+  type SettingFix,
+  setsIfLonger,
+  settingFixes,
+  wayOf,
+} from "./changes/fixes.ts";
 import { withGenerousTimeouts } from "./changes/generous-timeouts.ts";
 import { type CureSearch, unchangedAt } from "./fix-list.ts";
 import { MOST_ANSWERED_GOAL } from "./halved-impact.ts";
@@ -150,7 +157,7 @@ async function generousFirst(
         fix.goals.every((goal) => list.isKept(outcome, goal)) &&
         outcome.marginalGoals.every((goal) => tight.marginalGoals.includes(goal)) &&
         brokenGoals(tight, outcome).length === 0 &&
-        reducedHarms(outcome, tight, ALIKE - 1).length === 0;
+        reducedHarms(outcome, tight, SAME_EFFECT_RATIO_MAX - 1).length === 0;
       if (isAsGood) return [variant];
     }
   return [];

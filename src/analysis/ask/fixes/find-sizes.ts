@@ -5,7 +5,7 @@ import type { Drawback } from "../../../result/schema/trials.ts";
 import { type Change, editsOf, isUnconditional, type SizeEdit } from "../change.ts";
 import { SEEDS, SEEDS_AT_LIMIT, SEEDS_MAX } from "../trials/base-run.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
-import { ALIKE } from "./changes/fixes.ts";
+import { SAME_EFFECT_RATIO_MAX } from "./changes/fixes.ts";
 import { partsHit } from "./changes/trouble.ts";
 import { effectOf, isRegression } from "./drawbacks.ts";
 import { type CureList, type CureSearch, type Found, unchangedAt } from "./fix-list.ts";
@@ -269,7 +269,7 @@ async function equivalentSizes(
   if (before === undefined || best === undefined) return [];
   const isAlike = (after: TrialOutcome) =>
     best.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
-    !isClearlyMore(after.people("unanswered"), ALIKE * best.people("unanswered"), k);
+    !isClearlyMore(after.people("unanswered"), SAME_EFFECT_RATIO_MAX * best.people("unanswered"), k);
   const found: ResizeFix[] = [];
   for (const way of ways) {
     const after = await run(size.setsOf(way.levers, way.factor));

@@ -52,7 +52,7 @@ export function undersizedParameters(
     // Adding servers helps a part that is busy. A part whose threads mostly wait needs more threads, or workers, first.
     const [{ key = "", name = "" } = {}] = all;
     const part = key === "access.servers" ? access : services.get(name);
-    const isIdle = part !== undefined && busyCores(part) < BUSY * busyPlaces(part);
+    const isIdle = part !== undefined && busyCores(part) < CPU_SHARE_MIN * busyPlaces(part);
     return key.endsWith(".servers") && isIdle ? [...all.slice(1), ...all.slice(0, 1)] : all;
   }
 }
@@ -92,7 +92,7 @@ function partsWithLittleHeadroom(result: Result): Headroom[] {
 }
 
 /** A service whose cores are busy for a smaller share of its threads' time mostly waits for others. */
-const BUSY = 0.5;
+const CPU_SHARE_MIN = 0.5;
 
 /** Overrides that give a setting this size; empty if the scenario does not use it. */
 export function resizeOverrides(scenario: Scenario, lever: SizeParameter, to: number): Overrides {

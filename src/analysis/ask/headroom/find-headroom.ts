@@ -28,7 +28,7 @@ const GUESSED = 1.1;
 export const MOST = 8;
 const LOADS = { up: [1.2, 1.6, 2.5, 4, MOST], down: [1 / 1.2, 1 / 1.6, 1 / 2.5, 1 / 4, 1 / MOST] };
 /** The limit is interpolated between two loads that are this close. */
-const CLOSE = 0.03;
+const BRACKET_SHARE_MAX = 0.03;
 /** If several goals are missed above the limit, the two loads are brought closer this many times at most, to find those that are missed first. */
 const HALVINGS = 2;
 
@@ -145,7 +145,7 @@ export async function roomOf(
   const seenAlike = limits.filter(({ id }) => coarse.stateOf(id) === own.stateOf(id));
   const guess = await guessed(runsAt(k, seenAlike));
   const tested = runsAt(asked, limits);
-  const found = await searchNear(tested, guess, { seeds: SEEDS, close: CLOSE });
+  const found = await searchNear(tested, guess, { seeds: SEEDS, close: BRACKET_SHARE_MAX });
   const outcomeAt = async (x: number, seeds: number) =>
     (await trials.run([trialAt(x, asked, seeds)]))[0] as TrialOutcome;
   const uncoveredBelow = async (load: number): Promise<NonNullable<Room["uncovered"]>> => {

@@ -9,7 +9,7 @@ import { seedsToConfirm, type TrialOutcome } from "../trials/outcome.ts";
 import { findEdge, twoDigits } from "./boundary.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
-const CLOSE = 1.1;
+const BRACKET_RATIO_MAX = 1.1;
 /** Where chance decides whether a system collapses, it rarely does so a little below the limit, too. So the limit is lowered by this factor. */
 const MARGIN = 1.25;
 /** How often a limit is lowered if more seeds do not confirm it. */
@@ -90,7 +90,7 @@ async function searchLimit(varied: Varied): Promise<LastingLimit> {
   let { holds, fails } = await findEdge(await isKept(1), isKept, {
     up: allowed(powers(longestMs / firstMs)),
     down: allowed(powers(firstMs / shortestMs).map((factor) => 1 / factor)),
-    close: CLOSE,
+    close: BRACKET_RATIO_MAX,
   });
   const outcomes = () => [...tries.values()].map(({ outcome }) => outcome);
   const atLimit = holds !== null && fails !== null && tries.get(msOf(holds))?.outcome;
@@ -103,7 +103,7 @@ async function searchLimit(varied: Varied): Promise<LastingLimit> {
   const lowerUntilKept = async (first: number): Promise<number | null> => {
     let at = first;
     for (let step = 1; !(await isKept(at, seeds())); step++) {
-      const next = at / CLOSE ** step;
+      const next = at / BRACKET_RATIO_MAX ** step;
       fails = at;
       if (step === STEPS_MAX || msOf(next) >= msOf(at) || !isValid(msOf(next))) return null;
       at = next;

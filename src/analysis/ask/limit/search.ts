@@ -9,7 +9,7 @@ export const LIMIT_SEEDS = 5;
 /** Number of seeds that are enough if they agree clearly. */
 const FEW_SEEDS = 3;
 /** Two neighbours must be this close, as a share of the value, before more seeds are spent on them. A straight line between them is then off by far less than 1 %. */
-const CLOSE = 0.03;
+const BRACKET_SHARE_MAX = 0.03;
 /** The first two values are a guess multiplied and divided by this. */
 const AROUND = 1.06;
 /** Minimum distance of a new value from both neighbours, as a share of their distance. */
@@ -110,7 +110,7 @@ async function endsOfRange(tested: SearchRuns, most: number): Promise<Pair | NoL
 async function halve(tested: SearchRuns, ends: Pair, seeds: number): Promise<Pair> {
   const { span } = tested;
   let { good, bad } = ends;
-  while (!span.areClose(good, bad, CLOSE) && tested.affords([], 0, 1 + 2 * seeds)) {
+  while (!span.areClose(good, bad, BRACKET_SHARE_MAX) && tested.affords([], 0, 1 + 2 * seeds)) {
     const middle = span.middle(good, bad);
     await tested.test([middle], 1);
     // One seed may give too few samples.
@@ -127,7 +127,7 @@ async function refine(
   { good: from, bad: to }: Pair,
   seeds: number,
   leftOver: number,
-  enough = CLOSE,
+  enough = BRACKET_SHARE_MAX,
 ): Promise<Omit<Neighbours, "badEnd"> | NoLimit> {
   const { span } = tested;
   const way = Math.sign(to - from);

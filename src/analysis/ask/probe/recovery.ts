@@ -24,7 +24,7 @@ const LEFT_MIN_MS = 30_000;
 /** Loads to try until the outcome changes, as factors on the scenario's own. */
 const LOADS = { up: [2, 4, 8], down: [1 / 2, 1 / 4, 1 / 8, 1 / 16] };
 /** The search ends when the two loads at the limit differ by at most this factor. */
-const CLOSE = 1.1;
+const BRACKET_RATIO_MAX = 1.1;
 
 /** The trigger to probe, or what the scenario lacks. */
 export function probedTrigger(scenario: Scenario, fromMs: number, toMs: number): Trigger | string {
@@ -58,7 +58,7 @@ export async function probeRecovery(
   };
   const comesBack = async (factor: number) =>
     note(factor, await runAt(withLoad(scenario, factor, trigger.varied)));
-  const { holds, fails } = await findEdge(note(1, first), comesBack, { ...LOADS, close: CLOSE });
+  const { holds, fails } = await findEdge(note(1, first), comesBack, { ...LOADS, close: BRACKET_RATIO_MAX });
   tries.sort((a, b) => a.factor - b.factor);
   const rps = steadyRps(scenario, (trigger.overMs + untilMs) / 2);
   return {

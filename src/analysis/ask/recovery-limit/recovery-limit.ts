@@ -10,7 +10,7 @@ const SECOND_MS = 1000;
 export const SHORTEST_MS = SECOND_MS;
 const LONGEST_MS = 300 * SECOND_MS;
 /** The search ends when two durations differ by at most this factor. */
-const CLOSE = 1.12;
+const BRACKET_RATIO_MAX = 1.12;
 /** Factors between the limit that was found and the durations that are checked on both sides, because chance moves the limit. */
 const BESIDE = [1.1, 2.2];
 /** Indexes of the seeds of the checks. The search uses the first seed. */
@@ -41,7 +41,7 @@ export async function recoveryLimit(runs: TroubleRuns): Promise<Edge> {
   if (!isOwnBack && (own === shortest || !(await recovers(shortest))))
     return { holds: null, fails: shortest };
   const ends = isOwnBack ? { holds: own, fails: longest } : { holds: shortest, fails: own };
-  return halve(ends, CLOSE, recovers);
+  return halve(ends, BRACKET_RATIO_MAX, recovers);
 }
 
 /** A limit after runs on both sides of it, with other seeds, at the scenario's own scale, and watched for the whole time. */

@@ -18,7 +18,7 @@ const PARTS_MAX = 8;
 /** Number of runs to leave for the limit of the worst trouble. */
 const LEFT_OVER = 10;
 /** The comparison ends when the durations that troubles are compared by differ by less than this factor. */
-const CLOSE = 1.5;
+const BRACKET_RATIO_MAX = 1.5;
 
 /** The faults of a scenario, each without the others, the most harmful first. Of repeated faults, the one with most traffic is tried. */
 export async function eachAlone(
@@ -93,7 +93,7 @@ export async function weakestOf(first: TroubleRuns, others: readonly TroubleRuns
   };
   let weak = await withoutRecovery([first, ...others]);
   let { shortest: holds, longest: fails } = lengthsOf(first.disturbance);
-  while (weak.length > 1 && fails / holds > CLOSE && first.runs.left - weak.length >= LEFT_OVER) {
+  while (weak.length > 1 && fails / holds > BRACKET_RATIO_MAX && first.runs.left - weak.length >= LEFT_OVER) {
     const middle = twoDigits(Math.sqrt(holds * fails));
     const still = await withoutRecovery(weak, middle);
     if (still.length > 0) [weak, fails] = [still, middle];

@@ -24,9 +24,9 @@ import type { Trials } from "../trials/trials.ts";
 /** Factors on the current value. */
 const FACTORS = [1 / 8, 1 / 4, 1 / 2, 1, 2, 4, 8];
 /** Precision of a range's ends, as a factor. */
-const CLOSE = 1.1;
+const BRACKET_RATIO_MAX = 1.1;
 /** Additional factors if a range extends beyond the values tried. */
-const FAR = [4, 32];
+const OUTER_FACTORS = [4, 32];
 /** A goal has come nearer if its distance from the limit is at most this share of the former one. Smaller changes may be chance. */
 const NEARER = 0.9;
 /** While a goal is missed, a value in a range loses at most this many times as many requests as the current one. */
@@ -269,15 +269,19 @@ export async function settings(
     };
     /** An end of the range, confirmed with other seeds at the scenario's own scale. */
     const endOf = async (way: 1 | -1, there: number, beyond: number | undefined) => {
-      const next = beyond === undefined ? FAR.map((times) => there * times ** way) : [beyond];
+      const next = beyond === undefined ? OUTER_FACTORS.map((times) => there * times ** way) : [beyond];
       const up = [there, ...next]
         .filter((factor) => trials.isValid(setsAt(dial, factor) ?? []))
         .map((factor) => (factor / middle) ** way);
       const isGoodAt = (x: number) => isHeld(middle * x ** way);
-      const { holds, fails } = await findEdge(true, isGoodAt, { up, down: [], close: CLOSE });
+      const { holds, fails } = await findEdge(true, isGoodAt, { up, down: [], close: BRACKET_RATIO_MAX });
       if (fails === null) return undefined;
       let end = holds ?? 1;
-      for (let step = 0; step < STEPS_MAX; end = Math.max(1, end / CLOSE ** (2 ** step)), step++) {
+      for (
+        let step = 0;
+        step < STEPS_MAX;
+        end = Math.max(1, end / BRACKET_RATIO_MAX ** (2 ** step)), step++
+      ) {
         const factor = middle * end ** way;
         // The current value stays in its range.
         if (isIn && factor ** way < 1) break;

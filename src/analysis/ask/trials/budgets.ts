@@ -33,16 +33,19 @@ export function readingsOf(
 /** A goal is undecided if it is closer to its limit than this many standard deviations between seeds, unless all miss it by far. */
 const CLEAR = 1.5;
 /** Seeds miss a limit by far if each exceeds it by this factor. */
-const EACH_FAR = 1.15;
+const EACH_EXCESS_FACTOR = 1.15;
 /** Seeds also miss a limit by far if all exceed it, and by this factor on average. */
-const FAR = 2;
+const MEAN_EXCESS_FACTOR = 2;
 
 export function stateOf(readings: readonly Excess[]): GoalState {
   if (readings.length === 0 || !readings.every(hasFigure)) return "unseen";
   const isMissed = readings.map(({ plain }) => plain > 0);
   if (new Set(isMissed).size > 1) return "edge";
   const isBeyond = (factor: number) => readings.every(({ log }) => log > Math.log(factor));
-  if (isBeyond(EACH_FAR) || (isBeyond(1) && (mean(readings, ({ log }) => log) ?? 0) > Math.log(FAR)))
+  if (
+    isBeyond(EACH_EXCESS_FACTOR) ||
+    (isBeyond(1) && (mean(readings, ({ log }) => log) ?? 0) > Math.log(MEAN_EXCESS_FACTOR))
+  )
     return "missed";
   const values = readings.map(({ plain }) => plain);
   const middle = mean(values) ?? 0;

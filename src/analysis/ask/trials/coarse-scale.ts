@@ -73,11 +73,11 @@ export interface Screen {
 /** A difference between two distances from a budget's limit that hardly moves a result, as a logarithm. */
 const SLIGHT = 0.15;
 /** A distance from a budget's limit that no small change bridges, as a logarithm. */
-const FAR = Math.log(10);
+const CLEAR_LOG_DISTANCE = Math.log(10);
 
 /** A coarse scale may inflate a latency so much that no change meets its goal. */
 const isAlike = (a: number, b: number): boolean =>
-  Math.abs(a - b) <= SLIGHT || Math.min(Math.abs(a), Math.abs(b)) >= FAR;
+  Math.abs(a - b) <= SLIGHT || Math.min(Math.abs(a), Math.abs(b)) >= CLEAR_LOG_DISTANCE;
 
 /** The coarsest scale that judges most goals like the scenario's own. Goals on which seeds disagree are excluded. */
 export async function screenOf(trials: Trials, own: TrialOutcome): Promise<Screen> {

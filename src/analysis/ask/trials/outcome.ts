@@ -21,7 +21,7 @@ const QUICK = 300_000;
 const SHORT = 1_500_000;
 
 /** A figure is far from its limit if it differs by this logarithm. */
-const FAR = Math.log(2);
+const CLEAR_LOG_DISTANCE = Math.log(2);
 
 const COUNTED: readonly Caveat["kind"][] = ["unanswered", "degraded", "missing"];
 
@@ -181,13 +181,15 @@ export class TrialOutcome {
   /** Whether one seed meets a goal by far, and another one misses it by far. */
   get isTipping(): boolean {
     return [...this.readings.values()].some(
-      (all) => all.some(({ log }) => log < -FAR) && all.some((one) => hasFigure(one) && one.log > FAR),
+      (all) =>
+        all.some(({ log }) => log < -CLEAR_LOG_DISTANCE) &&
+        all.some((one) => hasFigure(one) && one.log > CLEAR_LOG_DISTANCE),
     );
   }
 
   /** Whether retries, a warning, or a busy service near a goal's limit suggest that a few other seeds fare far worse than these. */
   get mayBeLucky(): boolean {
-    const isNear = (goal: string) => this.readings.get(goal)?.some(({ log }) => log > -FAR);
+    const isNear = (goal: string) => this.readings.get(goal)?.some(({ log }) => log > -CLEAR_LOG_DISTANCE);
     const isTight = this.replications.some(({ isBusy }) => isBusy) && this.goalsThatAre("kept").some(isNear);
     return seedsToConfirm(this, [this]) === SEEDS_MAX || ((this.hasCaveat || isTight) && this.isQuick);
   }

@@ -175,7 +175,7 @@ function serviceServers(
 }
 
 /** Utilisations that differ by less than this share may do so by chance. */
-const ALIKE = 0.2;
+const UTILISATION_TOLERANCE = 0.2;
 
 /** Joins the sizes of equal regions, so that chance does not give one of them more servers. */
 function byRegions(
@@ -190,7 +190,7 @@ function byRegions(
     sizes.find(
       (other, j) =>
         shapes[i] === shapes[j] &&
-        Math.abs(busyOf(size, rooms) - busyOf(other, rooms)) <= ALIKE * busyOf(size, rooms),
+        Math.abs(busyOf(size, rooms) - busyOf(other, rooms)) <= UTILISATION_TOLERANCE * busyOf(size, rooms),
     ),
   );
   return sizes.map((size) => {

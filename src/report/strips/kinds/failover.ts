@@ -23,7 +23,7 @@ import { faultsAt, faultsNear, faultsWith, isNotable, startsOf } from "./reactio
 
 const LANE_PX = 44;
 
-const NEVER: Fact = { value: "never", tone: "lost", what: ["accepted writes again"] };
+const NOT_RECOVERED: Fact = { value: "never", tone: "lost", what: ["accepted writes again"] };
 
 /** A strip for each named database that stopped writing. */
 export const databaseStrips: StripSource = (result, faults) =>
@@ -60,7 +60,7 @@ export const databaseStrips: StripSource = (result, faults) =>
       about: msg`Writes a second to ${{ name: partLabel(result, name) }}`,
       lanes: [{ ...lane, faults: own }, ...barLanes(terms)],
       figure: isDown
-        ? NEVER
+        ? NOT_RECOVERED
         : {
             value: lasting(figure("rtoMs"), 2),
             tone: failovers.length > 0 ? "served" : "lost",
@@ -124,7 +124,7 @@ export const leaderStrips: StripSource = (result, faults) => {
       lanes: [{ ...writesLane(result, commits, outages), faults: own }],
       figure:
         down.length > 0
-          ? { ...NEVER, what: ["failed over to a replica"] }
+          ? { ...NOT_RECOVERED, what: ["failed over to a replica"] }
           : {
               value: lasting(sumAt(result, "failovers", place, "servesAfterMs"), 2),
               tone: "served",

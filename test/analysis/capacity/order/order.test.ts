@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import { TooCoarse } from "../../../../src/analysis/capacity/order/cases.ts";
 import { optionRows } from "../../../../src/findings/capacity/option-rows.ts";
-import { markOf, shareText } from "../../../../src/findings/capacity/order-table.ts";
+import { markOf, visibleShareText } from "../../../../src/findings/capacity/order-table.ts";
 import {
   commonChoice,
   risksOf,
@@ -91,9 +91,9 @@ test("A cell shows the losses of the time that was judged, and apart from them t
   expect((failure?.lost?.atFirst ?? 0) / (lost ?? 1)).toBeCloseTo(160 / 30, 0);
   expect(optionRows(order).at(-1)).toMatchObject({
     remarks: [expect.stringContaining("30 s")],
-    cells: [{ text: "met", errorRate: shareText(0) }],
+    cells: [{ text: "met", errorRate: visibleShareText(0) }],
   });
-  expect(today && risksOf(order, today)[0]).toContain(shareText(failure?.lost?.atFirst ?? 0));
+  expect(today && risksOf(order, today)[0]).toContain(visibleShareText(failure?.lost?.atFirst ?? 0));
 });
 
 test("Only the region that lacks servers gets more, and no purchase saves users who cannot leave a lost campus.", async () => {
@@ -212,7 +212,7 @@ const LADDER = [
 test("If the recommended choice degrades answers, that is a risk, and the smallest purchase that ends it is a choice.", async () => {
   const order = await orderOf(...LADDER);
   const [today] = order.choices;
-  const share = shareText(cellOf(today, "planned")?.degraded ?? Number.NaN);
+  const share = visibleShareText(cellOf(today, "planned")?.degraded ?? Number.NaN);
   expect(today && risksOf(order, today)[0]).toContain(share);
   for (const kind of CASES) expect(cellOf(today, kind)?.degraded).toBeGreaterThan(0.5);
   expect(optionRows(order).find(({ kind }) => kind === "degradation")?.cells[0]?.text).toBe(share);

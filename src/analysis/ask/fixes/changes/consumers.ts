@@ -14,7 +14,7 @@ import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Shares of the time that consumers would work on idle services: with room for slower calls, and just enough for the messages of the run. */
-const BUSY = [0.2, 0.8];
+const CONSUMER_UTILISATIONS = [0.2, 0.8];
 
 /**
  * Fewer consumers of queues whose calls saturate a service that users need: the messages are then done later, but the users are answered. Before a
@@ -53,7 +53,9 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
     const { fromMs, toMs } = result.clock;
     const messagesRps = (1000 * (result.books?.[name]?.published ?? 0)) / (toMs - fromMs);
     const busy = (messagesRps * usualMs(scenario, serviceOf(calls ?? ""))) / 1000;
-    const counts = BUSY.map((share) => Math.max(1, Math.ceil(busy / share / queueCount(spec, scenario))));
+    const counts = CONSUMER_UTILISATIONS.map((share) =>
+      Math.max(1, Math.ceil(busy / share / queueCount(spec, scenario))),
+    );
     return fewer(counts);
   });
 }

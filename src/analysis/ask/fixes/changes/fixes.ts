@@ -148,10 +148,10 @@ function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
 const isMilder = (one: SettingFix, other: SettingFix): boolean =>
   one.sets.every((set) => other.sets.map(pathOf).includes(pathOf(set))) &&
   other.goals.every((goal) => one.goals.includes(goal)) &&
-  (one.lostCore ?? 0) <= ALIKE * (other.lostCore ?? 0);
+  (one.lostCore ?? 0) <= SAME_EFFECT_RATIO_MAX * (other.lostCore ?? 0);
 
 /** Two changes have the same effect if their numbers of unanswered requests differ by at most this factor. */
-export const ALIKE = 1.25;
+export const SAME_EFFECT_RATIO_MAX = 1.25;
 
 const setsOf = (changes: readonly SettingChange[]): Overrides => combined(changes).sets;
 
@@ -162,7 +162,7 @@ export const setsIfLonger = ({ changes }: SettingFix): Overrides =>
 export const wayOf = (changes: readonly SettingChange[]) => ({ changes, sets: setsOf(changes) });
 
 /** Precision of the smallest sufficient number, as a share of the range. */
-const CLOSE = 1 / 16;
+const BRACKET_SHARE_MAX = 1 / 16;
 /** If the smallest number is not confirmed, one larger by this factor is tried. */
 const MORE = 1.2;
 
@@ -177,7 +177,7 @@ export async function leastFirst(
   const at = (count: number): SettingFix => ({ ...way, ...wayOf(way.changes.with(place, less.at(count))) });
   let tooFew = less.from;
   let enough = less.to;
-  while (enough - tooFew > Math.max(1, CLOSE * (less.to - less.from))) {
+  while (enough - tooFew > Math.max(1, BRACKET_SHARE_MAX * (less.to - less.from))) {
     const between = Math.floor((tooFew + enough) / 2);
     if (await isEnough(at(between).sets)) enough = between;
     else tooFew = between;

@@ -1,4 +1,4 @@
-import { shareText } from "../../../../report/map/figures.ts";
+import { wholePercentText } from "../../../../report/map/figures.ts";
 import { countText, durationText, rateText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { stepsOf } from "../../../../result/steps.ts";
@@ -43,17 +43,17 @@ const WATCHED: readonly {
     family: "services",
     metrics: [
       { name: "callsRps", label: "calls", print: rateText },
-      { name: "refusedShare", label: "refused", print: shareText, bad: BAD_SHARE },
-      { name: "threadsUtilisation", label: "threads in use", print: shareText, bad: FULL },
-      { name: "coresUtilisation", label: "cores in use", print: shareText, bad: FULL },
+      { name: "refusedShare", label: "refused", print: wholePercentText, bad: BAD_SHARE },
+      { name: "threadsUtilisation", label: "threads in use", print: wholePercentText, bad: FULL },
+      { name: "coresUtilisation", label: "cores in use", print: wholePercentText, bad: FULL },
     ],
   },
   {
     family: "calls",
     metrics: [
       { name: "callsRps", label: "calls", print: rateText },
-      { name: "failShare", label: "failed", print: shareText, bad: BAD_SHARE },
-      { name: "threadsShare", label: "threads waiting", print: shareText, bad: BAD_THREADS },
+      { name: "failShare", label: "failed", print: wholePercentText, bad: BAD_SHARE },
+      { name: "threadsShare", label: "threads waiting", print: wholePercentText, bad: BAD_THREADS },
     ],
   },
   {
@@ -68,7 +68,7 @@ const WATCHED: readonly {
     isLong: true,
     metrics: [
       { name: "createsRps", label: "new orders", print: rateText },
-      { name: "failShare", label: "failed", print: shareText, bad: 0.1 },
+      { name: "failShare", label: "failed", print: wholePercentText, bad: 0.1 },
     ],
   },
 ];
@@ -116,7 +116,7 @@ function requestsAt(result: Result, nowMs: number): Dashboard[] {
       name: step,
       curves: [
         curve("requests", rates, rateText),
-        curve("errors", errors, shareText, BAD_SHARE),
+        curve("errors", errors, wholePercentText, BAD_SHARE),
         curve("p95 latency", times, durationText),
       ],
     };
