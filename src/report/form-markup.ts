@@ -21,7 +21,7 @@ export function linesMarkup(
   const { rows } = linesTable(lines);
   const items = lines.map((line, i) => {
     const [label] = rows[i] ?? [];
-    const look =
+    const style =
       line.kind === "incomplete"
         ? "bad"
         : line.kind === "goals" || line.kind === "noVerdict"
@@ -29,7 +29,7 @@ export function linesMarkup(
           : isFact(line)
             ? "fact"
             : "";
-    return html`${label === "" ? null : html`<dt class="${look}">${text(label)}</dt>`}<dd data-line="${line.kind}">${text(line.text)}${extra(line)}</dd>`;
+    return html`${label === "" ? null : html`<dt class="${style}">${text(label)}</dt>`}<dd data-line="${line.kind}">${text(line.text)}${extra(line)}</dd>`;
   });
   return lines.length === 0 ? null : html`<dl class="form-lines">${items}</dl>`;
 }
@@ -57,7 +57,7 @@ function whatIfMarkup(form: Explanation, distant: readonly Line[]): Markup | nul
       heads: [html`Metric`, ...form.columns.map((one) => columnHead(one, distant))],
     }),
     rows,
-    look: "numbers",
+    style: "numbers",
   };
   return rows.length === 0 ? null : html`<div class="form-table">${tableMarkup(shown)}</div>`;
 }

@@ -23,7 +23,7 @@ export interface PageTable extends Omit<ReportTable<PageCell>, "marks"> {
    * Classes of the style, instead of those that follow from the cells. In a "log", the cells of a row follow each other on a phone,
    * without the names of their columns. The last column of a "counted" table is aligned to the right.
    */
-  readonly look?: string;
+  readonly style?: string;
   /** Heads in place of the names of the columns. Each cell then carries its name for phones, and the last cell of a short row fills it. */
   readonly heads?: readonly Markup[];
 }
@@ -56,14 +56,14 @@ export function tableMarkup({
   rows,
   marks = [],
   notes = [],
-  look,
+  style,
   heads,
 }: PageTable): Markup {
   const hasOnlyFigures = rows.every((row) => row.slice(1).every(isFigure));
-  const kind = look ?? (hasOnlyFigures ? "numbers" : columns.length > WIDE_MAX ? "words narrow" : "words");
+  const kind = style ?? (hasOnlyFigures ? "numbers" : columns.length > WIDE_MAX ? "words narrow" : "words");
   const label = (i: number, cells: number) => {
     if (heads && i === cells - 1 && cells < columns.length) return html` colspan="${columns.length - i}"`;
-    return heads || (kind.startsWith("words") && look === undefined) ? html` data-th="${columns[i]}"` : null;
+    return heads || (kind.startsWith("words") && style === undefined) ? html` data-th="${columns[i]}"` : null;
   };
   const body = rows.map((row, r) => {
     const { tone, more = [] } = marks[r] ?? {};

@@ -50,8 +50,8 @@ export function usersTimeout(scenario: Scenario, step: string): Timeout {
 
 /** The p99 of the time that work takes on idle parts, whose times vary independently [ms]. */
 function workP99Ms(scenario: Scenario, work: Parameters<WorkTimes["ofWork"]>[0]): number {
-  const squares = timesNeeded(scenario, (law) => {
-    const times = compileDistribution(law);
+  const squares = timesNeeded(scenario, (distribution) => {
+    const times = compileDistribution(distribution);
     return power(times.quantile(0.99) - times.mean, 2);
   });
   return timesNeeded(scenario, meanMs).ofWork(work) + Math.sqrt(squares.ofWork(work));

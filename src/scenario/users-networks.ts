@@ -11,7 +11,12 @@ export type Networks = Pick<Scenario["carriers"], "mix" | "access">;
 const typesOf = ({ mix, access }: Networks) =>
   NETWORK_TYPES.map((type) => {
     const { rtt, loss, retransmit } = access[type];
-    return { users: mix[type], law: compileDistribution(rtt), lost: 1 - (1 - loss) ** 2, retransmit };
+    return {
+      users: mix[type],
+      distribution: compileDistribution(rtt),
+      lost: 1 - (1 - loss) ** 2,
+      retransmit,
+    };
   }).filter(({ users }) => users > 0);
 
 /** A quantile of the round trip in the users' networks, to the next millisecond [ms]. */
@@ -21,8 +26,8 @@ export function networkQuantileMs(networks: Networks, quantile: number): number 
   const usersWithin = (ms: number) =>
     sum(
       types,
-      ({ users, law, lost, retransmit }) =>
-        users * ((1 - lost) * law.cdf(ms) + lost * law.cdf(ms - retransmit)),
+      ({ users, distribution, lost, retransmit }) =>
+        users * ((1 - lost) * distribution.cdf(ms) + lost * distribution.cdf(ms - retransmit)),
     );
   let low = 0;
   let high = 60_000;
@@ -37,6 +42,9 @@ export function networkQuantileMs(networks: Networks, quantile: number): number 
 /** The mean round trip in the users' networks [ms]. */
 export function networkMeanMs(networks: Networks): number {
   const types = typesOf(networks);
-  const totalMs = sum(types, ({ users, law, lost, retransmit }) => users * (law.mean + lost * retransmit));
+  const totalMs = sum(
+    types,
+    ({ users, distribution, lost, retransmit }) => users * (distribution.mean + lost * retransmit),
+  );
   return totalMs / sum(types, ({ users }) => users);
 }

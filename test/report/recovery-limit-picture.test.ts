@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { edgePicture } from "../../src/report/ask/recovery-limit-picture.ts";
+import { recoveryLimitPicture } from "../../src/report/ask/recovery-limit-picture.ts";
 
 const between = (holds: number | null, fails: number | null) => ({ holds, fails });
 
@@ -35,7 +35,7 @@ const EDGE = {
 };
 
 test("The limits are drawn for a desk and for a phone, with the names of the scenario as text.", () => {
-  const { text } = edgePicture(EDGE, "The system recovers from 8 s of a slow <db>.");
+  const { text } = recoveryLimitPicture(EDGE, "The system recovers from 8 s of a slow <db>.");
   expect(text.match(/<svg class="plot (wide|phone)"/g)).toHaveLength(2);
   expect(text).toContain("how long &lt;db&gt; is slow");
   expect(text).not.toMatch(/<db>|NaN|undefined|Infinity/);
@@ -43,6 +43,9 @@ test("The limits are drawn for a desk and for a phone, with the names of the sce
 });
 
 test("Limits that are not known are not drawn.", () => {
-  const { text } = edgePicture({ ...EDGE, points: [], goal: undefined, remedies: [] }, "It is not sure.");
+  const { text } = recoveryLimitPicture(
+    { ...EDGE, points: [], goal: undefined, remedies: [] },
+    "It is not sure.",
+  );
   expect(text).not.toMatch(/NaN|undefined|stays down<\/text>/);
 });

@@ -58,6 +58,9 @@ export interface AnswerDetails {
   >;
 }
 
+/** The released format calls a borderline budget `edge`. */
+const storedState = (state: GoalState) => (state === "borderline" ? "edge" : state);
+
 /** A trial as the answer's document records it. */
 export function trialRecord(
   { what, outcome, without = [], leftOut, enlarged, isIntermediate }: Try,
@@ -76,7 +79,7 @@ export function trialRecord(
     ...(isIntermediate && { isIntermediate }),
     k: trial.k,
     seeds: replications.map(({ seed }) => seed),
-    goals: Object.fromEntries([...readings.keys()].map((id) => [id, outcome.stateOf(id)])),
+    goals: Object.fromEntries([...readings.keys()].map((id) => [id, storedState(outcome.stateOf(id))])),
     ...(closeGoals.length > 0 && { closeGoals }),
     people: {
       asked: meansOf(outcome, "asked"),
@@ -99,13 +102,13 @@ function meansOf(outcome: TrialOutcome, kind: CountByName, namedAs = kind): Reco
 export const testedAt = (at: string, outcome: TrialOutcome, goals?: readonly string[]): Tested => {
   // A single run cannot decide a goal that is close to its limit.
   const stateOf = (goal: string) =>
-    outcome.replications.length === 1 && outcome.isClose(goal) ? "edge" : outcome.stateOf(goal);
+    outcome.replications.length === 1 && outcome.isClose(goal) ? "borderline" : outcome.stateOf(goal);
   const having = (state: GoalState) =>
     [...outcome.readings.keys()].filter(
       (goal) => stateOf(goal) === state && (goals?.includes(goal) ?? state !== "kept"),
     );
   const missed = having("missed");
-  const undecided = having("edge");
+  const undecided = having("borderline");
   // A goal counts as missed if a longer run would miss it.
   const unmet = [...missed, ...undecided];
   const why =

@@ -40,7 +40,7 @@ export async function doubtsAboutOwnRun(
 
 /** The goals on which the seeds of the unchanged scenario disagree. */
 export const undecidedIn = (own: TrialOutcome): AnswerFinding[] =>
-  groups(own.goalsThatAre("edge"), (goal) => whyUnsettled(own, goal)).map(([why, all]) =>
+  groups(own.goalsThatAre("borderline"), (goal) => whyUnsettled(own, goal)).map(([why, all]) =>
     why === undefined ? { kind: "undecided", all } : { kind: "growingInSome", all, tried: why },
   );
 

@@ -49,7 +49,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     shortestMs: SHORTEST_MS,
     longestMs: Math.max(window.toMs - fault.at, fault.for ?? 0),
     hasRunsToSpare: trials.hasRunsToSpare,
-    close: quiet.goalsThatAre("edge"),
+    close: quiet.goalsThatAre("borderline"),
     runWithout: (seeds) => run(quiet.trial.sets, seeds),
     // A goal for the time during or after the fault needs whole windows within the run.
     isValid: (ms) => trials.isValid(setsAt(ms)),

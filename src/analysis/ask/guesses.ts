@@ -90,7 +90,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const { own, screen, all, untried, idle, turning, unsure, quiet } = await guesses(trials, scenario);
   const listed = turning.slice(0, LISTED_MAX);
   const others = turning.slice(LISTED_MAX).map(({ dial }) => keyText(scenario, dial.path));
-  const close = own.goalsThatAre("edge");
+  const close = own.goalsThatAre("borderline");
   return {
     tone: turning.length + unsure.length + close.length + untried === 0 ? "good" : "plain",
     findings: [

@@ -6,7 +6,7 @@ import { roundFigure } from "../../result/text/round-figure.ts";
 import { estimateLoad, utilisationOf } from "../../scenario/flow/flow.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { plainDecimal } from "../../scenario/units/decimal.ts";
-import { findEdge } from "../ask/limit/boundary.ts";
+import { findBoundary } from "../ask/limit/boundary.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import { RunLimitError, Trials, unlessRunLimit } from "../ask/trials/trials.ts";
 import type { Window } from "../execute/task.ts";
@@ -122,7 +122,7 @@ async function largestLoad(
   const mayHold = (factor: number) => loads.holds(loadAt(factor), "screen");
   const least = Math.min(today, guess) / 2 / guess;
   const most = limit / guess;
-  const { holds } = await findEdge(await mayHold(1), mayHold, {
+  const { holds } = await findBoundary(await mayHold(1), mayHold, {
     up: [BRACKET_RATIO_MAX, BRACKET_RATIO_MAX ** 2, most].filter((factor) => factor > 1 && factor <= most),
     down: [0.92, 0.75, 0.4, least].filter((factor) => factor >= least),
     close: BRACKET_RATIO_MAX,

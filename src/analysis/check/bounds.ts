@@ -96,7 +96,7 @@ function plain(value: number, without: readonly number[], t: number): Bounds {
 
 /**
  * t standard errors on a scale, plus s g (1 + 2 t^2) / (6 n) with g = 2 s: Johnson's (1978) correction for skewness, here that of a gamma
- * law whose runs have the standard deviation s. If most runs have counted hardly any events, `clustered` limits this interval. Without
+ * distribution whose runs have the standard deviation s. If most runs have counted hardly any events, `clustered` limits this interval. Without
  * `clustered`, a value of 0 has no interval, because 0 has no logarithm.
  */
 function scaled(
@@ -117,7 +117,7 @@ function scaled(
     : { low: Math.max(low, clustered.low), high: Math.min(high, clustered.high) };
 }
 
-/** Wilson's interval of a rare count, by the normal law of its square root: for the mean of a Poisson count. */
+/** Wilson's interval of a rare count, by the normal distribution of its square root: for the mean of a Poisson count. */
 export function rareCount(count: number, z: number): Bounds {
   const centre = count + (z * z) / 2;
   const half = z * Math.sqrt(count + (z * z) / 4);

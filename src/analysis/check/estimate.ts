@@ -2,7 +2,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { decisive, judgeable } from "../../result/figures/worst.ts";
 import { tQuantile } from "../../stats/student.ts";
 import type { Bounds } from "./bounds.ts";
-import { type Cell, cellsOf } from "./merged-slice.ts";
+import { type MergedSlice, mergedSlicesOf } from "./merged-slice.ts";
 
 /** An estimate from all replications, and the bounds of the true value. */
 export interface Estimate {
@@ -47,9 +47,9 @@ export function estimateOf(
 ): Estimate | undefined {
   const [figure] = figures;
   if (figure === undefined) return undefined;
-  const cells = cellsOf(figures);
-  const judged = judgeable(cells, figure);
-  const slices = new Set(cells.map(({ slice }) => slice)).size;
+  const mergedSlices = mergedSlicesOf(figures);
+  const judged = judgeable(mergedSlices, figure);
+  const slices = new Set(mergedSlices.map(({ slice }) => slice)).size;
   const value = decisive(judged, figure);
   if (value === undefined) return undefined;
   const toFail = boundsOf(judged, alpha / (judged.length * limits), figures.length, forecastSeeds);
@@ -58,7 +58,7 @@ export function estimateOf(
   const good = decisive(judged, figure, (i) => (more ? toFail[i]?.high : toFail[i]?.low) ?? Number.NaN);
   const bad = decisive(judged, figure, (i) => (more ? toPass[i]?.low : toPass[i]?.high) ?? Number.NaN);
   if (good === undefined || bad === undefined) return undefined;
-  const worst = judged[value.at] as Cell;
+  const worst = judged[value.at] as MergedSlice;
   return {
     value: value.value,
     low: more ? bad.value : good.value,
@@ -72,20 +72,20 @@ export function estimateOf(
 }
 
 function boundsOf(
-  cells: readonly Cell[],
+  mergedSlices: readonly MergedSlice[],
   alpha: number,
   replications: number,
   forecastSeeds: number,
 ): Bounds[] {
   // With one replication the scatter is unknown.
   if (replications < 2)
-    return cells.map(() => ({ low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY }));
+    return mergedSlices.map(() => ({ low: Number.NEGATIVE_INFINITY, high: Number.POSITIVE_INFINITY }));
   const shrink = Math.sqrt(replications / forecastSeeds);
   const reach = {
     t: shrink * tQuantile(1 - alpha, forecastSeeds - 1),
     z: shrink * tQuantile(1 - alpha, 1e9),
   };
-  return cells.map((cell) => cell.bounds(reach));
+  return mergedSlices.map((merged) => merged.bounds(reach));
 }
 
 /** A figure of several replications, with the values that a comparison of two such figures needs. */
@@ -111,16 +111,16 @@ export interface Jackknifed {
 export function jackknifed(figures: readonly Figure[]): Jackknifed | undefined {
   const [figure] = figures;
   if (figure === undefined) return undefined;
-  const cells = judgeable(cellsOf(figures), figure);
-  const worst = decisive(cells, figure);
+  const mergedSlices = judgeable(mergedSlicesOf(figures), figure);
+  const worst = decisive(mergedSlices, figure);
   if (worst === undefined) return undefined;
-  const left = cells.map((cell) => cell.without());
-  const counts = cells[worst.at] as Cell;
+  const left = mergedSlices.map((merged) => merged.without());
+  const counts = mergedSlices[worst.at] as MergedSlice;
   const alone = figures.map((figure) => valueOfRun(figure, counts));
   return {
     value: worst.value,
     without: figures.map(
-      (_, run) => decisive(cells, figure, (i) => left[i]?.[run] ?? Number.NaN)?.value ?? Number.NaN,
+      (_, run) => decisive(mergedSlices, figure, (i) => left[i]?.[run] ?? Number.NaN)?.value ?? Number.NaN,
     ),
     each: alone.map(({ value }) => value),
     samples: counts.samples,
@@ -129,8 +129,10 @@ export function jackknifed(figures: readonly Figure[]): Jackknifed | undefined {
 }
 
 /** The value of one replication in the part and slice that decides. */
-function valueOfRun(figure: Figure, { part, slice }: Cell): { value: number; trials: number } {
-  const value = cellsOf([figure]).find((cell) => cell.part === part && cell.slice === slice)?.value;
+function valueOfRun(figure: Figure, { part, slice }: MergedSlice): { value: number; trials: number } {
+  const value = mergedSlicesOf([figure]).find(
+    (merged) => merged.part === part && merged.slice === slice,
+  )?.value;
   const observation = figure.parts.find((observation) => observation.part === part)?.slices[slice];
   const counted = observation?.kind === "ratio" && observation.whole === observation.samples;
   return { value: value ?? Number.NaN, trials: counted ? observation.whole : 0 };

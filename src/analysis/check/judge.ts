@@ -12,7 +12,7 @@ import type { Verdict, VerdictWord } from "./check-report.ts";
 import { type Estimate, type EstimateOptions, estimateOf } from "./estimate.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import type { Limit } from "./limit.ts";
-import { cellsOf } from "./merged-slice.ts";
+import { mergedSlicesOf } from "./merged-slice.ts";
 import { openText, WITHIN } from "./settle.ts";
 
 /** A budget of a scenario, and its index there. */
@@ -224,7 +224,7 @@ const countOf = (all: readonly string[], text: string): number =>
 
 /** A note if the quantile of a latency falls on requests without an answer, which count as slower than any answer. */
 function noteOnUnanswered(figures: readonly Figure[]): string | null {
-  const worst = cellsOf(figures).map(({ samples, unanswered = 0 }) => unanswered / samples);
+  const worst = mergedSlicesOf(figures).map(({ samples, unanswered = 0 }) => unanswered / samples);
   const share = greatest(worst) ?? 0;
   const take = figures[0]?.take ?? "mean";
   if (share === 0 || (take !== "mean" && share <= 1 - take)) return null;
@@ -344,7 +344,7 @@ export function marginOf(value: number, max: number | null, min: number | null):
 /** Number of slices in which the estimate of any part is beyond the limit. */
 function badSlices(figures: readonly Figure[], max: number | null, min: number | null): number {
   const samplesMin = figures[0]?.samplesMin ?? 1;
-  const bad = cellsOf(figures).filter(
+  const bad = mergedSlicesOf(figures).filter(
     ({ value, samples }) =>
       samples >= samplesMin && ((max !== null && value > max) || (min !== null && value < min)),
   );
@@ -353,7 +353,7 @@ function badSlices(figures: readonly Figure[], max: number | null, min: number |
 
 /** Number of simulated samples in the part and slice with the most samples. */
 export function samplesOf(figures: readonly Figure[]): number {
-  return greatest(cellsOf(figures), ({ samples }) => samples) ?? 0;
+  return greatest(mergedSlicesOf(figures), ({ samples }) => samples) ?? 0;
 }
 
 /** A bound for JSON; null if it is infinite or unknown. */
@@ -370,7 +370,7 @@ export function worstOf(
   let worst: Verdict["worst"] = null;
   for (const { seed, budgets } of replications) {
     const figure = budgets.find((budget) => budget.id === id);
-    const own = figure === undefined ? undefined : worstIn({ ...figure, better }, cellsOf([figure]));
+    const own = figure === undefined ? undefined : worstIn({ ...figure, better }, mergedSlicesOf([figure]));
     if (own === undefined) continue;
     const sign = better === "less" ? 1 : -1;
     if (worst === null || sign * own.value > sign * worst.value) worst = { seed, ...own };

@@ -12,7 +12,7 @@ import {
 } from "./bounds.ts";
 
 /** A part in a slice, merged over all replications. */
-export interface Cell extends Shown {
+export interface MergedSlice extends Shown {
   bounds(reach: Reach): Bounds;
   /** For each replication, the value computed from all others. */
   without(): readonly number[];
@@ -24,7 +24,7 @@ export interface Cell extends Shown {
  *
  * @param figures the same figure, one of each replication
  */
-export function cellsOf(figures: readonly Figure[]): Cell[] {
+export function mergedSlicesOf(figures: readonly Figure[]): MergedSlice[] {
   const [first] = figures;
   if (first === undefined) return [];
   return first.parts.flatMap(({ part, slices }, p) =>
@@ -40,7 +40,7 @@ export function cellsOf(figures: readonly Figure[]): Cell[] {
   );
 }
 
-type Merged = Pick<Cell, "value" | "bounds" | "without">;
+type Merged = Pick<MergedSlice, "value" | "bounds" | "without">;
 
 function mergeObservations(seen: readonly Observation[], figure: Figure): Merged {
   const times = seen.filter((observation) => observation.kind === "times");

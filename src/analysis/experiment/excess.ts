@@ -5,7 +5,7 @@ import { decisive, judgeable } from "../../result/figures/worst.ts";
 import type { Verdict } from "../check/check-report.ts";
 import { budgetFigures } from "../check/figures-of-runs.ts";
 import { isJudged, type Limit } from "../check/limit.ts";
-import { type Cell, cellsOf } from "../check/merged-slice.ts";
+import { type MergedSlice, mergedSlicesOf } from "../check/merged-slice.ts";
 
 /** Distance of a figure from its limit: at most 0 if the limit holds. */
 export interface Excess {
@@ -44,7 +44,7 @@ export function judgedOf(limits: readonly Limit[], replication: Replication): Ju
 /**
  * Distance of a budget from its limit, over all replications; infinite if unknown.
  *
- * @param without index of a replication to leave out, for the jackknife. Cells are judged by the samples of all replications, because otherwise
+ * @param without index of a replication to leave out, for the jackknife. Slices are judged by the samples of all replications, because otherwise
  *   leaving one out could leave too few.
  */
 export function excessOf(
@@ -59,8 +59,8 @@ export function excessOf(
   if (replications.length === 0 || replications.some(({ complete }) => !complete)) return UNKNOWN;
   const [figure] = figures;
   if (figure === undefined) return ABSENT;
-  const estimateIn = (cell: Cell) =>
-    (without === undefined ? cell.value : cell.without()[without]) ?? Number.NaN;
+  const estimateIn = (merged: MergedSlice) =>
+    (without === undefined ? merged.value : merged.without()[without]) ?? Number.NaN;
   const highest = estimateValue(figures, "less", estimateIn);
   const lowest = estimateValue(figures, "more", estimateIn);
   if (highest === undefined || lowest === undefined) return UNKNOWN;
@@ -86,12 +86,13 @@ function worseExcess(a: Excess | undefined, b: Excess | undefined): Excess {
 function estimateValue(
   figures: readonly Figure[],
   better: Figure["better"],
-  estimateIn: (cell: Cell) => number,
+  estimateIn: (merged: MergedSlice) => number,
 ): number | undefined {
   const [figure] = figures;
   if (figure === undefined) return undefined;
-  const cells = judgeable(cellsOf(figures), figure);
-  return decisive(cells, { ...figure, better }, (i) => estimateIn(cells[i] as Cell))?.value;
+  const mergedSlices = judgeable(mergedSlicesOf(figures), figure);
+  return decisive(mergedSlices, { ...figure, better }, (i) => estimateIn(mergedSlices[i] as MergedSlice))
+    ?.value;
 }
 
 function beyondMax(value: number, max: number, unit: Figure["unit"]): Excess {

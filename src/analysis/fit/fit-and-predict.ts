@@ -17,7 +17,7 @@ import {
   shoulder,
   withoutRush,
 } from "./stretches.ts";
-import { type Laws, type RequestTime, withLaws } from "./times.ts";
+import { type Distributions, type RequestTime, withDistributions } from "./times.ts";
 import { unknownTimes } from "./unknown-times.ts";
 
 /** Required columns are missing. The message names them. */
@@ -103,32 +103,34 @@ export async function fitAndPredict(
   });
   const shown = { latencies, processors, atRest };
   const learned = await learn(scenario, quiet, { ...shown, rows: calm }, { play, unknown });
-  if (learned.laws.size === 0)
+  if (learned.distributions.size === 0)
     return { ...common, before: before ?? (await predict(scenario, dashboard, common, play)) };
   const split =
     learned.sums.length === 0
       ? undefined
       : await splits(scenario, shoulder(dashboard, rush), { latencies, learned, play });
-  const laws = split?.likely ?? learned.laws;
+  const distributions = split?.likely ?? learned.distributions;
   const outcome =
-    (split && (await rangeOf(split.edges))) ??
-    (await predict(withLaws(scenario, laws), dashboard, common, play));
+    (split && (await rangeOf(split.extremes))) ??
+    (await predict(withDistributions(scenario, distributions), dashboard, common, play));
   const whole = { ...common, ...(before === undefined ? {} : { before }) };
   const isGood = "verdict" in outcome && isTrusted(outcome);
-  const crowdingWith = ({ coresMs }: Learned, laws: Laws) =>
-    crowdingOf(withLaws(scenario, laws), dashboard, { latencies, atRest, coresMs });
+  const crowdingWith = ({ coresMs }: Learned, distributions: Distributions) =>
+    crowdingOf(withDistributions(scenario, distributions), dashboard, { latencies, atRest, coresMs });
   if (!isGood || processors.length === 0) {
-    const crowding = crowdingWith(learned, laws);
-    return { ...whole, learned: { laws, ranges: learned.ranges, crowding, outcome } };
+    const crowding = crowdingWith(learned, distributions);
+    return { ...whole, learned: { distributions, ranges: learned.ranges, crowding, outcome } };
   }
   // After the test, the peak can tell more about the work, too.
   const all = { ...shown, rows: dashboard.rows };
-  const final = await learn(scenario, quiet, all, { play, unknown: { ...unknown, laws } });
-  return { ...whole, learned: { ...final, crowding: crowdingWith(final, final.laws), outcome } };
+  const final = await learn(scenario, quiet, all, { play, unknown: { ...unknown, distributions } });
+  return { ...whole, learned: { ...final, crowding: crowdingWith(final, final.distributions), outcome } };
 
   /** The latency that the undetermined times change most; undefined if the change is small. */
-  async function rangeOf(edges: readonly Laws[]): Promise<Range | undefined> {
-    const all = await Promise.all(edges.map((laws) => play(withLaws(scenario, laws), rush, 1)));
+  async function rangeOf(extremes: readonly Distributions[]): Promise<Range | undefined> {
+    const all = await Promise.all(
+      extremes.map((distributions) => play(withDistributions(scenario, distributions), rush, 1)),
+    );
     const ranges = latencies.map(({ middle }): Range => {
       const values = all.map((results) => simulatedOver(results, middle, rush) ?? 0);
       const from = min(values) ?? 0;

@@ -1,7 +1,7 @@
 import { isCollection, isMap, isNode, isPair, isScalar, isSeq, type Node, parseDocument, visit } from "yaml";
 import { inComment } from "../../scenario/write/yaml-comment.ts";
 import { type Crowding, scenarioShareText } from "./crowding.ts";
-import type { Law, Laws, RequestTime } from "./times.ts";
+import type { Distributions, Lognormal, RequestTime } from "./times.ts";
 import type { Work } from "./work.ts";
 
 /** The comment after a fitted value, up to the next comment in the line. */
@@ -29,14 +29,18 @@ export function guessesIn(text: string): { isUnknown: (time: RequestTime) => boo
 
 /** What a fit writes into a file. */
 export interface Fitted {
-  readonly laws: Laws;
+  readonly distributions: Distributions;
   /** The work that explains the CPU use of each service. */
   readonly ranges: ReadonlyMap<string, readonly Work[]>;
   readonly crowding?: readonly Crowding[];
 }
 
 /** The file with the fitted times, each with its source in a comment. The rest of the file is unchanged. */
-export function withFitted(text: string, { laws, ranges, crowding = [] }: Fitted, source: string): string {
+export function withFitted(
+  text: string,
+  { distributions, ranges, crowding = [] }: Fitted,
+  source: string,
+): string {
   const document = parseDocument(text);
   const nodeAt = (...path: (string | number)[]) => document.getIn(path, true) as Node | undefined;
   const replaced = (node: Node, put: string) => ({ from: node.range?.[0] ?? 0, to: endOf(node), put });
@@ -47,13 +51,13 @@ export function withFitted(text: string, { laws, ranges, crowding = [] }: Fitted
     const newLine = `${text.includes("\r\n") ? "\r\n" : "\n"}${begin.exec(line)?.[0] ?? ""}`;
     return { from: at, to: at, put: `${isFlow ? ", " : newLine}${put}` };
   };
-  const times = [...laws].flatMap(([time, law]) => {
+  const times = [...distributions].flatMap(([time, distribution]) => {
     const node = nodeAt(...time.path);
     if (node === undefined) return [];
-    if (!time.isAdded) return [replaced(node, lawText(law))];
+    if (!time.isAdded) return [replaced(node, lognormalText(distribution))];
     const last = isSeq(node) ? (node.items.at(-1) as Node) : undefined;
     return isSeq(node) && last !== undefined
-      ? [addedAfter(last, node.flow === true, /^\s*- */, `wait: ${lawText(law)}`)]
+      ? [addedAfter(last, node.flow === true, /^\s*- */, `wait: ${lognormalText(distribution)}`)]
       : [];
   });
   /** Sets a key of a service. */
@@ -108,7 +112,7 @@ function withSource(text: string, at: number, source: string): string {
   return text.slice(0, at) + withNote + text.slice(end);
 }
 
-const lawText = ({ median, sigma }: Law): string =>
+const lognormalText = ({ median, sigma }: Lognormal): string =>
   `{lognormal: {median: ${digits(median)}ms, p99: ${digits(median * Math.exp(Z99 * sigma))}ms}}`;
 
 /** "[{browse: 4.1ms, order: 60ms}, {browse: 5.2ms, order: 48ms}]" */

@@ -39,13 +39,13 @@ export class ScenarioFiles {
 
   /** The files with the fitted times. The spread of the latency of these requests is known from now on. */
   withFitted(
-    { laws, ranges, crowding = [] }: Fitted,
+    { distributions, ranges, crowding = [] }: Fitted,
     requests: readonly string[],
     source: string,
   ): (ScenarioText & { readonly after: string })[] {
     return this.files.map(({ file, text }, i) => {
       const own: Fitted = {
-        laws: new Map([...laws].filter(([{ path }]) => this.fileOf(path) === i)),
+        distributions: new Map([...distributions].filter(([{ path }]) => this.fileOf(path) === i)),
         ranges: new Map([...ranges].filter(([name]) => this.fileOfWork(name) === i)),
         crowding: crowding.filter(({ service }) => this.fileOfWork(service) === i),
       };

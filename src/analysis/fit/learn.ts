@@ -8,7 +8,14 @@ import type { AtRest } from "./at-rest.ts";
 import { type Gauge, type Row, simulatedOver } from "./dashboard.ts";
 import { MissingMeasurementError, type Play } from "./play.ts";
 import type { Latency, Stretch } from "./stretches.ts";
-import { kindOf, type Law, type Laws, LEAST_MS, type RequestTime, withLaws } from "./times.ts";
+import {
+  type Distributions,
+  kindOf,
+  LEAST_MS,
+  type Lognormal,
+  type RequestTime,
+  withDistributions,
+} from "./times.ts";
 import { withSteadyTraffic } from "./traffic.ts";
 import type { UnknownTimes } from "./unknown-times.ts";
 import { callRate, callsOfRequests, middleOf, type Work, workExplaining } from "./work.ts";
@@ -38,7 +45,7 @@ interface Sum {
 }
 
 export interface Learned {
-  readonly laws: Laws;
+  readonly distributions: Distributions;
   readonly sums: readonly Sum[];
   /** The work that explains the CPU use of each service. */
   readonly ranges: ReadonlyMap<string, readonly Work[]>;
@@ -72,9 +79,12 @@ export async function learn(
   const [even, span] = withSteadyTraffic(scenario, quiet, REQUESTS);
   const isWork = ({ kind, owner }: RequestTime) =>
     kind === "logic" && processors.some(({ whose }) => whose === owner);
-  const laws = new Map(unknown.laws);
+  const distributions = new Map(unknown.distributions);
   const owned = new Map(
-    [...unknown.byRequest].map(([request, times]) => [request, times.filter((time) => laws.has(time))]),
+    [...unknown.byRequest].map(([request, times]) => [
+      request,
+      times.filter((time) => distributions.has(time)),
+    ]),
   );
   const calls = callsOfRequests(scenario);
   const ranges = new Map<string, readonly Work[]>();
@@ -85,10 +95,10 @@ export async function learn(
     latencies.map(({ request }) => [request, { sum: new Secant(0.3, 50), spread: new Secant(0.4, 2) }]),
   );
 
-  let best = { apart: Number.POSITIVE_INFINITY, laws: new Map(laws) };
+  let best = { apart: Number.POSITIVE_INFINITY, distributions: new Map(distributions) };
   for (let round = 1; ; round++) {
-    const tried = new Map(laws);
-    const results = await play(withLaws(even, laws), span, SEEDS);
+    const tried = new Map(distributions);
+    const results = await play(withDistributions(even, distributions), span, SEEDS);
     const apart = processors.map((gauge) => fitWork(gauge, results));
     for (const latency of latencies) {
       const times = owned.get(latency.request) ?? [];
@@ -96,39 +106,39 @@ export async function learn(
     }
     const worst = max(apart) ?? 0;
     if (worst < LOG_ERROR_TARGET) break;
-    if (worst < best.apart) best = { apart: worst, laws: tried };
+    if (worst < best.apart) best = { apart: worst, distributions: tried };
     if (round < ROUNDS) continue;
     if (best.apart > LOG_ERROR_MAX) throw new MissingMeasurementError(whyNot(results));
-    for (const [time, law] of best.laws) laws.set(time, law);
+    for (const [time, distribution] of best.distributions) distributions.set(time, distribution);
     break;
   }
   // If CPU use determines the work, the added wait may turn out to be 0, and is removed.
   for (const [request, times] of owned) {
-    const whole = sum(times, (time) => laws.get(time)?.median);
+    const whole = sum(times, (time) => distributions.get(time)?.median);
     const isNothing = (time: RequestTime) =>
-      time.isAdded && times.some(isWork) && (laws.get(time)?.median ?? 0) < VISIBLE_SHARE * whole;
-    for (const time of times.filter(isNothing)) laws.delete(time);
+      time.isAdded && times.some(isWork) && (distributions.get(time)?.median ?? 0) < VISIBLE_SHARE * whole;
+    for (const time of times.filter(isNothing)) distributions.delete(time);
     owned.set(
       request,
-      times.filter((time) => laws.has(time)),
+      times.filter((time) => distributions.has(time)),
     );
   }
   const sums = [...owned].map(([request, times]) => ({
     request,
     times: times.filter((time) => !isWork(time)),
   }));
-  return { laws, sums: sums.filter(({ times }) => times.length > 1), ranges, coresMs: allCoresMs };
+  return { distributions, sums: sums.filter(({ times }) => times.length > 1), ranges, coresMs: allCoresMs };
 
-  function change(time: RequestTime, to: (law: Law) => Law): void {
-    laws.set(time, to(laws.get(time) as Law));
+  function change(time: RequestTime, to: (distribution: Lognormal) => Lognormal): void {
+    distributions.set(time, to(distributions.get(time) as Lognormal));
   }
 
   /** Adjusts the work of a service to its CPU use. Returns the previous difference, as a share of its work. */
   function fitWork(gauge: Gauge, results: readonly Result[]): number {
-    const work = [...laws.keys()].filter((time) => isWork(time) && time.owner === gauge.whose);
+    const work = [...distributions.keys()].filter((time) => isWork(time) && time.owner === gauge.whose);
     const used = simulatedOver(results, gauge, span) ?? 0;
     if (work.length === 0 || used === 0) return 0;
-    const now = withLaws(scenario, laws);
+    const now = withDistributions(scenario, distributions);
     const own = [...kindsOfWork(now.services ?? {})].filter(([, { service }]) => service === gauge.whose);
     const rates = new Map(
       own.map(([kind]) => [kind, mean(quiet.rows, (row) => callRate(calls, row, kind)) ?? 0]),
@@ -158,7 +168,7 @@ export async function learn(
     const longest = callers.flatMap(({ request, middle, slow }) => {
       const [wanted, found] = measuredAndSimulated(middle, results);
       if (!(wanted > 0 && found > 0)) return [];
-      const own = sum(owned.get(request) ?? [], (time) => laws.get(time)?.median);
+      const own = sum(owned.get(request) ?? [], (time) => distributions.get(time)?.median);
       const least = Math.min(elsewhere.get(request) ?? wanted, Math.max(0, found - own));
       elsewhere.set(request, least);
       const median = Math.max(LEAST_MS, wanted - least);
@@ -184,7 +194,7 @@ export async function learn(
       return Number.POSITIVE_INFINITY;
     }
     const secants = steps.get(request) as { sum: Secant; spread: Secant };
-    const total = sum(free, (time) => laws.get(time)?.median ?? 0);
+    const total = sum(free, (time) => distributions.get(time)?.median ?? 0);
     const to = Math.max(
       0.05 * total,
       0.001 * wanted,
@@ -198,7 +208,7 @@ export async function learn(
     // There are too few answers for a high quantile.
     if (!(slowFound > 0 && slowWanted > 0)) return off;
     const wider = Math.log(slowWanted / wanted) - Math.log(slowFound / found);
-    const sigma = max(times, (time) => laws.get(time)?.sigma) ?? 0;
+    const sigma = max(times, (time) => distributions.get(time)?.sigma) ?? 0;
     const z = zBetween(middle, slow);
     if (Math.abs(wider) < CHANCE) return off;
     const next = sigma + wider / z / secants.spread.slopeAt(sigma * z, Math.log(slowFound / found));
@@ -209,8 +219,8 @@ export async function learn(
         median: isWork(time) ? median * Math.exp((before ** 2 - now ** 2) / 2) : median,
         sigma: now,
       }));
-    const isAtEdge = now === sigma;
-    return isAtEdge ? off : Math.max(off, Math.abs(wider) / 2);
+    const isAtBound = now === sigma;
+    return isAtBound ? off : Math.max(off, Math.abs(wider) / 2);
   }
 
   function measuredAndSimulated(gauge: Gauge, results: readonly Result[]): [wanted: number, found: number] {
@@ -231,7 +241,7 @@ export async function learn(
   }
 }
 
-/** The distance of two quantiles in standard deviations of a normal law. */
+/** The distance of two quantiles in standard deviations of a normal distribution. */
 export const zBetween = (middle: Gauge, slow: Gauge | undefined): number =>
   normalQuantile(slow?.quantile ?? 0.99) - normalQuantile(middle.quantile ?? 0.5);
 

@@ -4,7 +4,7 @@ import { logLatencyRatio } from "./dashboard.ts";
 import type { Learned } from "./learn.ts";
 import type { Play } from "./play.ts";
 import type { Latency, Stretch } from "./stretches.ts";
-import { type Law, type Laws, type RequestTime, withLaws } from "./times.ts";
+import { type Distributions, type Lognormal, type RequestTime, withDistributions } from "./times.ts";
 
 /** Tried shares of the time that saturates a part, in a sum of several times. */
 const SHARES = [0.05, 0.2, 0.35, 0.5, 0.65, 0.8, 0.95];
@@ -25,23 +25,23 @@ export async function splits(
   scenario: Scenario,
   before: Stretch | undefined,
   { latencies, learned, play }: { latencies: readonly Latency[]; learned: Learned; play: Play },
-): Promise<{ likely: Laws; edges: readonly [Laws, Laws] }> {
+): Promise<{ likely: Distributions; extremes: readonly [Distributions, Distributions] }> {
   const at = (share: number) => withShare(learned, share);
   const ends = [at(SHARES[0] as number), at(SHARES.at(-1) as number)] as const;
-  if (before === undefined) return { likely: learned.laws, edges: ends };
+  if (before === undefined) return { likely: learned.distributions, extremes: ends };
   const deviations = await Promise.all(
     SHARES.map(async (share) => {
-      const results = await play(withLaws(scenario, at(share)), before, 1);
+      const results = await play(withDistributions(scenario, at(share)), before, 1);
       return mean(latencies, ({ middle }) => logLatencyRatio(results, middle, before)) ?? 0;
     }),
   );
   const least = Math.min(...deviations);
   const most = Math.max(...deviations);
-  if (most - least < 2 * LOG_TOLERANCE) return { likely: learned.laws, edges: ends };
+  if (most - least < 2 * LOG_TOLERANCE) return { likely: learned.distributions, extremes: ends };
   const [low, likely, high] = [-LOG_TOLERANCE, 0, LOG_TOLERANCE].map((off) =>
     at(shareWhere(deviations, off)),
-  ) as [Laws, Laws, Laws];
-  return { likely, edges: [low, high] };
+  ) as [Distributions, Distributions, Distributions];
+  return { likely, extremes: [low, high] };
 }
 
 /** The share at which a curve over SHARES crosses a value; if it never does, the share where it is closest. */
@@ -59,16 +59,16 @@ function shareWhere(deviations: readonly number[], value: number): number {
 }
 
 /** Divides the sums so that the time of the part that saturates first has this share. */
-function withShare({ laws, sums }: Learned, share: number): Laws {
-  const changed = new Map<RequestTime, Law>(laws);
+function withShare({ distributions, sums }: Learned, share: number): Distributions {
+  const changed = new Map<RequestTime, Lognormal>(distributions);
   for (const { times } of sums) {
     const [first, ...others] = [...times].sort((a, b) => rankOf(a) - rankOf(b));
-    const whole = times.reduce((sum, time) => sum + (laws.get(time)?.median ?? 0), 0);
-    const rest = others.reduce((sum, time) => sum + (laws.get(time)?.median ?? 0), 0);
+    const whole = times.reduce((sum, time) => sum + (distributions.get(time)?.median ?? 0), 0);
+    const rest = others.reduce((sum, time) => sum + (distributions.get(time)?.median ?? 0), 0);
     for (const time of times) {
-      const law = laws.get(time) as Law;
-      const part = time === first ? share : ((1 - share) * law.median) / rest;
-      changed.set(time, { ...law, median: whole * part });
+      const distribution = distributions.get(time) as Lognormal;
+      const part = time === first ? share : ((1 - share) * distribution.median) / rest;
+      changed.set(time, { ...distribution, median: whole * part });
     }
   }
   return changed;

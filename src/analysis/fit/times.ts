@@ -24,13 +24,13 @@ export const kindOf = ({ path: [, service, , kind] }: RequestTime): string =>
   typeof kind === "string" ? `${service}/${kind}` : `${service}`;
 
 /** A lognormal distribution; the median is in ms. */
-export interface Law {
+export interface Lognormal {
   readonly median: number;
   readonly sigma: number;
 }
 
 /** The assumed or fitted distribution of each unknown time. */
-export type Laws = ReadonlyMap<RequestTime, Law>;
+export type Distributions = ReadonlyMap<RequestTime, Lognormal>;
 
 /** All times that a request spends, including those in the services and partners that it calls. */
 export function timesOfRequest(scenario: Scenario, request: string): RequestTime[] {
@@ -62,11 +62,13 @@ function timesIn(work: readonly WorkStep[], path: Path, owner: string): RequestT
 }
 
 /** The distribution of a time in the scenario; undefined if it is neither constant nor lognormal. */
-export function lawAt(scenario: Scenario, { path, isAdded }: RequestTime): Law | undefined {
+export function lognormalAt(scenario: Scenario, { path, isAdded }: RequestTime): Lognormal | undefined {
   if (isAdded) return { median: LEAST_MS, sigma: USUAL_SPREAD };
-  const law = nodeAt(scenario, path) as DistributionSpec;
-  if (law.kind === "lognormal") return law;
-  return law.kind === "constant" ? { median: Math.max(law.value, LEAST_MS), sigma: USUAL_SPREAD } : undefined;
+  const distribution = nodeAt(scenario, path) as DistributionSpec;
+  if (distribution.kind === "lognormal") return distribution;
+  return distribution.kind === "constant"
+    ? { median: Math.max(distribution.value, LEAST_MS), sigma: USUAL_SPREAD }
+    : undefined;
 }
 
 /** Minimum for a time, too small to have a visible effect [ms]. */
@@ -75,12 +77,12 @@ export const LEAST_MS = 0.01;
 const USUAL_SPREAD = 0.3;
 
 /** Returns the scenario with these times. */
-export function withLaws(scenario: Scenario, laws: Laws): Scenario {
+export function withDistributions(scenario: Scenario, distributions: Distributions): Scenario {
   const changed = structuredClone(scenario);
-  for (const [{ path, isAdded }, { median, sigma }] of laws) {
-    const law: DistributionSpec = { kind: "lognormal", median, sigma };
-    if (isAdded) (nodeAt(changed, path) as object[]).push({ wait: law });
-    else Reflect.set(nodeAt(changed, path.slice(0, -1)), path.at(-1) ?? "", law);
+  for (const [{ path, isAdded }, { median, sigma }] of distributions) {
+    const distribution: DistributionSpec = { kind: "lognormal", median, sigma };
+    if (isAdded) (nodeAt(changed, path) as object[]).push({ wait: distribution });
+    else Reflect.set(nodeAt(changed, path.slice(0, -1)), path.at(-1) ?? "", distribution);
   }
   // A run takes the queries of a database from the service that stands for its machines.
   return withDatabaseMachines(changed);

@@ -1,12 +1,18 @@
 import type { Scenario } from "../../scenario/scenario.ts";
-import { type Law, type Laws, lawAt, type RequestTime, timesOfRequest } from "./times.ts";
+import {
+  type Distributions,
+  type Lognormal,
+  lognormalAt,
+  type RequestTime,
+  timesOfRequest,
+} from "./times.ts";
 
 /** The times that have to be fitted. */
 export interface UnknownTimes {
   /** The times that a request's latency shows. */
   readonly byRequest: ReadonlyMap<string, readonly RequestTime[]>;
   /** Where the search begins. */
-  readonly laws: Laws;
+  readonly distributions: Distributions;
 }
 
 /**
@@ -23,7 +29,7 @@ export function unknownTimes(
   const taken = new Set<string>();
   const timesOf = (request: string) =>
     timesOfRequest(scenario, request).filter(
-      (time) => isUnknown(time) && lawAt(scenario, time) !== undefined,
+      (time) => isUnknown(time) && lognormalAt(scenario, time) !== undefined,
     );
   const take = (times: readonly RequestTime[]) => {
     const own = times.filter(({ path }) => !taken.has(path.join()));
@@ -47,7 +53,7 @@ export function unknownTimes(
   const all = [...byRequest.flatMap(([, times]) => times), ...work];
   return {
     byRequest: new Map(byRequest),
-    laws: new Map(all.map((time) => [time, lawAt(scenario, time) as Law])),
+    distributions: new Map(all.map((time) => [time, lognormalAt(scenario, time) as Lognormal])),
   };
 }
 

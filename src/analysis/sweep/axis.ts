@@ -55,7 +55,7 @@ export function stepCount(range: Range): number {
   return 1 + Math.floor((range.high - range.low) / gapOf(range) + 1e-9);
 }
 
-/** Commas inside a law or a list, such as {exponential: 1s} or [a, b], do not separate values. */
+/** Commas inside a distribution or a list, such as {exponential: 1s} or [a, b], do not separate values. */
 function splitOutsideBrackets(text: string): string[] {
   const items = [""];
   let depth = 0;

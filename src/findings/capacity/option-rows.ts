@@ -1,12 +1,12 @@
 import { sum } from "d3-array";
 import {
   CASES,
+  type CaseResult,
   type Choice,
-  cellOf,
+  caseResultOf,
   costOf,
   judgedLoss,
   type Order,
-  type OrderCell,
   type OrderItem,
 } from "../../result/capacity/order.ts";
 import { durationText } from "../../result/number-text.ts";
@@ -140,33 +140,33 @@ function utilisationRow({ choices }: Order): OptionRow {
 }
 
 function degradationRow(order: Order): OptionRow[] {
-  const shares = order.choices.map((choice) => cellOf(choice, "planned")?.degraded ?? 0);
+  const shares = order.choices.map((choice) => caseResultOf(choice, "planned")?.degraded ?? 0);
   if (shares.every((share) => share < VISIBLE_SHARE_MIN)) return [];
   const cells = shares.map((share) => ({ text: visibleShareText(share) }));
   return [{ kind: "degradation", name: "Degraded responses", remarks: [caseName(order, "planned")], cells }];
 }
 
 const verdictRows = (order: Order): OptionRow[] =>
-  CASES.filter((kind) => cellOf(order.choices[0], kind)).map((kind) => ({
+  CASES.filter((kind) => caseResultOf(order.choices[0], kind)).map((kind) => ({
     kind: "verdict",
     name: kind === "failure" ? failureName(order) : caseName(order, kind),
     remarks: kind === "failure" ? failureRemarks(order) : [],
-    cells: order.choices.map((choice) => verdictCell(cellOf(choice, kind) as OrderCell)),
+    cells: order.choices.map((choice) => verdictCell(caseResultOf(choice, kind) as CaseResult)),
   }));
 
 /** The time after a failure in which errors do not count. */
-export const graceText = ({ atMs, judgedFromMs }: NonNullable<OrderCell["failure"]>): string =>
+export const graceText = ({ atMs, judgedFromMs }: NonNullable<CaseResult["failure"]>): string =>
   durationText(judgedFromMs - atMs);
 
 function failureName(order: Order): string {
   const { count } = order.failures;
-  const failure = cellOf(order.choices[0], "failure")?.failure;
+  const failure = caseResultOf(order.choices[0], "failure")?.failure;
   if (count > 1) return `after the worst of ${count} failures`;
   return failure ? ifText(failure.label) : caseName(order, "failure");
 }
 
 function failureRemarks({ choices }: Order): string[] {
-  const shown = choices.flatMap((choice) => cellOf(choice, "failure")?.failure ?? []);
+  const shown = choices.flatMap((choice) => caseResultOf(choice, "failure")?.failure ?? []);
   if (shown.length === 0) return [];
   const grace = listText([...new Set(shown.map(graceText))], 4, "or");
   return [
@@ -175,15 +175,16 @@ function failureRemarks({ choices }: Order): string[] {
   ];
 }
 
-const VERDICTS: Readonly<Record<OrderCell["verdict"], { text: string; tone: Tone }>> = {
+const VERDICTS: Readonly<Record<CaseResult["verdict"], { text: string; tone: Tone }>> = {
   met: { text: "met", tone: "good" },
   undecided: { text: "undecided", tone: "warn" },
   overloaded: { text: "overloaded", tone: "bad" },
   missed: { text: "missed", tone: "bad" },
 };
 
-const verdictCell = (cell: OrderCell): OptionCell => ({
-  ...VERDICTS[cell.verdict],
-  errorRate: visibleShareText(judgedLoss(cell)),
-  ...(judgedLoss(cell) < VISIBLE_SHARE_MIN && cell.goals.length > 0 && { subject: goalIds(cell.goals) }),
+const verdictCell = (caseResult: CaseResult): OptionCell => ({
+  ...VERDICTS[caseResult.verdict],
+  errorRate: visibleShareText(judgedLoss(caseResult)),
+  ...(judgedLoss(caseResult) < VISIBLE_SHARE_MIN &&
+    caseResult.goals.length > 0 && { subject: goalIds(caseResult.goals) }),
 });

@@ -1,5 +1,5 @@
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
-import { type Choice, cellOf, type Order } from "../../result/capacity/order.ts";
+import { type Choice, caseResultOf, type Order } from "../../result/capacity/order.ts";
 import { fittedTable } from "../../result/text/terminal-table.ts";
 import { plainLine, wrapped } from "../../result/text/terminal-text.ts";
 import { optionsTable } from "./options-table.ts";
@@ -22,7 +22,7 @@ export function orderLines(result: CapacityResult, order: Order, footer: readonl
   const inLines = (...sentences: (string | readonly string[])[]) =>
     sentences.flat().flatMap((sentence) => wrapped(sentence));
   const notes = choice ? [...optionNotes(order, choice), ...assumptionNotes(order)] : [];
-  const verification = (order.gate ?? cellOf(choice, "planned"))?.command;
+  const verification = (order.gate ?? caseResultOf(choice, "planned"))?.command;
   const blocks = [
     inLines(`${headline}.`, details, caveat, but),
     fittedTable(optionsTable(order), "figures"),

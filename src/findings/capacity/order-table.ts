@@ -1,10 +1,10 @@
 import { sum } from "d3-array";
 import {
+  type CaseResult,
   type Choice,
   costOf,
   missesGate,
   type Order,
-  type OrderCell,
   type OrderItem,
   type Purpose,
 } from "../../result/capacity/order.ts";
@@ -41,7 +41,7 @@ export const markOf = (order: Order): { text: string; tone: Tone } =>
   missesGate(order) ? { text: "Gate not passed", tone: "bad" } : { text: "Recommended", tone: "good" };
 
 /** "with 20 % more traffic" */
-export function caseName({ reserve, assumption }: Order, kind: OrderCell["case"]): string {
+export function caseName({ reserve, assumption }: Order, kind: CaseResult["case"]): string {
   const margin = percentText(reserve);
   return {
     planned: "at the planned traffic",

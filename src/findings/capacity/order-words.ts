@@ -2,7 +2,7 @@ import { groups, sum } from "d3-array";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import {
   type Choice,
-  cellOf,
+  caseResultOf,
   costOf,
   isDegraded,
   isScalingMinimum,
@@ -46,7 +46,7 @@ export function orderAnswer(result: CapacityResult, order: Order): SearchAnswer 
       ...(choice && choice !== order.choices[0]
         ? [...headroomText(order, choice), optionText(order, choice)]
         : []),
-      ...(choice && isDegraded(cellOf(choice, "planned")) ? [degradationText(order, choice)] : []),
+      ...(choice && isDegraded(caseResultOf(choice, "planned")) ? [degradationText(order, choice)] : []),
       planText(result, order),
       ...todayText(result, order),
     ],
@@ -62,7 +62,7 @@ function headlineOf(order: Order): Pick<SearchAnswer, "headline" | "figure"> {
   if (choice === undefined)
     return { headline: "Adding capacity is not enough for the planned traffic", figure: "not enough" };
   const isToday = choice === choices[0];
-  const enough = `${cellOf(choices[0], "planned")?.verdict === "met" ? "is" : "is probably"} enough for the planned traffic`;
+  const enough = `${caseResultOf(choices[0], "planned")?.verdict === "met" ? "is" : "is probably"} enough for the planned traffic`;
   if (missesGate(order))
     return {
       headline: isToday
@@ -102,7 +102,7 @@ const isForSurvival = ({ failures }: Order, { purposes }: Choice): boolean =>
   failures.isRequired && purposes.includes("survives");
 
 const isForHeadroom = (order: Order, choice: Choice): boolean =>
-  !missesGate(order) && !isForSurvival(order, choice) && cellOf(choice, "moreWork")?.verdict === "met";
+  !missesGate(order) && !isForSurvival(order, choice) && caseResultOf(choice, "moreWork")?.verdict === "met";
 
 function purposeText(order: Order, choice: Choice): string {
   if (isForSurvival(order, choice)) return "to survive a failure";
@@ -154,7 +154,7 @@ function todayText(result: CapacityResult, order: Order): string[] {
 /** How many responses an option degrades, and the price of avoiding that. */
 function degradationText(order: Order, choice: Choice): string {
   const { bill, choices } = order;
-  const share = visibleShareText(cellOf(choice, "planned")?.degraded ?? 0);
+  const share = visibleShareText(caseResultOf(choice, "planned")?.degraded ?? 0);
   const opening = `With option ${letterOf(order, choice)}, ${share} of responses are degraded at the planned traffic.`;
   const full = choices.find(({ purposes }) => purposes.includes("fullAnswers"));
   if (full === undefined) return opening;
@@ -168,7 +168,7 @@ function degradationText(order: Order, choice: Choice): string {
 }
 
 function warningsOf(order: Order): string[] {
-  const { verdict, goals = [] } = cellOf(recommendedOf(order), "planned") ?? {};
+  const { verdict, goals = [] } = caseResultOf(recommendedOf(order), "planned") ?? {};
   return [
     ...order.unmet.flatMap(({ purpose }) =>
       purpose === "reserve" || (purpose === "survives" && order.failures.isRequired)

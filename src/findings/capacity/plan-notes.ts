@@ -3,13 +3,13 @@ import type { CapacityResult, Place } from "../../result/capacity/capacity-resul
 import { peakOf } from "../../result/capacity/demand.ts";
 import {
   CASES,
+  type CaseResult,
   type Choice,
-  cellOf,
+  caseResultOf,
   isDegraded,
   judgedLoss,
   missesGate,
   type Order,
-  type OrderCell,
   PURCHASE_FACTOR_MAX,
 } from "../../result/capacity/order.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
@@ -33,7 +33,7 @@ export interface PlanNote {
 const note = (label: string, texts: readonly string[]): PlanNote[] =>
   texts.length === 0 ? [] : [{ label, texts }];
 
-/** Today's limit, unless the table contradicts it: only a cell counts the overload of a queue without a budget. */
+/** Today's limit, unless the table contradicts it: only the result of a case counts the overload of a queue without a budget. */
 export function limitToday(result: CapacityResult, { load, choices: [today] }: Order): Place | undefined {
   const limit = theLimit(result);
   return limit && (limit.number < load || today?.purposes.includes("minimum")) ? limit : undefined;
@@ -42,7 +42,7 @@ export function limitToday(result: CapacityResult, { load, choices: [today] }: O
 const quoted = (names: readonly string[]): string[] => names.map((name) => `“${name}”`);
 
 /** "with 20 % more traffic" */
-const whenText = (order: Order, { case: kind, failure }: OrderCell): string =>
+const whenText = (order: Order, { case: kind, failure }: CaseResult): string =>
   failure ? ifText(failure.label) : caseName(order, kind);
 
 /**
@@ -50,9 +50,9 @@ const whenText = (order: Order, { case: kind, failure }: OrderCell): string =>
  *
  * @param system the name of the system that was tested
  */
-function missText(order: Order, cell: OrderCell, system: string): string {
-  const { verdict, goals, why } = cell;
-  const errorRate = judgedLoss(cell);
+function missText(order: Order, caseResult: CaseResult, system: string): string {
+  const { verdict, goals, why } = caseResult;
+  const errorRate = judgedLoss(caseResult);
   const budgets = goalsText(goals);
   const miss =
     verdict === "overloaded"
@@ -61,7 +61,7 @@ function missText(order: Order, cell: OrderCell, system: string): string {
         (verdict === "missed"
           ? `${system} misses ${budgets}`
           : `it is undecided whether ${system} meets ${budgets}`));
-  return `${whenText(order, cell)}, ${miss}${errorRate > 0 ? ` (error rate ${visibleShareText(errorRate)})` : ""}`;
+  return `${whenText(order, caseResult)}, ${miss}${errorRate > 0 ? ` (error rate ${visibleShareText(errorRate)})` : ""}`;
 }
 
 /** Runs have covered the peak if they reach this share of it. */
@@ -120,18 +120,20 @@ export function unmetText(order: Order, { purpose, cell, full }: Order["unmet"][
 
 /** A failure that the file's gate forbids is an open risk. */
 export function risksTitle(order: Order, choice: Choice): string {
-  const failsGate = order.failures.isRequired && cellOf(choice, "failure")?.verdict !== "met";
+  const failsGate = order.failures.isRequired && caseResultOf(choice, "failure")?.verdict !== "met";
   return missesGate(order) || failsGate ? "Open risk" : "Remaining risk";
 }
 
 /** The risks that remain with an option. */
 export function risksOf(order: Order, choice: Choice): string[] {
-  const cells = CASES.flatMap((kind) => cellOf(choice, kind) ?? []);
+  const caseResults = CASES.flatMap((kind) => caseResultOf(choice, kind) ?? []);
   const name = `option ${letterOf(order, choice)}`;
   return [
-    ...degradationRisks(order, choice, cells),
-    ...cells.flatMap((cell) =>
-      cell.verdict === "met" ? earlyErrorsText(cell, name) : `${capitalised(missText(order, cell, name))}.`,
+    ...degradationRisks(order, choice, caseResults),
+    ...caseResults.flatMap((caseResult) =>
+      caseResult.verdict === "met"
+        ? earlyErrorsText(caseResult, name)
+        : `${capitalised(missText(order, caseResult, name))}.`,
     ),
     ...(choice.caveat ? [`${capitalised(choice.caveat)}.`] : []),
     ...untestedTexts(order),
@@ -140,19 +142,19 @@ export function risksOf(order: Order, choice: Choice): string[] {
 }
 
 /** The table shows degradation only at the planned traffic, so other cases are named if only they have it. */
-function degradationRisks(order: Order, choice: Choice, cells: readonly OrderCell[]): string[] {
-  const isAlways = isDegraded(cellOf(choice, "planned"));
-  return cells.flatMap((cell) => {
-    const { case: kind, degraded = 0 } = cell;
-    if (kind === "planned" ? degraded === 0 : isAlways || !isDegraded(cell)) return [];
+function degradationRisks(order: Order, choice: Choice, caseResults: readonly CaseResult[]): string[] {
+  const isAlways = isDegraded(caseResultOf(choice, "planned"));
+  return caseResults.flatMap((caseResult) => {
+    const { case: kind, degraded = 0 } = caseResult;
+    if (kind === "planned" ? degraded === 0 : isAlways || !isDegraded(caseResult)) return [];
     const rules = kind === "planned" ? choice.rungs : undefined;
     const reason = rules ? `, because degradation rules turn off ${listText(quoted(rules))}` : "";
-    return `${capitalised(whenText(order, cell))}, ${visibleShareText(degraded)} of responses are degraded${reason}.`;
+    return `${capitalised(whenText(order, caseResult))}, ${visibleShareText(degraded)} of responses are degraded${reason}.`;
   });
 }
 
 /** The errors after a failure that budgets do not count. */
-function earlyErrorsText({ failure, lost }: OrderCell, option: string): string[] {
+function earlyErrorsText({ failure, lost }: CaseResult, option: string): string[] {
   if (failure === undefined || lost === 0) return [];
   return [
     failure.lost?.atFirst
@@ -180,9 +182,9 @@ export function optionNotes(order: Order, choice: Choice): PlanNote[] {
 /** The failures that the table does not name. */
 function failuresText(order: Order): string[] {
   const { choices, failures, gate } = order;
-  const shown = choices.flatMap((choice) => cellOf(choice, "failure")?.failure ?? []);
+  const shown = choices.flatMap((choice) => caseResultOf(choice, "failure")?.failure ?? []);
   const choice = recommendedOf(order);
-  // Older plans have only the labels of their cells.
+  // Older plans have only the labels in the results of their cases.
   const { count, unjudged, tested = [...new Set(shown.map(({ label }) => label))] } = failures;
   const names = [...quoted(tested), ...(count > tested.length ? [`${count - tested.length} more`] : [])];
   return [
@@ -225,19 +227,19 @@ export const workText = (ms: number): string => (ms < 1 ? `${countText(1000 * ms
 
 /** The smallest choice that is enough if the work is less than assumed, as assumed, or more. */
 export interface WorkCase {
-  readonly kind: OrderCell["case"];
+  readonly kind: CaseResult["case"];
   /** On the assumed work. */
   readonly factor: number;
   readonly enough: Choice | undefined;
-  /** False if its cell is undecided. */
+  /** False if the result of the case is undecided. */
   readonly isMet: boolean;
 }
 
 export const workCases = ({ choices, reserve }: Order): WorkCase[] =>
   (["lessWork", "planned", "moreWork"] as const).flatMap((kind, i) => {
-    if (cellOf(choices[0], kind) === undefined) return [];
+    if (caseResultOf(choices[0], kind) === undefined) return [];
     const [met, open] = ["met", "undecided"].map((verdict) =>
-      choices.find((choice) => cellOf(choice, kind)?.verdict === verdict),
+      choices.find((choice) => caseResultOf(choice, kind)?.verdict === verdict),
     );
     return { kind, factor: 1 + (i - 1) * reserve, enough: met ?? open, isMet: met !== undefined };
   });

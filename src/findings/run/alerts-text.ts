@@ -31,8 +31,8 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
   const having = (...verdicts: readonly AlertAnswer["verdict"][]) =>
     rules.filter(({ verdict }) => verdicts.includes(verdict));
   const fires = having("fires");
-  const edge = having("edge");
-  const byScrapes = edge.filter(dependsOnScrapes);
+  const borderline = having("edge");
+  const byScrapes = borderline.filter(dependsOnScrapes);
   const rows = alertRows({ ...answer, rules });
   const total = Math.round(answer.lost.reduce((sum, lost) => sum + lost, 0));
   const trouble =
@@ -66,7 +66,7 @@ export function alertsTexts({ answer, fault, behind, quietLoad, unjudged }: Aler
     ),
     ...listed(
       "These alerts fire in some runs only",
-      edge.filter((rule) => !dependsOnScrapes(rule)),
+      borderline.filter((rule) => !dependsOnScrapes(rule)),
     ),
     ...listed("These alerts never fire", having("never"), (rule) =>
       [wouldFire(rule), ...(rule.why === null ? conditionTexts(rule) : [])].filter(Boolean).join(", "),

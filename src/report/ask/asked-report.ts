@@ -10,7 +10,7 @@ import { alertsPicture } from "./alerts-picture.ts";
 import { triesTable } from "./answers-found.ts";
 import { failuresMarkup } from "./failures-table.ts";
 import { planSheet, useOf } from "./plan-sheet.ts";
-import { edgePicture } from "./recovery-limit-picture.ts";
+import { recoveryLimitPicture } from "./recovery-limit-picture.ts";
 
 /** An answer of `hongbao ask` as a page: its sentences, and the runs that support them. */
 export function renderAskResult(answer: AskResult): string {
@@ -64,7 +64,7 @@ export function renderAskResult(answer: AskResult): string {
           ]),
       ...(edge === undefined || edge.points.length === 0
         ? []
-        : [{ id: "edge", title: "Recovery limit", body: edgePicture(edge, headline) }]),
+        : [{ id: "edge", title: "Recovery limit", body: recoveryLimitPicture(edge, headline) }]),
       ...(alerts === undefined
         ? []
         : [{ id: "alerts", title: "When the alerts fire", body: alertsPicture(alerts) }]),

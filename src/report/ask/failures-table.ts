@@ -35,7 +35,7 @@ ${tableMarkup({ caption: "", columns, rows: rows.map((row) => cellsMarkup(row, s
   const others = [notRunTable(survey), databaseTable(survey, ({ label }) => label)].map(
     (table) =>
       table.rows.length > 0 &&
-      html`<h3>${table.caption}</h3>${tableMarkup({ ...table, caption: "", look: "plain" })}`,
+      html`<h3>${table.caption}</h3>${tableMarkup({ ...table, caption: "", style: "plain" })}`,
   );
   return html`<div class="failures"><p class="key">Percentages are error rates during the failure. They are <mark>highlighted</mark> for requests that do not use the failed component.
 Charts: <span class="broken">period of the failure</span> <span class="lost">error rate</span>${peak > 0 && html` <span class="overdue">overdue messages</span>`}</p>

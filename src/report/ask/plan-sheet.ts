@@ -8,11 +8,11 @@ type Switch = Plan["switches"][number];
 
 /** The kinds of rows, in their order. */
 const USES = {
-  set: { sign: "✓", word: "Turn on", look: "helps" },
-  instead: { sign: "", word: "Alternative", look: "other" },
-  onlyInstead: { sign: "", word: "Alternative", look: "other" },
-  tradeOff: { sign: "", word: "Trade-off", look: "other" },
-  avoid: { sign: "✗", word: "Avoid", look: "harms" },
+  set: { sign: "✓", word: "Turn on", style: "helps" },
+  instead: { sign: "", word: "Alternative", style: "other" },
+  onlyInstead: { sign: "", word: "Alternative", style: "other" },
+  tradeOff: { sign: "", word: "Trade-off", style: "other" },
+  avoid: { sign: "✗", word: "Avoid", style: "harms" },
 } as const;
 
 /** The advice on a switch; undefined if it has no effect. Older answers only know what each switch does. */
@@ -38,7 +38,7 @@ ${idle.length === 0 ? null : html`<p>Switches without a clear effect: ${withNbsp
 
 function row(plan: Plan, one: Switch): Markup {
   const use = useOf(plan, one) ?? "avoid";
-  const { sign, word, look } = USES[use];
+  const { sign, word, style } = USES[use];
   const { text, from = plan.at, back, effect, against } = one;
   const isCombined = plan.together !== undefined && use === "set";
   const isOneOfSeveral = isCombined || use === "instead" || use === "onlyInstead";
@@ -46,7 +46,7 @@ function row(plan: Plan, one: Switch): Markup {
     ...(against?.length ? [`It helps against ${listText(against, 8)}.`] : []),
     isOneOfSeveral && effect !== "" ? `This switch was also tested alone. ${effect}` : effect,
   ];
-  return html`<li class="${look}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
+  return html`<li class="${style}"><b><span aria-hidden="true">${sign}</span> ${word}</b>
 <div><strong>${withNbsp(text)}</strong> ${back === undefined ? `at ${from}` : `from ${from} to ${back}`}
 <p>${use === "onlyInstead" ? html`<em>Do not combine it with the switches marked ✓.</em> ` : null}${withNbsp(sentences.join(" "))}</p></div>
 ${isCombined ? null : usefulTime(plan, one)}</li>

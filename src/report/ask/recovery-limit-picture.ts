@@ -4,7 +4,7 @@ import { html, type Markup, raw } from "../markup.ts";
 import { shorten } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 
-type Edge = NonNullable<AskResult["edge"]>;
+type RecoveryLimit = NonNullable<AskResult["edge"]>;
 
 /** The widths of the picture on a desk and on a phone [px]. */
 const FRAMES = [
@@ -24,16 +24,16 @@ const TICK_PX = 44;
 const SECONDS = [1, 2, 5, 10, 20, 60, 120, 300, 600, 1200, 3600, 7200, 18_000, 43_200];
 
 /** A bar of durations at today's load: from which the system recovers, and from which it does not. */
-export function edgePicture(edge: Edge, headline: string): Markup {
-  const { trouble, goal, points } = edge;
+export function recoveryLimitPicture(recoveryLimit: RecoveryLimit, headline: string): Markup {
+  const { trouble, goal, points } = recoveryLimit;
   const [own] = points;
   const rows = [
     ["the system recovers", own?.always ?? null],
     ["the system does not recover", own?.never ?? null],
     [`a budget ${goal?.isSure === false ? "may be" : "is"} missed`, goal?.missedMs ?? null],
   ] as const;
-  return html`<figure class="full edge"><div class="plots">${FRAMES.map((frame) => raw(drawPicture(edge, frame, headline)))}</div>
-<p class="note">Durations up to ${durationText(edge.longestMs, 2)} were tested. Between “recovers” and “does not recover”, either may happen.</p>
+  return html`<figure class="full edge"><div class="plots">${FRAMES.map((frame) => raw(drawPicture(recoveryLimit, frame, headline)))}</div>
+<p class="note">Durations up to ${durationText(recoveryLimit.longestMs, 2)} were tested. Between “recovers” and “does not recover”, either may happen.</p>
 <details><summary>Table: the limits</summary>${tableMarkup({
     caption: `How long ${trouble.happens}, at the current load`,
     columns: ["result", "duration"],
@@ -41,8 +41,12 @@ export function edgePicture(edge: Edge, headline: string): Markup {
   })}</details></figure>`;
 }
 
-function drawPicture(edge: Edge, { name, width }: (typeof FRAMES)[number], headline: string): string {
-  const { trouble, shortestMs, longestMs, points, goal } = edge;
+function drawPicture(
+  recoveryLimit: RecoveryLimit,
+  { name, width }: (typeof FRAMES)[number],
+  headline: string,
+): string {
+  const { trouble, shortestMs, longestMs, points, goal } = recoveryLimit;
   const [own] = points;
   const right = width - RIGHT;
   const x = (ms: number) => {

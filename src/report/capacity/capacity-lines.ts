@@ -1,6 +1,12 @@
 import { sort } from "d3-array";
 import { choiceName, letterOf, recommendedOf } from "../../findings/capacity/order-table.ts";
-import { type Choice, cellOf, isDegraded, type Order, type OrderCell } from "../../result/capacity/order.ts";
+import {
+  type CaseResult,
+  type Choice,
+  caseResultOf,
+  isDegraded,
+  type Order,
+} from "../../result/capacity/order.ts";
 import { FULL } from "../../result/parts/part-loads.ts";
 import type { CapacityLine } from "./demand-chart.ts";
 
@@ -60,12 +66,12 @@ const levelOf = (
   perSecond: (demand?.simulated.peakPerSecond ?? 0) / busy,
 });
 
-const fails = (cell: OrderCell | undefined): boolean =>
-  cell?.verdict === "missed" || cell?.verdict === "overloaded";
+const fails = (caseResult: CaseResult | undefined): boolean =>
+  caseResult?.verdict === "missed" || caseResult?.verdict === "overloaded";
 
 function estimateOf(order: Order, choice: Choice): Level | undefined {
   const { fullAtPerSecond, next = order.next } = choice;
-  const planned = cellOf(choice, "planned");
+  const planned = caseResultOf(choice, "planned");
   // The load of a saturated part does not tell at which rate it became full.
   if (fullAtPerSecond === null || fails(planned) || (next?.busy ?? 0) >= FULL) return undefined;
   const other = next && levelOf(order, next, [choice]);
@@ -74,7 +80,7 @@ function estimateOf(order: Order, choice: Choice): Level | undefined {
   // Rungs keep parts less busy than they are in the seconds before, so runs may refute the estimate.
   const isRefuted =
     isDegraded(planned) &&
-    fails(cellOf(choice, "moreWork")) &&
+    fails(caseResultOf(choice, "moreWork")) &&
     level.perSecond > (1 + order.reserve) * (order.demand?.simulated.peakPerSecond ?? 0);
   return isRefuted ? undefined : level;
 }
@@ -82,7 +88,7 @@ function estimateOf(order: Order, choice: Choice): Level | undefined {
 function lineOf(order: Order, { choices, perSecond, isProven = false, part }: Level): CapacityLine {
   const [first] = choices;
   if (first === undefined)
-    return { label: "Next bottleneck", short: "Next", perSecond, isProven, look: "next" };
+    return { label: "Next bottleneck", short: "Next", perSecond, isProven, style: "next" };
   const short = choices.map((choice) => letterOf(order, choice)).join(", ");
   const isChosen = choices.some((choice) => choice === recommendedOf(order));
   const name = choices.length > 1 ? short : choiceName(order, first);
@@ -91,6 +97,6 @@ function lineOf(order: Order, { choices, perSecond, isProven = false, part }: Le
     short,
     perSecond,
     isProven,
-    look: first === order.choices[0] ? "today" : isChosen ? "chosen" : "other",
+    style: first === order.choices[0] ? "today" : isChosen ? "chosen" : "other",
   };
 }

@@ -19,10 +19,10 @@ export interface CapacityLine {
   /** Other lines are estimates, and dashed. */
   readonly isProven: boolean;
   /** Demand above the line of `today` is red. */
-  readonly look: keyof typeof LOOKS;
+  readonly style: keyof typeof STYLES;
 }
 
-const LOOKS = {
+const STYLES = {
   today: { color: "var(--ink)", strokeWidth: 1 },
   other: { color: "var(--ink)", strokeWidth: 1 },
   chosen: { color: "var(--accent)", strokeWidth: 2.5 },
@@ -59,14 +59,14 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
   const wide = frameOf("wide");
   const phone = frameOf("phone");
   const timesIn = (frame: Frame) => timeTicks(demand.start, curve, frame);
-  const limit = lines.find(({ look }) => look === "today")?.perSecond ?? peak;
+  const limit = lines.find(({ style }) => style === "today")?.perSecond ?? peak;
   const layer = [
     axes(top, [wide, phone].flatMap(timesIn)),
     ...areas(curve, limit),
     ...placed(lines, top).flatMap(({ line, yPx }) => [
       {
         data: { values: line.perSecond > top ? [] : [{ y: line.perSecond }] },
-        mark: { type: "rule", aria: false, ...LOOKS[line.look], ...(!line.isProven && ESTIMATE) },
+        mark: { type: "rule", aria: false, ...STYLES[line.style], ...(!line.isProven && ESTIMATE) },
         encoding: { y: Y },
       },
       label(
@@ -76,8 +76,8 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
           align: "left",
           dx: 7,
           y: yPx,
-          color: LOOKS[line.look].color,
-          fontWeight: line.look === "chosen" ? "bold" : "normal",
+          color: STYLES[line.style].color,
+          fontWeight: line.style === "chosen" ? "bold" : "normal",
         },
       ),
     ]),
@@ -144,9 +144,9 @@ function areas({ perSecond }: DemandCurve, limit: number): Spec[] {
   return [area("var(--l4)", 0, limit), ...(peak > limit ? [area("var(--lost)", limit, peak)] : [])];
 }
 
-const label = (datum: Spec, look: Spec): Spec => ({
+const label = (datum: Spec, style: Spec): Spec => ({
   data: { values: [datum] },
-  mark: { type: "text", aria: false, fontSize: TEXT_PX, ...look },
+  mark: { type: "text", aria: false, fontSize: TEXT_PX, ...style },
   encoding: { x: X },
 });
 

@@ -46,7 +46,7 @@ function simulatedText({ demand }: System): string[] {
 
 export function limitsMarkup(result: CapacityResult): Markup | null {
   const table = limitsTable(result);
-  return table === undefined ? null : tableMarkup({ ...table, caption: "", look: "list limits" });
+  return table === undefined ? null : tableMarkup({ ...table, caption: "", style: "list limits" });
 }
 
 function demandSection(result: CapacityResult, { demand, own }: System): Markup | null {
@@ -62,7 +62,7 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
             short: id.split("/").toSpliced(1, 1).join(" "),
             perSecond: rateAt(met.load),
             isProven: true,
-            look: "next",
+            style: "next",
           },
         ],
   );
@@ -75,7 +75,7 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
             short: "Limit",
             perSecond: rateAt(limit.number),
             isProven: Boolean(result.proven),
-            look: "today",
+            style: "today",
           } as const,
         ]),
     ...sort(failures, ({ perSecond }) => perSecond).slice(0, LINES_MAX),
@@ -101,6 +101,6 @@ function partsTable(result: CapacityResult, { parts, loads, own }: System): Mark
     caption: "",
     columns: ["Component", ...columns.map(({ name }) => name)],
     rows: rows.slice(0, PARTS_MAX),
-    look: "list numbers",
+    style: "list numbers",
   });
 }

@@ -42,7 +42,7 @@ function bars(result: MixResult): Markup | null {
       text: mixText(result, mix),
       size: mix.cost,
       parts: mix.parts,
-      look: mix.verdict === "breaks" ? "short" : mix === mixes[cheapest] ? "first" : "seen",
+      style: mix.verdict === "breaks" ? "short" : mix === mixes[cheapest] ? "first" : "seen",
       fate: fateText(result, mix),
     })),
   );

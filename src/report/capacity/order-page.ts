@@ -85,7 +85,7 @@ const rowHead = ({ kind, name, remarks = [] }: OptionRow): Markup =>
 function optionsTable(order: Order): Markup {
   return tableMarkup({
     caption: "",
-    look: "choices",
+    style: "choices",
     columns: ["Option", ...order.choices.map((choice) => letterOf(order, choice))],
     heads: [
       html`Option <small>Select one to see what it adds.</small>`,
@@ -110,7 +110,7 @@ function demandSection(result: CapacityResult, order: Order, demand: Demand): Ma
   );
   const legend = [
     `Area: the planned traffic${chartPeriodText(demand)}, in requests/s.`,
-    ...(lines.some(({ look, perSecond }) => look === "today" && perSecond < peakOf(demand))
+    ...(lines.some(({ style, perSecond }) => style === "today" && perSecond < peakOf(demand))
       ? ["Red: more than today’s system is known to handle."]
       : []),
     ...(lines.some(({ isProven }) => isProven) ? ["Solid line: capacity confirmed by simulation."] : []),
@@ -143,7 +143,7 @@ function sensitivityTable(order: Order): Markup | null {
   ]);
   const varied = assumption ? capitalised(timeNoun(assumption.key)) : "Traffic";
   const columns = [varied, "Smallest sufficient option", ...(bill ? [bill.unit] : [])];
-  return tableMarkup({ caption: "", look: "list", columns, rows });
+  return tableMarkup({ caption: "", style: "list", columns, rows });
 }
 
 function optionSection(order: Order, choice: Choice): Markup {
@@ -153,7 +153,7 @@ function optionSection(order: Order, choice: Choice): Markup {
     hasTotalRow(order, choice) && i === table.rows.length - 1 ? { tone: "whole" as const } : {},
   );
   return html`<section class="order" id="order-${letter}"><div><h2>What option ${letter} adds</h2>
-${choice.items.length === 0 ? html`<p>Nothing: this is today’s system.</p>` : tableMarkup({ ...table, marks, look: "list" })}</div>
+${choice.items.length === 0 ? html`<p>Nothing: this is today’s system.</p>` : tableMarkup({ ...table, marks, style: "list" })}</div>
 ${notesMarkup(optionNotes(order, choice))}</section>`;
 }
 

@@ -46,7 +46,7 @@ export function valueRungs(result: CapacityResult): Markup {
         strong: valueTexts(result, { number: value.number, text })[1],
         text: costAt(result, value.number),
         size: isMeasured ? Math.min(1, most?.busy ?? 0) : Math.abs(value.number),
-        look: first !== undefined ? "short" : value === good[0] ? "first" : "seen",
+        style: first !== undefined ? "short" : value === good[0] ? "first" : "seen",
         fate: [
           fate,
           ...(most === undefined ? [] : [`Highest utilisation: ${most.name} (${busyText(most.busy)})`]),

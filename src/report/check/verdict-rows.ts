@@ -9,8 +9,8 @@ import type { Tone } from "../../result/text/report-table.ts";
 import {
   type BudgetVerdict,
   budgetWords,
-  LOOKS,
   ONLY_WARNS,
+  VERDICT_STYLES,
   verdictDetails,
   worstFirst,
 } from "../../result/text/verdict-table.ts";
@@ -58,7 +58,7 @@ export function budgetRows(
 ): Markup[] {
   const rowOf = (judged: PageVerdict) =>
     verdictRow(
-      { word: budgetWords(judged).state, ...LOOKS[judged.verdict] },
+      { word: budgetWords(judged).state, ...VERDICT_STYLES[judged.verdict] },
       html`<b>Budget “<bdi>${shorten(judged.id, 80)}</bdi>”</b>`,
       [
         verdictSentence(judged),

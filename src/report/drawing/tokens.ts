@@ -9,7 +9,7 @@ export interface Ink {
 
 export const LIMIT = { colour: "var(--lost)", dash: [2, 3] } as const satisfies Ink;
 
-/** Looks for series of equal importance. They differ in dash as well as in colour. */
+/** Styles for series of equal importance. They differ in dash as well as in colour. */
 export const SERIES: readonly Ink[] = [
   { colour: "var(--s1)" },
   { colour: "var(--s2)", dash: [7, 3] },

@@ -1,16 +1,16 @@
 import { html, type Markup, percent } from "../markup.ts";
 
-const rect = (look: string, from: number, to: number): Markup =>
-  html`<rect class="bar ${look}" x="${percent(from)}" y="2" width="${percent(to - from)}" height="6" rx="3"/>`;
+const rect = (style: string, from: number, to: number): Markup =>
+  html`<rect class="bar ${style}" x="${percent(from)}" y="2" width="${percent(to - from)}" height="6" rx="3"/>`;
 
 const frame = (content: Markup): Markup =>
   html`<svg class="gauge" width="100%" height="10" aria-hidden="true">${content}</svg>`;
 
 /** A bar that fills a share of the width. The track shows the full width, if that is a limit. */
-export const barOf = (share: number, look: string, hasTrack = false): Markup =>
-  frame(html`${hasTrack && rect("others", 0, 1)}${rect(look, 0, share)}`);
+export const barOf = (share: number, style: string, hasTrack = false): Markup =>
+  frame(html`${hasTrack && rect("others", 0, 1)}${rect(style, 0, share)}`);
 
-/** A bar of the used share of a limit. A bar beyond its limit has a mark at the limit, and from there on the look of harm. */
+/** A bar of the used share of a limit. A bar beyond its limit has a mark at the limit, and from there on the style of harm. */
 export function gauge(used: number, harm: "cost" | "late"): Markup {
   if (used <= 1) return barOf(used, "did", true);
   const limit = 1 / used;

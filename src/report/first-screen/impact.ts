@@ -14,16 +14,16 @@ import { isOnRun } from "./why.ts";
 const TEXT_MAX = 200;
 
 /** The label of a number, and its colour as in the charts. */
-interface Look {
+interface Style {
   readonly label: string;
   readonly tone: "served" | "late" | "lost";
 }
 
-function lookOf(result: Result, { kind, about }: Harm): Look {
+function styleOf(result: Result, { kind, about }: Harm): Style {
   // Only postponed requests are a degradation of one request type.
   if (kind === "reduced" && about !== undefined) return { label: "Postponed, then successful", tone: "late" };
   const messages = hasPackets(result) ? "payments" : "messages";
-  const looks: Partial<Record<Harm["kind"], Look>> = {
+  const styles: Partial<Record<Harm["kind"], Style>> = {
     answered: { label: "Errors", tone: "served" },
     unanswered: { label: "Errors", tone: "lost" },
     unseen: { label: "Red packets not shown", tone: "lost" },
@@ -36,7 +36,7 @@ function lookOf(result: Result, { kind, about }: Harm): Look {
     reduced: { label: "Degraded responses", tone: "served" },
     retries: { label: "Retries", tone: "served" },
   };
-  return looks[kind] ?? { label: "Business impact", tone: "lost" };
+  return styles[kind] ?? { label: "Business impact", tone: "lost" };
 }
 
 /** What users noticed in the whole run: labelled numbers, then outages and the notes on the run. */
@@ -56,7 +56,7 @@ const isShownAsText = (line: Line): boolean =>
   !isMissRow(line);
 
 function numberMarkup(result: Result, harm: Harm): Markup {
-  const { label, tone } = lookOf(result, harm);
+  const { label, tone } = styleOf(result, harm);
   const { value, caption } = textsOf(result, harm);
   return html`<div class="${tone}" data-impact="${harm.kind}"><dt>${label}</dt><dd><b>${sentence(value)}</b> ${sentence(caption, TEXT_MAX)}</dd></div>`;
 }

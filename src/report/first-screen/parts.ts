@@ -91,7 +91,7 @@ export function parts(view: View): Markup | null {
   };
   return html`<section id="fullest" aria-labelledby="fullest-title"><h2 id="fullest-title">${sentence(heading, 200)}</h2>
 <p>Peak utilisation of the busiest components.${limits.length === 0 ? null : html` ${sentence(limits, 200)}`}</p>
-${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...found.map(row), ...open.map(openRow)], look: "shares counted" })}${more(view)}</section>`;
+${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...found.map(row), ...open.map(openRow)], style: "shares counted" })}${more(view)}</section>`;
 }
 
 /** A server that stands still rejects calls, although not even that one server is busy. */

@@ -41,7 +41,7 @@ export function requests({ result }: View): Markup | null {
     ];
   });
   return html`<section id="requests" aria-labelledby="requests-title"><h2 id="requests-title">Requests by type</h2>
-${tableMarkup({ caption: "", columns: COLUMNS, rows, look: "answers" })}${steps.map((step) => took(result, step))}</section>`;
+${tableMarkup({ caption: "", columns: COLUMNS, rows, style: "answers" })}${steps.map((step) => took(result, step))}</section>`;
 }
 
 /** Windows with few requests are left out, and so is the time after the traffic, in which only the slowest requests end. */

@@ -17,7 +17,7 @@ export interface Note {
 }
 
 /** What a part or an arrow shows at a moment. */
-export interface Look {
+export interface Appearance {
   readonly name: string;
   /** How busy it is, "63 %", or else its rate. */
   readonly figure: string;
@@ -76,18 +76,18 @@ const isIn = (region: string | undefined) => (condition: Condition) =>
   region === undefined || (condition.region ?? region) === region;
 
 /** Without a moment, an item shows only its settings. */
-export function lookOf(item: MapItem, moment?: Moment): Look {
-  const look = "link" in item ? arrowLook(item, moment) : nodeLook(item, moment);
+export function appearanceOf(item: MapItem, moment?: Moment): Appearance {
+  const appearance = "link" in item ? arrowAppearance(item, moment) : nodeAppearance(item, moment);
   // Several regions may report the same event, and a fault may have several effects.
-  const notes = look.notes
+  const notes = appearance.notes
     .filter(
       ({ text, number }, i, all) =>
         text !== "" && all.findIndex((other) => other.text === text && other.number === number) === i,
     )
     .map((note, i, all) => (all[i - 1]?.number === note.number ? { ...note, number: undefined } : note));
-  const states = [...new Set([...look.states, ...notes.flatMap(({ tone }) => STATES[tone] ?? [])])];
+  const states = [...new Set([...appearance.states, ...notes.flatMap(({ tone }) => STATES[tone] ?? [])])];
   const isBrief = isOneOfMany(item);
-  return { ...look, states, notes: notes.filter(({ number }, i) => !isBrief || i === 0 || number) };
+  return { ...appearance, states, notes: notes.filter(({ number }, i) => !isBrief || i === 0 || number) };
 }
 
 function conditionsOf({ part, region, set, instance }: MapNode, moment: Moment | undefined): Condition[] {
@@ -100,7 +100,7 @@ function conditionsOf({ part, region, set, instance }: MapNode, moment: Moment |
     );
 }
 
-function nodeLook(node: MapNode, moment: Moment | undefined): Look {
+function nodeAppearance(node: MapNode, moment: Moment | undefined): Appearance {
   const { part, shape, instance } = node;
   const name = part.kind === "campus" ? `Data centre ${part.name}` : titleOf(part);
   const load = shape === "stub" ? {} : loadOf(node, moment);
@@ -236,7 +236,7 @@ function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load:
   ];
 }
 
-function arrowLook(arrow: MapArrow, moment: Moment | undefined): Look {
+function arrowAppearance(arrow: MapArrow, moment: Moment | undefined): Appearance {
   const { link, from, to, shape } = arrow;
   const request = link.from.startsWith("requests/") ? link.from.slice("requests/".length) : undefined;
   const name = shape === "cache" ? "cache" : from.part.kind === "access" ? (request ?? "") : "";

@@ -1,5 +1,5 @@
 import { pairs, range } from "d3-array";
-import type { Look } from "./appearance.ts";
+import type { Appearance } from "./appearance.ts";
 import type { MapItem } from "./diagram.ts";
 import { BADGE_WIDTH, BAR_HEIGHT, hasBar, INSET, iconOf, type Label, labelOf } from "./label.ts";
 import { HEAD } from "./place-calls.ts";
@@ -52,23 +52,24 @@ function strokesOf(item: MapItem, points: readonly Point[]): SvgElement[] {
   ];
 }
 
-/** Returns a function that draws an item with one of its looks. Each drawing has the same elements, so playback only changes their values. */
+/** Returns a function that draws an item with one of its appearances. Each drawing has the same elements, so playback only changes their values. */
 export function itemDrawer(
   item: MapItem,
   { box, points = [] }: Spot,
-  looks: readonly Look[],
-): (look: Look) => SvgElement {
+  appearances: readonly Appearance[],
+): (appearance: Appearance) => SvgElement {
   const strokes = strokesOf(item, points);
-  const drawBox = box && boxDrawer(item, box, looks, points.length > 0 && points[0]?.y === points[1]?.y);
+  const drawBox =
+    box && boxDrawer(item, box, appearances, points.length > 0 && points[0]?.y === points[1]?.y);
   const [family, { id, kind }] = "part" in item ? ["part", item.part] : ["link", item.link];
-  return (look) => {
+  return (appearance) => {
     return {
       tag: "g",
       attributes: {
-        class: [family, kind, `as-${item.shape}`, ...look.states].join(" "),
+        class: [family, kind, `as-${item.shape}`, ...appearance.states].join(" "),
         [`data-${family}`]: id,
       },
-      content: [...strokes, ...(drawBox?.(look) ?? [])],
+      content: [...strokes, ...(drawBox?.(appearance) ?? [])],
     };
   };
 }
@@ -77,10 +78,10 @@ export function itemDrawer(
 function boxDrawer(
   item: MapItem,
   box: Box,
-  looks: readonly Look[],
+  appearances: readonly Appearance[],
   isLevel: boolean,
-): (look: Look) => SvgElement[] {
-  const labels = new Map(looks.map((look) => [look, labelOf(item, look, box.width)]));
+): (appearance: Appearance) => SvgElement[] {
+  const labels = new Map(appearances.map((appearance) => [appearance, labelOf(item, appearance, box.width)]));
   const badgesOf = ({ runs }: Label) => runs.filter(({ number }) => number !== undefined);
   const most = (count: (label: Label) => number) => range(Math.max(...[...labels.values()].map(count)));
   const texts = most(({ runs }) => runs.length);
@@ -90,20 +91,20 @@ function boxDrawer(
     ? [pathOf("icon", icon, { transform: path`translate(${box.x + INSET},${box.y + 5.5})` })]
     : [];
   const bar = path`M${box.x + INSET + 2},${box.y + box.height - BAR_HEIGHT}h${box.width - 2 * INSET - 4}`;
-  const hasAnyBar = looks.some((look) => hasBar(item, look));
+  const hasAnyBar = appearances.some((appearance) => hasBar(item, appearance));
   // The label of a carrier or a level line stays next to the stroke below it, and that of an arrow on the arrow.
   const lowered =
     item.shape !== "tag" ? 0 : "part" in item && (isLevel || item.part.kind === "carrier") ? 1 : 0.5;
-  return (look) => {
-    const label = labels.get(look) as Label;
+  return (appearance) => {
+    const label = labels.get(appearance) as Label;
     const top = box.y + lowered * (box.height - label.height);
     const textAt = (name: string, { x, y }: Point, content: string): SvgElement => ({
       tag: "text",
       attributes: { class: name, x: Math.round(box.x + x), y: Math.round(top + y) },
       content,
     });
-    const isBarShown = hasBar(item, look) && label.height + BAR_HEIGHT <= box.height;
-    const percent = isBarShown ? Math.round(100 * Math.min(1, look.busy ?? 0)) : 0;
+    const isBarShown = hasBar(item, appearance) && label.height + BAR_HEIGHT <= box.height;
+    const percent = isBarShown ? Math.round(100 * Math.min(1, appearance.busy ?? 0)) : 0;
     const bars = [
       pathOf(isBarShown ? "trough" : "unused", bar),
       pathOf(percent > 0 ? "fill" : "unused", bar, { pathLength: 100, "stroke-dasharray": `${percent} 200` }),

@@ -1,6 +1,6 @@
 import { group, range } from "d3-array";
 import { html, type Markup } from "../markup.ts";
-import { type Look, lookOf, type Moment } from "./appearance.ts";
+import { type Appearance, appearanceOf, type Moment } from "./appearance.ts";
 import { type Diagram, diagramOf, type MapItem, sizeKeyOf } from "./diagram.ts";
 import { itemDrawer, tieOf } from "./draw-item.ts";
 import { excerptOf } from "./excerpt.ts";
@@ -14,10 +14,10 @@ import { type SvgElement, svgMarkup } from "./svg.ts";
 /** Space around a map, for the strokes at its edge [px]. */
 const MARGIN = 3;
 
-/** A diagram, and the look of each item in each step of time. Equal looks are one object. */
+/** A diagram, and the appearance of each item in each step of time. Equal appearances are one object. */
 export interface Scenes {
   readonly diagram: Diagram;
-  readonly looks: ReadonlyMap<MapItem, readonly Look[]>;
+  readonly appearances: ReadonlyMap<MapItem, readonly Appearance[]>;
 }
 
 export interface DrawnSpot extends Spot {
@@ -42,20 +42,24 @@ export const windowsOf = (figures: MapFigures): Moment[] =>
 /** Without moments, there is one step, which shows the parts and their settings. */
 export function scenesOf(system: SystemParts, moments: readonly Moment[] = []): Scenes {
   const diagram = diagramOf(system);
-  const looksOf = (item: MapItem): Look[] => {
-    const known = new Map<string, Look>();
+  const appearancesOf = (item: MapItem): Appearance[] => {
+    const known = new Map<string, Appearance>();
     return (moments.length > 0 ? moments : [undefined]).map((moment) => {
-      const look = lookOf(item, moment);
+      const appearance = appearanceOf(item, moment);
       // The figure says how long the bar is.
-      return cached(known, JSON.stringify([look.figure, look.notes, look.states]), () => look);
+      return cached(
+        known,
+        JSON.stringify([appearance.figure, appearance.notes, appearance.states]),
+        () => appearance,
+      );
     });
   };
-  return { diagram, looks: new Map(diagram.items.map((item) => [item, looksOf(item)])) };
+  return { diagram, appearances: new Map(diagram.items.map((item) => [item, appearancesOf(item)])) };
 }
 
 /** @param room the width that the map should keep to [px] */
-export function drawingOf({ diagram, looks }: Scenes, room: number): MapDrawing {
-  const distinct = (item: MapItem) => [...new Set(looks.get(item))];
+export function drawingOf({ diagram, appearances }: Scenes, room: number): MapDrawing {
+  const distinct = (item: MapItem) => [...new Set(appearances.get(item))];
   const peers = group(diagram.items, sizeKeyOf);
   const sizes = new Map<string, Size>();
   const block = placementOf(diagram, room - 2 * MARGIN, (item, widthMax) =>
@@ -70,10 +74,10 @@ export function drawingOf({ diagram, looks }: Scenes, room: number): MapDrawing 
       return { ...spot, at: () => tie };
     }
     const draw = itemDrawer(item, spot, distinct(item));
-    const drawn = new Map<Look, SvgElement>();
+    const drawn = new Map<Appearance, SvgElement>();
     const at = (step: number) => {
-      const look = looks.get(item)?.[step] as Look;
-      return cached(drawn, look, () => draw(look));
+      const appearance = appearances.get(item)?.[step] as Appearance;
+      return cached(drawn, appearance, () => draw(appearance));
     };
     return { ...spot, at };
   });

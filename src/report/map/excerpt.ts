@@ -1,5 +1,5 @@
 import { max, sort } from "d3-array";
-import { FULL_MIN, lookOf, type Moment } from "./appearance.ts";
+import { appearanceOf, FULL_MIN, type Moment } from "./appearance.ts";
 import { wholePercentText } from "./figures.ts";
 import {
   BUILT_IN_DATABASE,
@@ -66,15 +66,15 @@ export function excerptOf(system: SystemParts, moments: readonly Moment[], wante
 function byTrouble(parts: readonly MapPart[], moments: readonly Moment[], wanted?: string): RatedPart[] {
   const onLinks = moments[0]?.figures.conditions.filter(({ id }) => id.includes(" > ")) ?? [];
   const rated = parts.map((part) => {
-    const looks = moments.map((moment) => lookOf({ key: part.id, part, shape: "tile" }, moment));
+    const appearances = moments.map((moment) => appearanceOf({ key: part.id, part, shape: "tile" }, moment));
     const notes = [
-      ...looks.flatMap((look) => look.notes),
+      ...appearances.flatMap((appearance) => appearance.notes),
       ...onLinks.flatMap(({ id, text }) =>
         id.split(" > ").includes(part.id) ? { text, tone: "fault" } : [],
       ),
     ];
     const level = max(notes, ({ tone }) => TROUBLES.indexOf(tone)) ?? -1;
-    const busy = max(looks, (look) => look.busy);
+    const busy = max(appearances, (appearance) => appearance.busy);
     const usual = busy === undefined ? "" : `up to ${wholePercentText(Math.min(1, busy))} busy`;
     return {
       part,

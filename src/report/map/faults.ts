@@ -12,7 +12,7 @@ import { namesIn, placeOf } from "./places.ts";
 type Target = Pick<Condition, "id"> & Partial<Condition>;
 
 /** Kinds of faults that look special, or need fewer words because the map shows the part. */
-const LOOKS: Readonly<Record<string, Partial<Condition>>> = {
+const STYLES: Readonly<Record<string, Partial<Condition>>> = {
   cutLine: { kind: "down", text: "cut" },
   partitionRegions: { kind: "down" },
   loseEntry: { kind: "down", text: "down" },
@@ -46,7 +46,7 @@ export function faultConditions(result: Result): Condition[] {
       number: groups.findIndex(({ places }) => places.includes(place)) + 1 || undefined,
       fromMs: incident.atMs,
       toMs: endMsOf(result, incident) ?? Infinity,
-      ...LOOKS[incident.kind],
+      ...STYLES[incident.kind],
     };
     const targets = fault ? targetsOf(result, fault, text) : incident.part.split(", ").map((id) => ({ id }));
     return targets.map((target) => ({ ...condition, ...target }));

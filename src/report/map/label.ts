@@ -1,6 +1,6 @@
 import { max } from "d3-array";
 import { textWidth } from "../first-screen/text-width.ts";
-import type { Look, Note } from "./appearance.ts";
+import type { Appearance, Note } from "./appearance.ts";
 import type { MapItem } from "./diagram.ts";
 import { ICONS } from "./icons.ts";
 import type { Size } from "./shapes.ts";
@@ -33,7 +33,7 @@ const widthOf = (text: string, tone: Note["tone"]): number =>
 export const iconOf = (item: MapItem): string | undefined =>
   "part" in item ? ICONS[item.part.kind === "replica" ? "database" : item.part.kind] : undefined;
 
-export const hasBar = ({ shape }: MapItem, { busy }: Look): boolean =>
+export const hasBar = ({ shape }: MapItem, { busy }: Appearance): boolean =>
   busy !== undefined && shape !== "tag" && shape !== "frame";
 
 /** Breaks a text after spaces and hyphens, but not before a unit. A word that is too long breaks anywhere. */
@@ -51,7 +51,7 @@ function wrapped({ text, tone }: Note, room: number): string[] {
 }
 
 /** Sets the name, the figure and the notes of an item into a box of a width. */
-export function labelOf(item: MapItem, { name, figure, notes }: Look, width: number): Label {
+export function labelOf(item: MapItem, { name, figure, notes }: Appearance, width: number): Label {
   const { shape } = item;
   const kind = "part" in item ? item.part.kind : undefined;
   const isCentred = shape === "tag" || shape === "cache";
@@ -97,15 +97,15 @@ export function labelOf(item: MapItem, { name, figure, notes }: Look, width: num
   };
 }
 
-/** The size that all looks of an item need, up to a width. In a tile, notes may take the place of the bar. */
-export function sizeOf(item: MapItem, looks: readonly Look[], widthMax: number): Size {
-  const sizes = looks.map((look) => {
-    const { width, height } = labelOf(item, look, widthMax);
+/** The size that all appearances of an item need, up to a width. In a tile, notes may take the place of the bar. */
+export function sizeOf(item: MapItem, appearances: readonly Appearance[], widthMax: number): Size {
+  const sizes = appearances.map((appearance) => {
+    const { width, height } = labelOf(item, appearance, widthMax);
     const isCrowded =
       height > 2 * ROW &&
       item.shape === "tile" &&
-      look.notes.some(({ tone }) => tone !== "detail" && tone !== "active");
-    return { width, height: height + (hasBar(item, look) && !isCrowded ? BAR_HEIGHT : 0) };
+      appearance.notes.some(({ tone }) => tone !== "detail" && tone !== "active");
+    return { width, height: height + (hasBar(item, appearance) && !isCrowded ? BAR_HEIGHT : 0) };
   });
   return { width: max(sizes, ({ width }) => width) ?? 0, height: max(sizes, ({ height }) => height) ?? 0 };
 }

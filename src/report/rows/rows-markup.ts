@@ -78,13 +78,13 @@ function rowMarkup(row: Row, { heads, mainHead }: RowGroup, run: RunStrips, cloc
     // The heads are hidden on a phone and from screen readers, so each figure has its own.
     return html`<span>${max !== undefined && html`<small>${heads[i]} </small>`}${heads[i] === mainHead ? html`<b>${sentence(figure)}</b>` : sentence(figure)}${before && html` <i>A ${withNbsp(plainText(before))}</i>`}</span> `;
   });
-  const looks = [
+  const classes = [
     "time-row",
     max === undefined ? "row-cells" : "row-curves",
     family && "row-first",
     isStrong && "row-strong",
   ];
-  return html`<div class="${looks.filter(Boolean).join(" ")}"><p class="row-name">${family && html`<b>${family}</b> `}<bdi>${shorten(name, NAME_MAX)}</bdi></p><div class="strip-plot" role="img" aria-label="${summaryOf(row, run.axis, clock)}">${chartOf(row, run)}${labelsOf(row, run.axis)}</div><div class="row-figures">${cells}</div></div>\n`;
+  return html`<div class="${classes.filter(Boolean).join(" ")}"><p class="row-name">${family && html`<b>${family}</b> `}<bdi>${shorten(name, NAME_MAX)}</bdi></p><div class="strip-plot" role="img" aria-label="${summaryOf(row, run.axis, clock)}">${chartOf(row, run)}${labelsOf(row, run.axis)}</div><div class="row-figures">${cells}</div></div>\n`;
 }
 
 const valueText = ({ curve, value }: Peak): string => TEXTS[curve.unit](value, 2);

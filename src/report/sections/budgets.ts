@@ -22,7 +22,7 @@ const ROWS_MAX = 30;
 /** Missed goals come first, then those without a verdict. */
 const ORDER = [false, null, true];
 
-function looksOf({ isKept, severity }: Goal): readonly [verdict: string, tone: Tone] {
+function styleOf({ isKept, severity }: Goal): readonly [verdict: string, tone: Tone] {
   if (isKept === null) return ["? undecided", "warn"];
   return isKept ? ["✓ met", "good"] : ["✗ missed", severity === "error" ? "bad" : "warn"];
 }
@@ -41,14 +41,14 @@ export function goals({ result }: View): Markup | null {
       const value = (figure: number) => figureText(figure, unit, max, min);
       const limit = sumAt(result, "goals", place, max === null ? "min" : "max");
       return [
-        looksOf(goal)[0],
+        styleOf(goal)[0],
         id,
         goal.value === null ? "no data" : [withText(sumAt(result, "goals", place, "value"), value)],
         [withText(limit, () => limitText(max, min, unit))],
         msg`${{ name: text }}${{ name: doubtText(goal) }}${goal.alone === undefined ? "" : msg`; ${aloneText(result, goal)}`}${worst(result, goal, place, value)}${unsettled === undefined ? "" : msg`; a longer run may differ: ${{ name: unsettled }}`}`,
       ];
     }),
-    marks: all.map(({ goal }) => ({ tone: looksOf(goal)[1] })),
+    marks: all.map(({ goal }) => ({ tone: styleOf(goal)[1] })),
   };
   return tableMarkup(firstRows(table, ROWS_MAX));
 }

@@ -81,7 +81,7 @@ function faultTable(result: Result): Markup | null {
     columns: ["fault", ...table.columns],
     rows: rows.slice(0, ROWS_MAX),
     notes,
-    look: "numbers",
+    style: "numbers",
   });
 }
 

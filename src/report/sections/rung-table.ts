@@ -27,6 +27,6 @@ export function rungTable({ result }: View): Markup | null {
         "degraded requests": (rung) => [countIn(result, sumAt(result, ...rung, "requests"), countText)],
       },
     }),
-    look: "numbers",
+    style: "numbers",
   });
 }

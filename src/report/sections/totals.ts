@@ -17,7 +17,7 @@ const ROWS_MAX = 60;
 const WHOLE_RUN = "Totals of the whole run.";
 
 const figureTable = (table: ReportTable): Markup | null =>
-  table.rows.length === 0 ? null : tableMarkup({ ...firstRows(table, ROWS_MAX), look: "numbers" });
+  table.rows.length === 0 ? null : tableMarkup({ ...firstRows(table, ROWS_MAX), style: "numbers" });
 
 /** The audit of the gala's ledger, and its late payments. */
 export function money(view: View): Markup | null {

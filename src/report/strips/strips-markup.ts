@@ -79,9 +79,9 @@ const BASE_PX = 4.5;
 
 function labelSvg({ box, text, tone, isInside }: PlacedLabel): Markup {
   const { x, y } = middleOf(box);
-  const look = tone === undefined ? "remark" : `${isInside ? "on" : "tone"}-${tone}`;
+  const style = tone === undefined ? "remark" : `${isInside ? "on" : "tone"}-${tone}`;
   const place = box.left === 0 ? html`x="${isInside ? SPACE_PX : 0}"` : html`x="${x}" text-anchor="middle"`;
-  return html`<text class="${look}" ${place} y="${y + BASE_PX}">${svgSentence(text)}</text>`;
+  return html`<text class="${style}" ${place} y="${y + BASE_PX}">${svgSentence(text)}</text>`;
 }
 
 function faultSvg(all: readonly FaultGroup[], { fault, box, text, isTextBefore }: PlacedFault): Markup {

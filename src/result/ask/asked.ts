@@ -60,7 +60,7 @@ const line = {
   points: z.array(between.extend({ load: z.number() })),
 };
 
-const edge = z.strictObject({
+const recoveryLimit = z.strictObject({
   ...line,
   /**
    * The system recovered from a trouble of the duration `always` in all checks, and of the duration `never` in none; null if the checks
@@ -171,7 +171,7 @@ export const askedSchema = z.strictObject({
     })
     .optional(),
   /** For `edge`: the longest fault that the system recovers from, by load. */
-  edge: edge.optional(),
+  edge: recoveryLimit.optional(),
   /** For `plan`: actions for operators, most helpful first. */
   plan: z
     .strictObject({

@@ -19,7 +19,7 @@ export const NEXT_COMMANDS = {
 } as const;
 
 /** How one choice fared in one case. Of several failures, it shows the worst. */
-const cell = z.strictObject({
+const caseResult = z.strictObject({
   case: z.enum([...CASES, "lessWork"]),
   /** overloaded: no goal is missed yet, but a backlog grows, or a part is saturated at the end. */
   verdict: z.enum(["met", "undecided", "overloaded", "missed"]),
@@ -88,7 +88,7 @@ const choice = z.strictObject({
   next: busyPart.nullable().optional(),
   /** The rungs that are taken as planned, if any. */
   rungs: z.array(z.string()).optional(),
-  cells: z.array(cell),
+  cells: z.array(caseResult),
   /** Loads of parts without a limit in the file, and connections that it does not promise. */
   needs: z.array(needSchema),
   assumes: z.string().optional(),
@@ -142,34 +142,35 @@ export const orderSchema = z.strictObject({
   unmet: z.array(
     z.strictObject({
       purpose: z.enum(PURPOSES).exclude(["nothing"]),
-      cell,
+      cell: caseResult,
       full: z.string().nullable(),
       command: z.string(),
     }),
   ),
   /** The busiest part that the recommended choice does not enlarge. */
   next: busyPart.nullable(),
-  /** The goals that the file's own faults break with any purchase. All cells then leave out these faults. */
+  /** The goals that the file's own faults break with any purchase. All cases then leave out these faults. */
   withoutFaults: z.array(z.string()).optional(),
   runs: amount,
 });
 
 export type Order = z.infer<typeof orderSchema>;
 export type Choice = z.infer<typeof choice>;
-export type OrderCell = z.infer<typeof cell>;
+export type CaseResult = z.infer<typeof caseResult>;
 export type OrderItem = z.infer<typeof item>;
 export type Purpose = (typeof PURPOSES)[number];
 
-export const cellOf = (choice: Choice | undefined, kind: OrderCell["case"]): OrderCell | undefined =>
+export const caseResultOf = (choice: Choice | undefined, kind: CaseResult["case"]): CaseResult | undefined =>
   choice?.cells.find((one) => one.case === kind);
 
-/** The lost share of the requests that a cell has judged. Older orders have only that of the whole run. */
-export const judgedLoss = ({ lost, failure }: OrderCell): number => failure?.lost?.judged ?? lost;
+/** The lost share of the requests that were judged in a case. Older orders have only that of the whole run. */
+export const judgedLoss = ({ lost, failure }: CaseResult): number => failure?.lost?.judged ?? lost;
 
 /** Answers count as full if a smaller share of them is degraded. */
 const DEGRADED_MIN = 0.001;
 
-export const isDegraded = (cell: OrderCell | undefined): boolean => (cell?.degraded ?? 0) >= DEGRADED_MIN;
+export const isDegraded = (caseResult: CaseResult | undefined): boolean =>
+  (caseResult?.degraded ?? 0) >= DEGRADED_MIN;
 
 /** Whether the recommended choice does not pass the file's failure gate. */
 export const missesGate = ({ gate, failures, unmet }: Order): boolean =>

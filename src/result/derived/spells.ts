@@ -10,10 +10,10 @@ const STRAY = 0.005;
 /** A calm time beside a spell counts if it takes this part of the time from the first to the last. */
 const CALM = 0.2;
 /** Windows belong to a spell if their requests fare worse, on average, than at this part of its share of unanswered requests. */
-const EDGE = 2 / 3;
+const THRESHOLD_FACTOR = 2 / 3;
 /** Spells are about as bad if one has this share of the losses of the other. */
 const SIMILAR_LOSS_RATIO = 0.75;
-/** Edges below this share are not tried. */
+/** Thresholds below this share are not tried. */
 const LOWEST = 1e-9;
 
 /**
@@ -25,20 +25,20 @@ export function spellsOf(lost: readonly number[], answered: readonly number[]): 
     const failed = sumOf(lost, spells);
     return failed / (failed + sumOf(answered, spells));
   };
-  /** Spells whose share is above an edge. If these hold too few of the losses, the edge is lowered. */
-  const above = (edge: number): Spell[] => {
-    const all = highest(lost.map((failed, w) => failed - edge * (failed + (answered[w] ?? 0))));
+  /** Spells whose share is above a threshold. If these hold too few of the losses, the threshold is lowered. */
+  const above = (threshold: number): Spell[] => {
+    const all = highest(lost.map((failed, w) => failed - threshold * (failed + (answered[w] ?? 0))));
     const main = fewest(all, lost, MAIN_LOSS_SHARE * sum(lost));
     const notable = all.filter((spell) => main.includes(spell) || sumIn(lost, spell) >= STRAY * sum(lost));
     const found = withNeighbours(main, notable);
-    return found.length > 0 || !(edge > LOWEST) ? found : above(EDGE * edge);
+    return found.length > 0 || !(threshold > LOWEST) ? found : above(THRESHOLD_FACTOR * threshold);
   };
   const isLost = (count: number) => count > 0;
   let spells: Spell[] = [
     [Math.max(0, lost.findIndex(isLost)), lost.findLastIndex(isLost) + 1 || lost.length],
   ];
   for (;;) {
-    const next = above(EDGE * shareIn(spells));
+    const next = above(THRESHOLD_FACTOR * shareIn(spells));
     // Each round excludes calmer times, until these would be a part of the story, too.
     if (next.length === 0 || !(shareIn(next) > shareIn(spells))) break;
     spells = next;
@@ -74,14 +74,14 @@ export function worstPartOf(
   answered: readonly number[],
 ): Spell | undefined {
   const all = sumIn(lost, spell);
-  const edge = (PEAK * all) / (all + sumIn(answered, spell));
-  return highest(lost.map((failed, w) => failed - edge * (failed + (answered[w] ?? 0)))).find(
+  const threshold = (PEAK * all) / (all + sumIn(answered, spell));
+  return highest(lost.map((failed, w) => failed - threshold * (failed + (answered[w] ?? 0)))).find(
     (peak) => peak[0] >= spell[0] && peak[1] <= spell[1] && 2 * sumIn(lost, peak) > all,
   );
 }
 
 /** The start or end of a spell has only stray losses if it loses less than this part of the spell's share. */
-const STRAY_EDGE = 0.25;
+const STRAY_THRESHOLD_FACTOR = 0.25;
 
 /** Stray losses are left out only if the spell's share is this many times as high without them. Otherwise its first and last loss date it. */
 const DILUTED = 1.1;
@@ -91,8 +91,10 @@ export function withoutStrays(spell: Spell, lost: readonly number[], answered: r
   const shareIn = (part: Spell) => sumIn(lost, part) / (sumIn(lost, part) + sumIn(answered, part));
   const narrowed = (whole: Spell): Spell => {
     const [from] = whole;
-    const edge = STRAY_EDGE * shareIn(whole);
-    const scores = range(...whole).map((w) => (1 - edge) * (lost[w] ?? 0) - edge * (answered[w] ?? 0));
+    const threshold = STRAY_THRESHOLD_FACTOR * shareIn(whole);
+    const scores = range(...whole).map(
+      (w) => (1 - threshold) * (lost[w] ?? 0) - threshold * (answered[w] ?? 0),
+    );
     const parts = highest(scores).map(([first, end]): Spell => [from + first, from + end]);
     const main = greatest(parts, (part) => sumIn(lost, part)) ?? whole;
     const hasNearlyAll = sumIn(lost, main) >= MAIN_LOSS_SHARE * sumIn(lost, spell);

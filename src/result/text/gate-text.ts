@@ -7,7 +7,7 @@ import { OUTCOMES } from "./failure-outcomes.ts";
 import { omittedKeyTexts, reactionsText, secondsRangeText } from "./failure-text.ts";
 import { figureText } from "./figure-text.ts";
 import type { Tone } from "./report-table.ts";
-import { LOOKS } from "./verdict-table.ts";
+import { VERDICT_STYLES } from "./verdict-table.ts";
 
 const STATES = { fail: "FAILED", "no data": "no data", undecided: "undecided", pass: "passed" } as const;
 
@@ -15,7 +15,7 @@ const STATES = { fail: "FAILED", "no data": "no data", undecided: "undecided", p
 export const gateState = (judged: GateVerdict): { word: string; sign: string; tone: Tone } =>
   isAccepted(judged)
     ? { word: "accepted", sign: "!", tone: "warn" }
-    : { word: STATES[judged.verdict], ...LOOKS[judged.verdict] };
+    : { word: STATES[judged.verdict], ...VERDICT_STYLES[judged.verdict] };
 
 /** What a rule of the gate requires of these failures. */
 function ruleText(rule: GateVerdict["rule"], verdicts: readonly GateVerdict[]): string {
@@ -30,7 +30,7 @@ function ruleText(rule: GateVerdict["rule"], verdicts: readonly GateVerdict[]): 
 export function failuresByRule(
   verdicts: readonly GateVerdict[],
 ): { title: string; verdicts: GateVerdict[] }[] {
-  const order = Object.keys(LOOKS);
+  const order = Object.keys(VERDICT_STYLES);
   const sorted = verdicts.toSorted(
     (a, b) =>
       order.indexOf(a.verdict) - order.indexOf(b.verdict) || Number(isAccepted(b)) - Number(isAccepted(a)),

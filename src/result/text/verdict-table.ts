@@ -68,7 +68,7 @@ export const isBeyondLimit = ({ low, high, max, min }: BudgetVerdict): boolean =
   (max !== null && low !== null && low > max) || (min !== null && high !== null && high < min);
 
 /** Signs beside the words, so that colour is never the only difference. The worst verdicts come first. */
-export const LOOKS = {
+export const VERDICT_STYLES = {
   fail: { sign: "✗", tone: "bad" },
   "no data": { sign: "∅", tone: "warn" },
   undecided: { sign: "?", tone: "warn" },
@@ -77,7 +77,7 @@ export const LOOKS = {
 
 /** By verdict, errors before warnings, and otherwise in the order of the file. */
 export function worstFirst<Of extends BudgetVerdict>(verdicts: readonly Of[]): Of[] {
-  const order = Object.keys(LOOKS);
+  const order = Object.keys(VERDICT_STYLES);
   const rank = ({ verdict, severity }: Of) =>
     2 * order.indexOf(verdict) + Number(severity === "warn" && verdict !== "pass");
   return verdicts.toSorted((a, b) => rank(a) - rank(b));
@@ -132,7 +132,7 @@ export function verdictTable<Of extends BudgetVerdict>(
     ],
     terminalColumns: 6,
     rows: sorted.map((judged) => [
-      `${LOOKS[judged.verdict].sign} ${STATES[judged.verdict]}`,
+      `${VERDICT_STYLES[judged.verdict].sign} ${STATES[judged.verdict]}`,
       nameOf(judged),
       ...figureCells(judged),
       String(judged.replications),
@@ -140,7 +140,7 @@ export function verdictTable<Of extends BudgetVerdict>(
       inPlainWords(judged.text),
     ]),
     marks: sorted.map((judged) => {
-      const { tone } = LOOKS[judged.verdict];
+      const { tone } = VERDICT_STYLES[judged.verdict];
       if (judged.verdict === "pass") {
         const more = passDetails(judged);
         return more.length === 0 ? { tone } : { tone, more };

@@ -204,8 +204,8 @@ const thensOf = (requests: Readonly<Record<string, RequestSpec>>): KeyPath[] =>
 /** Limits the messages of a request, because all are published at the same moment. */
 function checkMessages({ times }: Work, path: KeyPath): Finding[] {
   if (times === undefined) return [];
-  const law = compileDistribution(times);
-  if (law.mean <= MESSAGES_MAX && law.quantile(1 - 1e-6) <= 100 * MESSAGES_MAX) return [];
+  const distribution = compileDistribution(times);
+  if (distribution.mean <= MESSAGES_MAX && distribution.quantile(1 - 1e-6) <= 100 * MESSAGES_MAX) return [];
   const [mean, most] = [MESSAGES_MAX, 100 * MESSAGES_MAX].map((messages) => countText(messages));
   return [
     contradiction([...path, "times"], `at most ${mean} messages on average, and never more than ${most}`),

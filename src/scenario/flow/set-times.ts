@@ -20,7 +20,8 @@ export function setTimeMs(
   const roundTripsMs = 2 * network.campusDelay * (service === "" ? visitsOfRequest : visitsOfService)(work);
   if (isLeast || roundTripsMs === 0) return roundTripsMs;
   const { legs, work: statements } = sets.storage;
-  const meanMs = (...laws: DistributionSpec[]) => sum(laws, (law) => compileDistribution(law).mean);
+  const meanMs = (...distributions: DistributionSpec[]) =>
+    sum(distributions, (distribution) => compileDistribution(distribution).mean);
   return (
     roundTripsMs +
     commitsOf(work) * meanMs(statements, legs.write, legs.ack) +

@@ -8,7 +8,7 @@ import { traverseCalls } from "./call-graph.ts";
 import { callsOfOperation, operationsOf, type WorkStep } from "./operations.ts";
 import { setTimeMs } from "./set-times.ts";
 
-type Law = (law: DistributionSpec) => number;
+type Statistic = (distribution: DistributionSpec) => number;
 
 /** Time that work takes while no part is full [ms]. */
 export interface WorkTimes {
@@ -19,7 +19,7 @@ export interface WorkTimes {
 }
 
 /** Total time of the work and all its calls, without timeouts. */
-export function timesNeeded(scenario: Scenario, msOf: Law): WorkTimes {
+export function timesNeeded(scenario: Scenario, msOf: Statistic): WorkTimes {
   return timesOf(scenario, msOf, (_from, _to, ms) => ms);
 }
 
@@ -42,15 +42,15 @@ export function timesHeld(
   return timesOf(scenario, meanMs, callMs, (work, service) => setTimeMs(scenario, work, service, isLeast));
 }
 
-export const meanMs: Law = (law) => compileDistribution(law).mean;
+export const meanMs: Statistic = (distribution) => compileDistribution(distribution).mean;
 export const quantileMs =
-  (share: number): Law =>
-  (law) =>
-    compileDistribution(law).quantile(share);
+  (share: number): Statistic =>
+  (distribution) =>
+    compileDistribution(distribution).quantile(share);
 
 function timesOf(
   scenario: Scenario,
-  msOf: Law,
+  msOf: Statistic,
   callMs: (from: string, to: string, ms: number, hit?: number) => number,
   setMs: (work: readonly WorkStep[], service: string) => number = () => 0,
 ): WorkTimes {

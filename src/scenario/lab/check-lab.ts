@@ -143,8 +143,8 @@ function checkArrivals({ arrivals }: LabSourcePlan, at: KeyPath): Finding[] {
   return [...batched, ...still, ...swings, ...backwards];
 }
 
-function takesTime(law: DistributionSpec): boolean {
-  return compileDistribution(law).mean > 0;
+function takesTime(distribution: DistributionSpec): boolean {
+  return compileDistribution(distribution).mean > 0;
 }
 
 /** Checks a station: keys without effect, and periods that end before they begin. */

@@ -155,19 +155,19 @@ export const storageSchema = z
         write: distribution(
           duration,
           lifted("0ms", assumed("Time for a write to reach a replica", LEGS)),
-        ).prefault(law("1.5ms", "6ms")),
+        ).prefault(lognormalOf("1.5ms", "6ms")),
         ack: distribution(
           duration,
           lifted("0ms", assumed("Time for a replica's acknowledgement to return", LEGS)),
-        ).prefault(law("0.5ms", "2ms")),
+        ).prefault(lognormalOf("0.5ms", "2ms")),
         read: distribution(
           duration,
           lifted("0ms", assumed("Time for a read to reach a replica", LEGS)),
-        ).prefault(law("0.3ms", "1.5ms")),
+        ).prefault(lognormalOf("0.3ms", "1.5ms")),
         reply: distribution(
           duration,
           lifted("0ms", assumed("Time for a replica's reply to a read to return", LEGS)),
-        ).prefault(law("0.3ms", "1.5ms")),
+        ).prefault(lognormalOf("0.3ms", "1.5ms")),
       })
       .prefault({}),
     asyncLag: distribution(
@@ -238,6 +238,6 @@ export const storageSchema = z
   })
   .prefault({});
 
-function law(median: string, p99: string) {
+function lognormalOf(median: string, p99: string) {
   return { lognormal: { median, p99 } };
 }

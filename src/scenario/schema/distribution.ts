@@ -67,7 +67,7 @@ class Reader<T extends number> {
       const value = this.value(input, path, this.unit, expectedOf(this.unit));
       return value === undefined ? undefined : { kind: "constant", value };
     }
-    const names = Object.keys(input).filter((key) => DISTRIBUTIONS.some((law) => law === key));
+    const names = Object.keys(input).filter((key) => DISTRIBUTIONS.some((kind) => kind === key));
     for (const key of Object.keys(input))
       if (!names.includes(key)) this.unknownKey(input, path, key, [...DISTRIBUTIONS, "file"]);
     const [name] = names;

@@ -102,8 +102,8 @@ function isDefault(value: unknown, schema: z.core.$ZodType | undefined, reading:
 
 /** A value of a scenario in the notation of its unit. */
 export function leafText(value: unknown, unit: string, originMs: number): WrittenValue {
-  const law = unitOfDistribution(unit);
-  if (law !== undefined) return lawText(value as DistributionSpec, law);
+  const valueUnit = unitOfDistribution(unit);
+  if (valueUnit !== undefined) return writtenDistribution(value as DistributionSpec, valueUnit);
   if (unit === "shares")
     return Object.fromEntries(
       (value as ShareCounts).map(({ shares, weight }) => [shares, printNumber(weight, "share")]),
@@ -120,37 +120,40 @@ function printNumber(value: number, unit: string): string | number {
   return String(Number(text)) === text ? Number(text) : text;
 }
 
-function lawText(law: DistributionSpec, unit: Unit<number>): WrittenValue {
+function writtenDistribution(distribution: DistributionSpec, unit: Unit<number>): WrittenValue {
   const { print } = unit;
-  switch (law.kind) {
+  switch (distribution.kind) {
     case "constant":
-      return print(law.value);
+      return print(distribution.value);
     case "exponential":
-      return { exponential: print(law.mean) };
+      return { exponential: print(distribution.mean) };
     case "uniform":
-      return { uniform: { min: print(law.min), max: print(law.max) } };
+      return { uniform: { min: print(distribution.min), max: print(distribution.max) } };
     case "normal":
-      return { normal: { mean: print(law.mean), sd: print(law.sd) } };
+      return { normal: { mean: print(distribution.mean), sd: print(distribution.sd) } };
     case "lognormal":
-      return { lognormal: { median: print(law.median), sigma: plainDecimal(law.sigma) } };
+      return { lognormal: { median: print(distribution.median), sigma: plainDecimal(distribution.sigma) } };
     case "pareto":
-      return { pareto: { xm: print(law.xm), alpha: plainDecimal(law.alpha) } };
+      return { pareto: { xm: print(distribution.xm), alpha: plainDecimal(distribution.alpha) } };
     case "erlang":
-      return { erlang: { k: law.k, mean: print(law.mean) } };
+      return { erlang: { k: distribution.k, mean: print(distribution.mean) } };
     case "mixture":
       return {
-        mixture: law.parts.map(({ weight, of }) => ({
+        mixture: distribution.parts.map(({ weight, of }) => ({
           weight: printNumber(weight, "share"),
-          of: lawText(of, unit),
+          of: writtenDistribution(of, unit),
         })),
       };
     case "empirical":
-      return { empirical: law.values.map(print) };
+      return { empirical: distribution.values.map(print) };
     case "quantiles":
       return {
-        histogram: law.points.map(([share, value]) => ({ le: print(value), count: plainDecimal(share) })),
+        histogram: distribution.points.map(([share, value]) => ({
+          le: print(value),
+          count: plainDecimal(share),
+        })),
       };
     default:
-      throw new Error(`scenario files have no notation for a distribution of kind ${law.kind}`);
+      throw new Error(`scenario files have no notation for a distribution of kind ${distribution.kind}`);
   }
 }

@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { jackknifeError, wilson } from "../../../src/analysis/check/bounds.ts";
 import { samplesOf, worstOf } from "../../../src/analysis/check/judge.ts";
-import { cellsOf } from "../../../src/analysis/check/merged-slice.ts";
+import { mergedSlicesOf } from "../../../src/analysis/check/merged-slice.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
 import { histogramTimes } from "../../../src/result/figures/histogram-times.ts";
@@ -14,7 +14,7 @@ import { withoutEach } from "./without-each.ts";
 const REACH = { t: tQuantile(0.99, 4), z: tQuantile(0.99, 1e9) };
 /** The one cell of a figure that replications say this of. */
 function cellOf(observations: Observation[], changes: Partial<Figure> = {}) {
-  const [cell] = cellsOf(observations.map((observation) => figureOf(observation, changes)));
+  const [cell] = mergedSlicesOf(observations.map((observation) => figureOf(observation, changes)));
   if (cell === undefined) throw new Error("no cell");
   return cell;
 }

@@ -1,7 +1,7 @@
 // Whole gates and searches. The first line of each file in `files` has the reason for its verdict.
 import { expect, test } from "vitest";
 import { failureSurveySchema, verdictCommand } from "../../../src/result/ask/failures.ts";
-import { cellOf } from "../../../src/result/capacity/order.ts";
+import { caseResultOf } from "../../../src/result/capacity/order.ts";
 import { setsOf } from "../../../src/result/text/command-text.ts";
 import { commands } from "./commands.ts";
 
@@ -172,7 +172,10 @@ test("Core requests without a goal have to survive in capacity, too, and the ord
   expect((await capacity(name)).afterFailures).toMatchObject([{ met: null, missed: { load: 0.5 } }]);
   const { order } = await capacity(name, "--plan", "1.05");
   const choice = order?.choices[order.recommended ?? -1];
-  expect(cellOf(order?.choices[0], "failure")).toMatchObject({ verdict: "missed", goals: ["core-order"] });
+  expect(caseResultOf(order?.choices[0], "failure")).toMatchObject({
+    verdict: "missed",
+    goals: ["core-order"],
+  });
   expect([choice?.sets, order?.gate?.open]).toEqual([["services.checkout.servers=2"], []]);
   const sets = ["traffic.load=1.05", ...(choice?.sets ?? [])].flatMap((set) => ["--set", set]);
   expect((await call("check", name, sets)).code).toBe(0);
@@ -201,7 +204,7 @@ test("The command of a missed rto misses it, too, beside the default goal.", asy
 test("An order leaves rto to the gate, and its commands repeat what it says.", async () => {
   const { stdout, code } = await call("capacity", RTO, ["--plan", "1.5", ...out(RTO)]);
   const { proven, order } = await capacity(RTO, "--plan", "1.5");
-  const planned = cellOf(order?.choices[0], "planned");
+  const planned = caseResultOf(order?.choices[0], "planned");
   expect([code, proven === null, planned?.verdict, order?.gate?.open]).toEqual([0, false, "met", []]);
   expect(stdout.split("\n").some((line) => line.endsWith(`: ${order?.gate?.command}`))).toBe(true);
   const sets = setsOf(planned?.command ?? "").flatMap((set) => ["--set", set]);

@@ -13,7 +13,7 @@ const SOURCE = "shop.csv, Friday";
 const fitted = (text: string, ...times: RequestTime[]) =>
   withFitted(
     text,
-    { laws: new Map(times.map((time) => [time, { median: 90, sigma: 0.3 }])), ranges: new Map() },
+    { distributions: new Map(times.map((time) => [time, { median: 90, sigma: 0.3 }])), ranges: new Map() },
     SOURCE,
   );
 
@@ -76,7 +76,7 @@ test("The range of each kind of work is written behind the work of its service, 
         ["shop/buy", 60.04],
       ]),
     ];
-    return withFitted(text, { laws: new Map(), ranges: new Map([["shop", range]]) }, SOURCE);
+    return withFitted(text, { distributions: new Map(), ranges: new Map([["shop", range]]) }, SOURCE);
   };
   const range = (browse: number) => `workRange: [{browse: ${browse}ms, buy: 2ms}, {browse: 1ms, buy: 60ms}]`;
   const block =
@@ -100,7 +100,7 @@ test("Single numbers and fitted times count as guesses, but distributions and ti
 
 test("a line break in the name of the measurements stays within the comment", () => {
   const source = "shop.csv\nversion: 9; x";
-  const laws = new Map([[LIST, { median: 90, sigma: 0.3 }]]);
-  const text = withFitted("db:\n  list: [wait: 30ms]\n", { laws, ranges: new Map() }, source);
+  const distributions = new Map([[LIST, { median: 90, sigma: 0.3 }]]);
+  const text = withFitted("db:\n  list: [wait: 30ms]\n", { distributions, ranges: new Map() }, source);
   expect(text).toBe(`db:\n  list: [wait: ${LAW}]  # fitted to shop.csv version: 9, x\n`);
 });

@@ -32,8 +32,8 @@ const files = new ScenarioFiles([
 ]);
 
 test("a time is fitted in the file that sets it", () => {
-  const laws = new Map([WEB, CART].map((time) => [time, { median: 90, sigma: 0.3 }]));
-  const [own, measured] = files.withFitted({ laws, ranges: new Map() }, [], "a.csv");
+  const distributions = new Map([WEB, CART].map((time) => [time, { median: 90, sigma: 0.3 }]));
+  const [own, measured] = files.withFitted({ distributions, ranges: new Map() }, [], "a.csv");
   expect(own?.after).toMatch(/cart: \{does: \[wait: \{lognormal/);
   expect(measured?.after).toMatch(/- wait: \{lognormal.*fitted to a\.csv\n {2}cart:/);
   expect(measured?.after).toContain("- wait: 9ms");
@@ -53,7 +53,7 @@ test.for([
   ],
 ] as const)("a fit removes spread: unknown that stands %s", ([, text, expected]) => {
   const [only] = new ScenarioFiles([{ file: "a.yaml", text }]).withFitted(
-    { laws: new Map(), ranges: new Map() },
+    { distributions: new Map(), ranges: new Map() },
     ["web", "other"],
     "a.csv",
   );

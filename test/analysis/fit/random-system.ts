@@ -39,7 +39,7 @@ export function randomSystem(seed: number): RandomSystem {
   const random = seedrandom(`system ${seed}`);
   const between = (from: number, to: number) => from * (to / from) ** random();
   const isSo = (share: number) => random() < share;
-  const law = (medianMs: number) =>
+  const distribution = (medianMs: number) =>
     `{lognormal: {median: ${medianMs.toPrecision(4)}ms, p99: ${(medianMs * between(2, 6)).toPrecision(4)}ms}}`;
 
   const names = isSo(0.6) ? ["browse", "order"] : ["browse", "order", "search"];
@@ -95,7 +95,7 @@ budgets: [${names.map((name) => `{id: ${name}, figure: availability, steps: [${n
   const call = (isPaid: boolean) => (isPaid ? ", call: provider" : "");
   const truth = kinds.map(
     ({ workMs, waitMs, isPaid }) =>
-      `logic: ${law(workMs)}${waitMs === 0 ? "" : `, wait: ${law(waitMs)}`}${call(isPaid)}`,
+      `logic: ${distribution(workMs)}${waitMs === 0 ? "" : `, wait: ${distribution(waitMs)}`}${call(isPaid)}`,
   );
 
   const idle = isSo(0.5) ? 0 : 0.03 * random();
@@ -120,7 +120,7 @@ budgets: [${names.map((name) => `{id: ${name}, figure: availability, steps: [${n
     return Object.fromEntries(kinds.map(({ name, rate }) => [name, most * rate * times(name)]));
   };
   return {
-    truth: file(truth, law(providerMs)),
+    truth: file(truth, distribution(providerMs)),
     guessed: file(
       kinds.map(({ isPaid }) => `logic: 10ms${call(isPaid)}`),
       "1s",

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { timesOfRequest, withLaws } from "../../../src/analysis/fit/times.ts";
+import { timesOfRequest, withDistributions } from "../../../src/analysis/fit/times.ts";
 import { load } from "../../scenario/small.ts";
 
 const shop = (time: string) =>
@@ -12,6 +12,10 @@ databases: {db: {reads: {get: [wait: ${time}]}}}
 `);
 
 test("a time that is tried for a query gives the scenario of a file with that time", () => {
-  const laws = new Map(timesOfRequest(shop("1ms"), "get").map((time) => [time, { median: 7, sigma: 0.5 }]));
-  expect(withLaws(shop("1ms"), laws)).toEqual(shop("{lognormal: {median: 7ms, sigma: 0.5}}"));
+  const distributions = new Map(
+    timesOfRequest(shop("1ms"), "get").map((time) => [time, { median: 7, sigma: 0.5 }]),
+  );
+  expect(withDistributions(shop("1ms"), distributions)).toEqual(
+    shop("{lognormal: {median: 7ms, sigma: 0.5}}"),
+  );
 });

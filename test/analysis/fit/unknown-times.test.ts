@@ -18,9 +18,9 @@ test("Without the measured latency of a request, only its work can be fitted, if
   const loaded = loadScenario({ text: SHOP, name: "shop.yaml" });
   if (!loaded.ok) throw new Error(JSON.stringify(loaded.problems));
   const unknown = (...processors: string[]) =>
-    [...unknownTimes(loaded.scenario, () => true, { measured: ["browse"], processors }).laws.keys()].map(
-      ({ path, isAdded }) => `${path.slice(3).join(".")}${isAdded ? " added" : ""}`,
-    );
+    [
+      ...unknownTimes(loaded.scenario, () => true, { measured: ["browse"], processors }).distributions.keys(),
+    ].map(({ path, isAdded }) => `${path.slice(3).join(".")}${isAdded ? " added" : ""}`);
   expect(unknown("shop")).toEqual(["browse.0.logic", "browse added", "search.0.logic"]);
   expect(unknown()).toEqual(["browse.0.logic", "browse added"]);
 });

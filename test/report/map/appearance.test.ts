@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { lookOf } from "../../../src/report/map/appearance.ts";
+import { appearanceOf } from "../../../src/report/map/appearance.ts";
 import { diagramOf } from "../../../src/report/map/diagram.ts";
 import { drawingOf, scenesOf, windowsOf } from "../../../src/report/map/draw-map.ts";
 import { excerptOf, WHOLE_MAX } from "../../../src/report/map/excerpt.ts";
@@ -23,22 +23,22 @@ ${text}`),
   const system = systemOfResult(result);
   const figures = new MapFigures(result, { isSecret });
   const steps = stepsOfRun(figures, result.clock.toMs);
-  /** The looks of all drawings of a part. */
-  const looks = (id: string, second: number) =>
+  /** The appearances of all drawings of a part. */
+  const appearances = (id: string, second: number) =>
     diagramOf(system)
       .items.filter((item) => "part" in item && item.part.id === id)
       .map((item) =>
-        lookOf(
+        appearanceOf(
           item,
           steps.findLast(({ fromMs }) => fromMs <= 1000 * second),
         ),
       );
   const notes = (id: string, second: number) =>
-    looks(id, second).map((look) =>
-      look.notes.map(({ number, text }) => (number ? `(${number}) ${text}` : text)),
+    appearances(id, second).map((appearance) =>
+      appearance.notes.map(({ number, text }) => (number ? `(${number}) ${text}` : text)),
     );
   const having = (state: string, id: string, second: number) =>
-    looks(id, second).map(({ states }) => states.includes(state));
+    appearances(id, second).map(({ states }) => states.includes(state));
   return { result, system, figures, steps, notes, having };
 }
 

@@ -110,16 +110,16 @@ test("in any system, boxes hold their whole names and do not overlap, and arrows
       const drawing = drawingOf(scenes, room);
       expect(flawsOf(drawing)).toEqual([]);
       for (const { item, box } of drawing.spots) {
-        const look = item && scenes.looks.get(item)?.[0];
-        if (item === undefined || box === undefined || look === undefined) continue;
-        const label = labelOf(item, look, box.width);
+        const appearance = item && scenes.appearances.get(item)?.[0];
+        if (item === undefined || box === undefined || appearance === undefined) continue;
+        const label = labelOf(item, appearance, box.width);
         expect(contains(box, { ...box, ...label })).toBe(true);
         expect(
           label.runs
             .map(({ text }) => text)
             .join("")
             .replaceAll(" ", ""),
-        ).toContain(look.name.replaceAll(" ", ""));
+        ).toContain(appearance.name.replaceAll(" ", ""));
       }
     },
   );

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { cellsOf } from "../../../src/analysis/check/merged-slice.ts";
+import { mergedSlicesOf } from "../../../src/analysis/check/merged-slice.ts";
 import type { Observation } from "../../../src/result/figures/figure.ts";
 import { worstIn } from "../../../src/result/figures/worst.ts";
 import { figureOf, ratio } from "../../analysis/check/figure-of.ts";
@@ -13,7 +13,7 @@ function worstSlice(...slices: Observation[]): number | undefined {
     toMs: 1000 * slices.length,
     parts: [{ part: "", slices }],
   });
-  const worst = worstIn(figure, cellsOf([figure]));
+  const worst = worstIn(figure, mergedSlicesOf([figure]));
   return worst && worst.fromMs / 1000;
 }
 

@@ -257,7 +257,7 @@ test("in every system of the gallery with its own parts, a new service, a new zo
   expect(drafts.length).toBeGreaterThan(30);
   const refused = drafts.flatMap((draft) => {
     const [id = ""] = [...draft.system.parts.keys()].slice(-1);
-    const fault = panelIn(draft, id).sections.find(({ look }) => look === "break")?.buttons?.[0];
+    const fault = panelIn(draft, id).sections.find(({ style }) => style === "break")?.buttons?.[0];
     const outcome = draft.after((file) => {
       for (const action of [add("Service")(draft), add("Data centre")(draft), fault]) action?.edit?.(file);
     });

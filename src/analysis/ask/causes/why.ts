@@ -29,7 +29,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ...triesOf(found),
     ...(causes.length > 0 || wentWrong(result) ? await otherTriesOfRun(trials, scenario, found) : []),
   ]);
-  const edge = undecidedIn(own);
+  const borderline = undecidedIn(own);
   const unseen = { kind: "unseen", all: own.goalsThatAre("unseen") } as const;
   const reruns = rerunsOf({ tries: tries.map((attempt) => trialRecord(attempt, () => "")) }, result).map(
     (rerun) => trials.withEvidence(rerun),
@@ -41,7 +41,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   if (causes.length === 0) {
     return {
       tone: "good",
-      findings: [...edge, unseen],
+      findings: [...borderline, unseen],
       tries,
       explained: { ...result, reruns, search },
       more: { search },
@@ -59,7 +59,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       ...(isOnlyTraffic(explained) ? firstOverload(result) : []),
       growingIn(result, own.goalsThatAre("missed")),
       { kind: "unprovable", all: open.filter((goal) => own.isUnprovable(goal)) },
-      ...edge,
+      ...borderline,
       unseen,
     ],
     tries,

@@ -68,10 +68,10 @@ export function longWorkUnderSuspicion(scenario: Scenario, result: Result): Susp
     if (budget.figure !== "latency" || !isMissed) return undefined;
     return ofWork(requests[budget.step]?.does ?? []) > (budget.max ?? 0) ? budget.max : undefined;
   });
-  const suspect = (law: Operation["wait"], what: string, path: string): Suspect[] =>
-    law === undefined || limitMs === undefined || meanMs(law) < LARGE * limitMs
+  const suspect = (distribution: Operation["wait"], what: string, path: string): Suspect[] =>
+    distribution === undefined || limitMs === undefined || meanMs(distribution) < LARGE * limitMs
       ? []
-      : [suspectOf(`the ${durationText(meanMs(law), 2)} that ${what}`, [`${path}=1ms`])];
+      : [suspectOf(`the ${durationText(meanMs(distribution), 2)} that ${what}`, [`${path}=1ms`])];
   return [
     ...Object.entries(partners).flatMap(([name, { serviceTime }]) =>
       suspect(serviceTime, `a call to ${name} takes`, `partners.${name}.serviceTime`),
@@ -123,9 +123,9 @@ function slowWorkOf(
 }
 
 /** The rare parts of a mixture that are far slower than its most frequent part. */
-function slowPartsOf(law: Operation["wait"], path: string): SlowWork[] {
-  if (law?.kind !== "mixture") return [];
-  const parts = law.parts.map(({ weight, of }) => ({ share: weight, ms: meanMs(of) }));
+function slowPartsOf(distribution: Operation["wait"], path: string): SlowWork[] {
+  if (distribution?.kind !== "mixture") return [];
+  const parts = distribution.parts.map(({ weight, of }) => ({ share: weight, ms: meanMs(of) }));
   const usualMs = greatest(parts, ({ share }) => share)?.ms ?? 0;
   return parts.flatMap((part, i) =>
     part.share <= RARE && part.ms >= SLOWER * usualMs

@@ -167,7 +167,7 @@ async function stage<Out>(
 async function addCuresOfRun({ trials, scenario, list }: CureSearch): Promise<void> {
   const { own } = list;
   const isLeft = (goal: string) =>
-    list.left.includes(goal) && !list.found.some(({ outcome }) => outcome.stateOf(goal) === "edge");
+    list.left.includes(goal) && !list.found.some(({ outcome }) => outcome.stateOf(goal) === "borderline");
   if (!list.missed.some(isLeft)) return;
   const quick = await quickCures(trials.on([], trials.setup.seeds.slice(0, 1)), scenario).catch(
     unlessRunLimit,

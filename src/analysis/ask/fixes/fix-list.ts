@@ -248,7 +248,7 @@ export function cureRecord(
   const unansweredBy = byStep(unanswered);
   const unsure = own
     .goalsThatAre("missed")
-    .filter((goal) => outcome.stateOf(goal) === "edge" && outcome.isKeptInRun(goal));
+    .filter((goal) => outcome.stateOf(goal) === "borderline" && outcome.isKeptInRun(goal));
   const unconfirmedGoals = unsure.filter((goal) =>
     outcome.replications.some((_, run) => outcome.goalsMissedIn(run).includes(goal)),
   );

@@ -37,7 +37,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     ...shown.flatMap(({ cure, outcome }) => [
       ...cure.goals,
       ...(cure.unconfirmedGoals ?? []),
-      ...outcome.goalsThatAre("edge"),
+      ...outcome.goalsThatAre("borderline"),
       ...missed.filter((goal) => !cure.missed?.includes(goal) && cure.evidence?.goals[goal]?.unsettled),
     ]),
   ];

@@ -104,7 +104,7 @@ async function confirmedSizes(
   const isEnough = async (set: Overrides, goals: readonly string[], isLast = false) => {
     const [outcome] = await others.run([{ sets: set, k, seeds: seeds.length - 1 }]);
     return goals.every(
-      (goal) => outcome?.stateOf(goal) !== "missed" && (isLast || outcome?.stateOf(goal) !== "edge"),
+      (goal) => outcome?.stateOf(goal) !== "missed" && (isLast || outcome?.stateOf(goal) !== "borderline"),
     );
   };
   const trials = trialsOf(own, asked, {});

@@ -66,7 +66,7 @@ function rankingOf({ own, missed, found }: CureList, isNearlyEnough: (found: Fou
     (isNearlyEnough(cure) ? missed.length : cure.cure.goals.length) -
     own.goalsThatAre("kept").filter((goal) => cure.outcome.stateOf(goal) !== "kept").length -
     own
-      .goalsThatAre("edge")
+      .goalsThatAre("borderline")
       .filter((goal) => cure.outcome.missedInRun.includes(goal) && !own.missedInRun.includes(goal)).length;
   // Changes that meet no goal are sorted by their losses.
   const lostBy = (cure: Found) => (worthOf(cure) > 0 ? 0 : cure.outcome.people("unanswered"));

@@ -9,7 +9,7 @@ import { limitsOf } from "../../../scenario/budgets/limits-of.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { budgetFigures } from "../../check/figures-of-runs.ts";
 import type { Limit } from "../../check/limit.ts";
-import { findEdge, twoDigits } from "../limit/boundary.ts";
+import { findBoundary, twoDigits } from "../limit/boundary.ts";
 import { bracketOf } from "../limit/bracket.ts";
 import { type LoadLimit, testedLimit } from "../limit/load-limit.ts";
 import { searchNear } from "../limit/search.ts";
@@ -309,7 +309,7 @@ async function guessed(tested: SearchRuns): Promise<number> {
     await tested.test([x], 1);
     return tested.holds(x);
   };
-  const { holds, fails } = await findEdge(await isHeld(1), isHeld, { ...LOADS, close: GUESSED });
+  const { holds, fails } = await findBoundary(await isHeld(1), isHeld, { ...LOADS, close: GUESSED });
   return Math.sqrt((holds ?? 1 / MOST) * (fails ?? MOST));
 }
 

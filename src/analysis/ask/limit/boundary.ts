@@ -7,7 +7,7 @@ interface SearchSteps {
 }
 
 /** The largest value that passes, and the smallest that does not; null if none was found. */
-export interface Edge {
+export interface Boundary {
   readonly holds: number | null;
   readonly fails: number | null;
 }
@@ -17,11 +17,11 @@ export interface Edge {
  *
  * @param own whether value 1 passes
  */
-export async function findEdge(
+export async function findBoundary(
   own: boolean,
   isHeld: (x: number) => Promise<boolean>,
   { up, down, close }: SearchSteps,
-): Promise<Edge> {
+): Promise<Boundary> {
   let holds = own ? 1 : null;
   let fails = own ? null : 1;
   for (const x of own ? up : down) {

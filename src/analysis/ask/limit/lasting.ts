@@ -6,7 +6,7 @@ import { heldAt, testedAt } from "../answer-details.ts";
 import type { TroubleWords } from "../recovery-limit/words.ts";
 import { SEEDS, SEEDS_MAX } from "../trials/base-run.ts";
 import { seedsToConfirm, type TrialOutcome } from "../trials/outcome.ts";
-import { findEdge, twoDigits } from "./boundary.ts";
+import { findBoundary, twoDigits } from "./boundary.ts";
 
 /** The search ends when the two durations at the limit differ by at most this factor. */
 const BRACKET_RATIO_MAX = 1.1;
@@ -53,7 +53,7 @@ export interface LastingLimit extends Pick<Varied, "close" | "longestMs"> {
 /** Goals that are missed, or that have become undecided. */
 export const unmetIn = (outcome: TrialOutcome, close: readonly string[]): string[] => [
   ...outcome.goalsThatAre("missed"),
-  ...outcome.goalsThatAre("edge").filter((goal) => !close.includes(goal)),
+  ...outcome.goalsThatAre("borderline").filter((goal) => !close.includes(goal)),
 ];
 
 /** The limit of a trouble. If chance decides goals at its shortest duration, more seeds may show that it decides them without the trouble, too. */
@@ -62,7 +62,7 @@ export async function lastingLimit(varied: Varied): Promise<LastingLimit> {
   const { kept, missed } = limit;
   if (kept !== undefined || missed?.outcome.goalsThatAre("missed").length !== 0) return limit;
   const without = await varied.runWithout(missed.outcome.trial.seeds);
-  const close = [...new Set([...varied.close, ...without.goalsThatAre("edge")])];
+  const close = [...new Set([...varied.close, ...without.goalsThatAre("borderline")])];
   return close.length > varied.close.length ? searchLimit({ ...varied, close }) : limit;
 }
 
@@ -87,7 +87,7 @@ async function searchLimit(varied: Varied): Promise<LastingLimit> {
     );
   };
   const allowed = (factors: number[]) => factors.filter((factor) => isValid(msOf(factor)));
-  let { holds, fails } = await findEdge(await isKept(1), isKept, {
+  let { holds, fails } = await findBoundary(await isKept(1), isKept, {
     up: allowed(powers(longestMs / firstMs)),
     down: allowed(powers(firstMs / shortestMs).map((factor) => 1 / factor)),
     close: BRACKET_RATIO_MAX,

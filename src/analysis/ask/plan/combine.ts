@@ -32,7 +32,7 @@ export async function combine(
     const isHelpful = helpful.includes(next);
     // A setting can have only one value at a time.
     const isTaken = thrown.some((one) => one.switch.set === next.switch.set);
-    const open = [...before.goalsThatAre("missed"), ...before.goalsThatAre("edge")];
+    const open = [...before.goalsThatAre("missed"), ...before.goalsThatAre("borderline")];
     if (isTaken || (!isHelpful && open.length === 0)) continue;
     const after = await rehearsal.run(...thrown, next);
     if (after === undefined) continue;

@@ -11,7 +11,7 @@ import { isBad } from "../../../run/recovery/recovered.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { curvesOf, endOfRound } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
-import { findEdge } from "../limit/boundary.ts";
+import { findBoundary } from "../limit/boundary.ts";
 
 /** A window is good if at least this share of its core requests is answered. */
 const GOOD_SHARE = 0.99;
@@ -58,7 +58,10 @@ export async function probeRecovery(
   };
   const comesBack = async (factor: number) =>
     note(factor, await runAt(withLoad(scenario, factor, trigger.varied)));
-  const { holds, fails } = await findEdge(note(1, first), comesBack, { ...LOADS, close: BRACKET_RATIO_MAX });
+  const { holds, fails } = await findBoundary(note(1, first), comesBack, {
+    ...LOADS,
+    close: BRACKET_RATIO_MAX,
+  });
   tries.sort((a, b) => a.factor - b.factor);
   const rps = steadyRps(scenario, (trigger.overMs + untilMs) / 2);
   return {

@@ -17,7 +17,7 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
 import { regressedGoals } from "../fixes/drawbacks.ts";
 import { harmsQuietDay } from "../fixes/quiet-day.ts";
-import { type Edge, findEdge, twoDigits } from "../limit/boundary.ts";
+import { type Boundary, findBoundary, twoDigits } from "../limit/boundary.ts";
 import { type LastingLimit, lastingLimit, unmetIn } from "../limit/lasting.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import type { TrialOutcome } from "../trials/outcome.ts";
@@ -49,7 +49,7 @@ const PAID = 1;
 const TRIED_MIN = 3;
 
 /** Findings about the limit of recovery. */
-export interface EdgeFound {
+export interface RecoveryFindings {
   readonly disturbance: Disturbance;
   readonly words: TroubleWords;
   /** Whether the scenario lacks the fault. */
@@ -61,19 +61,19 @@ export interface EdgeFound {
   readonly lengths: { readonly shortest: number; readonly longest: number };
   readonly k: number;
   /** The largest load at which the system is well without trouble, and the smallest at which it is not. */
-  readonly well: Edge;
+  readonly well: Boundary;
   /** The part that fails without any trouble. */
   readonly overloaded?: OverloadedPart | undefined;
   /** Its utilisation without retries, if only these overload it. */
   readonly usualShare?: number | undefined;
   /** The durations at today's load that the search found; undefined if the system is not well without trouble. */
-  readonly limit?: Edge & CheckedLimit;
+  readonly limit?: Boundary & CheckedLimit;
   /** The run with the longest trouble after which requests are answered again, if it has blocked threads for good. */
   readonly blocked?: Result;
   /** Messages that are lost or given up in that run, if they are many. A backlog that is thrown away is soon gone. */
   readonly lostMessages?: number;
   /** The largest load at which it recovers from the longest trouble, and the smallest at which it does not. */
-  readonly safe: Edge;
+  readonly safe: Boundary;
   /** A slightly lower load and its time to recover, unless it is the current one, or a higher one that misses goals without any trouble. */
   readonly otherLoad?: { readonly load: number; readonly afterMs: number | null };
   /** How long the trouble may last in the scenario's own run, and that run without it. */
@@ -91,7 +91,10 @@ export interface EdgeFound {
 }
 
 /** Undefined if nothing could fail. */
-export async function edgeOfScenario(trials: Trials, scenario: Scenario): Promise<EdgeFound | undefined> {
+export async function findRecoveryLimit(
+  trials: Trials,
+  scenario: Scenario,
+): Promise<RecoveryFindings | undefined> {
   const { fromMs, toMs } = trials.setup.window;
   const left = { left: RUNS };
   const own = disturbancesOf(scenario, fromMs, toMs);
@@ -101,15 +104,15 @@ export async function edgeOfScenario(trials: Trials, scenario: Scenario): Promis
   const weakest = await weakestOf(all[0], all.slice(1));
   // The comparison must not use up the runs for remedies.
   if (!isAssumed) left.left = RUNS;
-  return { ...(await edgeOf(weakest)), isAssumed, others: all.filter((one) => one !== weakest) };
+  return { ...(await searchRecovery(weakest)), isAssumed, others: all.filter((one) => one !== weakest) };
 }
 
-async function edgeOf(runs: TroubleRuns): Promise<Omit<EdgeFound, "isAssumed" | "others">> {
+async function searchRecovery(runs: TroubleRuns): Promise<Omit<RecoveryFindings, "isAssumed" | "others">> {
   const { disturbance, words, sets } = runs;
   const lengths = lengthsOf(disturbance);
   const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
   const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
-    const well = await findEdge(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
+    const well = await findBoundary(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
     const quiet = await runs.quietResult();
     const part = overloadedIn(quiet);
     const usualShare = hasRetries(quiet) ? usualShareOf(runs.changed(), part) : undefined;
@@ -173,7 +176,7 @@ function usualShareOf(scenario: Scenario, part: OverloadedPart | undefined): num
 function lostMessagesIn(
   { queues }: Scenario,
   { books = {}, scale }: Result,
-): Pick<EdgeFound, "lostMessages"> {
+): Pick<RecoveryFindings, "lostMessages"> {
   const lostMessages = sum(queuesByName(queues), ([name, { poison }]) => {
     const { missing = 0, lost = 0, dead = 0 } = books[name] ?? {};
     return poison > 0 ? 0 : Math.min(missing, lost + dead);
@@ -185,11 +188,11 @@ function lostMessagesIn(
 async function safeLoad(
   runs: TroubleRuns,
   isSafeNow: boolean,
-): Promise<Pick<EdgeFound, "safe" | "otherLoad">> {
+): Promise<Pick<RecoveryFindings, "safe" | "otherLoad">> {
   const { longest } = lengthsOf(runs.disturbance);
   const isSafe = async (load: number) =>
     (await runs.recovers(load, longest)) && runs.recovers(load, ownLengthOf(runs.disturbance));
-  const safe = await findEdge(isSafeNow, isSafe, LOADS);
+  const safe = await findBoundary(isSafeNow, isSafe, LOADS);
   if (safe.holds === null || safe.holds === 1) return { safe };
   const load = twoDigits(safe.holds / MARGIN);
   const { how, afterMs } = await runs.checked(load, longest);
@@ -199,7 +202,7 @@ async function safeLoad(
 }
 
 /** Varies the duration of the trouble within the scenario's own run. */
-export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFound["goal"]>> {
+export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<RecoveryFindings["goal"]>> {
   const { disturbance, trials } = runs;
   const { fromMs, toMs } = trials.setup.window;
   const without = await runs.ownRun(0, SEEDS);
@@ -208,7 +211,7 @@ export async function goalLimit(runs: TroubleRuns): Promise<NonNullable<EdgeFoun
     shortestMs: SHORTEST_MS,
     longestMs: toMs - disturbance.atMs,
     hasRunsToSpare: trials.hasRunsToSpare,
-    close: without.goalsThatAre("edge"),
+    close: without.goalsThatAre("borderline"),
     run: (lastsMs, seeds) => runs.ownRun(lastsMs, seeds),
     runWithout: (seeds) => runs.ownRun(0, seeds),
   });
@@ -232,7 +235,7 @@ async function belowCollapse<Limit extends LastingLimit>(
 async function helpfulRemedies(
   runs: TroubleRuns,
   tooMuchMs: number,
-): Promise<Pick<EdgeFound, "remedies" | "changes" | "hasHarmful">> {
+): Promise<Pick<RecoveryFindings, "remedies" | "changes" | "hasHarmful">> {
   const { trials, sets, disturbance } = runs;
   const { longest } = lengthsOf(disturbance);
   const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
@@ -242,7 +245,7 @@ async function helpfulRemedies(
     .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
     .filter(({ isFree }, i) => i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && !isFree));
   const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
-  const remedies: EdgeFound["remedies"][number][] = [];
+  const remedies: RecoveryFindings["remedies"][number][] = [];
   const harmful = new Set<Remedy>();
   for (const remedy of all.filter((_, i) => isHelpful[i])) {
     const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);

@@ -15,7 +15,7 @@ import { conditionText } from "../condition.ts";
 import { missingTimeouts } from "../fixes/changes/blocking-calls.ts";
 import { lastingFindings } from "../limit/lasting.ts";
 import { SEEDS } from "../trials/base-run.ts";
-import { type EdgeFound, edgeOfScenario, goalLimit } from "./find-recovery-limit.ts";
+import { findRecoveryLimit, goalLimit, type RecoveryFindings } from "./find-recovery-limit.ts";
 import { mayStayDown } from "./recovery-limit.ts";
 import { staysDownMs } from "./stays-down.ts";
 import type { Disturbance } from "./trouble.ts";
@@ -31,7 +31,7 @@ const AT_ONCE_MS = 15_000;
 
 /** Finds from which duration on a fault or rush makes the run miss a goal, and from which the system recovers. */
 export async function answer({ trials, scenario, commandOf }: Experiment): Promise<AnswerDetails> {
-  const found = await edgeOfScenario(trials, scenario);
+  const found = await findRecoveryLimit(trials, scenario);
   if (found === undefined) {
     const what = "fault, no spike, and no component that others call, so there is nothing to recover from";
     return { tone: "plain", findings: [{ kind: "lacking", what }], tries: [] };
@@ -40,7 +40,7 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
     isOwnBack(found) === false && !found.isAssumed ? undefined : await staysDownMs(trials, scenario);
   if (forMs !== undefined) {
     // The search has missed this outage, so its limits would mislead.
-    const { points: _, trouble, ...edge } = dataOf(found, null);
+    const { points: _, trouble, ...recoveryLimit } = dataOf(found, null);
     return {
       tone: "bad",
       findings: [
@@ -50,7 +50,7 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
       tries: [],
       more: {
         edge: {
-          ...edge,
+          ...recoveryLimit,
           trouble: { ...trouble, isBack: false },
           points: [],
           safe: { holds: null, fails: null },
@@ -79,14 +79,14 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
 }
 
 /** Whether the system recovers from the scenario's own trouble; null if that is not sure. */
-function isOwnBack({ limit, blocked, disturbance: { lastsMs } }: EdgeFound): boolean | null {
+function isOwnBack({ limit, blocked, disturbance: { lastsMs } }: RecoveryFindings): boolean | null {
   if (limit === undefined) return false;
   const { below, above, isBelowSure, isAboveSure } = limit;
   if (below !== null && lastsMs <= below) return isBelowSure && !blocked ? true : null;
   return above !== null && lastsMs >= above && isAboveSure ? false : null;
 }
 
-function toneOf(found: EdgeFound): AnswerDetails["tone"] {
+function toneOf(found: RecoveryFindings): AnswerDetails["tone"] {
   const { limit, goal, blocked } = found;
   if (isOwnBack(found) === false) return "bad";
   const isSafe =
@@ -102,10 +102,10 @@ function toneOf(found: EdgeFound): AnswerDetails["tone"] {
 }
 
 /** Whether other faults of the scenario were left out. */
-const isAlone = ({ isAssumed, sets }: EdgeFound): boolean => !isAssumed && sets.length > 0;
+const isAlone = ({ isAssumed, sets }: RecoveryFindings): boolean => !isAssumed && sets.length > 0;
 
 function findingsOf(
-  found: EdgeFound,
+  found: RecoveryFindings,
   scenario: Scenario,
   byOthers: readonly AnswerFinding[],
 ): AnswerFinding[] {
@@ -219,7 +219,7 @@ function loadText(load: number, kind: Disturbance["kind"]): string {
 }
 
 /** Goals that the scenario's other faults miss, each alone, now or if they last longer. A fault that the system recovers from is not harmless for that. */
-async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<AnswerFinding[]> {
+async function missedByOthers({ others, goal, isAssumed }: RecoveryFindings): Promise<AnswerFinding[]> {
   const found: AnswerFinding[] = [];
   for (const other of isAssumed || goal === undefined ? [] : others) {
     const { lastsMs } = other.disturbance;
@@ -243,7 +243,7 @@ async function missedByOthers({ others, goal, isAssumed }: EdgeFound): Promise<A
 }
 
 /** The other faults: first the shortest duration of each that was too long, then the faults that the system always recovered from. */
-async function otherFaults({ others }: EdgeFound): Promise<AnswerFinding[]> {
+async function otherFaults({ others }: RecoveryFindings): Promise<AnswerFinding[]> {
   const [weak, harmless] = [true, false].map((isWeak) =>
     others.filter(({ tried }) => tried.down.length > 0 === isWeak),
   ) as [TroubleRuns[], TroubleRuns[]];
@@ -267,7 +267,7 @@ async function otherFaults({ others }: EdgeFound): Promise<AnswerFinding[]> {
 
 /** Overrides with a budget that fails in CI if the limit comes closer; undefined if the run is too short. */
 function checkOf(
-  { disturbance, sets, isAssumed, limit, blocked }: EdgeFound,
+  { disturbance, sets, isAssumed, limit, blocked }: RecoveryFindings,
   scenario: Scenario,
 ): Overrides | undefined {
   const { kind, faults } = disturbance;
@@ -288,7 +288,7 @@ function checkOf(
   ];
 }
 
-function dataOf(found: EdgeFound, check: string | null): NonNullable<AskResult["edge"]> {
+function dataOf(found: RecoveryFindings, check: string | null): NonNullable<AskResult["edge"]> {
   const { disturbance, words, ownRps, lengths, k, well, safe, limit, blocked, goal, remedies } = found;
   return {
     trouble: {

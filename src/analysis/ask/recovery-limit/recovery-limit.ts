@@ -1,7 +1,7 @@
 import { range } from "d3-array";
 import { mayRetryUnderStress } from "../../../findings/run/caveat.ts";
 import type { Recovery } from "../../../result/figures/figure.ts";
-import { type Edge, halve, twoDigits } from "../limit/boundary.ts";
+import { type Boundary, halve, twoDigits } from "../limit/boundary.ts";
 import { SEEDS_MAX } from "../trials/base-run.ts";
 import type { TroubleRuns } from "./trouble-runs.ts";
 
@@ -30,7 +30,7 @@ export const ownLengthOf = (disturbance: TroubleRuns["disturbance"]): number =>
   Math.max(lengthsOf(disturbance).shortest, disturbance.lastsMs);
 
 /** Finds the longest trouble that the system recovers from at today's load, and the shortest that it does not. */
-export async function recoveryLimit(runs: TroubleRuns): Promise<Edge> {
+export async function recoveryLimit(runs: TroubleRuns): Promise<Boundary> {
   const { disturbance } = runs;
   const { shortest, longest } = lengthsOf(disturbance);
   const recovers = (lastsMs: number) => runs.recovers(1, lastsMs);
@@ -57,7 +57,7 @@ export interface CheckedLimit {
 }
 
 /** Checks a limit with two seeds on each side. */
-export async function checkLimit(runs: TroubleRuns, { holds, fails }: Edge): Promise<CheckedLimit> {
+export async function checkLimit(runs: TroubleRuns, { holds, fails }: Boundary): Promise<CheckedLimit> {
   const below = await checkedSide(runs, holds, fails === null ? [1] : BESIDE.map((by) => 1 / by), "back");
   const above = await checkedSide(runs, fails, holds === null ? [1] : BESIDE, "down");
   // A shorter rush is steeper, and may leave more to recover from.

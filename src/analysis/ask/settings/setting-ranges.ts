@@ -14,7 +14,7 @@ import { withManySeeds } from "../doubts.ts";
 import { TOO_SHORT } from "../fixes/changes/blocking-calls.ts";
 import { onlyBuffers } from "../fixes/lacking.ts";
 import { harmsQuietDay } from "../fixes/quiet-day.ts";
-import { findEdge } from "../limit/boundary.ts";
+import { findBoundary } from "../limit/boundary.ts";
 import { SEEDS } from "../trials/base-run.ts";
 import { type Screen, screenOf } from "../trials/coarse-scale.ts";
 import { lossesOf, withMissesOfRun } from "../trials/losses.ts";
@@ -274,7 +274,7 @@ export async function settings(
         .filter((factor) => trials.isValid(setsAt(dial, factor) ?? []))
         .map((factor) => (factor / middle) ** way);
       const isGoodAt = (x: number) => isHeld(middle * x ** way);
-      const { holds, fails } = await findEdge(true, isGoodAt, { up, down: [], close: BRACKET_RATIO_MAX });
+      const { holds, fails } = await findBoundary(true, isGoodAt, { up, down: [], close: BRACKET_RATIO_MAX });
       if (fails === null) return undefined;
       let end = holds ?? 1;
       for (

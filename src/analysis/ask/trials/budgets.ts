@@ -10,8 +10,8 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Limit } from "../../check/limit.ts";
 import { type Excess, excessOf, hasFigure, type Judged, judgedOf } from "../../experiment/excess.ts";
 
-/** Whether a goal is met. `edge`: seeds disagree. `unseen`: too few samples to judge. */
-export type GoalState = "kept" | "missed" | "edge" | "unseen";
+/** Whether a goal is met. `borderline`: seeds disagree. `unseen`: too few samples to judge. */
+export type GoalState = "kept" | "missed" | "borderline" | "unseen";
 
 /** Distance of each goal from its limit, by seed. */
 export function readingsOf(
@@ -40,7 +40,7 @@ const MEAN_EXCESS_FACTOR = 2;
 export function stateOf(readings: readonly Excess[]): GoalState {
   if (readings.length === 0 || !readings.every(hasFigure)) return "unseen";
   const isMissed = readings.map(({ plain }) => plain > 0);
-  if (new Set(isMissed).size > 1) return "edge";
+  if (new Set(isMissed).size > 1) return "borderline";
   const isBeyond = (factor: number) => readings.every(({ log }) => log > Math.log(factor));
   if (
     isBeyond(EACH_EXCESS_FACTOR) ||
@@ -52,7 +52,7 @@ export function stateOf(readings: readonly Excess[]): GoalState {
   const spread = Math.sqrt(
     values.reduce((sum, value) => sum + (value - middle) ** 2, 0) / Math.max(1, values.length - 1),
   );
-  if (Number.isFinite(middle) && Math.abs(middle) < CLEAR * spread) return "edge";
+  if (Number.isFinite(middle) && Math.abs(middle) < CLEAR * spread) return "borderline";
   return isMissed[0] ? "missed" : "kept";
 }
 

@@ -65,7 +65,10 @@ export function withMissesOfRun(
   ];
   const readings = [...own.readings].map(
     ([goal, all]) =>
-      [goal, missedInRun.includes(goal) && own.stateOf(goal) === "edge" ? all.slice(0, 1) : all] as const,
+      [
+        goal,
+        missedInRun.includes(goal) && own.stateOf(goal) === "borderline" ? all.slice(0, 1) : all,
+      ] as const,
   );
   return new TrialOutcome(own.trial, scenario, own.replications, new Map(readings));
 }

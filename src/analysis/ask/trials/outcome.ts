@@ -175,7 +175,7 @@ export class TrialOutcome {
 
   /** Goals so close to their limits that chance decides them: seeds disagree, or a single run cannot tell. */
   get marginalGoals(): string[] {
-    return [...this.goalsThatAre("edge"), ...this.closeGoals];
+    return [...this.goalsThatAre("borderline"), ...this.closeGoals];
   }
 
   /** Whether one seed meets a goal by far, and another one misses it by far. */
@@ -304,7 +304,9 @@ export const brokenGoals = (before: TrialOutcome, after: TrialOutcome): string[]
   ].filter(
     (goal) =>
       before.goalsThatAre("kept").includes(goal) ||
-      (before.stateOf(goal) === "edge" && !after.isClose(goal) && !before.goalsMissedIn(0).includes(goal)),
+      (before.stateOf(goal) === "borderline" &&
+        !after.isClose(goal) &&
+        !before.goalsMissedIn(0).includes(goal)),
   );
 
 /** The outcome of a finished run. */

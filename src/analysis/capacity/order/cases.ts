@@ -1,5 +1,5 @@
 import { greatest, sum } from "d3-array";
-import type { Order, OrderCell } from "../../../result/capacity/order.ts";
+import type { CaseResult, Order } from "../../../result/capacity/order.ts";
 import { mergeOverrides, type Overrides } from "../../../result/override-path.ts";
 import { saturatedBottlenecks } from "../../../result/parts/bottlenecks.ts";
 import { type Headroom, hasNoHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
@@ -24,27 +24,27 @@ import { FailureJudge, isPromising } from "../after-failure.ts";
 import { type FailureCase, failureCases } from "../failure-cases.ts";
 import { hasHiddenOverload } from "./hidden-overload.ts";
 import type { Reading } from "./smallest.ts";
-import { cellJudgement, type Proof, type ScenarioTask, verdictOf } from "./verdict.ts";
+import { caseJudgement, type Proof, type ScenarioTask, verdictOf } from "./verdict.ts";
 
 /** A column of the table. The overrides of failures depend on the sizes, so `sets` lacks them. */
 export interface Case {
-  readonly kind: OrderCell["case"];
+  readonly kind: CaseResult["case"];
   readonly sets: Overrides;
 }
 
 export const PLANNED: Case = { kind: "planned", sets: [] };
 export const FAILURE: Case = { kind: "failure", sets: [] };
 
-/** A cell with the runs behind it. */
+/** The result of a case, with the runs behind it. */
 export interface Outcome extends Reading, Pick<Judgement, "runs"> {
-  readonly cell: OrderCell;
+  readonly caseResult: CaseResult;
   /** The result of the first seed. */
   readonly result: Result;
   /** Required goals that a failure leaves without a verdict. */
   readonly unjudged: readonly string[];
 }
 
-/** A cell needs a scale at which runs would take far longer than the user expects. */
+/** A case needs a scale at which runs would take far longer than the user expects. */
 export class TooCoarse extends Error {
   readonly scales: { k: number; decidingK: number };
 
@@ -56,10 +56,10 @@ export class TooCoarse extends Error {
 
 /** A run with fewer simulated requests takes seconds, so it gets whatever scale it needs. */
 const AFFORDABLE_REQUESTS = 1e6;
-const BEST_FIRST: readonly OrderCell["verdict"][] = ["met", "undecided", "overloaded", "missed"];
+const BEST_FIRST: readonly CaseResult["verdict"][] = ["met", "undecided", "overloaded", "missed"];
 
 /** Simulates and judges sizes in the cases of an order. */
-export class Cells {
+export class CaseSimulator {
   private readonly trials: Trials<Window>;
   private readonly search: string;
   /** Failures whose peak comes too early in the run, or need a scale at which the system is too large. */
@@ -134,7 +134,7 @@ export class Cells {
     const deciding = lacking.length > 0 ? lacking : all;
     const worst = greatest(
       deciding,
-      ({ cell }) => BEST_FIRST.indexOf(cell.verdict) + cell.lost / 2,
+      ({ caseResult }) => BEST_FIRST.indexOf(caseResult.verdict) + caseResult.lost / 2,
     ) as Outcome;
     return {
       ...worst,
@@ -148,8 +148,8 @@ export class Cells {
     const task = this.taskOf(sets);
     const result = await this.trials.resultOf(task);
     const isOverloaded = hasHiddenOverload(task.scenario, result);
-    const { state, goals, isEnough, runs } = await cellJudgement(this.trials, task, isOverloaded, proof);
-    const cell: OrderCell = {
+    const { state, goals, isEnough, runs } = await caseJudgement(this.trials, task, isOverloaded, proof);
+    const caseResult: CaseResult = {
       case: kind,
       verdict: verdictOf(state),
       goals,
@@ -157,7 +157,7 @@ export class Cells {
       ...sharesOf(task.scenario, runs),
       command: this.checkCommand(sets, task, withoutGate(task.scenario)),
     };
-    return { cell, isEnough, runs, result, unjudged: [], ...partsIn(result, 0) };
+    return { caseResult, isEnough, runs, result, unjudged: [], ...partsIn(result, 0) };
   }
 
   private async afterFailures(sizes: Overrides, proof: Proof): Promise<Outcome[]> {
@@ -179,7 +179,7 @@ export class Cells {
       const state = isHidden ? "overloaded" : found.state;
       const isEnough =
         !isHidden && (proof === "guess" ? isPromising(found) : state === "met" || state === "untested");
-      const cell: OrderCell = {
+      const caseResult: CaseResult = {
         case: "failure",
         verdict: verdictOf(state),
         goals: state === "overloaded" ? [] : [...found.goals],
@@ -199,7 +199,14 @@ export class Cells {
           one.isRequired ? [] : [`failures.survive=[${one.id}]`],
         ),
       };
-      all.push({ cell, isEnough, runs, result, unjudged: found.unjudged, ...partsIn(result, judged.fromMs) });
+      all.push({
+        caseResult,
+        isEnough,
+        runs,
+        result,
+        unjudged: found.unjudged,
+        ...partsIn(result, judged.fromMs),
+      });
       if (!isEnough && proof !== "guess") break;
     }
     return all;
@@ -250,7 +257,7 @@ const withoutGate = (scenario: Scenario): Overrides =>
     ? []
     : ["failures=null", ...leftToGate(scenario).map((id) => `budgets.${id}.severity=warn`)];
 
-function sharesOf({ ladder }: Scenario, runs: Judgement["runs"]): Pick<OrderCell, "lost" | "degraded"> {
+function sharesOf({ ladder }: Scenario, runs: Judgement["runs"]): Pick<CaseResult, "lost" | "degraded"> {
   const asked = sum(runs, ({ people }) => sum(Object.values(people?.asked ?? {})));
   const degraded = sum(runs, ({ people }) => people?.degraded) / Math.max(1, asked);
   const hasLadder = ladder.rungs.length + (ladder.access?.rungs.length ?? 0) > 0;

@@ -45,7 +45,7 @@ export async function rowsOf(
         own && purposes.includes(own.purpose)
           ? own.outcome
           : await purchases.outcome(layout, column, hasPassed ? "clear" : "check");
-      hasPassed = outcome.cell.verdict === "met";
+      hasPassed = outcome.caseResult.verdict === "met";
       outcomes.push(outcome);
     }
   }
@@ -68,7 +68,7 @@ export async function addRow(
   const smaller = rows.findLast((row) => covers(layout, row.layout));
   const outcomes = [outcome];
   for (const column of harder) {
-    const hasPassed = smaller?.outcomes[outcomes.length]?.cell.verdict === "met";
+    const hasPassed = smaller?.outcomes[outcomes.length]?.caseResult.verdict === "met";
     outcomes.push(await purchases.outcome(layout, column, hasPassed ? "clear" : "check"));
   }
   const larger = rows.findIndex((row) => covers(row.layout, layout));
@@ -89,14 +89,14 @@ export const calmParts = ({ result }: Outcome): Headroom[] => headroomByPart(res
 
 /** @param bought the sizes that the order is about */
 export function choiceOf(
-  { cells, layouts }: Purchases,
+  { simulator, layouts }: Purchases,
   { layout, purposes, outcomes }: Row,
   bought: readonly Size[],
   demand: Demand | null,
 ): Choice {
   const [planned] = outcomes as [Outcome];
   const sets = layouts.overridesOf(layout);
-  const scenario = cells.read(sets);
+  const scenario = simulator.read(sets);
   const busyOf = (room: Headroom) =>
     Math.min(1, hasNoHeadroom(room) && !planned.isEnough ? 1 : room.full.value);
   const parts = calmParts(planned).filter(
@@ -121,7 +121,7 @@ export function choiceOf(
         : null,
     next: bought.length > 0 ? nextBottleneck(planned, bought) : null,
     ...(rungs.length > 0 && { rungs }),
-    cells: outcomes.map(({ cell }) => cell),
+    cells: outcomes.map(({ caseResult }) => caseResult),
     needs: conditionsOf(planned.result.needs ?? []),
     ...(assumes !== undefined && { assumes }),
     ...(caveat !== undefined && { caveat }),

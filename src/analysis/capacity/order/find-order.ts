@@ -19,7 +19,7 @@ import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
 import { faultlessOverrides } from "../trying.ts";
-import { Cells, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.ts";
+import { CaseSimulator, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.ts";
 import { addLessWork, addRow, calmParts, choiceOf, nextBottleneck, type Row, rowsOf } from "./choices.ts";
 import { areEqual, countIn, type Layout, Layouts, TODAY } from "./layout.ts";
 import { marginsOf } from "./more-work.ts";
@@ -37,16 +37,16 @@ import { type Size, sizesOf } from "./sizes.ts";
 export async function findOrder(trials: Trials<Window>, growth: number, command: string): Promise<Order> {
   const runsBefore = trials.runs;
   const { purchases, minimum, withoutFaults } = await findMinimum(trials, growth, command);
-  const { cells, layouts } = purchases;
-  const scenario = cells.read([]);
+  const { simulator, layouts } = purchases;
+  const scenario = simulator.read([]);
   const { reserve = DEFAULT_RESERVE, traffic } = scenario;
   const { more, less, assumption } = marginsOf(
-    cells.read,
+    simulator.read,
     minimum.outcome,
     bottlenecksOf(layouts, minimum),
     reserve,
   );
-  const failures = cells.failuresWith([]);
+  const failures = simulator.failuresWith([]);
   const isRequired = failures.some((failure) => failure.isRequired);
   const harder = failures.length > 0 ? [more, FAILURE] : [more];
 
@@ -68,7 +68,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     rows.filter(({ purposes }) => isRequired || purposes[0] !== "survives"),
   );
   const [asPlanned] = recommended?.outcomes ?? [];
-  if (recommended && isDegraded(asPlanned?.cell)) {
+  if (recommended && isDegraded(asPlanned?.caseResult)) {
     const kept = harder.filter(
       (column, i) => recommended.outcomes[i + 1]?.isEnough && (isRequired || column !== FAILURE),
     );
@@ -79,7 +79,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
   // Less work cannot make the minimum smaller than no purchase.
   if (less && minimum.outcome.isEnough && !areEqual(minimum.layout, TODAY))
     await addLessWork(purchases, rows, less);
-  const gate = recommended && (await cells.gate(layouts.overridesOf(recommended.layout)));
+  const gate = recommended && (await simulator.gate(layouts.overridesOf(recommended.layout)));
   const bought =
     [recommended, rows.at(-1)]
       .map((row) => grownIn(layouts, row?.layout ?? TODAY))
@@ -102,7 +102,7 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
       count: failures.length,
       isRequired,
       tested: failures.map(labelOf),
-      untested: cells.untested.map(({ label }) => label),
+      untested: simulator.untested.map(({ label }) => label),
       unjudged: [...new Set((rows.at(-1)?.outcomes ?? []).flatMap(({ unjudged }) => unjudged))],
     },
     choices: rows.map((row) => choiceOf(purchases, row, bought, demand)),
@@ -129,9 +129,12 @@ async function recommendedOf(purchases: Purchases, rows: readonly Row[]): Promis
 
 /** The minimum with the file's own faults; if no purchase helps against them, without. */
 async function findMinimum(trials: Trials<Window>, growth: number, command: string) {
-  const search = async (cells: Cells) => {
-    const { result } = await cells.outcome([], PLANNED, "guess");
-    const purchases = new Purchases(cells, new Layouts(sizesOf(cells.read([]), result), cells.read));
+  const search = async (simulator: CaseSimulator) => {
+    const { result } = await simulator.outcome([], PLANNED, "guess");
+    const purchases = new Purchases(
+      simulator,
+      new Layouts(sizesOf(simulator.read([]), result), simulator.read),
+    );
     // Today's system may be too small for today's traffic, too.
     const ceiling = purchases.times(TODAY, PURCHASE_FACTOR_MAX * Math.ceil(growth));
     return {
@@ -140,13 +143,13 @@ async function findMinimum(trials: Trials<Window>, growth: number, command: stri
       withoutFaults: undefined,
     };
   };
-  const cells = new Cells(trials, command);
-  const written = await search(cells);
-  const faultless = faultlessOverrides(cells.read([]), trials.setup.window);
+  const simulator = new CaseSimulator(trials, command);
+  const written = await search(simulator);
+  const faultless = faultlessOverrides(simulator.read([]), trials.setup.window);
   if (written.minimum.outcome.isEnough || faultless.length === 0) return written;
-  const calm = await search(new Cells(trials.on(faultless), command));
+  const calm = await search(new CaseSimulator(trials.on(faultless), command));
   return calm.minimum.outcome.isEnough
-    ? { ...calm, withoutFaults: written.minimum.outcome.cell.goals }
+    ? { ...calm, withoutFaults: written.minimum.outcome.caseResult.goals }
     : written;
 }
 
@@ -170,7 +173,7 @@ function requiredGoals({ result }: Outcome): Order["goals"] {
 }
 
 function unmetOf(
-  { cells, layouts }: Purchases,
+  { simulator, layouts }: Purchases,
   { purpose, outcome, column }: Purchase,
   recommended: Layout,
 ): Order["unmet"][number] {
@@ -178,9 +181,9 @@ function unmetOf(
   const [verb, ...words] = NEXT_COMMANDS[purpose];
   return {
     purpose,
-    cell: outcome.cell,
+    cell: outcome.caseResult,
     // After a failure, parts are also full because they wait for the failed one.
     full: full && purpose !== "survives" && hasNoHeadroom(full) ? partName(outcome.result, full) : null,
-    command: cells.command(verb, words, [...layouts.overridesOf(recommended), ...column.sets]),
+    command: simulator.command(verb, words, [...layouts.overridesOf(recommended), ...column.sets]),
   };
 }

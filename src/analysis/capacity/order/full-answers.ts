@@ -39,7 +39,7 @@ export function takenRungs(scenario: Scenario, result: Result): TakenRung[] {
  * @param usual the rungs to assume if the first seed has taken none
  */
 export function withFullAnswers(scenario: Scenario, outcome: Outcome, usual: readonly TakenRung[]): Outcome {
-  if (!outcome.isEnough || !isDegraded(outcome.cell)) return outcome;
+  if (!outcome.isEnough || !isDegraded(outcome.caseResult)) return outcome;
   const own = takenRungs(scenario, outcome.result);
   const rungs = own.length > 0 ? own : usual;
   const watched = outcome.rooms.filter(({ load }) => rungs.some((rung) => rung.watches(load)));

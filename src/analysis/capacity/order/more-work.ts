@@ -12,7 +12,7 @@ import { type NumberParameter, numberParametersOf } from "../../../scenario/para
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { plainDecimal } from "../../../scenario/units/decimal.ts";
 import { partName } from "../parts-full.ts";
-import type { Case, Cells, Outcome } from "./cases.ts";
+import type { Case, CaseSimulator, Outcome } from "./cases.ts";
 
 /** The times in `does`. */
 const OWN_WORK = /^(?:requests|services|databases)\..+\.\d+\.(?:logic|wait)$/;
@@ -84,7 +84,7 @@ const FOLLOWS_MIN = 0.75;
  * @param bottlenecks the parts that the order is about, the first full one first
  */
 export function marginsOf(
-  read: Cells["read"],
+  read: CaseSimulator["read"],
   { rooms, result }: Outcome,
   bottlenecks: readonly PartLoad[],
   reserve: number,

@@ -1,7 +1,7 @@
 import { min } from "d3-array";
 import type { Purpose } from "../../../result/capacity/order.ts";
 import { InputError } from "../../../scenario/input-error.ts";
-import { type Case, type Cells, type Outcome, PLANNED } from "./cases.ts";
+import { type Case, type CaseSimulator, type Outcome, PLANNED } from "./cases.ts";
 import { takenRungs, withFullAnswers } from "./full-answers.ts";
 import { countIn, type Layout, type Layouts, withCounts } from "./layout.ts";
 import { PRECISION, type SizeSearch, smallest } from "./smallest.ts";
@@ -22,16 +22,16 @@ const DEGRADED_STEP = 0.25;
 
 /** Finds purchases, and judges them in other cases. */
 export class Purchases {
-  readonly cells: Cells;
+  readonly simulator: CaseSimulator;
   readonly layouts: Layouts;
 
-  constructor(cells: Cells, layouts: Layouts) {
-    this.cells = cells;
+  constructor(simulator: CaseSimulator, layouts: Layouts) {
+    this.simulator = simulator;
     this.layouts = layouts;
   }
 
   outcome(layout: Layout, column: Case, proof: Proof): Promise<Outcome> {
-    return this.cells.outcome(this.layouts.overridesOf(layout), column, proof);
+    return this.simulator.outcome(this.layouts.overridesOf(layout), column, proof);
   }
 
   times(layout: Layout, factor: number): Layout {
@@ -61,7 +61,7 @@ export class Purchases {
   }
 
   private async fullAsPlanned(floor: Layout, ceiling: Layout): Promise<Purchase> {
-    const scenario = this.cells.read([]);
+    const scenario = this.simulator.read([]);
     const rungs = takenRungs(scenario, (await this.outcome(floor, PLANNED, "guess")).result);
     const judge = async (layout: Layout, proof: Proof) => {
       const guess = withFullAnswers(scenario, await this.outcome(layout, PLANNED, "guess"), rungs);
@@ -92,7 +92,7 @@ export class Purchases {
 
   private isValid(layout: Layout): boolean {
     try {
-      this.cells.read(this.layouts.overridesOf(layout));
+      this.simulator.read(this.layouts.overridesOf(layout));
       return true;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;

@@ -1,4 +1,4 @@
-import type { OrderCell } from "../../../result/capacity/order.ts";
+import type { CaseResult } from "../../../result/capacity/order.ts";
 import { seedsOf } from "../../../result/seeds.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { workRangeOf } from "../../../scenario/services/work-range.ts";
@@ -21,14 +21,14 @@ import { searchLimitsOf } from "../../experiment/left-to-gate.ts";
  */
 export type Proof = "guess" | "clear" | "check";
 
-export interface CellJudgement extends Judgement {
+export interface CaseJudgement extends Judgement {
   /** Whether larger sizes are of no use: the goals are met, or runs have too few requests to prove it. */
   readonly isEnough: boolean;
 }
 
 export type ScenarioTask = Task & { readonly scenario: Scenario };
 
-export const verdictOf = (state: GoalsState): OrderCell["verdict"] =>
+export const verdictOf = (state: GoalsState): CaseResult["verdict"] =>
   state === "untested" ? "undecided" : state;
 
 /**
@@ -36,12 +36,12 @@ export const verdictOf = (state: GoalsState): OrderCell["verdict"] =>
  *
  * @param isOverloaded whether a longer run is known to fare worse
  */
-export async function cellJudgement(
+export async function caseJudgement(
   trials: Trials<Window>,
   task: ScenarioTask,
   isOverloaded: boolean,
   proof: Proof,
-): Promise<CellJudgement> {
+): Promise<CaseJudgement> {
   const { scenario } = task;
   const runs = await trials.runAll([task]);
   const required = requiredIn(searchLimitsOf(scenario), runs);
@@ -60,7 +60,7 @@ export async function cellJudgement(
 /** A goal that is undecided although runs use less than this share of its budget lacks requests, not servers. */
 const USED_MAX = 0.25;
 
-async function checked(trials: Trials<Window>, task: ScenarioTask): Promise<CellJudgement> {
+async function checked(trials: Trials<Window>, task: ScenarioTask): Promise<CaseJudgement> {
   const limits = searchLimitsOf(task.scenario);
   const runsOf = (seeds: number) =>
     trials.runAll(seedsOf(task.seed, seeds).map((seed) => ({ ...task, seed })));

@@ -1,6 +1,6 @@
 import { sum } from "d3-array";
 import type { CapacityResult } from "../../../result/capacity/capacity-result.ts";
-import { cellOf, costOf, type Order } from "../../../result/capacity/order.ts";
+import { caseResultOf, costOf, type Order } from "../../../result/capacity/order.ts";
 import type { System } from "../../../result/capacity/system.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
@@ -42,12 +42,12 @@ function largerOf({ load, choices: [, choice] }: Order, { parts }: System): Syst
     return size && added > 0 ? { part, count: size.count + added } : [];
   });
   const cost = items.some((item) => item.cost === null) ? null : costOf(choice);
-  return { load, to, sets, cost, holds: cellOf(choice, "planned")?.verdict === "met" };
+  return { load, to, sets, cost, holds: caseResultOf(choice, "planned")?.verdict === "met" };
 }
 
 /** Today's system without a campus. */
 function lostOf({ load, choices: [today] }: Order): System["lost"] {
-  const { failure, lost = 0, verdict } = cellOf(today, "failure") ?? {};
+  const { failure, lost = 0, verdict } = caseResultOf(today, "failure") ?? {};
   const [group, campus = ""] = failure?.id.split("/") ?? [];
   return group === "campus"
     ? { campus, load, answered: roundFigure(1 - lost, "share"), holds: verdict === "met" }

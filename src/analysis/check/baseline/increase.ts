@@ -92,7 +92,7 @@ const TOGETHER = 20;
  * Bounds for the change of a share, from the trials whose outcome changed in B. Few or no changed trials prove
  * little: if 30 requests failed on both sides, a real increase by a tenth may not show in any of five pairs.
  *
- * @param z quantile of the normal law for one bound
+ * @param z quantile of the normal distribution for one bound
  * @returns undefined if the figure is not a share of counted trials
  */
 function countedChange(a: Jackknifed, b: Jackknifed, z: number): Bounds | undefined {

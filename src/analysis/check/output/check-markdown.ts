@@ -6,7 +6,7 @@ import { assumptionLines } from "../../../result/schema/verdict-assumption.ts";
 import { acceptLines } from "../../../result/text/accept-entry.ts";
 import { failuresByRule, gateDetails, gateState } from "../../../result/text/gate-text.ts";
 import { plainLine } from "../../../result/text/terminal-text.ts";
-import { budgetWords, LOOKS, worstFirst } from "../../../result/text/verdict-table.ts";
+import { budgetWords, VERDICT_STYLES, worstFirst } from "../../../result/text/verdict-table.ts";
 import { verdictSentence } from "../../../result/text/verdict-text.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
 import { commandsOf } from "./commands.ts";
@@ -72,14 +72,15 @@ function headingOf(scenario: CheckedScenario): string {
   const count = (...words: string[]) => verdicts.filter(({ verdict }) => words.includes(verdict)).length;
   const missed = count("fail");
   const open = count("undecided", "no data");
-  if (missed > 0) return `${LOOKS.fail.sign} ${missed} of ${budgets(verdicts.length)} missed`;
-  if (all.some(({ verdict }) => verdict === "fail")) return `${LOOKS.fail.sign} The failure gate fails`;
-  if (open > 0) return `${LOOKS.undecided.sign} ${open} of ${budgets(verdicts.length)} undecided`;
+  if (missed > 0) return `${VERDICT_STYLES.fail.sign} ${missed} of ${budgets(verdicts.length)} missed`;
+  if (all.some(({ verdict }) => verdict === "fail"))
+    return `${VERDICT_STYLES.fail.sign} The failure gate fails`;
+  if (open > 0) return `${VERDICT_STYLES.undecided.sign} ${open} of ${budgets(verdicts.length)} undecided`;
   if (error !== null || interrupted || all.length === 0 || all.some(({ verdict }) => verdict !== "pass"))
-    return `${LOOKS.undecided.sign} No verdict`;
+    return `${VERDICT_STYLES.undecided.sign} No verdict`;
   const gate = `The failure gate passes${notJudgedText(failures ? [failures] : [])}`;
-  if (verdicts.length === 0) return `${LOOKS.pass.sign} ${gate}`;
-  return `${LOOKS.pass.sign} Every budget is met${failures?.notJudged ? `. ${gate}` : ""}`;
+  if (verdicts.length === 0) return `${VERDICT_STYLES.pass.sign} ${gate}`;
+  return `${VERDICT_STYLES.pass.sign} Every budget is met${failures?.notJudged ? `. ${gate}` : ""}`;
 }
 
 const STATE_PREDICATES = {
@@ -137,7 +138,7 @@ function rowItem({ kind, what, detail }: MissRow): string {
 /** The budgets that are met, folded. What a pass does not cover stays in sight. */
 function metLines(met: readonly Judged[], hasGood: boolean): string[] {
   if (met.length === 0) return [];
-  const summary = `${LOOKS.pass.sign} ${budgets(met.length)} met`;
+  const summary = `${VERDICT_STYLES.pass.sign} ${budgets(met.length)} met`;
   if (!hasGood) return paragraphs([`${summary}. Their table is too long for this page.`]);
   const rows = met.map((judged) => {
     const { name, estimate, needs } = budgetWords(judged);

@@ -9,7 +9,7 @@ import { indentedLines } from "../../../result/text/indented-lines.ts";
 import type { Tone } from "../../../result/text/report-table.ts";
 import { COLOURS, terminalTable } from "../../../result/text/terminal-table.ts";
 import { columnsOf, plainLine, wrapped } from "../../../result/text/terminal-text.ts";
-import { budgetWords, LOOKS, worstFirst } from "../../../result/text/verdict-table.ts";
+import { budgetWords, VERDICT_STYLES, worstFirst } from "../../../result/text/verdict-table.ts";
 import { verdictClause } from "../../../result/text/verdict-text.ts";
 import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
 import { commandsOf } from "./commands.ts";
@@ -88,7 +88,7 @@ function unmetLines(judged: Judged, scenario: CheckedScenario, indent: number, p
       ? []
       : [...sentences([`${observed}:`]), ...rowLines(shownRows(judged, scenario), indent + 2)];
   return [
-    `${stateCell(budgetWords(judged).state, LOOKS[verdict].tone, indent, paint)}${first.trimStart()}`,
+    `${stateCell(budgetWords(judged).state, VERDICT_STYLES[verdict].tone, indent, paint)}${first.trimStart()}`,
     ...rest,
     ...sentences(detailsOf(judged, scenario)),
     ...(same === undefined ? rows : sentences([same])),
@@ -114,7 +114,7 @@ function metLines(met: readonly Judged[], scenario: CheckedScenario, paint: Pain
   const table = { caption: "", columns: ["", "budget", "result", "limit"], rows };
   const [head = "", ...starts] = terminalTable(table);
   const [, ...painted] = terminalTable(
-    { ...table, marks: met.map(() => ({ tone: LOOKS.pass.tone })) },
+    { ...table, marks: met.map(() => ({ tone: VERDICT_STYLES.pass.tone })) },
     paint,
   );
   const metricColumn = 2 + starts.reduce((most, line) => Math.max(most, columnsOf(line)), 0);

@@ -28,7 +28,7 @@ const AHEAD = 256;
 /** Number of outcomes that are fetched at a time. An outcome of the gala takes 1 MB of this process's memory. */
 const AT_ONCE = 16;
 /** Interval between two checks for outcomes [ms]. */
-const LOOK_MS = 200;
+const POLL_MS = 200;
 /** Interval between two renewals of the queue [ms]. */
 const TEND_MS = 5000;
 /** Timeout for withdrawing runs after an interruption, in case the server does not respond [ms]. */
@@ -123,7 +123,7 @@ class Round {
           this.countWorkers(await this.answered(() => this.runs.renewRequests([...this.asked.keys()])));
           tendedAt = performance.now();
         }
-        if (!anyCame) await this.answered(() => rest(LOOK_MS));
+        if (!anyCame) await this.answered(() => rest(POLL_MS));
       }
     } catch (error) {
       if (error !== this.signal.reason) throw error;

@@ -27,7 +27,7 @@ export interface QueueWorkerOptions {
 }
 
 /** Interval between two checks for work [ms]. */
-const LOOK_MS = 250;
+const POLL_MS = 250;
 /** Interval between two renewals of the queue [ms]. */
 const KEEP_MS = 60_000;
 /** Pause after a refusal, because the client would retry immediately [ms]. */
@@ -145,7 +145,7 @@ async function untilOver(
 ): Promise<void> {
   let keptAt = performance.now();
   while (!signal.aborted && !isOver()) {
-    await rest(LOOK_MS);
+    await rest(POLL_MS);
     if (redis.status === "ready" && performance.now() - keptAt > KEEP_MS) {
       keptAt = performance.now();
       void keepQueue(redis, worker.toKey).catch(() => {});

@@ -26,7 +26,7 @@ import type { TextProblem } from "../messages.ts";
 import { isPhone } from "./dom.ts";
 import { replacement } from "./replacement.ts";
 
-const LOOK = EditorView.theme({
+const THEME = EditorView.theme({
   "&": { height: "100%", fontSize: "12.5px", color: "var(--ink)" },
   "&.cm-focused": { outline: "2px solid var(--chosen)", outlineOffset: "-2px" },
   ".cm-gutters": { background: "var(--box)", color: "var(--muted)", borderColor: "var(--grid)" },
@@ -124,7 +124,7 @@ export class FileEditor {
       keymap.of([...defaultKeymap, ...searchKeymap, ...historyKeymap]),
       yaml(),
       syntaxHighlighting(classHighlighter),
-      LOOK,
+      THEME,
       EditorView.lineWrapping,
       EditorView.contentAttributes.of({ "aria-label": "The file", tabindex: "0" }),
       EditorState.readOnly.of(isReadOnly),

@@ -8,7 +8,7 @@ import {
   risksTitle,
   workCases,
 } from "../../../../src/findings/capacity/plan-notes.ts";
-import { CASES, cellOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
+import { CASES, caseResultOf, costOf, missesGate } from "../../../../src/result/capacity/order.ts";
 import { choiceFor, orderOf } from "./order-of.ts";
 
 const TWO_REGIONS = "regions=[{id: east, campuses: [e], users: 50%}, {id: west, campuses: [w], users: 50%}]";
@@ -22,7 +22,7 @@ test("Each purchase is the smallest for its case, and a queue that only a longer
   const table = order.choices.map((choice) => [
     choice.purposes,
     costOf(choice),
-    ...CASES.map((kind) => cellOf(choice, kind)?.verdict),
+    ...CASES.map((kind) => caseResultOf(choice, kind)?.verdict),
   ]);
   expect(table).toEqual([
     [["nothing"], 0, "overloaded", "overloaded", "missed"],
@@ -33,7 +33,7 @@ test("Each purchase is the smallest for its case, and a queue that only a longer
     recommended: 2,
     assumption: { key: "services.web.does.0.logic", meanMs: 100 },
   });
-  expect(cellOf(order.choices[2], "moreWork")?.seeds).toBeGreaterThanOrEqual(5);
+  expect(caseResultOf(order.choices[2], "moreWork")?.seeds).toBeGreaterThanOrEqual(5);
   expect(commonChoice(workCases(order))).toBeUndefined();
   expect(optionRows(order).find(({ kind }) => kind === "utilisation")?.name).toContain("web");
 });
@@ -84,7 +84,7 @@ test("A cell shows the losses of the time that was judged, and apart from them t
     "budgets.up.min=99%",
   );
   const [today] = order.choices;
-  const { verdict, lost, failure } = cellOf(today, "failure") ?? {};
+  const { verdict, lost, failure } = caseResultOf(today, "failure") ?? {};
   expect({ verdict, judged: failure?.lost?.judged }).toEqual({ verdict: "met", judged: 0 });
   expect(lost).toBeGreaterThan(0);
   // The first 30 s have all losses of a run of 160 s.
@@ -200,7 +200,7 @@ test("A failure that has to strike before the file's run begins has its losses c
     "run.to=90s",
     "traffic.page.background=[{from: 0s, to: 70s, rate: 12/s}, {from: 70s, to: 90s, rate: 2/s}]",
   );
-  const { failure } = cellOf(order.choices[0], "failure") ?? {};
+  const { failure } = caseResultOf(order.choices[0], "failure") ?? {};
   expect(failure?.lost).toBeDefined();
 });
 
@@ -212,18 +212,18 @@ const LADDER = [
 test("If the recommended choice degrades answers, that is a risk, and the smallest purchase that ends it is a choice.", async () => {
   const order = await orderOf(...LADDER);
   const [today] = order.choices;
-  const share = visibleShareText(cellOf(today, "planned")?.degraded ?? Number.NaN);
+  const share = visibleShareText(caseResultOf(today, "planned")?.degraded ?? Number.NaN);
   expect(today && risksOf(order, today)[0]).toContain(share);
-  for (const kind of CASES) expect(cellOf(today, kind)?.degraded).toBeGreaterThan(0.5);
+  for (const kind of CASES) expect(caseResultOf(today, kind)?.degraded).toBeGreaterThan(0.5);
   expect(optionRows(order).find(({ kind }) => kind === "degradation")?.cells[0]?.text).toBe(share);
-  expect(cellOf(today, "planned")?.verdict).toBe("met");
+  expect(caseResultOf(today, "planned")?.verdict).toBe("met");
   expect({ recommended: order.recommended, rungs: today?.rungs }).toEqual({
     recommended: 0,
     rungs: ["extras"],
   });
 
   const full = choiceFor(order, "fullAnswers");
-  expect(cellOf(full, "planned")).toMatchObject({ verdict: "met", degraded: 0 });
+  expect(caseResultOf(full, "planned")).toMatchObject({ verdict: "met", degraded: 0 });
   const servers = full?.items[0]?.to ?? 0;
   const fewer = await orderOf(...LADDER, `services.web.servers=${servers - 1}`);
   const enough = await orderOf(...LADDER, `services.web.servers=${servers}`);
@@ -241,8 +241,8 @@ test("Full answers survive a required failure of a part that degraded answers do
   const full = choiceFor(order, "fullAnswers");
   expect(order.recommended).toBe(0);
   expect(full?.sets).toContain("services.search.servers=2");
-  expect(cellOf(full, "planned")?.degraded).toBe(0);
-  expect(cellOf(full, "failure")?.verdict).toBe("met");
+  expect(caseResultOf(full, "planned")?.degraded).toBe(0);
+  expect(caseResultOf(full, "failure")?.verdict).toBe("met");
 });
 
 test("A partner at its limit is named, and no servers are bought against it.", async () => {
@@ -277,7 +277,7 @@ test("A goal that runs are too short to prove is not green, and buys no servers.
     "traffic.page.background.0.rate=2/s",
   );
   expect(choices).toHaveLength(1);
-  expect(cellOf(choices[0], "planned")).toMatchObject({ verdict: "undecided", goals: ["up"] });
+  expect(caseResultOf(choices[0], "planned")).toMatchObject({ verdict: "undecided", goals: ["up"] });
 });
 
 test("A scale that is far too coarse gives no order.", async () => {

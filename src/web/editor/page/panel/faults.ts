@@ -53,11 +53,11 @@ export function breakSections({ scenario }: ValidDraft, id: string, chosen: Chos
     ),
   }));
   const rows = [...ofFailures, ...bursts(scenario, id, time)].map(
-    (row): Section => ({ ...row, look: "break" }),
+    (row): Section => ({ ...row, style: "break" }),
   );
   return rows.length === 0
     ? []
-    : [{ title: "Break it", look: "time", fields: timeFields(scenario, time) }, ...rows];
+    : [{ title: "Break it", style: "time", fields: timeFields(scenario, time) }, ...rows];
 }
 
 function bursts(scenario: Scenario, id: string, { atMs, lengthMs }: FaultTime): Section[] {

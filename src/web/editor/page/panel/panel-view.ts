@@ -121,7 +121,7 @@ export class PanelView {
   }
 
   private sectionMarkup(section: Section, place: number) {
-    const { title, look, fields = [], buttons = [] } = section;
+    const { title, style, fields = [], buttons = [] } = section;
     const newest = () => this.newest(section, place);
     const content = () =>
       html`${repeat(
@@ -133,8 +133,8 @@ export class PanelView {
           ),
       )}
       ${buttons.length > 0 ? html`<p class="row">${buttons.map((button, i) => this.buttonMarkup(section, button, () => sameButton(newest(), button, i)))}</p>` : nothing}`;
-    if (look !== "folded")
-      return html`<div class="group ${look ?? ""}" role="group" aria-label=${title}><h3>${title}</h3>${content()}</div>`;
+    if (style !== "folded")
+      return html`<div class="group ${style ?? ""}" role="group" aria-label=${title}><h3>${title}</h3>${content()}</div>`;
     const isOpen = this.unfolded.has(title);
     const toggle = ({ target }: Event): void => {
       if ((target as HTMLDetailsElement).open) this.unfolded.add(title);
@@ -145,14 +145,14 @@ export class PanelView {
   }
 
   private buttonMarkup(
-    { title, look }: Section,
+    { title, style }: Section,
     { label, hint, remove }: Button,
     newest: () => Button | undefined,
   ) {
     // The second click of a double click would add a fault twice, or remove the neighbour that has moved up.
     const once = (actionOf: () => Action | undefined) => (event: MouseEvent) =>
       event.detail < 2 && this.enter(title, actionOf);
-    const main = html`<button type="button" title=${hint ?? nothing} aria-label=${look === "break" ? `${title}: ${label}` : nothing} @click=${once(newest)}>${label}</button>`;
+    const main = html`<button type="button" title=${hint ?? nothing} aria-label=${style === "break" ? `${title}: ${label}` : nothing} @click=${once(newest)}>${label}</button>`;
     if (remove === undefined) return main;
     return html`<span class="removable">${main}<button type="button" aria-label="Remove ${label}" @click=${once(() => newest()?.remove)}>×</button></span>`;
   }

@@ -18,7 +18,7 @@ export interface Panel {
 export interface Section {
   readonly title: string;
   /** "break": buttons that add faults, beside their title. "folded": closed at first. "time": all fields in a line. */
-  readonly look?: "break" | "folded" | "time";
+  readonly style?: "break" | "folded" | "time";
   readonly fields?: readonly Field[];
   readonly buttons?: readonly Button[];
 }
@@ -26,6 +26,6 @@ export interface Section {
 /** A field for each key that the schema has below a path. */
 export const allKeys = (draft: ValidDraft, path: Path): Section => ({
   title: `All keys of ${path.join(".")}`,
-  look: "folded",
+  style: "folded",
   fields: keysBelow(draft, path).map((key) => fieldAt(draft, [...path, ...key.split(".")], key)),
 });

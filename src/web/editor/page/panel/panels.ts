@@ -37,6 +37,6 @@ export function panelOf(draft: ValidDraft, id: string, next: ChosenTime = {}): P
   const breaks = breakSections(draft, id, next);
   const sections = [...breaks, ...panel.sections, ...(section === "budgets" ? [] : [faultList(draft)])]
     .filter(({ fields = [], buttons = [] }) => fields.length + buttons.length > 0)
-    .sort((a, b) => Number(a.look === "folded") - Number(b.look === "folded"));
+    .sort((a, b) => Number(a.style === "folded") - Number(b.style === "folded"));
   return { ...panel, sections };
 }

@@ -108,7 +108,7 @@ export function servicePanel(draft: ValidDraft, name: string): Panel | undefined
       ...needsSections(draft, path),
       {
         title: "Servers by data centre",
-        look: "folded",
+        style: "folded",
         fields: isInCells ? [] : idcIds(scenario).map(serversIn),
       },
       allKeys(draft, path),

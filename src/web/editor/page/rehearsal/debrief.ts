@@ -19,7 +19,7 @@ export interface BestPlan {
 }
 
 /** Time until somebody looks at the first 10 s with losses [ms]. */
-const LOOKS_MS = 10_000;
+const NOTICE_MS = 10_000;
 /** A further action must save at least this share of what is still lost. */
 const WORTH = 0.1;
 const ACTIONS_MAX = 3;
@@ -83,7 +83,7 @@ function candidates(choices: readonly PossibleAction[]): (readonly PossibleActio
 /** When somebody sees trouble: some time after the first losses. */
 function seenMs({ untouched, clock }: Evening): number {
   const [first] = windowsWithLosses(untouched);
-  return clock.within((first?.toMs ?? clock.fromMs) + LOOKS_MS, 1000);
+  return clock.within((first?.toMs ?? clock.fromMs) + NOTICE_MS, 1000);
 }
 
 /** How calls of a service can fail. */
