@@ -62,7 +62,8 @@ async function withCauses(
     return { ...result, reruns: (await import("../result/ask/reruns-of.ts")).rerunsOf(why, result) };
   const { explain } = await import("../analysis/ask/after-run/explain.ts");
   const { mergeOverrides } = await import("../result/override-path.ts");
-  const read = (sets: readonly string[]) => setup.read(mergeOverrides(setup.sets, sets)) as Scenario;
+  const read = (overrides: readonly string[]) =>
+    setup.read(mergeOverrides(setup.overrides, overrides)) as Scenario;
   return explain(
     result,
     { read, window: setup.window, executor, signal },

@@ -8,7 +8,7 @@ interface RunFlags {
   seed: string;
   /** Denominator of the scale 1/k; undefined for a lab. */
   k?: number;
-  sets: readonly string[];
+  overrides: readonly string[];
   from?: string | undefined;
   to?: string | undefined;
   /** Whether `--advise` was given. */
@@ -21,10 +21,10 @@ interface RunFlags {
 
 /** The command that repeats a run. It always contains seed and scale, even if they are the scenario's. */
 export function repeatCommand(flags: RunFlags): string {
-  const { file, seed, k, sets, from, to, advise, attempts, beside } = flags;
+  const { file, seed, k, overrides, from, to, advise, attempts, beside } = flags;
   const words = [`--seed=${seed}`];
   if (k !== undefined) words.push("--scale", `1/${k}`);
-  for (const set of sets) words.push("--set", set);
+  for (const set of overrides) words.push("--set", set);
   if (from !== undefined) words.push("--from", from);
   if (to !== undefined) words.push("--to", to);
   if (advise === true) words.push("--advise");

@@ -8,7 +8,7 @@ import { main } from "../../src/cli/main.ts";
 import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../src/result/decode.ts";
-import { optionsOf, setsOf } from "../../src/result/text/command-text.ts";
+import { optionsOf, overridesInCommand } from "../../src/result/text/command-text.ts";
 import { limitsOf } from "../../src/scenario/budgets/limits-of.ts";
 import { SHOP as SMALL_SHOP, shopTrials } from "../analysis/capacity/order/order-of.ts";
 import { fakeTerminal } from "./fake-terminal.ts";
@@ -57,7 +57,7 @@ test("Each failure that must be survived has its limit, which overloads no serve
   expect(/<header.*<\/header>/s.exec(page)?.[0]).toContain(server?.label.slice(1));
   for (const { command, met } of found.afterFailures ?? []) {
     const words = [
-      ...setsOf(command).flatMap((set) => ["--set", set]),
+      ...overridesInCommand(command).flatMap((set) => ["--set", set]),
       ...optionsOf(command, ["scale", "from", "to", "seed"]).flatMap((option) => option.split(" ")),
     ];
     await main(

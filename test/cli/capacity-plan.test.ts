@@ -70,9 +70,9 @@ test("If the system cannot handle the planned load, the answer names a size that
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
 
-  const sets = [...sizes, "traffic.load=2"].flatMap((set) => ["--set", set]);
+  const overrides = [...sizes, "traffic.load=2"].flatMap((set) => ["--set", set]);
   const out = join(folder, "larger");
-  await hongbao("run", "--seed", "another", "--no-report", "--out", out, ...sets);
+  await hongbao("run", "--seed", "another", "--no-report", "--out", out, ...overrides);
   const { goals } = decodeResult(readFileSync(join(out, "result.json"), "utf8"));
   expect(goals?.map(({ isKept }) => isKept)).toEqual([true]);
 });

@@ -89,9 +89,9 @@ test("--scale, --from, --to and every --set reach the simulation, and the comman
     },
   });
   const load = engine.load;
-  engine.load = (input, sets) => {
-    seen.push({ file: "file" in input && input.file, sets });
-    return load(input, sets);
+  engine.load = (input, overrides) => {
+    seen.push({ file: "file" in input && input.file, overrides });
+    return load(input, overrides);
   };
   const options = [
     "--set",
@@ -107,7 +107,7 @@ test("--scale, --from, --to and every --set reach the simulation, and the comman
   ];
   const { stdout } = await hongbao(["run", "a.yaml", "--out", out, "--json", ...options], engine);
   expect(seen).toEqual([
-    { file: "a.yaml", sets: ["a.b=1", "c=x=-2"] },
+    { file: "a.yaml", overrides: ["a.b=1", "c=x=-2"] },
     { seed: undefined, k: 35, fromMs: 8_940_000, toMs: 9_300_000 },
   ]);
   expect(decodeResult(stdout).command).toBe(
@@ -277,10 +277,10 @@ test("validate names the figures for which the scenario's scale is too coarse", 
 test("validate lists the good files and the problems of all bad ones", async () => {
   const engine = fakeEngine();
   const load = engine.load;
-  engine.load = async (input, sets) => {
+  engine.load = async (input, overrides) => {
     const name = "file" in input ? input.file : input.name;
     if (name.startsWith("bad")) throw new InputError(`${name}:1:2: something`);
-    return load(input, sets);
+    return load(input, overrides);
   };
   expect(await hongbao(["validate", "bad-1.yaml", "a.yaml", "bad-2.yaml"], engine)).toEqual({
     code: 2,

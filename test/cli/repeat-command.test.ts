@@ -5,7 +5,14 @@ import { expect, test } from "vitest";
 import { fileWord, repeatCommand } from "../../src/cli/repeat-command.ts";
 import { IS_UNIX } from "../platform.ts";
 
-const plain = { file: "./nights/my gala.yaml", seed: "7", k: 35, sets: [], from: undefined, to: undefined };
+const plain = {
+  file: "./nights/my gala.yaml",
+  seed: "7",
+  k: 35,
+  overrides: [],
+  from: undefined,
+  to: undefined,
+};
 
 test("The command that repeats a run names the file from the working directory, and contains the seed and the scale.", () => {
   const command = "npx --no-install hongbao run 'nights/my gala.yaml' --seed=7 --scale 1/35";
@@ -16,7 +23,7 @@ test("The command that repeats a run names the file from the working directory, 
 });
 
 test("the command that repeats a run contains its --set, --from and --to", () => {
-  const flags = { ...plain, sets: ["access.servers=500", "name=My night"], from: "22:29", to: "22:35" };
+  const flags = { ...plain, overrides: ["access.servers=500", "name=My night"], from: "22:29", to: "22:35" };
   expect(repeatCommand(flags)).toBe(
     "npx --no-install hongbao run 'nights/my gala.yaml' --seed=7 --scale 1/35 --set access.servers=500 --set 'name=My night' --from 22:29 --to 22:35",
   );

@@ -15,9 +15,9 @@ async function hongbao(...words: string[]) {
   const { load, ...engine } = fakeEngine();
   const code = await main(words, terminal, {
     ...engine,
-    load: (input, sets) => {
+    load: (input, overrides) => {
       loaded.push("file" in input ? input.file : input.name);
-      return load(input, sets);
+      return load(input, overrides);
     },
   });
   return { code, loaded, stderr: terminal.printed.stderr };

@@ -324,7 +324,9 @@ function changes(
   { path, value, schema, leaf: { unit, example, expected } }: Key,
   dial?: NumberParameter,
 ): string[][] {
-  const sized = [dial?.times(4), dial?.times(1 / 4)].flatMap((other) => (other ? [[...other.sets]] : []));
+  const sized = [dial?.times(4), dial?.times(1 / 4)].flatMap((other) =>
+    other ? [[...other.overrides]] : [],
+  );
   if (sized.length > 0) return sized;
   const words = expected.replace("one of ", "").split(/, | or /);
   if (unit === "flag") return [[`${path}=${value !== true}`]];

@@ -54,8 +54,8 @@ test.each([
     "db viewer place",
   ],
   ["busy", "all, without a named component", [], "psp db viewer consumers place"],
-])("The faults that can reach the budget %s are those of %s.", (id, _, sets, faults) => {
-  const scenario = load(APART, sets);
+])("The faults that can reach the budget %s are those of %s.", (id, _, overrides, faults) => {
+  const scenario = load(APART, overrides);
   const reaching = scenario.budgets
     .filter((budget) => budget.id === id)
     .flatMap((budget) => scenario.faults.filter(canReach(budget, scenario)));

@@ -15,7 +15,7 @@ export interface Experiment {
   readonly trials: Trials;
   readonly scenario: Scenario;
   /** Returns the command that runs the scenario with these overrides, by default with its first seed. */
-  readonly commandOf: (sets: readonly string[], seed?: string) => string;
+  readonly commandOf: (overrides: readonly string[], seed?: string) => string;
   /** The notes on the scenario's file that belong to the answer of its run. */
   readonly notes?: Result["notes"];
   /** The alerting rules, for the question on alerts. */
@@ -68,9 +68,10 @@ export function trialRecord(
 ): Tried {
   const { trial, replications, readings } = outcome;
   // A queue that still grows misses a goal here, but leaves it undecided in a single run.
-  const isUndecidedInRun = (goal: string) => trial.sets.length > 0 && !outcome.missedInRun.includes(goal);
+  const isUndecidedInRun = (goal: string) =>
+    trial.overrides.length > 0 && !outcome.missedInRun.includes(goal);
   const closeGoals = [...outcome.closeGoals, ...outcome.goalsThatAre("missed").filter(isUndecidedInRun)];
-  const set = [...trial.sets];
+  const set = [...trial.overrides];
   return {
     what,
     set,

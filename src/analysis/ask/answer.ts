@@ -92,5 +92,5 @@ async function otherSeedsOf({ trials, scenario }: Experiment): ReturnType<typeof
 const withSeed = (asked: Experiment, { seed, goals }: NonNullable<Result["missedByChance"]>): Experiment => ({
   ...asked,
   trials: asked.trials.on([], seedsOf(seed, asked.trials.setup.seeds.length), goals),
-  commandOf: (sets) => asked.commandOf(sets, seed),
+  commandOf: (overrides) => asked.commandOf(overrides, seed),
 });

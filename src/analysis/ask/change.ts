@@ -42,7 +42,7 @@ export interface Description {
 
 /** A change of the scenario. Searches tell changes apart by their overrides, never by their words. */
 export interface Change extends Description {
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
 }
 
 export const timeoutEdit = (ms: number | readonly number[], words: TimeoutEdit["words"]): TimeoutEdit => ({
@@ -65,7 +65,7 @@ export const isUnconditional = ({ condition }: Pick<Description, "condition">): 
 /** Several changes as one. */
 export const combined = (changes: readonly Change[]): Change => ({
   what: changes.flatMap(editsOf),
-  sets: changes.map(({ sets }) => sets).reduce(mergeOverrides, []),
+  overrides: changes.map(({ overrides }) => overrides).reduce(mergeOverrides, []),
   condition: allOf(...changes.map(({ condition }) => condition)),
   cost: sum(changes, ({ cost }) => cost) || undefined,
   isUntuned: changes.some(({ isUntuned }) => isUntuned),

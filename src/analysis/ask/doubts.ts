@@ -49,7 +49,7 @@ export const whyUnsettled = ({ replications }: TrialOutcome, goal: string): stri
   budgetFigures(replications, goal).flatMap((figure) => unsettledIn([figure])?.why ?? [])[0];
 
 const runUnchanged = (trials: Trials, seeds: number) =>
-  trials.runIfAffordable({ sets: [], k: trials.setup.window.k, seeds });
+  trials.runIfAffordable({ overrides: [], k: trials.setup.window.k, seeds });
 
 /** The runs with other seeds that miss goals, if the scenario's own run misses none. */
 export async function unluckyRuns(trials: Trials): Promise<Result["missedByChance"]> {
@@ -87,7 +87,7 @@ export async function withUnluckySeed(
   seeds = SEEDS_MAX,
 ): Promise<{ readonly cure: Cure; readonly outcome: TrialOutcome } | undefined> {
   const { k } = trials.setup.window;
-  const outcome = await trials.runIfAffordable({ sets: cure.set, k, seeds });
+  const outcome = await trials.runIfAffordable({ overrides: cure.set, k, seeds });
   const { others = [], unconfirmedGoals = [], closeGoals = [] } = cure;
   // Readers of a run do not know the default goal, so a narrow miss of it is no news.
   const added = addedGoals(trials.scenarioAt([]) as Scenario).map(({ id }) => id);
@@ -165,7 +165,7 @@ export const unluckySeeds = (
 
 /** The unchanged runs with some seeds of a trial, and how users fared with its change and without it. */
 export async function besideUnchanged(trials: Trials, changed: TrialOutcome, seeds: readonly string[]) {
-  const trial = { sets: [], k: changed.trial.k, seeds: seeds.length };
+  const trial = { overrides: [], k: changed.trial.k, seeds: seeds.length };
   const unchanged = await trials.on([], seeds).runIfAffordable(trial);
   return { unchanged, others: unchanged ? changed.beside(unchanged) : [] };
 }

@@ -33,14 +33,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const others = scenario.faults.flatMap(({ off }, i) =>
     off || i === place ? [] : [`${keyOf(i)}.off=true`],
   );
-  const run = async (sets: readonly string[], seeds = SEEDS) =>
-    (await trials.run([{ sets, k: window.k, seeds }]))[0] as TrialOutcome;
+  const run = async (overrides: readonly string[], seeds = SEEDS) =>
+    (await trials.run([{ overrides, k: window.k, seeds }]))[0] as TrialOutcome;
   const off = `${keyOf(place)}.off=true`;
   const without = await run([off]);
   const anyway = without.goalsThatAre("missed");
   const isAlone = anyway.length > 0 && others.length > 0;
   const quiet = isAlone ? await run([...others, off]) : without;
-  const setsAt = (ms: number) => [
+  const overridesAt = (ms: number) => [
     ...(isAlone ? others : []),
     `${keyOf(place)}.for=${durationUnit.print(ms)}`,
   ];
@@ -50,10 +50,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
     longestMs: Math.max(window.toMs - fault.at, fault.for ?? 0),
     hasRunsToSpare: trials.hasRunsToSpare,
     close: quiet.goalsThatAre("borderline"),
-    runWithout: (seeds) => run(quiet.trial.sets, seeds),
+    runWithout: (seeds) => run(quiet.trial.overrides, seeds),
     // A goal for the time during or after the fault needs whole windows within the run.
-    isValid: (ms) => trials.isValid(setsAt(ms)),
-    run: (ms, seeds) => run(setsAt(ms), seeds),
+    isValid: (ms) => trials.isValid(overridesAt(ms)),
+    run: (ms, seeds) => run(overridesAt(ms), seeds),
   });
   const longestMs = limit.kept?.ms ?? null;
   const missedMs = limit.missed?.ms ?? null;
@@ -64,7 +64,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const blocked =
     longestMs === null || isBlockedAnyway
       ? []
-      : blockedIn(await trials.result(setsAt(longestMs)), longestMs, trouble.lasts);
+      : blockedIn(await trials.result(overridesAt(longestMs)), longestMs, trouble.lasts);
   // All tried durations end, and so does a leak that they cause.
   const endless = fault.for === undefined && missedMs === null ? (await run([])).unsettled : undefined;
   const isAllMet =

@@ -35,7 +35,7 @@ interface DecisiveGuess {
   readonly by: number;
   readonly isMore: boolean;
   readonly text: string;
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   readonly goals: readonly string[];
   readonly outcome: TrialOutcome;
 }
@@ -140,14 +140,14 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
         idle,
         quiet: [...quiet],
         ...(unsure.length > 0 && { unsure: [...unsure] }),
-        turning: turning.map(({ dial, text, by, goals, sets }) => ({
+        turning: turning.map(({ dial, text, by, goals, overrides }) => ({
           key: dial.path,
           meaning: dial.meaning,
           from: dial.text,
           to: text,
           by,
           goals: [...goals],
-          set: [...sets],
+          set: [...overrides],
         })),
       },
     },
@@ -173,11 +173,13 @@ function keyText(scenario: Scenario, path: string): string {
 
 /** Finds which assumed values could decide a goal, each alone, and the smallest change that does. Searches with one seed and confirms with several. */
 async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
-  const [own] = (await trials.run([{ sets: [], k: trials.setup.window.k, seeds: SEEDS }])) as [TrialOutcome];
+  const [own] = (await trials.run([{ overrides: [], k: trials.setup.window.k, seeds: SEEDS }])) as [
+    TrialOutcome,
+  ];
   const screen = await screenOf(trials, own);
   const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
   const coarse = (all: readonly Candidate[], seeds: number) =>
-    all.map((candidate) => ({ sets: setsOf(candidate), k: screen.k, seeds, until }));
+    all.map((candidate) => ({ overrides: overridesOf(candidate), k: screen.k, seeds, until }));
   const coarsely = (all: readonly Candidate[], seeds: number) => trials.run(coarse(all, seeds));
   const changesGoals = (outcome: TrialOutcome) => changedGoals(outcome, screen.as, screen.goals).length > 0;
 
@@ -187,8 +189,8 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
     .flatMap((dial) =>
       [true, false].flatMap((isMore): Candidate[] => {
         const candidate = { dial, isMore, low: 1, high: WIDE };
-        const sets = setsOf(candidate);
-        return sets.length > 0 && trials.isValid(sets) ? [candidate] : [];
+        const overrides = overridesOf(candidate);
+        return overrides.length > 0 && trials.isValid(overrides) ? [candidate] : [];
       }),
     );
   const tried: { one: Candidate; outcome: TrialOutcome }[] = [];
@@ -249,7 +251,7 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
       high: Math.sqrt(candidate.low * candidate.high),
     });
     const isOpen = (one: Candidate) =>
-      one.low < last && one.high / one.low > BRACKET_RATIO_MAX && trials.isValid(setsOf(halfway(one)));
+      one.low < last && one.high / one.low > BRACKET_RATIO_MAX && trials.isValid(overridesOf(halfway(one)));
     const wide = all.filter(isOpen);
     const between = wide.map(halfway);
     if (between.length === 0) return ranked;
@@ -265,26 +267,34 @@ async function guesses(trials: Trials, scenario: Scenario): Promise<Guesses> {
 
   /** Confirms a change at the scenario's own scale with several seeds, if necessary a larger one. */
   async function confirmed(candidate: Candidate): Promise<DecisiveGuess | undefined> {
-    const [first] = (await trials.run([{ sets: setsOf(candidate), k: own.trial.k, seeds: SEEDS }])) as [
-      TrialOutcome,
-    ];
+    const [first] = (await trials.run([
+      { overrides: overridesOf(candidate), k: own.trial.k, seeds: SEEDS },
+    ])) as [TrialOutcome];
     const meetsGoal = changedGoals(first, own, screen.goals).some((goal) => first.stateOf(goal) === "kept");
     const outcome = meetsGoal ? await withManySeeds(trials, own, first) : first;
     const goals = changedGoals(outcome, own, screen.goals);
     if (goals.length > 0) return decisiveGuess(candidate, outcome, goals);
     if (candidate.high >= WIDE) return undefined;
     const farther = { ...candidate, high: Math.min(WIDE, candidate.high ** FARTHER) };
-    return confirmed(trials.isValid(setsOf(farther)) ? farther : { ...candidate, high: WIDE });
+    return confirmed(trials.isValid(overridesOf(farther)) ? farther : { ...candidate, high: WIDE });
   }
 }
 
 const changedBy = ({ dial, isMore, high }: Candidate) => dial.times(isMore ? high : 1 / high);
 
-const setsOf = (candidate: Candidate): Overrides => changedBy(candidate)?.sets ?? [];
+const overridesOf = (candidate: Candidate): Overrides => changedBy(candidate)?.overrides ?? [];
 
 function decisiveGuess(candidate: Candidate, outcome: TrialOutcome, goals: readonly string[]): DecisiveGuess {
-  const { text = "", sets = [] } = changedBy(candidate) ?? {};
-  return { dial: candidate.dial, by: candidate.high, isMore: candidate.isMore, text, sets, outcome, goals };
+  const { text = "", overrides = [] } = changedBy(candidate) ?? {};
+  return {
+    dial: candidate.dial,
+    by: candidate.high,
+    isMore: candidate.isMore,
+    text,
+    overrides,
+    outcome,
+    goals,
+  };
 }
 
 /** Goals whose outcome changed clearly between met and missed. */
@@ -300,7 +310,7 @@ function changedGoals(outcome: TrialOutcome, before: TrialOutcome, goals: readon
 
 /** Keeps the first change of each guess. Shares of one whole count as one guess. */
 function firstOfEach(found: readonly Candidate[]): Candidate[] {
-  const pathsOf = (candidate: Candidate) => setsOf(candidate).map(pathOf).sort().join();
+  const pathsOf = (candidate: Candidate) => overridesOf(candidate).map(pathOf).sort().join();
   const seen = new Set<string>();
   return found.filter((candidate) => {
     const whole = pathsOf(candidate);

@@ -107,7 +107,7 @@ export function switchesThrown(scenario: Scenario, own: Result, { fromMs, toMs }
     ...atOutage,
     ...atOwnFault,
     ...usual.flatMap((atMs) => switches.map((one) => ({ switch: one, atMs }))),
-  ].map((thrown) => ({ what: thrownText(scenario, thrown), sets: switchOverrides(scenario, thrown) }));
+  ].map((thrown) => ({ what: thrownText(scenario, thrown), overrides: switchOverrides(scenario, thrown) }));
 }
 
 const hitsPartOf = (scenario: Scenario, { faults }: Suspect, { set }: Switch): boolean =>

@@ -16,7 +16,7 @@ export function grownByRegion(
   result: Result,
   lever: SizeParameter,
   factor: number,
-): { readonly count: number; readonly sets: Overrides } | undefined {
+): { readonly count: number; readonly overrides: Overrides } | undefined {
   // A region that takes over in a fault needs its servers for that time.
   const rooms = headroomByPart(result, () => true).filter(
     ({ load }) => load.kind.family === "services" && load.name === lever.name,
@@ -34,5 +34,5 @@ export function grownByRegion(
     const needed = Math.ceil((count * factor * share) / busiest);
     return needed > count ? { added: needed - count, set: `${lever.key}.${region}=${needed}` } : [];
   });
-  return { count: lever.count + sum(grown, ({ added }) => added), sets: grown.map(({ set }) => set) };
+  return { count: lever.count + sum(grown, ({ added }) => added), overrides: grown.map(({ set }) => set) };
 }

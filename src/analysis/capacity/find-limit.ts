@@ -112,7 +112,7 @@ export async function findLimit(
   const next = budgets.find(({ id, breaks }) => breaks !== null && id !== first && !broken.includes(id));
   const limit = limitOf(span, found.bracket);
   const recommended = isArchitecture
-    ? recommendedSets(axis, (limit.limit?.at ?? placeOf(span, span.low)).text, status, system)
+    ? recommendedOverrides(axis, (limit.limit?.at ?? placeOf(span, span.low)).text, status, system)
     : undefined;
   const assumes =
     recommended && connectionsAssumed(architectureOf(trials.scenarioAt(recommended)) as Scenario);
@@ -179,7 +179,7 @@ async function provenLeast(tested: SearchRuns, isValid: (x: number) => boolean):
 }
 
 /** The overrides of the layout that an answer recommends; undefined if it recommends none. */
-function recommendedSets(
+function recommendedOverrides(
   axis: string,
   text: string,
   status: CapacityResult["status"],

@@ -38,8 +38,8 @@ export function runsBeside(scenario: AnyScenario, window: Window): number {
 export async function findLoad(range: Range | undefined, searching: SearchContext): Promise<CapacityResult> {
   const { trials, flags, command, runsMax } = searching;
   const architecture = architectureOf(trials.scenarioAt([]));
-  const sets = architecture === undefined ? [] : faultlessOverrides(architecture, trials.setup.window);
-  const isFaulty = sets.length > 0;
+  const overrides = architecture === undefined ? [] : faultlessOverrides(architecture, trials.setup.window);
+  const isFaulty = overrides.length > 0;
   const whole = await searchLoads(
     range,
     isFaulty ? { ...searching, runsMax: Math.max(RUNS_MIN, runsMax - 2 * SEEDS) } : searching,
@@ -52,9 +52,12 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
     {
       ...searching,
       runsMax: Math.max(RUNS_MIN, runsLeft - 1),
-      trials: new Trials({ ...trials.setup, sets: mergeOverrides(trials.setup.sets, sets) }, trials.options),
-      flags: [...flags, ...sets.flatMap((set) => ["--set", set])],
-      command: changedCommand(command, sets),
+      trials: new Trials(
+        { ...trials.setup, overrides: mergeOverrides(trials.setup.overrides, overrides) },
+        trials.options,
+      ),
+      flags: [...flags, ...overrides.flatMap((set) => ["--set", set])],
+      command: changedCommand(command, overrides),
     },
     false,
   );
@@ -92,12 +95,12 @@ export async function findLoad(range: Range | undefined, searching: SearchContex
 async function harmWithFaults(
   { trials, spareRuns }: SearchContext,
   scenario: Scenario,
-  sets: Overrides,
+  overrides: Overrides,
 ): Promise<string | undefined> {
-  if (!trials.isValid(sets)) return undefined;
+  if (!trials.isValid(overrides)) return undefined;
   const { k } = windowOf(scenario, trials.setup.window);
   const [before, after] = await trials.run(
-    [[], sets].map((sets) => ({ sets, k, seeds: spareRuns ? SEEDS : 1 })),
+    [[], overrides].map((overrides) => ({ overrides, k, seeds: spareRuns ? SEEDS : 1 })),
   );
   if (before === undefined || after === undefined) return undefined;
   const drawback = drawbackOf(before, after);

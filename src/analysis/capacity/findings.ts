@@ -70,7 +70,7 @@ export function findingsOf(
       return (
         (atLimit && grownByRegion(scenario, atLimit, lever, count / lever.count)) ?? {
           count: whole,
-          sets: resizeOverrides(scenario, lever, whole),
+          overrides: resizeOverrides(scenario, lever, whole),
         }
       );
     },

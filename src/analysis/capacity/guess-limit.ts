@@ -92,9 +92,9 @@ export async function guessLimit(
   if (full > span.last || events > EVENTS_MAX) return undefined;
   const direct = await aroundFull(searching, tested, from, full);
   if (direct !== undefined || events < EVENTS_MIN) return direct;
-  const setsAt = (load: number) => overridesOf([LOAD], span.texts(span.snap(load)));
+  const overridesAt = (load: number) => overridesOf([LOAD], span.texts(span.snap(load)));
   const scenario =
-    trials.isValid(setsAt(ABOVE * REACH * full)) && architectureOf(trials.scenarioAt(setsAt(full)));
+    trials.isValid(overridesAt(ABOVE * REACH * full)) && architectureOf(trials.scenarioAt(overridesAt(full)));
   if (!scenario) return undefined;
 
   const window = peakWindow(scenario, trials.setup.window);

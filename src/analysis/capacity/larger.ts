@@ -57,7 +57,7 @@ function layoutFor(
   before = load * margin,
 ): Larger | undefined {
   const grown = (key: string, count: number) =>
-    seen.grown?.(key, count) ?? { count, sets: seen.resized(key, count) };
+    seen.grown?.(key, count) ?? { count, overrides: seen.resized(key, count) };
   const to = parts.flatMap(({ full, size }, part) =>
     full === null || size === null || full.load >= before
       ? []
@@ -68,7 +68,7 @@ function layoutFor(
   return {
     load: roundFigure(load, "figure"),
     to: to.map(({ part, count }) => ({ part, count })),
-    sets: to.reduce<Overrides>((all, { sets }) => mergeOverrides(all, sets), []).slice(),
+    sets: to.reduce<Overrides>((all, { overrides }) => mergeOverrides(all, overrides), []).slice(),
     cost: Number.isNaN(cost) ? null : roundFigure(cost, "figure"),
     holds: null,
   };

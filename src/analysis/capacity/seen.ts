@@ -13,5 +13,5 @@ export interface SystemFindings extends Pick<System, "own" | "goals" | "needs" |
   /** The overrides that set a size parameter to `count`. */
   resized(key: string, count: number): Overrides;
   /** The count and overrides with which a part carries as much as with `count`. Each region gets whole servers, and only if it needs more. */
-  grown?(key: string, count: number): { readonly count: number; readonly sets: Overrides } | undefined;
+  grown?(key: string, count: number): { readonly count: number; readonly overrides: Overrides } | undefined;
 }

@@ -120,11 +120,13 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
 function withMost({ trials }: SearchContext, seen: SystemFindings, part: SystemPart): SystemPart {
   const { size } = part;
   if (size === null || !size.isCounted) return part;
-  const setsFor = (count: number) => seen.resized(size.key, count);
-  const times = ENLARGED.find((factor) => trials.isValid(setsFor(factor * size.count)));
+  const overridesFor = (count: number) => seen.resized(size.key, count);
+  const times = ENLARGED.find((factor) => trials.isValid(overridesFor(factor * size.count)));
   if (times === undefined) return part;
   const range = { low: size.count, high: times * size.count, step: 1, whole: true, text: String };
-  const { fits, bound } = lastFitting(range, (count) => architectureOf(trials.scenarioAt(setsFor(count))));
+  const { fits, bound } = lastFitting(range, (count) =>
+    architectureOf(trials.scenarioAt(overridesFor(count))),
+  );
   return bound === undefined ? part : { ...part, size: { ...size, most: { count: fits, why: bound } } };
 }
 

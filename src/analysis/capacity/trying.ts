@@ -59,7 +59,7 @@ export function measure(
   withResult = false,
 ): Promise<Replication[][]> {
   return trials.replications(
-    wanted.map(({ values, seeds }) => ({ sets: overridesOf(axes, values), seeds, withResult })),
+    wanted.map(({ values, seeds }) => ({ overrides: overridesOf(axes, values), seeds, withResult })),
   );
 }
 
@@ -107,11 +107,11 @@ export function overloads<Searched extends SearchSpace>(
 /** Simulates the scenario once with overrides. Returns whether all required goals are met, and the share of answered requests. */
 export async function tryOnce(
   { trials, limits }: SearchContext,
-  sets: Overrides,
+  overrides: Overrides,
 ): Promise<{ holds: boolean; answered: number }> {
   const architecture = architectureOf(trials.scenarioAt([]));
   const { k } = architecture === undefined ? { k: 1 } : windowOf(architecture, trials.setup.window);
-  const [outcome] = await trials.run([{ sets, k, seeds: 1 }]);
+  const [outcome] = await trials.run([{ overrides, k, seeds: 1 }]);
   const runs = outcome?.replications ?? [];
   const { state } = screen(requiredIn(limits, runs), runs);
   // One seed may have too few samples of a goal.
@@ -124,5 +124,5 @@ export async function tryOnce(
 /** The overrides that leave out the faults of a run. */
 export function faultlessOverrides(scenario: Scenario, window: Window): string[] {
   const { fromMs, toMs } = windowOf(scenario, window);
-  return faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ sets }) => sets);
+  return faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ overrides }) => overrides);
 }

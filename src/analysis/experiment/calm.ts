@@ -23,9 +23,12 @@ export function withoutWrittenFaults(runs: Runs): Overrides {
 }
 
 /** Overrides of faults or budgets, after those that keep the values which the file's own faults and budgets imply. */
-export function keepingSystem(runs: Runs, sets: Overrides): Overrides {
-  const now = impliedValues(runs.scenarioAt(sets) as Scenario);
-  return [...impliedValues(runs.scenarioAt([]) as Scenario).filter((value) => !now.includes(value)), ...sets];
+export function keepingSystem(runs: Runs, overrides: Overrides): Overrides {
+  const now = impliedValues(runs.scenarioAt(overrides) as Scenario);
+  return [
+    ...impliedValues(runs.scenarioAt([]) as Scenario).filter((value) => !now.includes(value)),
+    ...overrides,
+  ];
 }
 
 /** The values whose neutral defaults depend on faults and budgets. */

@@ -116,11 +116,11 @@ export function setWithGoals(
       ...(to > 0 && { when: { from: secondsText(from), to: secondsText(to) } }),
     };
   });
-  const sets = mergeOverrides(set, [
+  const overrides = mergeOverrides(set, [
     ...(broken.scenario.published ? ["published=null"] : []),
     // A period has to lie within the file's run.
     ...(broken.fromMs < broken.scenario.run.begin ? [`run.begin=${secondsText(broken.fromMs)}`] : []),
     `budgets=${flowText(budgets)}`,
   ]);
-  return runs.isValid(sets) ? keepingSystem(runs, sets) : set;
+  return runs.isValid(overrides) ? keepingSystem(runs, overrides) : set;
 }

@@ -13,9 +13,9 @@ export interface FinishedRun {
 
 /** What experiments need of a scenario and its store of runs. `analysis/ask/trials/trials.ts` has the implementation. */
 export interface Runs {
-  readonly setup: { readonly sets: Overrides; readonly window: Required<Window> };
-  scenarioAt(sets: Overrides): AnyScenario;
-  isValid(sets: Overrides): boolean;
+  readonly setup: { readonly overrides: Overrides; readonly window: Required<Window> };
+  scenarioAt(overrides: Overrides): AnyScenario;
+  isValid(overrides: Overrides): boolean;
   runAffordable(tasks: readonly Task[], onProgress?: (done: number, total: number) => void): Promise<void>;
   /** A run, or why there is none. */
   storedRun(task: Task): Promise<FinishedRun | string>;
@@ -37,7 +37,7 @@ export const secondsText = (ms: number): string => `${ms / 1000}s`;
 export const flagsOf = (
   runs: Runs,
   { scenario, seed, k, fromMs, toMs }: PlannedRun,
-  sets: Overrides,
+  overrides: Overrides,
 ): string[] => [
   `--seed=${seed}`,
   ...(scenario.run.scale === 1 && k === 1 ? [] : ["--scale", scale.print(k)]),
@@ -45,5 +45,5 @@ export const flagsOf = (
   secondsText(fromMs),
   "--to",
   secondsText(toMs),
-  ...mergeOverrides(runs.setup.sets, sets).flatMap((override) => ["--set", override]),
+  ...mergeOverrides(runs.setup.overrides, overrides).flatMap((override) => ["--set", override]),
 ];

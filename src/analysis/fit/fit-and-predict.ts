@@ -43,7 +43,7 @@ export interface Fit {
   /** The prediction of the file as it was; only if it was fitted before, or has no unknown times. */
   readonly before?: Forecast;
   /** The fitted times and the prediction with them; undefined if the file was right as it was. */
-  readonly learned?: Pick<Learned, "laws" | "ranges"> & {
+  readonly learned?: Pick<Learned, "distributions" | "ranges"> & {
     readonly crowding: readonly Crowding[];
     readonly outcome: Forecast | Range;
   };

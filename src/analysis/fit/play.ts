@@ -22,7 +22,7 @@ export function playWith(how: { executor: Executor; signal: AbortSignal; version
     const window = { k: scenario.run.scale, fromMs: beginMs, toMs };
     const seeds = seedsOf(scenario.run.seed, count);
     const trials = new Trials(
-      { sets: [], read: () => scenario, window, seeds },
+      { overrides: [], read: () => scenario, window, seeds },
       { ...how, store: memoryStore() },
     );
     return Promise.all(seeds.map((seed) => trials.resultOf({ scenario, seed, ...window })));

@@ -68,7 +68,7 @@ export async function withGate(
 /** Runs the gate's seeds, until an interruption or an error. */
 async function runGate(
   { file, window }: Runnable,
-  { scenario, sets, read }: GateSource,
+  { scenario, overrides, read }: GateSource,
   { executor, signal, store }: GateOptions,
 ) {
   const gate = new Gate(requiredFailures(scenario), (flags) => replayCommand(file, flags));
@@ -79,7 +79,7 @@ async function runGate(
   for (const seed of seedsOf(scenario.run.seed, SHIFTS_MS.length)) {
     if (signal.aborted || found.broken !== undefined) break;
     const trials = new Trials(
-      { sets, read, window: windowOf(scenario, window), seeds: [seed] },
+      { overrides, read, window: windowOf(scenario, window), seeds: [seed] },
       { version: buildVersion(), store: store ?? memoryStore(), executor: watched, signal },
     );
     try {

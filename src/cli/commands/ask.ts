@@ -96,12 +96,12 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const runsMax = countOption("runs", textOption(args, "runs") ?? RUNS, 100_000);
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-ask`);
   const where = whereOption(args, terminal.env);
-  const sets = listOption(args, "set");
-  const { files } = await engine.checkable(inputOf(file), sets);
+  const overrides = listOption(args, "set");
+  const { files } = await engine.checkable(inputOf(file), overrides);
   // A survey chooses its own goals.
   const read = await architectureReader(inputOf(file), !isSurvey);
   const { windowOf } = await import("../../analysis/ask/trials/base-run.ts");
-  const scenario = read(sets);
+  const scenario = read(overrides);
   const inputs = question === "alerts" ? await alertInputs(args, scenario.metrics, file) : undefined;
   const judged = await judgedWindow(file, args, scenario, [scenario], isSurvey);
   const survey = {
@@ -109,12 +109,12 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     commandOf: (flags: readonly string[]) => replayCommand(file, flags),
   };
   const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS_MAX);
-  const setup: ExperimentSetup = { sets, read, window: windowOf(scenario, judged.window), seeds };
+  const setup: ExperimentSetup = { overrides, read, window: windowOf(scenario, judged.window), seeds };
   const store = new FolderStore(join(folder, "runs"));
   await prepareFolder(folder, [...files, ...alertFiles(args)]);
   await store.prepare();
   await printFinerScales([judged], terminal);
-  const written = (await scenarioReader(inputOf(file)))(sets);
+  const written = (await scenarioReader(inputOf(file)))(overrides);
   await noteUnjudgedGoals(written.scenario, terminal);
   const notes = (await import("../../scenario/notes/notes.ts")).notesOfResult(
     written.scenario,
@@ -139,7 +139,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     });
     const [firstSeed = ""] = seeds;
     const commandOf = (set: readonly string[], seed = firstSeed): string => {
-      const changed = mergeOverrides(sets, set).flatMap((override) => ["--set", override]);
+      const changed = mergeOverrides(overrides, set).flatMap((override) => ["--set", override]);
       return replayCommand(file, [`--seed=${seed}`, ...changed, ...judged.flags]);
     };
     let isDelivered = false;
@@ -162,7 +162,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
           file,
           seed,
           k: setup.window.k,
-          sets,
+          overrides,
           from: textOption(args, "from"),
           to: textOption(args, "to"),
         });

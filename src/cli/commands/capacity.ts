@@ -111,16 +111,18 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const file = positional(args, "file");
   const input = inputOf(file);
   const read = await scenarioReader(input);
-  const ownSets = listOption(args, "set");
-  const { scenario } = read(ownSets);
+  const ownOverrides = listOption(args, "set");
+  const { scenario } = read(ownOverrides);
   const planned = textOption(args, "plan");
   // A load on the command line replaces the file's plan, which would multiply it.
-  const hasOwnLoad = planned === undefined && ownSets.some((set) => set.startsWith(`${LOAD}=`));
+  const hasOwnLoad = planned === undefined && ownOverrides.some((set) => set.startsWith(`${LOAD}=`));
   const plannedLoad = hasOwnLoad ? undefined : await planOption(planned, scenario);
   const ranges = await rangesOf(args, scenario, plannedLoad);
   const isForPlan = plannedLoad !== undefined && ranges.every(({ path }) => path !== LOAD);
   const { overridesForPlan } = await import("../../analysis/capacity/load-range.ts");
-  const sets = isForPlan ? mergeOverrides(ownSets, overridesForPlan(scenario, plannedLoad)) : ownSets;
+  const overrides = isForPlan
+    ? mergeOverrides(ownOverrides, overridesForPlan(scenario, plannedLoad))
+    : ownOverrides;
   const plan = isForPlan ? undefined : plannedLoad;
   const isOpen = listOption(args, "vary").length === 0;
   const { RUNS_MIN } = await import("../../analysis/capacity/search.ts");
@@ -134,7 +136,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
         ranges.map(({ path }) => path),
       )
     : [];
-  const { ends, files } = await endsOf(file, input, sets, ranges);
+  const { ends, files } = await endsOf(file, input, overrides, ranges);
   const [first] = ends;
   const { searchedWindow } = await import("../sweep/searched-window.ts");
   const judged = searchedWindow(file, args, scenario, ends);
@@ -143,11 +145,11 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const usualRuns =
     ranges.length > 1 ? MIX_RUNS : RUNS + (ranges[0].path === LOAD ? runsBeside(scenario, window) : 0);
   const runsMax = countOption("runs", textOption(args, "runs") ?? String(usualRuns), 10_000, RUNS_MIN);
-  const flags = [...sets.flatMap((set) => ["--set", set]), ...windowFlags];
+  const flags = [...overrides.flatMap((set) => ["--set", set]), ...windowFlags];
   const hasSpareRuns =
     textOption(args, "runs") === undefined && architecture !== undefined && ranges.length === 1;
   const setup: ExperimentSetup<Window> = {
-    sets,
+    overrides,
     read: (all) => withRequired(read(all).scenario, added),
     window,
     seeds: seedsOf(textOption(args, "seed") ?? first.run.seed, runsMax),
@@ -221,7 +223,7 @@ async function find(
   const { deliverCapacity, deliverMix } = await import("../sweep/deliver-search.ts");
   const { trials } = searching;
   const { k } = trials.setup.window;
-  const scenarioAt = (values: readonly string[]) => trials.scenarioAt(setsAt(ranges, values));
+  const scenarioAt = (values: readonly string[]) => trials.scenarioAt(overridesAt(ranges, values));
   const { failures } = architectureOf(trials.scenarioAt([])) ?? {};
   const untested =
     ranges[0].path !== LOAD && failures?.survive.length ? { isSurvivalUntested: true as const } : {};
@@ -242,7 +244,8 @@ async function find(
   const { withOrder } = await import("../../analysis/capacity/order/with-order.ts");
   const { findLoad } = await import("../../analysis/capacity/find-load.ts");
   // A range between whole numbers includes fractions if the scenario accepts them: 1..3 times the load does, 1..3 servers do not.
-  const hasFractions = range.step === undefined && trials.isValid(setsAt(ranges, [String(range.low + 0.5)]));
+  const hasFractions =
+    range.step === undefined && trials.isValid(overridesAt(ranges, [String(range.low + 0.5)]));
   const within = hasFractions ? { ...range, whole: false } : range;
   const found = await (path === LOAD
     ? withOrder(await findLoad(isOpen ? undefined : within, searching), searching)
@@ -289,7 +292,7 @@ async function usualRange(scenario: AnyScenario, plan: Plan): Promise<string> {
 
 type Ranges = readonly [VariedKey, ...VariedKey[]];
 
-const setsAt = (ranges: Ranges, values: readonly string[]): string[] =>
+const overridesAt = (ranges: Ranges, values: readonly string[]): string[] =>
   overridesOf(
     ranges.map(({ path }) => path),
     values,
@@ -299,7 +302,7 @@ const setsAt = (ranges: Ranges, values: readonly string[]): string[] =>
 async function endsOf(
   file: string,
   input: ScenarioInput,
-  sets: readonly string[],
+  overrides: readonly string[],
   ranges: Ranges,
 ): Promise<{ ends: [AnyScenario, ...AnyScenario[]]; files: readonly string[] }> {
   const { loadPoints } = await import("../sweep/load-points.ts");
@@ -308,7 +311,7 @@ async function endsOf(
     (all, { ends }) => all.flatMap((values) => ends.map((end) => [...values, end])),
     [[]],
   );
-  const [low, ...higher] = await loadPoints(input, sets, axes, corners);
+  const [low, ...higher] = await loadPoints(input, overrides, axes, corners);
   if (low === undefined)
     throw new InputError(`--vary: ${ranges.map(({ path }) => path).join(", ")} has no values`);
   const { isRequired, withRequired } = await import("../../analysis/experiment/budgets.ts");
@@ -324,13 +327,13 @@ async function endsOf(
 async function pricedMixes(
   file: string,
   ranges: Ranges,
-  { sets, read }: ExperimentSetup<Window>,
+  { overrides, read }: ExperimentSetup<Window>,
 ): Promise<PricedMixes> {
   const { costsOf, Grid } = await import("../../analysis/capacity/mix/grid.ts");
   const { billOf } = await import("../../scenario/parameters/bill.ts");
   const grid = new Grid(ranges);
   const { top } = grid;
-  const billAt = (x: number) => billOf(read([...sets, ...setsAt(ranges, grid.texts(x))]));
+  const billAt = (x: number) => billOf(read([...overrides, ...overridesAt(ranges, grid.texts(x))]));
   const unit = billAt(top)?.unit;
   if (unit === undefined)
     throw new InputError(

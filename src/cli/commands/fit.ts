@@ -63,11 +63,11 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal, inputOf } = context;
   const file = positional(args, "file");
   const files = listOption(args, "dashboard");
-  const sets = listOption(args, "set");
+  const overrides = listOption(args, "set");
   const where = whereOption(args, terminal.env);
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-fit`);
-  const scenario = (await architectureReader(inputOf(file)))(sets);
-  const { source: read } = (await scenarioReader(inputOf(file)))(sets);
+  const scenario = (await architectureReader(inputOf(file)))(overrides);
+  const { source: read } = (await scenarioReader(inputOf(file)))(overrides);
   const texts = read.files.filter((path, i) => i === 0 || /\.ya?ml$/i.test(path)).map(writableText);
   const { tables, notes, night: architecture } = await readDashboard(files, args, scenario);
   if (!flag(args, "dry-run")) await prepareFolder(folder);
@@ -94,7 +94,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       const [named] = await play(architecture, { fromMs: begin, toMs: begin + NAMING_MS }, 1);
       const dashboard = dashboardOf(named as NonNullable<typeof named>, tables, architecture);
       const scenarioFiles = new ScenarioFiles(texts);
-      const isSet = (path: string) => sets.some((set) => `${path}.`.startsWith(`${pathOf(set)}.`));
+      const isSet = (path: string) => overrides.some((set) => `${path}.`.startsWith(`${pathOf(set)}.`));
       const found = await fitAndPredict(asMeasured(architecture, dashboard), dashboard, {
         play,
         wasFitted: scenarioFiles.wasFitted,

@@ -128,11 +128,11 @@ async function plan(
   const { loadPoints } = await import("../sweep/load-points.ts");
   const axes = varyOptions(args);
   refuseFixed(axes, args);
-  const sets = listOption(args, "set");
+  const overrides = listOption(args, "set");
   const seeds = countOption("seeds", textOption(args, "seeds") ?? SEEDS, 10_000);
   const points = await loadPoints(
     input,
-    sets,
+    overrides,
     axes,
     designPoints(args, axes, textOption(args, "seed") ?? "sweep"),
   );
@@ -144,7 +144,7 @@ async function plan(
     seeds: seedsOf(textOption(args, "seed") ?? first.scenario.run.seed, seeds),
     axes: axes.map(({ path }) => path),
     points,
-    flags: [...sets.flatMap((set) => ["--set", set]), ...flags],
+    flags: [...overrides.flatMap((set) => ["--set", set]), ...flags],
     window,
     withResult: flag(args, "results"),
   });

@@ -19,12 +19,12 @@ export async function scenarioSides(
   args: Arguments,
   { engine, inputOf }: Context,
 ): Promise<ScenarioSides> {
-  const sets = listOption(args, "set");
+  const overrides = listOption(args, "set");
   const problems = new Set<string>();
   const loaded: Checkable[] = [];
   for (const [i, name] of (["a", "b"] as const).entries())
     try {
-      loaded.push(await engine.checkable(inputOf(files[i] ?? ""), [...sets, ...listOption(args, name)]));
+      loaded.push(await engine.checkable(inputOf(files[i] ?? ""), [...overrides, ...listOption(args, name)]));
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       for (const line of error.message.split("\n"))
@@ -51,7 +51,7 @@ export async function scenarioSides(
   });
   return {
     sides: [side(a, 0), side(b, 1)],
-    flags: [...sets.flatMap((set) => ["--set", set]), ...(isSameWindow ? judged[0].flags : [])],
+    flags: [...overrides.flatMap((set) => ["--set", set]), ...(isSameWindow ? judged[0].flags : [])],
   };
 }
 

@@ -10,11 +10,11 @@ interface ReadScenario {
 /** Returns a function that reads the scenario with overrides. That function throws an InputError with all problems of the scenario. */
 export async function scenarioReader(
   input: ScenarioInput,
-): Promise<(sets: readonly string[]) => ReadScenario> {
+): Promise<(overrides: readonly string[]) => ReadScenario> {
   const { loadAny } = await import("../../scenario/load.ts");
   const { formatProblem } = await import("../../scenario/problem.ts");
-  return (sets) => {
-    const loaded = loadAny(input, { set: sets });
+  return (overrides) => {
+    const loaded = loadAny(input, { set: overrides });
     if (loaded.ok) return loaded;
     throw new InputError(loaded.problems.map(formatProblem).join("\n"));
   };
@@ -24,12 +24,12 @@ export async function scenarioReader(
 export async function architectureReader(
   input: ScenarioInput,
   hasGoals = true,
-): Promise<(sets: readonly string[]) => Scenario> {
+): Promise<(overrides: readonly string[]) => Scenario> {
   const { withGoals } = await import("../../analysis/experiment/budgets.ts");
   const { architectureOf } = await import("../../scenario/by-kind.ts");
   const read = await scenarioReader(input);
-  return (sets) => {
-    const { scenario, source } = read(sets);
+  return (overrides) => {
+    const { scenario, source } = read(overrides);
     const architecture = architectureOf(scenario);
     if (architecture !== undefined) return hasGoals ? withGoals(architecture) : architecture;
     throw new InputError(

@@ -51,7 +51,7 @@ export async function runLabCommand(
         progress?.update({ clock: `replication ${replication + 1}`, share, events }),
     });
     progress?.end();
-    const command = repeatCommand({ file, seed, sets: listOption(args, "set") });
+    const command = repeatCommand({ file, seed, overrides: listOption(args, "set") });
     await deliver({ ...simulated, command }, folder, args, context, requests);
     return shouldStop() ? EXIT.interrupted : verdict(simulated);
   }).finally(() => requests?.discard());

@@ -28,11 +28,11 @@ export async function loadRunnable(
   { engine, inputOf }: Context,
   isReplaced = false,
 ): Promise<Runnable> {
-  const sets = listOption(args, "set");
-  const checkable = await engine.checkable(inputOf(file), sets);
+  const overrides = listOption(args, "set");
+  const checkable = await engine.checkable(inputOf(file), overrides);
   const { scenario } = checkable;
   const judged = await judgedWindow(file, args, scenario, [scenario], isReplaced);
-  return { ...checkable, ...judged, flags: [...sets.flatMap((set) => ["--set", set]), ...judged.flags] };
+  return { ...checkable, ...judged, flags: [...overrides.flatMap((set) => ["--set", set]), ...judged.flags] };
 }
 
 /** Window and scale of runs for a verdict. */

@@ -22,7 +22,7 @@ const PROBLEMS_MAX = 20;
  */
 export async function loadPoints(
   input: ScenarioInput,
-  sets: readonly string[],
+  overrides: readonly string[],
   axes: readonly Axis[],
   points: readonly PointValues[],
 ): Promise<Point[]> {
@@ -31,10 +31,10 @@ export async function loadPoints(
   const paths = axes.map(({ path }) => path);
   const problems = new Set<string>();
   const loaded = points.flatMap((values) => {
-    const overrides = overridesOf(paths, values);
-    const read = loadAny(input, { set: [...sets, ...overrides] });
+    const varied = overridesOf(paths, values);
+    const read = loadAny(input, { set: [...overrides, ...varied] });
     if (read.ok) return [{ values, scenario: read.scenario, files: read.source.files }];
-    for (const problem of read.problems) problems.add(withVaryOption(formatProblem(problem), overrides));
+    for (const problem of read.problems) problems.add(withVaryOption(formatProblem(problem), varied));
     return [];
   });
   if (problems.size === 0) return loaded;

@@ -146,11 +146,13 @@ function splitOf(result: Result, whole: Tried, changes: readonly Tried[], tried:
     Math.abs(weight) <= WORTH_SAYING * weightOf(main.comparison) && whole.goals.length > main.goals.length;
   const isLess = isSingle(main) && weight > 0 && weight < weightOf(main.comparison);
   if (!(isForGoals || isLess) || others.some(({ goals }) => goals.length > 0)) return undefined;
-  const sets = whole.rerun.set.filter((set) => !main.rerun.set.includes(set));
+  const overrides = whole.rerun.set.filter((set) => !main.rerun.set.includes(set));
   const faults = whole.groups.filter((group) => !main.groups.includes(group));
-  const rest = sets.every((set) => set.startsWith("faults."))
+  const rest = overrides.every((set) => set.startsWith("faults."))
     ? restOfFaults(result, faults)
-    : restOfChange(tried.find((one) => isForGoals && isSingle(one) && one.rerun.set.join() === sets.join()));
+    : restOfChange(
+        tried.find((one) => isForGoals && isSingle(one) && one.rerun.set.join() === overrides.join()),
+      );
   return rest && { weight: Math.max(0, weight), rest, main, others };
 }
 

@@ -30,18 +30,18 @@ function quoteForShell(word: string): string {
 const SET = new RegExp(` --set[ =](${WORD})`, "g");
 
 /** The overrides in a command: "access.servers=560". */
-export const setsOf = (command = ""): string[] =>
+export const overridesInCommand = (command = ""): string[] =>
   [...command.matchAll(SET)].map(([, word = ""]) => unquoted(word));
 
 const unquoted = (word: string): string => word.replace(/^'|'$/g, "").replaceAll("'\\''", "'");
 
 /** Adds overrides to a run's command and removes earlier ones of the same keys, which may not be given twice. */
-export function changedCommand(command: string, sets: readonly string[]): string {
-  const paths = sets.map((set) => set.slice(0, set.indexOf("=")));
+export function changedCommand(command: string, overrides: readonly string[]): string {
+  const paths = overrides.map((set) => set.slice(0, set.indexOf("=")));
   const isReplaced = (word: string) =>
     paths.some((path) => word.startsWith(`${path}=`) || word.startsWith(`${path}.`));
   const others = command.replace(SET, (words, word: string) => (isReplaced(unquoted(word)) ? "" : words));
-  return `${others}${sets.map((set) => ` ${commandText(["--set", set])}`).join("")}`;
+  return `${others}${overrides.map((set) => ` ${commandText(["--set", set])}`).join("")}`;
 }
 
 /** The options of a command that have these names, each with its value and its quotes. */

@@ -18,7 +18,7 @@ export interface NumberParameter {
   times(
     factor: number,
     digits?: number,
-  ): { readonly text: string; readonly sets: readonly string[] } | undefined;
+  ): { readonly text: string; readonly overrides: readonly string[] } | undefined;
 }
 
 /** All values that can be multiplied, in the order of the file language. */
@@ -44,11 +44,11 @@ export function numberParametersOf(scenario: Scenario): NumberParameter[] {
         const changed = textOf(value, unit, factor, digits);
         if (changed === undefined || changed === text) return undefined;
         const others = unit === share.name ? othersOf(path, shares) : [];
-        const sets =
+        const overrides =
           others.length === 0
             ? [`${path}=${changed}`]
             : partOverrides(path, timesAsMuch(Number(value), unit, factor), Number(value), others);
-        return sets.length === 0 ? undefined : { text: changed, sets };
+        return overrides.length === 0 ? undefined : { text: changed, overrides };
       },
     });
   });

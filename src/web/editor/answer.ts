@@ -122,7 +122,7 @@ async function answerSurvey(scenario: Scenario, question: Question): Promise<voi
     );
   const read = (set: readonly string[]) => scenarioWith(set, question);
   const trials = new Trials(
-    { sets: [], read, window: windowOf(scenario, { k }), seeds: [scenario.run.seed] },
+    { overrides: [], read, window: windowOf(scenario, { k }), seeds: [scenario.run.seed] },
     { version: "", store: memoryStore(), executor: inProcess(), signal },
   );
   const onProgress = (done: number, total: number) => tell({ kind: "surveying", done, total });

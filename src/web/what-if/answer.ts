@@ -100,7 +100,7 @@ function pageOf({ before, after, sets }: Extract<WorkerRequest, { ask: "draw" }>
 }
 
 /** One side of a comparison, from its runs with several seeds. */
-function sideOf(runs: readonly SimulatedRun[], result: Result, sets: readonly string[]): Side {
+function sideOf(runs: readonly SimulatedRun[], result: Result, overrides: readonly string[]): Side {
   const { scenario, engine, scale } = result;
   const replications = runs.map(({ replication }) => replication);
   return {
@@ -109,7 +109,7 @@ function sideOf(runs: readonly SimulatedRun[], result: Result, sets: readonly st
       name: scenario.name,
       description: scenario.description,
       sha256: scenario.sha256,
-      flags: sets.flatMap((set) => ["--set", set]),
+      flags: overrides.flatMap((set) => ["--set", set]),
       engine: engine.version,
       k: scale.k,
       seeds: replications.map(({ seed }) => seed),

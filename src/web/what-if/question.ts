@@ -23,18 +23,18 @@ const SHARED = /^(?:defaults|run\.(?:from|begin|to|scale|seed))(?==|$)/;
 /**
  * Applies overrides to the scenario, like `hongbao run FILE --set path=value`. Returns the scenario, or all problems as text.
  *
- * @param sets "path=value", as of --set
+ * @param overrides "path=value", as of --set
  */
 export function changedScenario(
   resolved: ScenarioValues,
-  sets: readonly string[],
+  overrides: readonly string[],
 ): { scenario: Scenario } | { problems: string[] } {
-  const shared = sets.flatMap((set) => SHARED.exec(set) ?? []);
+  const shared = overrides.flatMap((set) => SHARED.exec(set) ?? []);
   if (shared.length > 0)
     return {
       problems: shared.map((path) => `${path}: cannot be changed on this page; use hongbao run`),
     };
-  const { node, problems } = changedTree(resolved, sets);
+  const { node, problems } = changedTree(resolved, overrides);
   const checked = problems.length > 0 ? { problems } : checkTree(node);
   if ("problems" in checked) return { problems: firstOfEach(checked.problems).map(sentence) };
   return byKind<AnyScenario, { scenario: Scenario } | { problems: string[] }>(checked.scenario, {
@@ -43,9 +43,9 @@ export function changedScenario(
   });
 }
 
-function changedTree(resolved: ScenarioValues, sets: readonly string[]) {
+function changedTree(resolved: ScenarioValues, overrides: readonly string[]) {
   const tree = locatedAt(writtenScenario(resolved), { file: FILE });
-  const { node, problems } = withOverrides(tree, sets, schemaOf(tree));
+  const { node, problems } = withOverrides(tree, overrides, schemaOf(tree));
   return { node: withDefaults(node, schemaOf(node)), problems };
 }
 

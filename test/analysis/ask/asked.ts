@@ -7,7 +7,7 @@ import type { Column } from "../../../src/result/schema/form.ts";
 export const asked = (
   question: Parameters<typeof answer>[0],
   experiment: Pick<Experiment, "trials" | "scenario" | "alerts">,
-) => answer(question, { ...experiment, commandOf: (sets) => sets.join(" ") });
+) => answer(question, { ...experiment, commandOf: (overrides) => overrides.join(" ") });
 
 /** The overrides of each column of a kind in the table "What if". */
 export const columnsOf = ({ form }: AskResult, kind: Column["kind"]): string[][] =>

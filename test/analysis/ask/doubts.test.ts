@@ -10,7 +10,7 @@ faults: [{kind: slowReplicas, sets: all, factor: 10, at: 10s, for: 10s}]
 budgets: [{id: pages, figure: availability, min: 90%}]`);
 
 test("Good news comes with a warning if a fault acts on nothing.", async () => {
-  const trials = trialsOf((sets) => scenarioOf(WITHOUT_DATABASE, sets), "1");
+  const trials = trialsOf((overrides) => scenarioOf(WITHOUT_DATABASE, overrides), "1");
   expect(await doubtsAboutOwnRun(trials, [])).toMatchObject([
     { caveat: expect.stringContaining("faults.0") },
   ]);

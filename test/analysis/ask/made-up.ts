@@ -44,7 +44,8 @@ export function madeUpTrials({
   scales: number[];
 } {
   const scales: number[] = [];
-  const read = (sets: readonly string[]) => withGoals(scenarioOf(`version: 1\nname: made up\n${text}`, sets));
+  const read = (overrides: readonly string[]) =>
+    withGoals(scenarioOf(`version: 1\nname: made up\n${text}`, overrides));
   const seeds = ["0", "1", "2", "3", "4"];
   const executor: Executor = {
     execute: async (tasks, options = {}) => {
@@ -86,7 +87,7 @@ export function madeUpTrials({
     close: async () => {},
   };
   const scenario = read([]);
-  const setup = { sets: [], read, window: windowOf(scenario), seeds };
+  const setup = { overrides: [], read, window: windowOf(scenario), seeds };
   const options = { version: "test", store: memoryStore(), executor, runsMax, eventsMax };
   const trials = new Trials(setup, options);
   return { trials, scenario, scales };

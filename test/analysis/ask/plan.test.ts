@@ -74,9 +74,10 @@ budgets: [{id: well, figure: availability, when: {from: 160s, to: 170s}, min: 99
 `;
 
 test("A plan also tries a switch at the time when the trouble begins, because some switches help only then.", async () => {
-  const read = (sets: readonly string[]) => withGoals(scenarioOf(`version: 1\nname: burst\n${BURST}`, sets));
+  const read = (overrides: readonly string[]) =>
+    withGoals(scenarioOf(`version: 1\nname: burst\n${BURST}`, overrides));
   const scenario = read([]);
-  const setup = { sets: [], read, window: windowOf(scenario), seeds: ["1", "2", "3"] };
+  const setup = { overrides: [], read, window: windowOf(scenario), seeds: ["1", "2", "3"] };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   const { plan, tries } = await asked("plan", { trials, scenario });
   expect(plan?.switches[0]?.does).toBe("helps");

@@ -7,7 +7,7 @@ import { scenarioOf } from "../../system/laws/small-night.ts";
  *
  * @param failures by cell
  */
-export function plantedGala(failures: readonly number[]): (sets: readonly string[]) => Scenario {
+export function plantedGala(failures: readonly number[]): (overrides: readonly string[]) => Scenario {
   const text = `
 version: 1
 name: planted causes of a gala
@@ -23,5 +23,5 @@ faults:
 ${failures.map((share, i) => `  - {kind: graySet, set: set-${String(i).padStart(2, "0")}, failures: ${Number((100 * share).toPrecision(3))}%, at: "20:00:0${i}", for: 60s}`).join("\n")}
 budgets: [{id: granted, figure: availability, steps: [grab], min: 99%}]
 `;
-  return (sets) => withGoals(scenarioOf(text, sets));
+  return (overrides) => withGoals(scenarioOf(text, overrides));
 }

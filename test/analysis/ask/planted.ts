@@ -36,15 +36,21 @@ budgets:
 }
 
 /** The planted scenario, read with some overrides. */
-export function plantedNight(...args: Parameters<typeof plantedText>): (sets: readonly string[]) => Scenario {
+export function plantedNight(
+  ...args: Parameters<typeof plantedText>
+): (overrides: readonly string[]) => Scenario {
   const text = plantedText(...args);
-  return (sets) => withGoals(scenarioOf(text, sets));
+  return (overrides) => withGoals(scenarioOf(text, overrides));
 }
 
 /** Trials of a night in this process. */
-export function trialsOf(read: (sets: readonly string[]) => Scenario, seed: string, runsMax = 1000): Trials {
+export function trialsOf(
+  read: (overrides: readonly string[]) => Scenario,
+  seed: string,
+  runsMax = 1000,
+): Trials {
   return new Trials(
-    { sets: [], read, window: windowOf(read([])), seeds: seedsOf(seed, 20) },
+    { overrides: [], read, window: windowOf(read([])), seeds: seedsOf(seed, 20) },
     { version: "test", store: memoryStore(), executor: inProcess(), runsMax },
   );
 }

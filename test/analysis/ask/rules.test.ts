@@ -10,7 +10,7 @@ import { asked, columnsOf } from "./asked.ts";
 import { trialsOf } from "./planted.ts";
 
 /** 100 requests a second wait 40 ms, later 400 ms: for that they need 40 threads. 10 servers have 100, the two left by the rule 20. */
-const read = (sets: readonly string[]) =>
+const read = (overrides: readonly string[]) =>
   withGoals(
     scenarioOf(
       `version: 1
@@ -36,7 +36,7 @@ faults:
 budgets:
   - {id: answered, figure: availability, min: 99%}
 `,
-      sets,
+      overrides,
     ),
   );
 
@@ -46,7 +46,9 @@ test("A scaling rule that stops waiting servers is a cause as well as the fault:
   const found = await why(trials, scenario);
   expect(found.causes).toEqual([{ goal: "answered", ways: [[0], [1]] }]);
   const answer = await asked("why", { trials, scenario });
-  expect(new Set(columnsOf(answer, "cause"))).toEqual(new Set(found.suspects.map(({ sets }) => sets)));
+  expect(new Set(columnsOf(answer, "cause"))).toEqual(
+    new Set(found.suspects.map(({ overrides }) => overrides)),
+  );
 });
 
 test("If autoscaling stopped servers, a run is repeated without this, and lists when it happened.", async () => {

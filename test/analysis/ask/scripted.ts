@@ -37,5 +37,5 @@ export const scriptedRun = (
   people: { asked: { shake: REQUESTS }, unanswered: { shake: lost }, waited: {}, late: {}, ...people },
 });
 
-export const scripted = (script: Script, sets: readonly string[] = []): TrialOutcome =>
-  new TrialOutcome({ sets, k: 1, seeds: 1 }, TWO_GOALS, [scriptedRun(script)]);
+export const scripted = (script: Script, overrides: readonly string[] = []): TrialOutcome =>
+  new TrialOutcome({ overrides, k: 1, seeds: 1 }, TWO_GOALS, [scriptedRun(script)]);

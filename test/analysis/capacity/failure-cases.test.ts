@@ -17,8 +17,11 @@ const CAMPUSES = "regions: [{id: eu, users: 100%, campuses: [a, b]}]";
 const rush = (at: string) =>
   `traffic.page.rounds=[{name: sale, at: ${at}, frames: [{after: 0s, rate: 0/s}, {after: 10s, rate: 9k/s}, {after: 20s, rate: 0/s}]}]`;
 
-const casesOf = (more = "", ...sets: string[]) =>
-  failureCases(withRequired(scenarioOf(SHOP + more, sets)) as Scenario) as [FailureCase, ...FailureCase[]];
+const casesOf = (more = "", ...overrides: string[]) =>
+  failureCases(withRequired(scenarioOf(SHOP + more, overrides)) as Scenario) as [
+    FailureCase,
+    ...FailureCase[],
+  ];
 
 test("The cases are the failures to survive, or else the largest campus, or else a server.", () => {
   expect(casesOf()).toMatchObject([{ id: "server/web/down", isRequired: false }]);

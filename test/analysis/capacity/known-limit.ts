@@ -79,8 +79,8 @@ export function searchingIn(
     result: async () => undefined,
   };
   const night = {
-    sets: [],
-    read: (sets: readonly string[]) => scenario([...sets]),
+    overrides: [],
+    read: (overrides: readonly string[]) => scenario([...overrides]),
     window: {},
     seeds: seedsOf(seed, runsMax),
   };

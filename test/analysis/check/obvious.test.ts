@@ -6,11 +6,11 @@ import { main } from "../../../src/cli/main.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";
 
 /** The verdicts by budget, each with its number of seeds. */
-async function check(name: string, sets: readonly string[] = [], ...flags: string[]) {
+async function check(name: string, overrides: readonly string[] = [], ...flags: string[]) {
   const file = fileURLToPath(new URL(`files/${name}.yaml`, import.meta.url));
   const terminal = fakeTerminal();
   await main(
-    ["check", file, "--json", "--workers", "1", ...flags, ...sets.flatMap((set) => ["--set", set])],
+    ["check", file, "--json", "--workers", "1", ...flags, ...overrides.flatMap((set) => ["--set", set])],
     terminal,
   );
   const { scenarios } = JSON.parse(terminal.printed.stdout) as CheckReport;

@@ -7,10 +7,10 @@ import { checkReportSchema } from "../../../src/analysis/check/check-report.ts";
 import { main } from "../../../src/cli/main.ts";
 import { capacityResultSchema } from "../../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../../src/result/decode.ts";
-import { optionsOf, setsOf } from "../../../src/result/text/command-text.ts";
+import { optionsOf, overridesInCommand } from "../../../src/result/text/command-text.ts";
 import { fakeTerminal } from "../../cli/fake-terminal.ts";
 
-const setFlags = (sets: readonly string[]) => sets.flatMap((set) => ["--set", set]);
+const setFlags = (overrides: readonly string[]) => overrides.flatMap((set) => ["--set", set]);
 
 /** Commands about the scenarios in `files`, whose outputs are removed after the tests. */
 export function commands() {
@@ -28,8 +28,13 @@ export function commands() {
     call,
     out,
     /** A check whose budgets get only five seeds, because the gate is what is tested. */
-    async check(name: string, ...sets: string[]) {
-      const { stdout, stderr } = await call("check", name, ["--json", "--seeds", "5", ...setFlags(sets)]);
+    async check(name: string, ...overrides: string[]) {
+      const { stdout, stderr } = await call("check", name, [
+        "--json",
+        "--seeds",
+        "5",
+        ...setFlags(overrides),
+      ]);
       const [scenario] = checkReportSchema.parse(JSON.parse(stdout)).scenarios;
       const { verdicts: rows = [], notes = [], notJudged = [] } = scenario?.failures ?? {};
       return {
@@ -55,7 +60,7 @@ export function commands() {
         "--no-why",
         ...out("run"),
         ...options,
-        ...setFlags(setsOf(command ?? "")),
+        ...setFlags(overridesInCommand(command ?? "")),
       ]);
       const { goals = [] } = decodeResult(readFileSync(join(folder, "run", "result.json"), "utf8"));
       return goals.flatMap(({ id, isKept }) => (isKept === false ? id : []));

@@ -30,14 +30,15 @@ test.each<[string, ...string[]]>([
   ["undecided", LOSS_ALLOWED, "failures.contain=[leader]"],
 ])(
   "The gate passes a lost leader only if its writes are safe, or may be lost: %s (case %#).",
-  async (verdict, ...sets) => {
-    expect(verdictsOf((await check("leader-acknowledges-alone", ...sets)).rows)).toEqual([verdict]);
+  async (verdict, ...overrides) => {
+    expect(verdictsOf((await check("leader-acknowledges-alone", ...overrides)).rows)).toEqual([verdict]);
   },
 );
 
 test("A shared database counts for the blast radius.", async () => {
   const name = "blast-radius-of-a-shared-database";
-  const radius = async (...sets: string[]) => (await check(name, "traffic.load=0.25", ...sets)).budgets[1];
+  const radius = async (...overrides: string[]) =>
+    (await check(name, "traffic.load=0.25", ...overrides)).budgets[1];
   expect(await radius("failures.contain=[database/db/down]")).toMatchObject({ verdict: "fail", estimate: 1 });
   expect(await radius("failures.contain=[cell/set-00/down]")).toMatchObject({
     verdict: "pass",
@@ -65,19 +66,19 @@ test.each<[string, ...string[]]>([
   ["undecided", "failures={contain: [server/web/down]}", "budgets.throughput.when=null"],
 ])(
   "The gate judges a goodput only where it is met without the failure: %s (case %#).",
-  async (verdict, ...sets) => {
-    const { rows, notJudged } = await check(...QUIET, ...sets);
+  async (verdict, ...overrides) => {
+    const { rows, notJudged } = await check(...QUIET, ...overrides);
     expect([verdictsOf(rows), notJudged]).toEqual([[verdict], verdict === "pass" ? [] : ["throughput"]]);
   },
 );
 
 test("A goodput that is met does not excuse the errors of a part without a spare.", async () => {
-  const sets = [
+  const overrides = [
     "budgets=[{id: throughput, figure: goodput, min: 1/s}]",
     "sets.count=2",
     "requests.page.does=[write: 1]",
   ];
-  const { rows } = await check(...QUIET, ...sets, "failures={survive: [set/set-00/down]}");
+  const { rows } = await check(...QUIET, ...overrides, "failures={survive: [set/set-00/down]}");
   expect(verdictsOf(rows)).toEqual(["fail"]);
 });
 
@@ -103,8 +104,8 @@ test.each([
   "{figure: bookLag, book: invoices, quantile: 50%, max: 1h}",
   "{figure: lateRecords, of: invoices, max: 50%}",
 ])("The gate fails if a queue loses the majority of its brokers: %s", async (budget) => {
-  const sets = [`budgets=[{id: invoiced, ${budget.slice(1)}]`, "queues.invoices.allowedLag=1h"];
-  const { rows } = await check(BROKERS, ...LOST_ZONE, ...sets);
+  const overrides = [`budgets=[{id: invoiced, ${budget.slice(1)}]`, "queues.invoices.allowedLag=1h"];
+  const { rows } = await check(BROKERS, ...LOST_ZONE, ...overrides);
   expect(rows).toMatchObject([{ verdict: "fail", outcome: "spare fails" }]);
   expect(await missedBy(BROKERS, rows[0]?.replay)).toEqual(["invoiced"]);
 });

@@ -48,9 +48,9 @@ failures: {survive: [${FAILURES[number % FAILURES.length]}], within: 40s}
 }
 
 function trialsOf(number: number) {
-  const read = (sets: readonly string[]) => scenarioOf(systemOf(number), sets);
+  const read = (overrides: readonly string[]) => scenarioOf(systemOf(number), overrides);
   return new Trials(
-    { sets: [], read, window: windowOf(read([])), seeds: seedsOf(String(number), 3) },
+    { overrides: [], read, window: windowOf(read([])), seeds: seedsOf(String(number), 3) },
     { version: "test", store: memoryStore(), executor: inProcess() },
   );
 }

@@ -22,18 +22,18 @@ services: {web: {servers: 4, cores: 1, threads: 10, queue: 100k, does: [logic: 1
 const rush = (at: string) =>
   `traffic.page.rounds=[{name: sale, at: ${at}, frames: [{after: 0s, rate: 900/s}, {after: 30s, rate: 900/s}]}]`;
 
-function setup(id: string, sets: readonly string[]) {
-  const read = (more: readonly string[]) => scenarioOf(SHOP, [...sets, ...more]);
+function setup(id: string, overrides: readonly string[]) {
+  const read = (more: readonly string[]) => scenarioOf(SHOP, [...overrides, ...more]);
   const scenario = read([]);
   const trials = new Trials(
-    { sets: [], read, window: windowOf(scenario), seeds: ["1"] },
+    { overrides: [], read, window: windowOf(scenario), seeds: ["1"] },
     { version: "", store: memoryStore(), executor: inProcess() },
   );
   return { scenario, trials, failure: allFailures(scenario).find((one) => one.id === id) as Failure };
 }
 
-function planOf(id: string, ...sets: string[]) {
-  const { trials, failure } = setup(id, sets);
+function planOf(id: string, ...overrides: string[]) {
+  const { trials, failure } = setup(id, overrides);
   const { experiments, untested } = new LastingPlanner(trials).plan(failure, "1");
   return {
     first: experiments[0] as LastingExperiment,
@@ -84,8 +84,8 @@ test.each([
 });
 
 test("A lost campus takes the servers that a run has placed there.", async () => {
-  const sets = ["services.web.servers=1", "services.api={servers: 1, threads: 1, does: [logic: 1ms]}"];
-  const { scenario, trials, failure } = setup("campus/a/down", sets);
+  const overrides = ["services.web.servers=1", "services.api={servers: 1, threads: 1, does: [logic: 1ms]}"];
+  const { scenario, trials, failure } = setup("campus/a/down", overrides);
   const { topology } = await trials.resultOf({ scenario, seed: "1", toMs: 1000 });
   expect(topology.servers).toEqual({ web: ["a"], api: ["b"] });
   expect(lostServers(scenario, failure)).toMatchObject([
@@ -95,19 +95,19 @@ test("A lost campus takes the servers that a run has placed there.", async () =>
 });
 
 test("A goal on lag leaves out the replica that the experiment breaks, and no other.", () => {
-  const sets = [
+  const overrides = [
     "databases={db: {primary: a, replicas: [{in: b}, {in: a}], writes: {put: [wait: 1ms]}}}",
     "services.web.does=[call: db/put]",
     "budgets=[{id: lag, figure: lag, of: db, max: 1s}]",
   ];
-  const { broken } = planOf("replica/db.b/hangs", ...sets).first;
+  const { broken } = planOf("replica/db.b/hangs", ...overrides).first;
   expect(broken.scenario.budgets[0]).toMatchObject({ except: ["db/b"] });
-  expect(() => scenarioOf(SHOP, [...sets, "budgets.lag.except=[db/c]"])).toThrow(/except/);
+  expect(() => scenarioOf(SHOP, [...overrides, "budgets.lag.except=[db/c]"])).toThrow(/except/);
 });
 
 test("With only packets, the gate tries one of like sets, and those that a budget names.", () => {
-  const parts = (...sets: string[]) =>
-    requiredFailures(smallNight("failures={survive: [set/*/down]}", ...sets)).map(
+  const parts = (...overrides: string[]) =>
+    requiredFailures(smallNight("failures={survive: [set/*/down]}", ...overrides)).map(
       ({ failure }) => failure.part,
     );
   const named = "budgets=[{id: lag, figure: lag, sets: [set-02], max: 1s}]";

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { failureSurveySchema, verdictCommand } from "../../../src/result/ask/failures.ts";
 import { caseResultOf } from "../../../src/result/capacity/order.ts";
-import { setsOf } from "../../../src/result/text/command-text.ts";
+import { overridesInCommand } from "../../../src/result/text/command-text.ts";
 import { commands } from "./commands.ts";
 
 const { call, out, check, capacity, missedBy } = commands();
@@ -26,13 +26,13 @@ test.each<[string, ...string[]]>([
     "queues.invoices.consumers=6",
     "failures.survive=[campus/eu-c]",
   ],
-])("A system that goes on passes every row: %s.", async (name, ...sets) => {
-  const { rows, hasPlan } = await check(name, ...sets);
+])("A system that goes on passes every row: %s.", async (name, ...overrides) => {
+  const { rows, hasPlan } = await check(name, ...overrides);
   expect([...new Set(rows.map(({ verdict }) => verdict))]).toEqual(["pass"]);
   expect(hasPlan).toBe(name.startsWith("order") || undefined);
 });
 
-test.each<[name: string, outcome: string, goal: string, failing: string[], ...sets: string[]]>([
+test.each<[name: string, outcome: string, goal: string, failing: string[], ...overrides: string[]]>([
   ["consumers-just-too-few", "spare fails", "age", ["campus/a/down"]],
   ["consumers-call-a-hanging-server", "spare fails", "age", ["server/worker/hangs"]],
   ["late-records-without-a-spare", "no spare", "late", ["database/ledger/down", "database/ledger/hangs"]],
@@ -64,32 +64,35 @@ test.each<[name: string, outcome: string, goal: string, failing: string[], ...se
     "queues.invoices.consumers=4",
     "failures.survive=[campus/eu-a]",
   ],
-])("%s fails as “%s”, and the row's command misses “%s”.", async (name, outcome, goal, failing, ...sets) => {
-  const open = (await check(name, ...sets)).rows.filter(({ verdict }) => verdict !== "pass");
-  expect(open).toMatchObject(failing.map((id) => ({ id, verdict: "fail", outcome })));
-  expect(await missedBy(name, open[0]?.replay)).toContain(goal);
-});
+])(
+  "%s fails as “%s”, and the row's command misses “%s”.",
+  async (name, outcome, goal, failing, ...overrides) => {
+    const open = (await check(name, ...overrides)).rows.filter(({ verdict }) => verdict !== "pass");
+    expect(open).toMatchObject(failing.map((id) => ({ id, verdict: "fail", outcome })));
+    expect(await missedBy(name, open[0]?.replay)).toContain(goal);
+  },
+);
 
 test("Messages that are lost while a part stays broken fail its row without any goal, unless that risk is accepted.", async () => {
   const name = "database-without-a-spare";
-  const sets = ["budgets.booked=null", "traffic.load=0.25", "failures.survive=[database/*/down]"];
+  const overrides = ["budgets.booked=null", "traffic.load=0.25", "failures.survive=[database/*/down]"];
   const accept = (records: number) =>
     `failures.accept=[{failure: database/ledger/down, as: no spare, upTo: 1%, lostRecords: ${records}, why: rare}]`;
-  expect((await check(name, ...sets, accept(10))).rows).toMatchObject([
+  expect((await check(name, ...overrides, accept(10))).rows).toMatchObject([
     { verdict: "fail", outcome: "no spare" },
   ]);
-  expect((await check(name, ...sets, accept(2000))).rows).toMatchObject([
+  expect((await check(name, ...overrides, accept(2000))).rows).toMatchObject([
     { verdict: "pass", accepted: { isNeeded: true } },
   ]);
 });
 
 test("The gate is test enough for rto and rpo, and catches a failover that has grown or gone.", async () => {
-  const verdicts = async (...sets: string[]) => {
+  const verdicts = async (...overrides: string[]) => {
     const { budgets, stderr } = await check(
       "saas-multi-az",
       "failures.survive=[database/*/down]",
       "traffic.load=0.25",
-      ...sets,
+      ...overrides,
     );
     expect(stderr).not.toContain("tests nothing");
     return budgets
@@ -110,9 +113,9 @@ test("A written rpo allows lost writes under survive, but not under contain.", a
 });
 
 test("An asynchronous replica that keeps all writes by luck is undecided if no budget allows their loss.", async () => {
-  const sets = ["failures.survive=[database/*/down]", "traffic.load=0.25", "budgets.rpo=null"];
+  const overrides = ["failures.survive=[database/*/down]", "traffic.load=0.25", "budgets.rpo=null"];
   const verdictWith = async (...more: string[]) =>
-    (await check("saas-multi-az", ...sets, ...more)).rows[0]?.verdict;
+    (await check("saas-multi-az", ...overrides, ...more)).rows[0]?.verdict;
   expect([
     await verdictWith("databases.db.replicas=[{in: eu-b}]", "databases.db.ackTimeout=null"),
     await verdictWith(),
@@ -129,8 +132,8 @@ test.each<[string, string, number, ...string[]]>([
   ],
 ])(
   "The rows judge the blast radius, apart from accepted risks: %s.",
-  async (name, verdict, share, ...sets) => {
-    const { rows, budgets } = await check(name, ...sets);
+  async (name, verdict, share, ...overrides) => {
+    const { rows, budgets } = await check(name, ...overrides);
     expect(budgets[1]).toMatchObject({ verdict, estimate: expect.closeTo(share, 3) });
     // Further cells are like the first.
     expect(rows.filter(({ id }) => id.startsWith("cell")).map((row) => `${row.verdict} ${row.runs}`)).toEqual(
@@ -177,8 +180,8 @@ test("Core requests without a goal have to survive in capacity, too, and the ord
     goals: ["core-order"],
   });
   expect([choice?.sets, order?.gate?.open]).toEqual([["services.checkout.servers=2"], []]);
-  const sets = ["traffic.load=1.05", ...(choice?.sets ?? [])].flatMap((set) => ["--set", set]);
-  expect((await call("check", name, sets)).code).toBe(0);
+  const overrides = ["traffic.load=1.05", ...(choice?.sets ?? [])].flatMap((set) => ["--set", set]);
+  expect((await call("check", name, overrides)).code).toBe(0);
 });
 
 test("An order names the rows of the gate that its recommended choice does not pass.", async () => {
@@ -188,8 +191,8 @@ test("An order names the rows of the gate that its recommended choice does not p
     "services.web.does={browse: [logic: 5ms], order: [call: checkout]}",
     "requests.browse.does=[call: web/browse]",
   ];
-  const sets = [gate, shared, ...work].flatMap((set) => ["--set", set]);
-  const { order } = await capacity("uncovered-core", "--plan", "1.05", "--runs", "10", ...sets);
+  const overrides = [gate, shared, ...work].flatMap((set) => ["--set", set]);
+  const { order } = await capacity("uncovered-core", "--plan", "1.05", "--runs", "10", ...overrides);
   expect(order?.gate?.open).toEqual(["service/checkout/hangs"]);
 });
 
@@ -207,8 +210,8 @@ test("An order leaves rto to the gate, and its commands repeat what it says.", a
   const planned = caseResultOf(order?.choices[0], "planned");
   expect([code, proven === null, planned?.verdict, order?.gate?.open]).toEqual([0, false, "met", []]);
   expect(stdout.split("\n").some((line) => line.endsWith(`: ${order?.gate?.command}`))).toBe(true);
-  const sets = setsOf(planned?.command ?? "").flatMap((set) => ["--set", set]);
-  expect((await call("check", RTO, sets)).code).toBe(0);
+  const overrides = overridesInCommand(planned?.command ?? "").flatMap((set) => ["--set", set]);
+  expect((await call("check", RTO, overrides)).code).toBe(0);
 });
 
 test("A search does not pass an rto that the gate misses, or does not test.", async () => {

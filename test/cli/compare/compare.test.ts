@@ -306,8 +306,8 @@ budgets: [{id: up, figure: availability, min: 99%}]
     "partners.bank.serviceTime": ["20ms", "30ms"],
     "services.api.calls.bank.timeout": ["500ms", "2s"],
   };
-  const sets = Object.entries(changed).flatMap(([path, [, value]]) => ["--b", `${path}=${value}`]);
-  const { changes } = compared((await compare([file, ...sets, "--workers", "1", "--json"])).stdout);
+  const overrides = Object.entries(changed).flatMap(([path, [, value]]) => ["--b", `${path}=${value}`]);
+  const { changes } = compared((await compare([file, ...overrides, "--workers", "1", "--json"])).stdout);
   expect(Object.fromEntries(changes.map(({ path, before, after }) => [path, [before, after]]))).toEqual(
     changed,
   );

@@ -101,8 +101,8 @@ const keysIn = (text: string, set?: readonly string[]) => liftedIn(text, set).ma
 test.each([SHOP, ALL])("lifted values are valid together, and change no other value (%#)", (text) => {
   const all = liftedIn(text);
   const before = new Map(parametersOf(load(text)).map(({ path, value }) => [path, value]));
-  const sets = all.map(({ key, lifted }) => `${key}=${lifted}`);
-  const changed = parametersOf(load(text, sets)).filter(({ path, value }) => before.get(path) !== value);
+  const overrides = all.map(({ key, lifted }) => `${key}=${lifted}`);
+  const changed = parametersOf(load(text, overrides)).filter(({ path, value }) => before.get(path) !== value);
   expect(changed.map(({ path }) => path)).toEqual(all.map(({ key }) => key));
 });
 

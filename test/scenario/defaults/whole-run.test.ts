@@ -10,7 +10,7 @@ import { scenarioJsonSchema } from "../../../src/scenario/schema/json-schema.ts"
 import { writtenScenario } from "../../../src/scenario/write/written.ts";
 import { addPart } from "../../../src/web/editor/page/changes/add-part.ts";
 import { burst } from "../../../src/web/editor/page/changes/bursts.ts";
-import { applySets } from "../../../src/web/editor/page/changes/fixes.ts";
+import { applyOverrides } from "../../../src/web/editor/page/changes/fixes.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
 import { Draft, type Edit } from "../../../src/web/editor/page/draft.ts";
 import { obeys } from "../draft-7.ts";
@@ -79,7 +79,12 @@ test("a wrong rate is the only error, and is reported at its place", () => {
 });
 
 test.each<[string, Edit, string, RegExp]>([
-  ["a fix", (file) => applySets(file, ["traffic.buy.background.0.to=1min"]), "buy", /^0-60 5, 240-300 2$/],
+  [
+    "a fix",
+    (file) => applyOverrides(file, ["traffic.buy.background.0.to=1min"]),
+    "buy",
+    /^0-60 5, 240-300 2$/,
+  ],
   [
     "a burst",
     burst(load(SHORT), "buy", 3, { fromMs: 0, toMs: 60_000 }) as Edit,
@@ -102,7 +107,7 @@ test.each([
   ["an earlier peak", "background: [{rate: 5/s}, {from: 1min, to: 2min, rate: 20/s}]", 5],
   ["a rate that begins after its end", "background: [{to: 5min, rate: 5/s}, {from: 6min, rate: 1/s}]", 6],
 ])("a run with %s goes on at its last rate if an experiment makes it longer", (_, curve, rate) => {
-  const runs = { scenarioAt: (sets) => load(fileWith(curve), sets) } as Runs;
+  const runs = { scenarioAt: (overrides) => load(fileWith(curve), overrides) } as Runs;
   const longer = load(fileWith(curve), lastingUntil(runs, 600_000));
   expect(rateAt(longer, 100_000)).toBe(rateAt(load(fileWith(curve)), 100_000));
   expect(rateAt(longer, 599_000)).toBeCloseTo(rate, 1);

@@ -75,20 +75,20 @@ test("keys of sets are reported if no request uses a set", () => {
 test("keys for the threads of a service are reported if it has no limit, and change nothing", async () => {
   const text = `${OWN.replace(/\[\{logic.*\]/, "[{call: front}]")}services: {front: {servers: 2, threads: none, cores: 1, does: [{logic: 15ms}]}}\n`;
   const idle = ["threadsPerPeer=5", "queue=0", "whenFull=drop", "overload={kind: codel}"];
-  const sets = idle.map((set) => `services.front.${set}`);
+  const overrides = idle.map((set) => `services.front.${set}`);
   const outcome = async (...set: string[]) => {
     const { scenario, topology, ...result } = await run(loaded(text, ...set).scenario);
     return JSON.stringify(result);
   };
   const plain = await outcome();
   expect(notes(text)).toEqual([]);
-  for (const set of sets) {
+  for (const set of overrides) {
     expect(notes(text, set)).toEqual([
       `${set.split("=")[0]}: no effect, because no request waits for a thread with threads: none`,
     ]);
     expect((await outcome(set)) === plain, set).toBe(true);
   }
-  expect(notes(text, ...sets, "services.front.threads=3")).toEqual([]);
+  expect(notes(text, ...overrides, "services.front.threads=3")).toEqual([]);
   expect(notes(text, "services.front.overload={kind: concurrencyLimit, limit: 3}")).toEqual([]);
 });
 

@@ -110,6 +110,6 @@ test.each([
   ["carriers.interconnect.loss", "faults=[{kind: loseEntry, region: east, carrier: fixed, at: 1s}]"],
   ["network.callTimeout", "services.app.does=[write: 1]"],
 ])("a neutral file lists the default of %s only if it uses it", (path, set) => {
-  const isListed = (sets: string[]) => withSource(REGIONS, sets).some((one) => one.path === path);
+  const isListed = (overrides: string[]) => withSource(REGIONS, overrides).some((one) => one.path === path);
   expect([isListed([]), isListed([set])]).toEqual([false, true]);
 });

@@ -11,7 +11,7 @@ import { scenarioOf } from "../../system/laws/small-night.ts";
 import { load, SMALL } from "../small.ts";
 
 test("a scale is too coarse for a verdict if too little of a carrier's servers or of a set is simulated", () => {
-  const coarsest = (...sets: string[]) => coarsestScale(load(SMALL, sets));
+  const coarsest = (...overrides: string[]) => coarsestScale(load(SMALL, overrides));
   // 638 servers for two regions and three carriers: 106 at least, of which a tenth of one has to be left.
   expect(coarsest()).toBe(1060);
   expect(coarsest("access.servers=320")).toBe(530);
@@ -68,7 +68,7 @@ requests: {a: {does: [logic: 1ms]}}
 `;
 
 test("the coarsest scale keeps enough places of busy pools, and enough hot rows", () => {
-  const coarsest = (...sets: string[]) => coarsestScale(load(OWN, sets));
+  const coarsest = (...overrides: string[]) => coarsestScale(load(OWN, overrides));
   expect(coarsest()).toBe(1200);
   // 40 cells of 4 workers that are 90 % busy: each does 20 requests a second.
   const pools = ["sets={count: 40, logic: {servers: 4}}", "requests.a.does=[{logic: 200ms}]"];

@@ -12,7 +12,7 @@ import {
   setCached,
   setNeed,
 } from "../../../src/web/editor/page/changes/calls.ts";
-import { applySets, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
+import { applyOverrides, collectLater } from "../../../src/web/editor/page/changes/fixes.ts";
 import { renamePart } from "../../../src/web/editor/page/changes/rename-part.ts";
 import { ROOT } from "../../house/sources.ts";
 import { SHOP } from "./drafts.ts";
@@ -91,7 +91,7 @@ describe("what a click on the map writes into the file", () => {
     const file = changed(
       SHOP,
       (file) => addPart(file, "partner", "payments", "shop"),
-      (file) => applySets(file, ["services.shop.calls.payments.whenFailed=goOn", "budgets.all.min=95%"]),
+      (file) => applyOverrides(file, ["services.shop.calls.payments.whenFailed=goOn", "budgets.all.min=95%"]),
       (file) => collectLater(file, "shop", "payments"),
     );
     expect(file.value(["budgets", 0, "min"])).toBe("95%");

@@ -100,11 +100,11 @@ class LiftedRuns {
   }
 
   async metricIfMet(budget: MissedBudget, lifted: readonly LiftedDefault[]): Promise<Outcome> {
-    const sets = lifted.map((one) => `${one.key}=${one.lifted}`);
-    const key = JSON.stringify([budget.seed, sets]);
+    const overrides = lifted.map((one) => `${one.key}=${one.lifted}`);
+    const key = JSON.stringify([budget.seed, overrides]);
     if (!this.done.has(key)) {
       if (this.eventsLeft < this.eventsEach) return "unknown";
-      this.done.set(key, await this.simulate(sets, budget.seed));
+      this.done.set(key, await this.simulate(overrides, budget.seed));
     }
     if (this.setup.signal?.aborted) return "unknown";
     const run = this.done.get(key);
@@ -114,11 +114,11 @@ class LiftedRuns {
   }
 
   /** Undefined if the lifted values do not fit the rest of the file, or if the run fails: neither may change the verdict. */
-  private async simulate(sets: readonly string[], seed: string): Promise<Replication | undefined> {
+  private async simulate(overrides: readonly string[], seed: string): Promise<Replication | undefined> {
     const { read, window, executor, signal } = this.setup;
     try {
       const [outcome] = await executor.execute(
-        [{ scenario: read(sets), seed, ...window }],
+        [{ scenario: read(overrides), seed, ...window }],
         signal && { signal },
       );
       const run = outcome?.kind === "done" ? outcome.replication : undefined;

@@ -47,8 +47,8 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
 
   async function tried<One extends Rerun | Cure>(one: One, seeds: number, k = own.scale.k): Promise<One> {
     if (!isShown(one)) return one;
-    const before = await others.runIfAffordable({ sets: [], k, seeds });
-    const after = await others.runIfAffordable({ sets: one.set, k, seeds });
+    const before = await others.runIfAffordable({ overrides: [], k, seeds });
+    const after = await others.runIfAffordable({ overrides: one.set, k, seeds });
     const found = (before && after?.beside(before)) ?? [];
     return found.length === 0 ? one : { ...one, others: found };
   }
@@ -56,12 +56,12 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
   /** "Probably" needs more than the one or two seeds that confirm an effect. */
   async function confirmedCause(rerun: Rerun): Promise<Rerun> {
     const found = await tried(rerun, forCauses, rerun.k);
-    const { set: sets, k, missed, closeGoals = [], others = [] } = found;
+    const { set: overrides, k, missed, closeGoals = [], others = [] } = found;
     const isMetSoFar = (goal: string) =>
       !missed.includes(goal) && others.every((other) => !other.missed?.includes(goal));
     const probable = goalsThatAre(false).filter((goal) => closeGoals.includes(goal) && isMetSoFar(goal));
     if (probable.length === 0 || !isAmong(findingsOf(own, ["why"]))(rerun)) return found;
-    const outcome = await all.runIfAffordable({ sets, k, seeds: 1 + seedsForChance(own) });
+    const outcome = await all.runIfAffordable({ overrides, k, seeds: 1 + seedsForChance(own) });
     if (outcome === undefined) return found;
     const often = oftenMissedIn(outcome, probable);
     const unlucky = await besideUnchanged(all, outcome, unluckySeeds(outcome, often, often));
@@ -72,7 +72,7 @@ export async function withOtherSeeds(own: Result, asked: SearchSetup): Promise<R
     const isShaky = cure.goals.some((goal) => shaky.includes(goal));
     const found = await tried(cure, isShaky ? IN_DOUBT : hasCollapsed ? AFTER_COLLAPSE : usual);
     if (cure.goals.length + (cure.closeGoals?.length ?? 0) === 0 || cure.standby !== undefined) return found;
-    const first = await others.runIfAffordable({ sets: cure.set, k: own.scale.k, seeds: 1 });
+    const first = await others.runIfAffordable({ overrides: cure.set, k: own.scale.k, seeds: 1 });
     // A fix that only just prevents a collapse has a flawless run, or else the whole collapse.
     const isInDoubt =
       hasCollapsed ||

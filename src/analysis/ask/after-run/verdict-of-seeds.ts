@@ -17,7 +17,7 @@ export async function withVerdictOfSeeds(own: Result, asked: SearchSetup): Promi
   if (seeds < 2 || open.length === 0 || judgementOf(own).doubt !== undefined) return own;
   if (!open.some(({ isKept, between }) => isKept === null && between) && !mayBeLuckyRun(own)) return own;
   const trials = trialsOf(own, asked, {}, seedsFrom(own, asked, 1 + seeds).slice(1));
-  const others = await trials.runIfAffordable({ sets: [], k: own.scale.k, seeds });
+  const others = await trials.runIfAffordable({ overrides: [], k: own.scale.k, seeds });
   if (others === undefined) return own;
   const goals = (own.goals ?? []).map((goal) => (open.includes(goal) ? decidedBy(others, goal) : goal));
   const left = open.filter((goal) => goals.includes(goal));

@@ -41,7 +41,7 @@ export async function answer({ trials, scenario, alerts: inputs }: Experiment): 
     tries: [
       {
         what: "unchanged",
-        outcome: outcomeOfRun(result, scenario, { sets: [], k: result.scale.k, seeds: 1 }),
+        outcome: outcomeOfRun(result, scenario, { overrides: [], k: result.scale.k, seeds: 1 }),
       },
     ],
     more: { alerts: answer },

@@ -40,12 +40,12 @@ function changesDuring(scenario: Scenario, { clock }: Pick<Result, "clock">): Su
     const thrown = switches.findIndex(
       ({ set, to, name }) => set === action.set && to === action.to && name === action.name,
     );
-    const sets = [thrown < 0 ? `actions.${place}.off=true` : `switches.${thrown}.at=null`];
+    const overrides = [thrown < 0 ? `actions.${place}.off=true` : `switches.${thrown}.at=null`];
     const at = timeOfDay(run.from, action.at);
     const name =
       thrown < 0 || called === undefined
         ? `the action ${called === undefined ? "" : `“${called}” `}at ${at} (${part}: ${text})`
         : `the switch “${called}” at ${at}`;
-    return [{ ...suspectOf(name, sets), isAction: true, sinceMs: action.at }];
+    return [{ ...suspectOf(name, overrides), isAction: true, sinceMs: action.at }];
   });
 }

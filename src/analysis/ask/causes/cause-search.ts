@@ -45,9 +45,10 @@ export class CauseSearch {
   }
 
   /** Whether a suspect is still untried, and the scenario accepts its overrides. */
-  isNew({ sets: overrides }: Suspect): boolean {
+  isNew({ overrides }: Suspect): boolean {
     return (
-      this.suspects.every((known) => keyOf(known.sets) !== keyOf(overrides)) && this.trials.isValid(overrides)
+      this.suspects.every((known) => keyOf(known.overrides) !== keyOf(overrides)) &&
+      this.trials.isValid(overrides)
     );
   }
 
@@ -58,18 +59,18 @@ export class CauseSearch {
     seeds: number,
     until: readonly LossLimit[] = [],
   ): Promise<TrialOutcome[]> {
-    return this.trials.run(groups.map((group) => ({ sets: this.overridesOf(group), k, seeds, until })));
+    return this.trials.run(groups.map((group) => ({ overrides: this.overridesOf(group), k, seeds, until })));
   }
 
   /** The outcome of one run without a group; undefined if no more runs are allowed. */
   affordableWithout(group: readonly number[], k: number): Promise<TrialOutcome | undefined> {
-    return this.trials.runIfAffordable({ sets: this.overridesOf(group), k, seeds: 1 });
+    return this.trials.runIfAffordable({ overrides: this.overridesOf(group), k, seeds: 1 });
   }
 
   private overridesOf(group: readonly number[]): string[] {
     return mergeOverrides(
       [],
-      group.flatMap((i) => this.suspects[i]?.sets ?? []),
+      group.flatMap((i) => this.suspects[i]?.overrides ?? []),
     );
   }
 }

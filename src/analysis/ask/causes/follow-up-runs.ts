@@ -56,7 +56,7 @@ export async function withoutAmplifiers(search: CauseSearch, k: number): Promise
   const found: Without[] = [];
   for (const suspect of untried) {
     if (!search.isNew(suspect)) continue;
-    const outcome = await trials.runIfAffordable({ sets: suspect.sets, k, seeds: 1 });
+    const outcome = await trials.runIfAffordable({ overrides: suspect.overrides, k, seeds: 1 });
     if (outcome === undefined) continue;
     const left = isBurst(suspect) ? LEFT_WITHOUT_BURST : LOSS_SHARES.most;
     const savesMessages = harm === "late" && outcome.totalOf("missing") < left * own.totalOf("missing");

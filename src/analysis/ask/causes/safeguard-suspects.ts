@@ -22,7 +22,7 @@ export const safeguardsUnderSuspicion = (scenario: Scenario, result: Result): Su
     ...restarts(scenario, result),
     ...catchingUp(scenario, result),
     ...warmingUp(scenario, result),
-  ].map(({ name, sets, sinceMs }) => ({ ...suspectOf(name, sets), sinceMs }));
+  ].map(({ name, overrides, sinceMs }) => ({ ...suspectOf(name, overrides), sinceMs }));
 
 const firstMs = ({ timeline }: Result, kind: string, part: string): number | undefined =>
   timeline.find((event) => event.kind === kind && event.part.split(":")[0] === part)?.atMs;
@@ -32,30 +32,34 @@ const breakers = ({ services = {} }: Scenario, result: Result) =>
     Object.keys(calls).flatMap((to) => {
       const sinceMs = firstMs(result, "breaker", `${from} > ${to}`);
       const { stopped = REPORTED_MIN } = result.services?.[to] ?? {};
-      const sets = [`services.${from}.calls.${to}.breaker=null`];
+      const overrides = [`services.${from}.calls.${to}.breaker=null`];
       return sinceMs === undefined || stopped < REPORTED_MIN
         ? []
-        : { name: `the circuit breaker from ${from} to ${to}`, sets, sinceMs };
+        : { name: `the circuit breaker from ${from} to ${to}`, overrides, sinceMs };
     }),
   );
 
 const healthChecks = ({ services = {} }: Scenario, result: Result) =>
   Object.entries(services).flatMap(([name, { health }]) => {
     const sinceMs = firstMs(result, "mask", name);
-    const sets = [`services.${name}.health.needs=null`];
+    const overrides = [`services.${name}.health.needs=null`];
     return health.needs === undefined || sinceMs === undefined
       ? []
-      : { name: `the call to ${serviceOf(health.needs)} in the health checks of ${name}`, sets, sinceMs };
+      : {
+          name: `the call to ${serviceOf(health.needs)} in the health checks of ${name}`,
+          overrides,
+          sinceMs,
+        };
   });
 
 /** A liveness probe restarts servers that only wait for another part. */
 const restarts = ({ services = {} }: Scenario, result: Result) =>
   Object.entries(services).flatMap(([name, { health }]) => {
     const sinceMs = firstMs(result, "mask", name);
-    const sets = [`services.${name}.health.restart=false`];
+    const overrides = [`services.${name}.health.restart=false`];
     return !health.restart || sinceMs === undefined
       ? []
-      : { name: `the restart of servers of ${name} by their health checks`, sets, sinceMs };
+      : { name: `the restart of servers of ${name} by their health checks`, overrides, sinceMs };
   });
 
 const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Result) =>
@@ -64,10 +68,14 @@ const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Re
       ({ kind, part }) =>
         ["restartServers", "loseServers", "scale"].includes(kind) && part.split(":")[0] === name,
     )?.atMs;
-    const sets = [`${serviceKey(name, services[name])}.start.slower=1`];
+    const overrides = [`${serviceKey(name, services[name])}.start.slower=1`];
     return sinceMs === undefined || start.slower <= 1 || start.for === 0
       ? []
-      : { name: `the ${durationText(start.for)} that new servers of ${name} need to warm up`, sets, sinceMs };
+      : {
+          name: `the ${durationText(start.for)} that new servers of ${name} need to warm up`,
+          overrides,
+          sinceMs,
+        };
   });
 
 function catchingUp(scenario: Scenario, result: Result) {
@@ -76,7 +84,7 @@ function catchingUp(scenario: Scenario, result: Result) {
   const name = `the ${durationText(recovery)} that a database replica needs to catch up`;
   return sinceMs === undefined || !hasOnlyCustomRequests(scenario) || !needsSets(scenario)
     ? []
-    : [{ name, sets: ["sets.storage.recovery=0s"], sinceMs }];
+    : [{ name, overrides: ["sets.storage.recovery=0s"], sinceMs }];
 }
 
 /** Retries that multiply the load in an outage that does not end. Any part then looks too small. */
@@ -95,13 +103,13 @@ export function retriesUnderSuspicion(scenario: Scenario, result: Result): Suspe
   const hasClientRetries = client.retries > 0 && total("attempts") > COSTLY_ATTEMPTS * total("offered");
   const all = [...ofServices, ...(hasClientRetries ? [{ from: "clients", set: "client.retries=0" }] : [])];
   const name = `the retries by ${listText([...new Set(all.map(({ from }) => from))])}`;
-  const sets = all.map(({ set }) => set);
-  return all.length === 0 ? [] : [{ ...suspectOf(name, sets), isAmplifier: true }];
+  const overrides = all.map(({ set }) => set);
+  return all.length === 0 ? [] : [{ ...suspectOf(name, overrides), isAmplifier: true }];
 }
 
 export const coldCachesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  coldCaches(scenario, result).map(({ service, sets }) => ({
-    ...suspectOf(`the empty cache of each new server of ${service}`, sets),
+  coldCaches(scenario, result).map(({ service, overrides }) => ({
+    ...suspectOf(`the empty cache of each new server of ${service}`, overrides),
     isAmplifier: true,
   }));
 

@@ -106,7 +106,7 @@ async function likeliestSuspects(
   const coarse = COARSER * k;
   const isTried = some.length + 1 <= trials.runsLeftAt(coarse) - COARSER;
   const isKept = isTried ? await judgeAt(search, coarse) : undefined;
-  const trial = (suspect: Suspect) => ({ sets: suspect.sets, k: coarse, seeds: 1 });
+  const trial = (suspect: Suspect) => ({ overrides: suspect.overrides, k: coarse, seeds: 1 });
   const outcomes = isTried ? await trials.run(some.map(trial)) : [];
   const farFrom = distanceToLosses(result);
   return some
@@ -125,7 +125,7 @@ async function likeliestSuspects(
 
 async function judgeAt(search: CauseSearch, k: number): Promise<IsKept> {
   const { trials, own, isQuick } = search;
-  const [as = own] = isQuick ? await trials.run([{ sets: [], k, seeds: 1 }]) : [];
+  const [as = own] = isQuick ? await trials.run([{ overrides: [], k, seeds: 1 }]) : [];
   return keptOrSpared(() => as);
 }
 

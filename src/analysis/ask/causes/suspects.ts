@@ -47,7 +47,7 @@ export interface Suspect {
   readonly isAction?: boolean;
   /** Whether it multiplies the harm of a fault, as retries do, and caches that start empty. */
   readonly isAmplifier?: boolean;
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   /** Start of the fault, or the rule's first action. */
   readonly sinceMs?: number;
   /** Indexes of its faults in the scenario, and in the result, which lists only active faults of the simulated period. */
@@ -56,9 +56,9 @@ export interface Suspect {
 }
 
 /** A suspect that is no fault. */
-export const suspectOf = (name: string, sets: Overrides): Suspect => ({
+export const suspectOf = (name: string, overrides: Overrides): Suspect => ({
   name,
-  sets,
+  overrides,
   faults: [],
   incidents: [],
 });
@@ -98,7 +98,7 @@ export function faultsUnderSuspicion(
       scenario,
       places.flatMap((place) => faults[place] ?? []),
     ),
-    sets: places.map((place) => `faults.${segmentOf(scenario, place)}.off=true`),
+    overrides: places.map((place) => `faults.${segmentOf(scenario, place)}.off=true`),
   }));
 }
 
@@ -120,8 +120,8 @@ export function partsUnderSuspicion(
     (ways) => ways.find(({ key }) => key !== "sets.count") ?? ways[0] ?? [],
   );
   return [...new Set(usual)].flatMap((lever) => {
-    const sets = resizeOverrides(scenario, lever, AMPLE * lever.count);
-    if (sets.length === 0) return [];
+    const overrides = resizeOverrides(scenario, lever, AMPLE * lever.count);
+    if (overrides.length === 0) return [];
     // Consumers without a partition have nothing to do.
     const partitions = sizeParametersOf(scenario).find(
       ({ key, count }) =>
@@ -129,7 +129,7 @@ export function partsUnderSuspicion(
     );
     const second = partitions ?? shieldedBy(scenario, result, lever);
     if (second !== undefined) {
-      const both = [...sets, ...resizeOverrides(scenario, second, AMPLE * second.count)];
+      const both = [...overrides, ...resizeOverrides(scenario, second, AMPLE * second.count)];
       const name = `${second === partitions ? "consumers" : lever.what} and ${second.what}`;
       return [{ ...suspectOf(name, both), isMore: true }];
     }
@@ -140,7 +140,7 @@ export function partsUnderSuspicion(
         : `${lever.what}, and the connection limit of ${listText(exceeded)} to match`;
     const limits = exceeded.map((to) => roomyLimit(scenario, to));
     const isAmplifier = isHiddenLimit(result, lever.key);
-    return [{ ...suspectOf(name, [...sets, ...limits]), isMore: true, isAmplifier }];
+    return [{ ...suspectOf(name, [...overrides, ...limits]), isMore: true, isAmplifier }];
   });
 }
 
@@ -172,8 +172,8 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     (part): Suspect[] => {
       const takes = services[part]?.start.takes ?? 0;
       const name = `the ${durationText(takes)} that new servers of ${part} need to start`;
-      const sets = [`${serviceKey(part, scenario.services?.[part])}.start.takes=0s`];
-      return takes === 0 ? [] : [{ ...suspectOf(name, sets), sinceMs: sinceMs(part) }];
+      const overrides = [`${serviceKey(part, scenario.services?.[part])}.start.takes=0s`];
+      return takes === 0 ? [] : [{ ...suspectOf(name, overrides), sinceMs: sinceMs(part) }];
     },
   );
   const stopped = partsScaled(scenario, result, "stops").map((part) => {
@@ -190,7 +190,8 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
     const name = `the autoscaler’s upcoming scale-down of ${part}`;
     return suspectOf(name, [`services.${part}.scaling=null`]);
   });
-  const isNew = ({ sets }: Suspect) => !stopped.some((other) => other.sets.join() === sets.join());
+  const isNew = ({ overrides }: Suspect) =>
+    !stopped.some((other) => other.overrides.join() === overrides.join());
   return [...stopped, ...stopping.filter(isNew), ...capped, ...late];
 }
 
@@ -287,7 +288,7 @@ export const shortQueuesUnderSuspicion = (scenario: Scenario, result: Result): S
 
 /** Hedged calls that added to the load. */
 export const hedgesUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>
-  costlyHedges(scenario, result).map(({ name, sets }) => suspectOf(`the ${name}`, sets));
+  costlyHedges(scenario, result).map(({ name, overrides }) => suspectOf(`the ${name}`, overrides));
 
 /** CPU limits that made servers stand still. */
 export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Suspect[] =>

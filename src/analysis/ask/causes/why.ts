@@ -69,7 +69,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
       causes: {
         suspects: suspects.map((suspect, i) => ({
           text: suspectsRunText(namesOf(suspects, [i])),
-          set: [...suspect.sets],
+          set: [...suspect.overrides],
         })),
         goals: causes.map(({ goal, ways }) => ({ goal, ways: ways.map((way) => [...way]) })),
       },
@@ -79,10 +79,10 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
 
 /** A burst and retries as causes do not say which part was too small for them. */
 function isOnlyTraffic(result: Result): boolean {
-  const sets = findingsOf(result, ["why"]).flatMap(
+  const overrides = findingsOf(result, ["why"]).flatMap(
     (one) => (one.kind !== "harmless" && comparisonOf(one)?.set) || [],
   );
-  const others = sets.filter((set) => !set.endsWith(".retries=0"));
+  const others = overrides.filter((set) => !set.endsWith(".retries=0"));
   return others.length > 0 && others.every((set) => set.startsWith("traffic."));
 }
 
@@ -120,8 +120,8 @@ async function withSeedsOfCollapse(
     return tries;
   const all = [];
   for (const attempt of tries) {
-    const { sets, k } = attempt.outcome.trial;
-    const outcome = await trials.runIfAffordable({ sets, k, seeds });
+    const { overrides, k } = attempt.outcome.trial;
+    const outcome = await trials.runIfAffordable({ overrides, k, seeds });
     all.push(outcome === undefined ? attempt : { ...attempt, outcome });
   }
   return all;
@@ -134,7 +134,7 @@ async function otherTriesOfRun(
   found: Why,
 ): Promise<AnswerDetails["tries"]> {
   if (!found.own.isShort || !trials.hasRunsToSpare) return [];
-  const known = new Set(triesOf(found).flatMap(({ outcome }) => outcome.trial.sets));
+  const known = new Set(triesOf(found).flatMap(({ outcome }) => outcome.trial.overrides));
   const quick = await why(trials.on([], trials.setup.seeds.slice(0, 1)), scenario, true).catch(
     unlessRunLimit,
   );
@@ -142,13 +142,13 @@ async function otherTriesOfRun(
   for (const attempt of quick === undefined
     ? []
     : triesOf({ ...quick, without: singleChanges(quick, found.without.length === 0) })) {
-    const { sets } = attempt.outcome.trial;
+    const { overrides } = attempt.outcome.trial;
     const before = quick?.own ?? found.own;
     // A goal on a rare kind of requests may depend on a small part of the harm.
     const isHelping =
       reducedHarms(before, attempt.outcome).length > 0 || goalsMetIn(before, attempt.outcome).length > 0;
-    if (sets.every((set) => known.has(set)) || !isHelping) continue;
-    const outcome = await trials.runIfAffordable({ sets, k: found.own.trial.k, seeds: SEEDS });
+    if (overrides.every((set) => known.has(set)) || !isHelping) continue;
+    const outcome = await trials.runIfAffordable({ overrides, k: found.own.trial.k, seeds: SEEDS });
     if (outcome !== undefined) tries.push({ ...attempt, outcome });
   }
   return tries;

@@ -232,11 +232,11 @@ function setWithMissed(trials: Trials, experiment: FailureExperiment, { missed }
       return goal !== undefined && "when" in goal && goal.when ? { ...goal, id } : [];
     },
   );
-  const sets = goals.flatMap((goal) => [
+  const overrides = goals.flatMap((goal) => [
     `budgets.${goal.id}.when={from: ${secondsText(goal.when?.from ?? 0)}, to: ${secondsText(goal.when?.to ?? 0)}}`,
     ...("except" in goal && goal.except ? [`budgets.${goal.id}.except=${flowText(goal.except)}`] : []),
   ]);
-  if (trials.isValid([...set, ...sets])) return [...set, ...sets];
+  if (trials.isValid([...set, ...overrides])) return [...set, ...overrides];
   // An override cannot add the default goal to a list.
   const { budgets } = trials.scenarioAt(set) as Scenario;
   const others = budgets.filter(({ id }) => goals.every((goal) => goal.id !== id));

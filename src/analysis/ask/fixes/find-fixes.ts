@@ -175,7 +175,7 @@ async function addCuresOfRun({ trials, scenario, list }: CureSearch): Promise<vo
   for (const found of quick?.cures ?? []) {
     if (!found.cure.goals.some(isLeft)) continue;
     const outcome = await trials.runIfAffordable({
-      sets: found.change.sets,
+      overrides: found.change.overrides,
       k: own.trial.k,
       seeds: own.seedsAtLimit,
     });

@@ -25,11 +25,11 @@ export async function findNeededSizes({ trials, scenario, list }: CureSearch): P
     return factor <= BOUGHT_MAX || size === undefined ? [] : [{ size, to: amountOf(size, factor) }];
   });
   if (needed.length === 0) return;
-  const sets = needed.reduce<Overrides>(
+  const overrides = needed.reduce<Overrides>(
     (all, { size, to }) => mergeOverrides(all, resizeOverrides(scenario, size, to)),
     [],
   );
-  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: SEEDS });
+  const outcome = await trials.runIfAffordable({ overrides, k: list.own.trial.k, seeds: SEEDS });
   if (outcome === undefined || !list.unmet.some((goal) => list.isKept(outcome, goal))) return;
   const what = needed.map(({ size, to }) => sizeEdit(scenario, size, { ...sizeOf(size, 1), to }));
   const cost = needed.reduce<number | undefined>((sum, { size, to }) => {

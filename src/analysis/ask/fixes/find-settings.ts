@@ -12,9 +12,9 @@ import { missingTimeouts } from "./changes/blocking-calls.ts";
 import type { SettingChange } from "./changes/change.ts";
 import {
   leastFirst,
+  overridesIfLonger,
   SAME_EFFECT_RATIO_MAX,
   type SettingFix,
-  setsIfLonger,
   settingFixes,
   wayOf,
 } from "./changes/fixes.ts";
@@ -56,8 +56,8 @@ export async function tuneSettings(search: CureSearch, all: readonly SettingChan
   // These searches take few runs, so a finer scale is affordable. A scale too coarse for a verdict would change queues and pools.
   const k = Math.min(coarse, Math.max(list.own.trial.k, coarsestScale(scenario)));
   const smallestFirst: Fit = (way) =>
-    leastFirst(way, async (sets) => {
-      const [outcome] = (await trials.run([{ sets, k, seeds: 1 }])) as [TrialOutcome];
+    leastFirst(way, async (overrides) => {
+      const [outcome] = (await trials.run([{ overrides, k, seeds: 1 }])) as [TrialOutcome];
       return way.goals.every((goal) => list.isKept(outcome, goal));
     });
   for (const way of await settingFixes(trials, all, list.open, await unchangedAt(search, k), list))
@@ -88,14 +88,16 @@ async function confirm(
     ...fitted,
   ];
   for (const variant of variants) {
-    const { changes, sets } = variant;
-    const [outcome] = (await trials.run([{ sets, k: list.own.trial.k, seeds: SEEDS }])) as [TrialOutcome];
+    const { changes, overrides } = variant;
+    const [outcome] = (await trials.run([{ overrides, k: list.own.trial.k, seeds: SEEDS }])) as [
+      TrialOutcome,
+    ];
     const kept = way.goals.filter((goal) => list.isKept(outcome, goal));
     // The last variant may leave a goal undecided, as long as it meets another goal.
     const isLast = variant === variants.at(-1) && kept.some((goal) => wanted.includes(goal));
     if (kept.length < way.goals.length && !isLast) continue;
     const change = pricedChange(search, variant);
-    if (degradesForGood(outcome, list.result) || (await harmsQuietDay(search, sets, k))) {
+    if (degradesForGood(outcome, list.result) || (await harmsQuietDay(search, overrides, k))) {
       list.reject(outcome, change, way.changes, { kind: "harmsQuietDay" });
       continue;
     }
@@ -104,15 +106,15 @@ async function confirm(
       place: way.changes[0] === undefined ? 0 : all.indexOf(way.changes[0]),
       isFeltByUsers: changes.some((one) => one.isFeltByUsers === true),
       larger: larger.map((one) => pricedChange(search, one)),
-      setsIfLonger: setsIfLonger(variant),
+      overridesIfLonger: overridesIfLonger(variant),
     };
     if (list.add(outcome, change, details)) return;
     list.reject(outcome, change, way.changes);
   }
 }
 
-function pricedChange({ trials, scenario }: CureSearch, { changes, sets }: SettingFix): Change {
-  const cost = (billOf(trials.scenarioAt(sets))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
+function pricedChange({ trials, scenario }: CureSearch, { changes, overrides }: SettingFix): Change {
+  const cost = (billOf(trials.scenarioAt(overrides))?.total ?? 0) - (billOf(scenario)?.total ?? 0);
   return { ...combined(changes), ...(cost > 0 && { cost }), refuses: changes[0]?.refuses };
 }
 
@@ -120,9 +122,9 @@ function pricedChange({ trials, scenario }: CureSearch, { changes, sets }: Setti
 export async function addUnconditional(search: CureSearch): Promise<void> {
   const { trials, list } = search;
   const { found, sparing, own } = list;
-  for (const { changes, sets } of list.isAboutLosses ? sparing : []) {
+  for (const { changes, overrides } of list.isAboutLosses ? sparing : []) {
     if (found.some(({ cure }) => cure.condition === undefined)) return;
-    const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
+    const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS });
     if (outcome === undefined || degradesForGood(outcome, list.result)) continue;
     await addIfHarmless(search, outcome, combined(changes), { place: 0 });
   }
@@ -134,9 +136,10 @@ async function withTimeouts(
   fixes: readonly SettingFix[],
   k: number,
 ): Promise<SettingFix[]> {
-  const { sets = [] } = fixes.at(-1) ?? {};
-  const timeouts = missingTimeouts(trials.scenarioAt(sets) as Scenario);
-  const outcome = timeouts.length === 0 ? undefined : await trials.runIfAffordable({ sets, k, seeds: 1 });
+  const { overrides = [] } = fixes.at(-1) ?? {};
+  const timeouts = missingTimeouts(trials.scenarioAt(overrides) as Scenario);
+  const outcome =
+    timeouts.length === 0 ? undefined : await trials.runIfAffordable({ overrides, k, seeds: 1 });
   return !outcome?.hasCaveat ? [] : fixes.map((fix) => ({ ...fix, ...wayOf([...fix.changes, ...timeouts]) }));
 }
 
@@ -146,12 +149,12 @@ async function generousFirst(
   fix: SettingFix,
   k: number,
 ): Promise<SettingFix[]> {
-  const run = (sets: Overrides) => trials.runIfAffordable({ sets, k, seeds: 1 });
+  const run = (overrides: Overrides) => trials.runIfAffordable({ overrides, k, seeds: 1 });
   for (const [place, change] of fix.changes.entries())
-    for (const generous of withGenerousTimeouts(scenario, change, trials.scenarioAt(change.sets))) {
+    for (const generous of withGenerousTimeouts(scenario, change, trials.scenarioAt(change.overrides))) {
       const variant = { ...fix, ...wayOf(fix.changes.with(place, generous)) };
-      const tight = await run(fix.sets);
-      const outcome = await run(variant.sets);
+      const tight = await run(fix.overrides);
+      const outcome = await run(variant.overrides);
       if (tight === undefined || outcome === undefined) return [];
       const isAsGood =
         fix.goals.every((goal) => list.isKept(outcome, goal)) &&
@@ -168,8 +171,8 @@ function worstFaultFirst(all: readonly SettingChange[], { incidents = [] }: Resu
   const [worst = "", ...others] = new Set(
     incidents.toSorted((a, b) => (b.harm?.count ?? 0) - (a.harm?.count ?? 0)).map(({ part }) => part),
   );
-  const concerns = ({ sets }: SettingChange, part: string) =>
-    sets.some((set) => pathOf(set).split(".").includes(part));
+  const concerns = ({ overrides }: SettingChange, part: string) =>
+    overrides.some((set) => pathOf(set).split(".").includes(part));
   const isMinor = (change: SettingChange) =>
     !concerns(change, worst) && others.some((part) => concerns(change, part));
   return all.toSorted((a, b) => Number(isMinor(a)) - Number(isMinor(b)));

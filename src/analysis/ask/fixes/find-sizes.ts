@@ -93,14 +93,16 @@ export async function trySizesAlone({ trials, list }: CureSearch, cures: readonl
   const { k } = list.own.trial;
   for (const { change, effect } of list.tried.beside(cures.map((one) => one.change))) {
     if (effect !== undefined || !trials.hasRunsToSpare) continue;
-    const outcome = await trials.runIfAffordable({ sets: change.sets, k, seeds: 1 });
+    const outcome = await trials.runIfAffordable({ overrides: change.overrides, k, seeds: 1 });
     if (outcome !== undefined) list.tried.add({ change, k, effect: effectOf(list.own, outcome) });
   }
 }
 
 /** The rate limit of a standby is among the settings, too. */
 const notYetAdvised = ({ found }: CureList, levers: readonly Lever[]): Lever[] =>
-  levers.filter(({ key }) => !found.some(({ change }) => change.sets.every((set) => pathOf(set) === key)));
+  levers.filter(
+    ({ key }) => !found.some(({ change }) => change.overrides.every((set) => pathOf(set) === key)),
+  );
 
 const isUnpaid = ({ levers }: ResizeFix): boolean => levers.every(({ size }) => size.price === undefined);
 
@@ -230,7 +232,10 @@ async function addCheapest(search: SizeSearch, ways: readonly ResizeFix[], k: nu
     const candidates = untrimmed.levers.map((lever) => triedSizes(search, [lever], triedFactor));
     const reject = (drawback?: Drawback) =>
       list.reject(outcome, triedSizes(search, levers, factor), candidates, drawback);
-    if (levers.some((lever) => size.mayHarm(lever)) && (await harmsQuietDay(search, outcome.trial.sets, k))) {
+    if (
+      levers.some((lever) => size.mayHarm(lever)) &&
+      (await harmsQuietDay(search, outcome.trial.overrides, k))
+    ) {
       reject({ kind: "harmsQuietDay" });
       continue;
     }
@@ -263,20 +268,20 @@ async function equivalentSizes(
   ways: readonly ResizeFix[],
   k: number,
 ): Promise<ResizeFix[]> {
-  const run = (sets: Overrides, seeds = 1) => trials.runIfAffordable({ sets, k, seeds });
+  const run = (overrides: Overrides, seeds = 1) => trials.runIfAffordable({ overrides, k, seeds });
   const before = await run([]);
-  const best = ways.length === 0 ? undefined : await run(size.setsOf(advised.levers, advised.factor));
+  const best = ways.length === 0 ? undefined : await run(size.overridesOf(advised.levers, advised.factor));
   if (before === undefined || best === undefined) return [];
   const isAlike = (after: TrialOutcome) =>
     best.goalsThatAre("kept").every((goal) => after.stateOf(goal) === "kept") &&
     !isClearlyMore(after.people("unanswered"), SAME_EFFECT_RATIO_MAX * best.people("unanswered"), k);
   const found: ResizeFix[] = [];
   for (const way of ways) {
-    const after = await run(size.setsOf(way.levers, way.factor));
+    const after = await run(size.overridesOf(way.levers, way.factor));
     if (after === undefined || !isAlike(after) || isRegression(before, after)) continue;
     // The size was fitted to the first seed, so it is held to as many seeds as the advised one.
     const seeds = list.own.isQuick && trials.hasRunsToSpare ? SEEDS_MAX : list.own.seedsAtLimit;
-    const confirmed = await run(after.trial.sets, seeds);
+    const confirmed = await run(after.trial.overrides, seeds);
     // The sentence about such a size has no room for a warning.
     if (confirmed === undefined || !confirmed.hasOnlyCaveatsOf(best)) continue;
     if (advised.goals.every((goal) => list.isKept(confirmed, goal) && !confirmed.isClose(goal)))
@@ -304,8 +309,8 @@ async function addFewerServers(
   for (let more = halfOf(advisedAmount(lever, factor) - count); more > 0; more = halfOf(more)) {
     // Sizes are rounded up.
     const less = (count + more - 0.5) / count;
-    const sets = size.setsOf([lever], less);
-    const outcome = await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS });
+    const overrides = size.overridesOf([lever], less);
+    const outcome = await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS });
     if (outcome === undefined || outcome.people("unanswered") > NEARLY_PAID * own.people("unanswered")) break;
     fewest = { factor: less, outcome };
   }

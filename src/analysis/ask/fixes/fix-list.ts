@@ -33,7 +33,7 @@ export interface Found {
   /** Whether it misses a goal that was met, or loses most requests of a kind that fared better. */
   readonly hasDrawback?: boolean;
   /** Its overrides in a trouble that lasts longer, if they differ. */
-  readonly setsIfLonger?: Overrides;
+  readonly overridesIfLonger?: Overrides;
   /** For a setting that was fitted with few seeds: its larger values, the smallest first. */
   readonly larger?: readonly Change[];
   /** For sizes: the factor, and other sizes with the same effect, most expensive last. */
@@ -145,8 +145,8 @@ export class CureList {
     drawback = drawbackOf(this.own, outcome, how.refuses),
   ): void {
     if (drawback === undefined) return;
-    const { sets, k } = outcome.trial;
-    const attempt = { change: { ...how, sets }, k, effect: effectOf(this.own, outcome, drawback) };
+    const { overrides, k } = outcome.trial;
+    const attempt = { change: { ...how, overrides }, k, effect: effectOf(this.own, outcome, drawback) };
     for (const candidate of candidates.length > 0 ? candidates : [attempt.change])
       this.tried.add(attempt, candidate);
   }
@@ -163,8 +163,8 @@ export class CureList {
     { place = Number.MAX_SAFE_INTEGER, ...more }: Details = {},
   ): boolean {
     const { own, missed, found } = this;
-    const change = { ...how, sets: outcome.trial.sets };
-    const isKnown = found.some((one) => keyOf(one.change.sets) === keyOf(change.sets));
+    const change = { ...how, overrides: outcome.trial.overrides };
+    const isKnown = found.some((one) => keyOf(one.change.overrides) === keyOf(change.overrides));
     if (isKnown || isRegression(own, outcome, how.refuses)) return false;
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (this.gainsByAnsweringLess(outcome, goals)) return false;
@@ -269,7 +269,7 @@ export function cureRecord(
     ...changeRecord(how),
     ...(how.fitsOnlyThis && { fitsOnlyThis: true }),
     goals: how.goals,
-    set: [...outcome.trial.sets],
+    set: [...outcome.trial.overrides],
     closeGoals,
     missed: outcome.missedInRun,
     ...(unsettled !== undefined && { unsettled }),
@@ -293,7 +293,7 @@ export function cureRecord(
 
 /** Runs the scenario without changes at scale 1/k, so that changes can be judged at that scale. */
 export async function unchangedAt({ trials, list }: CureSearch, k: number): Promise<TrialOutcome> {
-  const [unchanged] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
+  const [unchanged] = (await trials.run([{ overrides: [], k, seeds: 1 }])) as [TrialOutcome];
   list.compareWith(unchanged);
   return unchanged;
 }

@@ -102,7 +102,7 @@ async function confirmedSizes(
   if (seeds.length === 1) return { cures, tried, untried };
   const others = trialsOf(own, asked, {}, seeds.slice(1));
   const isEnough = async (set: Overrides, goals: readonly string[], isLast = false) => {
-    const [outcome] = await others.run([{ sets: set, k, seeds: seeds.length - 1 }]);
+    const [outcome] = await others.run([{ overrides: set, k, seeds: seeds.length - 1 }]);
     return goals.every(
       (goal) => outcome?.stateOf(goal) !== "missed" && (isLast || outcome?.stateOf(goal) !== "borderline"),
     );
@@ -116,8 +116,8 @@ async function confirmedSizes(
     }));
     const way = { ...fitted, levers, factor: HEADROOM * fitted.factor };
     const change = new Sizing(trials, scenario, unchanged, list.isKept).changeOf(way, fitted.factor);
-    if (!(await isEnough(change.sets, found.cure.goals, true))) return undefined;
-    const [outcome] = (await trials.run([{ sets: change.sets, k, seeds: 1 }])) as [TrialOutcome];
+    if (!(await isEnough(change.overrides, found.cure.goals, true))) return undefined;
+    const [outcome] = (await trials.run([{ overrides: change.overrides, k, seeds: 1 }])) as [TrialOutcome];
     list.addAgain(outcome, { ...found, change }, { ...found, way });
     return list.found[0];
   };
@@ -148,7 +148,7 @@ async function curesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenari
   const { k } = own.scale;
   const window = { ...onsetOfLosses(scenario, own), k };
   const start = new Trials(
-    { sets: [], read: asked.read, seeds: [own.seed], window },
+    { overrides: [], read: asked.read, seeds: [own.seed], window },
     { version: "", store: asked.store ?? memoryStore(), executor: asked.executor, signal: asked.signal },
   );
   const begins = await start.result();
@@ -161,13 +161,13 @@ async function curesOfLongRun(own: Result, asked: SearchSetup, scenario: Scenari
   const standbys = cures.filter(({ cure }) => cure.standby !== undefined);
   if (standbys.length > 0) return { cures: standbys, tried, untried };
   const trials = trialsOf(own, asked, {});
-  const [unchanged] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
+  const [unchanged] = (await trials.run([{ overrides: [], k, seeds: 1 }])) as [TrialOutcome];
   const list = new CureList(unchanged, own);
   list.aimAtLosses();
   for (const found of cures.slice(0, LONG.confirmed)) {
     if (list.open.length === 0) break;
     const { change, place } = found;
-    const [outcome] = (await trials.run([{ sets: change.sets, k, seeds: 1 }])) as [TrialOutcome];
+    const [outcome] = (await trials.run([{ overrides: change.overrides, k, seeds: 1 }])) as [TrialOutcome];
     if (list.open.some((goal) => list.isKept(outcome, goal)) && list.addAgain(outcome, found, { place }))
       continue;
     const effect = effectOf(unchanged, outcome, drawbackOf(unchanged, outcome, change.refuses));

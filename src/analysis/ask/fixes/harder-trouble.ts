@@ -11,7 +11,7 @@ import { shorterTimeoutsIn } from "./changes/generous-timeouts.ts";
 export const LONGER = 1.5;
 
 interface HarderTrouble {
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   /** Factor on its duration. */
   readonly longer: number;
 }
@@ -25,7 +25,7 @@ export function harderTrouble(scenario: Scenario): HarderTrouble | undefined {
 }
 
 function harderFaults(scenario: Scenario): HarderTrouble | undefined {
-  const sets = scenario.faults.flatMap((fault, place) => {
+  const overrides = scenario.faults.flatMap((fault, place) => {
     if (!isActiveFault(fault)) return [];
     const key = `faults.${segmentOf(scenario, place)}`;
     const { for: lasts } = fault;
@@ -35,12 +35,15 @@ function harderFaults(scenario: Scenario): HarderTrouble | undefined {
       ...(delay === undefined ? [] : [`${key}.delay=${duration.print(2 * delay)}`]),
     ];
   });
-  const isLonger = sets.some((set) => set.includes(".for="));
-  return sets.length === 0 ? undefined : { sets, longer: isLonger ? LONGER : 1 };
+  const isLonger = overrides.some((set) => set.includes(".for="));
+  return overrides.length === 0 ? undefined : { overrides, longer: isLonger ? LONGER : 1 };
 }
 
 /** Slowdowns of the parts whose timeouts a change shortens, each in place of all faults. No slowdown if the scenario has no fault. */
-export function slowdowns(scenario: Scenario, changed: AnyScenario): { when: string; sets: Overrides }[] {
+export function slowdowns(
+  scenario: Scenario,
+  changed: AnyScenario,
+): { when: string; overrides: Overrides }[] {
   const place = scenario.faults.findIndex(isActiveFault);
   const first = scenario.faults[place];
   if (first === undefined) return [];
@@ -52,7 +55,7 @@ export function slowdowns(scenario: Scenario, changed: AnyScenario): { when: str
       scenario.partners?.[to] === undefined ? `grayService, service: ${to}` : `grayPartner, partner: ${to}`;
     return {
       when: `${to} is 4 times slower${first.for === undefined ? "" : ` for ${durationText(first.for)}`}`,
-      sets: [
+      overrides: [
         ...withoutFaults(scenario, [first]),
         `faults.${place}={kind: ${part}, name: ${name}, slower: 4, ${time}}`,
       ],
@@ -61,7 +64,7 @@ export function slowdowns(scenario: Scenario, changed: AnyScenario): { when: str
 }
 
 function longerRushes({ traffic, run }: Scenario): HarderTrouble | undefined {
-  const sets = curvesOf(traffic).flatMap(([name, { rounds }]) =>
+  const overrides = curvesOf(traffic).flatMap(([name, { rounds }]) =>
     rounds.flatMap(({ at, frames }, i) => {
       const isLongerPossible = endOfRound({ at, frames }) < run.to;
       const longer = frames.map(
@@ -71,5 +74,5 @@ function longerRushes({ traffic, run }: Scenario): HarderTrouble | undefined {
       return isLongerPossible ? [`traffic.${name}.rounds.${i}.frames=[${longer.join(", ")}]`] : [];
     }),
   );
-  return sets.length === 0 ? undefined : { sets, longer: LONGER };
+  return overrides.length === 0 ? undefined : { overrides, longer: LONGER };
 }

@@ -22,10 +22,10 @@ export async function addTogether(
   seeds = SEEDS,
 ): Promise<boolean> {
   const { trials, list } = search;
-  const sets = mergeOverrides(first.sets, second.sets);
+  const overrides = mergeOverrides(first.overrides, second.overrides);
   // A second change of the same key would undo the first one.
-  if (shareKey(first.sets, second.sets) || !trials.isValid(sets)) return false;
-  const outcome = await trials.runIfAffordable({ sets, k: list.own.trial.k, seeds });
+  if (shareKey(first.overrides, second.overrides) || !trials.isValid(overrides)) return false;
+  const outcome = await trials.runIfAffordable({ overrides, k: list.own.trial.k, seeds });
   if (outcome === undefined || !isWorthIt(outcome)) return false;
   // A condition stands behind both changes, so the change that it is about comes second.
   const both = combined(sort([first, second], (change) => conditionsIn(change)));
@@ -35,7 +35,7 @@ export async function addTogether(
 /** Adds two changes, with less of the first one if that meets all goals. */
 export const addLeastTogether: AddPair = async (search, first, second, isWorthIt) => {
   const { list } = search;
-  if (shareKey(first.sets, second.sets)) return false;
+  if (shareKey(first.overrides, second.overrides)) return false;
   const meetsAll = (outcome: TrialOutcome) => list.areAll(outcome.goalsThatAre("kept")) && isWorthIt(outcome);
   for (const less of lessThan(list, first))
     if (await addLeastTogether(search, less, second, meetsAll)) return true;
@@ -44,14 +44,14 @@ export const addLeastTogether: AddPair = async (search, first, second, isWorthIt
 
 /** The parts of a change, and a smaller size. Beside a second change, one of them may be enough. */
 const lessThan = ({ found, partial, mixed }: CureList, whole: Change): Change[] => [
-  ...[...partial, ...mixed].filter((part) => isWithin({ set: part.sets }, { set: whole.sets })),
+  ...[...partial, ...mixed].filter((part) => isWithin({ set: part.overrides }, { set: whole.overrides })),
   ...found.flatMap(({ change }) => (isSmaller(change, whole) ? change : [])).slice(0, 1),
 ];
 
 /** Whether a change has the keys of another one, and less of each size. */
 const isSmaller = (change: Change, than: Change): boolean =>
   sizesOf(change).length > 0 &&
-  haveSameKeys(change.sets, than.sets) &&
+  haveSameKeys(change.overrides, than.overrides) &&
   sizesOf(change).every(({ size }, i) => size.to < Number(sizesOf(than)[i]?.size.to));
 
 /** Maximum number of pairs that are tried if runs are quick. */
@@ -79,8 +79,10 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   const goals = [...new Set([...missed, ...wanted])];
   const isImprovement = (met: readonly string[]) => areAll(met) || met.some((goal) => wanted.includes(goal));
   const run = async (...changes: Change[]) => {
-    const { sets } = combined(changes);
-    return trials.isValid(sets) ? trials.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
+    const { overrides } = combined(changes);
+    return trials.isValid(overrides)
+      ? trials.runIfAffordable({ overrides, k: own.trial.k, seeds: 1 })
+      : undefined;
   };
   const metIn = (outcome: TrialOutcome | undefined) =>
     outcome === undefined || isRegression(own, outcome)
@@ -96,7 +98,7 @@ export async function addBestPair(search: CureSearch): Promise<void> {
   }
   const pairs = singles
     .flatMap((a, i) => singles.slice(i + 1).map((b) => ({ a, b })))
-    .filter(({ a, b }) => !shareKey(a.change.sets, b.change.sets));
+    .filter(({ a, b }) => !shareKey(a.change.overrides, b.change.overrides));
   // The best change is tried with all others, then the second best. Alone, a change may do nothing because of the other trouble.
   const promising = sort(
     pairs,
@@ -177,12 +179,12 @@ export async function addCheaper(search: CureSearch): Promise<void> {
   for (const share of [1 / 4, 1 / 2].filter((one) => one * bought >= 1))
     for (const setting of settings.slice(0, SETTINGS_MAX)) {
       const to = lever.count + Math.floor(share * bought);
-      const sets = resizeOverrides(scenario, lever, to);
+      const overrides = resizeOverrides(scenario, lever, to);
       const what = sizeEdit(scenario, lever, { ...sizeOf(lever, 1), to });
-      const fewer = { what, sets, cost: extraCost(scenario, lever, to) || undefined };
+      const fewer = { what, overrides, cost: extraCost(scenario, lever, to) || undefined };
       if (list.found.length > before || !trials.hasRunsToSpare) return;
       const alone = await trials.runIfAffordable({
-        sets,
+        overrides,
         k: list.own.trial.k,
         seeds: list.own.seedsAtLimit,
       });

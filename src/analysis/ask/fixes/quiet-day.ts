@@ -26,10 +26,10 @@ export async function harmsQuietDay(
   const faultless = withoutFaults(scenario);
   const off = mergeOverrides(
     faultless,
-    bursts.flatMap(({ sets }) => sets),
+    bursts.flatMap(({ overrides }) => overrides),
   );
   if (off.length === 0 || change.some((set) => OF_TROUBLE.test(pathOf(set)))) return false;
-  const run = (sets: Overrides) => trials.withoutEventLimit.runIfAffordable({ sets, k, seeds: 1 });
+  const run = (overrides: Overrides) => trials.withoutEventLimit.runIfAffordable({ overrides, k, seeds: 1 });
   /** The runs of a day with and without the change. Most changes do no harm at all, which needs no second run. */
   const troubledDay = async (day: Overrides) => {
     const after = await run(mergeOverrides(day, change));
@@ -48,7 +48,7 @@ const DEGRADED_MAX = 0.4;
 
 /** Whether callers go on without an answer long after the faults. Then the change hides an overload that does not end. */
 export function degradesForGood(outcome: TrialOutcome, { incidents = [], clock }: Result): boolean {
-  if (incidents.length === 0 || !outcome.trial.sets.some((set) => set.endsWith(".whenFailed=goOn")))
+  if (incidents.length === 0 || !outcome.trial.overrides.some((set) => set.endsWith(".whenFailed=goOn")))
     return false;
   const faultyMs = sum(incidents, ({ atMs, untilMs }) => (untilMs ?? clock.toMs) - atMs);
   return (
@@ -91,7 +91,7 @@ export async function addIfHarmless(
   ...[outcome, change, details]: Parameters<CureList["add"]>
 ): Promise<boolean> {
   const { list, coarse } = search;
-  const isHarmful = await harmsQuietDay(search, outcome.trial.sets, coarse);
+  const isHarmful = await harmsQuietDay(search, outcome.trial.overrides, coarse);
   if (!isHarmful && list.add(outcome, change, details)) return true;
   list.reject(outcome, change, [], isHarmful ? { kind: "harmsQuietDay" } : undefined);
   return false;

@@ -95,7 +95,7 @@ function rankingOf({ own, missed, found }: CureList, isNearlyEnough: (found: Fou
     Number(cure.fitsOnlyThis === true || cure.backfires !== undefined);
   // A safety margin may turn one size into another one of the list.
   const finalOrder = (cures: readonly Found[]) =>
-    groups(cures, ({ change }) => keyOf(change.sets))
+    groups(cures, ({ change }) => keyOf(change.overrides))
       .flatMap(([, same]) => same.slice(0, 1))
       .sort((a, b) => inOrder(a, b) || fitsOnlyThis(a) - fitsOnlyThis(b) || placeOf(a) - placeOf(b));
   return { shortlist, finalOrder };
@@ -222,7 +222,7 @@ export function isRepeatOf(earlier: Found, later: Found): boolean {
       cure.backfires?.set,
     ]);
   return (
-    haveSameKeys(earlier.change.sets.toSorted(), later.change.sets.toSorted()) &&
+    haveSameKeys(earlier.change.overrides.toSorted(), later.change.overrides.toSorted()) &&
     haveSameVerdict(earlier, later) &&
     termsOf(earlier) === termsOf(later) &&
     reducedHarms(earlier.outcome, later.outcome).length +

@@ -19,16 +19,24 @@ export async function withSafetyMargin(search: CureSearch, found: Found): Promis
   const isRefuted = cure.missedByChance !== undefined || cure.mostlyMissed !== undefined;
   if (!isRefuted || unconfirmedGoals.length === 0) return found;
   for (const { change, way, mayHarm } of largerThan(search, found)) {
-    const { sets } = change;
-    const outcome = trials.isValid(sets)
-      ? await trials.runIfAffordable({ sets, k: own.trial.k, seeds: SEEDS_MAX })
+    const { overrides } = change;
+    const outcome = trials.isValid(overrides)
+      ? await trials.runIfAffordable({ overrides, k: own.trial.k, seeds: SEEDS_MAX })
       : undefined;
     const goals = list.missed.filter((goal) => outcome?.stateOf(goal) === "kept");
     const isEnough = [...cure.goals, ...unconfirmedGoals].every((goal) => goals.includes(goal));
     if (outcome === undefined || !isEnough || isRegression(own, outcome)) continue;
-    if (mayHarm && (await harmsQuietDay(search, sets, coarse))) break;
+    if (mayHarm && (await harmsQuietDay(search, overrides, coarse))) break;
     const safer = cureRecord(await trials.result(), own, outcome, { ...change, goals });
-    return { ...found, change, cure: safer, outcome, setsIfLonger: sets, others: [], ...(way && { way }) };
+    return {
+      ...found,
+      change,
+      cure: safer,
+      outcome,
+      overridesIfLonger: overrides,
+      others: [],
+      ...(way && { way }),
+    };
   }
   return found;
 }

@@ -76,18 +76,18 @@ async function addFor(
 ): Promise<void> {
   const { trials, list } = search;
   const isLeft = (goal: string) => left.includes(goal);
-  const cures = ((await onTop(trials.on(first.sets)).catch(unlessRunLimit)) ?? []).filter(
+  const cures = ((await onTop(trials.on(first.overrides)).catch(unlessRunLimit)) ?? []).filter(
     ({ change }) => list.left.length > 0 || isUnconditional(change),
   );
   const second = greatest(
     cures.filter(({ cure }) => cure.goals.some(isLeft)),
     ({ cure }) => 2 * cure.goals.filter(isLeft).length + Number(cure.condition === undefined),
   );
-  if (second === undefined || shareKey(first.sets, second.cure.set)) return;
+  if (second === undefined || shareKey(first.overrides, second.cure.set)) return;
   // The first change may be needless then, and do harm of its own.
   const { own, missed } = list;
   const alone = await trials.runIfAffordable({
-    sets: second.cure.set,
+    overrides: second.cure.set,
     k: own.trial.k,
     seeds: own.seedsAtLimit,
   });
@@ -102,7 +102,7 @@ async function addForMessages(search: CureSearch, onTop: SearchOnTop): Promise<v
   const lost = own.totalOf("missing");
   const first = found.find(({ change }) => isUnconditional(change));
   if (first === undefined || !isClearlyMore(first.cure.missing ?? 0, lost, own.trial.k)) return;
-  const cures = await onTop(search.trials.on(first.change.sets)).catch(unlessRunLimit);
+  const cures = await onTop(search.trials.on(first.change.overrides)).catch(unlessRunLimit);
   const second = cures?.find(({ change }) => isUnconditional(change));
   const isEnough = (both: TrialOutcome) =>
     both.totalOf("missing") <= lost && first.cure.goals.every((goal) => both.stateOf(goal) === "kept");

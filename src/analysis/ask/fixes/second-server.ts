@@ -32,15 +32,15 @@ export async function addSecondServers(search: CureSearch): Promise<void> {
       }),
     };
     const [alone] = (await trials.run([
-      { sets: second.sets, k: list.own.trial.k, seeds: list.own.seedsAtLimit },
+      { overrides: second.overrides, k: list.own.trial.k, seeds: list.own.seedsAtLimit },
     ])) as [TrialOutcome];
     if (meetsAll(alone) && list.add(alone, second)) continue;
     const hit = { ...scenario, faults: [...faults] };
     let isAdded = false;
     const settings = [...badServerChanges(hit, result), ...failedCallChanges(hit)];
     // With equal conditions, the second server comes first in the sentence.
-    for (const { what, sets, condition = second.condition } of settings)
-      isAdded ||= await search.addPair(search, second, { what, condition, sets }, meetsAll);
+    for (const { what, overrides, condition = second.condition } of settings)
+      isAdded ||= await search.addPair(search, second, { what, condition, overrides }, meetsAll);
     if (!isAdded && isFix(alone)) list.add(alone, second);
   }
 }

@@ -150,7 +150,7 @@ export class Sizing {
     const sizes = levers.map((lever) => sizeEdit(this.scenario, lever, sizeOf(lever, factor, tooFew)));
     return {
       what: [...this.timeouts.flatMap(editsOf), ...sizes],
-      sets: this.setsOf(levers, factor),
+      overrides: this.overridesOf(levers, factor),
       condition: allOf(...levers.map((lever) => conditionOf(this.scenario, lever))),
       cost: this.costOf({ levers, factor }),
     };
@@ -160,20 +160,20 @@ export class Sizing {
     return goals.every((goal) => this.isKept(outcome, goal));
   }
 
-  setsOf(levers: readonly SizeParameter[], factor: number): Overrides {
+  overridesOf(levers: readonly SizeParameter[], factor: number): Overrides {
     // Two settings may share a key.
     return [poolsToMatch, resizeOverrides]
       .flatMap((change) => levers.map((lever) => change(this.scenario, lever, advisedAmount(lever, factor))))
       .reduce(
         mergeOverrides,
-        this.timeouts.flatMap(({ sets }) => sets),
+        this.timeouts.flatMap(({ overrides }) => overrides),
       );
   }
 
   /** Whether a size can be changed: faults may name sets that a new number of sets renames, and a scenario may not use the size. */
   isPossible(lever: SizeParameter, factor: number): boolean {
-    const sets = resizeOverrides(this.scenario, lever, advisedAmount(lever, factor));
-    return sets.length > 0 && this.trials.isValid(sets);
+    const overrides = resizeOverrides(this.scenario, lever, advisedAmount(lever, factor));
+    return overrides.length > 0 && this.trials.isValid(overrides);
   }
 
   /**
@@ -218,7 +218,7 @@ export class Sizing {
     factor: number,
     k: number,
   ): Promise<ReadonlySet<string>[]> {
-    const trials = groups.map((levers) => ({ sets: this.setsOf(levers, factor), k, seeds: 1 }));
+    const trials = groups.map((levers) => ({ overrides: this.overridesOf(levers, factor), k, seeds: 1 }));
     const outcomes = await this.trials.run(trials);
     return outcomes.map((outcome) => new Set(goals.filter((goal) => this.isKept(outcome, goal))));
   }
@@ -234,7 +234,9 @@ export class Sizing {
   /** Runs the scenario with enlarged sizes, as far as its goals need. */
   async with({ levers, goals }: ResizeFix, factor: number, { k, seeds }: Pick<Trial, "k" | "seeds">) {
     const until = lossesOf(this.scenario, this.own).filter(({ goal }) => goals.includes(goal));
-    const [outcome] = await this.trials.run([{ sets: this.setsOf(levers, factor), k, seeds, until }]);
+    const [outcome] = await this.trials.run([
+      { overrides: this.overridesOf(levers, factor), k, seeds, until },
+    ]);
     return outcome as TrialOutcome;
   }
 
@@ -307,7 +309,7 @@ export class Sizing {
   async unfitted({ levers, factor }: ResizeFix): Promise<Least | undefined> {
     const { trial, seedsAtLimit: seeds } = this.own;
     const outcome = await this.trials.runIfAffordable({
-      sets: this.setsOf(levers, factor),
+      overrides: this.overridesOf(levers, factor),
       k: trial.k,
       seeds,
     });

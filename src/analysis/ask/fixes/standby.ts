@@ -51,7 +51,7 @@ export async function standbyAdvice(
       standby: listText(parts),
       ...(missed.length > 0 && { missed }),
     };
-    return [{ change: { what: [], sets: [] }, cure, outcome: own, place: 0 }];
+    return [{ change: { what: [], overrides: [] }, cure, outcome: own, place: 0 }];
   };
 }
 
@@ -60,6 +60,6 @@ function withOnly(
   { trials, scenario, list }: CureSearch,
   kept: readonly Fault[],
 ): Promise<TrialOutcome | undefined> {
-  const sets = withoutFaults(scenario, kept);
-  return trials.runIfAffordable({ sets, k: list.own.trial.k, seeds: 1 });
+  const overrides = withoutFaults(scenario, kept);
+  return trials.runIfAffordable({ overrides, k: list.own.trial.k, seeds: 1 });
 }

@@ -26,16 +26,16 @@ export async function withManyRuns({ trials }: Search, own: TrialOutcome, found:
 /** Tries a cure in a trouble that lasts longer and delays more, and in a slowdown of each part whose timeout it shortens. */
 export async function inOtherTroubles(search: Search, own: TrialOutcome, found: Found): Promise<Found> {
   const { trials, scenario } = search;
-  const run = (sets: Overrides, within = trials) =>
-    trials.isValid(sets) ? within.runIfAffordable({ sets, k: own.trial.k, seeds: 1 }) : undefined;
+  const run = (overrides: Overrides, within = trials) =>
+    trials.isValid(overrides) ? within.runIfAffordable({ overrides, k: own.trial.k, seeds: 1 }) : undefined;
   const harder = await inHarderTrouble(search, run, own, found);
   const withMembers = (more: Partial<Cure>) => ({ ...found, cure: { ...found.cure, ...harder, ...more } });
-  for (const { when, sets } of harder.backfires
+  for (const { when, overrides } of harder.backfires
     ? []
     : slowdowns(scenario, trials.scenarioAt(found.cure.set))) {
     // A shorter timeout is never advised without this test.
-    const after = await run(mergeOverrides(sets, found.cure.set), trials.withoutEventLimit);
-    const before = after && losesMany(after) ? await run(sets, trials.withoutEventLimit) : undefined;
+    const after = await run(mergeOverrides(overrides, found.cure.set), trials.withoutEventLimit);
+    const before = after && losesMany(after) ? await run(overrides, trials.withoutEventLimit) : undefined;
     const backfires = before && after && backfiring(when, before, after);
     if (backfires) return withMembers({ backfires });
   }
@@ -51,7 +51,7 @@ const BACKFIRE = 1.5;
 function backfiring(when: string, before: TrialOutcome, after: TrialOutcome): Cure["backfires"] {
   const [was = 0, is = 0] = [before, after].map((run) => Math.round(run.people("unanswered")));
   return losesMany(after) && is > BACKFIRE * was && isClearlyMore(is, was, after.trial.k)
-    ? { when, set: [...before.trial.sets], before: was, after: is }
+    ? { when, set: [...before.trial.overrides], before: was, after: is }
     : undefined;
 }
 
@@ -62,12 +62,12 @@ const SPARED = 0.1;
 
 async function inHarderTrouble(
   { scenario }: Search,
-  run: (sets: Overrides) => Promise<TrialOutcome | undefined> | undefined,
+  run: (overrides: Overrides) => Promise<TrialOutcome | undefined> | undefined,
   own: TrialOutcome,
-  { cure, outcome, setsIfLonger }: Found,
+  { cure, outcome, overridesIfLonger }: Found,
 ): Promise<Pick<Cure, "fitsOnlyThis" | "backfires">> {
   const harder = harderTrouble(scenario);
-  const after = harder && (await run(mergeOverrides(harder.sets, setsIfLonger ?? cure.set)));
+  const after = harder && (await run(mergeOverrides(harder.overrides, overridesIfLonger ?? cure.set)));
   if (harder === undefined || after === undefined) return {};
   // A harder trouble may also hit kinds of requests that the cure is not for.
   const helped = Object.keys(cure.unansweredBy ?? {}).filter(
@@ -79,7 +79,7 @@ async function inHarderTrouble(
   if (lostIn(after) < REPORTED_MIN * own.trial.k) return {};
   if (lostIn(after) / harder.longer <= WORSE_MIN * lostIn(outcome) + SPARED * lostIn(own)) return {};
   // A harder trouble does more harm without the cure, too.
-  const before = await run(harder.sets);
+  const before = await run(harder.overrides);
   const backfires = before && backfiring("the fault or spike is worse", before, after);
   if (backfires) return { fitsOnlyThis: true, backfires };
   const shareLeft = (cured: TrialOutcome, uncured: TrialOutcome) =>

@@ -19,8 +19,8 @@ interface Attempt {
 export class TriedChanges {
   private readonly attempts = new Map<string, Attempt>();
 
-  has({ sets }: Change): boolean {
-    return this.attempts.has(keyOf(sets));
+  has({ overrides }: Change): boolean {
+    return this.attempts.has(keyOf(overrides));
   }
 
   /**
@@ -29,14 +29,14 @@ export class TriedChanges {
    * @param candidate the change as it was first tried, if it has been tuned since
    */
   add(attempt: Attempt, candidate = attempt.change): void {
-    const key = keyOf(candidate.sets);
+    const key = keyOf(candidate.overrides);
     if (this.attempts.get(key)?.effect?.drawback === undefined) this.attempts.set(key, attempt);
   }
 
   /** The attempts that are no part of the advice. A part that does harm alone stays, because the other part would seem needless. */
   beside(advised: readonly Change[]): Attempt[] {
-    const distinct = new Map([...this.attempts.values()].map((one) => [keyOf(one.change.sets), one]));
-    for (const { sets } of advised) distinct.delete(keyOf(sets));
+    const distinct = new Map([...this.attempts.values()].map((one) => [keyOf(one.change.overrides), one]));
+    for (const { overrides } of advised) distinct.delete(keyOf(overrides));
     return [...distinct.values()].filter(
       ({ change, effect }) => effect?.drawback !== undefined || !advised.some((fix) => isPartOf(change, fix)),
     );
@@ -44,14 +44,14 @@ export class TriedChanges {
 }
 
 const isPartOf = (part: Change, whole: Change): boolean =>
-  part.sets.every((set) => whole.sets.includes(set)) ||
+  part.overrides.every((set) => whole.overrides.includes(set)) ||
   sizesOf(part).some(({ key }) => sizesOf(whole).some((size) => size.key === key));
 
 export const triedRecord = (trials: Trials, { change, k, effect }: Attempt): TriedChange =>
   trials.withEvidence(
     {
       what: changeText(change),
-      set: [...change.sets],
+      set: [...change.overrides],
       ...(change.condition && { condition: conditionText(change.condition) }),
       ...(effect ?? { meets: [], helps: false }),
     },

@@ -93,8 +93,8 @@ export async function roomOf(
   const { load: ownLoad = 1 } = scenario.traffic;
   const { k: asked } = trials.setup.window;
   const trialAt = (x: number, k: number, seeds: number) => {
-    const sets = x === 1 ? also : [...also, `traffic.load=${textOf(x * ownLoad)}`];
-    return { sets, k, seeds };
+    const overrides = x === 1 ? also : [...also, `traffic.load=${textOf(x * ownLoad)}`];
+    return { overrides, k, seeds };
   };
   const first = (await trials.run([trialAt(1, asked, 1)])) as [TrialOutcome];
   const isGood = first[0].goalsThatAre("missed").length === 0;

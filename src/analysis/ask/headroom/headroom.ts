@@ -19,7 +19,7 @@ const WIDE = 1.25;
 /** How much the load can grow, with the scenario's faults, and without them if there are any. */
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { fromMs, toMs } = trials.setup.window;
-  const faults = faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ sets }) => sets);
+  const faults = faultsUnderSuspicion(scenario, fromMs, toMs).flatMap(({ overrides }) => overrides);
   const [as, without] = await Promise.all([
     roomOf(trials, scenario, []),
     faults.length === 0 ? undefined : roomOf(trials, scenario, faults),

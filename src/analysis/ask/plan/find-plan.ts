@@ -48,8 +48,8 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
   const k = await coarseScale(trials, own, missed);
   const faults = faultsUnderSuspicion(scenario, fromMs, toMs);
   const run = async (all: readonly Thrown[], seeds: number, scale = k) => {
-    const sets = all.length === 0 ? [] : switchOverrides(scenario, ...all);
-    return (await trials.run([{ sets, k: scale, seeds }]))[0] as TrialOutcome;
+    const overrides = all.length === 0 ? [] : switchOverrides(scenario, ...all);
+    return (await trials.run([{ overrides, k: scale, seeds }]))[0] as TrialOutcome;
   };
   const unchanged = await run([], SEEDS);
   const rehearsal: Rehearsal = {
@@ -61,7 +61,8 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
         ? run(all, SEEDS)
         : undefined,
   };
-  const coarsely = (all: readonly Overrides[]) => trials.run(all.map((sets) => ({ sets, k, seeds: 1 })));
+  const coarsely = (all: readonly Overrides[]) =>
+    trials.run(all.map((overrides) => ({ overrides, k, seeds: 1 })));
   const alone = await oneByOne(faults, coarsely);
   const found: SwitchEffect[] = [];
   for (const one of switchesOf(scenario)) {
@@ -76,7 +77,7 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     others.filter(({ outcome }) => !outcome.isSameAs(unchanged)),
   );
   const calm = alone.filter(({ outcome }) => outcome.goalsThatAre("missed").length === 0);
-  const again = await trials.run(calm.map(({ sets }) => ({ sets, k: asked, seeds: SEEDS })));
+  const again = await trials.run(calm.map(({ overrides }) => ({ overrides, k: asked, seeds: SEEDS })));
   return {
     own,
     thrown,
@@ -159,8 +160,8 @@ export async function findPlan(trials: Trials, scenario: Scenario): Promise<Plan
     if (alone.length === 0) return undefined;
     const troubled = alone.filter(({ outcome }) => missed.some((goal) => outcome.stateOf(goal) === "missed"));
     const outcomes = await coarsely(
-      troubled.map(({ fault, sets }) => [
-        ...sets,
+      troubled.map(({ fault, overrides }) => [
+        ...overrides,
         ...switchOverrides(scenario, { ...timed, atMs: beginOfFault(scenario, fault, fromMs) }),
       ]),
     );
@@ -209,13 +210,13 @@ async function lastMoment(
 async function oneByOne(
   faults: readonly Suspect[],
   run: (all: readonly Overrides[]) => Promise<TrialOutcome[]>,
-): Promise<{ fault: Suspect; sets: Overrides; outcome: TrialOutcome }[]> {
+): Promise<{ fault: Suspect; overrides: Overrides; outcome: TrialOutcome }[]> {
   if (faults.length < 2) return [];
-  const all = faults.map((fault) => faults.flatMap((other) => (other === fault ? [] : other.sets)));
+  const all = faults.map((fault) => faults.flatMap((other) => (other === fault ? [] : other.overrides)));
   const outcomes = await run(all);
   return faults.map((fault, i) => ({
     fault,
-    sets: all[i] as Overrides,
+    overrides: all[i] as Overrides,
     outcome: outcomes[i] as TrialOutcome,
   }));
 }

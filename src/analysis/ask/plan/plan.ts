@@ -251,7 +251,7 @@ function lostMessages(
     harm,
     before: before?.[harm] ?? 0,
     after: after?.[harm] ?? 0,
-    set: outcome.trial.sets,
+    set: outcome.trial.overrides,
   };
 }
 

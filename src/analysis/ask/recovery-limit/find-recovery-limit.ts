@@ -55,7 +55,7 @@ export interface RecoveryFindings {
   /** Whether the scenario lacks the fault. */
   readonly isAssumed: boolean;
   /** Overrides that add the fault, or leave out the other faults. */
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   /** First attempts a second at the current load. */
   readonly ownRps: number;
   readonly lengths: { readonly shortest: number; readonly longest: number };
@@ -108,9 +108,9 @@ export async function findRecoveryLimit(
 }
 
 async function searchRecovery(runs: TroubleRuns): Promise<Omit<RecoveryFindings, "isAssumed" | "others">> {
-  const { disturbance, words, sets } = runs;
+  const { disturbance, words, overrides } = runs;
   const lengths = lengthsOf(disturbance);
-  const common = { disturbance, words, sets, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
+  const common = { disturbance, words, overrides, lengths, ownRps: ownRateOf(runs.changed(), disturbance) };
   const overloaded = async (isWell: (load: number) => Promise<boolean>) => {
     const well = await findBoundary(false, async (load) => runs.keepsUp(load) && isWell(load), LOADS);
     const quiet = await runs.quietResult();
@@ -236,30 +236,30 @@ async function helpfulRemedies(
   runs: TroubleRuns,
   tooMuchMs: number,
 ): Promise<Pick<RecoveryFindings, "remedies" | "changes" | "hasHarmful">> {
-  const { trials, sets, disturbance } = runs;
+  const { trials, overrides, disturbance } = runs;
   const { longest } = lengthsOf(disturbance);
   const recoversMs = Math.min(longest, twoDigits(2 * tooMuchMs));
   const down = await runs.resultAfter(recoversMs);
   const isSmall = await runs.isSmall();
   const all = remediesFor(runs.changed(), down)
-    .filter((remedy) => trials.isValid([...sets, ...remedy.sets]))
+    .filter((remedy) => trials.isValid([...overrides, ...remedy.overrides]))
     .filter(({ isFree }, i) => i < Math.max(TRIED_MIN, runs.runs.left) || (isSmall && !isFree));
-  const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.sets)));
+  const isHelpful = await Promise.all(all.map((remedy) => runs.recovers(1, recoversMs, remedy.overrides)));
   const remedies: RecoveryFindings["remedies"][number][] = [];
   const harmful = new Set<Remedy>();
   for (const remedy of all.filter((_, i) => isHelpful[i])) {
     const alike = remedies.filter(({ isFree }) => isFree === remedy.isFree);
     // A change of the same settings as an advised one adds only risks.
-    const isRedundant = remedies.some(({ sets }) =>
-      sets.every((set) => remedy.sets.map(pathOf).includes(pathOf(set))),
+    const isRedundant = remedies.some(({ overrides }) =>
+      overrides.every((set) => remedy.overrides.map(pathOf).includes(pathOf(set))),
     );
     if (isRedundant || alike.length >= (remedy.isFree ? FREE : PAID)) continue;
     if (await isHarmful(trials, remedy)) {
       harmful.add(remedy);
       continue;
     }
-    const lastsMs = (await runs.recovers(1, longest, remedy.sets)) ? longest : recoversMs;
-    const { how, afterMs } = await runs.checked(1, lastsMs, remedy.sets);
+    const lastsMs = (await runs.recovers(1, longest, remedy.overrides)) ? longest : recoversMs;
+    const { how, afterMs } = await runs.checked(1, lastsMs, remedy.overrides);
     if (how === "back") remedies.push({ ...remedy, recoversMs: lastsMs, afterMs });
   }
   const noteOn = (remedy: Remedy) =>
@@ -268,9 +268,9 @@ async function helpfulRemedies(
 }
 
 /** Whether a remedy misses a goal that the scenario meets, or does harm without the trouble. */
-async function isHarmful(trials: Trials, { sets }: Remedy): Promise<boolean> {
+async function isHarmful(trials: Trials, { overrides }: Remedy): Promise<boolean> {
   const { k } = trials.setup.window;
-  const [before, after] = await trials.run([[], sets].map((sets) => ({ sets, k, seeds: 1 })));
+  const [before, after] = await trials.run([[], overrides].map((overrides) => ({ overrides, k, seeds: 1 })));
   if (before !== undefined && after !== undefined && regressedGoals(before, after).length > 0) return true;
-  return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, sets, k);
+  return harmsQuietDay({ trials, scenario: trials.scenarioAt([]) as Scenario }, overrides, k);
 }

@@ -61,9 +61,9 @@ export async function answer({ trials, scenario, commandOf }: Experiment): Promi
     };
   }
   const proposed = checkOf(found, scenario);
-  const sets = proposed !== undefined && trials.isValid(proposed) ? proposed : undefined;
-  const all = mergeOverrides(trials.setup.sets, sets ?? []).flatMap((set) => ["--set", set]);
-  const check = sets === undefined ? null : aboutFile(commandOf([]), "check", commandText(all));
+  const overrides = proposed !== undefined && trials.isValid(proposed) ? proposed : undefined;
+  const all = mergeOverrides(trials.setup.overrides, overrides ?? []).flatMap((set) => ["--set", set]);
+  const check = overrides === undefined ? null : aboutFile(commandOf([]), "check", commandText(all));
   const findings = findingsOf(found, scenario, [
     ...(await missedByOthers(found)),
     ...(await otherFaults(found)),
@@ -102,7 +102,7 @@ function toneOf(found: RecoveryFindings): AnswerDetails["tone"] {
 }
 
 /** Whether other faults of the scenario were left out. */
-const isAlone = ({ isAssumed, sets }: RecoveryFindings): boolean => !isAssumed && sets.length > 0;
+const isAlone = ({ isAssumed, overrides }: RecoveryFindings): boolean => !isAssumed && overrides.length > 0;
 
 function findingsOf(
   found: RecoveryFindings,
@@ -189,9 +189,9 @@ function findingsOf(
     ...(otherLoad === undefined || found.lostMessages || isLucky
       ? []
       : [{ ...atLoad(otherLoad.load), ...ifSlow(otherLoad.afterMs) }]),
-    ...remedies.map(({ what, condition, cost, recoversMs, afterMs, sets }) => ({
+    ...remedies.map(({ what, condition, cost, recoversMs, afterMs, overrides }) => ({
       ...recovery(recoversMs, `${what}${cost ? `, for ${countText(cost)} ${unit} more` : ""}`),
-      set: sets,
+      set: overrides,
       condition: condition && conditionText(condition),
       ...ifSlow(afterMs),
     })),
@@ -267,7 +267,7 @@ async function otherFaults({ others }: RecoveryFindings): Promise<AnswerFinding[
 
 /** Overrides with a budget that fails in CI if the limit comes closer; undefined if the run is too short. */
 function checkOf(
-  { disturbance, sets, isAssumed, limit, blocked }: RecoveryFindings,
+  { disturbance, overrides, isAssumed, limit, blocked }: RecoveryFindings,
   scenario: Scenario,
 ): Overrides | undefined {
   const { kind, faults } = disturbance;
@@ -282,7 +282,7 @@ function checkOf(
   if (first === undefined || first.at + 1000 * mostS > scenario.run.to) return undefined;
   const places = faults.map((fault) => scenario.faults.indexOf(fault));
   return [
-    ...sets,
+    ...overrides,
     ...places.map((place) => `faults.${segmentOf(scenario, place)}.for=${wholeS}s`),
     `budgets=[{id: comes-back, figure: recovery, fault: ${JSON.stringify(called)}, good: 99%, max: ${mostS}s}]`,
   ];
@@ -327,9 +327,9 @@ function dataOf(found: RecoveryFindings, check: string | null): NonNullable<AskR
         missed: goal.missed?.outcome.goalsThatAre("missed") ?? [],
       },
     }),
-    remedies: remedies.map(({ what, sets, isFree, cost, recoversMs }) => ({
+    remedies: remedies.map(({ what, overrides, isFree, cost, recoversMs }) => ({
       what,
-      set: [...sets],
+      set: [...overrides],
       isFree,
       cost: cost ?? null,
       well: { holds: 1, fails: null },

@@ -17,7 +17,7 @@ export interface Remedy {
   readonly what: string;
   /** What must be true for it, and the scenario does not say. */
   readonly condition?: Condition | undefined;
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   readonly isFree: boolean;
   /** Additional cost by the scenario's prices, if it has any. */
   readonly cost: number | undefined;
@@ -30,15 +30,15 @@ const MORE = 2;
 export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
   // The search sets the traffic itself, so a change that reshapes it would be tried on another one.
   const changes = settingChanges(scenario, down).filter(
-    ({ sets }) => !sets.some((set) => set.startsWith("traffic.")),
+    ({ overrides }) => !overrides.some((set) => set.startsWith("traffic.")),
   );
   // If a part of a change is enough, the whole change is not advised.
-  const hasPart = ({ sets: set }: SettingChange) =>
-    changes.some((other) => isWithin({ set: other.sets }, { set }));
-  const free = sort(changes, hasPart).map(({ what, condition, sets }) => ({
+  const hasPart = ({ overrides }: SettingChange) =>
+    changes.some((other) => isWithin({ set: other.overrides }, { set: overrides }));
+  const free = sort(changes, hasPart).map(({ what, condition, overrides }) => ({
     what: changeText({ what }),
     condition,
-    sets,
+    overrides,
     isFree: true,
     cost: undefined,
   }));
@@ -49,11 +49,11 @@ export function remediesFor(scenario: Scenario, down: Result): Remedy[] {
       {
         what: `twice the ${lever.what}`,
         condition: conditionOf(scenario, lever),
-        sets: resizeOverrides(scenario, lever, to),
+        overrides: resizeOverrides(scenario, lever, to),
         isFree: false,
         cost: extraCost(scenario, lever, to),
       },
     ];
   });
-  return [...free, ...paid].filter(({ sets }) => sets.length > 0);
+  return [...free, ...paid].filter(({ overrides }) => overrides.length > 0);
 }

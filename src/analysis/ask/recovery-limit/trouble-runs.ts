@@ -17,7 +17,7 @@ import { type TroubleWords, troubleWords } from "./words.ts";
 const EVENTS = 1e6;
 
 interface Changes {
-  readonly sets?: Overrides;
+  readonly overrides?: Overrides;
   /** The index of the seed. */
   readonly seed?: number;
   readonly steadyMs?: number;
@@ -29,7 +29,7 @@ export class TroubleRuns {
   readonly trials: Trials;
   readonly disturbance: Disturbance;
   /** Overrides that add the fault, or leave out the other faults. */
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   /** The number of runs that the search may still do, together with other searches. */
   readonly runs: { left: number };
   /** The scale 1/k of the search. */
@@ -37,10 +37,10 @@ export class TroubleRuns {
   /** Durations that the system recovers from at today's load, and others [ms]. */
   readonly tried = { back: [] as number[], down: [] as number[] };
 
-  constructor(trials: Trials, disturbance: Disturbance, sets: Overrides, runs: { left: number }) {
+  constructor(trials: Trials, disturbance: Disturbance, overrides: Overrides, runs: { left: number }) {
     this.trials = trials;
     this.disturbance = disturbance;
-    this.sets = sets;
+    this.overrides = overrides;
     this.runs = runs;
     this.k = trials.setup.window.k;
   }
@@ -49,8 +49,8 @@ export class TroubleRuns {
     return troubleWords(this.disturbance, this.trials.scenarioAt([]) as Scenario);
   }
 
-  changed(sets: Overrides = []): Scenario {
-    return this.trials.scenarioAt([...this.sets, ...sets]) as Scenario;
+  changed(overrides: Overrides = []): Scenario {
+    return this.trials.scenarioAt([...this.overrides, ...overrides]) as Scenario;
   }
 
   /** Whether the system is well without trouble. Its run decides the scale of the search. */
@@ -76,16 +76,16 @@ export class TroubleRuns {
   }
 
   /** Repeats a run of the search with another seed, at the scenario's own scale, and watches it for the whole time. */
-  checked(load: number, lastsMs: number, sets: Overrides = [], seed = 1): Promise<Recovery> {
+  checked(load: number, lastsMs: number, overrides: Overrides = [], seed = 1): Promise<Recovery> {
     const { k } = this.trials.setup.window;
-    return this.recovery(load, lastsMs, { sets, seed, k, steadyMs: steadyMs(this.changed(sets)) });
+    return this.recovery(load, lastsMs, { overrides, seed, k, steadyMs: steadyMs(this.changed(overrides)) });
   }
 
   /** Whether the system recovers in a run of the search. */
-  async recovers(load: number, lastsMs: number, sets: Overrides = []): Promise<boolean> {
+  async recovers(load: number, lastsMs: number, overrides: Overrides = []): Promise<boolean> {
     this.runs.left--;
-    const isBack = (await this.recovery(load, lastsMs, { sets })).how === "back";
-    if (load === 1 && sets.length === 0) this.tellKnown(lastsMs, isBack);
+    const isBack = (await this.recovery(load, lastsMs, { overrides })).how === "back";
+    if (load === 1 && overrides.length === 0) this.tellKnown(lastsMs, isBack);
     return isBack;
   }
 
@@ -108,7 +108,7 @@ export class TroubleRuns {
     const traffic = { ...own.traffic, ...(load !== 1 && { load: load * (own.traffic.load ?? 1) }) };
     const scenario = ownRunWith({ ...own, traffic } as Scenario, disturbance, lastsMs);
     const tasks = this.trials.setup.seeds.slice(0, seeds).map((seed) => ({ scenario, seed, ...window }));
-    return new TrialOutcome({ sets: [], k: window.k, seeds }, scenario, await this.trials.runAll(tasks));
+    return new TrialOutcome({ overrides: [], k: window.k, seeds }, scenario, await this.trials.runAll(tasks));
   }
 
   /** Whether runs are so short that the search can afford trials that its answer could do without. */
@@ -127,8 +127,8 @@ export class TroubleRuns {
     return this.trials.resultOf(this.task(1, 0, { seed: 1, k, steadyMs: steadyMs(this.changed()) }));
   }
 
-  private task(load: number, lastsMs: number, { sets, seed = 0, steadyMs, k = this.k }: Changes): Task {
-    const { scenario, ...how } = runOf(this.changed(sets), this.disturbance, load, lastsMs, steadyMs);
+  private task(load: number, lastsMs: number, { overrides, seed = 0, steadyMs, k = this.k }: Changes): Task {
+    const { scenario, ...how } = runOf(this.changed(overrides), this.disturbance, load, lastsMs, steadyMs);
     return { scenario, seed: this.trials.setup.seeds[seed] ?? "", k, ...how };
   }
 }

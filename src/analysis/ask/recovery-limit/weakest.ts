@@ -71,10 +71,10 @@ export function silences(trials: Trials, scenario: Scenario, runs: TroubleRuns["
   return sort(called, (failure) => -callsOf(failure))
     .slice(0, PARTS_MAX)
     .flatMap((failure) => {
-      const sets = [`faults=${flowText(faultsAt(failure, `${atMs}ms`, "30s"))}`];
-      if (!trials.isValid(sets)) return [];
-      return disturbancesOf(trials.scenarioAt(sets) as Scenario, fromMs, toMs).map(
-        (disturbance) => new TroubleRuns(trials, disturbance, sets, runs),
+      const overrides = [`faults=${flowText(faultsAt(failure, `${atMs}ms`, "30s"))}`];
+      if (!trials.isValid(overrides)) return [];
+      return disturbancesOf(trials.scenarioAt(overrides) as Scenario, fromMs, toMs).map(
+        (disturbance) => new TroubleRuns(trials, disturbance, overrides, runs),
       );
     });
 }

@@ -58,7 +58,7 @@ export interface Range {
 interface Value {
   readonly factor: number;
   readonly text: string;
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   readonly outcome: TrialOutcome;
 }
 
@@ -106,7 +106,7 @@ export async function settings(
   { isSetting = () => true, saving }: Wanted = {},
 ): Promise<Settings> {
   const { k: asked } = trials.setup.window;
-  const [unchanged] = (await trials.run([{ sets: [], k: asked, seeds: SEEDS }])) as [TrialOutcome];
+  const [unchanged] = (await trials.run([{ overrides: [], k: asked, seeds: SEEDS }])) as [TrialOutcome];
   const own = withMissesOfRun(unchanged, scenario);
   const screen = await screenOf(trials, own);
   const until = lossesOf(scenario, own).filter(({ goal }) => own.stateOf(goal) === "kept");
@@ -127,11 +127,13 @@ export async function settings(
   const tryAll = async (factors: readonly number[], chosen: readonly NumberParameter[]) => {
     const runs = chosen.flatMap((dial) =>
       factors.flatMap((factor) => {
-        const sets = setsAt(dial, factor);
-        return sets !== undefined && trials.isValid(sets) ? [{ dial, factor, sets }] : [];
+        const overrides = overridesAt(dial, factor);
+        return overrides !== undefined && trials.isValid(overrides) ? [{ dial, factor, overrides }] : [];
       }),
     );
-    const outcomes = await trials.run(runs.map(({ sets }) => ({ sets, k: screen.k, seeds: 1, until })));
+    const outcomes = await trials.run(
+      runs.map(({ overrides }) => ({ overrides, k: screen.k, seeds: 1, until })),
+    );
     for (const [i, { dial, factor }] of runs.entries()) {
       const byFactor = tried.get(dial) ?? new Map<number, TrialOutcome>();
       tried.set(dial, byFactor.set(factor, outcomes[i] as TrialOutcome));
@@ -193,10 +195,10 @@ export async function settings(
     const found = await Promise.all(
       kinds.map(async (kind) => {
         const ends = [FACTORS[0] as number, FACTORS.at(-1) as number].map((factor) =>
-          kind.flatMap((dial) => setsAt(dial, factor) ?? []),
+          kind.flatMap((dial) => overridesAt(dial, factor) ?? []),
         );
-        if (!ends.every((sets) => trials.isValid(sets))) return kind;
-        const outcomes = await trials.run(ends.map((sets) => ({ sets, k: screen.k, seeds: 1 })));
+        if (!ends.every((overrides) => trials.isValid(overrides))) return kind;
+        const outcomes = await trials.run(ends.map((overrides) => ({ overrides, k: screen.k, seeds: 1 })));
         return outcomes.some(isNearer) ? kind : [];
       }),
     );
@@ -263,15 +265,15 @@ export async function settings(
     if (better && (!isGood(better.outcome) || reducedHarms(better.outcome, own).includes("unanswered")))
       return otherRange();
     const isHeld = async (factor: number) => {
-      const sets = setsAt(dial, factor) ?? [];
-      const [outcome] = (await trials.run([{ sets, k: screen.k, seeds: 1, until }])) as [TrialOutcome];
+      const overrides = overridesAt(dial, factor) ?? [];
+      const [outcome] = (await trials.run([{ overrides, k: screen.k, seeds: 1, until }])) as [TrialOutcome];
       return isGood(outcome);
     };
     /** An end of the range, confirmed with other seeds at the scenario's own scale. */
     const endOf = async (way: 1 | -1, there: number, beyond: number | undefined) => {
       const next = beyond === undefined ? OUTER_FACTORS.map((times) => there * times ** way) : [beyond];
       const up = [there, ...next]
-        .filter((factor) => trials.isValid(setsAt(dial, factor) ?? []))
+        .filter((factor) => trials.isValid(overridesAt(dial, factor) ?? []))
         .map((factor) => (factor / middle) ** way);
       const isGoodAt = (x: number) => isHeld(middle * x ** way);
       const { holds, fails } = await findBoundary(true, isGoodAt, { up, down: [], close: BRACKET_RATIO_MAX });
@@ -288,7 +290,7 @@ export async function settings(
         const value = await valueAt(dial, factor);
         // A goal that a fault misses anyway hides the harm of a value on all other days.
         const isHarmful = () =>
-          Number.isFinite(lostMax) && harmsQuietDay({ trials, scenario }, value.sets, screen.k);
+          Number.isFinite(lostMax) && harmsQuietDay({ trials, scenario }, value.overrides, screen.k);
         // With blocked threads, a saturated part or retries, a few runs may collapse.
         const isSure = async () =>
           (!value.outcome.hasCaveat && !value.outcome.replications.some(({ isRetrying }) => isRetrying)) ||
@@ -317,34 +319,34 @@ export async function settings(
     const [, from = "", to] = /^services\.([^.]+)\.calls\.([^.]+)\.timeout$/.exec(path) ?? [];
     if (to === undefined) return false;
     const timeoutIn = ({ services }: Scenario) => services?.[from]?.calls[to]?.timeout ?? 0;
-    const timeout = timeoutIn(trials.scenarioAt(trial.sets) as Scenario);
+    const timeout = timeoutIn(trials.scenarioAt(trial.overrides) as Scenario);
     return timeout < Math.min(timeoutIn(scenario), TOO_SHORT * usualMs(scenario, to));
   }
 
   function lacksConnections({ trial }: TrialOutcome): boolean {
-    const changed = trials.scenarioAt(trial.sets) as Scenario;
+    const changed = trials.scenarioAt(trial.overrides) as Scenario;
     return connectionDemands(changed, estimateLoad(changed)).some(exceedsLimit);
   }
 
-  async function staysClosed({ path }: NumberParameter, { sets }: Value): Promise<boolean> {
+  async function staysClosed({ path }: NumberParameter, { overrides }: Value): Promise<boolean> {
     const [, from, to] = /^services\.([^.]+)\.calls\.([^.]+)\.breaker\./.exec(path) ?? [];
     if (from === undefined) return false;
-    const { timeline } = await trials.result(sets);
+    const { timeline } = await trials.result(overrides);
     return !timeline.some(
       ({ kind, part }) => kind === "breaker" && part.split(/[:/]/)[0] === `${from} > ${to}`,
     );
   }
 
   async function valueAt(dial: NumberParameter, factor: number): Promise<Value> {
-    const sets = setsAt(dial, factor) ?? [];
-    const [outcome] = (await trials.run([{ sets, k: asked, seeds: SEEDS }])) as [TrialOutcome];
-    return { factor, text: dial.times(factor)?.text ?? dial.text, sets, outcome };
+    const overrides = overridesAt(dial, factor) ?? [];
+    const [outcome] = (await trials.run([{ overrides, k: asked, seeds: SEEDS }])) as [TrialOutcome];
+    return { factor, text: dial.times(factor)?.text ?? dial.text, overrides, outcome };
   }
 }
 
 /** Overrides for a factor; empty for the current value, undefined if there is no such value. */
-const setsAt = (dial: NumberParameter, factor: number): Overrides | undefined =>
-  Math.abs(factor - 1) < 1e-9 ? [] : dial.times(factor)?.sets;
+const overridesAt = (dial: NumberParameter, factor: number): Overrides | undefined =>
+  Math.abs(factor - 1) < 1e-9 ? [] : dial.times(factor)?.overrides;
 
 /** The longest run of good neighbours. */
 function longest(isGood: readonly boolean[]): { from: number; length: number } | undefined {

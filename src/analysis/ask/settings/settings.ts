@@ -23,12 +23,12 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
   const rejected: string[] = [];
   for (const range of ranges) {
     if (range.better === undefined) continue;
-    const { outcome, sets } = range.better;
-    const isHarmful = await harmsQuietDay(search, sets, screen.k);
+    const { outcome, overrides } = range.better;
+    const isHarmful = await harmsQuietDay(search, overrides, screen.k);
     const drawback = isHarmful ? ({ kind: "harmsQuietDay" } as const) : drawbackOf(own, outcome);
     const goals = missed.filter((goal) => outcome.stateOf(goal) === "kept");
     if (drawback === undefined) {
-      const change = { ...tunedChange(scenario, range), sets };
+      const change = { ...tunedChange(scenario, range), overrides };
       const cure = trials.withEvidence(cureRecord(result, own, outcome, { ...change, goals }));
       const found = { change, cure, outcome, place: Number(range.isSwitchedOff === true) };
       better.push(await inOtherTroubles(search, own, await withManyRuns(search, own, found)));

@@ -12,9 +12,9 @@ export const SEEDS_MAX = 20;
 
 /** The scenario of a question, with its overrides and how it is run. A lab has no window. */
 export interface ExperimentSetup<Of extends Window = Required<Window>> {
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   /** Reads the scenario with these overrides only. @throws if they are invalid */
-  read(sets: Overrides): AnyScenario;
+  read(overrides: Overrides): AnyScenario;
   readonly window: Of;
   /** The scenario's own seed, then more for questions that need several. */
   readonly seeds: readonly string[];
@@ -24,7 +24,7 @@ export interface ExperimentSetup<Of extends Window = Required<Window>> {
 
 /** A variant of the scenario, run with the first `seeds` seeds. */
 export interface Changed {
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   readonly seeds: number;
   /** The scale 1/k; default the scenario's own. */
   readonly k?: number;

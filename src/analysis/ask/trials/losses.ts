@@ -47,9 +47,9 @@ export function lossesOfOne(
  */
 export async function ownOutcome(trials: Trials, scenario: Scenario): Promise<TrialOutcome> {
   const { k } = trials.setup.window;
-  const [first] = (await trials.run([{ sets: [], k, seeds: 1 }])) as [TrialOutcome];
+  const [first] = (await trials.run([{ overrides: [], k, seeds: 1 }])) as [TrialOutcome];
   const until = first.isShort ? [] : lossesOfOne(first.goalsThatAre("missed"), scenario, first);
-  const [own] = (await trials.run([{ sets: [], k, seeds: SEEDS, until }])) as [TrialOutcome];
+  const [own] = (await trials.run([{ overrides: [], k, seeds: SEEDS, until }])) as [TrialOutcome];
   return withMissesOfRun(own, scenario, trials.setup.oftenMissed);
 }
 

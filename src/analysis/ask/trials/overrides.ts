@@ -13,4 +13,4 @@ export const haveSameKeys = (some: Overrides, others: Overrides): boolean =>
   some.map(pathOf).join() === others.map(pathOf).join();
 
 /** Identifies a change, whatever the order of its overrides. */
-export const keyOf = (sets: Overrides): string => JSON.stringify(sets.toSorted());
+export const keyOf = (overrides: Overrides): string => JSON.stringify(overrides.toSorted());

@@ -10,9 +10,10 @@ import { judgedOf } from "../../experiment/excess.ts";
 import { keyOf } from "./overrides.ts";
 
 /** A change at a scale, in a part of the run. */
-type Variant = Window & { readonly sets: Overrides; readonly k: number };
+type Variant = Window & { readonly overrides: Overrides; readonly k: number };
 
-const keyOfVariant = ({ sets, k, fromMs, toMs }: Variant): string => [k, fromMs, toMs, keyOf(sets)].join();
+const keyOfVariant = ({ overrides, k, fromMs, toMs }: Variant): string =>
+  [k, fromMs, toMs, keyOf(overrides)].join();
 
 /** The runs of all searches, by change. Evidence counts every seed that any search has run, also if that seed showed nothing new. */
 export class RunLog {

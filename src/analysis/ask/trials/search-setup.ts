@@ -13,7 +13,7 @@ import { type Store, Trials } from "./trials.ts";
 /** What the experiments after a run need. */
 export interface SearchSetup {
   /** Reads the scenario with overrides, and with its good budgets as goals. */
-  readonly read: (sets: Overrides) => Scenario;
+  readonly read: (overrides: Overrides) => Scenario;
   readonly window: Window;
   readonly executor: Executor;
   readonly signal?: AbortSignal;
@@ -38,7 +38,7 @@ export function trialsOf(
   seeds: readonly string[] = [own.seed],
 ): Trials {
   const setup = {
-    sets: [],
+    overrides: [],
     read,
     seeds,
     window: windowOf(read([]), { ...window, k: own.scale.k }),

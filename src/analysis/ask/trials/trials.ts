@@ -91,9 +91,9 @@ export class Trials<Of extends Window = Required<Window>> {
   }
 
   /** Trials of the scenario with these overrides, and perhaps other seeds. Their runs count with these. */
-  on(sets: Overrides, seeds = this.setup.seeds, oftenMissed = this.setup.oftenMissed): Trials<Of> {
+  on(overrides: Overrides, seeds = this.setup.seeds, oftenMissed = this.setup.oftenMissed): Trials<Of> {
     return this.sharingRuns(
-      { ...this.setup, seeds, oftenMissed, sets: mergeOverrides(this.setup.sets, sets) },
+      { ...this.setup, seeds, oftenMissed, overrides: mergeOverrides(this.setup.overrides, overrides) },
       this.options,
     );
   }
@@ -144,13 +144,13 @@ export class Trials<Of extends Window = Required<Window>> {
     return evidence === undefined ? {} : { unchanged: evidence };
   }
 
-  private variantOf(sets: Overrides, k: number) {
-    return { ...this.setup.window, k, sets: mergeOverrides(this.setup.sets, sets) };
+  private variantOf(overrides: Overrides, k: number) {
+    return { ...this.setup.window, k, overrides: mergeOverrides(this.setup.overrides, overrides) };
   }
 
   /** The finished run without overrides. Trials on top of a change have to make their own. */
   private get own(): Result | undefined {
-    return this.setup.sets.length === 0 ? this.options.own : undefined;
+    return this.setup.overrides.length === 0 ? this.options.own : undefined;
   }
 
   get runs(): number {
@@ -190,9 +190,9 @@ export class Trials<Of extends Window = Required<Window>> {
   }
 
   /** Whether the scenario accepts these overrides. */
-  isValid(sets: Overrides): boolean {
+  isValid(overrides: Overrides): boolean {
     try {
-      this.scenarioAt(sets);
+      this.scenarioAt(overrides);
       return true;
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
@@ -204,17 +204,18 @@ export class Trials<Of extends Window = Required<Window>> {
   async run(trials: readonly Trial[]): Promise<TrialOutcome[]> {
     const { own } = this;
     const { seeds } = this.setup;
-    const isOwn = ({ sets, k, seeds: count }: Trial) =>
+    const isOwn = ({ overrides, k, seeds: count }: Trial) =>
       own !== undefined &&
-      sets.length === 0 &&
+      overrides.length === 0 &&
       k === own.scale.k &&
       Math.min(count, seeds.length) === 1 &&
       seeds[0] === own.seed;
     const others = trials.filter((trial) => !isOwn(trial));
     const all = await this.replications(others);
-    for (const [i, { sets, k }] of others.entries()) this.log.add(this.variantOf(sets, k), all[i] ?? []);
+    for (const [i, { overrides, k }] of others.entries())
+      this.log.add(this.variantOf(overrides, k), all[i] ?? []);
     return trials.map((trial) => {
-      const scenario = this.scenarioAt(trial.sets);
+      const scenario = this.scenarioAt(trial.overrides);
       return own !== undefined && isOwn(trial)
         ? outcomeOfRun(own, scenario as Scenario, trial)
         : new TrialOutcome(trial, scenario, all[others.indexOf(trial)] ?? []);
@@ -236,18 +237,18 @@ export class Trials<Of extends Window = Required<Window>> {
     const jobs = trials.map((trial) => this.jobsOf(trial));
     await this.perform(jobs.flat());
     return Promise.all(
-      trials.map(async ({ sets }, i) => {
+      trials.map(async ({ overrides }, i) => {
         const replications: Replication[] = [];
-        for (const job of jobs[i] ?? []) replications.push(await this.replicationOf(job, sets));
+        for (const job of jobs[i] ?? []) replications.push(await this.replicationOf(job, overrides));
         return replications;
       }),
     );
   }
 
   /** The full result with the scenario's own seed; default without overrides. @throws as `replications` does */
-  async result(sets: Overrides = []): Promise<Result> {
-    if (this.own !== undefined && sets.length === 0) return this.own;
-    const [job] = this.jobsOf({ sets, seeds: 1 }) as [Job];
+  async result(overrides: Overrides = []): Promise<Result> {
+    if (this.own !== undefined && overrides.length === 0) return this.own;
+    const [job] = this.jobsOf({ overrides, seeds: 1 }) as [Job];
     return this.resultOf(job.task);
   }
 
@@ -328,9 +329,9 @@ export class Trials<Of extends Window = Required<Window>> {
     return true;
   }
 
-  private jobsOf({ sets, seeds, k, until = [], withResult = false }: Changed): Job[] {
+  private jobsOf({ overrides, seeds, k, until = [], withResult = false }: Changed): Job[] {
     const { setup, options } = this;
-    const scenario = this.scenarioAt(sets);
+    const scenario = this.scenarioAt(overrides);
     const window: Window = { ...setup.window, ...(k === undefined ? {} : { k }) };
     return setup.seeds.slice(0, seeds).map((seed, i) => {
       const isWanted = withResult && i === 0;
@@ -342,22 +343,22 @@ export class Trials<Of extends Window = Required<Window>> {
   }
 
   /** The scenario with these overrides. It is cached, because reading takes as long as a small simulation. */
-  scenarioAt(sets: Overrides): AnyScenario {
-    const all = mergeOverrides(this.setup.sets, sets);
+  scenarioAt(overrides: Overrides): AnyScenario {
+    const all = mergeOverrides(this.setup.overrides, overrides);
     const key = JSON.stringify(all);
     const scenario = this.scenarios.get(key) ?? this.setup.read(all);
     this.scenarios.set(key, scenario);
     return scenario;
   }
 
-  private async replicationOf({ key, task }: Job, sets: Overrides): Promise<Replication> {
+  private async replicationOf({ key, task }: Job, overrides: Overrides): Promise<Replication> {
     const outcome = await this.options.store.read(key);
     if (outcome?.kind === "done") {
       this.eventsOf.set(key, outcome.replication.events);
       return outcome.replication;
     }
     const why = outcome === undefined ? "its stored result is missing" : outcome.message;
-    throw new RunFailed(`${[...sets, `seed ${task.seed}`].join(", ")}: ${why}`, outcome?.blame);
+    throw new RunFailed(`${[...overrides, `seed ${task.seed}`].join(", ")}: ${why}`, outcome?.blame);
   }
 }
 

@@ -26,14 +26,14 @@ import { hasHiddenOverload } from "./hidden-overload.ts";
 import type { Reading } from "./smallest.ts";
 import { caseJudgement, type Proof, type ScenarioTask, verdictOf } from "./verdict.ts";
 
-/** A column of the table. The overrides of failures depend on the sizes, so `sets` lacks them. */
+/** A column of the table. The overrides of failures depend on the sizes, so `overrides` lacks them. */
 export interface Case {
   readonly kind: CaseResult["case"];
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
 }
 
-export const PLANNED: Case = { kind: "planned", sets: [] };
-export const FAILURE: Case = { kind: "failure", sets: [] };
+export const PLANNED: Case = { kind: "planned", overrides: [] };
+export const FAILURE: Case = { kind: "failure", overrides: [] };
 
 /** The result of a case, with the runs behind it. */
 export interface Outcome extends Reading, Pick<Judgement, "runs"> {
@@ -80,7 +80,7 @@ export class CaseSimulator {
     });
   }
 
-  readonly read = (sets: Overrides): Scenario => this.trials.scenarioAt(sets) as Scenario;
+  readonly read = (overrides: Overrides): Scenario => this.trials.scenarioAt(overrides) as Scenario;
 
   failuresWith(sizes: Overrides): FailureCase[] {
     return failureCases(this.read(sizes)).filter(({ id }) => this.untested.every((other) => other.id !== id));
@@ -118,8 +118,8 @@ export class CaseSimulator {
   }
 
   /** A command about the file at the planned load. */
-  command(verb: string, words: readonly string[], sets: Overrides): string {
-    const all = mergeOverrides(this.trials.setup.sets, sets).flatMap((set) => ["--set", set]);
+  command(verb: string, words: readonly string[], overrides: Overrides): string {
+    const all = mergeOverrides(this.trials.setup.overrides, overrides).flatMap((set) => ["--set", set]);
     return aboutFile(this.search, verb, commandText([...words, ...all]));
   }
 
@@ -129,7 +129,7 @@ export class CaseSimulator {
     const all =
       column.kind === "failure"
         ? await this.afterFailures(sizes, proof)
-        : [await this.withoutFailure(mergeOverrides(sizes, column.sets), column, proof)];
+        : [await this.withoutFailure(mergeOverrides(sizes, column.overrides), column, proof)];
     const lacking = all.filter(({ isEnough }) => !isEnough);
     const deciding = lacking.length > 0 ? lacking : all;
     const worst = greatest(
@@ -144,8 +144,8 @@ export class CaseSimulator {
     };
   }
 
-  private async withoutFailure(sets: Overrides, { kind }: Case, proof: Proof): Promise<Outcome> {
-    const task = this.taskOf(sets);
+  private async withoutFailure(overrides: Overrides, { kind }: Case, proof: Proof): Promise<Outcome> {
+    const task = this.taskOf(overrides);
     const result = await this.trials.resultOf(task);
     const isOverloaded = hasHiddenOverload(task.scenario, result);
     const { state, goals, isEnough, runs } = await caseJudgement(this.trials, task, isOverloaded, proof);
@@ -155,7 +155,7 @@ export class CaseSimulator {
       goals,
       seeds: runs.length,
       ...sharesOf(task.scenario, runs),
-      command: this.checkCommand(sets, task, withoutGate(task.scenario)),
+      command: this.checkCommand(overrides, task, withoutGate(task.scenario)),
     };
     return { caseResult, isEnough, runs, result, unjudged: [], ...partsIn(result, 0) };
   }
@@ -219,9 +219,9 @@ export class CaseSimulator {
     );
   }
 
-  private taskOf(sets: Overrides): ScenarioTask {
+  private taskOf(overrides: Overrides): ScenarioTask {
     const { window } = this.trials.setup;
-    const scenario = this.read(sets);
+    const scenario = this.read(overrides);
     const { k, fromMs, toMs } = windowOf(scenario, window);
     const needed = Math.min(k, coarsestScale(scenario));
     if (!this.affords(scenario, { k: needed, fromMs, toMs })) throw new TooCoarse(k, needed);
@@ -233,7 +233,7 @@ export class CaseSimulator {
     };
   }
 
-  private checkCommand(sets: Overrides, task: ScenarioTask, ofGate: Overrides): string {
+  private checkCommand(overrides: Overrides, task: ScenarioTask, ofGate: Overrides): string {
     const { scenario, seed } = task;
     const { run } = scenario;
     const { k, fromMs, toMs } = windowOf(scenario, task);
@@ -243,7 +243,7 @@ export class CaseSimulator {
       ...(toMs === run.to ? [] : ["--to", `${toMs / 1000}s`]),
     ];
     return this.command("check", flags, [
-      ...sets,
+      ...overrides,
       ...(seed === run.seed ? [] : [`run.seed=${seed}`]),
       ...(addedGoals(scenario).length === 0 ? [] : [`budgets=${flowText([USUAL_GOAL])}`]),
       ...ofGate,

@@ -95,8 +95,8 @@ export function choiceOf(
   demand: Demand | null,
 ): Choice {
   const [planned] = outcomes as [Outcome];
-  const sets = layouts.overridesOf(layout);
-  const scenario = simulator.read(sets);
+  const overrides = layouts.overridesOf(layout);
+  const scenario = simulator.read(overrides);
   const busyOf = (room: Headroom) =>
     Math.min(1, hasNoHeadroom(room) && !planned.isEnough ? 1 : room.full.value);
   const parts = calmParts(planned).filter(
@@ -112,7 +112,7 @@ export function choiceOf(
   return {
     purposes,
     items: layouts.itemsOf(layout),
-    sets: [...sets],
+    sets: [...overrides],
     busy: roundFigure(busy, "share"),
     ...(busiest && { busiest: partName(planned.result, busiest) }),
     fullAtPerSecond:

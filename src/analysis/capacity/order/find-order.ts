@@ -184,6 +184,6 @@ function unmetOf(
     cell: outcome.caseResult,
     // After a failure, parts are also full because they wait for the failed one.
     full: full && purpose !== "survives" && hasNoHeadroom(full) ? partName(outcome.result, full) : null,
-    command: simulator.command(verb, words, [...layouts.overridesOf(recommended), ...column.sets]),
+    command: simulator.command(verb, words, [...layouts.overridesOf(recommended), ...column.overrides]),
   };
 }

@@ -34,9 +34,9 @@ export const covers = (large: Layout, small: Layout): boolean =>
 export class Layouts {
   readonly sizes: readonly Size[];
   private readonly today: Scenario;
-  private readonly read: (sets: Overrides) => Scenario;
+  private readonly read: (overrides: Overrides) => Scenario;
 
-  constructor(sizes: readonly Size[], read: (sets: Overrides) => Scenario) {
+  constructor(sizes: readonly Size[], read: (overrides: Overrides) => Scenario) {
     this.sizes = sizes;
     this.read = read;
     this.today = read([]);

@@ -33,7 +33,7 @@ function workOf(scenario: Scenario, rooms: readonly Headroom[]): NumberParameter
 }
 
 const workOverrides = (work: readonly NumberParameter[], factor: number): Overrides =>
-  work.flatMap((time) => time.times(factor, DIGITS)?.sets ?? []);
+  work.flatMap((time) => time.times(factor, DIGITS)?.overrides ?? []);
 
 function estimateOf(scenario: Scenario, { kind, name }: PartLoad) {
   const { access, logic, services, queues } = estimateLoad(scenario);
@@ -54,7 +54,7 @@ function loadGrowth(before: Scenario, after: Scenario, part: PartLoad): number {
 function mainTimeOf(
   part: PartLoad,
   work: readonly NumberParameter[],
-  read: (sets: Overrides) => Scenario,
+  read: (overrides: Overrides) => Scenario,
 ): Omit<NonNullable<Order["assumption"]>, "part"> | undefined {
   const scenario = read([]);
   const { path: key } =
@@ -95,13 +95,13 @@ export function marginsOf(
   const [first] = bottlenecks;
   const isFelt = bottlenecks.every((part) => loadGrowth(scenario, harder, part) >= FOLLOWS_MIN * reserve);
   const time = first && isFelt ? mainTimeOf(first, work, read) : undefined;
-  const setsAt = (factor: number) =>
+  const overridesAt = (factor: number) =>
     time
       ? workOverrides(work, factor)
       : [`${LOAD}=${plainDecimal(Number((factor * (scenario.traffic.load ?? 1)).toPrecision(DIGITS)))}`];
   return {
-    more: { kind: "moreWork", sets: setsAt(1 + reserve) },
-    less: reserve < 1 ? { kind: "lessWork", sets: setsAt(1 - reserve) } : undefined,
+    more: { kind: "moreWork", overrides: overridesAt(1 + reserve) },
+    less: reserve < 1 ? { kind: "lessWork", overrides: overridesAt(1 - reserve) } : undefined,
     assumption: first && time ? { ...time, part: partName(result, { load: first }) } : null,
   };
 }

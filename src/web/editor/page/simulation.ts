@@ -8,7 +8,7 @@ import { allFailures, faultsAt } from "../../../scenario/failures/catalogue.ts";
 import type { AnswerPart, PageScale, TextProblem, TimelineBar } from "../messages.ts";
 import { timelineBars } from "../timeline.ts";
 import { type Answer, drawAnswer } from "./answer-view.ts";
-import { applySets, collectLater } from "./changes/fixes.ts";
+import { applyOverrides, collectLater } from "./changes/fixes.ts";
 import { byId } from "./dom.ts";
 import type { Draft } from "./draft.ts";
 import type { Engine } from "./engine.ts";
@@ -221,7 +221,7 @@ export class Simulation {
     drawAnswer(
       { answer: run, paragraphs, notes },
       {
-        tryFix: (set) => page.change((file) => applySets(file, set)),
+        tryFix: (set) => page.change((file) => applyOverrides(file, set)),
         doLater: (service, partner) => page.change((file) => collectLater(file, service, partner)),
         goWithout: (part) => page.goWithout(part),
         chooseGoal: (id) => page.chooseGoal(id),

@@ -17,7 +17,7 @@ services:
 faults: [{kind: grayService, service: ads, delay: 40s, at: 10s, for: 20s}]
 budgets: [{id: pages, figure: availability, min: 95%}]`);
 
-const read = (sets: readonly string[]) => withGoals(scenarioOf(SLOW_ADS, sets));
+const read = (overrides: readonly string[]) => withGoals(scenarioOf(SLOW_ADS, overrides));
 const setup = { read, window: {}, executor: inProcess(), store: memoryStore() };
 const own = await run(read([]));
 const ALL: Wanted = { hasCauses: true, fixes: "some" };
@@ -71,9 +71,9 @@ test.each([
 
 test("A tight timeout gets generous variants, whatever its words are.", () => {
   const key = "services.web.calls.ads.timeout";
-  const tight = { what: timeoutEdit(200, (time) => `Frist: ${time}`), sets: [`${key}=200ms`] };
-  const variants = withGenerousTimeouts(read([]), tight, read(tight.sets));
-  expect(variants.map((one) => [changeText(one), ...one.sets])).toEqual([
+  const tight = { what: timeoutEdit(200, (time) => `Frist: ${time}`), overrides: [`${key}=200ms`] };
+  const variants = withGenerousTimeouts(read([]), tight, read(tight.overrides));
+  expect(variants.map((one) => [changeText(one), ...one.overrides])).toEqual([
     ["Frist: 1 s", `${key}=1s`],
     ["Frist: 600 ms", `${key}=600ms`],
   ]);

@@ -30,7 +30,7 @@ export async function judged(
 ): Promise<Judged> {
   const scenario = scenarioOf(scenarioText);
   const setup = {
-    sets: [],
+    overrides: [],
     read: () => scenario,
     window: windowOf(scenario),
     seeds: seedsOf(scenario.run.seed, 3),

@@ -29,7 +29,7 @@ test("a night in which nothing went wrong is not run again", async () => {
 });
 
 test("If each of two faults is enough for the harm, one run leaves out both, and shows that they are the cause.", async () => {
-  const read = (sets: readonly string[]) =>
+  const read = (overrides: readonly string[]) =>
     withGoals(
       scenarioOf(
         `version: 1
@@ -45,7 +45,7 @@ faults:
   - {kind: grayPartner, partner: mail, failures: 100%, at: 20s, for: 20s, name: mail is down}
 budgets: [{id: pages, figure: availability, min: 99%}]
 `,
-        sets,
+        overrides,
       ),
     );
   const own = await run(read([]));
@@ -57,7 +57,7 @@ budgets: [{id: pages, figure: availability, min: 99%}]
 test("If each of two bursts is enough for the harm, the cause is both, not a change that spares little.", async () => {
   const burst =
     "frames: [{after: 0s, rate: 0/s}, {after: 3s, rate: 470/s}, {after: 15s, rate: 300/s}, {after: 25s, rate: 0/s}]";
-  const read = (sets: readonly string[]) =>
+  const read = (overrides: readonly string[]) =>
     withGoals(
       scenarioOf(
         `version: 1
@@ -74,7 +74,7 @@ services:
   quiz: {threads: 16, cores: 2, queue: 300, start: {takes: 40s}, scaling: {min: 2, max: 12, target: 60%}, does: [logic: {exponential: 16ms}]}
 budgets: [{id: answers, figure: availability, min: 99%}]
 `,
-        sets,
+        overrides,
       ),
     );
   const own = await run(read([]));
@@ -88,7 +88,7 @@ budgets: [{id: answers, figure: availability, min: 99%}]
 });
 
 test("a scaling rule that stopped servers after the last failed request gets no run if there is time for only one", async () => {
-  const read = (sets: readonly string[]) =>
+  const read = (overrides: readonly string[]) =>
     withGoals(
       scenarioOf(
         `version: 1
@@ -109,7 +109,7 @@ services:
     does: [wait: 100ms]
     scaling: {by: threads, target: 70%, every: 10s, calm: 30s, min: 1, max: 4}
 `,
-        sets,
+        overrides,
       ),
     );
   const own = { ...(await run(read([]))), events: 3.4e6 };
@@ -132,7 +132,7 @@ test("if there is time for only one run, it leaves out the fault that began when
   const harmless = [5, 10, 15, 20, 25].map(
     (at) => `  - {kind: grayService, service: web, slower: 1.01, at: ${at}s, for: 2min}`,
   );
-  const read = (sets: readonly string[]) =>
+  const read = (overrides: readonly string[]) =>
     withGoals(
       scenarioOf(
         `version: 1
@@ -147,7 +147,7 @@ faults:
 ${harmless.join("\n")}
   - {kind: grayService, name: deadly, service: web, silent: 50%, at: 80s, for: 40s}
 `,
-        sets,
+        overrides,
       ),
     );
   const own = { ...(await run(read([]))), events: 2.5e6 };

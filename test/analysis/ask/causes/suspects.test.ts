@@ -23,8 +23,8 @@ run: {to: 60s, scale: 1/1}
 client: {retries: 0}
 traffic: {page: {background: [{from: 0s, to: 60s, rate: 40/s}]}}
 `;
-const read = (text: string) => (sets: readonly string[]) =>
-  withGoals(scenarioOf(`version: 1\nname: shop\n${SHOP}${text}`, sets));
+const read = (text: string) => (overrides: readonly string[]) =>
+  withGoals(scenarioOf(`version: 1\nname: shop\n${SHOP}${text}`, overrides));
 
 test("Suspects refer to the right faults, even if an earlier fault ended before the simulated period.", async () => {
   const scenario = read(`

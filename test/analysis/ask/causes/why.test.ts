@@ -17,8 +17,8 @@ test("A fault is the cause if the goal is met without it; the other faults are c
   const { found, text } = await planted(0.0005, 0.04, 0.0005, 0.0005);
   expect(found.causes).toEqual([{ goal: "answered", ways: [[1]] }]);
   expect(found.innocent?.outcome.stateOf("answered")).toBe("missed");
-  expect(columnsOf(text, "cause")).toEqual([found.suspects[1]?.sets]);
-  expect(columnsOf(text, "harmless")).toEqual([found.innocent?.outcome.trial.sets]);
+  expect(columnsOf(text, "cause")).toEqual([found.suspects[1]?.overrides]);
+  expect(columnsOf(text, "harmless")).toEqual([found.innocent?.outcome.trial.overrides]);
 });
 
 test("If each of two faults suffices to miss a goal, both are the cause.", async () => {
@@ -52,7 +52,7 @@ budgets: [{id: answered, figure: availability, steps: [page], min: 99%}]
 `;
 
 test("A rule that causes most losses is named, even if no goal depends on it.", async () => {
-  const read = (sets: readonly string[]) => scenarioOf(LATE_SERVERS, sets);
+  const read = (overrides: readonly string[]) => scenarioOf(LATE_SERVERS, overrides);
   const answer = await asked("why", {
     trials: trialsOf(read, "late servers"),
     scenario: read([]),

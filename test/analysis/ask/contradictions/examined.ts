@@ -19,7 +19,8 @@ export interface Examined {
 }
 
 /** Reads a system with overrides, as questions do. */
-export const reader = (text: string) => (sets: readonly string[]) => withGoals(scenarioOf(text, sets));
+export const reader = (text: string) => (overrides: readonly string[]) =>
+  withGoals(scenarioOf(text, overrides));
 
 export async function examined(seed: string): Promise<Examined> {
   const text = randomSystem(seed);

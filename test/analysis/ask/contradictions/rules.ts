@@ -24,7 +24,7 @@ type Rule = (system: Examined) => Promise<readonly string[]>;
 
 function trialsOf({ text, seed }: Examined): Trials {
   const read = reader(text);
-  const setup = { sets: [], read, window: windowOf(read([])), seeds: seedsOf(seed, 20) };
+  const setup = { overrides: [], read, window: windowOf(read([])), seeds: seedsOf(seed, 20) };
   return new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
 }
 
@@ -77,9 +77,9 @@ const causes: Rule = async (system) => {
   const wrong: string[] = [];
   for (const { goal, ways } of found.causes)
     for (const way of ways) {
-      const sets = way.flatMap((i) => found.suspects[i]?.sets ?? []);
-      const state = (await statesOf(system.text, sets)).get(goal);
-      if (state === "missed") wrong.push(`without ${sets.join(" ")}, ${goal} is still missed`);
+      const overrides = way.flatMap((i) => found.suspects[i]?.overrides ?? []);
+      const state = (await statesOf(system.text, overrides)).get(goal);
+      if (state === "missed") wrong.push(`without ${overrides.join(" ")}, ${goal} is still missed`);
     }
   return wrong;
 };
@@ -154,9 +154,9 @@ const ranges: Rule = async (system) => {
   for (const { from, to, better } of found.ranges)
     for (const value of [from, to, better]) {
       if (value === undefined) continue;
-      for (const [id, state] of await statesOf(system.text, value.sets))
+      for (const [id, state] of await statesOf(system.text, value.overrides))
         if (state === "missed" && system.states.get(id) === "met")
-          wrong.push(`${value.sets.join(" ")} breaks ${id}`);
+          wrong.push(`${value.overrides.join(" ")} breaks ${id}`);
     }
   return wrong;
 };

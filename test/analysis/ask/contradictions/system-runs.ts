@@ -12,10 +12,10 @@ const NEW_SEEDS = ["new/1", "new/2", "new/3"];
 /** The state of each goal under three new seeds: a contradiction is one that all of them repeat. */
 export async function statesOf(
   text: string,
-  sets: readonly string[] = [],
+  overrides: readonly string[] = [],
   k = 1,
 ): Promise<ReadonlyMap<string, GoalState>> {
-  const scenario = scenarioOf(text, sets);
+  const scenario = scenarioOf(text, overrides);
   const results: Result[] = [];
   for (const seed of NEW_SEEDS) results.push(await run(scenario, { seed, k }));
   const ids = results[0]?.goals?.map(({ id }) => id) ?? [];
@@ -37,8 +37,8 @@ export const opposites = (a: ReadonlyMap<string, GoalState>, b: ReadonlyMap<stri
   });
 
 /** Unanswered requests under each of the new seeds. */
-export async function lossesOf(text: string, sets: readonly string[] = []): Promise<number[]> {
-  const scenario = scenarioOf(text, sets);
+export async function lossesOf(text: string, overrides: readonly string[] = []): Promise<number[]> {
+  const scenario = scenarioOf(text, overrides);
   const losses: number[] = [];
   for (const seed of NEW_SEEDS) losses.push(unansweredRequests(await run(scenario, { seed })).value);
   return losses;

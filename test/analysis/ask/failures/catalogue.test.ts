@@ -77,14 +77,14 @@ test("a replica in the campus of its primary fails alone", () => {
 });
 
 test("without its faults, a file keeps the parts that they implied, and only its earlier actions", () => {
-  const sets = [
+  const overrides = [
     "faults=[{kind: loseCache, name: loseServers, sets: [set-02], at: 20s}]",
     "actions=[{set: services.web.servers, to: 4, at: 10s}, {set: services.web.servers, to: 5, at: 30s}]",
     "switches=[{name: more, set: services.web.servers, to: 6, at: 40s}]",
   ];
-  const trials = shopTrials(sets);
+  const trials = shopTrials(overrides);
   const calm = trials.scenarioAt(withoutWrittenFaults(trials)) as ReturnType<typeof shop>;
-  expect(calm).toMatchObject({ faults: [], budgets: [{ id: "browsing" }], sets: shop(sets).sets });
+  expect(calm).toMatchObject({ faults: [], budgets: [{ id: "browsing" }], sets: shop(overrides).sets });
   expect(activeActions(calm).map(({ to }) => to)).toEqual([4]);
 });
 

@@ -6,10 +6,10 @@ import { shop, shopTrials } from "./surveyed.ts";
 
 /** The gate's verdicts after one seed. */
 async function verdicts(gate: string, ...more: string[]) {
-  const sets = [`failures={${gate}}`, ...more];
-  const scenario = shop(sets);
+  const overrides = [`failures={${gate}}`, ...more];
+  const scenario = shop(overrides);
   const gated = new Gate(requiredFailures(scenario), (flags) => flags.join(" "));
-  await gated.addSeed(shopTrials(sets), "1");
+  await gated.addSeed(shopTrials(overrides), "1");
   return gated.rows.map((row) => gated.verdictOf(row).verdict);
 }
 
@@ -27,8 +27,8 @@ test("a part fails while its own requests arrive, also behind a queue", async ()
 });
 
 test("a spare that takes long to take over is still judged at the peak", async () => {
-  const sets = [TIGHT, ...rush("5min", "6min")];
-  expect(await verdicts(`${STOCK}, within: 90s`, ...sets)).toEqual(["fail"]);
+  const overrides = [TIGHT, ...rush("5min", "6min")];
+  expect(await verdicts(`${STOCK}, within: 90s`, ...overrides)).toEqual(["fail"]);
 });
 
 test("a peak at the start of the run cannot be tested", async () => {

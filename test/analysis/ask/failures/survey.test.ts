@@ -5,8 +5,8 @@ import { failuresMarkup } from "../../../../src/report/ask/failures-table.ts";
 import type { FailureRow } from "../../../../src/result/ask/failures.ts";
 import { shopTrials, surveyed, TWO_REGIONS } from "./surveyed.ts";
 
-const rowOf = async (id: string, ...sets: string[]) =>
-  (await surveyed([id], shopTrials(sets))).rows[0] as FailureRow;
+const rowOf = async (id: string, ...overrides: string[]) =>
+  (await surveyed([id], shopTrials(overrides))).rows[0] as FailureRow;
 
 test("rows are ranked by the kind of harm", async () => {
   const verdicts = {

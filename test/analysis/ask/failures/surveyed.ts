@@ -51,9 +51,9 @@ export function shop(set: readonly string[] = []): Scenario {
   return loaded.scenario;
 }
 
-export const shopTrials = (sets: readonly string[] = [], options: Partial<Trials["options"]> = {}) =>
+export const shopTrials = (overrides: readonly string[] = [], options: Partial<Trials["options"]> = {}) =>
   new Trials(
-    { sets, read: shop, window: windowOf(shop(sets)), seeds: ["1"] },
+    { overrides, read: shop, window: windowOf(shop(overrides)), seeds: ["1"] },
     { version: "", store: memoryStore(), executor: inProcess(), ...options },
   );
 

@@ -32,7 +32,7 @@ test("Requests that a change refuses on purpose do not count against it.", () =>
 
 test("A rejected change replaces the candidate that it was tuned from, with its goals and its drawback.", () => {
   const list = new CureList(scripted(OUTAGE), sampleResult());
-  const candidate = { what: "", sets: ["x=8"] };
+  const candidate = { what: "", overrides: ["x=8"] };
   const tuned = scripted({ b: MISSED }, ["x=2"]);
   list.tried.add({ change: candidate, k: 1 });
   expect(list.add(tuned, candidate)).toBe(false);
@@ -40,14 +40,14 @@ test("A rejected change replaces the candidate that it was tuned from, with its 
   list.tried.add({ change: candidate, k: 1 });
   expect(list.left).toEqual(["a"]);
   expect(list.tried.beside([])).toMatchObject([
-    { change: { sets: ["x=2"] }, effect: { meets: ["a"], drawback: { kind: "breaksGoals" } } },
+    { change: { overrides: ["x=2"] }, effect: { meets: ["a"], drawback: { kind: "breaksGoals" } } },
   ]);
 });
 
 test("A part of an advised change is listed as tried only if it does harm alone.", () => {
   const list = new CureList(scripted(OUTAGE), sampleResult());
-  for (const set of ["x=1", "z=1"]) list.tried.add({ change: { what: "", sets: [set] }, k: 1 });
+  for (const set of ["x=1", "z=1"]) list.tried.add({ change: { what: "", overrides: [set] }, k: 1 });
   list.reject(scripted({ b: MISSED }, ["y=1"]), { what: "" });
-  const listed = list.tried.beside([{ what: "", sets: ["x=1", "y=1"] }]);
-  expect(listed.flatMap(({ change }) => change.sets)).toEqual(["z=1", "y=1"]);
+  const listed = list.tried.beside([{ what: "", overrides: ["x=1", "y=1"] }]);
+  expect(listed.flatMap(({ change }) => change.overrides)).toEqual(["z=1", "y=1"]);
 });

@@ -10,7 +10,7 @@ import { scenarioOf } from "../../../system/laws/small-night.ts";
 /** 100 requests a second wait 300 ms: for that they need 30 threads. */
 const shop =
   (servers: number, more = "") =>
-  (sets: readonly string[]) =>
+  (overrides: readonly string[]) =>
     withGoals(
       scenarioOf(
         `version: 1
@@ -27,12 +27,12 @@ services:
 budgets:
   - {id: answered, figure: availability, min: 99%}
 `,
-        sets,
+        overrides,
       ),
     );
 
-const isKept = async (read: ReturnType<typeof shop>, sets: readonly string[]) =>
-  (await run(read(sets))).goals?.[0]?.isKept;
+const isKept = async (read: ReturnType<typeof shop>, overrides: readonly string[]) =>
+  (await run(read(overrides))).goals?.[0]?.isKept;
 
 test("A run finds the number of threads or servers that meets its goal, and a smaller number that does not.", async () => {
   const read = shop(2);
@@ -77,7 +77,7 @@ test("A cure of a long run meets its goal in the whole run; a run of several min
 
 /** The cures of a shop whose ratings stay silent. */
 async function curesOfShop(goal: string) {
-  const read = (sets: readonly string[]) =>
+  const read = (overrides: readonly string[]) =>
     withGoals(
       scenarioOf(
         `version: 1
@@ -94,7 +94,7 @@ faults: [{kind: grayService, service: ratings, silent: 100%, at: 10s, for: 15s}]
 switches: [{name: no ratings, set: services.web.calls.ratings.made, to: 0%}]
 budgets: [{id: answered, ${goal}}]
 `,
-        sets,
+        overrides,
       ),
     );
   return (await curesOfRun(await run(read([])), { read, window: {}, executor: inProcess() })).cures;

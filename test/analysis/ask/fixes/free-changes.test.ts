@@ -68,12 +68,15 @@ test("If a CPU limit throttled servers, the cure is whole cores.", () => {
   const limited = scenarioOf(`version: 1\nname: shop\n${SHOP.replace("cores: 2", "cores: 1200m")}`);
   const changes = (throttledShare: number) => {
     const parts = { services: { web: { throttledShare: [0, throttledShare] } } };
-    return settingChanges(limited, sampleResult({ series: { ...series, parts } })).filter(({ sets }) =>
-      sets[0]?.includes("cores"),
+    return settingChanges(limited, sampleResult({ series: { ...series, parts } })).filter(({ overrides }) =>
+      overrides[0]?.includes("cores"),
     );
   };
   expect(changes(0.5)).toEqual([
-    { what: "2 cores for each server of web instead of a CPU limit of 1.2", sets: ["services.web.cores=2"] },
+    {
+      what: "2 cores for each server of web instead of a CPU limit of 1.2",
+      overrides: ["services.web.cores=2"],
+    },
   ]);
   expect(changes(0.02)).toEqual([]);
 });
@@ -104,9 +107,11 @@ test("Saturated access servers get an overload control as a cure, and saturated 
   const scenario = withGoals(
     scenarioOf("version: 1\nname: full\ntraffic: {shake: {}, send: {}}\naccess: {overload: {kind: none}}\n"),
   );
-  const setsFor = (result: ReturnType<typeof full>) =>
-    settingChanges(scenario, result).map(({ sets }) => sets);
-  expect(setsFor(full("clusters", "utilisation"))).toContainEqual(["access.overload={kind: codel}"]);
-  expect(setsFor(full("sets", "readsUtilisation"))).toContainEqual(["sets.cache.singleFlight=true"]);
-  expect(setsFor(full("sets", "commitsUtilisation"))).not.toContainEqual(["sets.cache.singleFlight=true"]);
+  const overridesFor = (result: ReturnType<typeof full>) =>
+    settingChanges(scenario, result).map(({ overrides }) => overrides);
+  expect(overridesFor(full("clusters", "utilisation"))).toContainEqual(["access.overload={kind: codel}"]);
+  expect(overridesFor(full("sets", "readsUtilisation"))).toContainEqual(["sets.cache.singleFlight=true"]);
+  expect(overridesFor(full("sets", "commitsUtilisation"))).not.toContainEqual([
+    "sets.cache.singleFlight=true",
+  ]);
 });

@@ -11,6 +11,8 @@ run: {to: 60s}
 traffic: {buy: {rounds: [{name: sale, at: 10s, frames: [{after: 0s, rate: 9/s}, {after: ${end}, rate: 9/s}]}]}}
 requests: {buy: {does: [read: 1]}}
 `);
-  expect(harderTrouble(rushUntil("20s"))?.sets).toEqual([expect.stringMatching(/after: 30s, rate: 9\/s/)]);
+  expect(harderTrouble(rushUntil("20s"))?.overrides).toEqual([
+    expect.stringMatching(/after: 30s, rate: 9\/s/),
+  ]);
   expect(harderTrouble(rushUntil("50s"))).toBeUndefined();
 });

@@ -29,10 +29,10 @@ test.each([
   ],
   ["a queue that is long enough", ["services.core.queue=60"], false],
 ])("Whether %s does harm on a day without the fault is found by a run.", async (_, change, isHarmful) => {
-  const read = (sets: readonly string[]) => scenarioOf(ZONE, sets);
+  const read = (overrides: readonly string[]) => scenarioOf(ZONE, overrides);
   const scenario = read([]);
   const trials = new Trials(
-    { sets: [], read, seeds: ["1"], window: windowOf(scenario, { k: 1 }) },
+    { overrides: [], read, seeds: ["1"], window: windowOf(scenario, { k: 1 }) },
     { version: "", store: memoryStore(), executor: inProcess() },
   );
   expect(await harmsQuietDay({ trials, scenario }, change, 1)).toBe(isHarmful);

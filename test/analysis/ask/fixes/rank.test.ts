@@ -7,7 +7,7 @@ import { MISSED, type Script, scripted, TWO_GOALS } from "../scripted.ts";
 
 type How = Partial<Parameters<CureList["add"]>[1]>;
 /** The overrides of a change, and what its run shows. */
-type Candidate = readonly [sets: string, script: Script, how?: How];
+type Candidate = readonly [overrides: string, script: Script, how?: How];
 
 const losing = (lost: number): Script => ({ a: MISSED, b: MISSED, lost });
 const CONDITIONAL: How = { condition: onlyIf("controlsApp") };
@@ -23,14 +23,14 @@ const servers = (to: number): How => ({
 /** All changes have the same words, so that words cannot decide. */
 function listOf(candidates: readonly Candidate[]): CureList {
   const list = new CureList(scripted(losing(10_000)), sampleResult());
-  for (const [place, [sets, script, how]] of candidates.entries())
-    expect(list.add(scripted(script, sets.split(" ")), { what: "", ...how }, { place })).toBe(true);
+  for (const [place, [overrides, script, how]] of candidates.entries())
+    expect(list.add(scripted(script, overrides.split(" ")), { what: "", ...how }, { place })).toBe(true);
   return list;
 }
 
 function orderOf(candidates: readonly Candidate[], rankingOf = shortRanking): string[] {
   const ranking = rankingOf({ scenario: TWO_GOALS, list: listOf(candidates) });
-  return ranking.finalOrder(ranking.shortlist()).map(({ change }) => change.sets.join(" "));
+  return ranking.finalOrder(ranking.shortlist()).map(({ change }) => change.overrides.join(" "));
 }
 
 test.each<[string, earlier: Candidate, later: Candidate]>([

@@ -7,7 +7,7 @@ import type { Scenario } from "../../../../src/scenario/scenario.ts";
 import { scenarioOf } from "../../../system/laws/small-night.ts";
 
 /** A scenario of a minute, with overrides. */
-const read = (text: string, sets: readonly string[] = []): Scenario =>
+const read = (text: string, overrides: readonly string[] = []): Scenario =>
   withGoals(
     scenarioOf(
       `version: 1
@@ -15,7 +15,7 @@ name: small outage
 defaults: neutral
 run: {to: 60s, scale: 1/1}
 ${text}`,
-      sets,
+      overrides,
     ),
   );
 
@@ -103,12 +103,12 @@ services:
 faults: [{kind: restartServers, service: web, batches: 1, at: 5s, for: 2s}]`,
     ["faults.restartServers.batches=4", "faults.restartServers.for=24s"],
   ],
-])("One of the changes that are tried is %s; it meets the missed goals.", async (_, text, sets) => {
+])("One of the changes that are tried is %s; it meets the missed goals.", async (_, text, overrides) => {
   const own = await run(read(text));
   expect(areGoalsMet(own)).toBe(false);
-  const changes = settingChanges(read(text), own).map((change) => change.sets);
-  expect(changes).toContainEqual(sets);
-  expect(areGoalsMet(await run(read(text, sets)))).toBe(true);
+  const changes = settingChanges(read(text), own).map((change) => change.overrides);
+  expect(changes).toContainEqual(overrides);
+  expect(areGoalsMet(await run(read(text, overrides)))).toBe(true);
 });
 
 test("What a request is for is never left out, unless the file says that it is optional.", async () => {
@@ -120,8 +120,8 @@ partners: {network: {serviceTime: 1ms}}
 faults: [{kind: grayService, service: ads, delay: 10s, at: 10s, for: 20s}]`;
   const own = await run(read(text("read: 1, call: ads]")));
   const conditions = (...service: Parameters<typeof text>) =>
-    settingChanges(read(text(...service)), own).flatMap(({ sets, condition = [] }) =>
-      sets.includes("services.web.calls.ads.whenFailed=goOn") ? [condition[0]?.kind ?? "none"] : [],
+    settingChanges(read(text(...service)), own).flatMap(({ overrides, condition = [] }) =>
+      overrides.includes("services.web.calls.ads.whenFailed=goOn") ? [condition[0]?.kind ?? "none"] : [],
     );
   expect(conditions("read: 1, call: ads]")).toEqual(["mayLackCall"]);
   expect(conditions("read: 1, call: ads], calls: {ads: {optional: false}}")).toEqual([]);
@@ -140,7 +140,7 @@ test("A system without a cache gets no change that would add one unsaid.", async
 traffic: {page: {background: [{from: 0s, to: 60s, rate: 100/s}]}}
 requests: {page: {does: [read: 3]}}
 sets: {count: 1, storage: {reads: 100/s}${cache}}`);
-    return settingChanges(scenario, await run(scenario)).flatMap(({ sets }) => sets);
+    return settingChanges(scenario, await run(scenario)).flatMap(({ overrides }) => overrides);
   };
   expect(await changesWith(", cache: {hit: 10%}")).toContain("sets.cache.singleFlight=true");
   expect(await changesWith("")).not.toContain("sets.cache.singleFlight=true");

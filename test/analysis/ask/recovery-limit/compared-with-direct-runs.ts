@@ -21,11 +21,11 @@ export interface Compared {
 
 /** Finds the limit as `hongbao ask FILE edge` does, and compares it with direct runs under another seed. Undefined if the system is not well without trouble. */
 export async function comparedWithDirectRuns(
-  read: (sets: readonly string[]) => Scenario,
+  read: (overrides: readonly string[]) => Scenario,
 ): Promise<Compared | undefined> {
   const scenario = read([]);
   const window = windowOf(scenario);
-  const setup = { sets: [], read, window, seeds: ["0", "1", "2"] };
+  const setup = { overrides: [], read, window, seeds: ["0", "1", "2"] };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   const [disturbance] = disturbancesOf(scenario, window.fromMs, window.toMs);
   if (disturbance === undefined) throw new Error("the scenario has no trouble");

@@ -55,9 +55,9 @@ async function answer(text: string, { recoversMs, luckyMs = 0, keptMs = Number.P
     },
     close: async () => {},
   };
-  const read = (sets: readonly string[]) => withGoals(scenarioOf(text, sets));
+  const read = (overrides: readonly string[]) => withGoals(scenarioOf(text, overrides));
   const scenario = read([]);
-  const setup = { sets: [], read, window: windowOf(scenario), seeds: ["0", "1", "2"] };
+  const setup = { overrides: [], read, window: windowOf(scenario), seeds: ["0", "1", "2"] };
   let soFar = "";
   const onFinding = (finding: string): void => {
     soFar = finding;

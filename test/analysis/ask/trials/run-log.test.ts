@@ -2,13 +2,16 @@ import { expect, test } from "vitest";
 import { RunLog } from "../../../../src/analysis/ask/trials/run-log.ts";
 import { BARELY_MISSED, MISSED, scriptedRun, TWO_GOALS } from "../scripted.ts";
 
-const CHANGE = { sets: ["x=1", "y=1"], k: 1 };
+const CHANGE = { overrides: ["x=1", "y=1"], k: 1 };
 
 test("Evidence counts each seed of a change once, by its verdict, and has the figures of the first seed.", () => {
   const log = new RunLog();
   log.add(CHANGE, [scriptedRun({ a: MISSED }, "3"), scriptedRun({ lost: 7 })]);
-  log.add({ sets: ["y=1", "x=1"], k: 1 }, [scriptedRun({ lost: 7 }), scriptedRun({ a: BARELY_MISSED }, "2")]);
-  for (const other of [{ k: 2 }, { toMs: 5 }, { sets: ["x=1"] }])
+  log.add({ overrides: ["y=1", "x=1"], k: 1 }, [
+    scriptedRun({ lost: 7 }),
+    scriptedRun({ a: BARELY_MISSED }, "2"),
+  ]);
+  for (const other of [{ k: 2 }, { toMs: 5 }, { overrides: ["x=1"] }])
     log.add({ ...CHANGE, ...other }, [scriptedRun({}, "4")]);
   expect(log.evidence(CHANGE, TWO_GOALS, "1")).toMatchObject({
     seeds: 3,

@@ -21,12 +21,12 @@ services: {web: {servers: 2, threads: 20, cores: 1, health: {every: 1s}, does: [
 budgets: [{id: up, figure: availability, min: 95%}]
 `;
 
-/** Runs of the shop with the overrides `sets`, and the command's own `flags`. */
-export const shopTrials = (sets: readonly string[], flags: readonly string[] = []) =>
+/** Runs of the shop with `overrides`, and the command's own `flags`. */
+export const shopTrials = (overrides: readonly string[], flags: readonly string[] = []) =>
   new Trials<Window>(
     {
-      sets: flags,
-      read: (more) => withRequired(scenarioOf(SHOP, [...sets, ...more])),
+      overrides: flags,
+      read: (more) => withRequired(scenarioOf(SHOP, [...overrides, ...more])),
       window: {},
       seeds: seedsOf("1", 20),
     },
@@ -34,8 +34,8 @@ export const shopTrials = (sets: readonly string[], flags: readonly string[] = [
   );
 
 /** The order for three times the traffic of the shop with these overrides. */
-export async function orderOf(...sets: string[]): Promise<Order> {
-  const trials = shopTrials(sets, ["traffic.load=3"]);
+export async function orderOf(...overrides: string[]): Promise<Order> {
+  const trials = shopTrials(overrides, ["traffic.load=3"]);
   return orderSchema.parse(await findOrder(trials, 3, "hongbao capacity shop.yaml"));
 }
 

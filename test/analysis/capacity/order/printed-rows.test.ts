@@ -92,7 +92,7 @@ function planOf(layouts: Layouts, layout: Layout): [Order, Choice] {
 }
 
 function layoutsOf(text: string): Layouts {
-  const read = (sets: readonly string[]) => scenarioOf(text, sets);
+  const read = (overrides: readonly string[]) => scenarioOf(text, overrides);
   // The run only decides whether equal regions grow together.
   return new Layouts(sizesOf(read([]), stored("shop")), read);
 }
@@ -121,7 +121,9 @@ test.each([
     const [order, option] = planOf(layouts, withCounts(TODAY, layouts.sizes, larger));
     const lines = fittedTable(itemsTable(order, option), "figures");
     expect([...new Set(option.sets.map((set) => set.split(".")[0]))]).toEqual(sections);
-    expect(scenarioOf(text, overridesIn(lines)), lines.join("\n")).toEqual(scenarioOf(text, option.sets));
+    expect(scenarioOf(text, overridesIn(lines)), lines.join("\n")).toEqual(
+      scenarioOf(text, option.sets),
+    );
   },
 );
 

@@ -4,8 +4,8 @@ import { changedCommand } from "../../../../src/result/text/command-text.ts";
 import { wordsOf } from "../../../manual/follow-page.ts";
 
 /** Runs the printed command of a cell, with further overrides. Returns whether all required goals and all rows of the gate pass. */
-export async function passes(command: string, ...sets: string[]): Promise<boolean> {
-  const words = wordsOf(changedCommand(command, sets));
+export async function passes(command: string, ...overrides: string[]): Promise<boolean> {
+  const words = wordsOf(changedCommand(command, overrides));
   const { scenarios } = (await documentOf(...words.slice(words.indexOf("check")))) as CheckReport;
   const required = scenarios.flatMap(({ verdicts, failures }) => [
     ...verdicts.filter(({ severity }) => severity === "error"),

@@ -21,7 +21,7 @@ export const advisedChanges = (scenario: Scenario, result: Result): SettingChang
 
 const limitedWait = (name: string, key: string): SettingChange => ({
   what: `commits of ${name} that wait at most ${durationText(ACK_TIMEOUT_MS)} for a synchronous replica`,
-  sets: [`${key}.ackTimeout=${duration.print(ACK_TIMEOUT_MS)}`],
+  overrides: [`${key}.ackTimeout=${duration.print(ACK_TIMEOUT_MS)}`],
   condition: onlyIf("mayCommitAlone", name),
 });
 
@@ -33,7 +33,7 @@ function standbyOfSets(scenario: Scenario): SettingChange[] {
       ? limitedWait("the database", "sets.storage")
       : {
           what: "an external failover manager that promotes the standby of the database",
-          sets: ["sets.storage.failover.decidedBy=outside"],
+          overrides: ["sets.storage.failover.decidedBy=outside"],
         },
   ];
 }

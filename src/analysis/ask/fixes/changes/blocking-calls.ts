@@ -147,7 +147,7 @@ export function timeoutFor(scenario: Scenario, { from, to, terms }: BlockingCall
   return {
     ms,
     isShortened: isLong && terms?.timeout !== undefined && terms.timeout !== NO_LIMIT,
-    sets: isLong ? [`services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`] : [],
+    overrides: isLong ? [`services.${from}.calls.${to}.timeout=${duration.print(enoughMs)}`] : [],
   };
 }
 
@@ -167,7 +167,7 @@ export function whenFailing(
   limits: readonly ReturnType<typeof timeoutFor>[],
   words: (fails: string) => string,
 ): TimeoutEdit {
-  const changed = limits.filter(({ sets }) => sets.length > 0);
+  const changed = limits.filter(({ overrides }) => overrides.length > 0);
   const which =
     changed.length === 0 ? "its" : changed.every(({ isShortened }) => isShortened) ? "a shorter" : "a new";
   return timeoutEdit(
@@ -189,10 +189,10 @@ export const partsLosingCalls = ({ faults }: Pick<Scenario, "faults">): Readonly
 export const missingTimeouts = (scenario: Scenario) =>
   [...partsLosingCalls(scenario)]
     .flatMap((part) => [...endlessCalls(scenario, part), ...endlessRequests(scenario, part)])
-    .map(({ waiting, ms, sets }) => ({
+    .map(({ waiting, ms, overrides }) => ({
       what: timeoutEdit(ms, (time) => `a timeout of ${time} for ${waiting}`),
       waiting,
-      sets,
+      overrides,
     }));
 
 const endlessCalls = (scenario: Scenario, part: string) =>
@@ -209,7 +209,7 @@ const endlessRequests = (scenario: Scenario, part: string) =>
     return {
       waiting: `${step} requests`,
       ms,
-      sets: [`requests.${step}.timeout=${duration.print(ms)}`],
+      overrides: [`requests.${step}.timeout=${duration.print(ms)}`],
     };
   });
 

@@ -44,7 +44,7 @@ const perShard = ({ from, to, key, terms }: Breaker): SettingChange[] =>
     : [
         {
           what: `a separate circuit breaker from ${from} to each shard of ${to}`,
-          sets: [`${key}.per=shard`],
+          overrides: [`${key}.per=shard`],
         },
       ];
 
@@ -52,23 +52,23 @@ function lessSensitive({ from, to, key, terms }: Breaker, failures: number): Set
   const { minCalls } = USUAL_BREAKER;
   const { inARow } = terms;
   if (inARow === undefined ? terms.failures >= failures : inARow >= minCalls) return [];
-  const sets = [`${key}.failures=${share.print(failures)}`, `${key}.minCalls=${minCalls}`];
+  const overrides = [`${key}.failures=${share.print(failures)}`, `${key}.minCalls=${minCalls}`];
   const opening = `opening the circuit breaker from ${from} to ${to} only when ${percentText(failures)} of`;
   if (inARow !== undefined)
     return [
       {
         what: `${opening} at least ${minCalls} calls fail, instead of ${inARow} in a row`,
-        sets: [...sets, `${key}.inARow=null`],
+        overrides: [...overrides, `${key}.inARow=null`],
         // A longer fault opens this breaker, too, and for just as long.
         condition: onlyIf("failsBriefly", to),
       },
     ];
   const after = terms.minCalls === minCalls ? "" : ` (after at least ${minCalls} calls)`;
-  return [{ what: `${opening} the calls fail instead of ${percentText(terms.failures)}${after}`, sets }];
+  return [{ what: `${opening} the calls fail instead of ${percentText(terms.failures)}${after}`, overrides }];
 }
 
 const shorterPauses = ({ from, to, key, terms: { open } }: Breaker): SettingChange[] =>
   (open > 2 * USUAL_BREAKER.openMs ? [USUAL_BREAKER.openMs, OPEN_MIN_MS] : []).map((ms) => ({
     what: `a circuit breaker that tries calls from ${from} to ${to} again after ${durationText(ms)} instead of ${durationText(open)}`,
-    sets: [`${key}.open=${duration.print(ms)}`],
+    overrides: [`${key}.open=${duration.print(ms)}`],
   }));

@@ -57,7 +57,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
   );
   const longer = ({ from, to, timeout, enoughMs, set }: ReturnType<typeof shortTimeouts>[number]) => ({
     what: `a timeout of ${durationText(enoughMs)} instead of ${durationText(timeout)} for ${callsText({ from, to })}`,
-    sets: [set],
+    overrides: [set],
   });
   return [
     ...terms,
@@ -68,7 +68,7 @@ export function callChanges(scenario: Scenario, result: Result): SettingChange[]
       : [
           {
             what: `no retries of calls to ${listText([...new Set(again.map(({ to }) => to))])}`,
-            sets: again.map(({ set }) => set),
+            overrides: again.map(({ set }) => set),
           },
         ]),
     // Waiting longer holds more threads in a worse fault.
@@ -88,7 +88,7 @@ export const missingBreakers = (scenario: Scenario): SettingChange[] =>
         : {
             what: (from) =>
               `a circuit breaker that stops ${callsText({ from, to })} while ${percentText(USUAL_BREAKER.failures)} of them fail`,
-            sets: [
+            overrides: [
               `services.${from}.calls.${to}.breaker={location: server, failures: ${share.print(USUAL_BREAKER.failures)}, minCalls: ${USUAL_BREAKER.minCalls}, open: ${duration.print(USUAL_BREAKER.openMs)}}`,
             ],
           },
@@ -100,7 +100,7 @@ const callsText = ({ from, to }: Pick<BlockingCalls, "from" | "to">) => `calls f
 /** A change of one caller. Its words take the names of all callers with the same change. */
 interface CallerChange {
   readonly what: (from: string) => Edit;
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
 }
 
 /** At most half of a server's threads for one callee. A call that is lost would keep its place for good, so it gets a timeout, too. */
@@ -124,13 +124,13 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
         within(
           `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) !== 1 ? "each shard of " : ""}${to}`,
         ),
-      sets: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
+      overrides: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
     };
   return pool === undefined || places === 0 || whenFull === "fail"
     ? undefined
     : {
         what: (from) => within(`${callsText({ from, to })} that fail at once when their pool is full`),
-        sets: [`${key}.whenFull=fail`, ...limits],
+        overrides: [`${key}.whenFull=fail`, ...limits],
       };
 }
 
@@ -138,13 +138,13 @@ export const shorterTimeouts = (scenario: Scenario, calls: readonly BlockingCall
   together(calls, (call) => shorterTimeout(scenario, call));
 
 function shorterTimeout(scenario: Scenario, call: BlockingCalls): CallerChange {
-  const { ms, sets } = timeoutFor(scenario, call);
+  const { ms, overrides } = timeoutFor(scenario, call);
   const { timeout } = call.terms ?? {};
   const instead = timeout === undefined ? "" : ` instead of ${durationText(timeout)}`;
   return {
     what: (from) =>
       timeoutEdit(ms, (time) => `a timeout of ${time}${instead} for ${callsText({ from, to: call.to })}`),
-    sets,
+    overrides,
   };
 }
 
@@ -154,7 +154,7 @@ const isLimited = (service: ServiceSpec | undefined, pool: number | undefined): 
 
 /** A timeout that ends the work of the called service, too, such as a database's statement timeout. */
 function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange | undefined {
-  const { ms, sets } = timeoutFor(scenario, call);
+  const { ms, overrides } = timeoutFor(scenario, call);
   const { to, terms } = call;
   if (terms?.cancel === true) return undefined;
   return {
@@ -164,7 +164,7 @@ function cancelledCalls(scenario: Scenario, call: BlockingCalls): CallerChange |
         (time) =>
           `a timeout of ${time} for ${callsText({ from, to })}, after which ${to} stops working on them`,
       ),
-    sets: [...sets, `services.${call.from}.calls.${to}.cancel=true`],
+    overrides: [...overrides, `services.${call.from}.calls.${to}.cancel=true`],
   };
 }
 
@@ -176,17 +176,17 @@ function limitsOfCallee(scenario: Scenario, calls: readonly BlockingCalls[]): Se
   const places = Math.ceil(THREADS_OF_CORE * (cores ?? Number.POSITIVE_INFINITY));
   if (threads === "none" || places >= threads || callsOfService(service).length > 0) return [];
   const limits = calls.map((call) => timeoutFor(scenario, call));
-  const changed = limits.find(({ sets }) => sets.length > 0);
+  const changed = limits.find(({ overrides }) => overrides.length > 0);
   const sizes = `${places} concurrent ${places === 1 ? "call" : "calls"} instead of ${wholeText(threads)}, plus ${places} waiting`;
-  const sets = [
+  const overrides = [
     `${serviceKey(to, scenario.services?.[to])}.threads=${places}`,
     `${serviceKey(to, scenario.services?.[to])}.queue=${places}`,
   ];
-  const alone = { what: `load shedding at each server of ${to} (at most ${sizes})`, sets };
+  const alone = { what: `load shedding at each server of ${to} (at most ${sizes})`, overrides };
   if (changed === undefined) return [alone];
   const what = [timeoutOfCallsTo(to, changed.ms), alone.what];
   // A shorter timeout may fail calls that the short queue lets through in time.
-  return [alone, { what, sets: [...limits.flatMap((limit) => limit.sets), ...sets] }];
+  return [alone, { what, overrides: [...limits.flatMap((limit) => limit.overrides), ...overrides] }];
 }
 
 /** One change of several callers; none if nothing is left to change. */
@@ -196,7 +196,7 @@ function together(
 ): SettingChange[] {
   const some = calls.flatMap((call) => {
     const change = changeOf(call);
-    return change === undefined || change.sets.length === 0 ? [] : [{ ...change, from: call.from }];
+    return change === undefined || change.overrides.length === 0 ? [] : [{ ...change, from: call.from }];
   });
   const edits = groups(some, ({ what }) => changeText({ what: what("") })).flatMap(
     ([, alike]) =>
@@ -207,5 +207,5 @@ function together(
         ),
       ) ?? [],
   );
-  return some.length === 0 ? [] : [{ what: edits, sets: some.flatMap(({ sets }) => sets) }];
+  return some.length === 0 ? [] : [{ what: edits, overrides: some.flatMap(({ overrides }) => overrides) }];
 }

@@ -4,7 +4,7 @@ import type { Change } from "../../change.ts";
 /** Another value of a setting, at no additional cost. */
 export interface SettingChange extends Change {
   /** The same change in a trouble that lasts `LONGER` times as long, if it ends with the trouble. */
-  readonly setsIfLonger?: Overrides;
+  readonly overridesIfLonger?: Overrides;
   /** For a job at another time: overrides that remove all other traffic. That run must not miss a goal. */
   readonly jobAlone?: Overrides;
   /** Whether users are refused, or wait outside. A larger size that costs nothing comes before it. */

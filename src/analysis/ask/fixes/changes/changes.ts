@@ -79,7 +79,7 @@ const surgesWithWarmUp = (
   warmUp: readonly SettingChange[],
 ): SettingChange[] =>
   cross(
-    operators.filter(({ sets }) => sets.some((set) => pathOf(set).endsWith(".maxSurge"))),
+    operators.filter(({ overrides }) => overrides.some((set) => pathOf(set).endsWith(".maxSurge"))),
     warmUp,
     (surge, balancer) => combined([surge, balancer]),
   );

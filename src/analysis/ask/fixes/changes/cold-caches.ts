@@ -6,7 +6,7 @@ import { partsWithoutHeadroom } from "../lacking.ts";
 import type { SettingChange } from "./change.ts";
 
 /** Caches in the memory of servers that a fault replaced, if the service behind them was saturated, with overrides that share them. */
-export function coldCaches(scenario: Scenario, result: Result): { service: string; sets: string[] }[] {
+export function coldCaches(scenario: Scenario, result: Result): { service: string; overrides: string[] }[] {
   const full = partsWithoutHeadroom(result, "services");
   const replaced = activeFaults(scenario).flatMap((fault) =>
     fault.kind === "restartServers" || (fault.kind === "loseServers" && fault.for !== undefined)
@@ -14,18 +14,19 @@ export function coldCaches(scenario: Scenario, result: Result): { service: strin
       : [],
   );
   return [...new Set(replaced)].flatMap((service) => {
-    const sets = Object.entries(scenario.services?.[service]?.calls ?? {}).flatMap(([to, { cache } = {}]) =>
-      cache?.location === "server" && full.has(to)
-        ? `services.${service}.calls.${to}.cache.location=apart`
-        : [],
+    const overrides = Object.entries(scenario.services?.[service]?.calls ?? {}).flatMap(
+      ([to, { cache } = {}]) =>
+        cache?.location === "server" && full.has(to)
+          ? `services.${service}.calls.${to}.cache.location=apart`
+          : [],
     );
-    return sets.length === 0 ? [] : { service, sets };
+    return overrides.length === 0 ? [] : { service, overrides };
   });
 }
 
 export const sharedCaches = (scenario: Scenario, result: Result): SettingChange[] =>
-  coldCaches(scenario, result).map(({ service, sets }) => ({
+  coldCaches(scenario, result).map(({ service, overrides }) => ({
     what: `one shared cache instead of a cache in each server of ${service}`,
-    sets,
+    overrides,
     condition: onlyIf("hasCacheServer"),
   }));

@@ -32,14 +32,14 @@ export function connectionChanges(scenario: Scenario, result: Result): SettingCh
 }
 
 function smallerPools(scenario: Scenario, demand: ConnectionDemand): SettingChange[] {
-  const sets = fittingPools(demand, scenario);
+  const overrides = fittingPools(demand, scenario);
   const sizes = demand.pools.flatMap(({ from }, i) => {
     const before = scenario.services?.[from]?.calls[demand.to]?.pool ?? 0;
-    const size = Number(sets[i]?.split("=")[1] ?? before);
+    const size = Number(overrides[i]?.split("=")[1] ?? before);
     if (size === before) return [];
     return `a pool of ${size} connection${size === 1 ? "" : "s"} from each server of ${from} to ${demand.to} instead of ${before}`;
   });
-  return sizes.length === 0 ? [] : [{ what: listText(sizes), sets }];
+  return sizes.length === 0 ? [] : [{ what: listText(sizes), overrides }];
 }
 
 /** Callers without a pool open any number of connections, so the limit is raised by this factor, and then lowered again as far as it helps. */
@@ -59,7 +59,7 @@ function higherLimit(scenario: Scenario, { to, limit, pools }: ConnectionDemand)
   const enough = Math.max(ofPools, hasCallerWithoutPool ? WITHOUT_POOL * maxConnections : 0);
   const at = (count: number): SettingChange => ({
     what: `a limit of ${wholeText(count)} connections at ${to} instead of ${wholeText(maxConnections)}`,
-    sets: [`${serviceKey(to, services[to])}.maxConnections=${count}`],
+    overrides: [`${serviceKey(to, services[to])}.maxConnections=${count}`],
     condition: onlyIf("takesConnections", to),
   });
   return Number.isFinite(enough) && enough > maxConnections

@@ -40,7 +40,7 @@ export function fewerConsumers(scenario: Scenario, result: Result): SettingChang
         .filter((count) => count >= 1 && count < consumers)
         .map((count) => ({
           what: `${count === 1 ? "one consumer" : `${wholeText(count)} consumers`} of ${name} instead of ${now}${aim}`,
-          sets: [`queues.${name}.consumers=${isShared ? `{all: ${count}}` : count}`],
+          overrides: [`queues.${name}.consumers=${isShared ? `{all: ${count}}` : count}`],
         }));
     const { limit } = scenario.partners?.[calls ?? ""] ?? {};
     if (calls !== undefined && limit !== undefined && partsWithoutHeadroom(result, "partners").has(calls))
@@ -73,7 +73,7 @@ export const shortVisibility = ({ queues }: Scenario, result: Result): { queue: 
 export const withoutRepeats = (scenario: Scenario, result: Result): SettingChange[] => [
   ...shortVisibility(scenario, result).map(({ queue, ms }) => ({
     what: `a visibility timeout of ${durationText(VISIBILITY_FACTOR * ms)} instead of ${durationText(ms)} for the queue ${queue}`,
-    sets: [`queues.${queue}.visibilityTimeout=${duration.print(VISIBILITY_FACTOR * ms)}`],
+    overrides: [`queues.${queue}.visibilityTimeout=${duration.print(VISIBILITY_FACTOR * ms)}`],
   })),
   ...[...queuesByName(scenario.queues)]
     .filter(
@@ -81,7 +81,7 @@ export const withoutRepeats = (scenario: Scenario, result: Result): SettingChang
     )
     .map(([queue]) => ({
       what: `consumers of the queue ${queue} that skip duplicate messages`,
-      sets: [`queues.${queue}.unrecognised=0%`],
+      overrides: [`queues.${queue}.unrecognised=0%`],
     })),
 ];
 
@@ -94,6 +94,6 @@ export const sharedPartitions = (result: Result): SettingChange[] =>
     .filter(({ queue }) => (consumerSkew(result, queue) ?? 1) >= SKEWED)
     .map(({ queue }) => ({
       what: `letting any free consumer of ${queue} take messages from any partition`,
-      sets: [`queues.${queue}.readBy=any`],
+      overrides: [`queues.${queue}.readBy=any`],
       condition: onlyIf("mayReorder"),
     }));

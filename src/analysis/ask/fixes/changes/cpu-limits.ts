@@ -24,7 +24,7 @@ export const cpuLimitChanges = (scenario: Scenario, result: Result): SettingChan
     const whole = Math.ceil(cores);
     return {
       what: `${whole} core${whole === 1 ? "" : "s"} for each server of ${name} instead of a CPU limit of ${cores}`,
-      sets: [`${serviceKey(name, scenario.services?.[name])}.cores=${whole}`],
+      overrides: [`${serviceKey(name, scenario.services?.[name])}.cores=${whole}`],
     };
   });
 
@@ -39,7 +39,7 @@ export function fewerThreads(scenario: Scenario, result: Result): SettingChange[
     // Few threads are soon all blocked by a slow call.
     const called = callsForRequests(scenario, name);
     const condition = onlyIf("neverSlow", called);
-    const sets = [`${serviceKey(name, scenario.services?.[name])}.threads=${enough}`];
-    return enough < threads ? [{ what, sets, ...(called.length > 0 && { condition }) }] : [];
+    const overrides = [`${serviceKey(name, scenario.services?.[name])}.threads=${enough}`];
+    return enough < threads ? [{ what, overrides, ...(called.length > 0 && { condition }) }] : [];
   });
 }

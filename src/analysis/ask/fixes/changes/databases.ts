@@ -57,7 +57,7 @@ const quickerFailovers = (name: string, { failover }: DatabaseSpec): SettingChan
   (failover === undefined ? [FAILOVER_MS, ...shorterTimesMs(FAILOVER_MS)] : shorterTimesMs(failover)).map(
     (ms) => ({
       what: `a failover of ${name} after ${durationText(ms)}${failover === undefined ? "" : ` instead of ${durationText(failover)}`}`,
-      sets: [`databases.${name}.failover=${duration.print(ms)}`],
+      overrides: [`databases.${name}.failover=${duration.print(ms)}`],
       condition: onlyIf("fastDatabaseFailover"),
     }),
   );
@@ -80,18 +80,21 @@ const synchronousReplicas = (
   ackTimeout: readonly string[],
 ): SettingChange[] =>
   database.replicas.flatMap((chosen, _, all) => {
-    const sets = all.flatMap((replica, i) =>
+    const overrides = all.flatMap((replica, i) =>
       replica.sync === (replica === chosen)
         ? []
         : `databases.${name}.replicas.${i}.sync=${replica === chosen}`,
     );
-    if (sets.length === 0 || lost.includes(chosen.in)) return [];
+    if (overrides.length === 0 || lost.includes(chosen.in)) return [];
     const what = `synchronous replication of ${name} to data centre ${chosen.in}`;
-    const plain = { what, sets: [...sets, ...ackTimeout] };
+    const plain = { what, overrides: [...overrides, ...ackTimeout] };
     if (ackTimeout.length > 0 || database.failover === undefined || !lacksAckTimeout(database)) return plain;
     // With this rule, a primary that is cut off waits in spite of the timeout.
     const guarded = [ackTimeoutOf(name), `databases.${name}.promotion.candidates=sync`];
-    return [{ what: `${what}, with failover to that replica only`, sets: [...sets, ...guarded] }, plain];
+    return [
+      { what: `${what}, with failover to that replica only`, overrides: [...overrides, ...guarded] },
+      plain,
+    ];
   });
 
 /** A replica in the nearest campus that no fault takes, and that has no instance yet: an asynchronous one, then a synchronous one. */
@@ -112,7 +115,7 @@ function furtherReplicas(
   const lacksFailover = database.failover === undefined;
   return [false, true].map((sync) => ({
     what: `a ${sync ? "synchronous " : ""}replica of ${name} in data centre ${campus}${lacksFailover ? `, with a failover after ${durationText(FAILOVER_MS)}` : ""}`,
-    sets: [
+    overrides: [
       `databases.${name}.replicas=${flowText([...database.replicas.map(written), { in: campus, ...(sync && { sync }) }])}`,
       ...(lacksFailover ? [`databases.${name}.failover=${duration.print(FAILOVER_MS)}`] : []),
       ...(sync ? ackTimeout : []),
@@ -133,7 +136,7 @@ function readsFromPrimary(name: string, scenario: Scenario): SettingChange {
   const rereads = readsAfterWrites(scenario, accessToDatabase(scenario, name));
   return {
     what: `reading from the primary of ${name} after a write`,
-    sets: callsWithSource(scenario)
+    overrides: callsWithSource(scenario)
       .filter(({ step, from }) => from !== "primary" && rereads.some(({ operation }) => operation === step))
       .map(({ path }) => `${path.join(".")}=primary`),
   };

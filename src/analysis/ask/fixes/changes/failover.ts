@@ -27,7 +27,7 @@ export function campusFailovers(scenario: Scenario, { incidents = [] }: Result):
   return [
     {
       what: `a failover of ${DATABASES} after ${durationText(FAILOVER_MS)}`,
-      sets: [`sets.elsewhere=${duration.print(FAILOVER_MS)}`],
+      overrides: [`sets.elsewhere=${duration.print(FAILOVER_MS)}`],
       condition: onlyIf("hasRemoteReplicas"),
     },
     ...ofUsers,
@@ -39,7 +39,7 @@ const DATABASES = "databases to another data centre";
 const sooner = (what: string, part: string, ms: number): SettingChange[] =>
   FASTER.filter((factor) => ms !== NO_LIMIT && ms / factor >= FASTEST_MS).map((factor) => ({
     what: `a failover of ${what} after ${durationText(ms / factor)} instead of ${durationText(ms)}`,
-    sets: [`${part}.elsewhere=${duration.print(ms / factor)}`],
+    overrides: [`${part}.elsewhere=${duration.print(ms / factor)}`],
     condition: onlyIf("fastFailover"),
   }));
 
@@ -53,7 +53,7 @@ export function fasterFailovers(scenario: Scenario, { timeline }: Result): Setti
   const takesMs = detection.value + election.value;
   return FASTER.filter((factor) => takesMs / factor >= FASTEST_MS).map((factor) => ({
     what: `a failover of the database that takes ${durationText(takesMs / factor)} instead of ${durationText(takesMs)}`,
-    sets: [
+    overrides: [
       `sets.storage.failover.detection=${duration.print(detection.value / factor)}`,
       `sets.storage.failover.election=${duration.print(election.value / factor)}`,
     ],

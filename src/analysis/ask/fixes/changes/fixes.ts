@@ -14,7 +14,7 @@ import type { SettingChange } from "./change.ts";
 /** A minimal group of free changes that meets goals. */
 export interface SettingFix {
   readonly changes: readonly SettingChange[];
-  readonly sets: Overrides;
+  readonly overrides: Overrides;
   readonly goals: readonly string[];
   /** Number of requests that remain unanswered, and of core requests among them, for single changes. */
   readonly lost?: number;
@@ -50,7 +50,7 @@ export async function settingFixes(
   { isKept, tried: triedChanges, partial, mixed: allMixed }: Records,
 ): Promise<SettingFix[]> {
   const tried = (groups: readonly (readonly SettingChange[])[]) =>
-    trials.run(groups.map((group) => ({ sets: setsOf(group), k: as.trial.k, seeds: 1 })));
+    trials.run(groups.map((group) => ({ overrides: overridesOf(group), k: as.trial.k, seeds: 1 })));
   const keptIn = (outcome: TrialOutcome, refuses?: readonly string[]) =>
     isRegression(as, outcome, refuses) ? [] : goals.filter((goal) => isKept(outcome, goal));
   const missed = goals.filter((goal) => goal !== MOST_ANSWERED_GOAL);
@@ -67,7 +67,7 @@ export async function settingFixes(
         ways.some((way) => way.goals.length > 0 && way.changes.every(isUnconditional)))
     )
       continue;
-    if (!trials.isValid(change.sets)) continue;
+    if (!trials.isValid(change.overrides)) continue;
     const [outcome] = (await tried([[change]])) as [TrialOutcome];
     const kept = keptIn(outcome, change.refuses);
     const isOnlyMoved = kept.length > 0 && (await failsAlone(trials, change, as));
@@ -97,7 +97,8 @@ export async function settingFixes(
     else if ((kept.length > 0 || isSparing) && milder === undefined) ways.push(way);
     if (!isWorse) partial.push({ ...change, distance: distanceOf(outcome) / distanceOf(as) });
     // Two values of the same setting exclude each other.
-    if (isHarmless && !harmless.some((other) => shareKey(other.sets, change.sets))) harmless.push(change);
+    if (isHarmless && !harmless.some((other) => shareKey(other.overrides, change.overrides)))
+      harmless.push(change);
     if (isUnconditional(change) && !isHarmless && way.lost < as.people("unanswered")) mixed.push(change);
   }
   allMixed.push(...mixed);
@@ -105,7 +106,7 @@ export async function settingFixes(
     (way) => way.changes.every(isUnconditional) && (way.lost ?? 0) <= NEARLY * as.people("unanswered"),
   );
   const withMixed = [...harmless, ...mixed].filter(
-    (change, i, some) => !some.slice(0, i).some((other) => shareKey(other.sets, change.sets)),
+    (change, i, some) => !some.slice(0, i).some((other) => shareKey(other.overrides, change.overrides)),
   );
   for (const some of withMixed.length > harmless.length ? [harmless, withMixed] : [harmless]) {
     const left = goals.filter((goal) => !ways.some((way) => way.goals.includes(goal)));
@@ -127,7 +128,7 @@ export async function settingFixes(
 /** Whether a change only moves the harm to another time. */
 async function failsAlone(trials: Trials, { jobAlone }: SettingChange, as: TrialOutcome) {
   if (jobAlone === undefined) return false;
-  const outcome = await trials.runIfAffordable({ sets: jobAlone, k: as.trial.k, seeds: 1 });
+  const outcome = await trials.runIfAffordable({ overrides: jobAlone, k: as.trial.k, seeds: 1 });
   return outcome === undefined || outcome.goalsThatAre("missed").length > 0;
 }
 
@@ -146,20 +147,22 @@ function costsMore(before: TrialOutcome, after: TrialOutcome): boolean {
 
 /** Whether another value of the same settings changes less and has the same effect. */
 const isMilder = (one: SettingFix, other: SettingFix): boolean =>
-  one.sets.every((set) => other.sets.map(pathOf).includes(pathOf(set))) &&
+  one.overrides.every((set) => other.overrides.map(pathOf).includes(pathOf(set))) &&
   other.goals.every((goal) => one.goals.includes(goal)) &&
   (one.lostCore ?? 0) <= SAME_EFFECT_RATIO_MAX * (other.lostCore ?? 0);
 
 /** Two changes have the same effect if their numbers of unanswered requests differ by at most this factor. */
 export const SAME_EFFECT_RATIO_MAX = 1.25;
 
-const setsOf = (changes: readonly SettingChange[]): Overrides => combined(changes).sets;
+const overridesOf = (changes: readonly SettingChange[]): Overrides => combined(changes).overrides;
 
 /** The overrides of a fix in a trouble that lasts longer. */
-export const setsIfLonger = ({ changes }: SettingFix): Overrides =>
-  setsOf(changes.map((change) => ({ ...change, sets: change.setsIfLonger ?? change.sets })));
+export const overridesIfLonger = ({ changes }: SettingFix): Overrides =>
+  overridesOf(
+    changes.map((change) => ({ ...change, overrides: change.overridesIfLonger ?? change.overrides })),
+  );
 
-export const wayOf = (changes: readonly SettingChange[]) => ({ changes, sets: setsOf(changes) });
+export const wayOf = (changes: readonly SettingChange[]) => ({ changes, overrides: overridesOf(changes) });
 
 /** Precision of the smallest sufficient number, as a share of the range. */
 const BRACKET_SHARE_MAX = 1 / 16;
@@ -169,7 +172,7 @@ const MORE = 1.2;
 /** Variants of a fix to confirm, in this order: with the smallest number that is enough at this scale, with a slightly larger one, and as it was found. */
 export async function leastFirst(
   way: SettingFix,
-  isEnough: (sets: Overrides) => Promise<boolean>,
+  isEnough: (overrides: Overrides) => Promise<boolean>,
 ): Promise<SettingFix[]> {
   const place = way.changes.findIndex(({ less }) => less !== undefined);
   const less = way.changes[place]?.less;
@@ -179,7 +182,7 @@ export async function leastFirst(
   let enough = less.to;
   while (enough - tooFew > Math.max(1, BRACKET_SHARE_MAX * (less.to - less.from))) {
     const between = Math.floor((tooFew + enough) / 2);
-    if (await isEnough(at(between).sets)) enough = between;
+    if (await isEnough(at(between).overrides)) enough = between;
     else tooFew = between;
   }
   const more = Math.ceil(MORE * enough);

@@ -65,7 +65,7 @@ export function withGenerousTimeouts(
       what: editsOf(change).map((edit) =>
         isTight(edit) ? { ...edit, timesMs: edit.timesMs.map((one) => (one === ms ? longerMs : one)) } : edit,
       ),
-      sets: change.sets.map((set) => {
+      overrides: change.overrides.map((set) => {
         const { key } = all.find((one) => set.startsWith(`${one.key}=`)) ?? {};
         return key === undefined ? set : `${key}=${duration.print(longerMs)}`;
       }),

@@ -17,12 +17,12 @@ export const costlyHedges = ({ services = {} }: Scenario, { services: called = {
       const { calls: count = 0, tries = 0 } = called[to] ?? {};
       if (hedge === undefined || tries <= COSTLY_ATTEMPTS * count) return [];
       const name = `hedged calls from ${from} to ${to}`;
-      return [{ name, sets: [`services.${from}.calls.${to}.hedge=null`] }];
+      return [{ name, overrides: [`services.${from}.calls.${to}.hedge=null`] }];
     }),
   );
 
 export const withoutHedges = (scenario: Scenario, result: Result): SettingChange[] =>
-  costlyHedges(scenario, result).map(({ name, sets }) => ({ what: `no ${name}`, sets }));
+  costlyHedges(scenario, result).map(({ name, overrides }) => ({ what: `no ${name}`, overrides }));
 
 /** A call is hedged after the first of these quantiles of its time for which the quantile of the slowest calls is `LONG_TAIL` times as long. */
 const HEDGED = [0.98, 0.95, 0.9];
@@ -46,7 +46,7 @@ export function hedges(scenario: Scenario, { goals = [] }: Result): SettingChang
       return [
         {
           what: `hedged calls from ${from} to ${to}, sent to a second server after ${durationText(afterMs)}`,
-          sets: [`services.${from}.calls.${to}.hedge=${duration.print(afterMs)}`],
+          overrides: [`services.${from}.calls.${to}.hedge=${duration.print(afterMs)}`],
           condition: onlyIf("bearsHedges", to),
         },
       ];

@@ -18,7 +18,7 @@ export const longerHolds = (scenario: Scenario, result: Result): SettingChange[]
   shortHolds(scenario, result).flatMap(({ item, hold }) =>
     LONGER.map((factor) => ({
       what: `reserving ${item} for ${durationText(factor * hold)} instead of ${durationText(hold)}`,
-      sets: [`items.${item}.hold=${duration.print(factor * hold)}`],
+      overrides: [`items.${item}.hold=${duration.print(factor * hold)}`],
       condition: onlyIf("mayStayReserved", item, factor * hold),
     })),
   );

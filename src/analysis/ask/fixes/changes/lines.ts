@@ -22,11 +22,11 @@ export function backupLines(scenario: Scenario): SettingChange[] {
     const move = { set: "routes.lines", to: backup, at } as Action;
     const byProbes = {
       what: `probes that move traffic from ${main} to ${backup} when ${main} loses messages`,
-      sets: [`routes.${id}.quality.kind=probes`],
+      overrides: [`routes.${id}.quality.kind=probes`],
     };
     const byOperators = {
       what: `moving traffic from ${main} to ${backup} at ${timeOfDay(scenario.run.from, at)}`,
-      sets: actionOverrides([...scenario.actions, move], scenario),
+      overrides: actionOverrides([...scenario.actions, move], scenario),
       ...(at > 0 && { condition: onlyIf("isMovedAtOnce", main) }),
     };
     return quality.kind === "probes" ? [byOperators] : [byProbes, byOperators];

@@ -79,8 +79,8 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
         (fails) =>
           `${how} when ${failing === to ? "it" : "that shard"} ${fails}${shared.length > 0 ? " (with a separate circuit breaker for each shard)" : ""}`,
       ),
-      sets: some.flatMap(({ from }, i) => [
-        ...(limits[i]?.sets ?? []),
+      overrides: some.flatMap(({ from }, i) => [
+        ...(limits[i]?.overrides ?? []),
         ...(shared.some((call) => call.from === from)
           ? [`services.${from}.calls.${to}.breaker.per=shard`]
           : []),
@@ -171,13 +171,13 @@ function withoutTheLeastImportant(scenario: Scenario, result: Result, trouble: S
 function during(scenario: Scenario, trouble: Span, what: string, set: string, to = 0): SettingChange {
   const { fromMs, toMs } = trouble;
   const clock = (ms: number) => timeOfDay(scenario.run.from, ms);
-  const setsFor = (lastsMs: number) => {
+  const overridesFor = (lastsMs: number) => {
     const action = { set, to, at: fromMs, for: lastsMs } as unknown as Action;
     return actionOverrides([...scenario.actions, action], scenario);
   };
   return {
     what: `${what} from ${clock(fromMs)} to ${clock(toMs)}`,
-    sets: setsFor(toMs - fromMs),
-    setsIfLonger: setsFor(LONGER * (toMs - fromMs)),
+    overrides: overridesFor(toMs - fromMs),
+    overridesIfLonger: overridesFor(LONGER * (toMs - fromMs)),
   };
 }

@@ -35,7 +35,7 @@ export function olderAnswers(scenario: Scenario, result: Result): SettingChange[
     return [
       {
         what: `a cache for popular responses of ${to}`,
-        sets: some.map(
+        overrides: some.map(
           ({ from }) => `services.${from}.calls.${to}.cache={hit: ${popular}, entries: ${ENTRIES}}`,
         ),
         condition: onlyIf("isCacheable", saved, callers, to),

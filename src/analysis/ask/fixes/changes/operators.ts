@@ -31,13 +31,13 @@ export function operatorChanges(scenario: Scenario, result: Result): SettingChan
 
 /** The run without each action, and without all of them. */
 function withoutActions(scenario: Scenario, result: Result): SettingChange[] {
-  const each = actionsUnderSuspicion(scenario, result).map(({ name, sets }) => ({
+  const each = actionsUnderSuspicion(scenario, result).map(({ name, overrides }) => ({
     what: `leaving out ${name}`,
-    sets,
+    overrides,
   }));
   const all = {
     what: `leaving out ${each.length === 2 ? "both" : `all ${each.length}`} manual changes`,
-    sets: each.flatMap(({ sets }) => sets),
+    overrides: each.flatMap(({ overrides }) => overrides),
   };
   return each.length > 1 ? [...each, all] : each;
 }
@@ -63,7 +63,7 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
         ? [
             {
               what: `spreading the “${name}” requests over ${durationText(run.to - part.fromMs)} instead of ${durationText(lasts)}`,
-              sets: [`${key}.rate=${rate.print(slower)}`, `${key}.to=${clock(run.to)}`],
+              overrides: [`${key}.rate=${rate.print(slower)}`, `${key}.to=${clock(run.to)}`],
             },
           ]
         : []),
@@ -71,13 +71,13 @@ function gentlerJobs(scenario: Scenario, result: Result): SettingChange[] {
         ? [
             {
               what: `starting the “${name}” requests at ${clock(later)} instead of ${clock(part.fromMs)}`,
-              sets: [`${key}.from=${clock(later)}`, `${key}.to=${clock(run.to)}`],
+              overrides: [`${key}.from=${clock(later)}`, `${key}.to=${clock(run.to)}`],
             },
           ]
         : []),
       {
         what: `no “${name}” requests during the simulated period`,
-        sets: [`traffic.${name}.${part.path}`],
+        overrides: [`traffic.${name}.${part.path}`],
         jobAlone: withOnlyTraffic(scenario, name),
         condition: onlyIf("canBeMoved"),
       },
@@ -99,7 +99,7 @@ const fewerClients = ({ traffic, requests = {} }: Scenario, { totals }: Result):
     fewer.delete(closed.clients);
     return [...fewer].map((clients) => ({
       what: `${wholeText(clients)} “${name}” ${clients === 1 ? "request" : "requests"} at a time instead of ${wholeText(closed.clients)}`,
-      sets: [`traffic.${name}.closed.clients=${clients}`],
+      overrides: [`traffic.${name}.closed.clients=${clients}`],
       condition: onlyIf("mayTakeLonger"),
     }));
   });

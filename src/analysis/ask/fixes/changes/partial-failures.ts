@@ -69,7 +69,7 @@ function toLeastBusy(scenario: Scenario, slowsSome: (fault: Fault) => boolean): 
     .filter((name) => ["inTurn", "random"].includes(scenario.services?.[name]?.choose ?? ""))
     .map((name) => ({
       what: `a load balancer that sends each request to the least busy server of ${name}`,
-      sets: [`services.${name}.choose=leastBusy`],
+      overrides: [`services.${name}.choose=leastBusy`],
     }));
 }
 
@@ -140,7 +140,7 @@ const passiveChecks = (name: string): string =>
 /** A load balancer that avoids a server whose answers are errors, although it passes its health checks. */
 const withoutBadServers = (names: readonly string[]): SettingChange => ({
   what: `passive health checks that take out a server of ${listText(names, names.length, "or")} for ${durationText(AVOIDED.restMs)} after ${AVOIDED.failures} failures in a row`,
-  sets: names.map(passiveChecks),
+  overrides: names.map(passiveChecks),
 });
 
 /** Callers that avoid a slow server, because it still passes its health checks. */
@@ -149,7 +149,7 @@ function withoutSlowServers(scenario: Scenario, to: string, calls: readonly Bloc
   const checks = withoutBadServers([to]);
   return {
     what: [timeoutOfCallsTo(to, limits[0]?.ms ?? 0), ...editsOf(checks)],
-    sets: [...limits.flatMap(({ sets }) => sets), ...checks.sets],
+    overrides: [...limits.flatMap(({ overrides }) => overrides), ...checks.overrides],
   };
 }
 
@@ -158,7 +158,7 @@ function retriesOf(calls: readonly BlockingCalls[], retries: number): SettingCha
   const some = withoutRetries(calls);
   return some.slice(0, 1).map(({ to }) => ({
     what: `${retries === 1 ? "one retry" : `${retries} retries`} for calls to ${to}`,
-    sets: some.map(({ from }) => `services.${from}.calls.${to}.retries=${retries}`),
+    overrides: some.map(({ from }) => `services.${from}.calls.${to}.retries=${retries}`),
   }));
 }
 
@@ -171,16 +171,16 @@ function retriesAfterTimeouts(scenario: Scenario, calls: readonly BlockingCalls[
     max(Object.keys(scenario.requests ?? {}), (step) => max(Object.values(usersTimeout(scenario, step)))) ??
     Number.POSITIVE_INFINITY;
   const limits = withoutRetries(calls).map((call) => timeoutFor(scenario, call));
-  const timeout = limits.find(({ sets }) => sets.length > 0);
+  const timeout = limits.find(({ overrides }) => overrides.length > 0);
   // A retry helps nobody once all users have given up.
   return (limits.every(({ ms }) => ms >= patienceMs) ? [] : [1, 2])
     .flatMap((retries) => retriesOf(calls, retries))
-    .map(({ what, sets }) => ({
+    .map(({ what, overrides }) => ({
       what:
         timeout === undefined
           ? what
           : timeoutEdit(timeout.ms, (time) => `a timeout of ${time} and ${changeText({ what })}`),
-      sets: [...limits.flatMap((limit) => limit.sets), ...sets],
+      overrides: [...limits.flatMap((limit) => limit.overrides), ...overrides],
     }));
 }
 

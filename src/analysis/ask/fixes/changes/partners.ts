@@ -36,7 +36,7 @@ export function partnerTimeouts(scenario: Scenario, result: Result): SettingChan
           (time) =>
             `a timeout of ${time} for calls to ${name} instead of ${timeout === NO_LIMIT ? "none" : durationText(timeout)}`,
         ),
-        sets: [`partners.${name}.timeout=${duration.print(enoughMs)}`],
+        overrides: [`partners.${name}.timeout=${duration.print(enoughMs)}`],
       },
     ];
   });
@@ -68,8 +68,8 @@ export function callsOfSpares(scenario: Scenario, result: Result): SettingChange
     return [
       {
         what: whenFailing(limits, (fails) => `calls to ${spare} when ${to} ${fails}`),
-        sets: some.flatMap(({ from }, i) => [
-          ...(limits[i]?.sets ?? []),
+        overrides: some.flatMap(({ from }, i) => [
+          ...(limits[i]?.overrides ?? []),
           `services.${from}.calls.${to}.whenFailed={call: ${spare}}`,
         ]),
         condition: onlyIf("canReplace", spare, to),
@@ -105,7 +105,7 @@ export function standbyLimits(scenario: Scenario, result: Result): SettingChange
     if ((!full.has(name) && peak <= limit) || enough <= limit) return [];
     const at = (count: number): SettingChange => ({
       what: `a limit of ${wholeText(count)} calls a second at ${name} instead of ${countText(limit, 2)}`,
-      sets: [`partners.${name}.limit=${count}/s`],
+      overrides: [`partners.${name}.limit=${count}/s`],
       condition: onlyIf("agrees", name),
     });
     // A limit below the busiest window would be enough only by chance.

@@ -33,7 +33,7 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
     const [least = queue, ...others] = new Set(timeoutsOfCallers(scenario, name).map(sizeFor));
     const sizes = [least, ...others.filter((size) => size >= APART * least)].filter((size) => size < queue);
     const limits = callsTo(scenario, name).map((call) => ({ ...call, ...timeoutFor(scenario, call) }));
-    const shorter = limits.filter(({ sets }) => sets.length > 0);
+    const shorter = limits.filter(({ overrides }) => overrides.length > 0);
     const together = sizeFor(Math.min(...limits.map(({ ms }) => ms)));
     const timeouts = shorterTimeouts(scenario, shorter);
     return [
@@ -49,7 +49,7 @@ export function queueSizes(scenario: Scenario, result: Result): SettingChange[] 
 
 export const queueChange = ({ services }: Scenario, name: string, size: number): SettingChange => ({
   what: `a queue of ${wholeText(size)} ${size === 1 ? "call" : "calls"} at each server of ${name} instead of ${wholeText(services?.[name]?.queue ?? 0)}`,
-  sets: [`${serviceKey(name, services?.[name])}.queue=${size}`],
+  overrides: [`${serviceKey(name, services?.[name])}.queue=${size}`],
 });
 
 const placesWithin = (timeoutMs: number, eachMs: number): number =>

@@ -45,7 +45,7 @@ export function userRetryChanges(scenario: Scenario, result: Result): SettingCha
     .map((tries) => ({
       condition: onlyIf("controlsApp"),
       what: `${tries === 0 ? "no retries" : "1 retry"} by clients instead of ${most}`,
-      sets: [
+      overrides: [
         ...(isUsual && client.retries > tries ? [`client.retries=${tries}`] : []),
         ...own.flatMap((step) =>
           retriesOf(scenario, step).retries > tries ? [`requests.${step}.retries=${tries}`] : [],
@@ -64,7 +64,7 @@ function ofAccess(scenario: Scenario, result: Result): SettingChange[] {
       ? [
           {
             what: `a timeout of ${durationText(usualCallTimeout(scenario))} for calls from access servers instead of ${durationText(network.callTimeout)}`,
-            sets: [`network.callTimeout=${timeout}`],
+            overrides: [`network.callTimeout=${timeout}`],
           },
         ]
       : []),
@@ -72,7 +72,7 @@ function ofAccess(scenario: Scenario, result: Result): SettingChange[] {
       ? [
           {
             what: "load shedding at the access servers (they refuse requests that would wait too long)",
-            sets: ["access.overload={kind: codel}"],
+            overrides: ["access.overload={kind: codel}"],
           },
         ]
       : []),
@@ -97,7 +97,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
   const poisoned = queuesWithPoison(scenario, result).flatMap(([name, { retries }]) =>
     GIVEN_UP.filter((fewer) => fewer < retries).map((fewer) => ({
       what: `giving up on a message in the queue ${name} after ${fewer === 0 ? "1 attempt" : `${fewer + 1} attempts`} instead of ${wholeText(retries + 1)}`,
-      sets: [`queues.${name}.retries=${fewer}`],
+      overrides: [`queues.${name}.retries=${fewer}`],
     })),
   );
   const stopped = [...queuesByName(scenario.queues)].flatMap(([name, { whenFull }]) =>
@@ -105,7 +105,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
       ? [
           {
             what: `consumers that keep working while the queue ${name} is full`,
-            sets: [`queues.${name}.whenFull=refuse`],
+            overrides: [`queues.${name}.whenFull=refuse`],
           },
         ]
       : [],
@@ -115,7 +115,7 @@ const ofMessages = (scenario: Scenario, result: Result): SettingChange[] => {
       ? [
           {
             what: `putting the dead letters of ${name} back into the queue after ${durationText(REPLAY_MS)}`,
-            sets: [`queues.${name}.replayAfter=${duration.print(REPLAY_MS)}`],
+            overrides: [`queues.${name}.replayAfter=${duration.print(REPLAY_MS)}`],
             ...conditionOfRepeats(scenario, serviceOf(calls)),
           },
         ]
@@ -132,7 +132,7 @@ const ofReads = ({ sets }: Scenario, result: Result): SettingChange[] =>
     ? [
         {
           what: "a single database read for all requests that wait for the same record",
-          sets: ["sets.cache.singleFlight=true"],
+          overrides: ["sets.cache.singleFlight=true"],
         },
       ]
     : [];

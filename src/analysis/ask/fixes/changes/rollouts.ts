@@ -63,7 +63,7 @@ function smallerBatches(
       : [
           {
             what: `a rolling update of ${name} that keeps all servers (maxUnavailable: 0)`,
-            sets: [`${key}.maxUnavailable=0`],
+            overrides: [`${key}.maxUnavailable=0`],
           },
         ];
   const service = scenario.services?.[name];
@@ -76,16 +76,16 @@ function smallerBatches(
   const most = Math.min(servers, Math.max(fitting, batches + 1));
   const inBatches = (count: number): SettingChange => {
     const what = `a restart of ${name} in ${count} batches instead of ${batches}`;
-    const sets = [`${key}.batches=${count}`];
-    if (eachMs === 0) return { what, sets };
+    const overrides = [`${key}.batches=${count}`];
+    if (eachMs === 0) return { what, overrides };
     // Each batch waits until the last one has warmed up. Servers that are slow at first get fewer requests meanwhile.
     const lastsMs = Math.max(lasts, count * (takes + eachMs));
-    const longer = [...sets, `${key}.for=${duration.print(lastsMs)}`];
+    const longer = [...overrides, `${key}.for=${duration.print(lastsMs)}`];
     return slowMs === 0
-      ? { what: `${what}, over ${durationText(lastsMs)}`, sets: longer }
+      ? { what: `${what}, over ${durationText(lastsMs)}`, overrides: longer }
       : {
           what: [`${what}, over ${durationText(lastsMs)}`, "a load balancer that prefers less busy servers"],
-          sets: [...longer, `services.${name}.choose=twoChoices`],
+          overrides: [...longer, `services.${name}.choose=twoChoices`],
         };
   };
   return most > batches ? [{ ...inBatches(most), less: { from: batches, to: most, at: inBatches } }] : [];
@@ -101,7 +101,7 @@ const newServersFirst = (
     : [
         {
           what: `a rolling update of ${service} that starts each new server before it stops an old one`,
-          sets: [
+          overrides: [
             ...(batches === undefined ? [] : ["batches=null", "for=null"]),
             "maxSurge=1",
             "maxUnavailable=0",
@@ -149,7 +149,7 @@ function oneServerFirst(scenario: Scenario, fault: FaultOf<"grayService">, key: 
   return [
     {
       what: `trying ${called} on one server of ${name} first`,
-      sets: [`${key}.servers=1`],
+      overrides: [`${key}.servers=1`],
       ...(deploy === undefined && { condition: onlyIf("isOwnChange", String(part)) }),
     },
   ];
@@ -162,7 +162,7 @@ const shorterLock = ({ service, work, for: lasts }: FaultOf<"lockTable">, key: s
     : [
         {
           what: `locking ${work === undefined ? "the tables" : `the table for “${work}”`} in ${service} for only ${durationText(LOCKED_MS)}${lasts === undefined ? "" : ` instead of ${durationText(lasts)}`}`,
-          sets: [`${key}.for=${duration.print(LOCKED_MS)}`],
+          overrides: [`${key}.for=${duration.print(LOCKED_MS)}`],
           condition: onlyIf("shorterLock"),
         },
       ];

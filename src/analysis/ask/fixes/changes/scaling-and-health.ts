@@ -59,7 +59,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
           ? [
               {
                 what: `serving the health checks of ${name} outside its request threads`,
-                sets: [`${key}.answeredBy=others`],
+                overrides: [`${key}.answeredBy=others`],
               },
             ]
           : []),
@@ -67,7 +67,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
           ? [
               {
                 what: `health checks that ${outMax > most ? "remove at most" : "may remove"} ${percentText(most)} of the servers of ${name}${outMax > most ? "" : ` instead of ${percentText(outMax)}`}`,
-                sets: [`${key}.outMax=${share.print(most)}`],
+                overrides: [`${key}.outMax=${share.print(most)}`],
               },
             ]
           : []),
@@ -104,7 +104,7 @@ function earlierChecks(scenario: Scenario): SettingChange[] {
     return [
       {
         what: `a health check of each server of ${listText(names)} every ${durationText(CHECKED_MS)}${others.length === 0 ? ` instead of ${durationText(every)}` : ""}`,
-        sets: names.map((name) => `services.${name}.health.every=${duration.print(CHECKED_MS)}`),
+        overrides: names.map((name) => `services.${name}.health.every=${duration.print(CHECKED_MS)}`),
       },
     ];
   });
@@ -140,7 +140,7 @@ export const cappedServices = (scenario: Scenario) =>
 const higherMaximums = (scenario: Scenario): SettingChange[] =>
   cappedServices(scenario).map(({ servers, max, needed, enough }) => ({
     what: `a maximum of ${needed} ${servers} instead of ${max}`,
-    sets: [enough],
+    overrides: [enough],
   }));
 
 /** Factor on a target that lost servers kept out of reach. */
@@ -153,7 +153,7 @@ const lowerTargets = ({ services = {} }: Scenario, { timeline }: Result): Settin
     const lower = Math.floor(100 * TARGET_FACTOR * target) / 100;
     return {
       what: `a scaling target of ${percentText(lower)} for ${name} instead of ${percentText(target)}`,
-      sets: [`services.${name}.scaling.target=${share.print(lower)}`],
+      overrides: [`services.${name}.scaling.target=${share.print(lower)}`],
     };
   });
 
@@ -207,7 +207,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
         count > max
           ? `a fixed number of ${count} ${servers} instead of ${min === max ? min : `${min} to ${max}`}`
           : `a minimum of ${count} ${servers} instead of ${min}`,
-      sets: [
+      overrides: [
         `${key}.min=${serversOverride(raisedTo(scenario, service, scaling.min, count))}`,
         ...raise(`${key}.max`, scaling.max, count),
         // A service begins with `servers`, even if the minimum is larger. A run that ends before the scale-down would not test a smaller one.
@@ -230,7 +230,7 @@ function scalingChanges(scenario: Scenario, result: Result): SettingChange[] {
         ? [
             {
               what: `autoscaling ${name} by ${SCALED_BY[other]} instead of ${SCALED_BY[by]}`,
-              sets: [`${key}.by=${other}`],
+              overrides: [`${key}.by=${other}`],
             },
           ]
         : []),
@@ -260,12 +260,12 @@ function independentChecks(scenario: Scenario, result: Result): SettingChange[] 
     if (needs === undefined || !troubled.has(needs)) return [];
     const key = `services.${name}.health`;
     return [
-      { what: `health checks of ${name} that do not need ${needs}`, sets: [`${key}.needs=null`] },
+      { what: `health checks of ${name} that do not need ${needs}`, overrides: [`${key}.needs=null`] },
       ...(health.whenMore === "askNone"
         ? [
             {
               what: `keeping the servers of ${name} in use when all of them fail their health checks`,
-              sets: [`${key}.whenMore=askAll`],
+              overrides: [`${key}.whenMore=askAll`],
             },
           ]
         : []),

@@ -19,7 +19,7 @@ export const shorterStops = (scenario: Scenario): SettingChange[] =>
     const stopMs = allowedMs / 2;
     return {
       what: `restarting the consumers of ${fault.queue} after ${durationText(stopMs)} instead of ${durationText(fault.for)}`,
-      sets: [`faults.${segmentOf(scenario, place)}.for=${duration.print(stopMs)}`],
+      overrides: [`faults.${segmentOf(scenario, place)}.for=${duration.print(stopMs)}`],
       condition: onlyIf("isNoticed", stopMs),
     };
   });

@@ -29,7 +29,7 @@ export function waitingRooms(scenario: Scenario, result: Result): SettingChange[
   const all = spreadRushes(scenario, result, true).filter(({ waitMs }) => waitMs <= waitMaxMs(result));
   const room = (what: string, rushes: readonly SpreadRush[]): SettingChange => ({
     what: `a waiting room that spreads ${what}`,
-    sets: rushes.flatMap(({ sets }) => sets),
+    overrides: rushes.flatMap(({ overrides }) => overrides),
     condition: onlyIf("peopleWait", max(rushes, ({ waitMs }) => waitMs) ?? 0),
     isFeltByUsers: true,
   });
@@ -67,10 +67,10 @@ function waitMaxMs(result: Result): number {
 
 /** A slower start of non-core requests that begin in a rush, such as the visits that an own newsletter causes. */
 export const slowerStarts = (scenario: Scenario, result: Result): SettingChange[] =>
-  spreadRushes(scenario, result, false).map(({ name, lastsMs, sets }) => ({
+  spreadRushes(scenario, result, false).map(({ name, lastsMs, overrides }) => ({
     what: `spreading the “${name}” requests over ${durationText(lastsMs)}`,
     condition: onlyIf("controlsTiming"),
-    sets,
+    overrides,
   }));
 
 interface SpreadRush {
@@ -81,7 +81,7 @@ interface SpreadRush {
   readonly waitMs: number;
   /** Whether its peak alone gives some part more work than it can do. */
   readonly isTooHigh: boolean;
-  readonly sets: readonly string[];
+  readonly overrides: readonly string[];
 }
 
 /** Rushes of core or other requests at an even rate: the highest that all parts can answer, and one until the end of the run. */
@@ -112,7 +112,7 @@ function spreadRushes(scenario: Scenario, { clock }: Result, areCore: boolean): 
           lastsMs,
           waitMs: toSeconds(waitMs),
           isTooHigh: most < FLATTER * peakOf(round),
-          sets: [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`],
+          overrides: [`${path}=[{after: 0s, rate: ${even}}, {after: ${lasts}, rate: ${even}}]`],
         };
       });
     }),

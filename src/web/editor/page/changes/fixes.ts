@@ -15,12 +15,12 @@ const MEANINGS: readonly [setting: RegExp, meaning: string][] = [
   [/^services\.[^.]+\.queue=\d+$/, "A server whose queue is full refuses further requests at once."],
 ];
 
-export const meaningOf = (sets: readonly string[]): string =>
-  MEANINGS.find(([setting]) => sets.some((text) => setting.test(text)))?.[1] ?? "";
+export const meaningOf = (overrides: readonly string[]): string =>
+  MEANINGS.find(([setting]) => overrides.some((text) => setting.test(text)))?.[1] ?? "";
 
 /** Writes changes into the file that have the form of `--set`: `services.shop.calls.provider.pool=12`. */
-export function applySets(file: EditedText, sets: readonly string[]): void {
-  for (const text of sets) {
+export function applyOverrides(file: EditedText, overrides: readonly string[]): void {
+  for (const text of overrides) {
     const equals = text.indexOf("=");
     const path = pathOf(file, text.slice(0, equals).split("."));
     const value: unknown = parse(text.slice(equals + 1));
