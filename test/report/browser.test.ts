@@ -231,7 +231,16 @@ describe("the report in a real Chromium", () => {
   test("on a phone the reason for a missing verdict wraps", async () => {
     const check = join(folder, "check.html");
     const error = "the world came to a state that its laws do not allow ".repeat(4);
-    const night = { file: "night.yaml", name: "Night", start: null, about: "5 seeds", error, verdicts: [] };
+    const night = {
+      file: "night.yaml",
+      name: "Night",
+      start: null,
+      about: "5 seeds",
+      error,
+      errorText: error,
+      confidence: undefined,
+      verdicts: [],
+    };
     writeFileSync(check, renderCheck({ about: "", scenarios: [night], leftOut: [] }));
     const { page, wrongs } = await openPage(browser, check, { viewport: { width: 390, height: 900 } });
     expect(await page.evaluate("document.documentElement.scrollWidth")).toBe(390);
