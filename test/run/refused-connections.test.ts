@@ -38,7 +38,7 @@ test("a limit that refuses the calls of callers without a pool is in the rows, o
   >[0];
   expect(new MapFigures(result).node(node, 1).refused).toEqual(refused);
   expect(connectionsUnderSuspicion(scenario, result)).toHaveLength(1);
-  expect(connectionChanges(scenario, result).map(({ sets }) => sets)).toEqual([
+  expect(connectionChanges(scenario, result).map(({ overrides }) => overrides)).toEqual([
     ["databases.db.maxConnections=100"],
   ]);
 });

@@ -2,7 +2,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
-import { CASES, cellOf } from "../../src/result/capacity/order.ts";
+import { CASES, caseResultOf } from "../../src/result/capacity/order.ts";
 import { choiceFor } from "../analysis/capacity/order/order-of.ts";
 import { documentOf, passes } from "../analysis/capacity/order/repeat.ts";
 
@@ -26,7 +26,7 @@ test.each([
     await expectCheck(
       "recommended, more work, other seeds",
       true,
-      cellOf(recommended, "moreWork")?.command,
+      caseResultOf(recommended, "moreWork")?.command,
       "run.seed=other",
     );
 
@@ -39,14 +39,14 @@ test.each([
     await expectCheck(
       smaller.join(" "),
       false,
-      cellOf(smallest, isBought ? "planned" : "moreWork")?.command,
+      caseResultOf(smallest, isBought ? "planned" : "moreWork")?.command,
       ...smaller,
     );
 
     for (const choice of order.choices)
       await Promise.all(
         CASES.map((kind) => {
-          const { verdict, command } = cellOf(choice, kind) ?? {};
+          const { verdict, command } = caseResultOf(choice, kind) ?? {};
           return expectCheck(`${choice.purposes.join("+")}, ${kind}, ${verdict}`, verdict === "met", command);
         }),
       );

@@ -43,7 +43,7 @@ test.each(ASKED)(
         withGoals(scenarioOf(`version: 1\nextends: ${file}.yaml`, [...set, ...overrides]));
       const answers: AskResult[] = [];
       for (const seed of [read([]).run.seed, ...SEEDS]) {
-        const night = { sets: [], read, window: windowOf(read([])), seeds: seedsOf(seed, 20) };
+        const night = { overrides: [], read, window: windowOf(read([])), seeds: seedsOf(seed, 20) };
         const trials = new Trials(night, { version: "study", store: memoryStore(), executor });
         const commandOf = (overrides: readonly string[]) => overrides.join(" ");
         answers.push(await answer(question, { trials, scenario: read([]), commandOf }));

@@ -3,7 +3,7 @@ import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../src/scenario/load.ts";
 import type { Scenario } from "../../src/scenario/scenario.ts";
-import { comparedWithDirectRuns } from "../analysis/ask/edge/compared-with-direct-runs.ts";
+import { comparedWithDirectRuns } from "../analysis/ask/recovery-limit/compared-with-direct-runs.ts";
 
 /** A system whose traffic stays the same, with a trouble after three minutes. */
 const own = (name: string, rest: string) => `version: 1

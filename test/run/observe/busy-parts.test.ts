@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { BUSY } from "../../../src/result/figures/part-levels.ts";
+import { BUSY_FAMILIES } from "../../../src/result/figures/part-levels.ts";
 import { PART_KINDS } from "../../../src/result/parts/kinds.ts";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "../../system/laws/small-night.ts";
@@ -27,7 +27,7 @@ budgets:
 `;
 
 test("The load of every kind of part can be limited.", async () => {
-  expect(BUSY).toEqual(expect.arrayContaining(PART_KINDS.map(({ family }) => family)));
+  expect(BUSY_FAMILIES).toEqual(expect.arrayContaining(PART_KINDS.map(({ family }) => family)));
   const { goals = [] } = await run(scenarioOf(SHOP));
   // By Little's law 60 a second keep 6 of 10 connections busy, and 3 of 10 threads; others have one at a time.
   const expected = { provider: 0.6, front: 0.3, pool: 0.3, counter: 0.3, mails: 0.6 };

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
+import { appearanceOf } from "../../../src/report/map/appearance.ts";
 import { diagramOf } from "../../../src/report/map/diagram.ts";
 import { MapFigures } from "../../../src/report/map/figures.ts";
-import { lookOf } from "../../../src/report/map/look.ts";
 import { systemOfResult } from "../../../src/report/map/system.ts";
 import { broker, jobs } from "./jobs.ts";
 
@@ -12,7 +12,7 @@ function drawn(...keys: Parameters<typeof jobs>) {
   const figures = new MapFigures(result);
   const nodes = diagramOf(system).items.filter((item) => "part" in item && item.part.id === "queues/jobs");
   const isDown = (fromMs: number) =>
-    nodes.every((node) => lookOf(node, { fromMs, toMs: fromMs + 1, figures }).states.includes("down"));
+    nodes.every((node) => appearanceOf(node, { fromMs, toMs: fromMs + 1, figures }).states.includes("down"));
   return { campuses: system.parts.get("queues/jobs")?.campuses, down: [10_000, 35_000, 50_000].map(isDown) };
 }
 

@@ -44,7 +44,7 @@ export function questioned(text: string, seeds = SEEDS_MAX) {
   const written = readerOf(text);
   const read: Read = (set) => withGoals(written(set));
   const scenario = read([]);
-  const setup = { sets: [], read, window: windowOf(scenario), seeds: seedsOf(scenario.run.seed, seeds) };
+  const setup = { overrides: [], read, window: windowOf(scenario), seeds: seedsOf(scenario.run.seed, seeds) };
   const trials = new Trials(setup, { version: "test", store: memoryStore(), executor: inProcess() });
   return { read, trials, ask: (question: Question) => asked(question, { trials, scenario }) };
 }

@@ -85,8 +85,9 @@ test.each([
   const scenario = shop(faults, ...set);
   const before = await run(scenario);
   const isOfKey = (one = "") => one.startsWith(`${key}=`);
-  const { sets = [] } = databaseChanges(scenario, before).find((change) => isOfKey(change.sets[0])) ?? {};
-  const after = await run(shop(faults, ...set.filter((one) => !isOfKey(one)), ...sets));
+  const { overrides = [] } =
+    databaseChanges(scenario, before).find((change) => isOfKey(change.overrides[0])) ?? {};
+  const after = await run(shop(faults, ...set.filter((one) => !isOfKey(one)), ...overrides));
   expect([before, after].map(({ databases }) => Boolean(databases?.db?.[harm]))).toEqual([true, false]);
 });
 

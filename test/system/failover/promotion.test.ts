@@ -199,12 +199,12 @@ test("no fix gives a synchronous replica a timeout after which the cut-off prima
   const scenario = systemOf("split-brain");
   const result = await run(scenario);
   expect(result.databases?.db?.lostWrites).toBeGreaterThan(200);
-  const fixes = databaseChanges(scenario, result).filter(({ sets }) =>
-    sets.some((set) => set.endsWith(".sync=true")),
+  const fixes = databaseChanges(scenario, result).filter(({ overrides }) =>
+    overrides.some((set) => set.endsWith(".sync=true")),
   );
   expect(fixes).toHaveLength(4);
-  for (const { sets } of fixes)
-    expect((await runOf("split-brain", ...sets)).databases?.db?.lostWrites).toBe(0);
+  for (const { overrides } of fixes)
+    expect((await runOf("split-brain", ...overrides)).databases?.db?.lostWrites).toBe(0);
 });
 
 test.each([
@@ -225,7 +225,7 @@ test.each([
     const scenario = read(overrides);
     const gate = new Gate(requiredFailures(scenario), (flags) => flags.join(" "));
     const trials = new Trials(
-      { sets: overrides, read, window: windowOf(scenario), seeds: ["1"] },
+      { overrides, read, window: windowOf(scenario), seeds: ["1"] },
       { version: "", store: memoryStore(), executor: inProcess() },
     );
     for (const seed of seedsOf("1", SHIFTS_MS.length)) await gate.addSeed(trials, seed);

@@ -144,7 +144,7 @@ test.each([[[]], [["services.app.servers=6"]], [["services.app.scaling=null"]]])
     const result = await run(scenario);
     const sizes = Object.values(sizeCandidates(scenario, result)).flat();
     const fixes = [
-      ...settingChanges(scenario, result).map(({ sets }) => sets),
+      ...settingChanges(scenario, result).map(({ overrides }) => overrides),
       ...sizes.map((size) => resizeOverrides(scenario, size, 3 * size.count)),
     ].filter((overrides) => overrides.some((one) => /^services\.app\.(servers|scaling\.m)/.test(one)));
     expect(fixes).not.toEqual([]);

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { comparedWithDirectRuns } from "../../analysis/ask/edge/compared-with-direct-runs.ts";
+import { comparedWithDirectRuns } from "../../analysis/ask/recovery-limit/compared-with-direct-runs.ts";
 import { randomSystem } from "./recovery-limit.ts";
 import { scenarioOf } from "./small-night.ts";
 

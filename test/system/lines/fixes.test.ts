@@ -20,7 +20,7 @@ test.each([FLAP, "faults=[{kind: degradeLine, line: main, loss: 10%, at: 10s}]"]
     const changes = backupLines(scenarioOf(RIG, [...SET, fault]));
     expect(changes).toHaveLength(2);
     expect(await isKept([])).toBe(false);
-    for (const { sets } of changes) expect(await isKept(sets)).toBe(true);
+    for (const { overrides } of changes) expect(await isKept(overrides)).toBe(true);
   },
 );
 

@@ -121,9 +121,7 @@ test.each([
     const [order, option] = planOf(layouts, withCounts(TODAY, layouts.sizes, larger));
     const lines = fittedTable(itemsTable(order, option), "figures");
     expect([...new Set(option.sets.map((set) => set.split(".")[0]))]).toEqual(sections);
-    expect(scenarioOf(text, overridesIn(lines)), lines.join("\n")).toEqual(
-      scenarioOf(text, option.sets),
-    );
+    expect(scenarioOf(text, overridesIn(lines)), lines.join("\n")).toEqual(scenarioOf(text, option.sets));
   },
 );
 
