@@ -73,6 +73,20 @@ const MAY_IMPORT: Readonly<Record<string, readonly string[]>> = {
 /** Folders of which only types may be imported. */
 const ONLY_TYPES: Readonly<Record<string, readonly string[]>> = { check: ["scenario"], report: ["scenario"] };
 
+/** The pairs of folders in src/model that import each other. Shorten this list, but do not add to it: move the shared code to `base`. */
+const MUTUAL_IN_MODEL = [
+  "assembly and degradation",
+  "assembly and masking",
+  "databases and services",
+  "degradation and sets",
+  "faults and places",
+  "parameters and places",
+  "parameters and requests",
+  "red-packets and requests",
+  "red-packets and sets",
+  "requests and sets",
+];
+
 /** The column at which the diagram's explanations begin. */
 const WORDS_FROM = 33;
 
@@ -87,13 +101,16 @@ interface Import {
   imported: string;
 }
 
+const source = sources("src");
+const imports = source.flatMap(({ path, code }) => importsOf(path, code));
+
 test("every folder of src has a list of allowed imports", () => {
-  const folders = new Set(sources("src").map(({ path }) => folderOf(path)));
+  const folders = new Set(source.map(({ path }) => folderOf(path)));
   expect([...folders].filter((folder) => MAY_IMPORT[folder] === undefined)).toEqual([]);
 });
 
 test("a folder imports only the folders in its list", () => {
-  const wrong = imports().filter(({ from, to, typesOnly }) => {
+  const wrong = imports.filter(({ from, to, typesOnly }) => {
     if (from === to || MAY_IMPORT[from]?.includes(to)) return false;
     return !(typesOnly && ONLY_TYPES[from]?.includes(to));
   });
@@ -107,14 +124,22 @@ test("a folder imports only from layers below its own in the diagram of ARCHITEC
   const layers = lines.map((line) => line.slice(0, WORDS_FROM).trim().split(/\s+/));
   expect(layers.flat().sort()).toEqual(folders.sort());
   const layerOf = (folder: string) => layers.findIndex((layer) => layer.includes(folder));
-  const upwards = imports().filter(
+  const upwards = imports.filter(
     ({ from, to }) => from !== to && folders.includes(from) && layerOf(to) >= layerOf(from),
   );
   expect(upwards.map(({ file, imported }) => `${file} imports ${imported}`)).toEqual([]);
 });
 
+test("no two top folders of src import each other, types included", () => {
+  expect(mutualPairs("src")).toEqual([]);
+});
+
+test("only the listed folders of the model import each other, types included", () => {
+  expect(mutualPairs("src/model")).toEqual(MUTUAL_IN_MODEL);
+});
+
 test("no files import each other in circles, types included", () => {
-  const next = group(imports(), ({ file }) => file);
+  const next = group(imports, ({ file }) => file);
   const done = new Set<string>();
   const circles: string[] = [];
   const follow = (file: string, way: readonly string[]): void => {
@@ -128,7 +153,7 @@ test("no files import each other in circles, types included", () => {
 });
 
 test("code that runs in browsers as well imports nothing of Node but paths", () => {
-  const next = group(imports(), ({ file }) => file);
+  const next = group(imports, ({ file }) => file);
   const reached = new Set([IN_BROWSERS]);
   for (const file of reached)
     for (const { imported, typesOnly } of next.get(file) ?? []) {
@@ -138,7 +163,7 @@ test("code that runs in browsers as well imports nothing of Node but paths", () 
   expect(reached.size).toBeGreaterThan(300);
   const ofNode =
     /\b(?:from|import|require)\s*\(?\s*"node:(?!path")|\bimport\.meta\b|\bprocess\.(?!ts")|\b__dirname\b/;
-  const code = sources("src").filter(({ path }) => reached.has(path));
+  const code = source.filter(({ path }) => reached.has(path));
   expect(occurrences(code, ofNode)).toEqual([]);
 });
 
@@ -161,8 +186,20 @@ test("the arrows are read from imports of every form", () => {
   ]);
 });
 
-function imports(): Import[] {
-  return sources("src").flatMap(({ path, code }) => importsOf(path, code));
+/** The pairs of folders directly in `parent` that import each other, as "a and b", sorted. */
+function mutualPairs(parent: string): string[] {
+  const inChild = new RegExp(`^${parent}/([^/]+)/`);
+  const childOf = (path: string) => inChild.exec(path)?.[1];
+  const arrows = new Set<string>();
+  const pairs = new Set<string>();
+  for (const { file, imported } of imports) {
+    const from = childOf(file);
+    const to = childOf(imported);
+    if (from === undefined || to === undefined || from === to) continue;
+    arrows.add(`${from} -> ${to}`);
+    if (arrows.has(`${to} -> ${from}`)) pairs.add([from, to].sort().join(" and "));
+  }
+  return [...pairs].sort();
 }
 
 function importsOf(path: string, code: string): Import[] {
