@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { groups } from "d3-array";
 import { expect, test } from "vitest";
 import { occurrences, ROOT, type Source, sources } from "./sources.ts";
 
@@ -71,6 +72,16 @@ test("no module keeps state that changes", () => {
   // The report's scripts run in a page of their own: they are no modules.
   const modules = source.filter(({ path }) => path.endsWith(".ts"));
   expect(occurrences(modules, /^(?:export )?(?:let|var) /)).toEqual([]);
+});
+
+test("no two exported constants of the model share a name, because a wrong import would compile", () => {
+  const constants = source
+    .filter(({ path }) => path.startsWith("src/model/"))
+    .flatMap(({ path, code }) =>
+      [...code.matchAll(/^export const (\w+)/gm)].map(([, name]) => ({ name, path })),
+    );
+  const shared = groups(constants, ({ name }) => name).filter(([, all]) => all.length > 1);
+  expect(shared.map(([name, all]) => `${name}: ${all.map(({ path }) => path).join(", ")}`)).toEqual([]);
 });
 
 test("every package that package.json lets users install is imported from src", () => {
