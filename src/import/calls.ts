@@ -360,10 +360,8 @@ function workloadNames(
     service !== undefined && (versions.get(`${namespace}/${service}`)?.length ?? 0) > 1 ? service : workload;
   const spaces = group([...workloads.values()], plainName);
   return (labels, side) => {
-    const [workload = "", namespace = ""] = [
-      labels[`${side}_workload`],
-      labels[`${side}_workload_namespace`],
-    ];
+    const workload = labels[`${side}_workload`] ?? "";
+    const namespace = labels[`${side}_workload_namespace`] ?? "";
     if (UNKNOWN.test(workload)) {
       const host = side === "destination" ? labels.destination_service_name : undefined;
       return host === undefined || UNKNOWN.test(host) || /Cluster$/.test(host) ? undefined : host;

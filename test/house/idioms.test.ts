@@ -14,13 +14,13 @@ test.each([
   "f({ ...{ a, b }, c });",
   "f(...[a, b]);",
   "const [a, b] = [x, y];",
+  "const [a = 0, b] = [x, y];",
   "let [a, b]: number[] =\n  [x, y];",
 ])("an idiom is found in: %s", (text) => expect(idiomsIn({ path: "a.ts", text })).toHaveLength(1));
 
 test.each([
   "[a, b] = [b, a];",
   "const [a, b] = [x, y].map(f);",
-  "const [a = 0, b] = [x, y];",
   "const [first] = [...set];",
   "f({ ...(isOn && { a }) }, ...[x, y].map(f));",
 ])("no idiom is found in: %s", (text) => expect(idiomsIn({ path: "a.ts", text })).toEqual([]));
@@ -35,8 +35,6 @@ function idiomsIn({ path, text }: Pick<Source, "path" | "text">): string[] {
     },
     VariableDeclarator({ start, id, init }) {
       if (id.type !== "ArrayPattern" || init?.type !== "ArrayExpression") return;
-      // A default also checks for undefined, so such a declaration does more than save a line.
-      if (id.elements.some((element) => element?.type === "AssignmentPattern")) return;
       if (init.elements.every((element) => element?.type !== "SpreadElement")) starts.push(start);
     },
   }).visit(parseSync(path, text).program);

@@ -22,7 +22,8 @@ export function figuresAtRest(quiet: Stretch, rows: readonly Row[]): AtRest {
       rows.filter((row) => measuredIn([row], gauge) !== undefined),
       ({ load }) => load,
     );
-    const [least = 0, fastest = 0] = [having[0]?.load, min(rows, (row) => middleIn(row) || undefined)];
+    const least = having[0]?.load ?? 0;
+    const fastest = min(rows, (row) => middleIn(row) || undefined) ?? 0;
     return measuredIn(
       having.filter((row) => row.load <= EVEN.load * least && middleIn(row) <= EVEN.latency * fastest),
       gauge,

@@ -129,7 +129,8 @@ function ratesIn(gauges: readonly Gauge[], scenario: Scenario): [name: string, R
     return parts.length === 0 ? [] : [{ name, parts }];
   });
   const all = curves.flatMap(({ parts }) => parts);
-  const [begin = 0, end = 0] = [min(all, ({ from }) => from), max(all, ({ to }) => to)];
+  const begin = min(all, ({ from }) => from) ?? 0;
+  const end = max(all, ({ to }) => to) ?? 0;
   return curves.map(({ name, parts }) => [
     name,
     ({ fromMs, toMs }) => {

@@ -101,7 +101,8 @@ export const slowerThan = (
 function countFrom({ bins, above }: HistogramJson, limit: number): number {
   let count = above;
   for (let i = 0; i < bins.length; i += 2) {
-    const [bin = 0, values = 0] = [bins[i], bins[i + 1]];
+    const bin = bins[i] ?? 0;
+    const values = bins[i + 1] ?? 0;
     const begins = 2 ** (Math.floor(bin / BINS) + LOWEST_EXPONENT) * (1 + (bin % BINS) / BINS);
     if (begins >= limit) count += values;
   }

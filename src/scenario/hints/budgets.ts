@@ -81,7 +81,8 @@ export const onlyDatabase: Translate = ({ path, beside, file }) => {
 /** The availability of one cell. Writers want to see that a failure stays in another cell. */
 export const cellAsBlastRadius: Translate = ({ path, here, beside, file }) => {
   const { id, figure, min, [String(path.at(-1))]: _, ...others } = beside;
-  const [cells = 0, least] = [cellCount(file), amountOf(share, min)];
+  const cells = cellCount(file) ?? 0;
+  const least = amountOf(share, min);
   if (figure !== "availability" || least === undefined || cells < 2) return undefined;
   const hurt = restOf(least);
   const budget = defined({ id, figure: "blastRadius", hurt, max: `${Math.ceil(100 / cells)}%`, ...others });

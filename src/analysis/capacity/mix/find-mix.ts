@@ -92,7 +92,8 @@ function partsOf(grid: Grid, costs: Float64Array, x: number): number[] {
   const places = grid.placesOf(x);
   let left = costAt(costs, x);
   return grid.axes.map(({ values }, axis) => {
-    const [low = 0, high = 0] = [values[0], values.at(-1)];
+    const low = values[0] ?? 0;
+    const high = values.at(-1) ?? 0;
     const costOf = (at: number) => costAt(costs, grid.at(places.with(axis, at)));
     const each = high === low ? 0 : (costOf(values.length - 1) - costOf(0)) / (high - low);
     const cost = Math.min(left, each * (values[places[axis] ?? 0] ?? 0));

@@ -99,7 +99,8 @@ export function costsOf(grid: Grid, costAt: (x: number) => number): Float64Array
     corners.push({ isHigh, cost: costAt(x) });
   }
   const shares = grid.axes.map(({ values }) => {
-    const [low = 0, high = 1] = [values[0], values.at(-1)];
+    const low = values[0] ?? 0;
+    const high = values.at(-1) ?? 1;
     return values.map((value) => (value - low) / (high - low));
   });
   return Float64Array.from({ length: grid.size }, (_, x) => {
