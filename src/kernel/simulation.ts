@@ -47,6 +47,7 @@ const STANDSTILL_SAMPLE = 1000;
 /** State that districts on the same thread share: a clock, an event list and a table of handlers. */
 interface Engine {
   readonly events: EventList;
+  /** Reads the data of the next events early, so that it is in the processor's cache at their turn. Changes no result. */
   readonly foresight: Prefetcher;
   readonly handlers: Handler[];
   readonly handlerNames: string[];
