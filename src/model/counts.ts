@@ -20,7 +20,7 @@ function edgeCounts({ breakers, calls, connections, journey, sim, users }: Regio
       openMs: breaker.openForMs(sim.now),
     })),
     connections: connections && pick(connections, "calls", "setUps"),
-    later: { byAccess: calls.toldLater, answered: journey.answeredLater },
+    later: { byAccess: calls.toldLater, answered: journey.responses.answeredLater },
     partners: Object.fromEntries(Array.from(partners, ([name, partner]) => [name, partnerCounts(partner)])),
     services: services?.graph.services.map((_, service) => serviceCounts(services, service)) ?? [],
   };

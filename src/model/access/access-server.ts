@@ -10,6 +10,13 @@ import type { Priorities } from "../overload/priorities.ts";
 import type { BurstBacklog } from "./burst-backlog.ts";
 import type { Release } from "./release.ts";
 
+/** The request gets a worker, or passes the check. Negative, unlike every `Refuser`. */
+export const VERDICT_ACCEPTED = -2;
+/** The request gets neither work nor a response, because its client times out before its turn. */
+export const VERDICT_SKIPPED = -3;
+/** An access server's decision on a request: accepted, skipped, or the component that refuses it. */
+export type AccessVerdict = typeof VERDICT_ACCEPTED | typeof VERDICT_SKIPPED | Refuser;
+
 /** Parts that a region's access servers leave out under load, by decision of the ladder. */
 export class AccessRungs {
   /** Remaining share of the work for a shake. */
@@ -82,10 +89,6 @@ export class AccessServer {
   expired = 0;
   /** Whether all real servers behind this simulated one are lost. */
   isGone = false;
-  /** Whether the last request was skipped because its handset had given up. */
-  skipped = false;
-  /** Reason of the last rejection: the server's overload control, or the ladder. */
-  refusedBy = REFUSED_BY_ACCESS;
   /** Wait of the last rejected request at the head of the queue [ms]; 0 if it was rejected on arrival. */
   heldMs = 0;
   waitSumMs = 0;
@@ -137,8 +140,8 @@ export class AccessServer {
   }
 
   /**
-   * Serves a request that arrives now and needs a worker for a time drawn from `service`. False if it is rejected, or skipped
-   * because its user gives up at `untilMs`, before its turn. Step, order and member decide its priority.
+   * Serves a request that arrives now and needs a worker for a time drawn from `service`. It is skipped
+   * if its turn comes after `untilMs`. Step, order and member decide its priority.
    */
   serve(
     nowMs: number,
@@ -147,27 +150,25 @@ export class AccessServer {
     step: StepNumber = SHAKE,
     order = -1,
     member = 0,
-  ): boolean {
+  ): AccessVerdict {
     return this.work(nowMs, service.sample(this.stream), service.mean, untilMs, step, order, member);
   }
 
   /**
-   * Whether an own request is admitted. If not, it does not count as arrived.
+   * Applies the admission limits to an own request. A refused request does not count as arrived.
    * @param follows whether an earlier request of its user was admitted
    */
-  admits(request: number, follows: boolean): boolean {
+  checkAdmission(request: number, follows: boolean): AccessVerdict {
     const { keptOutShare, letIn } = this.rungs;
     const isKeptOut = !follows && keptOutShare > 0 && this.stream.chance(keptOutShare);
     const share = letIn[request];
-    if (!isKeptOut && (share === 1 || this.stream.chance(share))) return true;
-    this.skipped = false;
-    this.refusedBy = REFUSED_BY_ADMISSION;
+    if (!isKeptOut && (share === 1 || this.stream.chance(share))) return VERDICT_ACCEPTED;
     this.heldMs = 0;
-    return false;
+    return REFUSED_BY_ADMISSION;
   }
 
   /** Serves a shake that needs a worker for `workMs`. See `serve`. Shakes are counted by window. */
-  serveShake(nowMs: number, workMs: number, untilMs = Number.POSITIVE_INFINITY, user = 0): boolean {
+  serveShake(nowMs: number, workMs: number, untilMs = Number.POSITIVE_INFINITY, user = 0): AccessVerdict {
     this.countShake(nowMs);
     const { rungs } = this;
     if (rungs.degrades || rungs.refusedShare > 0) return this.serveLess(nowMs, workMs, untilMs, user);
@@ -195,17 +196,17 @@ export class AccessServer {
   }
 
   /** Serves a shake while the ladder leaves something out. */
-  private serveLess(nowMs: number, workMs: number, untilMs: number, user: number): boolean {
+  private serveLess(nowMs: number, workMs: number, untilMs: number, user: number): AccessVerdict {
     const { rungs } = this;
-    if (this.rejectsShake()) return false;
+    if (this.rejectsShake()) return REFUSED_BY_LADDER;
     if (!rungs.degrades) return this.work(nowMs, workMs, this.shakeMeanMs, untilMs, SHAKE, -1, user);
     const leftMs = workMs * rungs.workLeft;
-    const served = this.work(nowMs, leftMs, this.shakeMeanMs * rungs.workLeft, untilMs, SHAKE, -1, user);
-    if (served) {
+    const verdict = this.work(nowMs, leftMs, this.shakeMeanMs * rungs.workLeft, untilMs, SHAKE, -1, user);
+    if (verdict === VERDICT_ACCEPTED) {
       rungs.savedMs += workMs - leftMs;
       rungs.degraded++;
     }
-    return served;
+    return verdict;
   }
 
   /** Serves a request that needs a worker for `workMs`, where its type needs `meanMs` on average. See `serve`. */
@@ -217,17 +218,16 @@ export class AccessServer {
     step: StepNumber,
     order: OrderNumber,
     member: number,
-  ): boolean {
+  ): AccessVerdict {
     const { overload, station } = this;
     const priority = overload.levelMax > 0 ? this.priorities.of(step, order, member, nowMs) : 0;
     if (!overload.admit(nowMs, this.stream, priority)) return this.refuse(REFUSED_BY_ACCESS, 0);
-    if (this.follows && this.rejectsAdmitted(nowMs)) return false;
+    if (this.follows && this.rejectsAdmitted(nowMs)) return REFUSED_BY_ACCESS;
     const waitMs = this.waitMs(nowMs);
     if (nowMs + waitMs > untilMs) {
       if (this.follows) overload.gone(nowMs + waitMs);
       this.expired++;
-      this.skipped = true;
-      return false;
+      return VERDICT_SKIPPED;
     }
     if (!(station.arrive(nowMs, workMs / this.pace) >= nowMs)) return this.refuse(REFUSED_BY_ACCESS, 0);
     this.burst?.add(nowMs, meanMs / (this.pace * station.servers));
@@ -236,39 +236,40 @@ export class AccessServer {
     this.served++;
     if (waitMs > 0) this.waitSumMs += waitMs;
     if (this.follows) overload.ended(waitMs + workMs, this.departureMs);
-    return true;
+    return VERDICT_ACCEPTED;
   }
 
   /**
-   * Whether the overload control admits a request that keeps its worker until it is answered. `begins`, `compute` and `left`
+   * Applies the overload control to a request that keeps its worker until it is answered. `checkWait`, `compute` and `left`
    * follow. `serve` does all four steps at once.
    */
-  letsIn(nowMs: number, step: StepNumber, order: OrderNumber, member: number): boolean {
+  checkOverload(nowMs: number, step: StepNumber, order: OrderNumber, member: number): AccessVerdict {
     if (step === SHAKE) {
       this.countShake(nowMs);
-      if (this.rejectsShake()) return false;
+      if (this.rejectsShake()) return REFUSED_BY_LADDER;
     }
     const { overload } = this;
     const priority = overload.levelMax > 0 ? this.priorities.of(step, order, member, nowMs) : 0;
-    return overload.admit(nowMs, this.stream, priority) || this.refuse(REFUSED_BY_ACCESS, 0);
+    return overload.admit(nowMs, this.stream, priority)
+      ? VERDICT_ACCEPTED
+      : this.refuse(REFUSED_BY_ACCESS, 0);
   }
 
   /**
-   * Whether a request's work begins when a worker is free, after `waitMs`. If not, the overload control drops it, or its user has
-   * given up.
+   * Decides on a request that gets a worker after `waitMs`. The overload control may refuse it, and after `untilMs` it is
+   * skipped.
    */
-  begins(nowMs: number, waitMs: number, untilMs: number): boolean {
+  checkWait(nowMs: number, waitMs: number, untilMs: number): AccessVerdict {
     const { overload } = this;
     if (nowMs > untilMs || overload.drops(waitMs, nowMs)) {
       overload.gone(nowMs);
       if (nowMs <= untilMs) return this.refuse(REFUSED_BY_ACCESS, waitMs);
       this.expired++;
-      this.skipped = true;
-      return false;
+      return VERDICT_SKIPPED;
     }
     overload.observe(waitMs, nowMs);
     this.waitSumMs += waitMs;
-    return true;
+    return VERDICT_ACCEPTED;
   }
 
   /** Does the server's own work on a request that keeps its worker. Returns when it is done [ms]. */
@@ -290,8 +291,8 @@ export class AccessServer {
     return this.departureMs;
   }
 
-  /** Rejects a request that keeps its worker, because all workers are busy and the queue is full. */
-  turnsAway(nowMs: number): false {
+  /** Refuses a request that keeps its worker, because all workers are busy and the queue is full. */
+  refuseForFullQueue(nowMs: number): Refuser {
     this.overload.gone(nowMs);
     return this.refuse(REFUSED_BY_ACCESS, 0);
   }
@@ -314,12 +315,10 @@ export class AccessServer {
     return waitMs * pace <= chanceMs ? waitMs * pace : chanceMs + (waitMs - chanceMs / pace);
   }
 
-  private refuse(by: Refuser, heldMs: number): false {
+  private refuse(by: Refuser, heldMs: number): Refuser {
     this.rejected++;
-    this.skipped = false;
-    this.refusedBy = by;
     this.heldMs = heldMs;
-    return false;
+    return by;
   }
 
   /**

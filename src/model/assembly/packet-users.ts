@@ -5,6 +5,7 @@ import type { StepNumber } from "../base/numbers.ts";
 import { OrderKeys } from "../base/ring.ts";
 import { keptShares } from "../parameters/world-params.ts";
 import { Grabbing } from "../red-packets/grab.ts";
+import { MemberNetworks } from "../red-packets/member-networks.ts";
 import { NewPacket } from "../red-packets/new-packet.ts";
 import { Opening } from "../red-packets/open.ts";
 import { Send } from "../red-packets/send.ts";
@@ -40,7 +41,8 @@ export class PacketUsers {
     const { params, sim } = edge;
     const making = { newPacket: this.makeNewPacket(), sharing: this.makeSharing() };
     const grabbing = this.makeGrabbing();
-    this.crowd = new Crowd(sim, params.distributions.reaction, this.stream("reaction"), grabbing, grabbing);
+    const networks = this.makeMemberNetworks();
+    this.crowd = new Crowd(sim, params.distributions.reaction, this.stream("reaction"), networks, grabbing);
     this.shake = this.makeShake(making);
     this.send = this.makeSend(making);
   }
@@ -99,12 +101,12 @@ export class PacketUsers {
       stream: this.stream("opening"),
       later: makeOpenLater(params, this.edge.name, requests, journey),
     });
-    return new Grabbing(this.edge, {
-      opening,
-      entries,
-      entryUpTo: cumulative(params.plan.entryShare[this.edge.region]),
-      stream: this.stream("grabbing"),
-    });
+    return new Grabbing(this.edge, { opening, entries });
+  }
+
+  private makeMemberNetworks(): MemberNetworks {
+    const { entries, params, region } = this.edge;
+    return new MemberNetworks(entries, cumulative(params.plan.entryShare[region]), this.stream("grabbing"));
   }
 
   private makeShake(making: PacketMaking): Shake {

@@ -48,7 +48,7 @@ interface CarrierShares {
 }
 
 /**
- * Users of an entry by access type: WiFi users enter through the fixed-line carrier, cellular handsets through their
+ * Users of an entry by access type: WiFi users enter through the fixed-line carrier, cellular clients through their
  * own carrier.
  */
 export function entryWeights(mix: readonly number[], shares: CarrierShares): number[] {
@@ -56,18 +56,19 @@ export function entryWeights(mix: readonly number[], shares: CarrierShares): num
 }
 
 /**
- * Where a carrier's users of a region enter: access networks by type, with an uplink and a downlink that all users
- * share.
+ * Where the users of one carrier enter a region:
  *
- * An attempt's *air path* is one number. It encodes the access type, and half of a round trip time from the type's
- * distribution. Both directions take that half, so their sum has exactly that distribution. A message that the access
- * network loses is delayed by the retransmission timeout R, then by 2R, 4R and so on: on average by q/(1-2q) R. Losses
- * by congestion add such delays of their own. An attempt fails only if the entry is down, or if a link is full and nothing
+ *     client -- access network (WiFi, 4G, ...) -- uplink and downlink, shared by all users -- city network -- access server
+ *
+ * Each request draws an *air path*: its type of access network and half of a round trip time, packed into one number
+ * (`air-path.ts`). Both directions take that half, so their sum has exactly the type's distribution. A message that the access
+ * network loses is delayed by the retransmission timeout R, then by 2R, 4R and so on: on average by q/(1-2q) R at a loss rate q.
+ * Losses by congestion add further delays of this kind. An attempt fails only if the entry is down, or if a link is full and nothing
  * `resends`. On the way up, the access network comes before the link, so messages reach link and access servers in the order of time.
  *
  * A message that finds the radio asleep also waits until the radio is awake (`wakeMs`).
  *
- * While an entry is down, its users enter through another carrier once their handsets have found it. They use the
+ * While an entry is down, its users enter through another carrier once their clients have found it. They use the
  * links between the carriers and those of that entry.
  */
 export class CarrierEntry {
@@ -76,7 +77,7 @@ export class CarrierEntry {
   readonly downlink: Link;
   /** One-way delay between the carrier's network and the access cluster [ms]. */
   readonly cityHalfMs: number;
-  /** Attempts and replies that an outage lost. */
+  /** Attempts and responses that an outage lost. */
   lostByOutage = 0;
   /** Messages that congestion delays for longer than their users wait. */
   tooLate = 0;
@@ -117,8 +118,6 @@ export class CarrierEntry {
   private impaired = false;
   private extraLoss = -0;
   private extraHalfMs = -0;
-  /** Whether the access network lost the last drawn message at least once. */
-  private lastLost = false;
 
   constructor(params: CarrierEntryParams) {
     const { name, weights, access, scaleK } = params;
@@ -156,11 +155,6 @@ export class CarrierEntry {
     return this.outages > 0;
   }
 
-  /** Whether the last drawn message was sent more than once in the access network. */
-  get resent(): boolean {
-    return this.lastLost;
-  }
-
   /** Share of the capacity that is available now, 0..1. */
   get capacityShare(): number {
     return this.impairments.capacityShare * this.eveningShare;
@@ -171,7 +165,7 @@ export class CarrierEntry {
     return this.impaired;
   }
 
-  /** Draws an attempt's air path, for `enter` and `down`. Takes one random number. */
+  /** Draws a request's air path. Takes one random number. */
   draw(stream: RandomStream): AirPath {
     return this.airPaths.airPathAt(stream.uniform());
   }
@@ -190,17 +184,26 @@ export class CarrierEntry {
     return halfMs + this.access[type].retransmissionMs(draw, stream);
   }
 
-  /**
-   * How long a message on this air path spends in the access network, one way: half a round trip, plus retransmissions
-   * [ms].
-   */
-  accessMs(airPath: AirPath, stream: RandomStream): number {
+  /** Counts a message in the access network, and draws its time there: half a round trip, plus retransmissions [ms]. */
+  crossAccessNetwork(airPath: AirPath, stream: RandomStream): number {
     const type = accessOf(airPath);
     const halfMs = halfMsOf(airPath);
-    const draw = stream.uniform();
-    const loss = this.loss[type];
-    this.lastLost = draw < loss;
-    return this.lastLost ? halfMs + this.access[type].retransmissionMs(draw, stream) : halfMs;
+    const lossDraw = stream.uniform();
+    const isResent = lossDraw < this.loss[type];
+    this.count(isResent);
+    return isResent ? halfMs + this.access[type].retransmissionMs(lossDraw, stream) : halfMs;
+  }
+
+  /** Whether the access network loses a message at least once. `lossDraw` is the message's uniform random number. */
+  isResent(airPath: AirPath, lossDraw: number): boolean {
+    return lossDraw < this.loss[accessOf(airPath)];
+  }
+
+  /** The time of `crossAccessNetwork` for a message that is drawn in advance [ms]. Call `count` if the message is really sent. */
+  accessMs(airPath: AirPath, lossDraw: number, stream: RandomStream): number {
+    const halfMs = halfMsOf(airPath);
+    if (!this.isResent(airPath, lossDraw)) return halfMs;
+    return halfMs + this.access[accessOf(airPath)].retransmissionMs(lossDraw, stream);
   }
 
   /**
@@ -214,12 +217,7 @@ export class CarrierEntry {
     return ms;
   }
 
-  /** Counts the last drawn message. Not every draw becomes a message. */
-  countTransit(): void {
-    this.count(this.lastLost);
-  }
-
-  /** Counts a message that was drawn earlier. `resent` means that it was sent more than once in the access network. */
+  /** Counts a message in the access network. `resent` means that it was sent more than once there. */
   count(resent: boolean): void {
     this.aired++;
     if (resent) this.retransmitted++;
@@ -246,7 +244,7 @@ export class CarrierEntry {
 
   /**
    * When TCP repeats a message that was first sent at `firstMs`, and has been dropped at `nowMs`; Infinity if never [ms]. The pauses
-   * double. A connection through an entry that is down is broken for good.
+   * double. A connection through an entry that is down is broken permanently.
    */
   resendMs(airPath: AirPath, firstMs: number, nowMs: number): number {
     if (!this.resends || (this.outages > 0 && !this.takesDetour(nowMs))) return Number.POSITIVE_INFINITY;
@@ -256,10 +254,10 @@ export class CarrierEntry {
   }
 
   /**
-   * A message from a handset reaches the uplink at nowMs. Returns when it has passed the uplink [ms]; Infinity if it
+   * A message from a client reaches the uplink at nowMs. Returns when it has passed the uplink [ms]; Infinity if it
    * is lost.
    */
-  enter(nowMs: number, bytes: number): number {
+  sendOverUplink(nowMs: number, bytes: number): number {
     if (this.outages === 0) return this.uplink.send(nowMs, bytes);
     if (!this.takesDetour(nowMs)) return this.lose();
     const { up, through } = this.detour as Detour;
@@ -267,21 +265,20 @@ export class CarrierEntry {
   }
 
   /**
-   * A reply leaves the access cluster at nowMs. Returns when it reaches the handset [ms]; Infinity if it is lost. If
+   * A response leaves the access cluster at nowMs. Returns when it reaches the client [ms]; Infinity if it is lost. If
    * it leaves `aheadMs` later, the current queue of the downlink is used as an estimate.
    */
-  down(nowMs: number, airPath: AirPath, bytes: number, stream: RandomStream, aheadMs = 0): number {
-    const sentMs = this.leave(nowMs, bytes);
+  sendResponse(nowMs: number, airPath: AirPath, bytes: number, stream: RandomStream, aheadMs = 0): number {
+    const sentMs = this.sendOverDownlink(nowMs, bytes);
     if (sentMs === Number.POSITIVE_INFINITY) return sentMs;
-    const accessMs = this.accessMs(airPath, stream);
-    this.countTransit();
+    const accessMs = this.crossAccessNetwork(airPath, stream);
     const delayMs = accessMs + this.congestionMs(airPath, bytes, stream);
     return sentMs + aheadMs + this.cityHalfMs + delayMs;
   }
 
-  /** Like `down`, without congestion, and with a known time in the access network [ms]. */
-  downIn(airMs: number, nowMs: number, bytes: number, aheadMs: number): number {
-    return this.leave(nowMs, bytes) + aheadMs + this.cityHalfMs + airMs;
+  /** Like `sendResponse`, without congestion, and with `airMs` in the access network, which was drawn in advance. */
+  sendDrawnResponse(airMs: number, nowMs: number, bytes: number, aheadMs: number): number {
+    return this.sendOverDownlink(nowMs, bytes) + aheadMs + this.cityHalfMs + airMs;
   }
 
   /** Congestion begins: less capacity, more delay, more loss. */
@@ -321,8 +318,8 @@ export class CarrierEntry {
     return this.detour !== undefined && nowMs >= this.detourFromMs && !this.detour.through.isOut;
   }
 
-  /** Sends a reply to the handsets. Returns when it has passed the downlink [ms]; Infinity if it is lost. */
-  private leave(nowMs: number, bytes: number): number {
+  /** Sends a response. Returns when it has passed the downlink [ms]; Infinity if it is lost. */
+  private sendOverDownlink(nowMs: number, bytes: number): number {
     if (this.outages === 0) return this.downlink.send(nowMs, bytes);
     if (!this.takesDetour(nowMs)) return this.lose();
     const { down, through } = this.detour as Detour;

@@ -37,19 +37,20 @@ export class DirectEntry extends CarrierEntry {
     return DIRECT_AIR_PATH;
   }
 
-  override accessMs(_airPath: AirPath, _stream: RandomStream): number {
+  override crossAccessNetwork(_airPath: AirPath, _stream: RandomStream): number {
+    this.count(false);
     return ONE_WAY_MS;
   }
 
   /**
-   * Access servers take requests in the order in which they come off the air, `cityHalfMs` before they arrive. A request from the
+   * Access servers take requests in the order in which they reach the carrier, `cityHalfMs` before they arrive. A request from the
    * data centre arrives at once.
    */
-  override enter(nowMs: number, _bytes: number): number {
+  override sendOverUplink(nowMs: number, _bytes: number): number {
     return nowMs - this.cityHalfMs;
   }
 
-  override down(
+  override sendResponse(
     nowMs: number,
     _airPath: AirPath,
     _bytes: number,

@@ -39,7 +39,7 @@ export class ComeBack {
   begin(slot: RequestSlot, atMs: number, againMs: number): void {
     const { journey } = this.options;
     const { requests, countFromMs, tallies } = journey.parts;
-    journey.begin(slot, againMs, againMs - atMs);
+    journey.sendFirstAttempt(slot, againMs, againMs - atMs);
     if (againMs >= countFromMs) tallies.counts[requests.entry(slot)]?.again(requests.step(slot));
   }
 }

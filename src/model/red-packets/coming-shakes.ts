@@ -8,7 +8,7 @@ import type { Phase } from "../traffic/curve.ts";
 import type { Population } from "../traffic/population.ts";
 import type { TransitArrivals } from "../traffic/transit-arrivals.ts";
 
-/** Fields of a shake: when it comes off the air, when it left its handset, and when the handset gives up [ms]. */
+/** Fields of a shake: when it reaches the carrier, when it left its handset, and when the handset gives up [ms]. */
 const AT_MS = 0;
 export const SENT_MS = 1;
 export const DEADLINE_MS = 2;
@@ -62,7 +62,7 @@ const LENGTH = BLOCK * FIELDS;
 const BLOCKS = 8;
 
 /**
- * A region's next shakes, in the order in which they come off the air, with their users and random draws. No event changes them,
+ * A region's next shakes, in the order in which they reach the carrier, with their users and random draws. No event changes them,
  * so they are drawn in blocks, which keeps the data in the cache, or even earlier when a thread is idle (`drawAhead`). Some draws
  * remain unused, for example if a shake is rejected.
  */
@@ -113,7 +113,7 @@ export class ComingShakes {
     this.turnTo(0);
   }
 
-  /** When the next shake comes off the air [ms]; Infinity when there is none. */
+  /** When the next shake reaches the carrier [ms]; Infinity when there is none. */
   get atMs(): number {
     return this.fields[this.row + AT_MS];
   }
@@ -204,8 +204,9 @@ export class ComingShakes {
       fields[row + DEADLINE_MS] = client.deadlineMs(fields[row + SENT_MS], accessOf(airPath));
       fields[row + CHOICE] = stream.uniform();
       fields[row + WORK_MS] = service.sample(stream);
-      fields[row + BACK_MS] = carrier.accessMs(airPath, stream);
-      if (carrier.resent) fields[row + RESENT] = fields[row + RESENT] + ANSWER_RESENT;
+      const lossDraw = stream.uniform();
+      fields[row + BACK_MS] = carrier.accessMs(airPath, lossDraw, stream);
+      if (carrier.isResent(airPath, lossDraw)) fields[row + RESENT] = fields[row + RESENT] + ANSWER_RESENT;
     }
   }
 

@@ -33,7 +33,7 @@ export class Opening extends PacketStep {
     if (stream.chance(neverOpened)) return;
     const open = this.requests.takeNext(OPEN, slot);
     const delayMs = delay.sample(stream);
-    this.journey.begin(open, Math.max(this.sim.now, atMs + delayMs), delayMs);
+    this.journey.sendFirstAttempt(open, Math.max(this.sim.now, atMs + delayMs), delayMs);
   }
 
   comesBack(slot: RequestSlot, atMs: number): boolean {

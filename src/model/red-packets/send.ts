@@ -61,7 +61,7 @@ export class Send extends PacketStep {
     this.requests.setMember(slot, stream.integer(users));
     this.options.newPacket.sent(slot);
     // The handset's radio was idle before.
-    this.journey.begin(slot, this.sim.now, Number.POSITIVE_INFINITY);
+    this.journey.sendFirstAttempt(slot, this.sim.now, Number.POSITIVE_INFINITY);
     this.scheduleNext(entry, this.sim.now);
   }
 
@@ -74,7 +74,7 @@ export class Send extends PacketStep {
   override entered(slot: RequestSlot, _server: AccessServer, nowMs: number, doneMs: number): void {
     if (this.requests.order(slot) >= 0) {
       // An earlier attempt has paid for and created the packet, but its answer was lost.
-      this.journey.answer(slot, nowMs, doneMs, false, OUTCOME_SENT);
+      this.journey.responses.answer(slot, nowMs, doneMs, false, OUTCOME_SENT);
       return;
     }
     this.payments.pay(slot, doneMs);
@@ -95,12 +95,12 @@ export class Send extends PacketStep {
 
   private paid(slot: RequestSlot): void {
     // A user who has given up gets no packet. The payment counts for the next attempt, or is refunded.
-    if (this.requests.isLeft(slot)) this.journey.abandon(slot);
+    if (this.requests.isLeft(slot)) this.journey.responses.abandon(slot);
     else this.calls.create(slot, this.sim.now);
   }
 
   private unpaid(slot: RequestSlot): void {
     this.journey.catchUp();
-    this.journey.fail(slot, this.sim.now, this.sim.now, FAILED_PARTNER);
+    this.journey.responses.fail(slot, this.sim.now, this.sim.now, FAILED_PARTNER);
   }
 }

@@ -1,6 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { AccessLayer } from "../access/access-layer.ts";
-import type { AccessServer } from "../access/access-server.ts";
+import { type AccessServer, VERDICT_ACCEPTED } from "../access/access-server.ts";
 import type { AnswerOutcome, CountColumn, Refuser, RequestSlot } from "../base/numbers.ts";
 import { SHAKE } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
@@ -60,7 +60,7 @@ interface ShakeOptions {
  * If a packet is due there and the user may still win, the shake wins: a set creates an order, the winner's own share goes to the
  * wallet, and the rest is shared with a group.
  *
- * Shakes are processed in the order in which they come off the air, from the uplink to the answer. This happens late: before
+ * Shakes are processed in the order in which they reach the carrier, from the uplink to the answer. This happens late: before
  * another event at the region's carriers or access layer, but at most `lateMaxMs` after the first shake. So many shakes share one
  * event. A shake that wins nothing and is answered in time needs no record either: it takes one turn of a loop.
  *
@@ -91,13 +91,13 @@ export class Shake extends PacketStep implements Feed {
   private readonly stream: RandomStream;
   private readonly takeHandler: number;
   private readonly createHandler: number;
-  /** When the next shake comes off the air [ms]. */
+  /** When the next shake reaches the carrier [ms]. */
   private nextMs = Number.POSITIVE_INFINITY;
   /** When the pending event that takes shakes is due [ms]. */
   private takeAtMs = Number.POSITIVE_INFINITY;
   /** Number of shakes reported to the clock. Many share one event. */
   private reported = 0;
-  /** Minimum time between a shake's arrival off the air and its first effect on other parts [ms]. */
+  /** Minimum time between a shake's arrival at the carrier and its first effect on other parts [ms]. */
   private readonly lateMaxMs: number;
 
   constructor(parts: StepParts, options: ShakeOptions) {
@@ -141,14 +141,14 @@ export class Shake extends PacketStep implements Feed {
     return this.coming.passed;
   }
 
-  /** Starts the traffic: the first shake of each carrier to come off the air after fromMs. */
+  /** Starts the traffic: the first shake of each carrier to arrive after fromMs. */
   start(fromMs: number): void {
     this.coming.start(fromMs);
     this.nextMs = this.coming.atMs;
     this.waitForNext();
   }
 
-  /** Processes all shakes that have come off the air until `nowMs`. */
+  /** Processes all shakes that have reached their carriers until `nowMs`. */
   catchUp(nowMs: number): void {
     if (this.nextMs <= nowMs) this.takeUntil(nowMs);
   }
@@ -214,27 +214,29 @@ export class Shake extends PacketStep implements Feed {
     if (carrier.radiosSleep) {
       const wakeMs = carrier.wakeMs(airPath, restedMs, this.stream);
       if (wakeMs > 0) {
-        this.journey.enterNetworkAfterRadio(this.record(row), nowMs, wakeMs);
+        this.journey.delayByRadio(this.record(row), nowMs, wakeMs);
         return;
       }
     }
     if (carrier.isImpaired || this.areFollowed) {
-      this.journey.enterNetwork(this.record(row), nowMs);
+      this.journey.delayByCongestion(this.record(row), nowMs);
       return;
     }
-    const clearMs = carrier.enter(nowMs, this.upBytes);
+    const clearMs = carrier.sendOverUplink(nowMs, this.upBytes);
     const waitedMs = clearMs - nowMs;
     if (!(waitedMs <= FED_FORWARD_MAX_MS)) {
-      this.journey.enterAfterUplink(this.record(row), clearMs);
+      this.journey.waitInUplink(this.record(row), clearMs);
       return;
     }
     const server = this.access.pick(entry, choice);
     const enteredMs = nowMs + carrier.cityHalfMs;
-    if (
-      server === undefined ||
-      !server.serveShake(enteredMs, workMs, this.client.workUntilMs(deadlineMs), user)
-    ) {
-      this.journey.endAtAccess(this.record(row), nowMs, enteredMs + waitedMs, server);
+    if (server === undefined) {
+      this.journey.endWithoutServer(this.record(row), enteredMs + waitedMs);
+      return;
+    }
+    const verdict = server.serveShake(enteredMs, workMs, this.client.workUntilMs(deadlineMs), user);
+    if (verdict !== VERDICT_ACCEPTED) {
+      this.journey.turnAway(this.record(row), nowMs, enteredMs + waitedMs, server, verdict);
       return;
     }
     const leaveMs = server.departureMs + waitedMs;
@@ -249,13 +251,13 @@ export class Shake extends PacketStep implements Feed {
         return;
       }
     }
-    const readMs = carrier.downIn(backMs, nowMs, this.downBytes, leaveMs - nowMs);
+    const readMs = carrier.sendDrawnResponse(backMs, nowMs, this.downBytes, leaveMs - nowMs);
     if (readMs < Number.POSITIVE_INFINITY) carrier.count((resent & ANSWER_RESENT) > 0);
     if (!(readMs <= deadlineMs)) {
       const slot = this.record(row);
       this.requests.setEnteredMs(slot, enteredMs + waitedMs);
       const kind = server.rungs.degrades ? DEGRADED_ANSWER : FULL_ANSWER;
-      this.journey.endWithLateAnswer(slot, readMs, leaveMs, kind, OUTCOME_NO_LUCK);
+      this.journey.responses.handleMissedResponse(slot, readMs, leaveMs, kind, OUTCOME_NO_LUCK);
       return;
     }
     if (!counted) return;
@@ -280,7 +282,7 @@ export class Shake extends PacketStep implements Feed {
     const { requests } = this;
     if (requests.order(slot) >= 0) {
       // The answer about a win was lost. The user gets it again, not a second win.
-      this.journey.answer(slot, nowMs, doneMs, server.rungs.degrades, OUTCOME_WON);
+      this.journey.responses.answer(slot, nowMs, doneMs, server.rungs.degrades, OUTCOME_WON);
       return;
     }
     const { population } = this.shakers[requests.entry(slot)];
@@ -291,7 +293,7 @@ export class Shake extends PacketStep implements Feed {
       this.newPacket.none(slot);
       this.sim.post(Math.max(doneMs, this.sim.now), this.createHandler, slot);
     } else {
-      this.journey.answer(slot, nowMs, doneMs, server.rungs.degrades, OUTCOME_NO_LUCK);
+      this.journey.responses.answer(slot, nowMs, doneMs, server.rungs.degrades, OUTCOME_NO_LUCK);
     }
   }
 

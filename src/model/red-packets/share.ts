@@ -32,6 +32,6 @@ export class Sharing extends PacketStep {
     if (requests.shares(slot) <= kept[requests.step(slot)]) return;
     const share = requests.takeNext(SHARE, slot);
     const delayMs = delay.quantile(draws.next());
-    this.journey.begin(share, Math.max(this.sim.now, atMs + delayMs), delayMs);
+    this.journey.sendFirstAttempt(share, Math.max(this.sim.now, atMs + delayMs), delayMs);
   }
 }

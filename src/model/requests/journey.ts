@@ -1,471 +1,351 @@
+/**
+ * The path that every request takes from its client to the work that it asks for. The methods of `Journey` are in this order:
+ *
+ *     1. client          sendFirstAttempt, sendRetry  <----------------------+
+ *           | access network (WiFi, 4G, ...)                                 |
+ *     2. carrier         attemptReachesCarrier, crossUplink                  | timeout or retry
+ *           | uplink, which the carrier's users share                        | (attempts.ts)
+ *     3. access server   reachAccessServer                                   |
+ *           |                                                                |
+ *     4. request type    continueWithStep, such as red-packets/grab.ts       |
+ *           |                                                                |
+ *     5. response        answer, refuse or fail (responses.ts)  -------------+
+ *
+ * A request makes one or more *attempts*. Its data is in a row of the `RequestTable`, its *slot*, and its request type is called
+ * its *step*. An attempt's first event is its arrival at the carrier. The way from there through the access server is usually
+ * computed within that event, so most times in the arguments lie a little ahead of `nowMs`.
+ */
 import type { Distribution } from "../../kernel/distribution.ts";
-import type { PrefetchReads } from "../../kernel/foresight.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { AccessLayer } from "../access/access-layer.ts";
-import type { AccessServer } from "../access/access-server.ts";
+import {
+  type AccessServer,
+  type AccessVerdict,
+  VERDICT_ACCEPTED,
+  VERDICT_SKIPPED,
+} from "../access/access-server.ts";
 import type { BlockingWorkers } from "../access/blocking-workers.ts";
-import type {
-  AnswerDetail,
-  AnswerKind,
-  AnswerOutcome,
-  FailureReason,
-  Refuser,
-  RequestSlot,
-  StepNumber,
-} from "../base/numbers.ts";
+import type { RequestSlot, StepNumber } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
-import { FIRST_OWN, GRAB, OPEN, SEND, SHAKE, SHARE } from "../base/step.ts";
+import { FIRST_OWN, SHAKE } from "../base/step.ts";
 import type { CarrierEntry } from "../carriers/carrier.ts";
 import { DIRECT_AIR_PATH } from "../carriers/direct-entry.ts";
-import type { ChainCounts } from "../measure/chain-counts.ts";
-import type { RequestCounts } from "../measure/step-counts.ts";
 import {
   COLUMN_ATTEMPTS,
-  COLUMN_DEGRADED,
-  COLUMN_FULL,
   FAILED_ACCESS,
   FAILED_CARRIER,
-  FAILED_LAPSED,
   FAILED_TIMEOUT,
-  TOLD_LATER,
+  type RequestCounts,
 } from "../measure/step-counts.ts";
-import type { Tallies } from "../measure/tallies.ts";
 import type { Client } from "../traffic/client.ts";
 import { Attempts } from "./attempts.ts";
-import { BUSY_PAGE, DEGRADED_ANSWER, DroppedAnswers, ERROR_PAGE, FULL_ANSWER } from "./dropped-answers.ts";
-import type { Feed, NeededServices, StepWorkflow } from "./step-workflow.ts";
-import { FED_FORWARD_MAX_MS, NOT_REFUSED } from "./step-workflow.ts";
+import type { JourneyOptions, Travellers } from "./journey-options.ts";
+import { Responses } from "./responses.ts";
+import { FED_FORWARD_MAX_MS, type Feed, type NeededServices } from "./step-workflow.ts";
+import { StepWorkflows } from "./step-workflows.ts";
 
-/** Parts and settings of a region's journeys. */
-interface JourneyOptions {
-  sim: Simulation;
-  requests: RequestTable;
-  entries: readonly CarrierEntry[];
-  /** Only if clients in the data centre send requests: their way to the access servers. */
-  direct: CarrierEntry | undefined;
-  access: AccessLayer;
-  /** By step. */
-  clients: readonly Client[];
-  /** How long a user waits for the answer to one attempt, by step and access type [ms]. */
-  timeoutsMs: readonly (readonly number[])[];
-  chain: ChainCounts;
-  tallies: Tallies;
-  /** Whether access servers forward shakes to sets like other requests, instead of answering them. */
-  readonly shakesGoOn: boolean;
-  /** Time that an access server takes to answer a shake, and to forward another request [ms]. */
-  shakeService: Distribution;
-  relayService: Distribution;
-  /** Bytes of a request and of its answer, by step. */
-  upBytes: readonly number[];
-  downBytes: readonly number[];
-  /** Requests that began before this belong to the warm-up and are not counted [ms]. */
-  countFromMs: number;
-  stream: RandomStream;
-}
-
-/** Users who may be served by another region than their own. */
-export interface Travellers {
-  /** The additional one-way delay between a request's user and this region [ms]. */
-  delayMs(slot: RequestSlot): number;
-  /** Passes an attempt that comes off the air to the region to which its user has moved; false if it stays here. */
-  takesAway(slot: RequestSlot): boolean;
-}
-
-/**
- * The common path of every request: handset, carrier, access server, the step's own part, access server, carrier, handset.
- * `Attempts` decides what the handset does without an answer.
- *
- * An attempt *comes off the air* when the radio network passes it to the carrier's uplink. This is its first event, except for
- * shakes (`Shake`). Its way through the uplink and the access server is computed at once, without events.
- */
+/** Moves the requests of one region along their path. */
 export class Journey {
   readonly parts: JourneyOptions;
-  /** Answers to users who were told to return later, and did. */
-  answeredLater = 0;
-  /** Maximum number of attempts for one request. */
-  attemptsMost = 1;
-  private readonly sim: Simulation;
-  private readonly requests: RequestTable;
-  private readonly entries: readonly CarrierEntry[];
-  private readonly direct: CarrierEntry | undefined;
-  private readonly access: AccessLayer;
-  /** Settings that all steps have in common. */
-  private readonly client: Client;
-  private readonly counts: readonly RequestCounts[];
-  private readonly tallies: Tallies;
-  private readonly shakeService: Distribution;
-  private readonly relayService: Distribution;
-  private readonly upBytes: readonly number[];
-  private readonly downBytes: readonly number[];
-  private readonly countFromMs: number;
-  private readonly stream: RandomStream;
-  /** The steps' own parts, behind the access server. */
+  /** Timeouts and retries of the clients. */
+  readonly attempts: Attempts;
+  /** The work of each request type, behind the access server. */
   readonly steps = new StepWorkflows();
-  private feed: Feed | undefined;
+  /** The way back to the client. */
+  readonly responses: Responses;
   /** Only with `access.blocking`: workers that stay busy until their requests are answered. */
   workers: BlockingWorkers | undefined;
   /** Only if steps need services: makes their calls. */
   services: NeededServices | undefined;
   /** Only if users move between regions. */
   travellers: Travellers | undefined;
-  private readonly arriveHandler: number;
-  private readonly enterHandler: number;
-  private readonly serveHandler: number;
-  readonly attempts: Attempts;
-  private readonly dropped: DroppedAnswers;
+  /** The most attempts that any request has made. */
+  attemptsMost = 1;
+
+  private readonly sim: Simulation;
+  private readonly requests: RequestTable;
+  private readonly entries: readonly CarrierEntry[];
+  private readonly direct: CarrierEntry | undefined;
+  private readonly access: AccessLayer;
+  /** Client settings that all steps have in common. */
+  private readonly client: Client;
+  private readonly counts: readonly RequestCounts[];
+  private readonly shakeService: Distribution;
+  private readonly relayService: Distribution;
+  private readonly upBytes: readonly number[];
+  private readonly countFromMs: number;
+  private readonly stream: RandomStream;
+  private feed: Feed | undefined;
+  private readonly firstArrivalHandler: number;
+  private readonly arrivalHandler: number;
+  private readonly uplinkHandler: number;
 
   constructor(options: JourneyOptions) {
+    const { sim, requests } = options;
     this.parts = options;
-    this.sim = options.sim;
-    this.requests = options.requests;
+    this.sim = sim;
+    this.requests = requests;
     this.entries = options.entries;
     this.direct = options.direct;
     this.access = options.access;
     this.client = options.clients[SHAKE];
     this.counts = options.tallies.counts;
-    this.tallies = options.tallies;
     this.shakeService = options.shakeService;
     this.relayService = options.relayService;
     this.upBytes = options.upBytes;
-    this.downBytes = options.downBytes;
     this.countFromMs = options.countFromMs;
     this.stream = options.stream;
-    const prefetch: PrefetchReads = (slots, count) => this.requests.prefetch(slots, count);
-    this.arriveHandler = this.sim.register(
-      (slot) => this.arrive(slot),
+    this.firstArrivalHandler = sim.register(
+      (slot) => this.firstAttemptReachesCarrier(slot),
       "first attempt off the air",
-      prefetch,
+      (slots, count) => requests.prefetch(slots, count),
     );
-    this.enterHandler = this.sim.register((slot) => this.comeOffAir(slot), "come off the air");
-    this.serveHandler = this.sim.register((slot) => this.leaveUplink(slot), "through");
+    this.arrivalHandler = sim.register((slot) => this.attemptReachesCarrier(slot), "come off the air");
+    this.uplinkHandler = sim.register((slot) => this.leaveUplink(slot), "through");
     this.attempts = new Attempts({
-      sim: this.sim,
-      requests: this.requests,
+      sim,
+      requests,
       clients: options.clients,
       timeoutsMs: options.timeoutsMs,
-      stream: this.stream,
-      send: (slot) => this.attempt(slot, this.sim.now),
-      left: (slot, next) => this.steps.left(this.requests.step(slot), slot, next),
-      gaveUp: (slot, why, atMs) => this.gaveUp(slot, why, atMs),
+      stream: options.stream,
+      send: (slot) => this.sendRetry(slot, sim.now),
+      left: (slot, next) => this.steps.left(requests.step(slot), slot, next),
+      gaveUp: (slot, reason, atMs) => this.responses.endAsFailed(slot, reason, atMs),
     });
-    this.dropped = new DroppedAnswers(this.sim, (slot, kind, detail, leaveMs) =>
-      this.answerAgain(slot, kind, detail, leaveMs),
-    );
+    this.responses = new Responses(options, this);
   }
 
-  /** Whether requests carry the deadline of their handset. */
-  get tellsDeadlines(): boolean {
-    return this.client.tellsDeadlines;
-  }
+  // 1. The client sends an attempt.
 
-  /** Sets the traffic that has to catch up before each event at the carriers or access servers. */
-  feedFrom(feed: Feed): void {
-    this.feed = feed;
-  }
-
-  /** Call this before each event at the carriers or access servers. */
-  catchUp(): void {
-    this.feed?.catchUp(this.sim.now);
-  }
-
-  /**
-   * Sends a request's first attempt at `sentMs`, now or later. It counts when it comes off the air, which is its first event. The
-   * handset's radio has been idle for `idleMs`.
-   */
-  begin(slot: RequestSlot, sentMs: number, idleMs: number): void {
+  /** Sends a request's first attempt at `sentMs`, now or later. The client's radio has been idle for `idleMs`, and may be asleep. */
+  sendFirstAttempt(slot: RequestSlot, sentMs: number, idleMs: number): void {
     const entry = this.entryOf(slot);
     const airPath = this.requests.airPath(slot);
-    let airMs = entry.accessMs(airPath, this.stream);
-    entry.countTransit();
+    let airMs = entry.crossAccessNetwork(airPath, this.stream);
     if (entry.radiosSleep) airMs += entry.wakeMs(airPath, idleMs, this.stream);
     if (this.travellers !== undefined) airMs += this.travellers.delayMs(slot);
     this.requests.setFirstMs(slot, sentMs);
     this.requests.attempt(slot, sentMs);
-    this.sim.post(sentMs + airMs, this.arriveHandler, slot);
+    this.sim.post(sentMs + airMs, this.firstArrivalHandler, slot);
   }
 
-  /** A first attempt comes off the air now. Its times are in the request table. */
-  arrive(slot: RequestSlot): void {
+  /** Sends another attempt. `Attempts` decides whether and when. */
+  sendRetry(slot: RequestSlot, nowMs: number): void {
+    this.steps.retried(this.requests.step(slot), slot);
+    this.requests.attempt(slot, nowMs);
+    this.attemptsMost = Math.max(this.attemptsMost, this.requests.attempts(slot));
+    if (this.isCounted(slot)) this.countsOf(slot).count(this.requests.step(slot), COLUMN_ATTEMPTS, nowMs);
+    const entry = this.entryOf(slot);
+    let airMs = entry.crossAccessNetwork(this.requests.airPath(slot), this.stream);
+    if (this.travellers !== undefined) airMs += this.travellers.delayMs(slot);
+    // The previous attempt has woken the radio, so the retry counts as a message that did not wait.
+    if (entry.radiosSleep) entry.radios++;
+    this.scheduleArrival(slot, nowMs + airMs + this.drawCongestionMs(slot));
+  }
+
+  /** Lets an attempt reach the carrier at `atMs`, unless its client has timed out by then and closed the connection. */
+  scheduleArrival(slot: RequestSlot, atMs: number): void {
+    if (atMs <= this.attempts.deadlineMs(slot) && atMs < Number.POSITIVE_INFINITY)
+      this.sim.post(atMs, this.arrivalHandler, slot);
+    else this.attempts.unanswered(slot, FAILED_CARRIER);
+  }
+
+  // 2. The attempt passes the carrier.
+
+  /** Counts a new request, and passes its first attempt to the uplink. */
+  firstAttemptReachesCarrier(slot: RequestSlot): void {
     this.catchUp();
     this.client.countFirstAttempt();
     this.parts.chain.request(this.requests.step(slot));
     if (this.isCounted(slot)) {
       const step = this.requests.step(slot);
       const firstMs = this.requests.firstMs(slot);
-      // A user who returns was counted before.
+      // A user who was told to come back later was counted at the first visit.
       if (this.requests.isBack(slot)) this.countsOf(slot).count(step, COLUMN_ATTEMPTS, firstMs);
       else this.countsOf(slot).began(step, firstMs);
     }
     const nowMs = this.sim.now;
-    if (this.entryOf(slot).isImpaired) this.enterNetwork(slot, nowMs);
-    else this.enter(slot, nowMs);
+    if (this.entryOf(slot).isImpaired) this.delayByCongestion(slot, nowMs);
+    else this.crossUplink(slot, nowMs);
   }
 
-  /** Handles an attempt that is already counted and comes off the air at `nowMs` into a congested network. */
-  enterNetwork(slot: RequestSlot, nowMs: number): void {
-    const delayMs = this.congestionMs(slot);
-    if (delayMs > 0) this.landAt(slot, nowMs + delayMs);
-    else this.enter(slot, nowMs);
-  }
-
-  /** Handles a counted attempt that waited `wakeMs` for its radio. Without the wait it would have come off the air at `nowMs`. */
-  enterNetworkAfterRadio(slot: RequestSlot, nowMs: number, wakeMs: number): void {
-    const delayMs = wakeMs + this.congestionMs(slot);
-    this.landAt(slot, Math.max(nowMs + delayMs, this.sim.now));
-  }
-
-  /** Handles an attempt that waits in the uplink until `clearMs`; Infinity: it was dropped there. */
-  enterAfterUplink(slot: RequestSlot, clearMs: number): void {
-    if (clearMs < Number.POSITIVE_INFINITY) this.sim.post(clearMs, this.serveHandler, slot);
-    else this.landAt(slot, this.resendMs(slot, this.requests.attemptMs(slot)));
-  }
-
-  /** Handles an attempt that came off the air at `nowMs` and found no access server at `enteredMs`, or was rejected by it. */
-  endAtAccess(slot: RequestSlot, nowMs: number, enteredMs: number, server: AccessServer | undefined): void {
-    this.requests.setEnteredMs(slot, enteredMs);
-    if (server === undefined) this.attempts.unanswered(slot, FAILED_ACCESS);
-    else if (server.skipped) this.attempts.unanswered(slot, FAILED_TIMEOUT);
-    else this.refuse(slot, nowMs, enteredMs + server.heldMs, server.refusedBy);
-  }
-
-  /**
-   * Handles an answer that left at `leaveMs` and reaches the handset too late, at `readMs`; Infinity: it was dropped. `kind` and `detail`
-   * are those of `DroppedAnswers`.
-   */
-  endWithLateAnswer(
-    slot: RequestSlot,
-    readMs: number,
-    leaveMs: number,
-    kind: AnswerKind,
-    detail: AnswerDetail,
-  ): void {
-    const isDropped = readMs === Number.POSITIVE_INFINITY;
-    const againMs = isDropped ? this.resendMs(slot, leaveMs) : Number.POSITIVE_INFINITY;
-    if (againMs < this.attempts.deadlineMs(slot)) {
-      // Calls that are still open must not answer the request a second time.
-      this.requests.renew(slot);
-      this.dropped.hold(againMs, slot, kind, detail, leaveMs);
-    } else this.attempts.unanswered(slot, isDropped ? FAILED_CARRIER : FAILED_TIMEOUT);
-  }
-
-  private answerAgain(slot: RequestSlot, kind: AnswerKind, detail: AnswerDetail, leaveMs: number): void {
-    const nowMs = this.sim.now;
+  /** Passes a retry, or an attempt that was delayed, to the uplink. Its request is counted already. */
+  private attemptReachesCarrier(slot: RequestSlot): void {
     this.catchUp();
-    if (kind === BUSY_PAGE) this.refuse(slot, nowMs, leaveMs, detail as Refuser);
-    else if (kind === ERROR_PAGE) this.fail(slot, nowMs, leaveMs, detail as FailureReason);
-    else this.answer(slot, nowMs, leaveMs, kind === DEGRADED_ANSWER, detail as AnswerOutcome);
+    this.crossUplink(slot, this.sim.now);
   }
 
-  /** When TCP repeats a message of a request that was first sent at `firstMs`, and has just been dropped; Infinity if never [ms]. */
-  private resendMs(slot: RequestSlot, firstMs: number): number {
-    return this.entryOf(slot).resendMs(this.requests.airPath(slot), firstMs, this.sim.now);
+  /** Delays a first attempt, which would have reached the carrier at `nowMs`, if the access network is congested. */
+  delayByCongestion(slot: RequestSlot, nowMs: number): void {
+    const delayMs = this.drawCongestionMs(slot);
+    if (delayMs > 0) this.scheduleArrival(slot, nowMs + delayMs);
+    else this.crossUplink(slot, nowMs);
   }
 
-  /** The delay of an attempt by a congested network [ms]. */
-  private congestionMs(slot: RequestSlot): number {
+  /** Delays a first attempt, which would have reached the carrier at `nowMs`, by congestion and by `wakeMs` for its sleeping radio. */
+  delayByRadio(slot: RequestSlot, nowMs: number, wakeMs: number): void {
+    const delayMs = wakeMs + this.drawCongestionMs(slot);
+    this.scheduleArrival(slot, Math.max(nowMs + delayMs, this.sim.now));
+  }
+
+  private drawCongestionMs(slot: RequestSlot): number {
     const { requests } = this;
     const bytes = this.upBytes[requests.step(slot)];
     return this.entryOf(slot).congestionMs(requests.airPath(slot), bytes, this.stream);
   }
 
-  /**
-   * Sends an answer from the access layer to the handset at `leaveMs`. This ends the request, unless the answer is lost or too
-   * late.
-   *
-   * @param degraded whether an optional part is missing
-   */
-  answer(slot: RequestSlot, nowMs: number, leaveMs: number, degraded: boolean, outcome: AnswerOutcome): void {
-    if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
-    if (this.isAbandoned(slot)) return;
-    const step = this.requests.step(slot);
-    const readMs = this.readMs(slot, nowMs, leaveMs, degraded ? DEGRADED_ANSWER : FULL_ANSWER, outcome);
-    if (!(readMs < Number.POSITIVE_INFINITY)) return;
-    if (this.isCounted(slot)) {
-      const tally = this.tallies.answersTo(step, this.requests.entry(slot));
-      const isBack = this.requests.isBack(slot);
-      const column = degraded || isBack || this.services?.lacksAny(slot) ? COLUMN_DEGRADED : COLUMN_FULL;
-      const serviceMs = leaveMs - this.requests.enteredMs(slot);
-      const firstMs = this.requests.firstMs(slot);
-      tally.answered(column, outcome, firstMs, readMs, serviceMs);
-      if (this.requests.attempts(slot) > 1) tally.triedAgain(firstMs);
-      if (isBack) {
-        this.answeredLater++;
-        this.countsOf(slot).askedBefore(step, column, firstMs, this.requests.askedMs(slot));
-      }
-    }
-    this.steps.settled(step, slot, outcome, readMs);
-    this.requests.free(slot);
+  /** Sends an attempt over the carrier's uplink. Only a long wait there needs an event of its own. */
+  crossUplink(slot: RequestSlot, nowMs: number): void {
+    if (this.travellers?.takesAway(slot)) return;
+    const bytes = this.upBytes[this.requests.step(slot)];
+    const uplinkEndMs = this.entryOf(slot).sendOverUplink(nowMs, bytes);
+    if (uplinkEndMs - nowMs <= FED_FORWARD_MAX_MS) this.reachAccessServer(slot, nowMs, uplinkEndMs);
+    else this.waitInUplink(slot, uplinkEndMs);
   }
 
-  /** Sends a busy page to the handset at `leaveMs`. If it says "later", WeChat's client does not retry at once. */
-  refuse(slot: RequestSlot, nowMs: number, leaveMs: number, by: Refuser): void {
-    if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
-    if (this.isAbandoned(slot)) return;
-    const readMs = this.readMs(slot, nowMs, leaveMs, BUSY_PAGE, by);
-    if (!(readMs < Number.POSITIVE_INFINITY)) return;
-    const step = this.requests.step(slot);
-    if (by !== TOLD_LATER) {
-      if (this.attempts.triesAgainWhenBusy(slot)) {
-        this.attempts.again(slot, readMs, true);
-        return;
-      }
-    } else if (step >= FIRST_OWN && this.attempts.triesAgain(slot)) {
-      // The database is unavailable, which is an error for clients of own requests, as in `fail`.
-      this.attempts.again(slot, readMs);
+  /** Keeps an attempt in the uplink until `uplinkEndMs`. Infinity means that the uplink dropped it, and TCP may send it again. */
+  waitInUplink(slot: RequestSlot, uplinkEndMs: number): void {
+    const { requests, sim } = this;
+    if (uplinkEndMs < Number.POSITIVE_INFINITY) {
+      sim.post(uplinkEndMs, this.uplinkHandler, slot);
       return;
     }
-    if (by === TOLD_LATER && this.steps.comesBack(step, slot, readMs)) {
-      this.requests.free(slot);
-      return;
-    }
-    if (this.isCounted(slot)) this.countsOf(slot).refused(step, by, this.requests.askedMs(slot), readMs);
-    this.ended(slot, readMs, by);
-  }
-
-  /**
-   * Sends an error page to the handset at `leaveMs`. WeChat's client shows it. Clients of own requests retry, unless the error is
-   * permanent.
-   */
-  fail(slot: RequestSlot, nowMs: number, leaveMs: number, why: FailureReason): void {
-    if (this.workers !== undefined) this.freeWorker(slot, leaveMs, this.workers);
-    if (this.isAbandoned(slot)) return;
-    const readMs = this.readMs(slot, nowMs, leaveMs, ERROR_PAGE, why);
-    if (!(readMs < Number.POSITIVE_INFINITY)) return;
-    const { requests } = this;
-    const isTried = requests.step(slot) >= FIRST_OWN && why !== FAILED_LAPSED;
-    if (isTried && this.attempts.triesAgain(slot)) this.attempts.again(slot, readMs);
-    else this.gaveUp(slot, why, readMs);
-  }
-
-  /** Ends the work on an attempt without an answer, because its user gives up by then or has done so. */
-  abandon(slot: RequestSlot, atMs = this.sim.now): void {
-    if (this.workers !== undefined) this.freeWorker(slot, atMs, this.workers);
-    if (!this.isAbandoned(slot)) this.attempts.unanswered(slot, FAILED_TIMEOUT);
-  }
-
-  /** Whether the attempt's user has given up. If so, this frees its slot. */
-  private isAbandoned(slot: RequestSlot): boolean {
-    if (!this.requests.isLeft(slot)) return false;
-    this.requests.free(slot);
-    return true;
-  }
-
-  /** Ends a request that has failed. Its user knows at `atMs`. */
-  private gaveUp(slot: RequestSlot, why: FailureReason, atMs: number): void {
-    const { requests } = this;
-    if (this.isCounted(slot))
-      this.countsOf(slot).failed(requests.step(slot), why, requests.askedMs(slot), atMs);
-    this.ended(slot, atMs, NOT_REFUSED);
-  }
-
-  /** Adds (1) or removes (-1) the counts of a request that moves between regions. */
-  recount(slot: RequestSlot, by: 1 | -1): void {
-    const { requests } = this;
-    if (this.isCounted(slot))
-      this.countsOf(slot).moved(requests.step(slot), requests.firstMs(slot), requests.attemptMs(slot), by);
-  }
-
-  private countsOf(slot: RequestSlot): RequestCounts {
-    return this.counts[this.requests.entry(slot)];
-  }
-
-  private isCounted(slot: RequestSlot): boolean {
-    return this.requests.firstMs(slot) >= this.countFromMs;
-  }
-
-  private comeOffAir(slot: RequestSlot): void {
-    this.catchUp();
-    this.enter(slot, this.sim.now);
+    const resendMs = this.entryOf(slot).resendMs(requests.airPath(slot), requests.attemptMs(slot), sim.now);
+    this.scheduleArrival(slot, resendMs);
   }
 
   private leaveUplink(slot: RequestSlot): void {
     this.catchUp();
-    this.serve(slot, this.sim.now, this.sim.now);
+    this.reachAccessServer(slot, this.sim.now, this.sim.now);
   }
 
-  /** Sends another attempt from the handset. */
-  attempt(slot: RequestSlot, nowMs: number): void {
-    this.steps.retried(this.requests.step(slot), slot);
-    this.requests.attempt(slot, nowMs);
-    this.attemptsMost = Math.max(this.attemptsMost, this.requests.attempts(slot));
-    if (this.isCounted(slot)) this.countsOf(slot).count(this.requests.step(slot), COLUMN_ATTEMPTS, nowMs);
-    const entry = this.entryOf(slot);
-    const airPath = this.requests.airPath(slot);
-    let accessMs = entry.accessMs(airPath, this.stream);
-    if (this.travellers !== undefined) accessMs += this.travellers.delayMs(slot);
-    entry.countTransit();
-    // The previous attempt has woken the radio.
-    if (entry.radiosSleep) entry.radios++;
-    this.landAt(slot, nowMs + accessMs + this.congestionMs(slot));
-  }
+  // 3. An access server accepts or refuses the attempt.
 
   /**
-   * The attempt comes off the air at atMs, unless the handset has timed out by then and closed the connection.
+   * Passes an attempt that leaves the uplink at `uplinkEndMs` to an access server. A server needs its requests in the order of
+   * time, whichever carrier they use. So it is told `nowMs`, and the short wait in the uplink is added afterwards.
    */
-  landAt(slot: RequestSlot, atMs: number): void {
-    if (atMs <= this.attempts.deadlineMs(slot) && atMs < Number.POSITIVE_INFINITY)
-      this.sim.post(atMs, this.enterHandler, slot);
-    else this.attempts.unanswered(slot, FAILED_CARRIER);
-  }
-
-  /** Passes an attempt that comes off the air to the carrier's uplink. */
-  enter(slot: RequestSlot, nowMs: number): void {
-    if (this.travellers?.takesAway(slot)) return;
-    const bytes = this.upBytes[this.requests.step(slot)];
-    const clearMs = this.entryOf(slot).enter(nowMs, bytes);
-    if (clearMs - nowMs <= FED_FORWARD_MAX_MS) this.serve(slot, nowMs, clearMs);
-    else this.enterAfterUplink(slot, clearMs);
-  }
-
-  /**
-   * Passes an attempt that leaves the uplink at `clearMs` to an access server. Servers take requests in the order of `nowMs`,
-   * which is the same for all carriers. The time from `nowMs` to `clearMs` is added to the server's answer.
-   */
-  serve(slot: RequestSlot, nowMs: number, clearMs: number): void {
+  reachAccessServer(slot: RequestSlot, nowMs: number, uplinkEndMs: number): void {
     const { requests } = this;
     const step = requests.step(slot);
-    const { cityHalfMs } = this.entryOf(slot);
+    const entry = this.entryOf(slot);
     const server = this.access.pick(requests.entry(slot), this.stream.uniform());
-    const enteredMs = nowMs + cityHalfMs;
-    if (this.workers !== undefined && server !== undefined) {
-      this.enterBlocking(slot, server, nowMs, clearMs + cityHalfMs, this.workers);
+    const enteredMs = uplinkEndMs + entry.cityHalfMs;
+    if (server === undefined) {
+      this.endWithoutServer(slot, enteredMs);
       return;
     }
-    const untilMs = this.client.workUntilMs(this.attempts.deadlineMs(slot));
-    if (
-      server === undefined ||
-      !(step === SHAKE
-        ? server.serveShake(enteredMs, this.shakeService.sample(this.stream), untilMs, requests.member(slot))
-        : (step < FIRST_OWN || server.admits(step - FIRST_OWN, requests.follows(slot))) &&
-          server.serve(
-            enteredMs,
-            this.relayService,
-            untilMs,
-            step,
-            requests.order(slot),
-            requests.member(slot),
-          ))
-    ) {
-      this.endAtAccess(slot, nowMs, clearMs + cityHalfMs, server);
+    if (this.workers !== undefined) {
+      this.waitForWorker(slot, server, nowMs, enteredMs, this.workers);
       return;
     }
-    requests.setEnteredMs(slot, clearMs + cityHalfMs);
-    const doneMs = server.departureMs + (clearMs - nowMs);
+    const verdict = this.offerToServer(slot, server, entry, nowMs);
+    if (verdict !== VERDICT_ACCEPTED) {
+      this.turnAway(slot, nowMs, enteredMs, server, verdict);
+      return;
+    }
+    requests.setEnteredMs(slot, enteredMs);
+    const doneMs = server.departureMs + (uplinkEndMs - nowMs);
     if (step < FIRST_OWN && doneMs > this.attempts.deadlineMs(slot)) {
-      // The server has done the work all the same.
+      // The client has timed out by then, so the server's work is wasted.
       this.attempts.unanswered(slot, FAILED_TIMEOUT);
       return;
     }
     this.attempts.begin(slot);
-    this.served(step, slot, server, nowMs, doneMs);
+    this.continueWithStep(step, slot, server, nowMs, doneMs);
   }
 
-  /**
-   * Continues after the access server's own work, done at `doneMs`: first with the services that the step needs, then with the
-   * step.
-   */
-  private served(
+  /** Lets the server decide on an attempt, and do its own work if it accepts. */
+  private offerToServer(
+    slot: RequestSlot,
+    server: AccessServer,
+    entry: CarrierEntry,
+    nowMs: number,
+  ): AccessVerdict {
+    const { requests } = this;
+    const step = requests.step(slot);
+    const member = requests.member(slot);
+    const atMs = nowMs + entry.cityHalfMs;
+    const untilMs = this.client.workUntilMs(this.attempts.deadlineMs(slot));
+    if (step === SHAKE)
+      return server.serveShake(atMs, this.shakeService.sample(this.stream), untilMs, member);
+    const admission = this.checkAdmission(step, slot, server);
+    if (admission !== VERDICT_ACCEPTED) return admission;
+    return server.serve(atMs, this.relayService, untilMs, step, requests.order(slot), member);
+  }
+
+  /** Admission limits apply only to request types that the scenario defines, whose steps begin at `FIRST_OWN`. */
+  private checkAdmission(step: StepNumber, slot: RequestSlot, server: AccessServer): AccessVerdict {
+    if (step < FIRST_OWN) return VERDICT_ACCEPTED;
+    return server.checkAdmission(step - FIRST_OWN, this.requests.follows(slot));
+  }
+
+  /** Ends an attempt that finds all of its access servers down at `enteredMs`. */
+  endWithoutServer(slot: RequestSlot, enteredMs: number): void {
+    this.requests.setEnteredMs(slot, enteredMs);
+    this.attempts.unanswered(slot, FAILED_ACCESS);
+  }
+
+  /** Ends an attempt that reached `server` at `enteredMs`, and was skipped or refused. */
+  turnAway(
+    slot: RequestSlot,
+    nowMs: number,
+    enteredMs: number,
+    server: AccessServer,
+    verdict: AccessVerdict,
+  ): void {
+    this.requests.setEnteredMs(slot, enteredMs);
+    if (verdict === VERDICT_SKIPPED) this.attempts.unanswered(slot, FAILED_TIMEOUT);
+    else this.responses.refuse(slot, nowMs, enteredMs + server.heldMs, verdict);
+  }
+
+  /** With `access.blocking`: queues an attempt for a worker of its server. `startOnWorker` follows, now or later. */
+  private waitForWorker(
+    slot: RequestSlot,
+    server: AccessServer,
+    nowMs: number,
+    enteredMs: number,
+    workers: BlockingWorkers,
+  ): void {
+    const { requests } = this;
+    const step = requests.step(slot);
+    requests.setEnteredMs(slot, enteredMs);
+    let verdict = this.checkAdmission(step, slot, server);
+    if (verdict === VERDICT_ACCEPTED)
+      verdict = server.checkOverload(enteredMs, step, requests.order(slot), requests.member(slot));
+    if (verdict !== VERDICT_ACCEPTED) {
+      this.turnAway(slot, nowMs, enteredMs, server, verdict);
+      return;
+    }
+    this.attempts.begin(slot);
+    const hasPlace = workers.enter(slot, server, nowMs, enteredMs);
+    if (!hasPlace) this.responses.refuse(slot, nowMs, enteredMs, server.refuseForFullQueue(enteredMs));
+  }
+
+  /** With `access.blocking`: does the server's own work on an attempt that has got a worker at `nowMs`. */
+  startOnWorker(slot: RequestSlot, server: AccessServer, nowMs: number): void {
+    const { requests } = this;
+    const step = requests.step(slot);
+    const enteredMs = requests.enteredMs(slot);
+    const startMs = Math.max(nowMs, enteredMs);
+    const untilMs = this.client.workUntilMs(this.attempts.deadlineMs(slot));
+    const verdict = server.checkWait(startMs, startMs - enteredMs, untilMs);
+    if (verdict !== VERDICT_ACCEPTED) {
+      this.workers?.leave(slot, startMs);
+      if (verdict === VERDICT_SKIPPED) this.responses.abandon(slot);
+      else this.responses.refuse(slot, nowMs, startMs, verdict);
+      return;
+    }
+    const doneMs = server.compute(startMs, step === SHAKE ? this.shakeService : this.relayService, step);
+    if (step < FIRST_OWN && doneMs > this.attempts.deadlineMs(slot)) this.responses.abandon(slot, doneMs);
+    else this.continueWithStep(step, slot, server, nowMs, doneMs);
+  }
+
+  // 4. The request type does its own work, and ends it with a call to `responses`.
+
+  /** Continues at `doneMs`, after the access server's work. If the step needs services, they are called first. */
+  private continueWithStep(
     step: StepNumber,
     slot: RequestSlot,
     server: AccessServer,
@@ -476,149 +356,47 @@ export class Journey {
     else this.steps.entered(step, slot, server, nowMs, doneMs);
   }
 
-  /** Passes an attempt to a server whose workers stay busy until the answer. It needs a free worker. */
-  private enterBlocking(
-    slot: RequestSlot,
-    server: AccessServer,
-    nowMs: number,
-    enteredMs: number,
-    workers: BlockingWorkers,
-  ): void {
-    const { requests } = this;
-    const step = requests.step(slot);
-    requests.setEnteredMs(slot, enteredMs);
-    const isLetIn =
-      (step < FIRST_OWN || server.admits(step - FIRST_OWN, requests.follows(slot))) &&
-      server.letsIn(enteredMs, step, requests.order(slot), requests.member(slot));
-    if (!isLetIn) {
-      this.endAtAccess(slot, nowMs, enteredMs, server);
-      return;
-    }
-    this.attempts.begin(slot);
-    if (!workers.enter(slot, server, nowMs, enteredMs)) {
-      server.turnsAway(enteredMs);
-      this.refuse(slot, nowMs, enteredMs, server.refusedBy);
-    }
-  }
+  // Used at all stages.
 
-  /** Frees the worker of an answered attempt. */
-  private freeWorker(slot: RequestSlot, leaveMs: number, workers: BlockingWorkers): void {
-    workers.leave(slot, leaveMs)?.left(leaveMs - this.requests.enteredMs(slot), leaveMs);
-  }
-
-  /** Starts the work on an attempt that has got a worker at `nowMs`. */
-  work(slot: RequestSlot, server: AccessServer, nowMs: number): void {
-    const { requests } = this;
-    const step = requests.step(slot);
-    const enteredMs = requests.enteredMs(slot);
-    const startMs = Math.max(nowMs, enteredMs);
-    if (
-      !server.begins(startMs, startMs - enteredMs, this.client.workUntilMs(this.attempts.deadlineMs(slot)))
-    ) {
-      this.workers?.leave(slot, startMs);
-      if (server.skipped) this.abandon(slot);
-      else this.refuse(slot, nowMs, startMs, server.refusedBy);
-      return;
-    }
-    const doneMs = server.compute(startMs, step === SHAKE ? this.shakeService : this.relayService, step);
-    if (step < FIRST_OWN && doneMs > this.attempts.deadlineMs(slot)) this.abandon(slot, doneMs);
-    else this.served(step, slot, server, nowMs, doneMs);
-  }
-
-  private entryOf(slot: RequestSlot): CarrierEntry {
+  /** The carrier entry that a request uses; `direct` for a client in the data centre. */
+  entryOf(slot: RequestSlot): CarrierEntry {
     const { requests, direct } = this;
     return direct !== undefined && requests.airPath(slot) === DIRECT_AIR_PATH
       ? direct
       : this.entries[requests.entry(slot)];
   }
 
-  /** When the handset reads an answer that leaves the access layer at `leaveMs` [ms]; Infinity if it is lost or too late. */
-  private readMs(
-    slot: RequestSlot,
-    nowMs: number,
-    leaveMs: number,
-    kind: AnswerKind,
-    detail: AnswerDetail,
-  ): number {
+  /** Whether a request began after the warm-up. */
+  isCounted(slot: RequestSlot): boolean {
+    return this.requests.firstMs(slot) >= this.countFromMs;
+  }
+
+  countsOf(slot: RequestSlot): RequestCounts {
+    return this.counts[this.requests.entry(slot)];
+  }
+
+  /** Adds (1) or removes (-1) the counts of a request that moves between regions. */
+  recount(slot: RequestSlot, by: 1 | -1): void {
     const { requests } = this;
-    const entry = this.entryOf(slot);
-    const airPath = requests.airPath(slot);
-    const bytes = this.downBytes[requests.step(slot)];
-    // An answer that is sent again has its first `leaveMs`, in the past.
-    const aheadMs = Math.max(0, leaveMs - nowMs);
-    let readMs = entry.down(nowMs, airPath, bytes, this.stream, aheadMs);
-    if (this.travellers !== undefined) readMs += this.travellers.delayMs(slot);
-    if (readMs <= this.attempts.deadlineMs(slot) && readMs < Number.POSITIVE_INFINITY) return readMs;
-    this.endWithLateAnswer(slot, readMs, leaveMs, kind, detail);
-    return Number.POSITIVE_INFINITY;
+    if (this.isCounted(slot))
+      this.countsOf(slot).moved(requests.step(slot), requests.firstMs(slot), requests.attemptMs(slot), by);
   }
 
-  private ended(slot: RequestSlot, atMs: number, refusedBy: Refuser): void {
-    this.steps.ended(this.requests.step(slot), slot, atMs, refusedBy);
-    this.requests.free(slot);
-  }
-}
-
-/**
- * The five steps of one region. They are not in an array, because V8 could not inline calls to an array of five classes.
- * This saves 1 to 2 % of an evening.
- */
-class StepWorkflows {
-  private shake: StepWorkflow = NOTHING;
-  private send: StepWorkflow = NOTHING;
-  private grab: StepWorkflow = NOTHING;
-  private open: StepWorkflow = NOTHING;
-  private share: StepWorkflow = NOTHING;
-  /** All requests that the scenario defines. */
-  private own: StepWorkflow = NOTHING;
-
-  /** Registers the workflow of a step, during set-up. */
-  handle(step: StepNumber, workflow: StepWorkflow): void {
-    if (step === SHAKE) this.shake = workflow;
-    else if (step === SEND) this.send = workflow;
-    else if (step === GRAB) this.grab = workflow;
-    else if (step === OPEN) this.open = workflow;
-    else if (step === SHARE) this.share = workflow;
-    else this.own = workflow;
+  /** Whether requests carry the deadline of their client. */
+  get tellsDeadlines(): boolean {
+    return this.client.tellsDeadlines;
   }
 
-  /** See `StepWorkflow`. */
-  entered(step: StepNumber, slot: RequestSlot, server: AccessServer, nowMs: number, doneMs: number): void {
-    if (step === GRAB) this.grab.entered(slot, server, nowMs, doneMs);
-    else if (step === OPEN) this.open.entered(slot, server, nowMs, doneMs);
-    else if (step === SHAKE) this.shake.entered(slot, server, nowMs, doneMs);
-    else if (step === SHARE) this.share.entered(slot, server, nowMs, doneMs);
-    else if (step === SEND) this.send.entered(slot, server, nowMs, doneMs);
-    else this.own.entered(slot, server, nowMs, doneMs);
+  /** Registers the traffic that `catchUp` processes. */
+  feedFrom(feed: Feed): void {
+    this.feed = feed;
   }
 
-  settled(step: StepNumber, slot: RequestSlot, outcome: AnswerOutcome, atMs: number): void {
-    if (step === GRAB) this.grab.settled(slot, outcome, atMs);
-    else if (step === OPEN) this.open.settled(slot, outcome, atMs);
-    else if (step === SHAKE) this.shake.settled(slot, outcome, atMs);
-    else if (step === SHARE) this.share.settled(slot, outcome, atMs);
-    else if (step === SEND) this.send.settled(slot, outcome, atMs);
-    else this.own.settled(slot, outcome, atMs);
-  }
-
-  retried(step: StepNumber, slot: RequestSlot): void {
-    if (step >= FIRST_OWN) this.own.retried?.(slot);
-  }
-
-  left(step: StepNumber, slot: RequestSlot, next: number): void {
-    if (step === SEND) this.send.left?.(slot, next);
-    else if (step >= FIRST_OWN) this.own.left?.(slot, next);
-  }
-
-  comesBack(step: StepNumber, slot: RequestSlot, atMs: number): boolean {
-    return step === OPEN && this.open.comesBack?.(slot, atMs) === true;
-  }
-
-  ended(step: StepNumber, slot: RequestSlot, atMs: number, refusedBy: Refuser): void {
-    if (step === SHAKE) this.shake.ended?.(slot, atMs, refusedBy);
-    else if (step === SEND) this.send.ended?.(slot, atMs, refusedBy);
-    else if (step >= FIRST_OWN) this.own.ended?.(slot, atMs, refusedBy);
+  /**
+   * Processes the shakes that are due. They are too many for an event each, and are handled in batches (`Shake`). Call this
+   * first in each event at the carriers or access servers, so that these get all their traffic in the order of time.
+   */
+  catchUp(): void {
+    this.feed?.catchUp(this.sim.now);
   }
 }
-
-const NOTHING: StepWorkflow = { entered: () => {}, settled: () => {} };

@@ -54,9 +54,9 @@ export function callService(
 /** Ends or retries a request after a failed call to a service. */
 export function serviceFailed({ sim, journey }: CallerParts, slot: RequestSlot, ending: CallEnding): void {
   const nowMs = sim.now;
-  if (ending === ENDING_TIMED_OUT) journey.abandon(slot);
-  else if (ending === ENDING_REFUSED) journey.refuse(slot, nowMs, nowMs, REFUSED_BY_SERVICE);
-  else journey.fail(slot, nowMs, nowMs, FAILED_SERVICE);
+  if (ending === ENDING_TIMED_OUT) journey.responses.abandon(slot);
+  else if (ending === ENDING_REFUSED) journey.responses.refuse(slot, nowMs, nowMs, REFUSED_BY_SERVICE);
+  else journey.responses.fail(slot, nowMs, nowMs, FAILED_SERVICE);
 }
 
 /**
@@ -93,7 +93,7 @@ export class ServiceCalls implements NeededServices {
     const { journey, kinds, services } = this.options;
     if (callService(this.options, services(), kinds[this.requests.step(slot)], slot)) return;
     journey.catchUp();
-    journey.abandon(slot);
+    journey.responses.abandon(slot);
   }
 
   answered(slot: RequestSlot, tag: number, ending: CallEnding, degraded: boolean): void {

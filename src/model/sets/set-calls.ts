@@ -384,14 +384,14 @@ export class SetCalls {
       return;
     }
     const plain = this.rungs.degrades && this.requests.step(slot) === SHAKE;
-    this.journey.answer(slot, nowMs, nowMs, degraded || plain, outcome);
+    this.journey.responses.answer(slot, nowMs, nowMs, degraded || plain, outcome);
   }
 
   private refuse(slot: RequestSlot, nowMs: number, leaveMs: number, by: Refuser): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_REFUSED, nowMs);
     if (this.endsVisit(slot)) return;
-    this.journey.refuse(slot, nowMs, leaveMs, by);
+    this.journey.responses.refuse(slot, nowMs, leaveMs, by);
   }
 
   /** Tells the user to come back later. Only this set can do the work, and the packet is safe. */
@@ -399,14 +399,14 @@ export class SetCalls {
     this.again.forget(slot);
     this.countForFaults(slot, END_LATER, nowMs);
     if (this.endsVisit(slot)) return;
-    this.journey.refuse(slot, nowMs, leaveMs, TOLD_LATER);
+    this.journey.responses.refuse(slot, nowMs, leaveMs, TOLD_LATER);
   }
 
   private fail(slot: RequestSlot, nowMs: number, why: FailureReason): void {
     this.again.forget(slot);
     this.countForFaults(slot, END_FAILED, nowMs);
     if (this.endsVisit(slot, why === FAILED_LAPSED ? "lapsed" : "failed")) return;
-    this.journey.fail(slot, nowMs, nowMs, why);
+    this.journey.responses.fail(slot, nowMs, nowMs, why);
   }
 
   /** Whether a service made the call. If so, it continues without an answer. */

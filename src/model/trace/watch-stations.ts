@@ -1,4 +1,9 @@
-import type { AccessServer } from "../access/access-server.ts";
+import {
+  type AccessServer,
+  type AccessVerdict,
+  VERDICT_ACCEPTED,
+  VERDICT_SKIPPED,
+} from "../access/access-server.ts";
 import type { RegionEdge } from "../assembly/region-edge.ts";
 import { around } from "../measure/around.ts";
 import { addTraceEvent, addTraceSpan, type Draft, msText, type Turn } from "./story-book.ts";
@@ -9,7 +14,7 @@ const TICK_MS = 1e-6;
 /** Records the carriers' work for a request. */
 export function watchCarriers(edge: RegionEdge, turn: Turn): void {
   for (const entry of edge.entries) {
-    around(entry, "enter", (go, nowMs, bytes) => {
+    around(entry, "sendOverUplink", (go, nowMs, bytes) => {
       const draft = turn.draft;
       const clearMs = go();
       turn.uplinkMs = clearMs - nowMs;
@@ -39,10 +44,10 @@ export function watchCarriers(edge: RegionEdge, turn: Turn): void {
       addTraceSpan(draft, readMs, "air", airText(draft, readMs - draft.atMs));
       return readMs;
     };
-    around(entry, "down", (go, nowMs, _airPath, bytes, _stream, aheadMs = 0) =>
+    around(entry, "sendResponse", (go, nowMs, _airPath, bytes, _stream, aheadMs = 0) =>
       tellWayBack(go(), nowMs + aheadMs, aheadMs, bytes),
     );
-    around(entry, "downIn", (go, _airMs, nowMs, bytes, aheadMs) =>
+    around(entry, "sendDrawnResponse", (go, _airMs, nowMs, bytes, aheadMs) =>
       tellWayBack(go(), nowMs + aheadMs, aheadMs, bytes),
     );
   }
@@ -53,11 +58,11 @@ export function watchDirectEntry({ journey }: RegionEdge, turn: Turn): void {
   const { direct } = journey.parts;
   if (direct === undefined) return;
   const where = "data centre network";
-  around(direct, "enter", (go, nowMs) => {
+  around(direct, "sendOverUplink", (go, nowMs) => {
     if (turn.draft !== undefined) addTraceSpan(turn.draft, nowMs, where, "on the way to the access server");
     return go();
   });
-  around(direct, "down", (go, nowMs, _airPath, _bytes, _stream, aheadMs = 0) => {
+  around(direct, "sendResponse", (go, nowMs, _airPath, _bytes, _stream, aheadMs = 0) => {
     const readMs = go();
     if (turn.draft === undefined) return readMs;
     addTraceSpan(turn.draft, nowMs + aheadMs, "access server", "forwards the response");
@@ -69,6 +74,10 @@ export function watchDirectEntry({ journey }: RegionEdge, turn: Turn): void {
 const REFUSES = "refuses the request: overload control, or a full queue";
 const SKIPS = "skips the request: the client will have given up by then";
 
+function verdictText(verdict: AccessVerdict): string {
+  return verdict === VERDICT_SKIPPED ? SKIPS : REFUSES;
+}
+
 /** Records the access servers' work for a request. */
 export function watchServers(edge: RegionEdge, turn: Turn): void {
   const lanes = new Set<AccessServer>(edge.access.clusters.flatMap(({ lanes }) => lanes));
@@ -76,18 +85,17 @@ export function watchServers(edge: RegionEdge, turn: Turn): void {
     around(lane, "work", (go, nowMs) => {
       const draft = turn.draft;
       const waitedMs = lane.waitSumMs;
-      const served = go();
-      if (draft === undefined) return served;
+      const verdict = go();
+      if (draft === undefined) return verdict;
       const enteredMs = nowMs + turn.uplinkMs;
       addTraceSpan(draft, enteredMs, "city network", "on the way to the access server");
       const name = serverName(lane, edge.name);
-      if (!served && lane.skipped) addTraceEvent(draft, enteredMs, name, SKIPS);
-      else if (!served) addTraceEvent(draft, enteredMs, name, REFUSES);
+      if (verdict !== VERDICT_ACCEPTED) addTraceEvent(draft, enteredMs, name, verdictText(verdict));
       else {
         const text = `waits ${msText(lane.waitSumMs - waitedMs)} for a worker, is served`;
         addTraceSpan(draft, lane.departureMs + turn.uplinkMs, name, text);
       }
-      return served;
+      return verdict;
     });
     watchWorkers(lane, serverName(lane, edge.name), turn);
   }
@@ -95,25 +103,25 @@ export function watchServers(edge: RegionEdge, turn: Turn): void {
 
 /** Records the work of a server whose workers wait with their requests. */
 function watchWorkers(lane: AccessServer, name: string, turn: Turn): void {
-  around(lane, "letsIn", (go, enteredMs) => {
-    const isIn = go();
+  around(lane, "checkOverload", (go, enteredMs) => {
+    const verdict = go();
     const { draft } = turn;
-    if (draft === undefined) return isIn;
+    if (draft === undefined) return verdict;
     addTraceSpan(draft, enteredMs, "city network", "on the way to the access server");
-    if (!isIn) addTraceEvent(draft, enteredMs, name, REFUSES);
-    return isIn;
+    if (verdict !== VERDICT_ACCEPTED) addTraceEvent(draft, enteredMs, name, REFUSES);
+    return verdict;
   });
-  around(lane, "turnsAway", (go, enteredMs) => {
+  around(lane, "refuseForFullQueue", (go, enteredMs) => {
     if (turn.draft !== undefined) addTraceEvent(turn.draft, enteredMs, name, REFUSES);
     return go();
   });
-  around(lane, "begins", (go, nowMs) => {
-    const begins = go();
+  around(lane, "checkWait", (go, nowMs) => {
+    const verdict = go();
     const { draft } = turn;
-    if (draft === undefined) return begins;
+    if (draft === undefined) return verdict;
     if (nowMs > draft.atMs + TICK_MS) addTraceSpan(draft, nowMs, name, "all its workers are busy");
-    if (!begins) addTraceEvent(draft, nowMs, name, lane.skipped ? SKIPS : REFUSES);
-    return begins;
+    if (verdict !== VERDICT_ACCEPTED) addTraceEvent(draft, nowMs, name, verdictText(verdict));
+    return verdict;
   });
   around(lane, "compute", (go) => {
     const doneMs = go();

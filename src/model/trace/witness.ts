@@ -178,29 +178,30 @@ class EdgeWitness {
   private watchJourney(): void {
     const { journey, tallies } = this.edge;
     const draftAt = (slot: RequestSlot) => this.drafts.get(slot);
-    around(journey, "enter", (go, slot) => this.turn.of(draftAt(slot), go));
-    around(journey, "serve", (go, slot, nowMs, clearMs) => {
+    around(journey, "crossUplink", (go, slot) => this.turn.of(draftAt(slot), go));
+    around(journey, "reachAccessServer", (go, slot, nowMs, clearMs) => {
       const draft = draftAt(slot);
       if (draft !== undefined && clearMs > draft.atMs)
         addTraceSpan(draft, clearMs, `${draft.carrier} uplink`, "waits for the link");
       this.turn.uplinkMs = clearMs - nowMs;
       this.turn.of(draft, go);
     });
-    around(journey, "enterAfterUplink", (go, slot, clearMs) => {
+    around(journey, "waitInUplink", (go, slot, clearMs) => {
       if (clearMs === Number.POSITIVE_INFINITY) dropped(draftAt(slot), "uplink");
       this.turn.of(draftAt(slot), go);
     });
-    around(journey, "endAtAccess", (go, slot, _nowMs, enteredMs, server) => {
+    around(journey, "endWithoutServer", (go, slot, enteredMs) => {
       const draft = draftAt(slot);
-      if (draft !== undefined && server === undefined)
+      if (draft !== undefined)
         addTraceSpan(draft, enteredMs, "city network", "finds no access server: its data centre is down");
       this.turn.of(draft, go);
     });
-    around(journey, "work", (go, slot) => this.turn.of(draftAt(slot), go));
-    around(journey, "answer", (go, slot) => this.turn.of(draftAt(slot), go));
-    around(journey, "refuse", (go, slot) => this.turn.of(draftAt(slot), go));
-    around(journey, "fail", (go, slot) => this.turn.of(draftAt(slot), go));
-    around(journey, "endWithLateAnswer", (go, slot) => this.turn.of(draftAt(slot), go));
+    around(journey, "turnAway", (go, slot) => this.turn.of(draftAt(slot), go));
+    around(journey, "startOnWorker", (go, slot) => this.turn.of(draftAt(slot), go));
+    around(journey.responses, "answer", (go, slot) => this.turn.of(draftAt(slot), go));
+    around(journey.responses, "refuse", (go, slot) => this.turn.of(draftAt(slot), go));
+    around(journey.responses, "fail", (go, slot) => this.turn.of(draftAt(slot), go));
+    around(journey.responses, "handleMissedResponse", (go, slot) => this.turn.of(draftAt(slot), go));
     around(journey.attempts, "unanswered", (go, slot, why) => {
       const draft = draftAt(slot);
       if (draft !== undefined)
@@ -212,7 +213,7 @@ class EdgeWitness {
         );
       this.turn.of(draft, go);
     });
-    around(journey, "attempt", (go, slot, atMs) => {
+    around(journey, "sendRetry", (go, slot, atMs) => {
       const draft = draftAt(slot);
       if (draft !== undefined) addTraceSpan(draft, atMs, "client", "pauses before the next attempt");
       go();

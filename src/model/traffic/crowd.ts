@@ -4,18 +4,20 @@ import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { AirPath } from "../base/numbers.ts";
 
-/** Draws the air path of a member's attempt, and how long it takes to reach the shared network. */
+/** The way of a member's attempt to its carrier. One object is reused for all members, so that a draw allocates nothing. */
+export class DrawnAttempt {
+  /** Index of the carrier entry. */
+  entry = 0;
+  airPath: AirPath = -0;
+  /** Time in the access network [ms]. */
+  airMs = -0;
+  /** Whether the attempt was sent more than once in the access network. */
+  resent = false;
+}
+
 export interface AttemptDraw {
-  /**
-   * Results of the last draw: carrier entry, air path, time in the access network [ms], and whether it was sent more than
-   * once there.
-   */
-  entry: number;
-  airPath: AirPath;
-  airMs: number;
-  resent: boolean;
-  /** @param idleMs time since the packet was shown [ms] */
-  draw(idleMs: number): void;
+  /** Fills in `attempt` for a member who taps `idleMs` after the packet was shown. */
+  draw(idleMs: number, attempt: DrawnAttempt): void;
 }
 
 /** Receives a member's attempt, which was sent at sentMs, when it leaves the access network. */
@@ -78,6 +80,7 @@ export class Crowd {
   private readonly reaction: Distribution;
   private readonly stream: RandomStream;
   private readonly attemptDraw: AttemptDraw;
+  private readonly attempt = new DrawnAttempt();
   private readonly receiver: AttemptReceiver;
   private readonly handler: number;
 
@@ -176,17 +179,17 @@ export class Crowd {
   /** Draws all members of a packet, sorted by when their attempts leave the access network. */
   private draw(members: number, firstMember: number): void {
     const { now } = this.sim;
-    const { attemptDraw } = this;
+    const { attemptDraw, attempt } = this;
     if (this.drawn.length < members * FIELDS) this.drawn = new Float64Array(members * FIELDS);
     for (let i = 0; i < members; i++) {
       const reactionMs = this.reaction.quantile(Math.min(this.stream.uniform(), QUANTILE_MAX));
       const sentMs = now + reactionMs;
-      attemptDraw.draw(reactionMs);
-      const at = this.placeFor(sentMs + attemptDraw.airMs, members > INSERT_MAX ? 0 : i, i);
+      attemptDraw.draw(reactionMs, attempt);
+      const at = this.placeFor(sentMs + attempt.airMs, members > INSERT_MAX ? 0 : i, i);
       this.drawn[at + 1] = sentMs;
-      this.drawn[at + 2] = attemptDraw.airPath;
+      this.drawn[at + 2] = attempt.airPath;
       this.drawn[at + 3] =
-        ((firstMember + i) << MEMBER_SHIFT) | (attemptDraw.entry << 1) | (attemptDraw.resent ? 1 : 0);
+        ((firstMember + i) << MEMBER_SHIFT) | (attempt.entry << 1) | (attempt.resent ? 1 : 0);
     }
     if (members > INSERT_MAX) this.sort(members);
   }

@@ -4,8 +4,14 @@ import type { Distribution } from "../../../src/kernel/distribution.ts";
 import { QueueStation } from "../../../src/kernel/queue-station.ts";
 import { openStream, RandomStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
-import { AccessRungs, AccessServer } from "../../../src/model/access/access-server.ts";
+import {
+  AccessRungs,
+  AccessServer,
+  VERDICT_ACCEPTED,
+  VERDICT_SKIPPED,
+} from "../../../src/model/access/access-server.ts";
 import { createRelease } from "../../../src/model/access/create-release.ts";
+import { REFUSED_BY_ACCESS } from "../../../src/model/measure/step-counts.ts";
 import {
   createOverloadControl,
   type OverloadParams,
@@ -55,7 +61,7 @@ function fedForward(overload: OverloadParams, size: Size, all: readonly Customer
   const service = { sample: () => next.serviceMs } as unknown as Distribution;
   return all.map(({ atMs, serviceMs }) => {
     next.serviceMs = serviceMs;
-    return made.serve(atMs, service) ? made.departureMs : -(atMs + made.heldMs);
+    return made.serve(atMs, service) === VERDICT_ACCEPTED ? made.departureMs : -(atMs + made.heldMs);
   });
 }
 
@@ -179,7 +185,7 @@ describe("limits of an access server", () => {
 test("A request that CoDel drops learns of it at its turn, and costs no worker's time.", () => {
   const made = server({ kind: "codel", target: 5, interval: 100 }, { workers: 1, queueMax: 100 });
   const tenMs = compileDistribution({ kind: "constant", value: 10 });
-  const served = Array.from({ length: 30 }, () => made.serve(0, tenMs));
+  const served = Array.from({ length: 30 }, () => made.serve(0, tenMs) === VERDICT_ACCEPTED);
   // Waits are 10, 20, ... ms. They exceed the target from the second on, and for an interval at the twelfth, whose turn is at 110
   // ms.
   expect(served.indexOf(false)).toBe(11);
@@ -187,13 +193,13 @@ test("A request that CoDel drops learns of it at its turn, and costs no worker's
   const again = server({ kind: "codel", target: 5, interval: 100 }, { workers: 1, queueMax: 100 });
   for (let i = 0; i < 12; i++) again.serve(0, tenMs);
   expect([again.heldMs, again.departureMs, again.waitingAt(0)]).toEqual([110, 110, 11]);
-  expect(again.serve(0, tenMs)).toBe(true);
+  expect(again.serve(0, tenMs)).toBe(VERDICT_ACCEPTED);
   expect(again.departureMs).toBe(120);
 });
 
 test("A request whose handset has given up keeps its place in the queue until its turn.", () => {
   const made = server({ kind: "boundedQueue", length: 1 }, { workers: 1, queueMax: 100 });
   const tenMs = compileDistribution({ kind: "constant", value: 10 });
-  expect([made.serve(0, tenMs), made.serve(0, tenMs, 5), made.skipped]).toEqual([true, false, true]);
-  expect([made.serve(9, tenMs), made.skipped, made.serve(10, tenMs)]).toEqual([false, false, true]);
+  expect([made.serve(0, tenMs), made.serve(0, tenMs, 5)]).toEqual([VERDICT_ACCEPTED, VERDICT_SKIPPED]);
+  expect([made.serve(9, tenMs), made.serve(10, tenMs)]).toEqual([REFUSED_BY_ACCESS, VERDICT_ACCEPTED]);
 });

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import { AccessLayer, type ClusterSnapshot, missedBefore } from "../../../src/model/access/access-layer.ts";
-import { AccessRungs, AccessServer } from "../../../src/model/access/access-server.ts";
+import { AccessRungs, AccessServer, VERDICT_ACCEPTED } from "../../../src/model/access/access-server.ts";
 import { createRelease } from "../../../src/model/access/create-release.ts";
 import { createOverloadControl } from "../../../src/model/overload/create-overload-control.ts";
 import { Priorities } from "../../../src/model/overload/priorities.ts";
@@ -96,7 +96,7 @@ test("A simulated server for several clusters has the capacity of the remaining 
   const { made, large } = layer(true);
   const service = compileDistribution({ kind: "constant", value: 1 });
   made.setLost(0, true, 0);
-  expect(large.serve(0, service)).toBe(true);
+  expect(large.serve(0, service)).toBe(VERDICT_ACCEPTED);
   expect(large.busyMs(10)).toBe(4);
   made.setLost(0, false, 10);
   large.serve(10, service);

@@ -1,9 +1,15 @@
 import { expect, test } from "vitest";
 import { compileDistribution } from "../../../src/kernel/compile-distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
-import { AccessRungs, AccessServer } from "../../../src/model/access/access-server.ts";
+import {
+  AccessRungs,
+  AccessServer,
+  VERDICT_ACCEPTED,
+  VERDICT_SKIPPED,
+} from "../../../src/model/access/access-server.ts";
 import { BurstBacklog } from "../../../src/model/access/burst-backlog.ts";
 import { createRelease } from "../../../src/model/access/create-release.ts";
+import { REFUSED_BY_ACCESS } from "../../../src/model/measure/step-counts.ts";
 import { createOverloadControl } from "../../../src/model/overload/create-overload-control.ts";
 import { Priorities } from "../../../src/model/overload/priorities.ts";
 import { type CountedWindows, WindowedCounts } from "../../../src/stats/time-series.ts";
@@ -48,10 +54,15 @@ test("An access server serves first come, first served, with all its workers.", 
 
 test("A request that finds the queue full is rejected, and takes no worker's time.", () => {
   const made = server({ queueMax: 2 });
-  expect([0, 0, 0, 0].map((atMs) => made.serve(atMs, tenMs))).toEqual([true, true, true, false]);
+  expect([0, 0, 0, 0].map((atMs) => made.serve(atMs, tenMs))).toEqual([
+    VERDICT_ACCEPTED,
+    VERDICT_ACCEPTED,
+    VERDICT_ACCEPTED,
+    REFUSED_BY_ACCESS,
+  ]);
   expect([made.arrived, made.rejected]).toEqual([4, 1]);
   expect(made.busyMs(30)).toBe(30);
-  expect(made.serve(30, tenMs)).toBe(true);
+  expect(made.serve(30, tenMs)).toBe(VERDICT_ACCEPTED);
 });
 
 test("A server that represents two needs half the time for each request, and the full time if one is lost.", () => {
@@ -121,8 +132,8 @@ test("Shakes count in the window in which they arrive.", () => {
 
 test("A request is skipped if its handset gives up before its turn.", () => {
   const made = server();
-  expect([0, 0].map((atMs) => made.serve(atMs, tenMs))).toEqual([true, true]);
-  expect([made.serve(1, tenMs, 19), made.skipped, made.expired]).toEqual([false, true, 1]);
-  expect([made.serve(1, tenMs, 20), made.departureMs]).toEqual([true, 30]);
+  expect([0, 0].map((atMs) => made.serve(atMs, tenMs))).toEqual([VERDICT_ACCEPTED, VERDICT_ACCEPTED]);
+  expect([made.serve(1, tenMs, 19), made.expired]).toEqual([VERDICT_SKIPPED, 1]);
+  expect([made.serve(1, tenMs, 20), made.departureMs]).toEqual([VERDICT_ACCEPTED, 30]);
   expect([made.busyMs(30), made.rejected]).toEqual([30, 0]);
 });

@@ -17,21 +17,21 @@ import type { Journey } from "../../../src/model/requests/journey.ts";
 test("a plain number is accepted as any code or handle", () => {
   expectTypeOf<number>().toExtend<RequestSlot>();
   expectTypeOf((journey: Journey, slots: Int32Array) => {
-    journey.refuse(slots[0] as number, 0, 0, REFUSED_BY_SET);
-    journey.endWithLateAnswer(0, 0, 0, BUSY_PAGE, REFUSED_BY_SET);
+    journey.responses.refuse(slots[0] as number, 0, 0, REFUSED_BY_SET);
+    journey.responses.handleMissedResponse(0, 0, 0, BUSY_PAGE, REFUSED_BY_SET);
   }).toBeFunction();
 });
 
 test("a code of another family is rejected", () => {
   expectTypeOf((journey: Journey, slot: RequestSlot) => {
     // @ts-expect-error a refuser for a failure reason
-    journey.fail(slot, 0, 0, REFUSED_BY_SET);
+    journey.responses.fail(slot, 0, 0, REFUSED_BY_SET);
     // @ts-expect-error a column of the counts for a refuser
-    journey.refuse(slot, 0, 0, COLUMN_REFUSED);
+    journey.responses.refuse(slot, 0, 0, COLUMN_REFUSED);
     // @ts-expect-error a failure reason for an outcome
-    journey.answer(slot, 0, 0, false, FAILED_TIMEOUT);
+    journey.responses.answer(slot, 0, 0, false, FAILED_TIMEOUT);
     // @ts-expect-error the detail for the kind of a response
-    journey.endWithLateAnswer(slot, 0, 0, OUTCOME_GRANTED, OUTCOME_GRANTED);
+    journey.responses.handleMissedResponse(slot, 0, 0, OUTCOME_GRANTED, OUTCOME_GRANTED);
   }).toBeFunction();
 });
 

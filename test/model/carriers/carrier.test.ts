@@ -7,8 +7,13 @@ import { CarrierEntry, type CarrierEntryParams, entryWeights } from "../../../sr
 
 /** When a message that reaches the uplink at nowMs arrives, with its time in the access network added at the end. */
 function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, stream: RandomStream): number {
-  const atMs = carrier.enter(nowMs, bytes);
-  return atMs + carrier.cityHalfMs + carrier.accessMs(path, stream) + carrier.congestionMs(path, 0, stream);
+  const atMs = carrier.sendOverUplink(nowMs, bytes);
+  return (
+    atMs +
+    carrier.cityHalfMs +
+    carrier.crossAccessNetwork(path, stream) +
+    carrier.congestionMs(path, 0, stream)
+  );
 }
 
 const WIFI_RTT = compileDistribution(lognormalFromMeanSd(20, 15));
@@ -78,7 +83,7 @@ describe("CarrierEntry", () => {
     const delaysByType: number[][] = [[], [], [], []];
     for (let i = 0; i < 200_000; i++) {
       const path = carrier.draw(stream);
-      delaysByType[accessOf(path)]?.push(carrier.accessMs(path, stream));
+      delaysByType[accessOf(path)]?.push(carrier.crossAccessNetwork(path, stream));
     }
     for (const delays of delaysByType) {
       delays.sort((a, b) => a - b);
@@ -122,8 +127,12 @@ describe("CarrierEntry", () => {
     };
     const together = sums((stream) => {
       const path = carrier.draw(stream);
-      const airMs = carrier.accessMs(path, stream);
-      return { path, airMs, resent: carrier.resent };
+      const lossDraw = stream.uniform();
+      return {
+        path,
+        airMs: carrier.accessMs(path, lossDraw, stream),
+        resent: carrier.isResent(path, lossDraw),
+      };
     });
     const separate = sums((stream) => {
       const resent = stream.chance(carrier.resentShare);
@@ -150,7 +159,7 @@ describe("CarrierEntry", () => {
     for (let i = 0; i < n; i++) {
       const path = carrier.draw(stream);
       const there = up(carrier, i, path, 300, stream) - i;
-      rttMs[i] = there + carrier.down(i, path, 600, stream) - i - 8;
+      rttMs[i] = there + carrier.sendResponse(i, path, 600, stream) - i - 8;
     }
     rttMs.sort();
     const mean = rttMs.reduce((sum, ms) => sum + ms, 0) / n;
@@ -199,7 +208,7 @@ describe("CarrierEntry", () => {
     const stream = new RandomStream("shared");
     const arrivals = [0, 1, 2, 3].map((type) => up(carrier, 0, airPathOf(type, 75), 10, stream) - 37.5);
     expect(arrivals).toEqual([10, 20, 30, Infinity]);
-    expect(carrier.down(0, airPathOf(0, 75), 0, stream)).toBe(37.5);
+    expect(carrier.sendResponse(0, airPathOf(0, 75), 0, stream)).toBe(37.5);
     expect([carrier.uplink.messages, carrier.uplink.drops, carrier.downlink.messages]).toEqual([3, 1, 1]);
   });
 
@@ -231,7 +240,7 @@ describe("CarrierEntry", () => {
     carrier.fail();
     expect(up(carrier, 0, 0.5, 10, stream)).toBe(Infinity);
     carrier.restore();
-    expect(carrier.down(1, 0.5, 10, stream)).toBe(Infinity);
+    expect(carrier.sendResponse(1, 0.5, 10, stream)).toBe(Infinity);
     carrier.restore();
     expect(carrier.isOut).toBe(false);
     expect(up(carrier, 2, 0.5, 10, stream)).toBeLessThan(Infinity);
@@ -242,8 +251,8 @@ describe("CarrierEntry", () => {
   it("sends a later reply through the current queue", () => {
     const carrier = entry();
     const stream = new RandomStream("ahead");
-    const now = carrier.down(0, airPathOf(1, 75), 10, stream);
-    expect(carrier.down(1, airPathOf(1, 75), 10, stream, 7) - 8).toBeCloseTo(now, 9);
+    const now = carrier.sendResponse(0, airPathOf(1, 75), 10, stream);
+    expect(carrier.sendResponse(1, airPathOf(1, 75), 10, stream, 7) - 8).toBeCloseTo(now, 9);
   });
 
   it("rejects weights of the wrong number, or all 0", () => {

@@ -108,7 +108,7 @@ const cell = (which: number) => shakes.map(({ fields }) => fields[which] as numb
 const mean = (values: readonly number[]) => values.reduce((sum, x) => sum + x, 0) / values.length;
 
 describe("The next shakes of a region", () => {
-  test("come from its carriers, in the order in which they come off the air", () => {
+  test("come from its carriers, in the order in which they reach the carrier", () => {
     expect(shakes.length).toBeGreaterThan(5000);
     expect(shakes.map(({ passed }) => passed)).toEqual(shakes.map((_, i) => i));
     const times = shakes.map(({ atMs }) => atMs);

@@ -3,7 +3,7 @@ import { compileDistribution } from "../../../src/kernel/compile-distribution.ts
 import type { DistributionSpec } from "../../../src/kernel/distribution.ts";
 import { openStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
-import { Crowd } from "../../../src/model/traffic/crowd.ts";
+import { Crowd, type DrawnAttempt } from "../../../src/model/traffic/crowd.ts";
 
 interface Reach {
   packet: number;
@@ -21,15 +21,11 @@ function crowd(reaction: DistributionSpec = { kind: "exponential", mean: 1000 },
   const reached: Reach[] = [];
   const stream = openStream("air", "x");
   const way = {
-    entry: 0,
-    airPath: 0,
-    airMs: 0,
-    resent: false,
-    draw() {
-      this.entry = stream.integer(3);
-      this.airMs = stream.uniform() * airMaxMs;
-      this.airPath = this.airMs + 1000 * this.entry;
-      this.resent = this.airMs > airMaxMs / 2;
+    draw(_idleMs: number, attempt: DrawnAttempt) {
+      attempt.entry = stream.integer(3);
+      attempt.airMs = stream.uniform() * airMaxMs;
+      attempt.airPath = attempt.airMs + 1000 * attempt.entry;
+      attempt.resent = attempt.airMs > airMaxMs / 2;
     },
   };
   const made = new Crowd(simulation, compileDistribution(reaction), openStream("crowd", "x"), way, {
@@ -40,7 +36,7 @@ function crowd(reaction: DistributionSpec = { kind: "exponential", mean: 1000 },
 }
 
 test.each([[30], [300]])(
-  "each of %d members reaches once, in the order in which they come off the air",
+  "each of %d members reaches once, in the order in which they reach the carrier",
   (n) => {
     const { simulation, made, reached } = crowd({ kind: "exponential", mean: 1000 }, 5000);
     simulation.callAt(50, () => {

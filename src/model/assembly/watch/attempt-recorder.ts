@@ -170,17 +170,17 @@ export class AttemptRecorder {
       return go();
     });
     let isOnJourney = false;
-    around(journey, "answer", (go, slot, _nowMs, leaveMs) => {
+    around(journey.responses, "answer", (go, slot, _nowMs, leaveMs) => {
       end(slot, 200, "answered", leaveMs);
       isOnJourney = true;
       go();
       isOnJourney = false;
     });
-    around(journey, "refuse", (go, slot, _nowMs, leaveMs, by) => {
+    around(journey.responses, "refuse", (go, slot, _nowMs, leaveMs, by) => {
       end(slot, 503, REFUSERS[by], leaveMs);
       go();
     });
-    around(journey, "fail", (go, slot, _nowMs, leaveMs, why) => {
+    around(journey.responses, "fail", (go, slot, _nowMs, leaveMs, why) => {
       end(slot, FAILED_WITH[why] ?? 500, FAILURES[why], leaveMs);
       go();
     });

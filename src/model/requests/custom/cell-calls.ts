@@ -78,7 +78,7 @@ export class CellCalls {
     const about = requests.order(slot) >= 0 ? requests.order(slot) : orderNumber(set, 0);
     if (callService(this.options, services, program.which[requests.place(slot)], slot, about)) return;
     calls.tried.forget(slot);
-    journey.abandon(slot);
+    journey.responses.abandon(slot);
   }
 
   /** Counts the end of a call. True if it has failed, and the new order is now tried in another set. */

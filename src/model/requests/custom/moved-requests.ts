@@ -4,7 +4,8 @@ import type { RegionIndex, RequestSlot } from "../../base/numbers.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { Steps } from "../../network/step-function.ts";
 import { scattered } from "../../services/scattered.ts";
-import type { Journey, Travellers } from "../journey.ts";
+import type { Journey } from "../journey.ts";
+import type { Travellers } from "../journey-options.ts";
 
 /** In place of a home region: the request is that of a closed client, who never moves. */
 export const STAYS = -1;
@@ -134,6 +135,6 @@ export class MovedRequests implements Travellers {
     this.setHome(slot, inbox.get(mail, M_HOME));
     owner.adopt(slot, inbox.get(mail, M_ABOUT));
     journey.recount(slot, 1);
-    journey.landAt(slot, journey.parts.sim.now);
+    journey.scheduleArrival(slot, journey.parts.sim.now);
   }
 }

@@ -136,7 +136,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       ? undefined
       : new ClosedClients(sim, closed, options.untilMs, (asker) => {
           const slot = this.ask(asker, options.direct ?? options.entries[options.askers[asker].entry], STAYS);
-          journey.begin(slot, sim.now, Number.POSITIVE_INFINITY);
+          journey.sendFirstAttempt(slot, sim.now, Number.POSITIVE_INFINITY);
           return slot;
         });
     journey.steps.handle(FIRST_OWN, this);
@@ -166,7 +166,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     do {
       // The handset was idle before.
       for (let i = 0; i < batch; i++)
-        journey.begin(this.ask(asker, way, home), atMs, Number.POSITIVE_INFINITY);
+        journey.sendFirstAttempt(this.ask(asker, way, home), atMs, Number.POSITIVE_INFINITY);
       atMs = arrivals.next(atMs, stream);
     } while (atMs < untilMs);
     this.nextMs[asker] = atMs;
@@ -291,7 +291,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     if (Math.min(confirmedMs, untilMs) === Number.POSITIVE_INFINITY) return;
     if (confirmedMs <= untilMs) sim.post(Math.max(sim.now, confirmedMs), this.confirmedHandler, slot);
     else if (isOfService) sim.post(untilMs, this.unconfirmedHandler, slot);
-    else journey.abandon(slot, untilMs);
+    else journey.responses.abandon(slot, untilMs);
   }
 
   private confirmed(slot: RequestSlot): void {
@@ -307,7 +307,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     const verb = program.verb[place];
     if (verb === REQUEST_VERB_END) {
       options.cells?.succeeded(slot);
-      options.journey.answer(slot, nowMs, doneMs, requests.isDegraded(slot), OUTCOME_DONE);
+      options.journey.responses.answer(slot, nowMs, doneMs, requests.isDegraded(slot), OUTCOME_DONE);
     } else if (verb === REQUEST_VERB_CALLING_PART) {
       requests.setPlace(slot, this.doesPart(slot, place) ? place + 1 : program.afterPart[place]);
       this.goOn(slot, nowMs, doneMs);
@@ -340,7 +340,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     const place = requests.place(slot);
     const atMs = Math.max(doneMs, options.sim.now);
     if (!publishing.publish(place, options.region, atMs, requests.member(slot), requests.step(slot), 0))
-      options.journey.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
+      options.journey.responses.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
     else if (publishing.confirmedMs > atMs) this.awaitBroker(slot, publishing.confirmedMs);
     else {
       requests.setPlace(slot, program.next[place]);
@@ -360,7 +360,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       );
     else if (options.cells?.takes(slot)) options.cells.call(slot);
     else if (!callService(options, options.services, kind, slot, requests.order(slot)))
-      options.journey.abandon(slot);
+      options.journey.responses.abandon(slot);
   }
 
   private partnerAnswered(slot: RequestSlot, isAnswered: boolean): void {
@@ -381,7 +381,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   private partnerFails(slot: RequestSlot): void {
     const { journey, sim } = this.options;
     journey.catchUp();
-    journey.fail(slot, sim.now, sim.now, FAILED_PARTNER);
+    journey.responses.fail(slot, sim.now, sim.now, FAILED_PARTNER);
   }
 
   /** Sends the request of a service's task to a set. @param call distinguishes the visits of one request or message */
@@ -441,8 +441,9 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       if (isFinal(about)) {
         options.cells?.succeeded(slot);
         options.journey.catchUp();
-        if (about === ABOUT_HOLD_EXPIRED) options.journey.fail(slot, nowMs, nowMs, FAILED_LAPSED);
-        else options.journey.answer(slot, nowMs, nowMs, requests.isDegraded(slot), OUTCOME_SOLD_OUT);
+        if (about === ABOUT_HOLD_EXPIRED) options.journey.responses.fail(slot, nowMs, nowMs, FAILED_LAPSED);
+        else
+          options.journey.responses.answer(slot, nowMs, nowMs, requests.isDegraded(slot), OUTCOME_SOLD_OUT);
         return;
       }
       requests.setOrder(slot, about);
@@ -475,7 +476,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       this.moved?.setHome(next, this.moved.homeOf(slot));
       this.address(next, request, number, requests.order(slot));
       const delayMs = after.sample(stream);
-      options.journey.begin(next, Math.max(options.sim.now, atMs + delayMs), delayMs);
+      options.journey.sendFirstAttempt(next, Math.max(options.sim.now, atMs + delayMs), delayMs);
     }
   }
 }
