@@ -50,7 +50,7 @@ async function command(name: string, ...words: string[]) {
 
 test("A check does not pass after five lucky runs if a fault may set off retries.", async () => {
   const { exitCode, stdout } = await command("check", "--set", "traffic.load=0.4827");
-  expect(stdout).toMatch(/the limit is missed by far in \d+ of 40 runs/);
+  expect(stdout).toMatch(/the\s+budget\s+is\s+missed\s+by\s+far\s+in\s+\d+\s+of\s+40\s+runs/);
   expect(exitCode).toBe(3);
 });
 
@@ -96,7 +96,7 @@ test("A comparison shows the worst run beside a mean, and calls a large change w
     "20",
   );
   expect(stdout).toMatch(
-    /The runs of B differ widely: the best answered (100|99\.\d+) % of all requests, the worst [1-6]\d/,
+    /The runs of B differ widely: availability is (100|99\.\d+)\s%\s+in\s+the\s+best\s+run\s+and\s+[1-6]\d/,
   );
   expect(stdout).toMatch(/\? unclear +pages /);
   expect(stdout).not.toMatch(/lines\.load|clusters\.load|page\.full/);

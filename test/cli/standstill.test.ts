@@ -35,16 +35,16 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 /** All runs get the outcome of the first, because each would take as long. */
 const once = remembering(() => "the first");
 
-test("if simulated time stands still, run exits with 2 and names the pause that has to be above 0, with its line", async () => {
+test("if simulated time does not advance, run exits with 2 and names the pause that has to be above 0, with its line", async () => {
   const terminal = fakeTerminal();
   const file = join(folder, "still.yaml");
   expect(await main(["run", file, "--quiet", "--out", join(folder, "run")], terminal)).toBe(2);
   expect(terminal.printed.stderr).toMatch(
-    /still\.yaml:14:35: simulated time stands still at 22:30:00\.\d+: .*; expected client\.again\.pause above 0\n$/,
+    /still\.yaml:14:35: simulated time does not advance at 22:30:00\.\d+: .*; set client\.again\.pause above 0\n$/,
   );
 });
 
-test("check, compare, baseline write and capacity also exit with 2 if simulated time stands still, and say when", async () => {
+test("check, compare, baseline write and capacity also exit with 2 if simulated time does not advance, and say when", async () => {
   const file = join(folder, "still.yaml");
   const commands = [
     ["check", file, "--seeds", "5"],
@@ -56,8 +56,8 @@ test("check, compare, baseline write and capacity also exit with 2 if simulated 
     const terminal = fakeTerminal();
     expect([words[0], await main([...words, "--quiet"], terminal, once)]).toEqual([words[0], 2]);
     const { stdout, stderr } = terminal.printed;
-    expect(stderr).toMatch(/still\.yaml: .*seed 1: simulated time stands still at 22:30:00\.\d+: /);
+    expect(stderr).toMatch(/still\.yaml: .*seed 1: simulated time does not advance at 22:30:00\.\d+: /);
     if (words[0] === "check")
-      expect(stdout).toContain("broken by an error in the scenario: seed 1: simulated");
+      expect(stdout).toContain("ended by an error in the scenario: seed 1: simulated");
   }
 });

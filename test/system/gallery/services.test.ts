@@ -25,10 +25,10 @@ test("The story names the service whose threads are full, and for whom they wait
   const loaded = loadScenario({ file }, { set: ["run.to=12:01:40", "budgets=[]"] });
   if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
   const events = momentsOf(runWorld(loaded.scenario).result).map(({ text }) => plainText(text));
-  expect(events).toContainEqual("partner: answers 4 s later (slow partner) for 1 min");
+  expect(events).toContainEqual("partner is slow for 1 min: calls take 4 s longer");
   expect(events).toContainEqual(
     expect.stringMatching(
-      /^web is (saturated|rejecting requests): (nearly all|about \d+ %) of its threads are blocked on partner$/,
+      /^web is (saturated|refusing requests): (nearly all|about \d+ %) of its threads are waiting for partner$/,
     ),
   );
 });

@@ -53,9 +53,9 @@ test("A change that answers faster by answering less is not called better, and a
   const { compare } = await searched(SHOP.replace("50/s", "95/s"));
   const { lines, refuted } = await compare("requests.page.admit=50%");
   expect(lines[0]).toMatch(
-    /^With 50% of page requests admitted, the system is worse: the share of core requests answered went/,
+    /^With 50% of page requests admitted, the system is worse: the availability of page requests went/,
   );
-  expect(lines).toContainEqual(expect.stringMatching(/^But another figure is better: the p\d+ /));
+  expect(lines).toContainEqual(expect.stringMatching(/^But another metric is better: the p\d+ /));
   expect(await refuted()).toEqual([]);
   expect(await refuted(["B is better."])).toEqual([expect.stringMatching(/\(B is worse: /)]);
 });
@@ -103,11 +103,11 @@ budgets: [{id: up, figure: availability, min: 97%}]
 
 test("A change that is better says which goals it still misses, and a harmful one which goals it breaks.", async () => {
   const better = await (await searched(SHOP.replace("50/s", "200/s"))).compare("services.web.servers=3");
-  expect(better.lines).toContain("Both A and B miss the goals “up” and “fast”.");
+  expect(better.lines).toContain("Both A and B miss budgets “up” and “fast”.");
   const worse = await (await searched(SHOP)).compare("requests.page.admit=50%");
-  expect(worse.lines).toContain("Only B misses the goal “up”.");
+  expect(worse.lines).toContain("Only B misses budget “up”.");
   expect([...(await better.refuted()), ...(await worse.refuted())]).toEqual([]);
-  expect(await worse.refuted(["It is worse.", "Both A and B miss the goal “up”."])).toEqual([
+  expect(await worse.refuted(["It is worse.", "Both A and B miss budget “up”."])).toEqual([
     expect.stringMatching(/\(A meets up\)$/),
   ]);
 });
@@ -124,7 +124,7 @@ test("A comparison begins with the goal that only one side misses.", async () =>
     .replace("500ms", "30ms");
   const { lines } = await (await searched(text)).compare("services.web.servers=9");
   expect(lines[0]).toMatch(/the system is better: the p90 /);
-  expect(lines).toContain("Only A misses the goal “fast”.");
+  expect(lines).toContain("Only A misses budget “fast”.");
 });
 
 test("A layout that was sized without the faults is not advised if it loses messages with them.", async () => {

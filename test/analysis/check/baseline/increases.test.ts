@@ -83,7 +83,7 @@ test("a decrease is judged the other way, each limit by a verdict of its own", (
     "pass, ms",
   ]);
   expect(verdicts[1]?.estimate).toBeCloseTo(0.2, 2);
-  expect(verdicts[1]?.text).toBe("decrease of a wait since the baseline, as a share of the baseline");
+  expect(verdicts[1]?.text).toBe("relative decrease in a wait since the baseline");
 });
 
 test("an increase in the figure's own unit has the interval of Student's t over pairs", () => {
@@ -119,7 +119,7 @@ test("With a baseline of 0 a budget passes while the figure is 0, and fails once
     verdict: "undecided",
     estimate: null,
     margin: null,
-    why: "the baseline has none, of which nothing is a share: limit it by max",
+    why: "the metric is 0 in the baseline, so a change in percent is undefined: use `max` instead",
   });
   expect(said([400, 410, 420, 400, 390])?.verdict).toBe("fail");
 });
@@ -139,7 +139,7 @@ test("Too few samples, then or now, give no data, and an interrupted run decides
     check([limit({ maxIncrease: 0.05 })], baselineOf(then), now)[0];
   expect(say(few, enough)).toMatchObject({
     verdict: "no data",
-    why: expect.stringMatching(/^the baseline does not have it/),
+    why: expect.stringMatching(/^the baseline does not have this metric/),
   });
   expect(say(enough, few)).toMatchObject({ verdict: "no data", samples: 5, samplesMin: 6 });
   const cut = enough.map((run) => ({ ...run, complete: false, incompleteBecause: ["a cap"] }));
@@ -184,9 +184,9 @@ test("a baseline comes back from its text as it was, and a figure that changes i
 
 test.each([
   ["", "is not JSON"],
-  ["{}", 'is no baseline: "format" should be "hongbao-baseline"'],
+  ["{}", 'is not a baseline: "format" should be "hongbao-baseline"'],
   ['{"format":"hongbao-baseline","version":2}', "is a baseline of version 2, expected 1"],
-  ['{"format":"hongbao-baseline","version":1}', "breaks the contract of a baseline:\n  engine: "],
+  ['{"format":"hongbao-baseline","version":1}', "is not a valid baseline:\n  engine: "],
 ])("%j is refused with what is wrong", (text, message) => {
   expect(() => decodeBaseline(text)).toThrow(BaselineFormatError);
   expect(() => decodeBaseline(text)).toThrow(message);
@@ -195,5 +195,5 @@ test.each([
 test("a baseline with another number of values than seeds is refused", () => {
   const baseline = baselineOf(runs(BEFORE.map(level)));
   const text = encodeBaseline({ ...baseline, seeds: baseline.seeds.slice(1) });
-  expect(() => decodeBaseline(text)).toThrow("has another number of values than seeds at b");
+  expect(() => decodeBaseline(text)).toThrow("does not have one value for each seed at b");
 });
