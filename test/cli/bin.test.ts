@@ -206,7 +206,10 @@ test.runIf(IS_LINUX)("A full disk behind standard output is reported.", () => {
 test.runIf(IS_LINUX)("A run continues when its messages cannot be written.", () => {
   writeFileSync(join(folder, "scenario.yaml"), GOOD);
   const { status, stdout } = shell("hongbao run scenario.yaml --scale 1/20000 --no-report 2> /dev/full");
-  expect({ status, stdout }).toEqual({ status: 0, stdout: expect.stringMatching(/^Result: .*result\.json/m) });
+  expect({ status, stdout }).toEqual({
+    status: 0,
+    stdout: expect.stringMatching(/^Result: .*result\.json/m),
+  });
 });
 
 test("The address of a queue that is given in the wrong place is reported without its password.", async () => {

@@ -359,6 +359,6 @@ test("If the output folder becomes unwritable during the run, run exits with 2 b
   const { code, stdout, stderr } = await hongbao(["run", "a.yaml", "--out", out], engine);
   expect(code).toBe(2);
   expect(stdout).toContain("shake");
-  expect(stdout).not.toContain("Wrote");
+  expect(stdout).not.toMatch(/^(?:Report|Result):/m);
   expect(stderr).toContain(`cannot write to the folder ${out}`);
 });

@@ -47,5 +47,5 @@ test("Limits that are not known are not drawn.", () => {
     { ...EDGE, points: [], goal: undefined, remedies: [] },
     "It is not sure.",
   );
-  expect(text).not.toMatch(/NaN|undefined|stays down<\/text>/);
+  expect(text).not.toMatch(/NaN|undefined|does not recover<\/text>/);
 });

@@ -51,7 +51,7 @@ test("a system imported from its metrics, and fitted to its light load, predicts
       "--workers",
       "1",
     );
-    const [, load = ""] = /^Predicted .*?, ([\d.]+) requests\/s/m.exec(stdout) ?? [];
+    const [, load = ""] = /^Prediction for the peak .*?, ([\d.]+) requests\/s/m.exec(stdout) ?? [];
     const lines = [...stdout.matchAll(/^ {2}api (.+?) {2,}(.+?) +measured +(.+)$/gm)];
     expect(lines).toHaveLength(4);
     const rows = lines.map(([, figure, predicted, measured]) => `| ${figure} | ${predicted} | ${measured} |`);

@@ -85,7 +85,7 @@ test("fit finds the work of orders, which are rare and need eleven times the wor
 test("fit learns from a dashboard that has no p99 of orders in quiet minutes.", async () => {
   const { code, stdout, text } = await fitted("few-orders");
   expect(code).toBe(0);
-  expect(stdout).not.toMatch(/too (?:late|early)/);
+  expect(stdout).not.toContain("saturates at");
   // The true median of the provider is 337 ms, and its p99 is 1,035 ms.
   const [, , p99 = 0] = /serviceTime: .*median: ([\d.]+)ms, p99: ([\d.]+)ms/.exec(text) ?? [];
   expect(Number(p99) / 1035).toBeCloseTo(1, 1);

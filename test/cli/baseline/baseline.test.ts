@@ -133,8 +133,8 @@ test("a budget on a figure that is not in the baseline has no data, and the outp
   const other = desk("b.yaml", "{id: fast, of: users, figure: response.p95, maxIncrease: 5%}");
   const { code, stdout, stderr } = await baseline(["check", other, "--baseline", kept]);
   expect(code).toBe(3);
-  expect(stdout).toMatch(
-    /no data +fast[\s\S]*the baseline does not have this metric: .* run `hongbao baseline write`/,
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /no data Budget “fast”: .*the baseline does not have this metric: .* run `hongbao baseline write`/,
   );
   expect(stderr).toMatch(/^All \d+ metrics are identical/);
 });
@@ -169,7 +169,7 @@ To judge the change itself, use hongbao compare
   const stderr = await refused(...change);
   expect(stderr).toMatch(/is not comparable: hongbao 0\.0\.1 wrote it/);
   expect(stderr).toContain(renew);
-  expect(stderr).not.toContain("simulates");
+  expect(stderr).not.toContain("has changed");
 });
 
 test("a baseline holds within a minor version, and in no other", async () => {
@@ -210,7 +210,7 @@ test("A budget without data never passes, even with --on-undecided pass.", async
   await write();
   const { code, stdout } = await check("--on-undecided", "pass");
   expect(code).toBe(3);
-  expect(stdout).toMatch(/no data +tail/);
+  expect(stdout).toMatch(/no data +Budget “tail”/);
 });
 
 test("hongbao check refuses a scenario whose limits are all on changes, because it has no baseline to compare with", async () => {

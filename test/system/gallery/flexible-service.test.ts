@@ -40,9 +40,10 @@ describe("flexible service", () => {
     expect(held.slice(5)).toEqual([0, 0]);
     const first = new Map<string, number[]>();
     for (const { part, kind, text } of result.timeline) {
-      const rung = names.findIndex((name) => text === `${name} given up`);
+      const rung = names.findIndex((name) => text === `${name} turned off`);
       if (kind === "rung" && rung >= 0) first.set(part, [...(first.get(part) ?? []), rung]);
     }
+    expect(first.size).toBeGreaterThan(0);
     for (const taken of first.values()) {
       const order = [...new Set(taken)];
       expect(order).toEqual([...order].sort());

@@ -1,3 +1,4 @@
+import { sum as sumOf } from "d3-array";
 import { expect } from "vitest";
 import { momentsOf } from "../../../src/findings/run/findings.ts";
 import { summary } from "../../../src/findings/summary.ts";
@@ -37,7 +38,7 @@ function expectPossible(world: World, result: Result): void {
   const text = [summary(result, { colour: false }), ...happened, ...notesOn(world.params.scenario)].join(
     "\n",
   );
-  expect(impossibleCounts(text)).toEqual([]);
+  expect(impossibleCounts(text, meanAttemptsOf(result))).toEqual([]);
   expect(text).not.toMatch(/(?<![\p{L}\p{N}.:=-])-\d/u);
   const shares = [...text.matchAll(/([\d.]+) %/g)].map(([, share]) => Number(share));
   expect(shares.filter((share) => share > 100)).toEqual([]);
@@ -56,19 +57,25 @@ const UNITS: Readonly<Record<string, number>> = {
 };
 const countOf = (digits = "", unit = ""): number => Number(digits.replace(/,|\.$/g, "")) * (UNITS[unit] ?? 1);
 
-/** The phrases of a text whose counts are too small: "600 of 500 requests", or "up to 2 attempts" where "3 tries each" were made. */
-export function impossibleCounts(text: string): string[] {
+/** The attempts per request in the whole run. */
+export function meanAttemptsOf({ totals }: Result): number {
+  const steps = Object.values(totals);
+  return sumOf(steps, ({ attempts }) => attempts) / sumOf(steps, ({ offered }) => offered);
+}
+
+/** The phrases of a text whose counts are too small: "600 of 500 requests", or "up to 2 attempts" where the mean is 3. */
+export function impossibleCounts(text: string, meanAttempts: number): string[] {
   const plain = text.replace(/\s+/g, " ");
   const parts = [
     ...plain.matchAll(new RegExp(`\\b${COUNT} of ~?${COUNT}\\b(?! (?:%|${UNIT}))(?: \\w+)?`, "g")),
+    ...plain.matchAll(new RegExp(`(?<!fewer than [\\d,.]*)\\b${COUNT} errors in ~?${COUNT} requests`, "g")),
   ];
   const tooMany = parts.filter(
     ([, part, ofPart, whole, ofWhole]) => countOf(part, ofPart) > countOf(whole, ofWhole),
   );
-  const [, mean] = /; ([\d.]+) tr(?:y|ies) each/.exec(plain) ?? [];
-  const most = [...plain.matchAll(/up to ([\d.]+) times as many attempts as new requests/g)];
-  // Both numbers are rounded.
-  const tooFew = most.filter(([, tries]) => Number(tries) < 0.98 * Number(mean ?? 0));
+  const most = [...plain.matchAll(/up to ([\d.]+) attempts per new request/g)];
+  // The text has two digits.
+  const tooFew = most.filter(([, tries]) => Number(tries) < 0.95 * meanAttempts);
   return [...tooMany, ...tooFew].map(([phrase]) => phrase);
 }
 

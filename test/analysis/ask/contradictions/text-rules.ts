@@ -24,7 +24,6 @@ function sentencesOf(result: Result): Sentence[] {
 /** Sentences in which a figure is compared with itself, or in which a name has an article. */
 const WRONG_WORDS = [
   /(\d[\d.,]*(?: [a-zA-Z%]+)?) instead of \1(?![\d.,])/,
-  /(\d[\d.,]* times) .*; \1 as much was not enough/,
   /\b[Aa]n? (?:slow |silent |failing |frozen )?(?:web|stock|bank)\b/,
 ];
 
@@ -70,8 +69,8 @@ const course: Rule = async ({ own }) => {
   const firstFault = Math.min(...moments.flatMap(({ role, atMs }) => (role === "fault" ? [atMs] : [])));
   const early = moments.filter(({ role, atMs }) => role === "broke" && atMs < firstFault);
   const has = (wanted: string) => moments.some(({ role }) => role === wanted);
-  const wasDown = texts.some((text) => text.startsWith("Fewer than"));
-  const isAgain = texts.some((text) => text.startsWith("Requests are answered again"));
+  const wasDown = moments.some(({ event }) => event === "standstill");
+  const isAgain = texts.some((text) => text.startsWith("requests succeed again"));
   const lastFault = Math.max(...(own.incidents ?? []).map(({ untilMs }) => untilMs ?? own.clock.endedMs));
   const goesOn = lostBetween(own, lastFault + AFTERMATH_MS, own.clock.endedMs);
   return [

@@ -54,7 +54,7 @@ test("text, Markdown and page give the risk of a wrong verdict, and say that it 
   const risk = /any budget’s verdict wrong is at most 1\s%\s\\?\(5\s% for 1\sbudget/;
   for (const text of [checkText(report, { colour: false }), checkMarkdown(report), checkHtml(report)])
     expect(text).toMatch(risk);
-  expect(checkHtml(report)).not.toContain("in a hundred");
+  expect(checkHtml(report)).not.toContain("pass wrongly");
 });
 
 test("an estimate has the digits of its confidence interval, so it never lies outside", () => {

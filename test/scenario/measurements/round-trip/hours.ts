@@ -74,9 +74,9 @@ function attemptsOf({ hops }: RequestTrace): Entry[] {
   return begun.map((from, n) => {
     const own = hops.slice(from, begun[n + 1]);
     const answered = own.findIndex(({ where }) => where.endsWith("downlink"));
-    const givenUp = own.find(({ what }) => what.startsWith("gets no answer"));
+    const givenUp = own.find(({ what }) => what.startsWith("gets no response"));
     const isGood =
-      own[answered - 1]?.what.startsWith("answers") && !own[answered - 1]?.what.includes("error");
+      own[answered - 1]?.what.startsWith("responds") && !own[answered - 1]?.what.includes("error");
     const end = givenUp ?? own[answered];
     return {
       beganMs: own[0]?.fromMs ?? 0,

@@ -37,7 +37,7 @@ export async function falseComparisons(
   const text = lines.join(" ");
   const met = lines.flatMap((line) => {
     const [, both, goals = ""] =
-      /^(?:(Both A and )|Only )?B miss(?:es)? (the goals? .+?)(?:, and A may, too)?\.$/.exec(line) ?? [];
+      /^(?:(Both A and )|Only )?B miss(?:es)? (budgets? .+?)(?:, and A may, too)?\.$/.exec(line) ?? [];
     return (both ? ([0, 1] as const) : ([1] as const)).flatMap((side) =>
       goalsIn(goals)
         .filter((goal) => pairs.every((pair) => verdictOn(pair[side], goal) === true))
@@ -45,7 +45,7 @@ export async function falseComparisons(
     );
   });
   if (met.length > 0) return met;
-  if (text.startsWith("No difference was seen beyond chance")) return [];
+  if (text.startsWith("The differences may be chance")) return [];
   return Object.entries(seen).flatMap(([way, [harm]]) =>
     harm === undefined ||
     (new RegExp(`${way === "worse" ? "B" : "A"} (may miss|misses)`).test(text) &&
