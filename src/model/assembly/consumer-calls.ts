@@ -1,16 +1,16 @@
 import type { Federation } from "../../kernel/federation.ts";
-import type { RegionIndex, SetIndex, StepNumber } from "../base/numbers.ts";
+import type { DeliveryId, RegionIndex, SetIndex, StepNumber } from "../base/numbers.ts";
 import { NOWHERE, type Paths } from "../network/paths.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
 import { ENDING_OK } from "../services/link.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 
-/** Lets services do work for a queue's consumer, who gets the answer as `MessageQueue.worked`. */
+/** Lets services do work for a queue's consumer, which gets the response through `MessageQueue.finishDelivery`. */
 export type CallForConsumer = (
   places: QueuePlaces,
   set: SetIndex,
   queue: number,
-  hand: number,
+  deliveryId: DeliveryId,
   kind: number,
   user: number,
   step: StepNumber,
@@ -35,12 +35,14 @@ export function callsOfCampus(
     district,
     (slot) => {
       const { office } = (cells()[inbox.get(slot, 0)] as SetCell).parts;
-      office.bookAt(inbox.get(slot, 1)).queue.worked(inbox.get(slot, 2), inbox.get(slot, 3) === ENDING_OK);
+      office
+        .bookAt(inbox.get(slot, 1))
+        .queue.finishDelivery(inbox.get(slot, 2), inbox.get(slot, 3) === ENDING_OK);
     },
     "service answers a consumer",
   );
-  return (places, set, queue, hand, kind, user, step, message) => {
-    const consumer = places.consumerAt(hand, sim.now);
+  return (places, set, queue, deliveryId, kind, user, step, message) => {
+    const consumer = places.consumerAt(deliveryId, sim.now);
     // A consumer may take a message in the very instant in which its place is lost.
     const location = consumer === NOWHERE ? district : consumer;
     const region = regionOf[location];
@@ -52,7 +54,7 @@ export function callsOfCampus(
       handler,
       set,
       queue,
-      hand,
+      deliveryId,
       kind,
       user,
       step,

@@ -160,16 +160,16 @@ export class IdcDistrict {
     const showChecks = Math.max(1, Math.round(catchUpMs / everyMs));
     const region = (regions[this.idc.region] as { id: string }).id;
     for (const cell of this.cells)
-      takeRungsByHand(params.scenario, region, this.sim, cell, cell.parts.ladder);
+      takeRungsByHand(params.scenario, region, this.sim, cell.degradation, cell.parts.ladder);
     const tick = this.sim.register(() => {
       const nowMs = this.sim.now;
       this.alike.check(this.cells, nowMs);
       this.cells.forEach((cell, i) => {
         // A refund is a write, too, so it waits until the database is up.
-        if (!this.door.lost && !cell.databaseDown) cell.parts.engine.expireUntil(nowMs);
+        if (!this.door.lost && !cell.databaseFaults.isDown) cell.parts.engine.expireUntil(nowMs);
         const check = checks[i];
         check.take(everyMs);
-        cell.climb(nowMs, check.logicUtilisation, check.utilisation, check.figures);
+        cell.degradation.updateRules(nowMs, check.logicUtilisation, check.utilisation, check.figures);
         this.door.showLate(cell, nowMs, showChecks);
       });
       if (nowMs + everyMs <= params.endMs) this.sim.after(everyMs, tick);
@@ -199,8 +199,9 @@ export class IdcDistrict {
   /** Whether all credits and records are written, and all packets shown. */
   atRest(): boolean {
     return this.cells.every(
-      ({ parts, unshown }) =>
-        unshown.length === 0 && parts.office.books.every(({ centre }) => centre.isRightAt(this.sim.now)),
+      ({ parts, degradation }) =>
+        degradation.unshown.length === 0 &&
+        parts.office.books.every(({ centre }) => centre.isRightAt(this.sim.now)),
     );
   }
 }

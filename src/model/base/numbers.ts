@@ -22,6 +22,10 @@ export type SetIndex = Branded<"set">;
 export type RegionIndex = Branded<"region">;
 /** The index of a server of a service. */
 export type ServerIndex = Branded<"server">;
+/** A message's place in its queue's `MessageRing`. Ids rise in the order in which messages enter the queue. */
+export type MessageId = Branded<"message">;
+/** One delivery of a message to a consumer: an index of `Deliveries.all`. A message that is tried again has a new delivery. */
+export type DeliveryId = Branded<"delivery">;
 /** An attempt's access type and half of its round trip time, packed into one number (`airPathOf`). */
 export type AirPath = Branded<"air path">;
 

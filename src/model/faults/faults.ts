@@ -84,14 +84,14 @@ const EFFECTS: {
     })),
   setDatabaseDown: (fault, on) =>
     onCells(on, [fault.set], (cell) => ({
-      apply: () => cell.databaseFails(fault.hangs),
-      revert: () => cell.databaseReturns(fault.hangs),
+      apply: () => cell.databaseFaults.beginOutage(fault.hangs),
+      revert: () => cell.databaseFaults.endOutage(fault.hangs),
     })),
   slowDatabase: ({ set, factor }, on, copies) => [
     ...slowReplicas({ sets: [set], factor }, on, copies),
     ...onCells(on, [set], (cell) => ({
-      apply: (nowMs) => cell.slowDatabase(nowMs, factor),
-      revert: (nowMs) => cell.quickenDatabase(nowMs, factor),
+      apply: (nowMs) => cell.databaseFaults.beginSlowdown(nowMs, factor),
+      revert: (nowMs) => cell.databaseFaults.endSlowdown(nowMs, factor),
     })),
   ],
   graySet: ({ set, failures, delay }, on) => {
@@ -209,13 +209,13 @@ const EFFECTS: {
     }),
   loseMessages: ({ queue, share }, on) =>
     onCells(on, "all", (cell) => ({
-      apply: () => cell.book(queue)?.queue.loseMore(share),
-      revert: () => cell.book(queue)?.queue.loseMore(-share),
+      apply: () => cell.book(queue)?.queue.addLossShare(share),
+      revert: () => cell.book(queue)?.queue.addLossShare(-share),
     })),
   duplicateMessages: ({ queue, share }, on) =>
     onCells(on, "all", (cell) => ({
-      apply: () => cell.book(queue)?.queue.duplicateMore(share),
-      revert: () => cell.book(queue)?.queue.duplicateMore(-share),
+      apply: () => cell.book(queue)?.queue.addDuplicateShare(share),
+      revert: () => cell.book(queue)?.queue.addDuplicateShare(-share),
     })),
   // Only recorded here, because its effect depends on the other brokers and their places (`queue-brokers.ts`).
   loseBroker: ({ sets }, on) => onCells(on, sets, () => ({ apply: () => {}, revert: () => {} })).slice(0, 1),

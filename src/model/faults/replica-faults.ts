@@ -31,7 +31,7 @@ export class ReplicaFaults {
   crash(replica: number, nowMs: number, losesDisk = false): void {
     const crashes = this.crashes[replica] + 1;
     this.crashes[replica] = crashes;
-    if (crashes === 1) this.group.crash(replica, nowMs);
+    if (crashes === 1) this.group.crashReplica(replica, nowMs);
     if (losesDisk) this.group.loseDisk(replica, nowMs);
   }
 
@@ -39,13 +39,14 @@ export class ReplicaFaults {
   restart(replica: number, nowMs: number): void {
     const crashes = this.crashes[replica] - 1;
     this.crashes[replica] = crashes;
-    if (crashes === 0) this.group.restart(replica, nowMs);
+    if (crashes === 0) this.group.restartReplica(replica, nowMs);
   }
 
   /** Follows a change of the places and paths. A replica that is lost has to stop before the others meet again. */
   follow({ atMs, lost, unreachable, survivors, places }: ReplicaReach): void {
-    this.group.reroute(places);
-    if (survivors.length > 0 && survivors.length < this.survivors) this.group.keepOnly(survivors, atMs);
+    this.group.reroutePaths(places);
+    if (survivors.length > 0 && survivors.length < this.survivors)
+      this.group.keepOnlyReplicas(survivors, atMs);
     this.survivors = survivors.length;
     for (const replica of lost) if (!this.lost.includes(replica)) this.crash(replica, atMs);
     if (unreachable.join() !== this.unreachable.join()) {
@@ -61,8 +62,8 @@ export class ReplicaFaults {
     this.parted = replicas;
     this.callersShare = callersShare;
     const away = [...replicas, ...this.unreachable];
-    if (away.length === 0) this.group.heal(nowMs);
-    else this.group.part(away, callersShare, nowMs);
+    if (away.length === 0) this.group.reconnectReplicas(nowMs);
+    else this.group.cutOffReplicas(away, callersShare, nowMs);
   }
 
   slow(replica: number, slowdown: Slowdown, nowMs: number): void {
@@ -81,7 +82,7 @@ export class ReplicaFaults {
   private pace(replica: number, slowdowns: Slowdown[], nowMs: number): void {
     this.slowdowns[replica] = slowdowns;
     const product = slowdowns.reduce((product, { factor }) => product * factor, 1);
-    this.group.slow(
+    this.group.slowReplica(
       replica,
       product,
       sum(slowdowns, ({ lagMs }) => lagMs),

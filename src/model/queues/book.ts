@@ -11,8 +11,8 @@ import type { Reconciliation } from "./reconciliation.ts";
 /** In place of a broker: the message has yet to cross the lines from another region. */
 const ON_LINES = BROKERS_MAX;
 
-/** Only messages from one publisher to one broker arrive in order. */
-const wayOf = (publisher: number, broker: number): number => publisher * (BROKERS_MAX + 1) + broker;
+/** A publisher has a send buffer for each broker, because only messages to one broker arrive in order. */
+const sendBufferOf = (publisher: number, broker: number): number => publisher * (BROKERS_MAX + 1) + broker;
 
 /**
  * A book of a set: the messages owed, the queue that delivers them, and the reconciliation that finds missing
@@ -69,7 +69,10 @@ export class Book {
     this.cluster = this.confirms ? parts.cluster : undefined;
     this.simulation = simulation;
     this.consumers = parts.consumers;
-    this.arrivalHandler = simulation.register((way) => queue.arriveFrom(way), `${queue.name} arrival`);
+    this.arrivalHandler = simulation.register(
+      (buffer) => queue.publishBuffered(buffer),
+      `${queue.name} arrival`,
+    );
     this.crossedHandler = simulation.register(
       (publisher) => this.crossed(publisher),
       `${queue.name} from afar`,
@@ -108,7 +111,7 @@ export class Book {
   receive(publisher: number, user: number, sentMs: number, dueMs: number, arrivalMs: number): void {
     const claim = this.centre.owe(sentMs, dueMs, 0, user, publisher);
     if (arrivalMs === NEVER) {
-      this.queue.holdAt(wayOf(publisher, ON_LINES), dueMs, claim, user);
+      this.queue.bufferMessage(sendBufferOf(publisher, ON_LINES), dueMs, claim, user);
       if (!this.confirms) return;
       this.overLines++;
       this.heldUpOnLines++;
@@ -124,19 +127,19 @@ export class Book {
   }
 
   private crossed(publisher: number): void {
-    const way = wayOf(publisher, ON_LINES);
-    if (this.cluster === undefined) this.queue.arriveFrom(way);
+    const buffer = sendBufferOf(publisher, ON_LINES);
+    if (this.cluster === undefined) this.queue.publishBuffered(buffer);
     else
-      this.queue.takeFrom(way, (dueMs, claim, user) =>
+      this.queue.takeBuffered(buffer, (dueMs, claim, user) =>
         this.holdUntilStored(publisher, dueMs, claim, user, this.simulation.now),
       );
   }
 
   private holdUntilStored(publisher: number, dueMs: number, claim: number, user: number, arrivalMs: number) {
-    const way = wayOf(publisher, this.cluster?.brokerOf(user, arrivalMs) ?? 0);
+    const buffer = sendBufferOf(publisher, this.cluster?.brokerOf(user, arrivalMs) ?? 0);
     const storedMs = this.storedMs(user, arrivalMs);
-    this.queue.holdAt(way, dueMs, claim, user);
-    if (storedMs < NEVER) this.simulation.post(storedMs, this.arrivalHandler, way);
+    this.queue.bufferMessage(buffer, dueMs, claim, user);
+    if (storedMs < NEVER) this.simulation.post(storedMs, this.arrivalHandler, buffer);
   }
 
   /** Sets the number of real consumers in all sites together. */
@@ -167,11 +170,11 @@ export class Book {
 
   /** Stops the queue's consumers. Calls may overlap: each needs its own call of `resumeConsumers`. */
   stopConsumers(): void {
-    if (this.stops++ === 0) this.queue.stop();
+    if (this.stops++ === 0) this.queue.stopConsumers();
   }
 
   /** Ends one of the stops. The consumers resume after the last. */
   resumeConsumers(): void {
-    if (--this.stops === 0) this.queue.resume();
+    if (--this.stops === 0) this.queue.resumeConsumers();
   }
 }

@@ -1,12 +1,13 @@
+import type { MessageId } from "../base/numbers.ts";
 import type { Brokers } from "./brokers.ts";
 import type { MessageRing } from "./message-ring.ts";
 
 /** What happens to messages when their broker is lost. */
 interface BrokerLoss {
   /** The publication was not acknowledged, and is repeated. */
-  republish(number: number): void;
+  republish(id: MessageId): void;
   /** The message was acknowledged but not flushed, and is lost. */
-  lose(number: number): void;
+  lose(id: MessageId): void;
   /** The acknowledgement is lost, so the message is delivered again. */
   redeliver(message: number, publishedMs: number, partition: number): void;
 }
@@ -26,10 +27,10 @@ export function loseBroker(
   const flushedMs = brokers.flushedMs(nowMs);
   for (const partition of brokers.partitionsOf(broker)) {
     for (let toCheck = ring.waiting[partition]; toCheck > 0; toCheck--) {
-      const number = ring.dequeue(partition);
-      if (ring.publishedMs(number) <= flushedMs || ring.tries(number) > 0) ring.enqueue(number);
-      else if (brokers.options.acknowledge === "flushed") loss.republish(number);
-      else loss.lose(number);
+      const id = ring.dequeue(partition);
+      if (ring.publishedMs(id) <= flushedMs || ring.tries(id) > 0) ring.enqueue(id);
+      else if (brokers.options.acknowledge === "flushed") loss.republish(id);
+      else loss.lose(id);
     }
     brokers.forget(partition, nowMs, (message, publishedMs) =>
       loss.redeliver(message, publishedMs, partition),

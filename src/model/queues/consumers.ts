@@ -1,3 +1,4 @@
+import type { MessageId } from "../base/numbers.ts";
 import type { Brokers } from "./brokers.ts";
 import type { MessageAges } from "./message-ages.ts";
 import type { MessageAttempts } from "./message-attempts.ts";
@@ -53,9 +54,9 @@ export interface QueueParts {
   readonly ages: MessageAges;
   readonly attempts: MessageAttempts;
   /** Returns a message to the front of its partition, without offering it to consumers yet. */
-  putBack(number: number): void;
+  putBack(id: MessageId): void;
   /** Called after messages have left their lists, or were finished. */
-  tidy(): void;
+  releaseFinished(): void;
   /** Offers the messages of a partition to its reader. */
   offer(partition: number): void;
   /** Offers all messages, after the readers have changed. */

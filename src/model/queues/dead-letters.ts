@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { MessageId } from "../base/numbers.ts";
 import type { MessageRing } from "./message-ring.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
@@ -14,7 +15,7 @@ export class DeadLetters {
   private readonly afterMs: number | undefined;
   /** Whether a letter may leave again, by a replay or a late acknowledgement. */
   private readonly isKept: boolean;
-  /** By the number that the message had in the ring. */
+  /** By the id that the message had in the ring. */
   private readonly letters = new Map<number, Letter>();
   private readonly handler: number;
 
@@ -26,26 +27,26 @@ export class DeadLetters {
     this.simulation = simulation;
     this.afterMs = replayAfter;
     this.isKept = (replayAfter ?? visibilityTimeout) !== undefined;
-    this.handler = simulation.register((number) => {
-      const letter = this.withdraw(number);
+    this.handler = simulation.register((id) => {
+      const letter = this.withdraw(id);
       if (letter !== undefined) onReplay(letter.message, letter.publishedMs, letter.partition);
     }, `${name} replay`);
   }
 
-  add(ring: MessageRing, number: number, atMs: number): void {
+  add(ring: MessageRing, id: MessageId, atMs: number): void {
     if (!this.isKept) return;
-    this.letters.set(number, {
-      message: ring.message(number),
-      publishedMs: ring.publishedMs(number),
-      partition: ring.partition(number),
+    this.letters.set(id, {
+      message: ring.message(id),
+      publishedMs: ring.publishedMs(id),
+      partition: ring.partition(id),
     });
-    if (this.afterMs !== undefined) this.simulation.at(atMs + this.afterMs, this.handler, number);
+    if (this.afterMs !== undefined) this.simulation.at(atMs + this.afterMs, this.handler, id);
   }
 
   /** Removes a message, and returns it; undefined if it is no dead letter. */
-  withdraw(number: number): Letter | undefined {
-    const letter = this.letters.get(number);
-    this.letters.delete(number);
+  withdraw(id: MessageId): Letter | undefined {
+    const letter = this.letters.get(id);
+    this.letters.delete(id);
     return letter;
   }
 }

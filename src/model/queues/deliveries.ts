@@ -1,11 +1,12 @@
 import { NEVER } from "../base/never.ts";
+import type { DeliveryId, MessageId } from "../base/numbers.ts";
 import type { QueueParts } from "./consumers.ts";
 
 /** A message that was given to a consumer. Its record is reused when neither the broker nor the consumer needs it any more. */
 export class Delivery {
-  /** The message, its number in the ring, and its partition. */
+  /** The message, its id in the ring, and its partition. */
   message = 0;
-  number = 0;
+  messageId: MessageId = 0;
   partition = 0;
   consumer = 0;
   /** Whether the broker waits for the acknowledgement, and until when [ms]. */
@@ -29,7 +30,7 @@ export class Delivery {
 
 /** The broker's side of messages that consumers hold: it waits for their acknowledgements, or takes the messages back. */
 export class Deliveries {
-  /** By hand, which is the number of a delivery. */
+  /** By `DeliveryId`. */
   readonly all: Delivery[] = [];
   private readonly idle: number[] = [];
   private readonly parts: QueueParts;
@@ -43,18 +44,18 @@ export class Deliveries {
     this.parts = parts;
     this.awaited = new Int32Array(partitions);
     this.retryMs = new Float64Array(partitions);
-    this.dueHandler = simulation.register((hand) => this.timeOut(hand), `${name} visible again`);
+    this.dueHandler = simulation.register((deliveryId) => this.timeOut(deliveryId), `${name} visible again`);
   }
 
-  /** Delivers the next message of a partition, and returns its hand. With `isAtWork`, the message stops ageing. */
-  open(partition: number, consumer: number, isAtWork: boolean): number {
+  /** Delivers the next message of a partition, and returns the id of the delivery. With `isAtWork`, the message stops ageing. */
+  open(partition: number, consumer: number, isAtWork: boolean): DeliveryId {
     const { options, ring, partitions, ages } = this.parts;
     const { simulation, visibilityTimeout, fetch = 0 } = options;
-    const hand = this.idle.pop() ?? this.all.push(new Delivery()) - 1;
-    const delivery = this.all[hand];
-    const number = ring.dequeue(partition);
-    delivery.message = ring.message(number);
-    delivery.number = number;
+    const deliveryId = this.idle.pop() ?? this.all.push(new Delivery()) - 1;
+    const delivery = this.all[deliveryId];
+    const messageId = ring.dequeue(partition);
+    delivery.message = ring.message(messageId);
+    delivery.messageId = messageId;
     delivery.partition = partition;
     delivery.consumer = consumer;
     delivery.isAwaited = true;
@@ -62,33 +63,34 @@ export class Deliveries {
     delivery.isAbandoned = false;
     delivery.dueMs = simulation.now + (visibilityTimeout ?? NEVER);
     delivery.givenMs = simulation.now;
-    delivery.fetchedMs = Math.max(simulation.now + fetch, ring.publishedMs(number));
-    if (isAtWork) ages.note(number, delivery.fetchedMs);
-    ring.hold(number, isAtWork);
-    if (visibilityTimeout !== undefined) simulation.post(delivery.dueMs, this.dueHandler, hand);
+    delivery.fetchedMs = Math.max(simulation.now + fetch, ring.publishedMs(messageId));
+    if (isAtWork) ages.note(messageId, delivery.fetchedMs);
+    ring.hold(messageId, isAtWork);
+    if (visibilityTimeout !== undefined) simulation.post(delivery.dueMs, this.dueHandler, deliveryId);
     if (options.ordered === true && this.awaited[partition]++ === 0) partitions.hold(partition, NEVER);
-    return hand;
+    return deliveryId;
   }
 
   /** The consumer has done its work. Returns false if the message will be tried again. */
-  complete(hand: number): boolean {
+  complete(deliveryId: DeliveryId): boolean {
     const { options, ring, attempts, brokers, counts } = this.parts;
-    const delivery = this.all[hand];
-    const { number } = delivery;
+    const delivery = this.all[deliveryId];
+    const { messageId } = delivery;
     counts.heldMaxMs = Math.max(counts.heldMaxMs, options.simulation.now - delivery.givenMs);
     const isAcknowledged = this.takeEffect(delivery) && delivery.isAnswered;
     let isFinished = true;
-    if (isAcknowledged && brokers?.hasCrashed(delivery.partition) !== true) attempts.acknowledgeNow(number);
+    if (isAcknowledged && brokers?.hasCrashed(delivery.partition) !== true)
+      attempts.acknowledgeNow(messageId);
     else if (this.isOpen(delivery)) {
-      this.parts.ages.note(number, options.simulation.now);
+      this.parts.ages.note(messageId, options.simulation.now);
       if (isAcknowledged) {
-        ring.markHandled(number);
-        this.redeliver(number);
-      } else this.fail(delivery, +attempts.pauseMs(number));
-      isFinished = ring.isFinished(number);
+        ring.markHandled(messageId);
+        this.redeliver(messageId);
+      } else this.fail(delivery, +attempts.pauseMs(messageId));
+      isFinished = ring.isFinished(messageId);
     }
     this.stopWaiting(delivery);
-    this.leave(hand);
+    this.leave(deliveryId);
     return isFinished;
   }
 
@@ -99,55 +101,55 @@ export class Deliveries {
   }
 
   /** Lets a message age again, because its consumer is in trouble. */
-  interrupt(hand: number): void {
-    if (this.isOpen(this.all[hand])) this.parts.ring.interruptWork(this.all[hand].number);
+  interrupt(deliveryId: DeliveryId): void {
+    if (this.isOpen(this.all[deliveryId])) this.parts.ring.interruptWork(this.all[deliveryId].messageId);
   }
 
   /** The broker takes a message back, which does not count as an attempt. */
-  takeBack(hand: number): void {
-    const delivery = this.all[hand];
-    if (this.isOpen(delivery)) this.redeliver(delivery.number);
+  takeBack(deliveryId: DeliveryId): void {
+    const delivery = this.all[deliveryId];
+    if (this.isOpen(delivery)) this.redeliver(delivery.messageId);
     this.stopWaiting(delivery);
   }
 
   /** The consumer no longer has a message. */
-  leave(hand: number): void {
-    this.all[hand].isWithConsumer = false;
-    if (!this.all[hand].isAwaited) this.idle.push(hand);
+  leave(deliveryId: DeliveryId): void {
+    this.all[deliveryId].isWithConsumer = false;
+    if (!this.all[deliveryId].isAwaited) this.idle.push(deliveryId);
   }
 
   /** Whether the broker waits for the acknowledgement of a message that no other consumer has acknowledged. */
-  isOpen({ isAwaited, number }: Delivery): boolean {
-    return isAwaited && !this.parts.ring.isFinished(number);
+  isOpen({ isAwaited, messageId }: Delivery): boolean {
+    return isAwaited && !this.parts.ring.isFinished(messageId);
   }
 
-  private redeliver(number: number): void {
+  private redeliver(messageId: MessageId): void {
     this.parts.counts.redelivered++;
-    this.parts.putBack(number);
+    this.parts.putBack(messageId);
   }
 
-  private fail({ number, partition }: Delivery, pauseMs: number): void {
+  private fail({ messageId, partition }: Delivery, pauseMs: number): void {
     const { options, ring, attempts } = this.parts;
-    const retryMs = attempts.fail(number, options.simulation.now, pauseMs);
-    if (options.ordered !== true || ring.isFinished(number)) return;
+    const retryMs = attempts.fail(messageId, options.simulation.now, pauseMs);
+    if (options.ordered !== true || ring.isFinished(messageId)) return;
     this.retryMs[partition] = retryMs;
-    this.parts.putBack(number);
+    this.parts.putBack(messageId);
   }
 
   /** A message that is not acknowledged in time becomes visible to other consumers. Its consumer does not know that. */
-  private timeOut(hand: number): void {
+  private timeOut(deliveryId: DeliveryId): void {
     const { parts } = this;
-    const delivery = this.all[hand];
+    const delivery = this.all[deliveryId];
     const nowMs = parts.options.simulation.now;
     // The record may belong to another delivery by now.
     if (!delivery.isAwaited || delivery.dueMs !== nowMs) return;
     if (this.isOpen(delivery)) {
-      parts.ages.note(delivery.number, nowMs);
+      parts.ages.note(delivery.messageId, nowMs);
       this.fail(delivery, 0);
     }
     this.stopWaiting(delivery);
-    if (!delivery.isWithConsumer) this.idle.push(hand);
-    parts.tidy();
+    if (!delivery.isWithConsumer) this.idle.push(deliveryId);
+    parts.releaseFinished();
   }
 
   private stopWaiting(delivery: Delivery): void {

@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { NEVER } from "../base/never.ts";
+import type { MessageId } from "../base/numbers.ts";
 import { type MessageRing, NO_MESSAGE } from "./message-ring.ts";
 import { Spill } from "./spill.ts";
 
@@ -7,8 +8,8 @@ import { Spill } from "./spill.ts";
 export class MessageAges {
   private readonly ring: MessageRing;
   private readonly spill: Spill | undefined;
-  /** Messages that wait for a path or a broker, by their way to the queue. The queue has not counted them yet. */
-  private readonly underWay = new Map<number, Spill>();
+  /** Messages that wait for a path or a broker, by send buffer. The queue has not counted them yet. */
+  private readonly sendBuffers = new Map<number, Spill>();
   /** The highest age that a message has reached since the last `takePeakMs` [ms]. */
   private peakMs = -0;
   /** The latest publication in the queue, and by how much any message that came after a later one was older [ms]. */
@@ -41,9 +42,9 @@ export class MessageAges {
   }
 
   /** Records the age that a message has at atMs. */
-  note(number: number, atMs: number): void {
+  note(id: MessageId, atMs: number): void {
     const { ring } = this;
-    if (ring.isAgeing(number)) this.noteAge(atMs - ring.publishedMs(number));
+    if (ring.isAgeing(id)) this.noteAge(atMs - ring.publishedMs(id));
   }
 
   noteAge(ageMs: number): void {
@@ -61,23 +62,23 @@ export class MessageAges {
     return earliestMs === NEVER ? nowMs : earliestMs - this.disorderMs;
   }
 
-  /** The messages that wait on one way to the queue. */
-  on(way: number): Spill {
-    const waiting = this.underWay.get(way) ?? new Spill();
-    this.underWay.set(way, waiting);
+  /** The messages that wait in one send buffer of a publisher. */
+  sendBuffer(buffer: number): Spill {
+    const waiting = this.sendBuffers.get(buffer) ?? new Spill();
+    this.sendBuffers.set(buffer, waiting);
     return waiting;
   }
 
   get atPublishers(): number {
-    return sum(this.underWay.values(), ({ size }) => size);
+    return sum(this.sendBuffers.values(), ({ size }) => size);
   }
 
   /** The earliest publication of a message in the ring and of all messages at publishers [ms]; Infinity without messages. */
-  private earliestMs(number: number): number {
-    const { ring, spill, underWay } = this;
-    let earliestMs = number === NO_MESSAGE ? NEVER : ring.publishedMs(number);
-    if (underWay.size > 0)
-      for (const { oldestMs } of underWay.values()) earliestMs = Math.min(earliestMs, oldestMs);
+  private earliestMs(id: MessageId): number {
+    const { ring, spill, sendBuffers } = this;
+    let earliestMs = id === NO_MESSAGE ? NEVER : ring.publishedMs(id);
+    if (sendBuffers.size > 0)
+      for (const { oldestMs } of sendBuffers.values()) earliestMs = Math.min(earliestMs, oldestMs);
     return spill === undefined ? earliestMs : Math.min(earliestMs, spill.oldestMs);
   }
 }

@@ -1,4 +1,5 @@
 import { power } from "../../kernel/power.ts";
+import type { MessageId } from "../base/numbers.ts";
 import type { Brokers } from "./brokers.ts";
 import type { DeadLetters } from "./dead-letters.ts";
 import type { MessageAges } from "./message-ages.ts";
@@ -41,57 +42,57 @@ export class MessageAttempts {
   }
 
   /** Finishes a message whose acknowledgement comes at atMs, which may be later than nowMs. */
-  acknowledge(number: number, atMs: number, nowMs: number): void {
+  acknowledge(id: MessageId, atMs: number, nowMs: number): void {
     const { counts, ring, brokers } = this.parts;
     counts.acked++;
-    if (ring.tries(number) > 0) counts.recovered++;
-    brokers?.acknowledge(ring.partition(number), ring.message(number), ring.publishedMs(number), atMs, nowMs);
-    ring.finish(number);
+    if (ring.tries(id) > 0) counts.recovered++;
+    brokers?.acknowledge(ring.partition(id), ring.message(id), ring.publishedMs(id), atMs, nowMs);
+    ring.finish(id);
   }
 
   /** An acknowledgement arrives now. It counts even if the message has become visible again: a copy that still waits is dropped. */
-  acknowledgeNow(number: number): void {
+  acknowledgeNow(id: MessageId): void {
     const { options, counts, ring, ages, deadLetters } = this.parts;
     const nowMs = options.simulation.now;
-    if (!ring.isFinished(number)) {
-      ages.note(number, nowMs);
-      if (ring.isListed(number)) ring.remove(number);
-      this.acknowledge(number, nowMs, nowMs);
+    if (!ring.isFinished(id)) {
+      ages.note(id, nowMs);
+      if (ring.isListed(id)) ring.remove(id);
+      this.acknowledge(id, nowMs, nowMs);
       return;
     }
-    const letter = deadLetters.withdraw(number);
+    const letter = deadLetters.withdraw(id);
     if (letter === undefined) return;
     ages.noteAge(nowMs - letter.publishedMs);
     counts.dead--;
     counts.acked++;
   }
 
-  isLast(number: number): boolean {
-    return this.parts.ring.tries(number) >= this.parts.options.retries;
+  isLast(id: MessageId): boolean {
+    return this.parts.ring.tries(id) >= this.parts.options.retries;
   }
 
   /** The pause before the next attempt at a message that has failed [ms]. */
-  pauseMs(number: number): number {
+  pauseMs(id: MessageId): number {
     const { retryPause, backOff = 1, retryPauseMax = Number.POSITIVE_INFINITY } = this.parts.options;
-    return Math.min(retryPauseMax, retryPause * power(backOff, this.parts.ring.tries(number)));
+    return Math.min(retryPauseMax, retryPause * power(backOff, this.parts.ring.tries(id)));
   }
 
   /**
    * An attempt fails at atMs. Returns when the next one may begin [ms], or 0 if the message is dead. If messages are in order, the caller
    * keeps this one at the front of its partition until then.
    */
-  fail(number: number, atMs: number, pauseMs: number): number {
+  fail(id: MessageId, atMs: number, pauseMs: number): number {
     const { options, counts, ring, deadLetters, retryHandler } = this.parts;
-    if (this.isLast(number)) {
+    if (this.isLast(id)) {
       counts.dead++;
-      deadLetters.add(ring, number, atMs);
-      ring.finish(number);
+      deadLetters.add(ring, id, atMs);
+      ring.finish(id);
       return 0;
     }
-    ring.countTry(number);
-    ring.release(number);
+    ring.countTry(id);
+    ring.release(id);
     counts.retried++;
-    if (options.ordered !== true) options.simulation.post(atMs + pauseMs, retryHandler, number);
+    if (options.ordered !== true) options.simulation.post(atMs + pauseMs, retryHandler, id);
     return atMs + pauseMs;
   }
 }

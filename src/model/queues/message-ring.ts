@@ -1,6 +1,7 @@
 import { Table } from "../../kernel/table.ts";
+import type { MessageId } from "../base/numbers.ts";
 
-/** The number that stands for no message. */
+/** The id that stands for no message. */
 export const NO_MESSAGE = -1;
 
 /** In place of the following message: the message is in no list. */
@@ -18,7 +19,7 @@ const HANDLED = 8;
 const EXPIRED = 16;
 const AGELESS = FINISHED | AT_WORK | HANDLED;
 
-/** Messages in a ring, by number. */
+/** Messages in a ring, by id. */
 class MessageTable extends Table {
   protected messages = new Int32Array(this.room);
   protected published = new Float64Array(this.room);
@@ -30,7 +31,7 @@ class MessageTable extends Table {
 }
 
 /**
- * Unfinished messages by number, in a ring that grows. Waiting messages form a list for each partition, in the order
+ * Unfinished messages by id, in a ring that grows. Waiting messages form a list for each partition, in the order
  * in which consumers take them.
  */
 export class MessageRing extends MessageTable {
@@ -57,108 +58,108 @@ export class MessageRing extends MessageTable {
     return this.first === this.next;
   }
 
-  /** Adds a message that was published at ms, and returns its number. The message is not in a list yet. */
+  /** Adds a message that was published at ms, and returns its id. The message is not in a list yet. */
   add(message: number, ms: number, partition: number): number {
     if (this.next - this.first > this.indexMask) this.enlarge();
-    const number = this.next++;
-    const at = number & this.indexMask;
+    const id = this.next++;
+    const at = id & this.indexMask;
     this.messages[at] = message;
     this.published[at] = ms;
     this.attempts[at] = 0;
     this.states[at] = 0;
     this.following[at] = UNLISTED;
     this.partitions[at] = partition;
-    return number;
+    return id;
   }
 
-  message(number: number): number {
-    return this.messages[number & this.indexMask];
+  message(id: MessageId): number {
+    return this.messages[id & this.indexMask];
   }
 
-  publishedMs(number: number): number {
-    return this.published[number & this.indexMask];
+  publishedMs(id: MessageId): number {
+    return this.published[id & this.indexMask];
   }
 
-  partition(number: number): number {
-    return this.partitions[number & this.indexMask];
+  partition(id: MessageId): number {
+    return this.partitions[id & this.indexMask];
   }
 
-  move(number: number, partition: number): void {
-    this.partitions[number & this.indexMask] = partition;
+  move(id: MessageId, partition: number): void {
+    this.partitions[id & this.indexMask] = partition;
   }
 
-  tries(number: number): number {
-    return this.attempts[number & this.indexMask];
+  tries(id: MessageId): number {
+    return this.attempts[id & this.indexMask];
   }
 
-  countTry(number: number): void {
-    const at = number & this.indexMask;
+  countTry(id: MessageId): void {
+    const at = id & this.indexMask;
     this.attempts[at] = this.attempts[at] + 1;
   }
 
-  finish(number: number): void {
-    if (this.has(number, HELD)) this.held--;
-    this.states[number & this.indexMask] = FINISHED;
+  finish(id: MessageId): void {
+    if (this.has(id, HELD)) this.held--;
+    this.states[id & this.indexMask] = FINISHED;
   }
 
-  isFinished(number: number): boolean {
-    return number < this.first || this.has(number, FINISHED);
+  isFinished(id: MessageId): boolean {
+    return id < this.first || this.has(id, FINISHED);
   }
 
   /** Notes that a consumer has a message. With `isAtWork`, the message stops ageing. */
-  hold(number: number, isAtWork: boolean): void {
-    if (!this.has(number, HELD)) this.held++;
-    this.mark(number, isAtWork ? HELD | AT_WORK : HELD);
+  hold(id: MessageId, isAtWork: boolean): void {
+    if (!this.has(id, HELD)) this.held++;
+    this.mark(id, isAtWork ? HELD | AT_WORK : HELD);
   }
 
   /** Notes that no consumer has a message any more. */
-  release(number: number): void {
-    if (this.has(number, HELD)) this.held--;
-    this.unmark(number, HELD);
-    this.interruptWork(number);
+  release(id: MessageId): void {
+    if (this.has(id, HELD)) this.held--;
+    this.unmark(id, HELD);
+    this.interruptWork(id);
   }
 
   /** Lets a message age again, because the work on it has stalled. */
-  interruptWork(number: number): void {
-    if (!this.has(number, AT_WORK)) return;
-    this.unmark(number, AT_WORK);
-    this.ageingFrom = Math.min(this.ageingFrom, number);
+  interruptWork(id: MessageId): void {
+    if (!this.has(id, AT_WORK)) return;
+    this.unmark(id, AT_WORK);
+    this.ageingFrom = Math.min(this.ageingFrom, id);
   }
 
-  markHandled(number: number): void {
-    this.mark(number, HANDLED);
+  markHandled(id: MessageId): void {
+    this.mark(id, HANDLED);
   }
 
-  markExpired(number: number): void {
-    this.mark(number, EXPIRED);
+  markExpired(id: MessageId): void {
+    this.mark(id, EXPIRED);
   }
 
-  isExpired(number: number): boolean {
-    return this.has(number, EXPIRED);
+  isExpired(id: MessageId): boolean {
+    return this.has(id, EXPIRED);
   }
 
-  isAgeing(number: number): boolean {
-    return !this.has(number, AGELESS);
+  isAgeing(id: MessageId): boolean {
+    return !this.has(id, AGELESS);
   }
 
   /** The first message that ages, or NO_MESSAGE. */
   get firstAgeing(): number {
-    let number = Math.max(this.first, this.ageingFrom);
-    while (number < this.next && !this.isAgeing(number)) number++;
-    this.ageingFrom = number;
-    return number < this.next ? number : NO_MESSAGE;
+    let id = Math.max(this.first, this.ageingFrom);
+    while (id < this.next && !this.isAgeing(id)) id++;
+    this.ageingFrom = id;
+    return id < this.next ? id : NO_MESSAGE;
   }
 
-  private has(number: number, bits: number): boolean {
-    return (this.states[number & this.indexMask] & bits) !== 0;
+  private has(id: MessageId, bits: number): boolean {
+    return (this.states[id & this.indexMask] & bits) !== 0;
   }
 
-  private mark(number: number, bits: number): void {
-    this.states[number & this.indexMask] |= bits;
+  private mark(id: MessageId, bits: number): void {
+    this.states[id & this.indexMask] |= bits;
   }
 
-  private unmark(number: number, bits: number): void {
-    this.states[number & this.indexMask] &= ~bits;
+  private unmark(id: MessageId, bits: number): void {
+    this.states[id & this.indexMask] &= ~bits;
   }
 
   /** Removes finished messages from the old end of the ring. */
@@ -167,60 +168,60 @@ export class MessageRing extends MessageTable {
   }
 
   /** Appends a message to its partition's list. Returns whether the list was empty. */
-  enqueue(number: number): boolean {
-    const partition = this.partition(number);
+  enqueue(id: MessageId): boolean {
+    const partition = this.partition(id);
     const last = this.tails[partition];
-    this.following[number & this.indexMask] = NO_MESSAGE;
-    this.tails[partition] = number;
+    this.following[id & this.indexMask] = NO_MESSAGE;
+    this.tails[partition] = id;
     this.waiting[partition] = this.waiting[partition] + 1;
-    if (last === NO_MESSAGE) this.heads[partition] = number;
-    else this.following[last & this.indexMask] = number;
+    if (last === NO_MESSAGE) this.heads[partition] = id;
+    else this.following[last & this.indexMask] = id;
     return last === NO_MESSAGE;
   }
 
   /** Puts a message before all others in its partition's list. Returns whether the list was empty. */
-  enqueueFirst(number: number): boolean {
-    const partition = this.partition(number);
+  enqueueFirst(id: MessageId): boolean {
+    const partition = this.partition(id);
     const first = this.heads[partition];
-    if (first === NO_MESSAGE) return this.enqueue(number);
-    this.following[number & this.indexMask] = first;
-    this.heads[partition] = number;
+    if (first === NO_MESSAGE) return this.enqueue(id);
+    this.following[id & this.indexMask] = first;
+    this.heads[partition] = id;
     this.waiting[partition] = this.waiting[partition] + 1;
     return false;
   }
 
   /** Puts a message before all later ones in its partition's list. Returns whether the list was empty. */
-  enqueueInOrder(number: number): boolean {
+  enqueueInOrder(id: MessageId): boolean {
     const { following, indexMask } = this;
-    const partition = this.partition(number);
+    const partition = this.partition(id);
     let before = this.heads[partition];
-    if (before === NO_MESSAGE || before > number) return this.enqueueFirst(number);
-    while (following[before & indexMask] !== NO_MESSAGE && following[before & indexMask] < number)
+    if (before === NO_MESSAGE || before > id) return this.enqueueFirst(id);
+    while (following[before & indexMask] !== NO_MESSAGE && following[before & indexMask] < id)
       before = following[before & indexMask];
-    if (before === this.tails[partition]) return this.enqueue(number);
-    following[number & indexMask] = following[before & indexMask];
-    following[before & indexMask] = number;
+    if (before === this.tails[partition]) return this.enqueue(id);
+    following[id & indexMask] = following[before & indexMask];
+    following[before & indexMask] = id;
     this.waiting[partition] = this.waiting[partition] + 1;
     return false;
   }
 
-  isListed(number: number): boolean {
-    return this.following[number & this.indexMask] !== UNLISTED;
+  isListed(id: MessageId): boolean {
+    return this.following[id & this.indexMask] !== UNLISTED;
   }
 
   /** Takes a message out of its partition's list. The search is short for old messages, which are near the front. */
-  remove(number: number): void {
+  remove(id: MessageId): void {
     const { following, indexMask } = this;
-    const partition = this.partition(number);
+    const partition = this.partition(id);
     let before = this.heads[partition];
-    if (before === number) {
+    if (before === id) {
       this.dequeue(partition);
       return;
     }
-    while (following[before & indexMask] !== number) before = following[before & indexMask];
-    following[before & indexMask] = following[number & indexMask];
-    following[number & indexMask] = UNLISTED;
-    if (this.tails[partition] === number) this.tails[partition] = before;
+    while (following[before & indexMask] !== id) before = following[before & indexMask];
+    following[before & indexMask] = following[id & indexMask];
+    following[id & indexMask] = UNLISTED;
+    if (this.tails[partition] === id) this.tails[partition] = before;
     this.waiting[partition] = this.waiting[partition] - 1;
   }
 
@@ -230,13 +231,13 @@ export class MessageRing extends MessageTable {
   }
 
   dequeue(partition: number): number {
-    const number = this.heads[partition];
-    const following = this.following[number & this.indexMask];
-    this.following[number & this.indexMask] = UNLISTED;
+    const id = this.heads[partition];
+    const following = this.following[id & this.indexMask];
+    this.following[id & this.indexMask] = UNLISTED;
     this.heads[partition] = following;
     if (following === NO_MESSAGE) this.tails[partition] = NO_MESSAGE;
     this.waiting[partition] = this.waiting[partition] - 1;
-    return number;
+    return id;
   }
 
   private enlarge(): void {

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import type { MessageId } from "../base/numbers.ts";
 import { ENDING_OK } from "../services/link.ts";
 import { ConsumerPool } from "./consumer-pool.ts";
 import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
@@ -34,9 +35,9 @@ export class PooledConsumers implements Consumers {
     this.parts = parts;
     this.hasOwners = readBy === "owner";
     this.keepsHeld = keepsHeld(parts.options);
-    this.ackHandler = simulation.register((number) => {
-      parts.attempts.acknowledgeNow(number);
-      parts.tidy();
+    this.ackHandler = simulation.register((id) => {
+      parts.attempts.acknowledgeNow(id);
+      parts.releaseFinished();
     }, `${name} acknowledgement`);
     this.resize(consumers, 0);
   }
@@ -110,15 +111,15 @@ export class PooledConsumers implements Consumers {
     counts.batches++;
     ages.noteOldest(nowMs);
     while (taken < batchMax && heldMs === 0) {
-      const number = ring.head(partition);
+      const id = ring.head(partition);
       // A message published ahead of the clock cannot be served before its publication.
-      startMs = Math.max(startMs, ring.publishedMs(number));
-      if (options.isOwn === true && !this.keepsHeld) ages.note(number, startMs);
+      startMs = Math.max(startMs, ring.publishedMs(id));
+      if (options.isOwn === true && !this.keepsHeld) ages.note(id, startMs);
       const messageMs = batchMs === undefined ? this.slower * this.workMs(nowMs, workMs) : 0;
       workMs += messageMs;
       const isUsual = partner === undefined && batchMs === undefined;
-      const beforeMs = partitions.beforeMs(number, isUsual ? undefined : messageMs);
-      const retryMs = this.attempt(number, startMs + beforeMs + workMs, nowMs);
+      const beforeMs = partitions.beforeMs(id, isUsual ? undefined : messageMs);
+      const retryMs = this.attempt(id, startMs + beforeMs + workMs, nowMs);
       pool.hold(startMs + workMs, nowMs);
       taken++;
       if (ordered && retryMs > 0) heldMs = retryMs;
@@ -129,7 +130,7 @@ export class PooledConsumers implements Consumers {
     if (ordered) partitions.hold(partition, Math.max(heldMs, startMs + workMs));
     const head = ring.head(partition);
     if (head !== NO_MESSAGE) partitions.taken(partition, ring.publishedMs(head));
-    this.parts.tidy();
+    this.parts.releaseFinished();
   }
 
   /**
@@ -146,28 +147,27 @@ export class PooledConsumers implements Consumers {
   }
 
   /** Makes an attempt that ends at atMs. Returns when to repeat it [ms], or 0 if it is the last. */
-  private attempt(number: number, atMs: number, nowMs: number): number {
+  private attempt(id: MessageId, atMs: number, nowMs: number): number {
     const { options, ring, attempts, ages, counts } = this.parts;
     const { partner, simulation, visibilityTimeout } = options;
     if (atMs < NEVER_MS) counts.heldMaxMs = Math.max(counts.heldMaxMs, atMs - nowMs);
     // A partner may do its work after the consumer has stopped waiting.
     const effectMs = partner === undefined ? atMs : atMs + (partner.effectMs - partner.doneMs);
     const isAcknowledged =
-      attempts.process(ring.message(number), effectMs) &&
-      (partner === undefined || partner.ending === ENDING_OK);
-    if (visibilityTimeout !== undefined && atMs - nowMs > visibilityTimeout && !attempts.isLast(number)) {
-      if (isAcknowledged) simulation.post(atMs, this.ackHandler, number);
-      return attempts.fail(number, nowMs, visibilityTimeout);
+      attempts.process(ring.message(id), effectMs) && (partner === undefined || partner.ending === ENDING_OK);
+    if (visibilityTimeout !== undefined && atMs - nowMs > visibilityTimeout && !attempts.isLast(id)) {
+      if (isAcknowledged) simulation.post(atMs, this.ackHandler, id);
+      return attempts.fail(id, nowMs, visibilityTimeout);
     }
-    if (!isAcknowledged) return attempts.fail(number, atMs, +attempts.pauseMs(number));
+    if (!isAcknowledged) return attempts.fail(id, atMs, +attempts.pauseMs(id));
     if (this.keepsHeld) {
-      ring.hold(number, false);
-      simulation.post(atMs, this.ackHandler, number);
+      ring.hold(id, false);
+      simulation.post(atMs, this.ackHandler, id);
       return 0;
     }
     // The message leaves the ring now, but it ages until the partner has answered.
-    if (partner !== undefined) ages.note(number, atMs);
-    attempts.acknowledge(number, atMs, nowMs);
+    if (partner !== undefined) ages.note(id, atMs);
+    attempts.acknowledge(id, atMs, nowMs);
     return 0;
   }
 }

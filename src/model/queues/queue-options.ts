@@ -1,6 +1,7 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { DeliveryId } from "../base/numbers.ts";
 import type { Partner } from "../services/partner.ts";
 import type { BrokerOptions } from "./brokers.ts";
 
@@ -72,10 +73,10 @@ export interface MessageQueueOptions {
   /** External system that a consumer calls for each message, instead of working for `serviceMs`; default: none. */
   partner?: Partner | undefined;
   /**
-   * Begins work on a message that takes an unknown time, such as a call of a service, instead of `serviceMs`. `worked` ends it.
-   * @param hand number of the delivery, for `worked`
+   * Begins work on a message that takes an unknown time, such as a call of a service, instead of `serviceMs`. `finishDelivery` ends it.
+   * @param deliveryId to be passed to `finishDelivery`
    */
-  begin?: ((hand: number, message: number) => void) | undefined;
+  begin?: ((deliveryId: DeliveryId, message: number) => void) | undefined;
   /** Time after which a message that is not acknowledged is delivered again [ms]; default: never. */
   visibilityTimeout?: number | undefined;
   /** Time after which the broker drops a frozen consumer [ms]; default: never. */

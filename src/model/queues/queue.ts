@@ -1,5 +1,15 @@
+/**
+ * A message queue with consumers: at-least-once delivery, batches, retries and dead letters. See docs/how-to/queues.md.
+ *
+ *     send buffer -> publish -> partition -> Dispatcher -> Consumers -> MessageAttempts -> acknowledged
+ *                     |   ^         ^                                     |        |
+ *               full  v   | room    +------------ retry after a pause ----+        v
+ *               publisher's disk                                              dead letter
+ */
+
 import { InvariantError } from "../../kernel/invariant.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { DeliveryId, MessageId } from "../base/numbers.ts";
 import type { Partner } from "../services/partner.ts";
 import { loseBroker } from "./broker-loss.ts";
 import { Brokers } from "./brokers.ts";
@@ -17,22 +27,26 @@ import { SingleConsumers } from "./single-consumers.ts";
 import { Spill } from "./spill.ts";
 
 /** Maximum age of the oldest message in a queue that counts as drained [ms]. */
-const YOUNG_MS = 5000;
+const DRAINED_AGE_MS = 5000;
 
-/** Whether each consumer is simulated, which costs time. The end of a call to a service is not known in advance, at any scale. */
+/**
+ * Whether consumers are simulated one by one, which is slower than a pool. Consumers that call a service (`begin`) always need
+ * it, because the end of a call is not known in advance.
+ */
 const hasSingleConsumers = ({ begin, k, isOwn, prefetch, hasConsumerFaults }: MessageQueueOptions): boolean =>
   begin !== undefined ||
   (k === 1 && (hasConsumerFaults === true || (isOwn === true && prefetch !== undefined)));
 
 /**
- * A message queue with consumers: at-least-once delivery, batches, retries and dead letters.
+ * Accepts messages, and keeps them in the lists of their partitions until they are acknowledged, dead or lost.
  *
- * This class takes messages (int32) in, and keeps them in the lists of their partitions. The `Dispatcher` gives them to `Consumers`, and
- * `MessageAttempts` decides what becomes of them. See docs/how-to/queues.md.
+ * A `message` is the publisher's payload, an int32. Its `id` is its place in the `MessageRing`, which stores its state.
  */
 export class MessageQueue extends QueueCounts {
+  /** Number of real messages that one simulated message stands for. */
   readonly k: number;
   readonly consumers: Consumers;
+  /** The external service that consumers call, if any. */
   readonly partner: Partner | undefined;
   /** Messages that were published while the queue was full; undefined if it has no limit. */
   readonly spill: Spill | undefined;
@@ -50,11 +64,13 @@ export class MessageQueue extends QueueCounts {
   private readonly depthMax: number;
   /** Number of real consumers. */
   private consumerCount: number;
+  /** Chance of losing a message that current faults add. */
   private extraLossChance = 0;
   private readonly retryHandler: number;
   private readonly refillHandler: number;
   private readonly expiryHandler: number;
-  private refillDue = false;
+  private isRefillDue = false;
+  /** Whether the queue was full since the last `takeFilledShare`. */
   private wasFull = false;
 
   constructor(options: MessageQueueOptions) {
@@ -69,15 +85,15 @@ export class MessageQueue extends QueueCounts {
     this.partner = options.partner;
     this.depthMax = Math.max(1, (depthMax ?? Number.POSITIVE_INFINITY) / k);
     this.spill = depthMax === undefined ? undefined : new Spill();
-    this.retryHandler = simulation.register((number) => this.retry(number), `${this.name} retry`);
-    this.refillHandler = simulation.register(() => this.refill(), `${this.name} room`);
-    this.expiryHandler = simulation.register((number) => this.expire(number), `${this.name} expiry`);
+    this.retryHandler = simulation.register((id) => this.retryMessage(id), `${this.name} retry`);
+    this.refillHandler = simulation.register(() => this.refillFromDisks(), `${this.name} room`);
+    this.expiryHandler = simulation.register((id) => this.expireMessage(id), `${this.name} expiry`);
     const ring = new MessageRing(options.partitions);
     const ages = new MessageAges(ring, this.spill);
     const brokers = options.brokers && new Brokers(options.brokers, options.partitions);
     const offer = (partition: number) => this.dispatcher.offer(partition);
     const deadLetters = new DeadLetters(options, (message, ms, partition) =>
-      this.replay(message, ms, partition),
+      this.replayDeadLetter(message, ms, partition),
     );
     const shared = { options, counts: this, ring, ages, brokers };
     this.ring = ring;
@@ -89,8 +105,8 @@ export class MessageQueue extends QueueCounts {
       ...shared,
       partitions: this.partitions,
       attempts: this.attempts,
-      putBack: (number) => this.putBack(number),
-      tidy: () => this.tidy(),
+      putBack: (id) => this.putBack(id),
+      releaseFinished: () => this.releaseFinished(),
       offer,
       offerAll: () => this.dispatcher.rebalance(),
     };
@@ -101,6 +117,279 @@ export class MessageQueue extends QueueCounts {
       options.whenFull === "stop" ? () => this.isFull : undefined,
     );
   }
+
+  // Publishing
+
+  /**
+   * Keeps a message at its publisher while it cannot reach the queue. Its wait counts towards the queue's age.
+   *
+   * @param buffer a publisher has one send buffer for each broker, and one for the lines between regions
+   */
+  bufferMessage(buffer: number, publishedMs: number, message: number, user: number): void {
+    this.ages.sendBuffer(buffer).keep(publishedMs, message, user);
+  }
+
+  /** Publishes the oldest message of a send buffer. */
+  publishBuffered(buffer: number): void {
+    this.takeBuffered(buffer, (publishedMs, message, user) => this.publish(publishedMs, message, user));
+  }
+
+  /** Removes the oldest message from a send buffer, and passes it to `take`. */
+  takeBuffered(buffer: number, take: (publishedMs: number, message: number, user: number) => void): void {
+    this.ages.noteOldest(this.simulation.now);
+    this.ages.sendBuffer(buffer).giveBack(take);
+  }
+
+  /**
+   * Publishes a message at `nowMs`, which may be ahead of the clock. If the queue is full, it drops its oldest message, or the
+   * new message spills to the publisher's disk.
+   *
+   * @param user selects the partition
+   */
+  publish(nowMs: number, message: number, user = 0): void {
+    const { spill } = this;
+    if (this.dropsWhenFull && this.isFull) this.dropOldest();
+    const mustSpill = spill !== undefined && (spill.size > 0 || this.isFull);
+    this.published++;
+    this.ages.notePublication(nowMs);
+    if (mustSpill) {
+      this.spilled++;
+      this.onDisk++;
+      spill.keep(nowMs, message, user);
+    } else this.acceptMessage(nowMs, message, user);
+    if (this.isFull) this.wasFull = true;
+  }
+
+  /** Stores a published message, unless it is lost in transit. */
+  private acceptMessage(publishedMs: number, message: number, user: number): void {
+    const lossChance = this.options.loss + this.extraLossChance;
+    if (lossChance > 0 && this.options.stream.chance(lossChance)) {
+      this.lost++;
+      return;
+    }
+    this.storeMessage(message, publishedMs, this.partitions.partitionOf(user));
+    if (this.depth > this.depthPeak) {
+      this.depthPeak = this.depth;
+      this.peakAtMs = this.simulation.now;
+      this.drainedAtMs = Number.POSITIVE_INFINITY;
+    }
+  }
+
+  /** Gives a message its id, and starts its `ttl`. If its broker is down, the publisher may have to send it again later. */
+  private storeMessage(message: number, publishedMs: number, partition: number): void {
+    const { simulation, options } = this;
+    this.partitions.countArrival();
+    const id = this.ring.add(message, publishedMs, partition);
+    if (options.ttl !== undefined) simulation.post(simulation.now + options.ttl, this.expiryHandler, id);
+    const delayMs = this.brokers?.delayMs(partition, simulation.now) ?? 0;
+    if (delayMs === 0 || options.ordered === true || options.confirms === true) this.enqueueMessage(id);
+    else {
+      this.republished++;
+      simulation.post(simulation.now + delayMs, this.retryHandler, id);
+    }
+  }
+
+  /** Adds a message to the list of its partition. Publishers soon choose another partition if the broker is lost. */
+  private enqueueMessage(id: MessageId): void {
+    const { brokers, ring, options } = this;
+    if (brokers !== undefined && options.ordered !== true && ring.tries(id) === 0)
+      ring.move(id, brokers.nearestUp(ring.partition(id)));
+    const partition = ring.partition(id);
+    // A message that is tried again is older than those that wait.
+    if (ring.tries(id) > 0 ? ring.enqueueFirst(id) : ring.enqueue(id)) {
+      const publishedMs = ring.tries(id) === 0 ? ring.publishedMs(id) : 0;
+      this.partitions.filled(partition, Math.max(this.simulation.now, publishedMs), id);
+    }
+    if (this.partitions.isReady(partition, this.simulation.now)) this.dispatcher.offer(partition);
+    else if (!this.dispatcher.isStopped) this.partitions.pollLater(partition);
+  }
+
+  // After a delivery
+
+  /** Reports that the call to a service, which `options.begin` started for a delivery, has ended now. */
+  finishDelivery(delivery: DeliveryId, hasSucceeded: boolean): void {
+    if (this.consumers instanceof SingleConsumers) this.consumers.finishDelivery(delivery, hasSucceeded);
+  }
+
+  /** Returns a message that a consumer held to the front of its partition. */
+  private putBack(id: MessageId): void {
+    const { ring, partitions } = this;
+    ring.release(id);
+    if (ring.isExpired(id)) {
+      this.dropExpired(id);
+      return;
+    }
+    const partition = ring.partition(id);
+    if (this.options.ordered === true ? ring.enqueueInOrder(id) : ring.enqueueFirst(id))
+      partitions.filled(partition, this.simulation.now, id);
+  }
+
+  /** Enqueues a message after its pause. Meanwhile it may have expired, or a late acknowledgement may have finished it. */
+  private retryMessage(id: MessageId): void {
+    if (this.ring.isFinished(id)) return;
+    if (this.ring.isExpired(id)) this.dropExpired(id);
+    else this.enqueueMessage(id);
+  }
+
+  private replayDeadLetter(message: number, publishedMs: number, partition: number): void {
+    this.dead--;
+    this.replayed++;
+    this.ages.notePublication(publishedMs);
+    this.storeMessage(message, publishedMs, partition);
+  }
+
+  /** Frees the room of finished messages, and records when the backlog has drained. */
+  private releaseFinished(): void {
+    const nowMs = this.simulation.now;
+    this.ring.dropFinished();
+    this.scheduleRefill();
+    if (this.drainedAtMs > nowMs && this.ages.oldestMs(nowMs) <= DRAINED_AGE_MS) this.drainedAtMs = nowMs;
+  }
+
+  // Limits of depth and age
+
+  /** Whether the queue has reached its maximum depth. */
+  get isFull(): boolean {
+    return this.ready >= this.depthMax;
+  }
+
+  get dropsWhenFull(): boolean {
+    return this.options.whenFull === "dropOldest";
+  }
+
+  /** Loses the message that has waited longest, if any waits. */
+  private dropOldest(): void {
+    const { ring, partitions } = this;
+    let oldest = NO_MESSAGE;
+    for (let partition = 0; partition < partitions.count; partition++) {
+      const head = ring.head(partition);
+      if (head !== NO_MESSAGE && (oldest === NO_MESSAGE || head < oldest)) oldest = head;
+    }
+    if (oldest === NO_MESSAGE) return;
+    ring.dequeue(ring.partition(oldest));
+    ring.finish(oldest);
+    ring.dropFinished();
+    this.lost++;
+  }
+
+  /** Publishers learn at once that the queue has room. */
+  private scheduleRefill(): void {
+    if (this.onDisk === 0 || this.isRefillDue) return;
+    this.isRefillDue = true;
+    this.simulation.post(this.simulation.now, this.refillHandler);
+  }
+
+  /** Takes messages from the publishers' disks while the queue has room. */
+  private refillFromDisks(): void {
+    const { spill } = this;
+    this.isRefillDue = false;
+    while (spill !== undefined && spill.size > 0 && !this.isFull) {
+      this.onDisk--;
+      spill.giveBack((publishedMs, message, user) => this.acceptMessage(publishedMs, message, user));
+    }
+  }
+
+  /** The `ttl` of a message is over. A consumer that holds it may still acknowledge it. */
+  private expireMessage(id: MessageId): void {
+    const { ring } = this;
+    if (ring.isFinished(id)) return;
+    ring.markExpired(id);
+    if (!ring.isListed(id)) return;
+    ring.remove(id);
+    this.dropExpired(id);
+  }
+
+  private dropExpired(id: MessageId): void {
+    this.ages.note(id, this.simulation.now);
+    this.ring.finish(id);
+    this.lost++;
+    this.expired++;
+    this.releaseFinished();
+  }
+
+  // Scaling and faults
+
+  /** Sets the number of real consumers, including those that have no partition. */
+  setConsumers(consumers: number): void {
+    if (consumers > this.consumerCount && this.ready > 0) this.recordUnsharedAge();
+    this.consumerCount = consumers;
+    this.consumers.resize(consumers, this.simulation.now);
+    this.partitions.setConsumers(Math.min(consumers, this.options.consumersMax ?? consumers));
+    this.dispatcher.rebalance();
+  }
+
+  /** Estimates how old the backlog would get if the current consumers had to drain it alone. */
+  private recordUnsharedAge(): void {
+    const nowMs = this.simulation.now;
+    const perMessageMs = this.consumers.workedMs(nowMs) / Math.max(1, this.acked);
+    const drainMs = (this.ready * this.k * perMessageMs) / this.consumerCount;
+    this.unsharedAgeMs = Math.max(this.unsharedAgeMs, this.oldestAgeMs(nowMs) + drainMs);
+  }
+
+  /** Stops the consumers until `resumeConsumers`. */
+  stopConsumers(): void {
+    this.dispatcher.isStopped = true;
+    this.consumers.shutDown();
+  }
+
+  resumeConsumers(): void {
+    if (!this.dispatcher.isStopped) return;
+    this.dispatcher.isStopped = false;
+    this.dispatcher.offerAll();
+  }
+
+  /** Raises the share of messages that are lost; a negative share lowers it again. */
+  addLossShare(share: number): void {
+    this.extraLossChance += share;
+  }
+
+  /** Raises the share of attempts whose acknowledgement is lost; a negative share lowers it again. */
+  addDuplicateShare(share: number): void {
+    this.attempts.extraAckLoss += share;
+  }
+
+  /**
+   * A broker crashes now. Its partitions pause until `replaceBroker`. Messages since its last flush are published again
+   * if they were not acknowledged, and lost otherwise.
+   */
+  loseBroker(broker: number): void {
+    const { brokers, ring, simulation } = this;
+    if (brokers === undefined) throw new InvariantError(this.name, "has no brokers to lose");
+    loseBroker(brokers, broker, ring, simulation.now, {
+      republish: (id) => {
+        this.republished++;
+        simulation.at(simulation.now + brokers.options.publishTimeout, this.retryHandler, id);
+      },
+      lose: (id) => {
+        this.lost++;
+        ring.finish(id);
+        this.scheduleRefill();
+      },
+      redeliver: (message, publishedMs, partition) => {
+        this.acked--;
+        this.redelivered++;
+        this.ages.notePublication(publishedMs);
+        const id = ring.add(message, publishedMs, partition);
+        // The broker's copy has the message, and delivers it after taking over.
+        ring.countTry(id);
+        ring.enqueue(id);
+        if (this.options.isOwn === true) ring.markHandled(id);
+      },
+    });
+  }
+
+  /** Pauses the partitions of a broker until `replaceBroker`. No message is lost. */
+  stallBroker(broker: number): void {
+    this.brokers?.stall(broker, this.simulation.now);
+  }
+
+  /** Resumes the partitions of a broker that is back, or from which another has taken over. */
+  replaceBroker(broker: number): void {
+    this.brokers?.replace(broker);
+    this.dispatcher.offerAll();
+  }
+
+  // Metrics
 
   /** Messages that no consumer holds. */
   get ready(): number {
@@ -113,13 +402,9 @@ export class MessageQueue extends QueueCounts {
     return hasSingleConsumers(options) || keepsHeld(options);
   }
 
-  /** Whether the queue has reached its maximum depth. */
-  get isFull(): boolean {
-    return this.ready >= this.depthMax;
-  }
-
-  get dropsWhenFull(): boolean {
-    return this.options.whenFull === "dropOldest";
+  /** Number of messages in send buffers. */
+  get atPublishers(): number {
+    return this.ages.atPublishers;
   }
 
   /**
@@ -142,6 +427,7 @@ export class MessageQueue extends QueueCounts {
     return this.ages.recentPeakMs(nowMs);
   }
 
+  /** Returns `recentPeakAgeMs`, and starts a new period. */
   takePeakAgeMs(nowMs: number): number {
     return this.ages.takePeakMs(nowMs);
   }
@@ -149,249 +435,5 @@ export class MessageQueue extends QueueCounts {
   /** All messages published before this time are acknowledged, dead or lost [ms]. */
   watermarkMs(nowMs: number): number {
     return this.ages.watermarkMs(nowMs);
-  }
-
-  /** Publishes a user's message at nowMs, which may be ahead of the clock. */
-  publish(nowMs: number, message: number, user = 0): void {
-    const { spill } = this;
-    if (this.dropsWhenFull && this.isFull) this.dropOldest();
-    const spills = spill !== undefined && (spill.size > 0 || this.isFull);
-    this.published++;
-    this.ages.notePublication(nowMs);
-    if (spills) {
-      this.spilled++;
-      this.onDisk++;
-      spill.keep(nowMs, message, user);
-    } else this.put(nowMs, message, user);
-    if (this.isFull) this.wasFull = true;
-  }
-
-  /** Notes a message that waits on one of the ways to the queue until `arriveFrom`. */
-  holdAt(way: number, publishedMs: number, message: number, user: number): void {
-    this.ages.on(way).keep(publishedMs, message, user);
-  }
-
-  /** The oldest message that waits on a way arrives. */
-  arriveFrom(way: number): void {
-    this.takeFrom(way, (publishedMs, message, user) => this.publish(publishedMs, message, user));
-  }
-
-  /** Passes on the oldest message that waits on a way. */
-  takeFrom(way: number, take: (publishedMs: number, message: number, user: number) => void): void {
-    this.ages.noteOldest(this.simulation.now);
-    this.ages.on(way).giveBack(take);
-  }
-
-  /** Number of messages that wait for a path or a broker. */
-  get atPublishers(): number {
-    return this.ages.atPublishers;
-  }
-
-  /** Raises the share of messages that are lost; a negative share lowers it again. */
-  loseMore(share: number): void {
-    this.extraLossChance += share;
-  }
-
-  /** Raises the share of attempts whose acknowledgement is lost; a negative share lowers it again. */
-  duplicateMore(share: number): void {
-    this.attempts.extraAckLoss += share;
-  }
-
-  /** Sets the number of real consumers, including those that have no partition. */
-  setConsumers(consumers: number): void {
-    const nowMs = this.simulation.now;
-    if (consumers > this.consumerCount && this.ready > 0) {
-      const eachMs = this.consumers.workedMs(nowMs) / Math.max(1, this.acked);
-      const drainMs = (this.ready * this.k * eachMs) / this.consumerCount;
-      this.unsharedAgeMs = Math.max(this.unsharedAgeMs, this.oldestAgeMs(nowMs) + drainMs);
-    }
-    this.consumerCount = consumers;
-    this.consumers.resize(consumers, nowMs);
-    this.partitions.setConsumers(Math.min(consumers, this.options.consumersMax ?? consumers));
-    this.dispatcher.rebalance();
-  }
-
-  /** Stops the consumers until `resume`. */
-  stop(): void {
-    this.dispatcher.isStopped = true;
-    this.consumers.shutDown();
-  }
-
-  resume(): void {
-    if (!this.dispatcher.isStopped) return;
-    this.dispatcher.isStopped = false;
-    this.dispatcher.offerAll();
-  }
-
-  /** Ends the work that `begin` has begun, now. */
-  worked(hand: number, isDone: boolean): void {
-    if (this.consumers instanceof SingleConsumers) this.consumers.worked(hand, isDone);
-  }
-
-  /**
-   * A broker crashes now. Its partitions pause until `replaceBroker`. Messages since its last flush are published again
-   * if they were not acknowledged, and lost otherwise.
-   */
-  loseBroker(broker: number): void {
-    const { brokers, ring, simulation } = this;
-    if (brokers === undefined) throw new InvariantError(this.name, "has no brokers to lose");
-    loseBroker(brokers, broker, ring, simulation.now, {
-      republish: (number) => {
-        this.republished++;
-        simulation.at(simulation.now + brokers.options.publishTimeout, this.retryHandler, number);
-      },
-      lose: (number) => {
-        this.lost++;
-        ring.finish(number);
-        this.scheduleRefill();
-      },
-      redeliver: (message, publishedMs, partition) => {
-        this.acked--;
-        this.redelivered++;
-        this.ages.notePublication(publishedMs);
-        const number = ring.add(message, publishedMs, partition);
-        // The broker's copy has the message, and delivers it after taking over.
-        ring.countTry(number);
-        ring.enqueue(number);
-        if (this.options.isOwn === true) ring.markHandled(number);
-      },
-    });
-  }
-
-  /** The partitions of a broker pause until `replaceBroker`, and lose nothing. */
-  stallBroker(broker: number): void {
-    this.brokers?.stall(broker, this.simulation.now);
-  }
-
-  /** The broker is back, or another takes over. */
-  replaceBroker(broker: number): void {
-    this.brokers?.replace(broker);
-    this.dispatcher.offerAll();
-  }
-
-  /** Puts a message into the queue, unless it is lost on the way. */
-  private put(publishedMs: number, message: number, user: number): void {
-    const lossChance = this.options.loss + this.extraLossChance;
-    if (lossChance > 0 && this.options.stream.chance(lossChance)) {
-      this.lost++;
-      return;
-    }
-    this.add(message, publishedMs, this.partitions.partitionOf(user));
-    if (this.depth > this.depthPeak) {
-      this.depthPeak = this.depth;
-      this.peakAtMs = this.simulation.now;
-      this.drainedAtMs = Number.POSITIVE_INFINITY;
-    }
-  }
-
-  private replay(message: number, publishedMs: number, partition: number): void {
-    this.dead--;
-    this.replayed++;
-    this.ages.notePublication(publishedMs);
-    this.add(message, publishedMs, partition);
-  }
-
-  private add(message: number, publishedMs: number, partition: number): void {
-    const { simulation, options } = this;
-    this.partitions.countArrival();
-    const number = this.ring.add(message, publishedMs, partition);
-    if (options.ttl !== undefined) simulation.post(simulation.now + options.ttl, this.expiryHandler, number);
-    const delayMs = this.brokers?.delayMs(partition, simulation.now) ?? 0;
-    if (delayMs === 0 || options.ordered === true || options.confirms === true) this.enqueue(number);
-    else {
-      this.republished++;
-      simulation.post(simulation.now + delayMs, this.retryHandler, number);
-    }
-  }
-
-  /** A message may have expired during its pause, or a late acknowledgement may have finished it. */
-  private retry(number: number): void {
-    if (this.ring.isFinished(number)) return;
-    if (this.ring.isExpired(number)) this.dropExpired(number);
-    else this.enqueue(number);
-  }
-
-  /** Adds a message to the list of its partition. Publishers soon choose another partition if the broker is lost. */
-  private enqueue(number: number): void {
-    const { brokers, ring, options } = this;
-    if (brokers !== undefined && options.ordered !== true && ring.tries(number) === 0)
-      ring.move(number, brokers.nearestUp(ring.partition(number)));
-    const partition = ring.partition(number);
-    // A message that is tried again is older than those that wait.
-    if (ring.tries(number) > 0 ? ring.enqueueFirst(number) : ring.enqueue(number)) {
-      const publishedMs = ring.tries(number) === 0 ? ring.publishedMs(number) : 0;
-      this.partitions.filled(partition, Math.max(this.simulation.now, publishedMs), number);
-    }
-    if (this.partitions.isReady(partition, this.simulation.now)) this.dispatcher.offer(partition);
-    else if (!this.dispatcher.isStopped) this.partitions.pollLater(partition);
-  }
-
-  private putBack(number: number): void {
-    const { ring, partitions } = this;
-    ring.release(number);
-    if (ring.isExpired(number)) {
-      this.dropExpired(number);
-      return;
-    }
-    const partition = ring.partition(number);
-    if (this.options.ordered === true ? ring.enqueueInOrder(number) : ring.enqueueFirst(number))
-      partitions.filled(partition, this.simulation.now, number);
-  }
-
-  /** Loses the message that has waited longest, if any waits. */
-  private dropOldest(): void {
-    const { ring, partitions } = this;
-    let oldest = NO_MESSAGE;
-    for (let partition = 0; partition < partitions.count; partition++) {
-      const head = ring.head(partition);
-      if (head !== NO_MESSAGE && (oldest === NO_MESSAGE || head < oldest)) oldest = head;
-    }
-    if (oldest === NO_MESSAGE) return;
-    ring.dequeue(ring.partition(oldest));
-    ring.finish(oldest);
-    ring.dropFinished();
-    this.lost++;
-  }
-
-  /** The `ttl` of a message is over. A consumer that holds it may still acknowledge it. */
-  private expire(number: number): void {
-    const { ring } = this;
-    if (ring.isFinished(number)) return;
-    ring.markExpired(number);
-    if (!ring.isListed(number)) return;
-    ring.remove(number);
-    this.dropExpired(number);
-  }
-
-  private dropExpired(number: number): void {
-    this.ages.note(number, this.simulation.now);
-    this.ring.finish(number);
-    this.lost++;
-    this.expired++;
-    this.tidy();
-  }
-
-  private tidy(): void {
-    const nowMs = this.simulation.now;
-    this.ring.dropFinished();
-    this.scheduleRefill();
-    if (this.drainedAtMs > nowMs && this.ages.oldestMs(nowMs) <= YOUNG_MS) this.drainedAtMs = nowMs;
-  }
-
-  /** Publishers learn at once that the queue has room. */
-  private scheduleRefill(): void {
-    if (this.onDisk === 0 || this.refillDue) return;
-    this.refillDue = true;
-    this.simulation.post(this.simulation.now, this.refillHandler);
-  }
-
-  /** Takes messages from the publishers' disks while the queue has room. */
-  private refill(): void {
-    const { spill } = this;
-    this.refillDue = false;
-    while (spill !== undefined && spill.size > 0 && !this.isFull) {
-      this.onDisk--;
-      spill.giveBack((publishedMs, message, user) => this.put(publishedMs, message, user));
-    }
   }
 }

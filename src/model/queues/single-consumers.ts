@@ -2,6 +2,7 @@ import { max } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import { NEVER } from "../base/never.ts";
+import type { DeliveryId } from "../base/numbers.ts";
 import { Gauges } from "../services/levels.ts";
 import { ENDING_OK } from "../services/link.ts";
 import { type Consumer, ConsumerGroup } from "./consumer-group.ts";
@@ -21,7 +22,7 @@ export class SingleConsumers implements Consumers {
   private readonly simulation: Simulation;
   private readonly group: ConsumerGroup;
   private readonly deliveries: Deliveries;
-  /** By consumer: the hands of its messages, in the order of its work. */
+  /** By consumer: its deliveries, in the order of its work. */
   private readonly buffers = new WaitingLines();
   private readonly hasCalls: boolean;
   /** Consumers that have a message. */
@@ -41,7 +42,7 @@ export class SingleConsumers implements Consumers {
     this.hasCalls = (begin ?? partner) !== undefined;
     const { all } = this.group;
     this.fetchedHandler = simulation.register((consumer) => this.proceed(all[consumer]), `${name} fetched`);
-    this.endHandler = simulation.register((hand) => this.end(hand), `${name} consumer done`);
+    this.endHandler = simulation.register((deliveryId) => this.end(deliveryId), `${name} consumer done`);
     this.sessionHandler = simulation.register(
       (consumer) => this.endSessions(all[consumer]),
       `${name} session`,
@@ -68,10 +69,10 @@ export class SingleConsumers implements Consumers {
     counts.batches++;
     if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, this.simulation.now);
     for (let i = 1; i <= size; i++) {
-      const hand = deliveries.open(partition, consumer.number, isAtWork);
-      deliveries.all[hand].isFirst = i === 1;
-      deliveries.all[hand].isLast = i === size;
-      buffers.join(consumer.number, hand);
+      const deliveryId = deliveries.open(partition, consumer.number, isAtWork);
+      deliveries.all[deliveryId].isFirst = i === 1;
+      deliveries.all[deliveryId].isLast = i === size;
+      buffers.join(consumer.number, deliveryId);
     }
     if (options.prefetch !== undefined) this.heldPeak = Math.max(this.heldPeak, ring.held);
     group.leaveTurn(consumer);
@@ -79,7 +80,7 @@ export class SingleConsumers implements Consumers {
     const head = ring.head(partition);
     if (head !== NO_MESSAGE) partitions.taken(partition, ring.publishedMs(head));
     this.proceed(consumer);
-    this.parts.tidy();
+    this.parts.releaseFinished();
   }
 
   /** Number of messages that a consumer can take. Without `prefetch`, it takes a batch only when it has no message left. */
@@ -96,10 +97,10 @@ export class SingleConsumers implements Consumers {
 
   /** Lets a consumer begin with its next message, if it can. */
   private proceed(consumer: Consumer): void {
-    const hand = this.buffers.first(consumer.number);
-    if (hand === NOBODY || consumer.isWorking || consumer.freezes > 0) return;
+    const deliveryId = this.buffers.first(consumer.number);
+    if (deliveryId === NOBODY || consumer.isWorking || consumer.freezes > 0) return;
     const { begin, partner, batchMs, serviceMs, stream } = this.parts.options;
-    const delivery = this.deliveries.all[hand];
+    const delivery = this.deliveries.all[deliveryId];
     const nowMs = this.simulation.now;
     if (delivery.fetchedMs > nowMs) {
       this.simulation.post(delivery.fetchedMs, this.fetchedHandler, consumer.number);
@@ -109,7 +110,7 @@ export class SingleConsumers implements Consumers {
     delivery.startMs = nowMs;
     delivery.endMs = nowMs;
     if (begin !== undefined) {
-      begin(hand, delivery.message);
+      begin(deliveryId, delivery.message);
       return;
     }
     let workMs = 0;
@@ -123,28 +124,29 @@ export class SingleConsumers implements Consumers {
     } else if (batchMs === undefined) workMs = serviceMs.sample(stream);
     else if (delivery.isFirst) workMs = batchMs.sample(stream);
     delivery.endMs = nowMs + consumer.slower * workMs;
-    if (delivery.endMs < NEVER_MS) this.simulation.post(delivery.endMs, this.endHandler, hand);
+    if (delivery.endMs < NEVER_MS) this.simulation.post(delivery.endMs, this.endHandler, deliveryId);
   }
 
   /** The service that `begin` has called answers now. */
-  worked(hand: number, isDone: boolean): void {
-    const delivery = this.deliveries.all[hand];
+  finishDelivery(deliveryId: DeliveryId, isDone: boolean): void {
+    const delivery = this.deliveries.all[deliveryId];
     const { slower } = this.group.all[delivery.consumer];
     const nowMs = this.simulation.now;
     delivery.effectAfterMs = isDone ? 0 : NEVER;
     delivery.endMs = nowMs + (slower - 1) * (nowMs - delivery.startMs);
-    if (slower > 1 && !delivery.isAbandoned) this.simulation.post(delivery.endMs, this.endHandler, hand);
-    else this.end(hand);
+    if (slower > 1 && !delivery.isAbandoned)
+      this.simulation.post(delivery.endMs, this.endHandler, deliveryId);
+    else this.end(deliveryId);
   }
 
   /** The time of the work on a message is over. */
-  private end(hand: number): void {
+  private end(deliveryId: DeliveryId): void {
     const { deliveries, parts } = this;
-    const delivery = deliveries.all[hand];
+    const delivery = deliveries.all[deliveryId];
     if (delivery.isAbandoned) {
       // A call takes effect without its caller.
       if (this.hasCalls) deliveries.takeEffect(delivery);
-      deliveries.leave(hand);
+      deliveries.leave(deliveryId);
       return;
     }
     const consumer = this.group.all[delivery.consumer];
@@ -152,10 +154,10 @@ export class SingleConsumers implements Consumers {
     if (consumer.hasResult) return;
     const { partition, isLast } = delivery;
     consumer.isWorking = false;
-    this.remove(consumer, hand);
-    const skipsRest = !deliveries.complete(hand) && parts.options.ordered === true && !isLast;
+    this.remove(consumer, deliveryId);
+    const skipsRest = !deliveries.complete(deliveryId) && parts.options.ordered === true && !isLast;
     if (skipsRest) this.returnRestOfBatch(consumer);
-    parts.tidy();
+    parts.releaseFinished();
     this.proceed(consumer);
     if (!isLast && !skipsRest) return;
     this.askForMore(consumer);
@@ -170,32 +172,32 @@ export class SingleConsumers implements Consumers {
       : Math.max(0, members.indexOf(consumer));
   }
 
-  private remove({ number }: Consumer, hand: number): void {
-    this.buffers.leave(number, hand);
+  private remove({ number }: Consumer, deliveryId: DeliveryId): void {
+    this.buffers.leave(number, deliveryId);
     if (this.buffers.length(number) === 0) this.busy.change(0, -1, this.simulation.now);
   }
 
   /** Messages that stay in order must not overtake one that has failed. */
   private returnRestOfBatch(consumer: Consumer): void {
     for (let isLast = false; !isLast; ) {
-      const hand = this.buffers.first(consumer.number);
-      isLast = this.deliveries.all[hand].isLast;
-      this.giveUp(consumer, hand, true);
+      const deliveryId = this.buffers.first(consumer.number);
+      isLast = this.deliveries.all[deliveryId].isLast;
+      this.giveUp(consumer, deliveryId, true);
     }
   }
 
   /** A consumer gives up a message. If the broker does not notice that, the message returns after the visibility timeout. */
-  private giveUp(consumer: Consumer, hand: number, isNoticed: boolean): void {
+  private giveUp(consumer: Consumer, deliveryId: DeliveryId, isNoticed: boolean): void {
     const { deliveries } = this;
-    const isBegun = consumer.isWorking && hand === this.buffers.first(consumer.number);
-    this.remove(consumer, hand);
-    if (isNoticed) deliveries.takeBack(hand);
+    const isBegun = consumer.isWorking && deliveryId === this.buffers.first(consumer.number);
+    this.remove(consumer, deliveryId);
+    if (isNoticed) deliveries.takeBack(deliveryId);
     if (!isBegun) {
-      deliveries.leave(hand);
+      deliveries.leave(deliveryId);
       return;
     }
-    deliveries.all[hand].isAbandoned = true;
-    if (consumer.hasResult) this.end(hand);
+    deliveries.all[deliveryId].isAbandoned = true;
+    if (consumer.hasResult) this.end(deliveryId);
     consumer.isWorking = false;
     consumer.hasResult = false;
   }
@@ -210,16 +212,16 @@ export class SingleConsumers implements Consumers {
   /** A consumer that shuts down returns the messages that follow its current batch. */
   private returnPrefetched(consumer: Consumer): void {
     if (consumer.freezes > 0) return;
-    const hands = this.handsOf(consumer);
-    const kept = 1 + hands.findIndex((hand) => this.deliveries.all[hand].isLast);
-    for (const hand of hands.slice(kept).reverse()) this.giveUp(consumer, hand, true);
+    const deliveryIds = this.deliveriesOf(consumer);
+    const kept = 1 + deliveryIds.findIndex((deliveryId) => this.deliveries.all[deliveryId].isLast);
+    for (const deliveryId of deliveryIds.slice(kept).reverse()) this.giveUp(consumer, deliveryId, true);
   }
 
-  private handsOf({ number }: Consumer): number[] {
+  private deliveriesOf({ number }: Consumer): DeliveryId[] {
     return Array.from({ length: this.buffers.length(number) }, () => {
-      const hand = this.buffers.take(number);
-      this.buffers.join(number, hand);
-      return hand;
+      const deliveryId = this.buffers.take(number);
+      this.buffers.join(number, deliveryId);
+      return deliveryId;
     });
   }
 
@@ -232,7 +234,7 @@ export class SingleConsumers implements Consumers {
       this.returnPrefetched(consumer);
       this.askForMore(consumer);
     }
-    this.parts.tidy();
+    this.parts.releaseFinished();
   }
 
   impair(trouble: ConsumerTrouble): void {
@@ -241,7 +243,7 @@ export class SingleConsumers implements Consumers {
     const isNoticed = this.parts.options.visibilityTimeout === undefined;
     group.impair(trouble);
     for (const consumer of group.all.filter(({ faults }) => faults > 0)) {
-      for (const hand of this.handsOf(consumer)) deliveries.interrupt(hand);
+      for (const deliveryId of this.deliveriesOf(consumer)) deliveries.interrupt(deliveryId);
       if (consumer.kills > 0) this.giveUpAll(consumer, isNoticed);
     }
     this.rebalance();
@@ -282,7 +284,7 @@ export class SingleConsumers implements Consumers {
 
   private rebalance(): void {
     this.regroup();
-    this.parts.tidy();
+    this.parts.releaseFinished();
     this.parts.offerAll();
   }
 

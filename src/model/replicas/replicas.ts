@@ -64,10 +64,10 @@ export class Replicas extends ReplicaLogs {
   }
 
   /** Divides the group, or moves its division: the named replicas reach only each other. */
-  part(cutOff: readonly number[], nowMs: number, hasCallers: boolean): void {
+  divide(cutOff: readonly number[], nowMs: number, hasCallers: boolean): void {
     const { sides, leader } = this;
     const apart = this.apart;
-    sides.part(cutOff, nowMs, this.needsMajority || hasCallers);
+    sides.divide(cutOff, nowMs, this.needsMajority || hasCallers);
     for (const i of this.apart) if (this.isUp(i) && !apart.includes(i)) this.halt(i, nowMs);
     const mayLead = !sides.isApart(leader.replica) && (sides.hasMajority || !this.needsMajority);
     if (this.ordered && leader.replica >= 0 && !mayLead) leader.lose(nowMs);
@@ -89,10 +89,10 @@ export class Replicas extends ReplicaLogs {
   /** Ends the division. Replicas of the stopped side catch up, and writes that only they have are sent to the others. */
   heal(nowMs: number): void {
     const { sides } = this;
-    const { partedMs } = sides;
+    const { dividedMs } = sides;
     const { apart } = this;
     sides.heal();
-    this.spread(partedMs, nowMs);
+    this.spread(dividedMs, nowMs);
     this.rejoin(apart, nowMs);
   }
 
@@ -231,7 +231,7 @@ class Sides {
   /** By replica: its side. */
   readonly sideOf: Uint8Array;
   /** Start of the division [ms]; NaN without one. */
-  partedMs = Number.NaN;
+  dividedMs = Number.NaN;
   /** The side that continues. */
   main = 0;
   /** Whether more than half of the replicas are on the main side. */
@@ -241,8 +241,8 @@ class Sides {
     this.sideOf = new Uint8Array(count);
   }
 
-  get areParted(): boolean {
-    return !Number.isNaN(this.partedMs);
+  get areDivided(): boolean {
+    return !Number.isNaN(this.dividedMs);
   }
 
   /** Whether a replica is not on the main side. */
@@ -251,21 +251,21 @@ class Sides {
   }
 
   /** @param mayTakeOver false if a separate system chooses the leader, and no caller reaches the replicas that are cut off */
-  part(cutOff: readonly number[], nowMs: number, mayTakeOver: boolean): void {
+  divide(cutOff: readonly number[], nowMs: number, mayTakeOver: boolean): void {
     this.sideOf.fill(0);
     for (const replica of cutOff) this.sideOf[replica] = 1;
     const size = new Set(cutOff).size;
     const half = this.sideOf.length / 2;
     this.main = size > half && mayTakeOver ? 1 : 0;
     this.hasMajority = size !== half;
-    if (!this.areParted) this.partedMs = nowMs;
+    if (!this.areDivided) this.dividedMs = nowMs;
   }
 
   heal(): void {
     this.sideOf.fill(0);
     this.main = 0;
     this.hasMajority = true;
-    this.partedMs = Number.NaN;
+    this.dividedMs = Number.NaN;
   }
 }
 

@@ -122,7 +122,7 @@ export class ReadPath {
   /** From `nowMs` on, the limit on reads a second is divided by `factor`. A replica that gets no reads takes its share of the limit along. */
   slow(nowMs: number, factor: number): void {
     this.slowness = factor;
-    this.readers = this.group.readers(nowMs);
+    this.readers = this.group.countReaders(nowMs);
     this.limit?.slow(nowMs, factor * (this.group.replicas / this.readers));
   }
 
@@ -194,7 +194,8 @@ export class ReadPath {
   private turnMs(nowMs: number, atMs: number): number {
     const { limit, workers } = this;
     if (limit === undefined && workers === undefined) return atMs;
-    if (limit !== undefined && this.group.readers(nowMs) !== this.readers) this.slow(nowMs, this.slowness);
+    if (limit !== undefined && this.group.countReaders(nowMs) !== this.readers)
+      this.slow(nowMs, this.slowness);
     const turnMs = limit === undefined ? atMs : limit.arrive(nowMs, atMs);
     const startMs = workers === undefined ? turnMs : workers.read(nowMs, turnMs) + workers.tookMs;
     const waitMs = turnMs - atMs + (workers?.waitMs ?? 0);

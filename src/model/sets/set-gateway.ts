@@ -133,7 +133,7 @@ export class SetGateway {
     else {
       // After a lost answer the user repeats the call, but the group sees the packet only once.
       if (step === SHARE && status === STATUS_OK && cell.parts.packets.shareOnce(packetOfOrder(value))) {
-        if (cell.givesUp("share")) cell.unshown.push({ order: value, home: from });
+        if (cell.degradation.isOff("share")) cell.degradation.unshown.push({ order: value, home: from });
         else this.show(cell, value, from, this.service.doneMs);
       }
       this.reply(from, caller, tag, set, step);
@@ -145,13 +145,15 @@ export class SetGateway {
    * after the given number of `checks`.
    */
   showLate(cell: SetCell, nowMs: number, checks: number): void {
-    if (cell.unshown.length === 0 || this.lost) return;
-    if (cell.givesUp("share")) cell.showAtOnce = 0;
+    const { degradation } = cell;
+    if (degradation.unshown.length === 0 || this.lost) return;
+    if (degradation.isOff("share")) degradation.showAtOnce = 0;
     else {
-      if (cell.showAtOnce === 0) cell.showAtOnce = Math.ceil(cell.unshown.length / checks);
-      for (const { order, home } of cell.unshown.splice(0, cell.showAtOnce))
+      if (degradation.showAtOnce === 0)
+        degradation.showAtOnce = Math.ceil(degradation.unshown.length / checks);
+      for (const { order, home } of degradation.unshown.splice(0, degradation.showAtOnce))
         this.show(cell, order, home, nowMs);
-      if (cell.unshown.length === 0) cell.showAtOnce = 0;
+      if (degradation.unshown.length === 0) degradation.showAtOnce = 0;
     }
   }
 

@@ -9,7 +9,6 @@ import {
   STATUS_PENDING,
   STATUS_SET_BUSY,
   STATUS_SILENT,
-  STATUS_TOO_LATE,
   STATUS_UNAVAILABLE,
 } from "../base/mail.ts";
 import type { OrderNumber, StepNumber } from "../base/numbers.ts";
@@ -80,12 +79,17 @@ export class SetService {
     this.doneMs = nowMs;
     const creates = step === SHAKE || step === SEND;
     this.user = creates ? member : userOfMember(value, member);
-    if ((step === OPEN && cell.leavesOut("open")) || (step === GRAB && cell.leavesOut("grab"))) {
+    if (
+      (step === OPEN && cell.degradation.omitsFeature("open")) ||
+      (step === GRAB && cell.degradation.omitsFeature("grab"))
+    ) {
       this.status = STATUS_GIVEN_UP;
       return;
     }
-    if (!cell.enter(nowMs, cell.priorityOf(step, creates ? -1 : value, member, nowMs), untilMs)) {
-      this.status = cell.skipped ? STATUS_TOO_LATE : STATUS_SET_BUSY;
+    const priority = cell.priorityOf(step, creates ? -1 : value, member, nowMs);
+    const admission = cell.admitRequest(nowMs, priority, untilMs);
+    if (admission !== STATUS_OK) {
+      this.status = admission;
       this.doneMs = cell.readyMs;
       return;
     }
@@ -99,7 +103,7 @@ export class SetService {
     else if (step === GRAB) this.grab(cell, value, member);
     else if (step === OPEN) this.open(cell, value, member);
     else this.share(cell, value);
-    if (this.status !== STATUS_PENDING) cell.left(nowMs, this.doneMs);
+    if (this.status !== STATUS_PENDING) cell.recordResponse(nowMs, this.doneMs);
   }
 
   /** Answers a shake that has not won. It needs only the set's logic servers. */
@@ -112,18 +116,18 @@ export class SetService {
   private probe(cell: SetCell): void {
     const { commits, replicas } = cell.parts;
     const atMs = cell.readyMs + commits.backlogMs(this.sim.now);
-    this.doneMs = cell.databaseDown ? Number.POSITIVE_INFINITY : replicas.write(atMs, -1);
+    this.doneMs = cell.databaseFaults.isDown ? Number.POSITIVE_INFINITY : replicas.write(atMs, -1);
     this.status = STATUS_OK;
     if (this.doneMs === Number.POSITIVE_INFINITY) this.failWithoutDatabase(cell, atMs);
   }
 
   private create(cell: SetCell, step: StepNumber, amountFen: number, shares: number): void {
     const { engine } = cell.parts;
-    if (cell.databaseDown) {
+    if (cell.databaseFaults.isDown) {
       this.failWithoutDatabase(cell, cell.readyMs);
       return;
     }
-    if (cell.admitsPacket(this.sim.now))
+    if (cell.admitPacketWrite(this.sim.now))
       this.created(cell, step, engine.create(cell.readyMs, amountFen, shares));
     else this.busy(cell);
   }
@@ -150,7 +154,7 @@ export class SetService {
 
   private grab(cell: SetCell, order: OrderNumber, member: number): void {
     const { engine } = cell.parts;
-    if (cell.databaseDown && engine.needsDatabase(packetOfOrder(order))) {
+    if (cell.databaseFaults.isDown && engine.needsDatabase(packetOfOrder(order))) {
       this.answerLater(cell, order, cell.readyMs);
       return;
     }
@@ -159,7 +163,7 @@ export class SetService {
 
   private grabbed(cell: SetCell, order: OrderNumber, outcome: GrabOutcome): void {
     const { engine } = cell.parts;
-    this.degraded = cell.leavesOut("avatars");
+    this.degraded = cell.degradation.omitsFeature("avatars");
     // A packet that was emptied long ago has no share left either.
     const knownOutcome = outcome === GRAB_OUTCOME.gone ? GRAB_OUTCOME.empty : outcome;
     if (this.finished(cell, GRAB, order, knownOutcome) && engine.firstTime && engine.amountFen > 0)
@@ -167,11 +171,11 @@ export class SetService {
   }
 
   private open(cell: SetCell, order: OrderNumber, member: number): void {
-    if (cell.databaseDown) {
+    if (cell.databaseFaults.isDown) {
       if (!this.openedBefore(cell, order, member)) this.answerLater(cell, order, cell.readyMs);
       return;
     }
-    if (!cell.admitsPacket(this.sim.now)) {
+    if (!cell.admitPacketWrite(this.sim.now)) {
       this.busy(cell);
       return;
     }
@@ -182,7 +186,7 @@ export class SetService {
     const { engine } = cell.parts;
     if (!this.finished(cell, OPEN, order, outcome)) return;
     this.value = engine.amountFen;
-    for (const what of WITHOUT) if (cell.leavesOut(what)) this.degraded = true;
+    for (const what of WITHOUT) if (cell.degradation.omitsFeature(what)) this.degraded = true;
     if (engine.firstTime) this.pay(cell);
     this.readDetails(cell, packetOfOrder(order));
   }
@@ -198,7 +202,7 @@ export class SetService {
     if (step === GRAB) this.grabbed(cell, order, outcome);
     else if (step === OPEN) this.openedAs(cell, order, outcome);
     else this.created(cell, step, outcome);
-    cell.left(enteredMs, this.doneMs);
+    cell.recordResponse(enteredMs, this.doneMs);
     this.call = call;
     this.onAnswered(call);
   }
@@ -227,14 +231,14 @@ export class SetService {
     cell.sessions.begin(claim);
     cell.sessions.wrote(claim, version);
     cell.parts.office.opened(this.doneMs, amountFen, this.user);
-    if (cell.givesUp("avatars")) cell.parts.office.pictureLeftOut(this.doneMs, this.user);
+    if (cell.degradation.isOff("avatars")) cell.parts.office.pictureLeftOut(this.doneMs, this.user);
   }
 
   /** Reads the packet's page of results, with R copies, after the caches. Without an answer the page is left out. */
   private readDetails(cell: SetCell, ref: number): void {
     const { packets, reads, engine } = cell.parts;
     const slot = packets.find(ref);
-    if (cell.leavesOut("details") || slot < 0) {
+    if (cell.degradation.omitsFeature("details") || slot < 0) {
       this.degraded = true;
       return;
     }
@@ -250,7 +254,7 @@ export class SetService {
   private share(cell: SetCell, order: OrderNumber): void {
     const { packets } = cell.parts;
     this.status = packets.find(packetOfOrder(order)) < 0 ? STATUS_NOT_THERE : STATUS_OK;
-    if (this.status === STATUS_OK && cell.leavesOut("share")) this.degraded = true;
+    if (this.status === STATUS_OK && cell.degradation.omitsFeature("share")) this.degraded = true;
     this.doneMs = cell.readyMs;
   }
 
@@ -272,7 +276,7 @@ export class SetService {
    * shown if caches or copies have it.
    */
   private answerLater(cell: SetCell, order: OrderNumber, atMs: number): void {
-    if (cell.databaseHangs) {
+    if (cell.databaseFaults.isHanging) {
       this.failWithoutDatabase(cell, atMs);
       return;
     }
@@ -294,7 +298,7 @@ export class SetService {
     const { packets, reads } = cell.parts;
     const cachedAtMs = packets.cachedAtMs(slot);
     const backupAtMs = packets.backupAtMs(slot);
-    const source = cell.databaseDown
+    const source = cell.databaseFaults.isDown
       ? reads.readCaches(atMs, cachedAtMs, backupAtMs)
       : reads.read(this.sim.now, packets.version(slot), cachedAtMs, backupAtMs, atMs);
     packets.setCachedAtMs(slot, reads.cachedAtMs);
@@ -310,7 +314,7 @@ export class SetService {
 
   private failWithoutDatabase(cell: SetCell, atMs: number): void {
     cell.unavailable++;
-    this.status = cell.databaseHangs ? STATUS_SILENT : STATUS_UNAVAILABLE;
+    this.status = cell.databaseFaults.isHanging ? STATUS_SILENT : STATUS_UNAVAILABLE;
     this.doneMs = atMs;
   }
 }

@@ -1,5 +1,14 @@
 import type { IdcDistrict } from "../assembly/idc-district.ts";
-import { fromRegion, M_SLOT, M_TAG, STATUS_LATER, STATUS_PENDING, STATUS_UNAVAILABLE } from "../base/mail.ts";
+import {
+  fromRegion,
+  M_SLOT,
+  M_TAG,
+  STATUS_LATER,
+  STATUS_OK,
+  STATUS_PENDING,
+  STATUS_TOO_LATE,
+  STATUS_UNAVAILABLE,
+} from "../base/mail.ts";
 import { around } from "../measure/around.ts";
 import { GRAB_OUTCOME, type GrabOutcome } from "../red-packets/storage/grab-engine.ts";
 import {
@@ -63,7 +72,7 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
     const { doneMs } = door.service;
     const name = world.plan.sets[set]?.name;
     if (draft !== undefined) {
-      const down = idc.cells.some((cell) => cell.parts.index === set && cell.databaseDown);
+      const down = idc.cells.some((cell) => cell.parts.index === set && cell.databaseFaults.isDown);
       if ((door.service.status === STATUS_UNAVAILABLE || door.service.status === STATUS_LATER) && down)
         addTraceEvent(draft, doneMs, `${name} database`, "is down");
       draft.atMs = Math.max(draft.atMs, doneMs);
@@ -105,19 +114,20 @@ type ServedRequest = () => Draft | undefined;
 
 function watchLogic(cell: SetCell, served: ServedRequest): void {
   const { grays, logic, name } = cell.parts;
-  around(cell, "enter", (go, nowMs) => {
+  around(cell, "admitRequest", (go, nowMs) => {
     const waitMs = logic.backlogMs(nowMs);
-    const entered = go();
+    const admission = go();
     const draft = served();
-    if (draft === undefined) return entered;
+    if (draft === undefined) return admission;
     const wait = msText(waitMs);
-    const outcome = entered
-      ? `waits ${wait} for a server, is served`
-      : cell.skipped
-        ? `skips the call: after a wait of ${wait}, the caller will have timed out`
-        : `refuses the call: overload control, at a wait of ${wait}`;
+    const outcome =
+      admission === STATUS_OK
+        ? `waits ${wait} for a server, is served`
+        : admission === STATUS_TOO_LATE
+          ? `skips the call: after a wait of ${wait}, the caller will have timed out`
+          : `refuses the call: overload control, at a wait of ${wait}`;
     addTraceSpan(draft, cell.readyMs, `${name} logic`, outcome);
-    return entered;
+    return admission;
   });
   around(grays, "fails", (go) => {
     const fails = go();

@@ -30,7 +30,7 @@ test("a database with two overlapping faults is up again when both faults have e
   const cell = cellsOf(world).find(({ parts }) => parts.name === "set-01");
   const down = [4, 6, 16, 21].map((s) => {
     world.runUntil(1000 * s);
-    return cell?.databaseDown;
+    return cell?.databaseFaults.isDown;
   });
   expect(down).toEqual([false, true, true, false]);
 });

@@ -43,7 +43,7 @@ test("reads at two of three replicas miss a write that is acknowledged but not a
 test("a promoted replica loses none of its backlog, and serves when it has applied it", () => {
   const made = group();
   burst(made);
-  made.crash(0, 2000);
+  made.crashReplica(0, 2000);
   expect(made.lostAcknowledged).toBe(0);
   expect(made.failovers.map(({ servesMs }) => servesMs)).toEqual([10_001]);
   expect(made.write(9000, -1)).toBe(Number.POSITIVE_INFINITY);
@@ -53,10 +53,10 @@ test("a promoted replica loses none of its backlog, and serves when it has appli
 
 test("a replica applies nothing while it is down, and the writes that it missed at its rate", () => {
   const made = group();
-  made.crash(2, 0);
+  made.crashReplica(2, 0);
   burst(made);
-  made.crash(1, 2050);
-  for (const replica of [1, 2]) made.restart(replica, 20_000);
+  made.crashReplica(1, 2050);
+  for (const replica of [1, 2]) made.restartReplica(replica, 20_000);
   // Replica 1 had begun with 21 writes.
   expect(lags(made, 27_850).map((lagMs) => lagMs > 0)).toEqual([false, true, true]);
   expect(lags(made, 27_950).map((lagMs) => lagMs > 0)).toEqual([false, false, true]);
@@ -66,8 +66,8 @@ test("a replica applies nothing while it is down, and the writes that it missed 
 test("a slow replica applies its backlog more slowly, for as long as the fault lasts", () => {
   const made = group();
   burst(made);
-  made.slow(1, 2, 0, 2000);
-  made.slow(1, 1, 0, 6000);
+  made.slowReplica(1, 2, 0, 2000);
+  made.slowReplica(1, 1, 0, 6000);
   expect(made.lagOfMs(1, 11_950)).toBeGreaterThan(0);
   expect(made.lagOfMs(1, 12_050)).toBe(0);
 });

@@ -8,7 +8,7 @@ const group = () => threeCopies(1, "leader", { recovery: 50, failover: failoverA
 test("Writes resume exactly after detection and election of a new leader.", () => {
   const made = group();
   made.write(0, -1);
-  made.crash(0, 10);
+  made.crashReplica(0, 10);
   expect(made.write(109.9, -1)).toBe(NEVER);
   expect(made.write(110, -1)).toBe(112);
   expect(made.failovers).toEqual([{ from: 0, to: 1, goneMs: 10, detectedMs: 80, servesMs: 110 }]);
@@ -16,9 +16,9 @@ test("Writes resume exactly after detection and election of a new leader.", () =
 
 test("A leader that fails before it serves does not count: the failover goes on.", () => {
   const made = group();
-  made.crash(0, 10);
-  made.restart(0, 20);
-  made.crash(1, 60);
+  made.crashReplica(0, 10);
+  made.restartReplica(0, 20);
+  made.crashReplica(1, 60);
   expect(made.write(159, -1)).toBe(NEVER);
   expect(made.write(160, -1)).toBeLessThan(NEVER);
   expect(made.failovers).toEqual([{ from: 0, to: 2, goneMs: 10, detectedMs: 130, servesMs: 160 }]);
@@ -26,10 +26,10 @@ test("A leader that fails before it serves does not count: the failover goes on.
 
 test("When a majority returns after a long time without a leader, service needs only an election.", () => {
   const made = group();
-  made.crash(0, 10);
-  made.crash(1, 20);
+  made.crashReplica(0, 10);
+  made.crashReplica(1, 20);
   expect(made.write(500, -1)).toBe(NEVER);
-  made.restart(0, 600);
+  made.restartReplica(0, 600);
   expect(made.write(629, -1)).toBe(NEVER);
   // Two of three replicas can be reached. One of them is still catching up.
   expect(made.write(650, -1)).toBe(652);
@@ -38,7 +38,7 @@ test("When a majority returns after a long time without a leader, service needs 
 
 test("A follower's failure does not change the leader.", () => {
   const made = group();
-  made.crash(2, 10);
+  made.crashReplica(2, 10);
   expect(made.write(11, -1)).toBe(13);
   expect(made.failovers).toEqual([]);
 });

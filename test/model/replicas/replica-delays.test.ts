@@ -67,7 +67,7 @@ describe("the distance of a copy", () => {
   test("counts to a distant primary and from there to the others, after a failover", () => {
     const group = threeCopies(1, "failover", { places: apart(0, 5, 5), recovery: 1 });
     expect(group.write(0, -1)).toBe(12);
-    group.crash(0, 1000);
+    group.crashReplica(0, 1000);
     // The way to the primary takes 5, to the other remaining copy 5 more, and back again.
     expect(group.write(2000, -1)).toBe(2022);
   });

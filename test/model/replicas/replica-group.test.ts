@@ -118,7 +118,7 @@ describe("a crash", () => {
     const made = group({ readFrom: "primary", asyncLag: constant(50) });
     made.write(1000, -1);
     const { version, primary } = made;
-    made.crash(primary, 1100);
+    made.crashReplica(primary, 1100);
     expect(made.write(1150, -1)).toBe(Number.POSITIVE_INFINITY);
     expect(made.read(1150, version)).toBe(Number.POSITIVE_INFINITY);
     expect(made.write(1200, -1)).toBe(1202);
@@ -130,21 +130,21 @@ describe("a crash", () => {
 
   test("of more than N - W copies makes writes unavailable, of more than N - R reads", () => {
     const made = group();
-    made.crash(1, 10);
+    made.crashReplica(1, 10);
     expect(made.write(20, -1)).toBe(22);
-    made.crash(2, 30);
+    made.crashReplica(2, 30);
     expect(made.write(40, -1)).toBe(Number.POSITIVE_INFINITY);
     expect(made.read(40, -1)).toBe(42);
-    made.crash(0, 50);
+    made.crashReplica(0, 50);
     expect(made.read(60, -1)).toBe(Number.POSITIVE_INFINITY);
   });
 
   test("of a copy is caught up c times as fast as writes were made", () => {
     const caughtUpAfter = (awayMs: number): number => {
       const made = group({ discipline: "independent", recovery: 1000, catchUpFactor: 5 });
-      made.crash(2, 1000);
+      made.crashReplica(2, 1000);
       for (let nowMs = 1000; nowMs < 1000 + awayMs + 2000; nowMs += 10) {
-        if (nowMs === 1000 + awayMs) made.restart(2, nowMs);
+        if (nowMs === 1000 + awayMs) made.restartReplica(2, nowMs);
         made.write(nowMs, -1);
       }
       let afterMs = 0;
@@ -160,14 +160,14 @@ describe("a crash", () => {
 
   test("of a copy is caught up linearly within the recovery time", () => {
     const made = group({ discipline: "independent" });
-    made.crash(2, 1000);
+    made.crashReplica(2, 1000);
     const missed: number[] = [];
     for (let nowMs = 1100; nowMs < 5000; nowMs += 100) {
       made.write(nowMs, -1);
       missed.push(made.version);
     }
     expect(made.lagOfMs(2, 5000)).toBe(5000 - 1102);
-    made.restart(2, 5000);
+    made.restartReplica(2, 5000);
     const caughtUp = (nowMs: number) =>
       missed.filter((version) => made.copiesOf(version, nowMs) === 3).length / missed.length;
     expect(caughtUp(5000)).toBe(0);
@@ -180,22 +180,22 @@ describe("a crash", () => {
 
   test("during catch-up does not undo what the copy has caught up", () => {
     const made = group({ discipline: "independent" });
-    made.crash(2, 1000);
+    made.crashReplica(2, 1000);
     made.write(1100, -1);
     const early = made.version;
     made.write(4900, -1);
     const lastVersion = made.version;
-    made.restart(2, 5000);
-    made.crash(2, 5500);
+    made.restartReplica(2, 5000);
+    made.crashReplica(2, 5500);
     expect([made.copiesOf(early, 9000), made.copiesOf(lastVersion, 9000)]).toEqual([3, 2]);
-    made.restart(2, 9000);
+    made.restartReplica(2, 9000);
     expect(made.copiesOf(lastVersion, 10_000)).toBe(3);
   });
 
   test("of every replica ends once they are back and in step", () => {
     const made = group();
-    for (const replica of [0, 1, 2]) made.crash(replica, 1000);
-    for (const replica of [0, 1, 2]) made.restart(replica, 2000);
+    for (const replica of [0, 1, 2]) made.crashReplica(replica, 1000);
+    for (const replica of [0, 1, 2]) made.restartReplica(replica, 2000);
     expect(made.write(2500, -1)).toBe(Number.POSITIVE_INFINITY);
     expect(made.write(2999, -1)).toBe(Number.POSITIVE_INFINITY);
     expect(made.write(3000, -1)).toBe(3002);
@@ -204,10 +204,10 @@ describe("a crash", () => {
 
 test("A slow replica delays no write; a slow primary does.", () => {
   const follower = group();
-  follower.slow(2, 10);
+  follower.slowReplica(2, 10);
   expect(follower.write(1000, -1)).toBe(1002);
   const primary = group();
-  primary.slow(0, 10);
+  primary.slowReplica(0, 10);
   expect(primary.write(1000, -1)).toBe(1020);
 });
 
@@ -215,7 +215,7 @@ test("The log drops writes that every copy has, and keeps the others.", () => {
   const made = group({ versionsMax: 4096 });
   for (let i = 0; i < 100_000; i++) made.write(i, -1);
   expect(made.droppedEarly).toBe(0);
-  made.crash(2, 100_000);
+  made.crashReplica(2, 100_000);
   for (let i = 100_000; i < 110_000; i++) made.write(i, -1);
   expect(made.droppedEarly).toBeGreaterThan(3000);
 });

@@ -10,7 +10,7 @@ const group = (options: Partial<ReplicaGroupOptions> = {}) =>
 describe("a group split into two sides", () => {
   test("accepts writes on the larger side, and rejects those of callers on the other side", () => {
     const made = group();
-    made.part([2], 0.25, 10);
+    made.cutOffReplicas([2], 0.25, 10);
     const n = 40_000;
     for (let i = 0; i < n; i++) made.write(20 + i, -1);
     const error = Math.sqrt((0.25 * 0.75) / n);
@@ -20,11 +20,11 @@ describe("a group split into two sides", () => {
 
   test("elects a leader on the larger side if the old leader is cut off and unavailable", () => {
     const cut = group();
-    cut.part([0], 1, 10);
+    cut.cutOffReplicas([0], 1, 10);
     expect(cut.write(20, -1)).toBe(NEVER);
     expect(cut.write(2000, -1)).toBe(NEVER);
     const most = group();
-    most.part([0], 0, 10);
+    most.cutOffReplicas([0], 0, 10);
     expect(most.write(39, -1)).toBe(NEVER);
     expect(most.write(40, -1)).toBe(42);
     expect(most.failovers).toEqual([{ from: 0, to: 1, goneMs: 10, detectedMs: 30, servesMs: 40 }]);
@@ -32,7 +32,7 @@ describe("a group split into two sides", () => {
 
   test("continues on the named side if that is the larger one", () => {
     const made = group();
-    made.part([0, 1], 1, 10);
+    made.cutOffReplicas([0, 1], 1, 10);
     expect(made.write(11, -1)).toBe(13);
     expect(made.failovers).toEqual([]);
   });
@@ -40,7 +40,7 @@ describe("a group split into two sides", () => {
   test("has no leader if the sides are equal", () => {
     for (const callers of [0, 1]) {
       const made = group({ replicas: 4, write: 1 });
-      made.part([2, 3], callers, 10);
+      made.cutOffReplicas([2, 3], callers, 10);
       expect(made.write(1000, -1)).toBe(NEVER);
     }
   });
@@ -52,23 +52,23 @@ describe("a group split into two sides", () => {
       made.write(nowMs, version);
       version = made.version;
     }
-    made.part([2], 1, 205);
+    made.cutOffReplicas([2], 1, 205);
     expect(made.read(210, version)).toBe(212);
     expect(made.staleness.versionsBehind).toBe(0);
-    made.heal(220);
-    made.part([2], 0, 400);
+    made.reconnectReplicas(220);
+    made.cutOffReplicas([2], 0, 400);
     for (const nowMs of [410, 420, 430]) {
       made.write(nowMs, version);
       version = made.version;
     }
-    made.heal(500);
-    made.part([2], 1, 501);
+    made.reconnectReplicas(500);
+    made.cutOffReplicas([2], 1, 501);
     // When the copy is cut off again, it has applied only a hundredth of the missed writes. The first missed write comes after a
     // tenth.
     made.read(600, version);
     expect(made.staleness.versionsBehind).toBe(3);
     expect(made.staleness.ageMs).toBe(600 - 412);
-    made.heal(700);
+    made.reconnectReplicas(700);
     made.read(800, version);
     expect(made.staleness.versionsBehind).toBe(0);
   });
@@ -77,7 +77,7 @@ describe("a group split into two sides", () => {
     for (const discipline of ["log", "independent"] as const) {
       const made = group({ discipline, read: 2 });
       made.write(0, -1);
-      made.part([2], 1, 100);
+      made.cutOffReplicas([2], 1, 100);
       expect(made.read(110, made.version)).toBe(NEVER);
       expect(made.staleness.stale).toBe(0);
     }
@@ -85,11 +85,11 @@ describe("a group split into two sides", () => {
 
   test("in leaderless mode accepts writes on any side with W copies; each side misses the other's until it heals", () => {
     const made = group({ discipline: "independent", write: 1 });
-    made.part([2], 1, 100);
+    made.cutOffReplicas([2], 1, 100);
     made.write(150, -1);
     const apart = made.version;
-    made.heal(200);
-    made.part([2], 0, 201);
+    made.reconnectReplicas(200);
+    made.cutOffReplicas([2], 0, 201);
     made.read(300, apart);
     expect(made.staleness.versionsBehind).toBe(0);
     expect(made.copiesOf(apart, 200)).toBe(1);

@@ -67,7 +67,7 @@ describe("a read is answered", () => {
     const made = path();
     made.cache.lose();
     made.backupCache.lose();
-    for (const replica of [0, 1, 2]) made.group.crash(replica, 50);
+    for (const replica of [0, 1, 2]) made.group.crashReplica(replica, 50);
     expect(made.path.read(100, -1, 0)).toBe(READ_SOURCE.none);
     expect(made.path.doneAtMs).toBe(Number.POSITIVE_INFINITY);
   });

@@ -19,10 +19,10 @@ type Disturbance =
 export function disturb({ sim, engine, group, cache }: Bench, disturbance: Disturbance): void {
   switch (disturbance.do) {
     case "crash":
-      group.crash(disturbance.replica, sim.now);
+      group.crashReplica(disturbance.replica, sim.now);
       break;
     case "restart":
-      group.restart(disturbance.replica, sim.now);
+      group.restartReplica(disturbance.replica, sim.now);
       break;
     case "databaseFails":
       engine.databaseFailed();

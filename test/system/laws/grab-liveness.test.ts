@@ -77,7 +77,7 @@ describe.each(ENGINES)("once all faults are over and every member has tried agai
                 disturb(made, step);
             }
           }
-          for (let replica = 0; replica < 3; replica++) group.restart(replica, sim.now);
+          for (let replica = 0; replica < 3; replica++) group.restartReplica(replica, sim.now);
           while (cache.isAway) cache.restore(sim.now);
           for (let round = 0; round < 2; round++) {
             for (const step of ["grab", "open"] as const) {

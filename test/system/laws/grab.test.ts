@@ -251,13 +251,13 @@ describe("a packet of m shares", () => {
     const { fifo, group, ledger } = engine();
     fifo.create(0, 1000, 3);
     fifo.grab(100, fifo.ref, 1);
-    group.crash(1, 150);
-    group.crash(2, 150);
+    group.crashReplica(1, 150);
+    group.crashReplica(2, 150);
     expect(fifo.open(200, fifo.ref, 1)).toBe(GRAB_OUTCOME.unavailable);
     expect(fifo.create(200, 1000, 3)).toBe(GRAB_OUTCOME.unavailable);
     expect(ledger.createdFen).toBe(1000);
     expect(ledger.openedFen).toBe(0);
-    group.restart(1, 300);
+    group.restartReplica(1, 300);
     expect(fifo.open(900, fifo.ref, 1)).toBe(GRAB_OUTCOME.opened);
   });
 });

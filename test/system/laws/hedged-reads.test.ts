@@ -29,7 +29,7 @@ function read(hedgeMs: number | undefined, slow: number[] = [], limit?: RateLimi
     failover: failoverAfter(6, 4),
     stream: openStream("hedge", "group"),
   });
-  for (const replica of slow) group.slow(replica, 1000);
+  for (const replica of slow) group.slowReplica(replica, 1000);
   const path = new ReadPath({
     cache: new Cache({ latencyMs: at(0), hit: 0, stream: openStream("hedge", "cache") }),
     group,

@@ -101,9 +101,9 @@ describe("a counter that is lost with its cache", () => {
     cache.restore(sim.now);
     pass();
     expect(engine.needsDatabase(engine.ref)).toBe(true);
-    for (const replica of [0, 1, 2]) group.crash(replica, sim.now);
+    for (const replica of [0, 1, 2]) group.crashReplica(replica, sim.now);
     expect(grab(100)).toBe(GRAB_OUTCOME.unavailable);
-    for (const replica of [0, 1, 2]) group.restart(replica, sim.now);
+    for (const replica of [0, 1, 2]) group.restartReplica(replica, sim.now);
     for (let i = 0; i < 10; i++) pass();
     expect(grab(100)).toBe(GRAB_OUTCOME.granted);
     expect(engine.needsDatabase(engine.ref)).toBe(false);

@@ -33,8 +33,8 @@ describe("every message", () => {
     made.openUntil(20_000, 1500);
     for (let nowMs = 100; nowMs <= 40_000; nowMs += 100) {
       made.simulation.runUntil(nowMs);
-      if (nowMs === 5000) made.queue.stop();
-      if (nowMs === 9000) made.queue.resume();
+      if (nowMs === 5000) made.queue.stopConsumers();
+      if (nowMs === 9000) made.queue.resumeConsumers();
       const { published, acked, dead, lost, depth } = made.queue;
       expect(acked + dead + lost + depth).toBe(published);
       expect(depth).toBeGreaterThanOrEqual(0);
@@ -98,8 +98,8 @@ test("every message published before the watermark has been delivered, is dead o
   });
   made.simulation.at(0, publish);
   for (let nowMs = 50; nowMs < 25_000; nowMs += 50) {
-    if (nowMs === 3000) made.queue.stop();
-    if (nowMs === 6000) made.queue.resume();
+    if (nowMs === 3000) made.queue.stopConsumers();
+    if (nowMs === 6000) made.queue.resumeConsumers();
     const deadBefore = made.queue.dead;
     made.simulation.runUntil(nowMs);
     if (made.queue.dead > deadBefore) continue;
@@ -119,10 +119,10 @@ describe("stopped consumers", () => {
     const ratePerS = (0.5 * 64_000) / 3 / k;
     made.openUntil(200_000, ratePerS);
     made.simulation.runUntil(20_000);
-    made.queue.stop();
+    made.queue.stopConsumers();
     made.simulation.runUntil(80_000);
     expect(made.queue.depth / (60 * ratePerS)).toBeCloseTo(1, 1);
-    made.queue.resume();
+    made.queue.resumeConsumers();
     for (let nowMs = 80_000; nowMs < 200_000; nowMs += 500) {
       made.simulation.runUntil(nowMs);
       if (made.queue.depth < 0.5 * ratePerS) return (nowMs - 80_000) / 1000;
@@ -141,10 +141,10 @@ describe("stopped consumers", () => {
     made.openUntil(60_000, 1000);
     made.simulation.runUntil(20_000);
     expect(made.centre.rightAgainAtMs(20_000)).toBe(0);
-    made.queue.stop();
+    made.queue.stopConsumers();
     made.simulation.runUntil(40_000);
     expect(made.centre.rightAgainAtMs(40_000)).toBe(null);
-    made.queue.resume();
+    made.queue.resumeConsumers();
     made.simulation.runIdle();
     const endMs = made.simulation.now;
     const rightMs = made.centre.rightAgainAtMs(endMs) as number;

@@ -22,9 +22,9 @@ describe("reconciliation", () => {
     const job = made.reconcile(400_000);
     made.openUntil(60_000, 1000);
     made.simulation.runUntil(20_000);
-    made.queue.stop();
+    made.queue.stopConsumers();
     made.simulation.runUntil(200_000);
-    made.queue.resume();
+    made.queue.resumeConsumers();
     made.simulation.runUntil(400_000);
     expect(made.centre.lateCredits).toBeGreaterThan(30_000);
     expect(job.repaired).toBe(0);

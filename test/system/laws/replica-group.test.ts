@@ -86,8 +86,8 @@ describe("a write", () => {
       for (let nowMs = 0; nowMs < 60_000; nowMs += 1) {
         const replica = faults.integer(3);
         if (faults.chance(0.002)) {
-          if (made.isUp(replica)) made.crash(replica, nowMs);
-          else made.restart(replica, nowMs);
+          if (made.isUp(replica)) made.crashReplica(replica, nowMs);
+          else made.restartReplica(replica, nowMs);
         }
         const ackMs = made.write(nowMs, -1);
         if (ackMs < Number.POSITIVE_INFINITY) {

@@ -49,7 +49,7 @@ test("if a leader crashes, writes that only it had are lost with W = 1, but no w
     const group = leaderGroup(write);
     expect(group.write(0, -1)).toBe(2);
     const { version } = group;
-    group.crash(0, 10);
+    group.crashReplica(0, 10);
     expect(group.write(29, version)).toBe(Number.POSITIVE_INFINITY);
     expect(group.write(30, version)).toBeLessThan(Number.POSITIVE_INFINITY);
     expect(group.lostAcknowledged).toBe(lost);
@@ -60,11 +60,11 @@ test("if a leader crashes, writes that only it had are lost with W = 1, but no w
 test("a minority elects no leader, and a majority elects the replica with the longest log", () => {
   const group = leaderGroup(2);
   group.write(0, -1);
-  group.crash(0, 10);
-  group.crash(1, 11);
+  group.crashReplica(0, 10);
+  group.crashReplica(1, 11);
   expect(group.read(100, group.version)).toBe(Number.POSITIVE_INFINITY);
   // The third copy gets the write 100 ms late, and is not the one to lead: the second has it.
-  group.restart(1, 60);
+  group.restartReplica(1, 60);
   expect(group.read(60, group.version)).toBe(Number.POSITIVE_INFINITY);
   expect(group.read(80, group.version)).toBe(80);
   expect(group.primary).toBe(1);
@@ -85,13 +85,13 @@ test("a replica with an empty disk answers only after it was rebuilt from N - W 
   group.write(0, -1);
   const { version } = group;
   group.loseDisk(0, 10);
-  group.crash(1, 10);
-  group.restart(0, 20);
+  group.crashReplica(1, 10);
+  group.restartReplica(0, 20);
   // One intact copy is in reach: neither quorum.
   expect(group.read(100, version)).toBe(Number.POSITIVE_INFINITY);
-  group.restart(1, 200);
+  group.restartReplica(1, 200);
   expect(group.read(210, version)).toBe(212);
-  group.crash(2, 220);
+  group.crashReplica(2, 220);
   expect(group.read(230, version)).toBe(Number.POSITIVE_INFINITY);
   expect(group.read(250, version)).toBe(252);
   expect(group.staleness.stale).toBe(0);

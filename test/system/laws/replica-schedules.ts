@@ -189,19 +189,19 @@ export function play({ n, w, r, discipline, farMs, acts: all, seed }: Schedule):
         break;
       }
       case "crash":
-        group.crash(act.replica, nowMs);
+        group.crashReplica(act.replica, nowMs);
         break;
       case "restart":
-        group.restart(act.replica, nowMs);
+        group.restartReplica(act.replica, nowMs);
         break;
       case "part":
         if (cutOff !== undefined) break;
         cutOff = { replicas: act.replicas, callers: act.callersCutOff };
-        group.part(act.replicas, act.callersCutOff ? 1 : 0, nowMs);
+        group.cutOffReplicas(act.replicas, act.callersCutOff ? 1 : 0, nowMs);
         seen.partitions++;
         break;
       case "heal":
-        group.heal(nowMs);
+        group.reconnectReplicas(nowMs);
         cutOff = undefined;
         break;
       case "loseDisk":

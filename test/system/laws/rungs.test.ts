@@ -63,7 +63,9 @@ test("a rung saves its share of the work, while it is taken", () => {
 
 test("every packet whose sharing was postponed is shown later", () => {
   const run = byHand("share");
-  expect(run.world.idcs.every(({ cells }) => cells.every(({ unshown }) => unshown.length === 0))).toBe(true);
+  expect(
+    run.world.idcs.every(({ cells }) => cells.every(({ degradation }) => degradation.unshown.length === 0)),
+  ).toBe(true);
   const minute = (result: Result) => result.series.steps.grab.offered.slice(0, 60).reduce((a, b) => a + b, 0);
   expect(minute(run.result)).toBe(0);
   expect(minute(plain.result)).toBeGreaterThan(10_000);

@@ -8,7 +8,6 @@ import {
   STATUS_OK,
   STATUS_SET_BUSY,
   STATUS_SILENT,
-  STATUS_TOO_LATE,
   STATUS_UNAVAILABLE,
 } from "../../base/mail.ts";
 import { NEVER } from "../../base/never.ts";
@@ -158,18 +157,24 @@ export class SetWork {
     const cell = this.cells[set] as SetCell;
     const priority = cell.priorityOf(step, order, user, nowMs);
     const hasLogic = program.verb[place] === REQUEST_VERB_LOGIC;
-    if (!cell.enter(nowMs, priority, untilMs, hasLogic ? program.distribution[place] : NO_TIME)) {
-      this.end(number, visit, cell.skipped ? STATUS_TOO_LATE : STATUS_SET_BUSY, cell.readyMs);
+    const admission = cell.admitRequest(
+      nowMs,
+      priority,
+      untilMs,
+      hasLogic ? program.distribution[place] : NO_TIME,
+    );
+    if (admission !== STATUS_OK) {
+      this.end(number, visit, admission, cell.readyMs);
       return;
     }
     cell.created++;
     if (hasLogic) visit.place++;
     if (cell.parts.grays.fails("judged")) {
       cell.unavailable++;
-      cell.left(nowMs, cell.readyMs);
+      cell.recordResponse(nowMs, cell.readyMs);
       this.end(number, visit, STATUS_UNAVAILABLE, cell.readyMs);
     } else if (this.isOver(visit)) {
-      cell.left(nowMs, cell.readyMs);
+      cell.recordResponse(nowMs, cell.readyMs);
       this.end(number, visit, STATUS_OK, cell.readyMs);
     } else if (cell.readyMs > nowMs) sim.post(cell.readyMs, this.handler, number);
     else this.goOn(number);
@@ -200,7 +205,7 @@ export class SetWork {
       this.sim.post(visit.doneMs, this.handler, number);
       return;
     }
-    cell.left(visit.enteredMs, visit.doneMs);
+    cell.recordResponse(visit.enteredMs, visit.doneMs);
     this.end(number, visit, visit.status, visit.doneMs);
   }
 
@@ -220,8 +225,8 @@ export class SetWork {
     else if (verb === REQUEST_VERB_READ_ROW) this.readRow(visit, cell, which);
     else if (verb === REQUEST_VERB_PART) this.part(visit, cell, which, place);
     else if (verb === REQUEST_VERB_PUBLISH) this.publish(visit, cell, which, place);
-    else if (cell.databaseDown) this.failWithoutDatabase(visit, cell);
-    else if (!cell.admitsWrite(visit.doneMs)) visit.status = STATUS_SET_BUSY;
+    else if (cell.databaseFaults.isDown) this.failWithoutDatabase(visit, cell);
+    else if (!cell.admitWrite(visit.doneMs)) visit.status = STATUS_SET_BUSY;
     else if (verb === REQUEST_VERB_WRITE) this.write(visit, cell, which, place);
     else if (verb === REQUEST_VERB_KEEP) this.keep(visit, cell, which, place);
     else this.change(visit, cell, which, place);
@@ -259,7 +264,7 @@ export class SetWork {
   /** Reads from the caches first, then from the database. If neither can answer, the user must come back later. */
   private read(visit: Visit, cell: SetCell, version: number, cachedMs: number, backupMs: number): void {
     const { reads } = cell.parts;
-    const source = cell.databaseDown
+    const source = cell.databaseFaults.isDown
       ? reads.readCaches(visit.doneMs, cachedMs, backupMs)
       : reads.read(this.sim.now, version, cachedMs, backupMs, visit.doneMs);
     if (source !== READ_SOURCE.none) {
@@ -267,7 +272,7 @@ export class SetWork {
       return;
     }
     cell.unavailable++;
-    visit.status = cell.databaseHangs ? STATUS_SILENT : STATUS_LATER;
+    visit.status = cell.databaseFaults.isHanging ? STATUS_SILENT : STATUS_LATER;
   }
 
   /** Writes rows without contention, one commit after another. A service writes them for each call. */
@@ -357,7 +362,7 @@ export class SetWork {
     const { outbox, publisher } = this;
     const office = outbox.isShared(queue) ? undefined : cell.parts.office;
     if (office?.refuses(queue) ?? outbox.refuses(queue, publisher)) {
-      cell.turnsBack();
+      cell.refuseAdmittedRequest();
       visit.status = STATUS_SET_BUSY;
       return;
     }
@@ -378,7 +383,7 @@ export class SetWork {
   private part(visit: Visit, cell: SetCell, rung: number, place: number): void {
     const share = this.program.share[place];
     const isWanted = drawOfRequest(this.salt, visit.user, visit.step, callNumber(visit.call, place)) < share;
-    const isLeftOut = isWanted && rung !== NONE && cell.leavesOutRung(rung);
+    const isLeftOut = isWanted && rung !== NONE && cell.degradation.omitsRung(rung);
     if (isLeftOut) visit.degraded = true;
     if (!isWanted || isLeftOut) visit.place = this.program.afterPart[place];
   }
@@ -413,7 +418,7 @@ export class SetWork {
   /** Fails because the database is down, without an answer if it hangs. A new order can go to another set; other requests must come back later. */
   private failWithoutDatabase(visit: Visit, cell: SetCell): void {
     cell.unavailable++;
-    visit.status = cell.databaseHangs
+    visit.status = cell.databaseFaults.isHanging
       ? STATUS_SILENT
       : this.requestOf(visit).isNew
         ? STATUS_UNAVAILABLE
