@@ -13,7 +13,7 @@ const SYSTEMS: readonly [first: string, perSecond: number, next: string, text: s
   [
     "external service cards",
     500,
-    "the rate limit of cards",
+    "% more rate limit of cards",
     `
 traffic:
   browse: {background: [{from: 0s, to: 30s, rate: 200/s}]}
