@@ -97,7 +97,7 @@ describe("metrics", () => {
       waitMs: 1000 * calls.waitMs,
     }));
     const { stderr } = await imported(graphSeries(wrong));
-    expect(stderr).toMatch(/most services take 20 s .* Is it 20 ms\? .*--milliseconds/);
+    expect(stderr).toMatch(/most services take 20 s .* If it is really 20 ms, .*--milliseconds/);
     expect(stderr).not.toContain("on something that no metric shows");
     const { text } = await imported(graphSeries(wrong), ["--milliseconds"]);
     expect(serviceIn(text, "web")).toBe(serviceIn((await imported(graphSeries())).text, "web"));

@@ -115,7 +115,7 @@ test("one comparison can write Markdown and HTML, and a scenario's name cannot a
   expect(stdout).toMatch(/client\.retries +1 +0/);
   expect(markdown).toContain("# hongbao compare");
   expect(html).toContain("What changed");
-  expect(html).toContain("are significant at 95 % confidence");
+  expect(html).toMatch(/are significant at 95\s% confidence/);
   expect(markdown).not.toContain("<img");
   expect(html).not.toContain("<img");
 });
