@@ -3,6 +3,9 @@ import { Prefetcher, type PrefetchReads } from "./foresight.ts";
 import { InvariantError } from "./invariant.ts";
 import { ClockWatch, StandstillError } from "./standstill.ts";
 
+// A *district* is a part of a model that shares no state with other parts, such as one data centre. Each district has its own
+// `Simulation`, and `Federation` passes messages between them. A small model is a single `Simulation`.
+
 /** Called when an event fires; `arg` is the int32 given when it was scheduled. */
 export type Handler = (arg: number) => void;
 
@@ -183,7 +186,9 @@ export class Simulation {
   cancel(id: number): boolean {
     if (!this.events.cancel(id)) return false;
     this.cancelledCount++;
-    if (this.events.handler === this.callHandler) this.takeCall(this.events.arg);
+    // `events.cancel` leaves the cancelled event in `handler` and `arg`. An event of `callAt` must release its closure.
+    const { handler, arg } = this.events;
+    if (handler === this.callHandler) this.takeCall(arg);
     return true;
   }
 

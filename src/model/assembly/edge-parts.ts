@@ -57,7 +57,7 @@ export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEn
         uplink: link(entry.uplink ?? carriers.uplink),
         downlink: link(entry.downlink ?? carriers.downlink),
         scaleK: params.k,
-        resends: network.resend === "tcp",
+        tcpResendsDrops: network.resend === "tcp",
       }),
   );
   const { interconnect } = carriers;

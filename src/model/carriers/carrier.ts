@@ -29,7 +29,7 @@ export interface CarrierEntryParams {
   /** Number of real attempts that a simulated attempt stands for. */
   scaleK: number;
   /** Whether TCP sends again what a full link drops, and slows down under congestion; default: no. */
-  resends?: boolean;
+  tcpResendsDrops?: boolean;
 }
 
 /** The way of messages while an entry is down: the entry of another carrier, and the links between the carriers. */
@@ -61,10 +61,14 @@ export function entryWeights(mix: readonly number[], shares: CarrierShares): num
  *     client -- access network (WiFi, 4G, ...) -- uplink and downlink, shared by all users -- city network -- access server
  *
  * Each request draws an *air path*: its type of access network and half of a round trip time, packed into one number
- * (`air-path.ts`). Both directions take that half, so their sum has exactly the type's distribution. A message that the access
- * network loses is delayed by the retransmission timeout R, then by 2R, 4R and so on: on average by q/(1-2q) R at a loss rate q.
- * Losses by congestion add further delays of this kind. An attempt fails only if the entry is down, or if a link is full and nothing
- * `resends`. On the way up, the access network comes before the link, so messages reach link and access servers in the order of time.
+ * (`air-path.ts`). Both directions take that half, so their sum has exactly the type's distribution. On the way up, the access
+ * network comes before the link, so messages reach link and access servers in the order of time.
+ *
+ * A message can be lost in two places:
+ *
+ * - The access network loses it, and it is *retransmitted*. That only delays it: by the retransmission timeout R, then by 2R, 4R
+ *   and so on, on average by q/(1-2q) R at a loss rate q. Losses by congestion add further delays of this kind.
+ * - A full link *drops* it. With `tcpResendsDrops`, TCP *resends* it after a pause. Otherwise the attempt fails.
  *
  * A message that finds the radio asleep also waits until the radio is awake (`wakeMs`).
  *
@@ -81,28 +85,25 @@ export class CarrierEntry {
   lostByOutage = 0;
   /** Messages that congestion delays for longer than their users wait. */
   tooLate = 0;
-  /**
-   * Messages in the access network in both directions, including those lost later, and how many of them were sent more
-   * than once there.
-   */
-  aired = 0;
-  retransmitted = 0;
-  /**
-   * Messages for which the state of the radio is known, if radios sleep, and how many of them waited for the radio.
-   */
-  radios = 0;
-  woken = 0;
+  /** Messages in the access network, in both directions, including those that are dropped later. */
+  airMessages = 0;
+  /** Messages that the access network lost at least once, plus those that congestion lost. A message can count for both. */
+  retransmittedMessages = 0;
+  /** Messages for which the radio's state was checked, if radios sleep. */
+  radioChecks = 0;
+  /** Messages that had to wake the radio. */
+  radioWakeUps = 0;
   /** The detour while the entry is down; undefined without a detour. */
   detour: Detour | undefined;
-  /** Share of the messages that are lost on the air at least once. */
-  readonly resentShare: number;
-  /** Maximum time in the access network of messages that it does not lose [ms]. */
-  readonly onceMaxMs: number;
+  /** Share of the messages that the access network loses at least once. */
+  readonly retransmittedShare: number;
+  /** Maximum time in the access network of a message that is not retransmitted [ms]. */
+  readonly losslessAirMaxMs: number;
   /** Whether any radio of this entry sleeps. */
   readonly radiosSleep: boolean;
 
   private readonly access: readonly AccessType[];
-  private readonly resends: boolean;
+  private readonly tcpResendsDrops: boolean;
   /** Losses of the access types, copied for speed. */
   private readonly loss: Float64Array;
   private readonly impairments = new Impairments();
@@ -112,10 +113,11 @@ export class CarrierEntry {
   private detourFromMs = 0;
   /** Air paths of all attempts, of attempts that the access network does not lose, and of those that it loses. */
   private readonly airPaths: AirPathMix;
-  private readonly airPathsOnce: AirPathMix;
-  private readonly airPathsLost: AirPathMix;
-  /** Current effects of congestion: whether there are any, additional loss, additional one-way delay [ms]. */
+  private readonly airPathsLossless: AirPathMix;
+  private readonly airPathsRetransmitted: AirPathMix;
+  /** Whether congestion adds loss or delay now. */
   private impaired = false;
+  /** The loss, and the one-way delay [ms], that congestion adds. Starting at -0 makes V8 store fractions here without allocating. */
   private extraLoss = -0;
   private extraHalfMs = -0;
 
@@ -124,30 +126,31 @@ export class CarrierEntry {
     if (weights.length !== access.length || !(scaleK >= 1)) {
       throw new RangeError(`${name}: needs a weight for each of ${access.length} access types`);
     }
-    const link = (direction: string, link: { bandwidth: number; buffer: number }): Link =>
-      new Link({ name: `${name} ${direction}`, ...link, scaleK });
+    const makeLink = (direction: string, capacity: { bandwidth: number; buffer: number }): Link =>
+      new Link({ name: `${name} ${direction}`, ...capacity, scaleK });
     this.name = name;
     this.access = access;
-    this.resends = params.resends ?? false;
+    this.tcpResendsDrops = params.tcpResendsDrops ?? false;
     this.loss = Float64Array.from(access, (type) => type.loss);
     this.radiosSleep = access.some((type) => type.sleep !== undefined);
     this.cityHalfMs = params.cityRtt / 2;
-    this.uplink = link("uplink", params.uplink);
-    this.downlink = link("downlink", params.downlink);
-    const mix = (share: (loss: number) => number) =>
+    this.uplink = makeLink("uplink", params.uplink);
+    this.downlink = makeLink("downlink", params.downlink);
+    const weightsTimes = (share: (loss: number) => number) =>
       weights.map((weight, type) => weight * share(access[type].loss));
-    const lost = mix((loss) => loss);
+    const lostWeights = weightsTimes((loss) => loss);
     const sum = (shares: readonly number[]) => shares.reduce((total, share) => total + share, 0);
     this.airPaths = new AirPathMix(weights, access, name);
-    this.airPathsOnce = new AirPathMix(
-      mix((loss) => 1 - loss),
+    this.airPathsLossless = new AirPathMix(
+      weightsTimes((loss) => 1 - loss),
       access,
       name,
     );
-    this.airPathsLost = sum(lost) > 0 ? new AirPathMix(lost, access, name) : this.airPaths;
-    this.resentShare = sum(lost) / sum(weights);
+    this.airPathsRetransmitted =
+      sum(lostWeights) > 0 ? new AirPathMix(lostWeights, access, name) : this.airPaths;
+    this.retransmittedShare = sum(lostWeights) / sum(weights);
     const inUse = access.filter((_, type) => weights[type] > 0);
-    this.onceMaxMs = Math.max(...inUse.map((type) => type.rttMs(ROUND_TRIP_QUANTILE_MAX))) / 2;
+    this.losslessAirMaxMs = Math.max(...inUse.map((type) => type.rttMs(ROUND_TRIP_QUANTILE_MAX))) / 2;
   }
 
   /** Whether the entry is down. */
@@ -170,40 +173,49 @@ export class CarrierEntry {
     return this.airPaths.airPathAt(stream.uniform());
   }
 
-  /** The air path for a uniform draw, of an attempt that the access network loses (`resent`) or does not lose. */
-  airPathAt(draw: number, resent: boolean): AirPath {
-    return (resent ? this.airPathsLost : this.airPathsOnce).airPathAt(draw);
+  /** The air path for a uniform draw, of an attempt that the access network loses (`isRetransmitted`) or does not lose. */
+  airPathAt(draw: number, isRetransmitted: boolean): AirPath {
+    return (isRetransmitted ? this.airPathsRetransmitted : this.airPathsLossless).airPathAt(draw);
   }
 
-  /** How long a message with this air path and outcome spends in the access network [ms]. */
-  airMs(airPath: AirPath, resent: boolean, stream: RandomStream): number {
-    const halfMs = halfMsOf(airPath);
-    if (!resent) return halfMs;
-    const type = accessOf(airPath);
-    const draw = stream.uniform() * this.loss[type];
-    return halfMs + this.access[type].retransmissionMs(draw, stream);
-  }
+  // A message's *air time* is its time in the access network: half a round trip, plus retransmissions. The three methods for it
+  // differ in who draws whether the message is lost, and only the first counts the message.
 
-  /** Counts a message in the access network, and draws its time there: half a round trip, plus retransmissions [ms]. */
-  crossAccessNetwork(airPath: AirPath, stream: RandomStream): number {
+  /** For a message that is sent now: draws whether it is lost, counts it, and returns its air time [ms]. */
+  drawAndCountAirMs(airPath: AirPath, stream: RandomStream): number {
     const type = accessOf(airPath);
     const halfMs = halfMsOf(airPath);
     const lossDraw = stream.uniform();
-    const isResent = lossDraw < this.loss[type];
-    this.count(isResent);
-    return isResent ? halfMs + this.access[type].retransmissionMs(lossDraw, stream) : halfMs;
+    const isRetransmitted = lossDraw < this.loss[type];
+    this.countMessage(isRetransmitted);
+    return isRetransmitted ? halfMs + this.access[type].retransmissionMs(lossDraw, stream) : halfMs;
+  }
+
+  /** For a message that is prepared in advance: its air time, given the caller's uniform random number for its loss [ms]. */
+  airMsForLossDraw(airPath: AirPath, lossDraw: number, stream: RandomStream): number {
+    const halfMs = halfMsOf(airPath);
+    if (!this.isRetransmitted(airPath, lossDraw)) return halfMs;
+    return halfMs + this.access[accessOf(airPath)].retransmissionMs(lossDraw, stream);
+  }
+
+  /** For a message that is prepared in advance: its air time, given that the caller has decided whether it is lost [ms]. */
+  airMsForOutcome(airPath: AirPath, isRetransmitted: boolean, stream: RandomStream): number {
+    const halfMs = halfMsOf(airPath);
+    if (!isRetransmitted) return halfMs;
+    const type = accessOf(airPath);
+    const lossDraw = stream.uniform() * this.loss[type];
+    return halfMs + this.access[type].retransmissionMs(lossDraw, stream);
   }
 
   /** Whether the access network loses a message at least once. `lossDraw` is the message's uniform random number. */
-  isResent(airPath: AirPath, lossDraw: number): boolean {
+  isRetransmitted(airPath: AirPath, lossDraw: number): boolean {
     return lossDraw < this.loss[accessOf(airPath)];
   }
 
-  /** The time of `crossAccessNetwork` for a message that is drawn in advance [ms]. Call `count` if the message is really sent. */
-  accessMs(airPath: AirPath, lossDraw: number, stream: RandomStream): number {
-    const halfMs = halfMsOf(airPath);
-    if (!this.isResent(airPath, lossDraw)) return halfMs;
-    return halfMs + this.access[accessOf(airPath)].retransmissionMs(lossDraw, stream);
+  /** Counts a message in the access network. A message that was prepared in advance is counted when it is really sent. */
+  countMessage(isRetransmitted: boolean): void {
+    this.airMessages++;
+    if (isRetransmitted) this.retransmittedMessages++;
   }
 
   /**
@@ -212,15 +224,9 @@ export class CarrierEntry {
    */
   wakeMs(airPath: AirPath, idleMs: number, stream: RandomStream): number {
     const ms = this.access[accessOf(airPath)].wakeMs(idleMs, stream);
-    this.radios++;
-    if (ms > 0) this.woken++;
+    this.radioChecks++;
+    if (ms > 0) this.radioWakeUps++;
     return ms;
-  }
-
-  /** Counts a message in the access network. `resent` means that it was sent more than once there. */
-  count(resent: boolean): void {
-    this.aired++;
-    if (resent) this.retransmitted++;
   }
 
   /** The additional delay by congestion [ms]; 0, without a random draw, if there is none. */
@@ -230,10 +236,10 @@ export class CarrierEntry {
     const draw = stream.uniform();
     let delayMs = this.extraHalfMs;
     if (draw < this.extraLoss) {
-      this.retransmitted++;
+      this.retransmittedMessages++;
       delayMs += retransmissionMs(access.retransmit, this.extraLoss, draw);
     }
-    if (this.resends) {
+    if (this.tcpResendsDrops) {
       const roundTripMs = 2 * (halfMsOf(airPath) + this.cityHalfMs + this.extraHalfMs);
       delayMs += furtherRoundsMs(bytes, this.extraLoss, roundTripMs, access.retransmit, stream);
     }
@@ -242,12 +248,15 @@ export class CarrierEntry {
     return delayMs;
   }
 
+  // The links
+
   /**
-   * When TCP repeats a message that was first sent at `firstMs`, and has been dropped at `nowMs`; Infinity if never [ms]. The pauses
+   * When TCP resends a message that was first sent at `firstMs`, and has been dropped at `nowMs`; Infinity if never [ms]. The pauses
    * double. A connection through an entry that is down is broken permanently.
    */
-  resendMs(airPath: AirPath, firstMs: number, nowMs: number): number {
-    if (!this.resends || (this.outages > 0 && !this.takesDetour(nowMs))) return Number.POSITIVE_INFINITY;
+  tcpResendMs(airPath: AirPath, firstMs: number, nowMs: number): number {
+    if (!this.tcpResendsDrops || (this.outages > 0 && !this.takesDetour(nowMs)))
+      return Number.POSITIVE_INFINITY;
     const sentMs = Math.max(firstMs, nowMs);
     const firstPauseMs = Math.max(RETRANSMIT_MIN_MS, this.access[accessOf(airPath)].retransmit);
     return sentMs + Math.min(RETRANSMIT_MAX_MS, firstPauseMs + (sentMs - firstMs));
@@ -259,7 +268,7 @@ export class CarrierEntry {
    */
   sendOverUplink(nowMs: number, bytes: number): number {
     if (this.outages === 0) return this.uplink.send(nowMs, bytes);
-    if (!this.takesDetour(nowMs)) return this.lose();
+    if (!this.takesDetour(nowMs)) return this.loseToOutage();
     const { up, through } = this.detour as Detour;
     return sendOverBoth(up, through.uplink, nowMs, bytes);
   }
@@ -271,8 +280,8 @@ export class CarrierEntry {
   sendResponse(nowMs: number, airPath: AirPath, bytes: number, stream: RandomStream, aheadMs = 0): number {
     const sentMs = this.sendOverDownlink(nowMs, bytes);
     if (sentMs === Number.POSITIVE_INFINITY) return sentMs;
-    const accessMs = this.crossAccessNetwork(airPath, stream);
-    const delayMs = accessMs + this.congestionMs(airPath, bytes, stream);
+    const airMs = this.drawAndCountAirMs(airPath, stream);
+    const delayMs = airMs + this.congestionMs(airPath, bytes, stream);
     return sentMs + aheadMs + this.cityHalfMs + delayMs;
   }
 
@@ -280,6 +289,8 @@ export class CarrierEntry {
   sendDrawnResponse(airMs: number, nowMs: number, bytes: number, aheadMs: number): number {
     return this.sendOverDownlink(nowMs, bytes) + aheadMs + this.cityHalfMs + airMs;
   }
+
+  // Faults and the evening's load
 
   /** Congestion begins: less capacity, more delay, more loss. */
   impair(nowMs: number, impairment: Impairment): void {
@@ -321,12 +332,12 @@ export class CarrierEntry {
   /** Sends a response. Returns when it has passed the downlink [ms]; Infinity if it is lost. */
   private sendOverDownlink(nowMs: number, bytes: number): number {
     if (this.outages === 0) return this.downlink.send(nowMs, bytes);
-    if (!this.takesDetour(nowMs)) return this.lose();
+    if (!this.takesDetour(nowMs)) return this.loseToOutage();
     const { down, through } = this.detour as Detour;
     return sendOverBoth(through.downlink, down, nowMs, bytes);
   }
 
-  private lose(): number {
+  private loseToOutage(): number {
     this.lostByOutage++;
     return Number.POSITIVE_INFINITY;
   }

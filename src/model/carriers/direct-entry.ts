@@ -37,8 +37,8 @@ export class DirectEntry extends CarrierEntry {
     return DIRECT_AIR_PATH;
   }
 
-  override crossAccessNetwork(_airPath: AirPath, _stream: RandomStream): number {
-    this.count(false);
+  override drawAndCountAirMs(_airPath: AirPath, _stream: RandomStream): number {
+    this.countMessage(false);
     return ONE_WAY_MS;
   }
 

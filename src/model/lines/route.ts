@@ -40,18 +40,20 @@ export const NO_PATH = -1;
  * One end of a route: an ordered list of paths, first its lines, then paths through other regions. One of them is in
  * use.
  *
- * A hello is sent over each line and back every I. After m missed hellos in a row the line is dead, so a cut at a
- * random time is detected after a delay uniform in ((m-1)I, mI]. Then the best good path takes over after the switch
- * time. Until then, messages are sent into the dead line and lost. The first hello detects that a line works again.
- * The line is used again once it has been good for the hold-down (`PathHealth`). A brown path is used only if no path
- * is good, and never left for another brown path. If all paths are dead, no path is in use.
+ * A path is *good*, *dead* or *brown*. It is dead if its *hellos* (keepalive messages) are missed. It is brown, as in a brownout,
+ * if hellos arrive but probes of its quality are lost or late. The route uses the best good path. A brown path is used only if no
+ * path is good, and never left for another brown path. If all paths are dead, no path is in use.
+ *
+ * A hello is sent over each line and back once in a period (`hello.every`). After `hello.dead` missed hellos in a row the line is
+ * dead. With 3, for example, a cut is detected after 2 to 3 periods. Then the best good path takes over after the switch time.
+ * Until then, messages are sent into the dead line and lost. The first hello that arrives shows that a line works again. The line
+ * is used again once it has been good for the hold-down (`PathHealth`).
  *
  * On a path through another region, a real message with an echo serves as hello. It counts as missed if the echo has
- * not arrived a period later, because the delay of the path is not known in advance. So a dead path is detected after
- * (mI, (m+1)I].
+ * not arrived a period later, because the delay of the path is not known in advance. So detection takes one period longer.
  *
- * Hellos over lines have priority over queues, but suffer cuts and the loss of either direction. With a loss of q in
- * each direction, m hellos in a row are missed with probability (1 - (1-q)^2)^m.
+ * Hellos over lines have priority over queues, but suffer cuts and the loss of either direction. So a line that loses many
+ * packets can be taken for dead.
  */
 export class Route {
   readonly name: string;
@@ -65,6 +67,7 @@ export class Route {
   private readonly helloHandler: number;
   private readonly switchHandler: number;
   private readonly holdHandler: number;
+  /** By path: hellos missed in a row. */
   private readonly missed: Int32Array;
   /** By path through another region: whether a hello was sent, and whether its echo arrived. */
   private readonly helloSent: Uint8Array;
@@ -76,7 +79,7 @@ export class Route {
   private inUse = 0;
   private switchingTo = NO_PATH;
 
-  /** The first hello of each path is sent at a random time within the first I. Takes one random number per path. */
+  /** The first hello of each path is sent at a random time within the first period. Takes one random number per path. */
   constructor(sim: Simulation, params: RouteParams, stream: RandomStream, sink?: TimelineSink) {
     const { name, lines, via, hello } = params;
     const paths = lines.length + via.length;
@@ -143,25 +146,25 @@ export class Route {
     this.choose();
   }
 
-  private hello(i: number): void {
-    const line = this.params.lines[i];
-    if (line === undefined) this.helloVia(i);
-    else this.helloOver(line, i);
-    this.scheduleHello(this.sim.now + this.params.hello.every, i);
+  private hello(path: number): void {
+    const line = this.params.lines[path];
+    if (line === undefined) this.helloVia(path);
+    else this.helloOver(line, path);
+    this.scheduleHello(this.sim.now + this.params.hello.every, path);
   }
 
-  private helloVia(i: number): void {
-    if (this.helloSent[i] === 1) {
-      if (this.echoReceived[i] === 1) this.gotHello(i);
-      else this.missedHello(i);
+  private helloVia(path: number): void {
+    if (this.helloSent[path] === 1) {
+      if (this.echoReceived[path] === 1) this.gotHello(path);
+      else this.missedHello(path);
     }
-    this.helloSent[i] = 1;
-    this.echoReceived[i] = 0;
-    this.sendHello(i);
+    this.helloSent[path] = 1;
+    this.echoReceived[path] = 0;
+    this.sendHello(path);
   }
 
   /** Checks the hello that was sent a round trip ago, and is due back now. */
-  private helloOver({ out, back }: RouteLine, i: number): void {
+  private helloOver({ out, back }: RouteLine, path: number): void {
     const nowMs = this.sim.now;
     const reachedMs = nowMs - back.oneWayMs;
     const survival = (1 - out.lossShare) * (1 - back.lossShare);
@@ -169,23 +172,23 @@ export class Route {
       out.cuts.diedIn(reachedMs - out.oneWayMs, reachedMs) ||
       back.cuts.diedIn(reachedMs, nowMs) ||
       (survival < 1 && this.stream.uniform() >= survival);
-    if (lost) this.missedHello(i);
-    else this.gotHello(i);
+    if (lost) this.missedHello(path);
+    else this.gotHello(path);
   }
 
-  private missedHello(i: number): void {
-    this.missed[i] = this.missed[i] + 1;
-    if (this.missed[i] !== this.params.hello.dead) return;
-    this.paths[i].setDead(true, this.sim.now);
-    this.recordChange(i, true, "down", `${this.params.hello.dead} keepalive probes missed`);
+  private missedHello(path: number): void {
+    this.missed[path] = this.missed[path] + 1;
+    if (this.missed[path] !== this.params.hello.dead) return;
+    this.paths[path].setDead(true, this.sim.now);
+    this.recordChange(path, true, "down", `${this.params.hello.dead} keepalive probes missed`);
   }
 
-  private gotHello(i: number): void {
-    this.missed[i] = 0;
-    const health = this.paths[i];
+  private gotHello(path: number): void {
+    this.missed[path] = 0;
+    const health = this.paths[path];
     if (!health.isDead) return;
     health.setDead(false, this.sim.now);
-    this.recordChange(i, false, "up again", "keepalive probes arrive again");
+    this.recordChange(path, false, "up again", "keepalive probes arrive again");
   }
 
   /** Records a change in a path's health, and chooses the path again. */
@@ -224,13 +227,14 @@ export class Route {
     const { paths, inUse, preference } = this;
     const first = (matches: (path: PathHealth) => boolean) =>
       preference.find((path) => matches(paths[path])) ?? NO_PATH;
-    if (paths[inUse]?.isGood) {
+    if (inUse !== NO_PATH && paths[inUse].isGood) {
       const better = preference.slice(0, preference.indexOf(inUse));
       return better.find((path) => paths[path].heldUntilMs <= this.sim.now) ?? inUse;
     }
     const good = first(({ isGood }) => isGood);
     if (good !== NO_PATH) return good;
-    return paths[inUse]?.isDead === false ? inUse : first(({ isDead }) => !isDead);
+    const isInUseAlive = inUse !== NO_PATH && !paths[inUse].isDead;
+    return isInUseAlive ? inUse : first(({ isDead }) => !isDead);
   }
 
   private use(path: number): void {
@@ -244,8 +248,8 @@ export class Route {
     this.sink?.({ atMs: this.sim.now, kind, part: this.name, text, to });
   }
 
-  private scheduleHello(atMs: number, line: number): void {
-    if (atMs <= this.params.untilMs) this.sim.at(atMs, this.helloHandler, line);
+  private scheduleHello(atMs: number, path: number): void {
+    if (atMs <= this.params.untilMs) this.sim.at(atMs, this.helloHandler, path);
   }
 }
 

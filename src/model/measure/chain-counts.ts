@@ -28,7 +28,7 @@ export class ChainCounts {
     this.lineBytes = new Float64Array(steps);
   }
 
-  request(step: StepNumber): void {
+  countRequest(step: StepNumber): void {
     this.requests[step] = this.requests[step] + 1;
   }
 

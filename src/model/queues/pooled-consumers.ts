@@ -5,7 +5,7 @@ import { ConsumerPool } from "./consumer-pool.ts";
 import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
 import { NEVER_MS } from "./message-attempts.ts";
 import { NO_MESSAGE } from "./message-ring.ts";
-import { keepsHeld } from "./queue-options.ts";
+import { keepsMessagesUntilAck } from "./queue-options.ts";
 
 /**
  * Consumers as a capacity, at any scale. A batch occupies one consumer for the sum of its messages' service times. It needs about one
@@ -19,7 +19,7 @@ export class PooledConsumers implements Consumers {
   private readonly parts: QueueParts;
   private readonly hasOwners: boolean;
   /** Whether messages stay in the queue until they are acknowledged, which costs an event for each. */
-  private readonly keepsHeld: boolean;
+  private readonly keepsMessagesUntilAck: boolean;
   /** All consumers together or, if partitions have owners, each consumer that the queue ever had. */
   private readonly pools: ConsumerPool[] = [];
   private readonly troubles = new Set<ConsumerTrouble>();
@@ -34,7 +34,7 @@ export class PooledConsumers implements Consumers {
     const { simulation, name, readBy, consumers } = parts.options;
     this.parts = parts;
     this.hasOwners = readBy === "owner";
-    this.keepsHeld = keepsHeld(parts.options);
+    this.keepsMessagesUntilAck = keepsMessagesUntilAck(parts.options);
     this.ackHandler = simulation.register((id) => {
       parts.attempts.acknowledgeNow(id);
       parts.releaseFinished();
@@ -114,7 +114,7 @@ export class PooledConsumers implements Consumers {
       const id = ring.head(partition);
       // A message published ahead of the clock cannot be served before its publication.
       startMs = Math.max(startMs, ring.publishedMs(id));
-      if (options.isOwn === true && !this.keepsHeld) ages.note(id, startMs);
+      if (options.isScenarioDefined === true && !this.keepsMessagesUntilAck) ages.note(id, startMs);
       const messageMs = batchMs === undefined ? this.slower * this.workMs(nowMs, workMs) : 0;
       workMs += messageMs;
       const isUsual = partner === undefined && batchMs === undefined;
@@ -160,7 +160,7 @@ export class PooledConsumers implements Consumers {
       return attempts.fail(id, nowMs, visibilityTimeout);
     }
     if (!isAcknowledged) return attempts.fail(id, atMs, +attempts.pauseMs(id));
-    if (this.keepsHeld) {
+    if (this.keepsMessagesUntilAck) {
       ring.hold(id, false);
       simulation.post(atMs, this.ackHandler, id);
       return 0;

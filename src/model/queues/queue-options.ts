@@ -21,7 +21,7 @@ export interface MessageQueueOptions {
    * Whether the scenario defines the queue. Its messages then age until their work begins or, with `prefetch` or batches, until they
    * are acknowledged. Those of a built-in queue age until they are fetched.
    */
-  isOwn?: boolean;
+  isScenarioDefined?: boolean;
   /** Whether a fault kills, freezes or slows consumers. */
   hasConsumerFaults?: boolean;
   /** A batch is taken when it is full, or this long after its first message was published [ms]. */
@@ -90,5 +90,8 @@ export interface MessageQueueOptions {
 }
 
 /** Whether a consumer can hold several messages, which then stay in the queue and age until they are acknowledged. */
-export const keepsHeld = ({ isOwn, prefetch, batchSize }: MessageQueueOptions): boolean =>
-  isOwn === true && (prefetch !== undefined || batchSize > 1);
+export const keepsMessagesUntilAck = ({
+  isScenarioDefined,
+  prefetch,
+  batchSize,
+}: MessageQueueOptions): boolean => isScenarioDefined === true && (prefetch !== undefined || batchSize > 1);

@@ -22,25 +22,34 @@ import { MessageRing, NO_MESSAGE } from "./message-ring.ts";
 import { Partitions } from "./partitions.ts";
 import { PooledConsumers } from "./pooled-consumers.ts";
 import { QueueCounts } from "./queue-counts.ts";
-import { keepsHeld, type MessageQueueOptions } from "./queue-options.ts";
+import { keepsMessagesUntilAck, type MessageQueueOptions } from "./queue-options.ts";
 import { SingleConsumers } from "./single-consumers.ts";
 import { Spill } from "./spill.ts";
 
 /** Maximum age of the oldest message in a queue that counts as drained [ms]. */
 const DRAINED_AGE_MS = 5000;
 
-/**
- * Whether consumers are simulated one by one, which is slower than a pool. Consumers that call a service (`begin`) always need
- * it, because the end of a call is not known in advance.
- */
-const hasSingleConsumers = ({ begin, k, isOwn, prefetch, hasConsumerFaults }: MessageQueueOptions): boolean =>
-  begin !== undefined ||
-  (k === 1 && (hasConsumerFaults === true || (isOwn === true && prefetch !== undefined)));
+/** Whether consumers are simulated one by one, which is slower than simulating them as a pool. */
+function hasSingleConsumers(options: MessageQueueOptions): boolean {
+  // The end of a call to a service is not known in advance, so a pool cannot compute it.
+  const callsService = options.begin !== undefined;
+  if (callsService) return true;
+  // Faults and prefetching concern individual consumers, which exist only if the run is not scaled.
+  const prefetches = options.isScenarioDefined === true && options.prefetch !== undefined;
+  return options.k === 1 && (options.hasConsumerFaults === true || prefetches);
+}
 
 /**
  * Accepts messages, and keeps them in the lists of their partitions until they are acknowledged, dead or lost.
  *
  * A `message` is the publisher's payload, an int32. Its `id` is its place in the `MessageRing`, which stores its state.
+ *
+ * The counters are inherited from `QueueCounts`. Every published message is in exactly one of five states:
+ *
+ *     published = acked + dead + lost + onDisk + depth
+ *
+ * `onDisk` counts messages that wait on publishers' disks. `depth` is computed as the remainder: messages in the queue or with its
+ * consumers. So raising `lost`, for example, also lowers `depth`.
  */
 export class MessageQueue extends QueueCounts {
   /** Number of real messages that one simulated message stands for. */
@@ -50,7 +59,7 @@ export class MessageQueue extends QueueCounts {
   readonly partner: Partner | undefined;
   /** Messages that were published while the queue was full; undefined if it has no limit. */
   readonly spill: Spill | undefined;
-  /** The highest age that a backlog would have reached without the consumers that were added to it [ms]. */
+  /** The highest age that a backlog would have reached without the consumers that were added to it [ms]; -0 marks a fraction for V8. */
   unsharedAgeMs = -0;
 
   private readonly options: MessageQueueOptions;
@@ -182,7 +191,10 @@ export class MessageQueue extends QueueCounts {
     const id = this.ring.add(message, publishedMs, partition);
     if (options.ttl !== undefined) simulation.post(simulation.now + options.ttl, this.expiryHandler, id);
     const delayMs = this.brokers?.delayMs(partition, simulation.now) ?? 0;
-    if (delayMs === 0 || options.ordered === true || options.confirms === true) this.enqueueMessage(id);
+    // An ordered message waits in its partition, so that no later message overtakes it. With `confirms`, the publisher's wait
+    // for the broker is simulated outside the queue (confirmations.ts).
+    const skipsDelay = options.ordered === true || options.confirms === true;
+    if (delayMs === 0 || skipsDelay) this.enqueueMessage(id);
     else {
       this.republished++;
       simulation.post(simulation.now + delayMs, this.retryHandler, id);
@@ -192,12 +204,15 @@ export class MessageQueue extends QueueCounts {
   /** Adds a message to the list of its partition. Publishers soon choose another partition if the broker is lost. */
   private enqueueMessage(id: MessageId): void {
     const { brokers, ring, options } = this;
-    if (brokers !== undefined && options.ordered !== true && ring.tries(id) === 0)
+    const isRetry = ring.tries(id) > 0;
+    if (brokers !== undefined && options.ordered !== true && !isRetry)
       ring.move(id, brokers.nearestUp(ring.partition(id)));
     const partition = ring.partition(id);
     // A message that is tried again is older than those that wait.
-    if (ring.tries(id) > 0 ? ring.enqueueFirst(id) : ring.enqueue(id)) {
-      const publishedMs = ring.tries(id) === 0 ? ring.publishedMs(id) : 0;
+    const wasEmpty = isRetry ? ring.enqueueFirst(id) : ring.enqueue(id);
+    if (wasEmpty) {
+      // Consumers can notice the message from now on, or from its publication if that is ahead of the clock.
+      const publishedMs = isRetry ? 0 : ring.publishedMs(id);
       this.partitions.filled(partition, Math.max(this.simulation.now, publishedMs), id);
     }
     if (this.partitions.isReady(partition, this.simulation.now)) this.dispatcher.offer(partition);
@@ -220,8 +235,8 @@ export class MessageQueue extends QueueCounts {
       return;
     }
     const partition = ring.partition(id);
-    if (this.options.ordered === true ? ring.enqueueInOrder(id) : ring.enqueueFirst(id))
-      partitions.filled(partition, this.simulation.now, id);
+    const wasEmpty = this.options.ordered === true ? ring.enqueueInOrder(id) : ring.enqueueFirst(id);
+    if (wasEmpty) partitions.filled(partition, this.simulation.now, id);
   }
 
   /** Enqueues a message after its pause. Meanwhile it may have expired, or a late acknowledgement may have finished it. */
@@ -373,7 +388,8 @@ export class MessageQueue extends QueueCounts {
         // The broker's copy has the message, and delivers it after taking over.
         ring.countTry(id);
         ring.enqueue(id);
-        if (this.options.isOwn === true) ring.markHandled(id);
+        // The message was processed once. In a queue that the scenario defines, it therefore no longer counts towards the age.
+        if (this.options.isScenarioDefined === true) ring.markHandled(id);
       },
     });
   }
@@ -399,7 +415,7 @@ export class MessageQueue extends QueueCounts {
   /** Whether `depth` includes messages that consumers hold. Otherwise a batch counts as done when it is taken. */
   get countsHeld(): boolean {
     const { options } = this;
-    return hasSingleConsumers(options) || keepsHeld(options);
+    return hasSingleConsumers(options) || keepsMessagesUntilAck(options);
   }
 
   /** Number of messages in send buffers. */

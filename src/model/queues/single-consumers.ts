@@ -10,7 +10,7 @@ import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
 import { Deliveries } from "./deliveries.ts";
 import { NEVER_MS } from "./message-attempts.ts";
 import { NO_MESSAGE } from "./message-ring.ts";
-import { keepsHeld } from "./queue-options.ts";
+import { keepsMessagesUntilAck } from "./queue-options.ts";
 
 /**
  * Consumers that each hold their own messages, and can fail alone. The broker deals batches out in turn to all that have room, whether or
@@ -65,7 +65,10 @@ export class SingleConsumers implements Consumers {
     const size = Math.min(partitions.batchMax, ring.waiting[partition], this.roomOf(consumer));
     // Such a batch is left out of the age, as that of pooled consumers is. So a fault changes no age before it begins.
     const isAtWork =
-      options.prefetch === undefined && !keepsHeld(options) && !this.hasCalls && consumer.faults === 0;
+      options.prefetch === undefined &&
+      !keepsMessagesUntilAck(options) &&
+      !this.hasCalls &&
+      consumer.faults === 0;
     counts.batches++;
     if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, this.simulation.now);
     for (let i = 1; i <= size; i++) {

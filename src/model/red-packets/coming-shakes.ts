@@ -22,9 +22,9 @@ export const CHOICE = 7;
 export const WORK_MS = 8;
 export const BACK_MS = 9;
 /** Whether the radio network repeats the shake, the answer, or both (bits). */
-export const RESENT = 10;
-export const SHAKE_RESENT = 1;
-export const ANSWER_RESENT = 2;
+export const RETRANSMITTED = 10;
+export const SHAKE_RETRANSMITTED = 1;
+export const ANSWER_RETRANSMITTED = 2;
 
 /** The users of one carrier entry who shake their phones. */
 export interface Shakers {
@@ -187,7 +187,7 @@ export class ComingShakes {
       fields[row + ENTRY] = entry;
       fields[row + SENT_MS] = arrivals.sentMs;
       fields[row + AIR_PATH] = arrivals.airPath;
-      fields[row + RESENT] = arrivals.resent ? SHAKE_RESENT : 0;
+      fields[row + RETRANSMITTED] = arrivals.isRetransmitted ? SHAKE_RETRANSMITTED : 0;
       fields[row + USER] = population.next(atMs);
       fields[row + RESTED_MS] = population.restedMs;
       nextMs[entry] = arrivals.next();
@@ -205,8 +205,9 @@ export class ComingShakes {
       fields[row + CHOICE] = stream.uniform();
       fields[row + WORK_MS] = service.sample(stream);
       const lossDraw = stream.uniform();
-      fields[row + BACK_MS] = carrier.accessMs(airPath, lossDraw, stream);
-      if (carrier.isResent(airPath, lossDraw)) fields[row + RESENT] = fields[row + RESENT] + ANSWER_RESENT;
+      fields[row + BACK_MS] = carrier.airMsForLossDraw(airPath, lossDraw, stream);
+      if (carrier.isRetransmitted(airPath, lossDraw))
+        fields[row + RETRANSMITTED] = fields[row + RETRANSMITTED] + ANSWER_RETRANSMITTED;
     }
   }
 

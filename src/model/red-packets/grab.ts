@@ -9,7 +9,7 @@ import { PacketStep, type StepParts } from "./packet-step.ts";
  * Grab: a group member taps a red packet, and asks whether a share is left. Most members come too late. This class starts the
  * request and reacts to its response. The decision is made in the set that stores the packet:
  *
- * 1. `Crowd` (traffic/crowd.ts) draws when each member taps, and calls `reach`.
+ * 1. `Crowd` (traffic/crowd.ts) draws when each member taps, and calls `startAtCarrier`.
  * 2. `Journey` takes the request through the carrier and an access server.
  * 3. `PacketStep.entered` calls the packet's set, where sets/set-service.ts asks the grab engine.
  * 4. The engine's `grab` decides. The scenario chooses it with `sets.grab.engine`: fifo-engine.ts, cas-engine.ts or db-engine.ts in
@@ -31,17 +31,17 @@ export class Grabbing extends PacketStep {
    *
    * @param order identifies the packet and its set
    * @param entry index of the member's carrier
-   * @param resent whether the access network had to send the attempt more than once
+   * @param isRetransmitted whether the access network had to send the attempt more than once
    */
-  reach(
+  startAtCarrier(
     order: OrderNumber,
     member: number,
     entry: number,
     airPath: AirPath,
     sentMs: number,
-    resent: boolean,
+    isRetransmitted: boolean,
   ): void {
-    this.entries[entry].count(resent);
+    this.entries[entry].countMessage(isRetransmitted);
     const slot = this.requests.take(GRAB, entry, airPath);
     this.requests.setOrder(slot, order);
     this.requests.setMember(slot, member);

@@ -26,8 +26,8 @@ export class MemberNetworks implements AttemptDraw {
     const lossDraw = stream.uniform();
     attempt.entry = entry;
     attempt.airPath = airPath;
-    attempt.resent = carrier.isResent(airPath, lossDraw);
-    attempt.airMs = carrier.accessMs(airPath, lossDraw, stream);
+    attempt.isRetransmitted = carrier.isRetransmitted(airPath, lossDraw);
+    attempt.airMs = carrier.airMsForLossDraw(airPath, lossDraw, stream);
     if (carrier.radiosSleep) attempt.airMs += carrier.wakeMs(airPath, idleMs, stream);
   }
 }

@@ -22,16 +22,16 @@ import type { Phase } from "../traffic/curve.ts";
 import type { ShakeAgain } from "./come-back.ts";
 import {
   AIR_PATH,
-  ANSWER_RESENT,
+  ANSWER_RETRANSMITTED,
   BACK_MS,
   CHOICE,
   ComingShakes,
   DEADLINE_MS,
   ENTRY,
-  RESENT,
   RESTED_MS,
+  RETRANSMITTED,
   SENT_MS,
-  SHAKE_RESENT,
+  SHAKE_RETRANSMITTED,
   type ShakeGap,
   type Shakers,
   USER,
@@ -203,12 +203,12 @@ export class Shake extends PacketStep implements Feed {
     const choice = fields[row + CHOICE];
     const workMs = fields[row + WORK_MS];
     const backMs = fields[row + BACK_MS];
-    const resent = fields[row + RESENT] | 0;
+    const retransmittedBits = fields[row + RETRANSMITTED] | 0;
     coming.advance();
     this.nextMs = coming.atMs;
     this.client.countFirstAttempt();
     const carrier = this.entries[entry];
-    carrier.count((resent & SHAKE_RESENT) > 0);
+    carrier.countMessage((retransmittedBits & SHAKE_RETRANSMITTED) > 0);
     const counted = sentMs >= this.countFromMs;
     if (counted) this.begun[entry].began(sentMs);
     if (carrier.radiosSleep) {
@@ -252,7 +252,8 @@ export class Shake extends PacketStep implements Feed {
       }
     }
     const readMs = carrier.sendDrawnResponse(backMs, nowMs, this.downBytes, leaveMs - nowMs);
-    if (readMs < Number.POSITIVE_INFINITY) carrier.count((resent & ANSWER_RESENT) > 0);
+    if (readMs < Number.POSITIVE_INFINITY)
+      carrier.countMessage((retransmittedBits & ANSWER_RETRANSMITTED) > 0);
     if (!(readMs <= deadlineMs)) {
       const slot = this.record(row);
       this.requests.setEnteredMs(slot, enteredMs + waitedMs);

@@ -16,20 +16,20 @@ export interface CopyPlaces extends ByPath {
 export class ReplicaDelays {
   readonly directMs: Float64Array;
   /** The earliest time at which a message leaves [ms]. */
-  readonly heldMs: Float64Array;
+  readonly blockedUntilMs: Float64Array;
   private readonly throughMs: readonly Float64Array[];
-  private readonly heldThroughMs: readonly Float64Array[];
+  private readonly blockedThroughUntilMs: readonly Float64Array[];
 
   /** @param places undefined: the legs include the delays */
   constructor(copies: number, places?: CopyPlaces) {
     this.directMs = Float64Array.from(places?.fromCallersMs ?? new Float64Array(copies));
-    this.heldMs = Float64Array.from(places?.held?.fromCallersMs ?? new Float64Array(copies));
+    this.blockedUntilMs = Float64Array.from(places?.held?.fromCallersMs ?? new Float64Array(copies));
     this.throughMs = Array.from({ length: copies }, (_, primary) =>
       this.directMs.map((_, copy) => this.directMs[primary] + (places?.betweenMs[primary]?.[copy] ?? 0)),
     );
-    this.heldThroughMs = Array.from({ length: copies }, (_, primary) =>
-      this.heldMs.map((_, copy) =>
-        Math.max(this.heldMs[primary], places?.held?.betweenMs[primary]?.[copy] ?? 0),
+    this.blockedThroughUntilMs = Array.from({ length: copies }, (_, primary) =>
+      this.blockedUntilMs.map((_, copy) =>
+        Math.max(this.blockedUntilMs[primary], places?.held?.betweenMs[primary]?.[copy] ?? 0),
       ),
     );
   }
@@ -40,7 +40,7 @@ export class ReplicaDelays {
   }
 
   /** By replica: the earliest time at which a primary forwards a message [ms]. */
-  heldThrough(primary: number): Float64Array {
-    return this.heldThroughMs[primary];
+  blockedUntilThrough(primary: number): Float64Array {
+    return this.blockedThroughUntilMs[primary];
   }
 }

@@ -162,7 +162,7 @@ export class ReplicaGroup {
     }
     state.trim(nowMs);
     this.version = state.log.add(nowMs, ackMs, previous, replication.arrivalMs, item);
-    if (this.isOrdered) state.bringOlder(this.version);
+    if (this.isOrdered) state.deliverEarlierVersions(this.version);
     state.appliers?.add(this.version, this.primary);
     return ackMs;
   }
@@ -177,6 +177,7 @@ export class ReplicaGroup {
 
   /** Repeats the last `read` of one replica at another available replica. Returns `NEVER` if there is none. */
   readOther(nowMs: number, version: number): number {
+    // Half a turn from the first draw picks another replica without a new random number.
     const other = this.state.pick(nowMs, (this.choiceDraw + 0.5) % 1, this.callerSide);
     return other === this.chosenReplica ? NEVER : this.readReplica(nowMs, version, other);
   }
@@ -210,7 +211,7 @@ export class ReplicaGroup {
     if (replica < 0) return this.failRead();
     const slowness = state.slowness[replica];
     const networkMs = this.delays.directMs[replica];
-    const departureMs = Math.max(nowMs, this.delays.heldMs[replica]);
+    const departureMs = Math.max(nowMs, this.delays.blockedUntilMs[replica]);
     const seenVersion = state.newestSeen(version, replica, departureMs + readMs * slowness + networkMs);
     this.staleness.note(state.log, nowMs, version, seenVersion);
     return departureMs + (readMs + replyMs) * slowness + 2 * networkMs;
@@ -224,7 +225,7 @@ export class ReplicaGroup {
       const networkMs = this.delays.directMs[i];
       const readMs = legsMs.read.sample(stream) * state.slowness[i] + networkMs;
       const replyMs = legsMs.reply.sample(stream) * state.slowness[i] + networkMs;
-      readArrivalMs[i] = Math.max(nowMs, this.delays.heldMs[i]) + readMs;
+      readArrivalMs[i] = Math.max(nowMs, this.delays.blockedUntilMs[i]) + readMs;
       responseMs[i] = state.servesTo(i, this.callerSide, nowMs) ? readArrivalMs[i] + replyMs : NEVER;
       sortedMs[i] = responseMs[i];
     }
@@ -302,11 +303,13 @@ export class ReplicaGroup {
     addedLagMs[replica] = lagMs;
     if (factorChange >= 1 && lagMs >= lagBeforeMs) return;
     const networkMs = this.delays.directMs[replica];
-    const heldMs = this.delays.heldMs[replica];
+    const blockedUntilMs = this.delays.blockedUntilMs[replica];
     asyncLags?.forget(replica);
     state.applyBacklog(replica, nowMs, (beganMs, arrivalMs) => {
-      const earliestMs = Math.max(beganMs, heldMs > nowMs ? heldMs : 0) + networkMs;
-      return earliestMs + Math.max(0, arrivalMs - earliestMs - lagBeforeMs) * factorChange + lagMs;
+      // The network's part of a write's way stays the same. The replica's part scales, and the new lag replaces the old lag.
+      const networkEndMs = Math.max(beganMs, blockedUntilMs > nowMs ? blockedUntilMs : 0) + networkMs;
+      const replicaPartMs = Math.max(0, arrivalMs - networkEndMs - lagBeforeMs);
+      return networkEndMs + replicaPartMs * factorChange + lagMs;
     });
   }
 

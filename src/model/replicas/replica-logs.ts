@@ -198,7 +198,7 @@ export class ReplicaLogs {
    * not wait for them. Otherwise acknowledgements would take longer with more simulated writes (with the gala's legs 2.3 ms at 22
    * a second, 4.9 ms at 7,000).
    */
-  bringOlder(version: number): void {
+  deliverEarlierVersions(version: number): void {
     const { log, count } = this;
     const from = log.at(version);
     for (let i = 0; i < count; i++) {

@@ -80,7 +80,7 @@ export class WriteReplication {
   /** Sends the write from a caller on `side` straight to each replica. Returns when it is acknowledged [ms], or `NEVER`. */
   sendToAll(nowMs: number, side: number, delays: ReplicaDelays): number {
     const { writeLegMs, ackLegMs, arrivalMs, sortedMs, state } = this;
-    const { directMs, heldMs } = delays;
+    const { directMs, blockedUntilMs } = delays;
     for (let i = 0; i < this.replicas; i++) {
       if (!state.servesTo(i, side, nowMs)) {
         // Replicas that are cut off miss only what is written on the other side.
@@ -89,7 +89,7 @@ export class WriteReplication {
         continue;
       }
       const slowness = state.slowness[i];
-      const departureMs = this.earliestDepartureMs(i, nowMs, Math.max(nowMs, heldMs[i]));
+      const departureMs = this.earliestDepartureMs(i, nowMs, Math.max(nowMs, blockedUntilMs[i]));
       arrivalMs[i] = departureMs + writeLegMs[i] * slowness + directMs[i];
       sortedMs[i] = arrivalMs[i] + ackLegMs[i] * slowness + directMs[i];
     }
@@ -106,10 +106,10 @@ export class WriteReplication {
     if (primary < 0) return NEVER;
     this.legOrder.assignLegs(primary, nowMs, writeLegMs, ackLegMs);
     const networkMs = delays.through(primary);
-    const heldMs = delays.heldThrough(primary);
+    const blockedUntilMs = delays.blockedUntilThrough(primary);
     for (let i = 0; i < this.replicas; i++) {
       const legsMs = (writeLegMs[i] + ackLegMs[i]) * state.slowness[i];
-      const pathOpenMs = Math.max(nowMs, heldMs[i]);
+      const pathOpenMs = Math.max(nowMs, blockedUntilMs[i]);
       departureMs[i] = i === primary ? pathOpenMs : this.earliestDepartureMs(i, nowMs, pathOpenMs);
       responseMs[i] = state.inStep(i, nowMs) ? departureMs[i] + legsMs + 2 * networkMs[i] : NEVER;
       sortedMs[i] = responseMs[i];

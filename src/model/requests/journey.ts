@@ -13,7 +13,10 @@
  *
  * A request makes one or more *attempts*. Its data is in a row of the `RequestTable`, its *slot*, and its request type is called
  * its *step*. An attempt's first event is its arrival at the carrier. The way from there through the access server is usually
- * computed within that event, so most times in the arguments lie a little ahead of `nowMs`.
+ * computed within that event, so most times in the arguments lie a little ahead of `nowMs`:
+ *
+ *     sentMs --access network--> nowMs --uplink--> uplinkEndMs --city network--> enteredMs --server's queue and work--> doneMs
+ *     client                     carrier                                         access server                          stage 4
  */
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
@@ -45,8 +48,18 @@ import { Responses } from "./responses.ts";
 import { FED_FORWARD_MAX_MS, type Feed, type NeededServices } from "./step-workflow.ts";
 import { StepWorkflows } from "./step-workflows.ts";
 
+/**
+ * Whether an access server stops an attempt whose client has timed out by the end of the server's work. It does so for the built-in
+ * request types. Those that a scenario defines, from `FIRST_OWN` on, continue: their servers do not notice a timeout, so abandoned
+ * attempts still load services and sets, as in a real retry storm. `Attempts` times their clients out.
+ */
+function stopsAfterTimeout(step: StepNumber): boolean {
+  return step < FIRST_OWN;
+}
+
 /** Moves the requests of one region along their path. */
 export class Journey {
+  /** The components of the region that requests pass. */
   readonly parts: JourneyOptions;
   /** Timeouts and retries of the clients. */
   readonly attempts: Attempts;
@@ -71,8 +84,10 @@ export class Journey {
   /** Client settings that all steps have in common. */
   private readonly client: Client;
   private readonly counts: readonly RequestCounts[];
+  /** Service times of an access server: for a shake, which it answers itself, and for a request that it passes on [ms]. */
   private readonly shakeService: Distribution;
   private readonly relayService: Distribution;
+  /** By step: size of a request. */
   private readonly upBytes: readonly number[];
   private readonly countFromMs: number;
   private readonly stream: RandomStream;
@@ -98,11 +113,11 @@ export class Journey {
     this.stream = options.stream;
     this.firstArrivalHandler = sim.register(
       (slot) => this.firstAttemptReachesCarrier(slot),
-      "first attempt off the air",
+      "first attempt reaches carrier",
       (slots, count) => requests.prefetch(slots, count),
     );
-    this.arrivalHandler = sim.register((slot) => this.attemptReachesCarrier(slot), "come off the air");
-    this.uplinkHandler = sim.register((slot) => this.leaveUplink(slot), "through");
+    this.arrivalHandler = sim.register((slot) => this.attemptReachesCarrier(slot), "attempt reaches carrier");
+    this.uplinkHandler = sim.register((slot) => this.leaveUplink(slot), "attempt leaves uplink");
     this.attempts = new Attempts({
       sim,
       requests,
@@ -122,7 +137,7 @@ export class Journey {
   sendFirstAttempt(slot: RequestSlot, sentMs: number, idleMs: number): void {
     const entry = this.entryOf(slot);
     const airPath = this.requests.airPath(slot);
-    let airMs = entry.crossAccessNetwork(airPath, this.stream);
+    let airMs = entry.drawAndCountAirMs(airPath, this.stream);
     if (entry.radiosSleep) airMs += entry.wakeMs(airPath, idleMs, this.stream);
     if (this.travellers !== undefined) airMs += this.travellers.delayMs(slot);
     this.requests.setFirstMs(slot, sentMs);
@@ -137,10 +152,10 @@ export class Journey {
     this.attemptsMost = Math.max(this.attemptsMost, this.requests.attempts(slot));
     if (this.isCounted(slot)) this.countsOf(slot).count(this.requests.step(slot), COLUMN_ATTEMPTS, nowMs);
     const entry = this.entryOf(slot);
-    let airMs = entry.crossAccessNetwork(this.requests.airPath(slot), this.stream);
+    let airMs = entry.drawAndCountAirMs(this.requests.airPath(slot), this.stream);
     if (this.travellers !== undefined) airMs += this.travellers.delayMs(slot);
     // The previous attempt has woken the radio, so the retry counts as a message that did not wait.
-    if (entry.radiosSleep) entry.radios++;
+    if (entry.radiosSleep) entry.radioChecks++;
     this.scheduleArrival(slot, nowMs + airMs + this.drawCongestionMs(slot));
   }
 
@@ -157,7 +172,8 @@ export class Journey {
   firstAttemptReachesCarrier(slot: RequestSlot): void {
     this.catchUp();
     this.client.countFirstAttempt();
-    this.parts.chain.request(this.requests.step(slot));
+    // For the metrics of round trips and hops for each request.
+    this.parts.chain.countRequest(this.requests.step(slot));
     if (this.isCounted(slot)) {
       const step = this.requests.step(slot);
       const firstMs = this.requests.firstMs(slot);
@@ -211,7 +227,11 @@ export class Journey {
       sim.post(uplinkEndMs, this.uplinkHandler, slot);
       return;
     }
-    const resendMs = this.entryOf(slot).resendMs(requests.airPath(slot), requests.attemptMs(slot), sim.now);
+    const resendMs = this.entryOf(slot).tcpResendMs(
+      requests.airPath(slot),
+      requests.attemptMs(slot),
+      sim.now,
+    );
     this.scheduleArrival(slot, resendMs);
   }
 
@@ -246,8 +266,9 @@ export class Journey {
       return;
     }
     requests.setEnteredMs(slot, enteredMs);
-    const doneMs = server.departureMs + (uplinkEndMs - nowMs);
-    if (step < FIRST_OWN && doneMs > this.attempts.deadlineMs(slot)) {
+    const uplinkWaitMs = uplinkEndMs - nowMs;
+    const doneMs = server.departureMs + uplinkWaitMs;
+    if (stopsAfterTimeout(step) && doneMs > this.attempts.deadlineMs(slot)) {
       // The client has timed out by then, so the server's work is wasted.
       this.attempts.unanswered(slot, FAILED_TIMEOUT);
       return;
@@ -266,13 +287,14 @@ export class Journey {
     const { requests } = this;
     const step = requests.step(slot);
     const member = requests.member(slot);
-    const atMs = nowMs + entry.cityHalfMs;
+    // `enteredMs` without the wait in the uplink: see `reachAccessServer`.
+    const offeredMs = nowMs + entry.cityHalfMs;
     const untilMs = this.client.workUntilMs(this.attempts.deadlineMs(slot));
     if (step === SHAKE)
-      return server.serveShake(atMs, this.shakeService.sample(this.stream), untilMs, member);
+      return server.serveShake(offeredMs, this.shakeService.sample(this.stream), untilMs, member);
     const admission = this.checkAdmission(step, slot, server);
     if (admission !== VERDICT_ACCEPTED) return admission;
-    return server.serve(atMs, this.relayService, untilMs, step, requests.order(slot), member);
+    return server.serve(offeredMs, this.relayService, untilMs, step, requests.order(slot), member);
   }
 
   /** Admission limits apply only to request types that the scenario defines, whose steps begin at `FIRST_OWN`. */
@@ -338,7 +360,8 @@ export class Journey {
       return;
     }
     const doneMs = server.compute(startMs, step === SHAKE ? this.shakeService : this.relayService, step);
-    if (step < FIRST_OWN && doneMs > this.attempts.deadlineMs(slot)) this.responses.abandon(slot, doneMs);
+    if (stopsAfterTimeout(step) && doneMs > this.attempts.deadlineMs(slot))
+      this.responses.abandon(slot, doneMs);
     else this.continueWithStep(step, slot, server, nowMs, doneMs);
   }
 

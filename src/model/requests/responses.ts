@@ -192,7 +192,7 @@ export class Responses {
   ): void {
     const isDropped = readMs === Number.POSITIVE_INFINITY;
     const resendMs = isDropped
-      ? this.journey.entryOf(slot).resendMs(this.requests.airPath(slot), leaveMs, this.sim.now)
+      ? this.journey.entryOf(slot).tcpResendMs(this.requests.airPath(slot), leaveMs, this.sim.now)
       : Number.POSITIVE_INFINITY;
     if (resendMs < this.attempts.deadlineMs(slot)) {
       // Calls that are still open must not answer the request a second time.

@@ -16,9 +16,13 @@ import type { OrderNumber, SetStatus, StepNumber } from "../base/numbers.ts";
 import type { Book } from "../queues/book.ts";
 import { type Recorder, Staleness } from "../replicas/staleness.ts";
 import { DatabaseFaults } from "./database-faults.ts";
+import { READ_SOURCE } from "./read-path.ts";
 import { Sessions } from "./sessions.ts";
 import type { SetCellParts } from "./set-cell-parts.ts";
 import { SetDegradation } from "./set-degradation.ts";
+
+/** Index of the wallet's queue among the queues (*books*) of a set. */
+const WALLET_BOOK = 0;
 
 export class SetCell {
   readonly parts: SetCellParts;
@@ -38,7 +42,7 @@ export class SetCell {
   /** Admitted requests that failed, because the database was down or by a gray failure. */
   unavailable = 0;
   /** Requests told to come back later, by the source of the page that they were shown instead (`READ_SOURCE`). */
-  readonly later = new Float64Array(6);
+  readonly later = new Float64Array(Object.keys(READ_SOURCE).length);
   /** Repeated openings of a share that caches or replicas served while the database could not write. */
   readAgain = 0;
   /** Orders that were created. */
@@ -163,7 +167,7 @@ export class SetCell {
 
   /** The book whose messages credit opened shares to users' wallets. */
   get wallet(): Book {
-    return this.parts.office.books[0];
+    return this.parts.office.books[WALLET_BOOK];
   }
 
   /**

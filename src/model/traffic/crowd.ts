@@ -12,7 +12,7 @@ export class DrawnAttempt {
   /** Time in the access network [ms]. */
   airMs = -0;
   /** Whether the attempt was sent more than once in the access network. */
-  resent = false;
+  isRetransmitted = false;
 }
 
 export interface AttemptDraw {
@@ -22,13 +22,13 @@ export interface AttemptDraw {
 
 /** Receives a member's attempt, which was sent at sentMs, when it leaves the access network. */
 interface AttemptReceiver {
-  reach(
+  startAtCarrier(
     packet: number,
     member: number,
     entry: number,
     airPath: AirPath,
     sentMs: number,
-    resent: boolean,
+    isRetransmitted: boolean,
   ): void;
 }
 
@@ -37,7 +37,7 @@ interface AttemptReceiver {
  * - when its attempt leaves the access network [ms]; later the packet's order,
  * - when it was sent [ms],
  * - its air path,
- * - two int32: the member's number with entry and `resent`, and the field of the packet's next member.
+ * - two int32: the member's number with entry and `isRetransmitted`, and the field of the packet's next member.
  *
  * Two members share a cache line, which is freed when both have asked for their share.
  */
@@ -46,7 +46,7 @@ const PAIR = 2 * FIELDS;
 /** Large buffers begin 16 bytes into a cache line. */
 const FIRST = 6;
 const ENTRY = 255;
-/** The member's number, below 2^23, is stored above entry and `resent`. */
+/** The member's number, below 2^23, is stored above entry and `isRetransmitted`. */
 const MEMBER_SHIFT = 9;
 const MEMBERS_MAX = 2 ** 23;
 /** Maximum number of members that are sorted while they are drawn. */
@@ -155,7 +155,7 @@ export class Crowd {
     else this.live--;
     const isSecond = ((at - FIRST) & FIELDS) !== 0;
     if (isSecond || next === NONE) this.releasePair(isSecond ? at - FIELDS : at);
-    this.receiver.reach(
+    this.receiver.startAtCarrier(
       packet,
       code >>> MEMBER_SHIFT,
       (code >> 1) & ENTRY,
@@ -189,7 +189,7 @@ export class Crowd {
       this.drawn[at + 1] = sentMs;
       this.drawn[at + 2] = attempt.airPath;
       this.drawn[at + 3] =
-        ((firstMember + i) << MEMBER_SHIFT) | (attempt.entry << 1) | (attempt.resent ? 1 : 0);
+        ((firstMember + i) << MEMBER_SHIFT) | (attempt.entry << 1) | (attempt.isRetransmitted ? 1 : 0);
     }
     if (members > INSERT_MAX) this.sort(members);
   }

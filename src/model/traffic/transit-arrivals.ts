@@ -5,13 +5,13 @@ import type { Curve } from "./curve.ts";
 /** Draws how attempts travel, and how long they take to reach the shared network. */
 export interface Transit {
   /** Share of the attempts that are sent more than once in the access network. */
-  readonly resentShare: number;
+  readonly retransmittedShare: number;
   /** Maximum time in the access network of attempts that are sent once [ms]. */
-  readonly onceMaxMs: number;
-  /** The air path for a uniform draw, of an attempt that is sent more than once (`resent`) or once. */
-  airPathAt(draw: number, resent: boolean): AirPath;
+  readonly losslessAirMaxMs: number;
+  /** The air path for a uniform draw, of an attempt that is sent more than once (`isRetransmitted`) or once. */
+  airPathAt(draw: number, isRetransmitted: boolean): AirPath;
   /** How long the attempt spends in the access network [ms]. */
-  airMs(airPath: AirPath, resent: boolean, stream: RandomStream): number;
+  airMsForOutcome(airPath: AirPath, isRetransmitted: boolean, stream: RandomStream): number;
 }
 
 interface TransitArrivalsOptions {
@@ -54,7 +54,7 @@ export class TransitArrivals {
   /** Details of the last arrival: when it left its handset [ms], its air path, and whether it was sent more than once. */
   sentMs = 0;
   airPath = 0;
-  resent = false;
+  isRetransmitted = false;
 
   private readonly transit: Transit;
   private readonly stream: RandomStream;
@@ -64,7 +64,7 @@ export class TransitArrivals {
   private readonly startMs: Float64Array;
   private readonly ratePerMs: Float64Array;
   private readonly slopePerMs2: Float64Array;
-  private readonly resentShare: number;
+  private readonly retransmittedShare: number;
   /**
    * By second: the first segment that overlaps it, and the majorants for attempts sent once and more than once [1/ms].
    */
@@ -72,7 +72,7 @@ export class TransitArrivals {
   private readonly onceMaxRate: Float64Array;
   /** By second: minimum rate at which an attempt that arrives in it, and was sent once, may have left [1/ms]. */
   private readonly onceMinRate: Float64Array;
-  private readonly resentMaxRate: Float64Array;
+  private readonly retransmittedMaxRate: Float64Array;
   /**
    * Arrivals drawn in advance: when they arrive and were sent [ms], air path, and whether they were sent more than once.
    * For a proposed arrival, these hold the minimum rate to keep it [1/ms], below 0 if it is kept at any rate, and a
@@ -81,7 +81,7 @@ export class TransitArrivals {
   private readonly aheadMs = new Float64Array(BLOCK);
   private readonly aheadSentMs = new Float64Array(BLOCK);
   private readonly aheadAirPath = new Float64Array(BLOCK);
-  private readonly aheadResent = new Uint8Array(BLOCK);
+  private readonly aheadRetransmitted = new Uint8Array(BLOCK);
   /** Number of arrivals drawn, and how many of them were returned. */
   private drawn = 0;
   private returned = 0;
@@ -104,24 +104,24 @@ export class TransitArrivals {
     });
     const bins = Math.ceil(Math.max(0, this.untilMs + TRANSIT_MAX_MS) / BIN_MS);
     this.firstSegment = new Int32Array(bins);
-    const { resentShare, onceMaxMs } = this.transit;
+    const { retransmittedShare, losslessAirMaxMs } = this.transit;
     const [peaks, lows] = this.tabulate(curve, factor, bins);
-    this.resentShare = resentShare;
-    const onceReachMs = Math.min(onceMaxMs, TRANSIT_MAX_MS);
+    this.retransmittedShare = retransmittedShare;
+    const onceReachMs = Math.min(losslessAirMaxMs, TRANSIT_MAX_MS);
     this.onceMaxRate = movingMaximum(peaks, onceReachMs, fromMs);
     // With Math.max and Math.min passed to one function, V8 took 0.1 s for a whole evening.
     this.onceMinRate = movingMaximum(lows.map(minus), onceReachMs, fromMs).map(minus);
     this.onceMinRate.fill(0, 0, Math.ceil(onceReachMs / BIN_MS));
-    this.resentMaxRate = movingMaximum(peaks, TRANSIT_MAX_MS, fromMs);
+    this.retransmittedMaxRate = movingMaximum(peaks, TRANSIT_MAX_MS, fromMs);
   }
 
-  /** The next arrival [ms], with its details in `sentMs`, `airPath` and `resent`; Infinity if there is none. */
+  /** The next arrival [ms], with its details in `sentMs`, `airPath` and `isRetransmitted`; Infinity if there is none. */
   next(): number {
     if (this.returned === this.drawn) this.draw();
     const at = this.returned++;
     this.sentMs = this.aheadSentMs[at];
     this.airPath = this.aheadAirPath[at];
-    this.resent = this.aheadResent[at] === 1;
+    this.isRetransmitted = this.aheadRetransmitted[at] === 1;
     return this.aheadMs[at];
   }
 
@@ -144,17 +144,17 @@ export class TransitArrivals {
 
   /** Proposes arrivals until the block is full or the traffic ends. Returns their number. */
   private propose(): number {
-    const { stream, onceMaxRate, onceMinRate, resentMaxRate, resentShare } = this;
-    const { aheadMs, aheadSentMs, aheadAirPath, aheadResent } = this;
+    const { stream, onceMaxRate, onceMinRate, retransmittedMaxRate, retransmittedShare } = this;
+    const { aheadMs, aheadSentMs, aheadAirPath, aheadRetransmitted } = this;
     let atMs = this.proposedUntilMs;
     let bin = Math.max(0, Math.floor(atMs / BIN_MS));
     let proposed = 0;
     while (proposed < BLOCK && bin < onceMaxRate.length) {
-      const resentPeak = resentMaxRate[bin];
+      const retransmittedPeak = retransmittedMaxRate[bin];
       const oncePeak = onceMaxRate[bin];
-      const resents = resentPeak * resentShare;
-      const onces = oncePeak * (1 - resentShare);
-      const gapMs = 1 / (resents + onces);
+      const retransmittedRate = retransmittedPeak * retransmittedShare;
+      const onces = oncePeak * (1 - retransmittedShare);
+      const gapMs = 1 / (retransmittedRate + onces);
       const toShare = 1 / onces;
       const onceLow = onceMinRate[bin];
       const endMs = (bin + 1) * BIN_MS;
@@ -167,14 +167,16 @@ export class TransitArrivals {
           bin++;
           break;
         }
-        const draw = stream.uniform() * (resents + onces);
-        const resent = draw < resents;
-        const level = stream.uniform() * (resent ? resentPeak : oncePeak);
+        const draw = stream.uniform() * (retransmittedRate + onces);
+        const isRetransmitted = draw < retransmittedRate;
+        const level = stream.uniform() * (isRetransmitted ? retransmittedPeak : oncePeak);
         aheadMs[proposed] = atMs;
-        aheadAirPath[proposed] = resent ? draw / resents : (draw - resents) * toShare;
+        aheadAirPath[proposed] = isRetransmitted
+          ? draw / retransmittedRate
+          : (draw - retransmittedRate) * toShare;
         // If the rate hardly changes, most are kept without computing it.
-        aheadSentMs[proposed] = resent || level >= onceLow ? level : -1;
-        aheadResent[proposed++] = resent ? 1 : 0;
+        aheadSentMs[proposed] = isRetransmitted || level >= onceLow ? level : -1;
+        aheadRetransmitted[proposed++] = isRetransmitted ? 1 : 0;
       }
     }
     this.proposedUntilMs = atMs;
@@ -183,26 +185,26 @@ export class TransitArrivals {
 
   /** Turns draws into air paths. This loop is separate because the tables for it are too large for the cache. */
   private findPaths(proposed: number): void {
-    const { transit, aheadAirPath, aheadResent } = this;
+    const { transit, aheadAirPath, aheadRetransmitted } = this;
     for (let i = 0; i < proposed; i++)
-      aheadAirPath[i] = transit.airPathAt(aheadAirPath[i], aheadResent[i] === 1);
+      aheadAirPath[i] = transit.airPathAt(aheadAirPath[i], aheadRetransmitted[i] === 1);
   }
 
   /** Keeps the arrivals that were sent while the rate was high enough. Returns their number. */
   private thin(proposed: number): number {
-    const { stream, transit, aheadMs, aheadSentMs, aheadAirPath, aheadResent } = this;
+    const { stream, transit, aheadMs, aheadSentMs, aheadAirPath, aheadRetransmitted } = this;
     let kept = 0;
     for (let i = 0; i < proposed; i++) {
       const airPath = aheadAirPath[i];
-      const resent = aheadResent[i] === 1;
+      const isRetransmitted = aheadRetransmitted[i] === 1;
       const atMs = aheadMs[i];
-      const sentMs = atMs - transit.airMs(airPath, resent, stream);
+      const sentMs = atMs - transit.airMsForOutcome(airPath, isRetransmitted, stream);
       const level = aheadSentMs[i];
       if (level >= 0 && level >= this.rateAt(sentMs)) continue;
       aheadMs[kept] = atMs;
       aheadSentMs[kept] = sentMs;
       aheadAirPath[kept] = airPath;
-      aheadResent[kept++] = resent ? 1 : 0;
+      aheadRetransmitted[kept++] = isRetransmitted ? 1 : 0;
     }
     return kept;
   }

@@ -11,7 +11,7 @@ function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, s
   return (
     atMs +
     carrier.cityHalfMs +
-    carrier.crossAccessNetwork(path, stream) +
+    carrier.drawAndCountAirMs(path, stream) +
     carrier.congestionMs(path, 0, stream)
   );
 }
@@ -83,7 +83,7 @@ describe("CarrierEntry", () => {
     const delaysByType: number[][] = [[], [], [], []];
     for (let i = 0; i < 200_000; i++) {
       const path = carrier.draw(stream);
-      delaysByType[accessOf(path)]?.push(carrier.crossAccessNetwork(path, stream));
+      delaysByType[accessOf(path)]?.push(carrier.drawAndCountAirMs(path, stream));
     }
     for (const delays of delaysByType) {
       delays.sort((a, b) => a - b);
@@ -107,8 +107,8 @@ describe("CarrierEntry", () => {
       weights: [0.4, 0.3, 0.2, 0.1],
       access: [lossy(0, 20), lossy(0.05, 80), lossy(0.1, 200), lossy(0.3, 800)],
     });
-    expect(carrier.resentShare).toBeCloseTo(0.3 * 0.05 + 0.2 * 0.1 + 0.1 * 0.3, 12);
-    expect(carrier.onceMaxMs).toBeCloseTo(800, 4);
+    expect(carrier.retransmittedShare).toBeCloseTo(0.3 * 0.05 + 0.2 * 0.1 + 0.1 * 0.3, 12);
+    expect(carrier.losslessAirMaxMs).toBeCloseTo(800, 4);
     const n = 400_000;
     let longestMs = 0;
     /** By access type: attempts, how many of them were lost, and their total time in the access network. */
@@ -130,18 +130,18 @@ describe("CarrierEntry", () => {
       const lossDraw = stream.uniform();
       return {
         path,
-        airMs: carrier.accessMs(path, lossDraw, stream),
-        resent: carrier.isResent(path, lossDraw),
+        airMs: carrier.airMsForLossDraw(path, lossDraw, stream),
+        resent: carrier.isRetransmitted(path, lossDraw),
       };
     });
     const separate = sums((stream) => {
-      const resent = stream.chance(carrier.resentShare);
+      const resent = stream.chance(carrier.retransmittedShare);
       const path = carrier.airPathAt(stream.uniform(), resent);
-      return { path, airMs: carrier.airMs(path, resent, stream), resent };
+      return { path, airMs: carrier.airMsForOutcome(path, resent, stream), resent };
     });
     expect(separate[0]?.resent).toBe(0);
-    expect(longestMs).toBeLessThanOrEqual(carrier.onceMaxMs);
-    expect(longestMs).toBeGreaterThan(0.99 * carrier.onceMaxMs);
+    expect(longestMs).toBeLessThanOrEqual(carrier.losslessAirMaxMs);
+    expect(longestMs).toBeGreaterThan(0.99 * carrier.losslessAirMaxMs);
     together.forEach((sum, type) => {
       const kind = separate[type] as typeof sum;
       // Counts differ by at most 5 standard errors of a difference; mean times on the air by 5 %.

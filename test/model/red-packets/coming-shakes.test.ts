@@ -5,13 +5,13 @@ import { AccessType } from "../../../src/model/carriers/access-type.ts";
 import { accessOf, halfMsOf } from "../../../src/model/carriers/air-path.ts";
 import { CarrierEntry } from "../../../src/model/carriers/carrier.ts";
 import {
-  ANSWER_RESENT,
+  ANSWER_RETRANSMITTED,
   BACK_MS,
   CHOICE,
   ComingShakes,
   DEADLINE_MS,
-  RESENT,
-  SHAKE_RESENT,
+  RETRANSMITTED,
+  SHAKE_RETRANSMITTED,
   type Shakers,
   USER,
   WORK_MS,
@@ -119,11 +119,12 @@ describe("The next shakes of a region", () => {
         arrivals.next(),
         arrivals.sentMs,
         arrivals.airPath,
-        arrivals.resent,
+        arrivals.isRetransmitted,
       ]);
-      const wasResent = ({ fields }: Shake) => ((fields[RESENT] as number) & SHAKE_RESENT) > 0;
+      const wasRetransmitted = ({ fields }: Shake) =>
+        ((fields[RETRANSMITTED] as number) & SHAKE_RETRANSMITTED) > 0;
       expect(
-        shakesOfEntry.map((shake) => [shake.atMs, shake.sentMs, shake.airPath, wasResent(shake)]),
+        shakesOfEntry.map((shake) => [shake.atMs, shake.sentMs, shake.airPath, wasRetransmitted(shake)]),
       ).toEqual(drawn);
       expect(arrivals.next()).toBe(Infinity);
     });
@@ -164,12 +165,13 @@ describe("The next shakes of a region", () => {
     const n = shakes.length;
     expect(Math.abs(mean(cell(CHOICE)) - 0.5)).toBeLessThan(4 / Math.sqrt(12 * n));
     expect(Math.abs(mean(cell(WORK_MS)) - 2)).toBeLessThan((4 * 2) / Math.sqrt(n));
-    const isResent = ({ fields }: Shake) => ((fields[RESENT] as number) & ANSWER_RESENT) > 0;
+    const isRetransmitted = ({ fields }: Shake) =>
+      ((fields[RETRANSMITTED] as number) & ANSWER_RETRANSMITTED) > 0;
     const extraMs = ({ airPath, fields }: Shake) => (fields[BACK_MS] as number) - halfMsOf(airPath);
-    const resent = shakes.filter(isResent);
+    const resent = shakes.filter(isRetransmitted);
     // Repeated messages come after 300 ms, 900 ms, ...
     expect(Math.min(...resent.map(extraMs))).toBeGreaterThan(299);
-    expect(new Set(shakes.filter((shake) => !isResent(shake)).map(extraMs))).toEqual(new Set([0]));
+    expect(new Set(shakes.filter((shake) => !isRetransmitted(shake)).map(extraMs))).toEqual(new Set([0]));
     const share = 0.4 * 0.01 + 0.5 * 0.05 + 0.1 * 0.1;
     expect(Math.abs(resent.length / n - share)).toBeLessThan(4 * Math.sqrt(share / n));
   });

@@ -11,7 +11,7 @@ interface Reach {
   entry: number;
   airPath: number;
   sentMs: number;
-  resent: boolean;
+  isRetransmitted: boolean;
   atMs: number;
 }
 
@@ -25,12 +25,12 @@ function crowd(reaction: DistributionSpec = { kind: "exponential", mean: 1000 },
       attempt.entry = stream.integer(3);
       attempt.airMs = stream.uniform() * airMaxMs;
       attempt.airPath = attempt.airMs + 1000 * attempt.entry;
-      attempt.resent = attempt.airMs > airMaxMs / 2;
+      attempt.isRetransmitted = attempt.airMs > airMaxMs / 2;
     },
   };
   const made = new Crowd(simulation, compileDistribution(reaction), openStream("crowd", "x"), way, {
-    reach: (packet, member, entry, airPath, sentMs, resent) =>
-      reached.push({ packet, member, entry, airPath, sentMs, resent, atMs: simulation.now }),
+    startAtCarrier: (packet, member, entry, airPath, sentMs, isRetransmitted) =>
+      reached.push({ packet, member, entry, airPath, sentMs, isRetransmitted, atMs: simulation.now }),
   });
   return { simulation, made, reached };
 }
@@ -49,11 +49,11 @@ test.each([[30], [300]])(
       Array.from({ length: n }, (_, i) => 20 + i),
     );
     expect(ofPacket.map(({ atMs }) => atMs)).toEqual(ofPacket.map(({ atMs }) => atMs).sort((a, b) => a - b));
-    for (const { entry, airPath, sentMs, resent, atMs } of ofPacket) {
+    for (const { entry, airPath, sentMs, isRetransmitted, atMs } of ofPacket) {
       expect(sentMs).toBeGreaterThanOrEqual(50);
       // What was drawn for a member is handed on with it.
       expect(Math.abs(atMs - sentMs - (airPath - 1000 * entry))).toBeLessThan(1e-9);
-      expect(resent).toBe(airPath - 1000 * entry > 2500);
+      expect(isRetransmitted).toBe(airPath - 1000 * entry > 2500);
     }
   },
 );

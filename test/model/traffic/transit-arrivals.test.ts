@@ -24,10 +24,10 @@ const CURVE = new Curve({
 function way(once: DistributionSpec, resent: DistributionSpec): Transit {
   const laws = [once, resent].map(compileDistribution) as [Distribution, Distribution];
   return {
-    resentShare: 0.1,
-    onceMaxMs: laws[0].quantile(1 - 1e-9),
+    retransmittedShare: 0.1,
+    losslessAirMaxMs: laws[0].quantile(1 - 1e-9),
     airPathAt: (_draw, resent) => (resent ? 1 : 0),
-    airMs: (_path, resent, stream) => laws[resent ? 1 : 0].sample(stream),
+    airMsForOutcome: (_path, resent, stream) => laws[resent ? 1 : 0].sample(stream),
   };
 }
 
@@ -90,8 +90,8 @@ describe("TransitArrivals", () => {
     let resent = 0;
     let offMs = 0;
     for (let atMs = source.next(); atMs < Infinity; atMs = source.next()) {
-      offMs = Math.max(offMs, Math.abs(atMs - source.sentMs - (source.resent ? 30 : 10)));
-      if (source.resent) resent++;
+      offMs = Math.max(offMs, Math.abs(atMs - source.sentMs - (source.isRetransmitted ? 30 : 10)));
+      if (source.isRetransmitted) resent++;
       else once++;
     }
     expect(offMs).toBeLessThan(1e-6);

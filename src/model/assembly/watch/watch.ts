@@ -96,9 +96,9 @@ function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): v
     const drops = () => uplink.drops + downlink.drops + entry.lostByOutage;
     record.share("dropShare", () => [drops(), drops() + (uplink.messages + downlink.messages)]);
     record.count("lostCount", drops);
-    record.share("retransmitShare", () => [entry.retransmitted, entry.aired]);
-    record.share("silentShare", () => [entry.tooLate, entry.aired]);
-    if (entry.radiosSleep) record.share("wokenShare", () => [entry.woken, entry.radios]);
+    record.share("retransmitShare", () => [entry.retransmittedMessages, entry.airMessages]);
+    record.share("silentShare", () => [entry.tooLate, entry.airMessages]);
+    if (entry.radiosSleep) record.share("wokenShare", () => [entry.radioWakeUps, entry.radioChecks]);
     if (lost && entry.detour !== undefined) watchInterconnect(record, entry.detour, now);
     if (evenings.has(entry)) record.level("capacityShare", () => entry.capacityShare);
   }
