@@ -206,7 +206,7 @@ stations: [{id: desk, discipline: lifo, service: 1s}]
 `);
   const result = await runLab(full);
   expect(result.complete).toBe(false);
-  expect(result.incompleteBecause[0]).toMatch(/^replication 1: \d+ requests were still under way$/);
+  expect(result.incompleteBecause[0]).toMatch(/^replication 1: \d+ requests were still in flight$/);
   expect(result.sources[0]?.counts.inFlight).toBeGreaterThan(0);
 });
 
