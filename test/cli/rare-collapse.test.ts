@@ -81,7 +81,7 @@ test("A comparison tells of a collapse in some runs, although its interval conta
     "20",
   );
   expect(stdout.split("\nA: ")[0]).toMatch(
-    /worse: the share of .+ answered went from (100|99\.\d+) % to 9[0-5]/,
+    /worse: the availability of .+ went from (100|99\.\d+) % to 9[0-5]/,
   );
 });
 
