@@ -79,7 +79,7 @@ test("If the system cannot handle the planned load, the answer names a size that
 
 test("Without a plan and prices, the answer names the maximum request rate and the first bottleneck.", async () => {
   const { stdout, system } = await search();
-  expect(stdout).toMatch(/^The budgets are probably met up to \d+ requests\/s\./);
+  expect(stdout).toMatch(/^The budgets may be met up to \d+ requests\/s\./);
   expect(stdout.replaceAll("\n  ", " ")).toMatch(
     /\nWeb servers are saturated first\. One run met all budgets at \d+ requests\/s with \d more web servers\./,
   );

@@ -32,7 +32,8 @@ export const isTimed = ({ figure }: Budget): boolean => budgetFigure(figure)?.by
 export const dependsOnTraffic = ({ figure }: Pick<Goal, "figure">): boolean => figure === "goodput";
 
 /** The reason why such budgets have no verdict, before their names. */
-export const TOO_QUIET = "too little traffic at that time to judge these budgets on goodput";
+export const TOO_QUIET =
+  "these budgets on goodput cannot be judged, because they are missed at that time even without a failure";
 
 const hasPeriod = (budget: Budget): boolean => "when" in budget && budget.when !== undefined;
 

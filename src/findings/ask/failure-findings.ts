@@ -20,8 +20,8 @@ export function errorRatesText(row: FailureRow): string {
     names.includes(step) ? `${step} ${errorRateText(during)}` : [],
   );
   if (rates.length === 0) return "";
-  const more =
-    failing.length > rates.length ? `, and ${failing.length - rates.length} more request types` : "";
+  const omitted = failing.length - rates.length;
+  const more = omitted > 0 ? `, and ${omitted} more request type${omitted === 1 ? "" : "s"}` : "";
   const bystanders = failing.filter(isHarmedBystander).map(({ step }) => step);
   const spread =
     bystanders.length === 0

@@ -79,7 +79,7 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
     );
   const whose = plan === null ? "today’s traffic" : "the planned traffic";
   const peak = `${perSecondText(system, load)} requests/s`;
-  const reach = `${proven === null ? "the budgets are probably" : "all budgets are"} met up to ${figure} requests/s`;
+  const reach = `${proven === null ? "the budgets may be" : "all budgets are"} met up to ${figure} requests/s`;
   const opening = `${capitalised(whose)} peaks at ${peak}.`;
   const isTooMuch =
     load > limit.high.number || ROUNDED * load >= (result.missed?.number ?? Number.POSITIVE_INFINITY);

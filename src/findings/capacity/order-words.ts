@@ -145,7 +145,11 @@ function todayText(result: CapacityResult, order: Order): string[] {
     : `${proven ? "" : "probably "}handles at least`;
   const choice = recommendedOf(order);
   const lacks = choice && isForSurvival(order, choice) ? "to survive a failure" : "for that headroom";
-  const isEnough = limit.number >= order.load && choice !== undefined && choice !== order.choices[0];
+  const isEnough =
+    limit.number >= order.load &&
+    choice !== undefined &&
+    choice !== order.choices[0] &&
+    (isForSurvival(order, choice) || isForHeadroom(order, choice));
   return [
     `Today’s system ${handles} ${valueTexts(result, limit)[1]}${system?.withoutFaults ? " without its faults" : ""}${short}${isEnough ? `: enough for the plan, but not ${lacks}` : ""}.`,
   ];

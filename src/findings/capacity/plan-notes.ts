@@ -79,7 +79,9 @@ export function untestedTexts(order: Order): string[] {
         ]
       : []),
     ...(withoutFaults
-      ? ["The scenario’s faults were left out: with them, a budget is missed however much capacity is added."]
+      ? [
+          "The scenario’s faults were left out: with them, a budget is missed with every capacity that was tested.",
+        ]
       : []),
     ...(covered < PEAK_MIN
       ? [`The simulated period reaches only ${percentText(covered, 2)} of the peak traffic.`]
@@ -110,7 +112,7 @@ export function unmetText(order: Order, { purpose, cell, full }: Order["unmet"][
   const most =
     purpose === "minimum"
       ? ""
-      : `, even with ${PURCHASE_FACTOR_MAX} times the capacity that the planned traffic needs`;
+      : `, within ${PURCHASE_FACTOR_MAX} times the capacity that the planned traffic needs`;
   const reason =
     purpose === "fullAnswers" && isDegraded(cell)
       ? `${visibleShareText(cell.degraded ?? 0)} of responses stay degraded`
@@ -264,7 +266,7 @@ function keyAssumptionText(order: Order): string[] {
   const origin =
     mark === "yours" ? "The value is from your file" : `The value is a default, not measured (${source})`;
   const advice = common
-    ? `Option ${letterOf(order, common)} is ${cases.every(({ isMet }) => isMet) ? "" : "probably "}enough for ${workText(least * meanMs)} to ${workText(most * meanMs)}.`
+    ? `Option ${letterOf(order, common)} is ${cases.every(({ isMet }) => isMet) ? "" : "perhaps "}enough for ${workText(least * meanMs)} to ${workText(most * meanMs)}.`
     : "Confirm it with a load test of one server.";
   return [
     `The result depends most on one input: ${workText(meanMs)} of ${timeNoun(key)} per call in the ${part} (\`${key}\`). ${origin}. ${advice}`,

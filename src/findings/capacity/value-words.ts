@@ -99,7 +99,7 @@ export function valueAnswer(result: CapacityResult): SearchAnswer {
   const sure = theLimit(result) ?? at;
   const [tone, met] =
     proven === null
-      ? (["warn", "The budgets are probably met"] as const)
+      ? (["warn", "The budgets may be met"] as const)
       : (["good", "All budgets are met"] as const);
   if (axis === LOAD && find === "largest" && high.number < 1)
     return answer(

@@ -191,7 +191,7 @@ function withoutDifference(compared: readonly MovedFigure[], isOpen: boolean): A
     tone: "warn",
     headline: isOpen
       ? "The differences may be chance."
-      : `There is no difference${isSame ? "" : " that users would notice"}.`,
+      : `No difference was seen${isSame ? "" : " that users would notice"}.`,
     details: isOpen ? ["More seeds (--seeds) may show a difference."] : [],
   };
 }

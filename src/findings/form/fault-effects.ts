@@ -48,7 +48,7 @@ function routes(result: Result, fault: FaultGroup): Effect[] {
   const text =
     found.to === null
       ? ["none: the route has no working line left"]
-      : msg`traffic is rerouted over ${{ name: found.to }} after ${found.after}`;
+      : msg`traffic moves to the path ${{ name: found.to }} after ${found.after}`;
   return [{ event: "route", text }];
 }
 

@@ -54,10 +54,11 @@ export function verdictInRuns(cell: Cell): string {
 
 /** The name of a budget's metric, if it is short enough for a row. */
 function metricLabel(result: Result, goal: Goal): string {
-  const { figure, quantile } = budgetOf(result, goal) ?? {};
+  const { figure, quantile, answers } = budgetOf(result, goal) ?? {};
   if (figure === "latency" && typeof quantile === "number")
     return `p${Number((100 * quantile).toFixed(6))} latency`;
-  return figure === "availability" ? figure : "metric";
+  if (figure !== "availability") return "metric";
+  return answers === "full" ? "complete responses" : figure;
 }
 
 const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>

@@ -122,7 +122,7 @@ export function firstLosses(
     .sort((a, b) => b.value - a.value);
   const text = failingCall(result, first) ?? mostLostAt(result)?.text ?? ["the first errors occur"];
   const many =
-    worst && msg`${withText(worst, lossShareText)} of requests were errors in the worst ten seconds`;
+    worst && msg`${withText(worst, lossShareText)} of the requests were errors in the worst ten seconds`;
   return [
     moment(result, main.value < first.toMs && main.value > start.value ? main : start, "losses", text, many),
   ];

@@ -94,7 +94,7 @@ function repeatCommands({ tries, edge }: AskResult) {
       ? "This command simulates a fault that the system recovers from today. It fails if a later change makes recovery too slow."
       : tries.length === 1
         ? "This command repeats the run."
-        : "Each command repeats one of the runs above.";
+        : "Each command repeats one of the tested variants.";
   const body = html`<p class="lead">${lead}</p>
 <pre>${commands.join("\n")}</pre>`;
   return commands.length === 0

@@ -138,7 +138,7 @@ function sensitivityTable(order: Order): Markup | null {
     assumption
       ? `${workText(assumption.meanMs * factor)}${kind === "planned" ? ", as assumed" : ""}`
       : capitalised(caseName(order, kind)),
-    enough ? `${isMet ? "" : "probably "}${choiceName(order, enough)}` : "none",
+    enough ? `${isMet ? "" : "perhaps "}${choiceName(order, enough)}` : "none",
     ...(bill ? [enough ? extraCostText(enough) : ""] : []),
   ]);
   const varied = assumption ? capitalised(timeNoun(assumption.key)) : "Traffic";

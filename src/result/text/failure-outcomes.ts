@@ -22,5 +22,8 @@ export const OUTCOMES: Readonly<Record<FailureVerdict, OutcomeWords>> = {
   "no spare": { heading: "No fallback", meaning: "requests that need the component fail until it is back" },
   degrades: { heading: "Degraded", meaning: "responses are slow or incomplete, or messages are late" },
   "no harm": { heading: "No impact", meaning: "users notice nothing" },
-  "not in use": { heading: "Not in use", meaning: "no traffic reaches the component, so nothing was tested" },
+  "not in use": {
+    heading: "Not in use",
+    meaning: "the failure has nothing to act on, so nothing was tested",
+  },
 };

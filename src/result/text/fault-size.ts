@@ -8,8 +8,13 @@ export type FaultKeys = Readonly<Record<string, unknown>>;
 export const portionText = (share: number, things: string): string =>
   share === 1 ? `all ${things}` : `${percentText(share)} of ${things}`;
 
+const multipleText = (factor: number): string =>
+  `${Number.isInteger(factor) ? wholeText(factor) : factorText(factor)} times`;
+
 export const timesSlower = (factor: number): string =>
-  `${Number.isInteger(factor) ? wholeText(factor) : factorText(factor)} times slower than normal`;
+  factor < 1
+    ? `${multipleText(1 / factor)} faster than normal`
+    : `${multipleText(factor)} slower than normal`;
 
 const bandwidthLeft = (share: number): string | false =>
   share < 1 && `${percentText(share)} of its bandwidth left`;

@@ -86,7 +86,7 @@ export const exposedWrites: Source = (budget, figure, run) => {
       ? `each simulated write represents ${countText(k)} real writes, so use a finer --scale`
       : `${name === SET_STORAGE ? "raise `sets.storage.write`" : "use `sync: true`"}, or allow that loss`;
   return {
-    why: `${name} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so it was only luck that none was lost: ${remedy}`,
+    why: `${name} acknowledged writes up to ${durationText(exposedMs, 2)} before a surviving replica had them, so only luck kept the loss within the limit: ${remedy}`,
     worst: withLevel(figure, (lost) => Math.max(lost, isCount ? k : exposedMs)),
   };
 };

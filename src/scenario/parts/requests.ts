@@ -60,7 +60,7 @@ function request(custom: CustomNames | undefined) {
       "`hongbao import` writes this key if only mean times were measured. Budgets on latency quantiles then get no verdict",
     ).optional(),
     core: flag(
-      "Whether this is a core request type: one that the system exists for. A budget without `steps` covers all core request types",
+      "Whether this is a core request type: one that the system exists for. In most budgets, `steps` defaults to all core request types",
     ).prefault(true),
     priority: quantity(count, "Business priority for overload control, 0 being the most important", {
       max: 15,

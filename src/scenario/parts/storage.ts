@@ -32,7 +32,7 @@ export const databaseMembers = {
     duration,
     lifted("0ms", {
       description:
-        "Time for which deadlock detection blocks the lock manager when a transaction starts to wait for a row. It applies once for each transaction that waits already",
+        "Time for which deadlock detection blocks the lock manager when a transaction starts to wait for a row. It applies once for each transaction ahead of it, including the one that holds the lock",
       mark: "measured",
       source:
         "MySQL 5.7.20: 4us to 8us with 450 waiting transactions; write 2us for current MySQL and MariaDB",

@@ -93,7 +93,7 @@ test("without a proven limit, the headline has the lower end of the limit's inte
     capacityAnswer({ ...found, limit, proven: null, first: null, budgets: [], ...more } as never);
   expect(answer({})).toMatchObject({
     tone: "warn",
-    headline: "The budgets are probably met up to 1.25 times the scenario’s traffic",
+    headline: "The budgets may be met up to 1.25 times the scenario’s traffic",
   });
   expect(answer({ proven: { at: place(1.45), seeds: 10 } })).toMatchObject({
     tone: "good",

@@ -119,7 +119,7 @@ export class Gate {
 }
 
 const luckText = (databases: readonly string[]): string =>
-  `${listText(databases)} acknowledged writes before a surviving replica had them, so it was only luck that none were lost: replicate synchronously, or allow the loss with a budget on rpo`;
+  `${listText(databases)} acknowledged writes before a surviving replica had them, so only luck kept those writes: replicate synchronously, or allow the loss with a budget on rpo`;
 
 /** What a row of a survey says about the rule for its failure. */
 function gateRunOf(

@@ -82,7 +82,7 @@ export function withSurvival(
     return {
       ...row,
       lasting,
-      untested: row.untested ?? (isMissing ? `the longer run without a repair was not made: ${why}` : why),
+      untested: row.untested ?? (isMissing ? `the longer run without a repair has no result: ${why}` : why),
     };
   if (state !== "missed" || needsAttention(row.verdict)) return { ...row, lasting };
   return { ...row, lasting, verdict: row.hasSpare ? "spare fails" : "no spare" };

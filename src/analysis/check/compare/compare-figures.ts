@@ -2,6 +2,7 @@ import type { ComparedFigure, Comparison } from "../../../result/compare/compari
 import type { Figure, Replication } from "../../../result/figures/figure.ts";
 import { metricNotesOf } from "../../../result/figures/metric-notes.ts";
 import { metricText } from "../../../result/figures/metric-text.ts";
+import { olderNotesText } from "../../../result/json/older-budget-texts.ts";
 import { tBeyond, tQuantile } from "../../../stats/student.ts";
 import { jackknifeError } from "../bounds.ts";
 import { type Jackknifed, jackknifed } from "../estimate.ts";
@@ -62,6 +63,12 @@ function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[
   }));
 }
 
+/** A metric's name also depends on the rest of the scenario, such as its other request types. Its case name depends on the budget alone. */
+function isSameMetric(a: Figure, b: Figure): boolean {
+  const subjectOf = (figure: Figure) => figure.caseName?.replace(olderNotesText(figure), "") ?? figure.text;
+  return a.text === b.text || subjectOf(a) === subjectOf(b);
+}
+
 /** Only a side with errors or lost messages says how its metric counts them. If both sides say so, they have to count alike. */
 const countAlike = (a: Figure, b: Figure): boolean =>
   (["errorsCountAsMs", "lostCountAsMs", "stoppedCountAsMs"] as const).every(
@@ -76,7 +83,7 @@ function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][nu
   const notCompared = (why: string) => ({ id: either.id, text: either.text, why });
   if (ofA === undefined) return notCompared("only B has this metric");
   if (ofB === undefined) return notCompared("only A has this metric");
-  if (ofA.unit !== ofB.unit || ofA.text !== ofB.text || !countAlike(ofA, ofB) || ofA.take !== ofB.take)
+  if (ofA.unit !== ofB.unit || !isSameMetric(ofA, ofB) || !countAlike(ofA, ofB) || ofA.take !== ofB.take)
     return notCompared(`A measures “${metricText(ofA)}”, but B measures “${metricText(ofB)}”`);
   if (a.length !== b.length) return notCompared("some runs do not have this metric");
   const inA = jackknifed(a);

@@ -128,7 +128,7 @@ export const leaderStrips: StripSource = (result, faults) => {
           : {
               value: lasting(sumAt(result, "failovers", place, "servesAfterMs"), 2),
               tone: "served",
-              what: ["until a new primary took over"],
+              what: ["until the database had a primary again"],
             },
       facts: [],
     },

@@ -120,3 +120,12 @@ test.each<MetricNotes>([{ isUnrecovered: true }, { ignoresLaterFault: true }])(
     expect(compareFigures(a, b, true)).toMatchObject({ figures: [{ id: "back", ...notes }], leftOut: [] });
   },
 );
+
+test("a budget is compared although another request type has changed the name of its metric", () => {
+  const named = (text: string, caseName: string) =>
+    side(...NOISE.map((noise) => [figureOf(level(100 + noise), { id: "up", text, caseName })]));
+  const before = named("availability of browse requests", "core requests answered");
+  const idsBeside = (other: typeof before) => compareFigures(before, other, true).figures.map(({ id }) => id);
+  expect(idsBeside(named("availability of all requests", "core requests answered"))).toEqual(["up"]);
+  expect(idsBeside(named("availability of buy requests", "buy requests answered"))).toEqual([]);
+});

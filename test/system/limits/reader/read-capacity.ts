@@ -101,7 +101,7 @@ async function losesCampus(searched: Searched, campus: string, percent: string):
 }
 
 const RATE = `${COUNT} requests/s`;
-const REACH = `(?:[Aa]ll budgets are|[Tt]he budgets are (probably)) met up to ${RATE}`;
+const REACH = `(?:[Aa]ll budgets are|[Tt]he budgets (may) be) met up to ${RATE}`;
 const SIZE = String.raw`(\d+) [^,]+?`;
 
 const FORMS: readonly Form<Searched>[] = [
@@ -124,7 +124,7 @@ const FORMS: readonly Form<Searched>[] = [
   ],
   [`(?:The planned|Today’s) traffic (?:may be|is) too high: ${REACH}`, isMetUpTo],
   [
-    "(?:All budgets are|The budgets are probably) met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
+    "(?:All budgets are|The budgets may be) met (?:with \\S+=|if \\S+ is at (?:most|least) )([^, ]+).*",
     (searched, value) => isCarried(searched, [`${searched.search.axis}=${value}`]),
   ],
   [
@@ -138,7 +138,7 @@ const FORMS: readonly Form<Searched>[] = [
     (searched, load) => isTooMuch(searched, atLoad(searched, Number(load))),
   ],
   [
-    "(?:Note: without its faults, all|All|The) budgets are (?:probably )?met up to (?:about )?([\\d.]+) times the scenario’s traffic",
+    "(?:Note: without its faults, all|All|The) budgets (?:are|may be) met up to (?:about )?([\\d.]+) times the scenario’s traffic",
     (searched, load) =>
       isCarried(searched, [
         ...withoutFaults(searched),
@@ -198,7 +198,7 @@ const FORMS: readonly Form<Searched>[] = [
     [
       ".+ peaks at .+|Next bottleneck: .+|At today’s peak, a budget is missed if .+|But a budget was missed with .+|Just beyond the limit, queues .+|Results that close to it .+|The (?:limit|minimum) (?:is|lies between) .+|No clear limit: .+|Plan for .+|All budgets are met from .+|At [\\d.]+ times .+|That is .+|Saturated at every tested value: .+|To find the cause, .+",
       ".+ (?:is|are) missed at every tested (?:load|value)|.+ (?:is|are) (?:saturated first|saturated next|the (?:bottleneck|busiest component)(?:, .+)?)",
-      "Warning: .+|Also, .+|Longer runs may do so|To (?:test|search) .+|The budgets are probably met at or above .+|All budgets are met at .+, but .+ saturated|Values above .+",
+      "Warning: .+|Also, .+|Longer runs may do so|To (?:test|search) .+|The budgets may be met at or above .+|All budgets are met at .+, but .+ saturated|Values above .+",
       "This (?:assumes|applies to) .+|Not set in the file: .+|Adding more has a limit: .+|You can use at most .+|Beyond that, .+|These runs include the scenario’s faults|With .+, the limit was still below .+|Note: .+",
       "No tested value .+|To find the limits: .+|The limit is not known|At one end .+|A budget has no data .+",
     ].join("|"),

@@ -60,7 +60,7 @@ ${taken.length === 0 ? html`<p>You took no action.</p>` : html`<ol class="done">
 ${bestPlanText(debrief)}
 <p class="row"><button type="button" @click=${acts.repeat}>Repeat this exercise</button>
 <button type="button" @click=${acts.playOther}>Another exercise</button>
-<button type="button" @click=${acts.open}>Save this exercise as a scenario</button>
+<button type="button" @click=${acts.open}>Open this exercise as a scenario</button>
 <button type="button" @click=${acts.save}>Download this exercise for others</button></p>
 </article>`;
 }
@@ -96,7 +96,7 @@ function bestPlanText({
   if (best === undefined)
     return html`<p class="wait" role="status">Testing other actions: ${tried} runs …</p>`;
   if (best.unanswered >= (1 - CHANCE) * unanswered(untouched))
-    return html`<p>None of the available actions would have helped.</p>`;
+    return html`<p>None of the tested actions helped much.</p>`;
   if (best.taken === taken) return html`<p>No tested plan is better than yours.</p>`;
   const saved = roundedCountText(unanswered(untouched) - best.unanswered);
   return html`<ol class="done">${best.taken.map((one) => html`<li>${takenText(one, clock)}</li>`)}</ol><p>${best.taken.length > 1 ? "Together, these actions prevent" : "This prevents"} ${saved} errors.</p>`;
