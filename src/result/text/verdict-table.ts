@@ -96,9 +96,12 @@ const nameOf = ({ id, change }: BudgetVerdict): string => (change === undefined 
 
 export const ONLY_WARNS = "This budget is only a warning (severity: warn).";
 
-/** The sentence on why a budget is neither met nor missed, or on what its verdict leaves out. */
-export const reasonTexts = ({ verdict, why }: BudgetVerdict): string[] =>
-  why === null ? [] : [`${verdict === "pass" || verdict === "fail" ? "Note" : "Reason"}: ${why}.`];
+/** The reason for a verdict that the budget's numbers do not explain, or a note on what the verdict leaves out. */
+export function reasonTexts(judged: BudgetVerdict): string[] {
+  const { verdict, why } = judged;
+  const isExplained = verdict === "pass" || (verdict === "fail" && isBeyondLimit(judged));
+  return why === null ? [] : [`${isExplained ? "Note" : "Reason"}: ${why}.`];
+}
 
 /** The lines beside a met budget: what the pass does not cover, and what it assumes. */
 export const passDetails = (judged: BudgetVerdict): string[] => [
