@@ -7,6 +7,8 @@ import { fakeTerminal } from "./fake-terminal.ts";
 
 const WHY = "desk receives 110/s and can serve 100/s, so its queue grows without limit";
 
+const unwrapped = (text: string): string => text.replace(/\s+/g, " ");
+
 let folder = "";
 let desk = "";
 beforeAll(() => {
@@ -54,8 +56,8 @@ test.each(["5k", "50k"])(
       "--on-undecided",
       "pass",
     );
-    expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringMatching(/MISSED +wait/) });
-    expect(stdout).toContain(WHY);
+    expect({ code, stdout }).toEqual({ code: 1, stdout: expect.stringMatching(/MISSED +Budget “wait”/) });
+    expect(unwrapped(stdout)).toContain(WHY);
   },
 );
 
@@ -63,8 +65,8 @@ test("During a permanent overload a budget on throughput is undecided, and no fu
   const file = lab("rate.yaml", "5k", "110/s", "{id: rate, of: a, figure: throughput, min: 50}");
   const { code, stdout } = await hongbao("check", file);
   expect(code).toBe(3);
-  expect(stdout).toContain("A desk (5 seeds)");
-  expect(stdout).toContain(WHY);
+  expect(stdout).toContain("A desk (5 runs with different seeds)");
+  expect(unwrapped(stdout)).toContain(WHY);
 });
 
 test("run, validate, compare and baseline explain an overload in the same words.", async () => {
@@ -80,7 +82,7 @@ test("run, validate, compare and baseline explain an overload in the same words.
   ];
   expect(outputs.map((text) => text.split(WHY).length - 1)).toEqual([2, 1, 1]);
   const { code, stdout } = await hongbao("baseline", "check", desk, "--baseline", kept, ...short);
-  expect({ code, stdout }).toEqual({ code: 3, stdout: expect.stringContaining(WHY) });
+  expect({ code, stdout: unwrapped(stdout) }).toEqual({ code: 3, stdout: expect.stringContaining(WHY) });
 });
 
 test("A search never reports a limit at which a part is permanently overloaded.", async () => {

@@ -126,7 +126,10 @@ function inAnotherProcess(
     encoding: "utf8",
     env: { ...process.env, ...env },
   });
-  expect({ status, stderr: stderr.replace(/^Wrote .*\n/gm, "") }).toEqual({ status: 0, stderr: "" });
+  expect({ status, stderr: stderr.replace(/^(Wrote|Report:) .*\n/gm, "") }).toEqual({
+    status: 0,
+    stderr: "",
+  });
   return writtenIn(place, names, stdout.split("\0"));
 }
 

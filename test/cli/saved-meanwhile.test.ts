@@ -130,7 +130,7 @@ test("After an error in the search for causes, the result is still written, and 
   const broken = fakeEngine({ explain: () => Promise.reject(new Error("no cause")) });
   const terminal = fakeTerminal();
   expect(await main(["run", shop, "--quiet", ...out], terminal, broken)).toBe(4);
-  expect(terminal.printed.stdout).toContain("Wrote result.json, report.html");
+  expect(terminal.printed.stdout).toContain(`Report: ${join(folder, "out", "report.html")}`);
   expect(terminal.printed.stderr).toContain(
     "This is a bug in hongbao, not a mistake in your input: no cause",
   );

@@ -362,7 +362,7 @@ describe("with less data", () => {
     ["a missing file", "missing.json", undefined, "does not exist"],
     ["a compose file", "compose.yaml", "services: {web: {image: web}}", "no Kubernetes manifests"],
     ["another metric", "other.json", answer([series("http_requests_total", {}, 9)]), "http_requests_total"],
-    ["a manifest with the scenario's name", "shop.yaml", MANIFESTS[0], "another name"],
+    ["a manifest with the scenario's name", "shop.yaml", MANIFESTS[0], "Choose a name other than"],
     ["an empty file", "empty.json", "", "is empty"],
   ] as const)("%s is refused with its name, and nothing is written", async ([, name, text, reason]) => {
     if (text !== undefined) writeFileSync(path(name), text);

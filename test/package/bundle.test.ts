@@ -113,5 +113,5 @@ test("The stack of an error in the bundle names the sources.", () => {
   const script = `import { decodeResult, summary } from ${JSON.stringify(pathToFileURL(join(ROOT, exports["."].default)))}; summary({});`;
   const words = ["--enable-source-maps", "--input-type=module", "-e", script];
   const { stderr } = spawnSync(process.execPath, words, { encoding: "utf8" });
-  expect(stderr).toMatch(/src[\\/]answer[\\/]summary\.ts:\d+:\d+/);
+  expect(stderr).toMatch(/src[\\/]findings[\\/]summary\.ts:\d+:\d+/);
 });

@@ -210,7 +210,7 @@ test("the workflow that init writes judges the budgets, in a repository that dep
   const { status, stderr } = bash(judge, repository, { GITHUB_STEP_SUMMARY: summary });
   expect(status).toBe(1);
   expect(stderr.match(/^::error .*?::/gm)).toEqual([
-    "::error file=it's a desk.yaml,line=9,col=5,title=fail%3A fails (desk)::",
+    "::error file=it's a desk.yaml,line=9,col=5,title=missed%3A fails (desk)::",
   ]);
   expect(readFileSync(summary, "utf8")).toContain("## ✗ ");
   expect(readdirSync(join(repository, "hongbao-check")).sort()).toEqual(["index.html", "junit.xml"]);

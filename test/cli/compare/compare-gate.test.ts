@@ -96,8 +96,9 @@ test("without --fail-on, compare prints its verdicts but exits with 0 even if a 
   const words = [file, "--b", "stations.desk.service={exponential: 1.3s}"];
   const { code, stdout, stderr } = await scenarios(words, { GITHUB_ACTIONS: "true" });
   expect({ code, stderr }).toEqual({ code: 0, stderr: "" });
-  expect(stdout).toMatch(/MISSED +fast: increase +\d+\.\d+ % .*at most 5 %/);
-  expect(stdout).toContain("relative increase in mean response time of users from A to B");
+  expect(stdout.replace(/\s+/g, " ")).toMatch(
+    /MISSED Budget “fast”: across all runs, the relative increase in mean response time of users from A to B is \d+\.\d+ %; it must be at most 5 %/,
+  );
 });
 
 test("compare judges the budgets of side B only, and lists those that only A has as left out", async () => {
@@ -147,11 +148,11 @@ test("verdicts on a change appear in Markdown, HTML and JUnit, and at the budget
   const words = [file, "--b", "stations.desk.service={exponential: 1.3s}", "--fail-on", "error", ...outputs];
   const { code, stderr } = await scenarios(words, { GITHUB_ACTIONS: "true" });
   expect(code).toBe(1);
-  expect(stderr).toMatch(/^::error file=.*a\.yaml,line=7,col=\d+,title=fail%3A fast/);
+  expect(stderr).toMatch(/^::error file=.*a\.yaml,line=7,col=\d+,title=missed%3A fast/);
   expect(stderr).toContain("--set 'stations.desk.service={exponential: 1.3s}'");
   const [markdown, html, junit] = ["c.md", "c.html", "c.xml"].map((name) => readFileSync(to(name), "utf8"));
   expect(markdown).toMatch(/^# Verdicts on the change\n[\s\S]*✗ 1 of[\s\S]*\n# hongbao compare\n/);
-  expect(html).toMatch(/✗.fail/);
+  expect(html).toMatch(/✗.MISSED/);
   expect(junit).toContain('failures="1"');
 });
 

@@ -38,7 +38,7 @@ function widened(factor: number): string[] {
 test("run simulates a lab, prints and writes its result, and gives the same bytes when repeated", async () => {
   const first = await hongbao("run", LAB, "--quiet", "--out", "a", ...SHORT);
   expect(first).toMatchObject({ status: 0, stderr: "" });
-  expect(first.stdout).toMatch(/^M\/M\/1: 20 x 40 k requests after 5 k\n/);
+  expect(first.stdout).toMatch(/^M\/M\/1: 20 runs of 40 k requests after a warm-up of 5 k\n/);
   expect(first.stdout).toMatch(/desk: mean wait +4 s +\S+ s .* holds/);
   expect(readdirSync(join(folder, "a")).sort()).toEqual([
     "exact.csv",

@@ -105,7 +105,7 @@ test("An action does not explain requests that were lost before it.", () => {
   const result = night(() => 0.9);
   const action = { kind: "action", part: "web", text: "6 servers", atMs: 6000 } as const;
   const events = (atMs: number) => eventsIn({ ...result, timeline: [{ ...action, atMs }] });
-  expect(events(6000)[0]).toMatch(/^0 .* of requests were errors/);
+  expect(events(6000)[0]).toMatch(/^0 .* of the requests were errors/);
   expect(events(0)[0]).toBe("0 web: 6 servers");
 });
 
