@@ -194,7 +194,7 @@ test("Unix times are converted to the zone of the run's clock, which is UTC by d
     minute(1, 120),
   ]);
   expect(loaded(table, 'unit: /s, zone: "+01:00"').messages[0]).toMatch(
-    /a time without a zone.*Unix time is in UTC/,
+    /a time without a time zone.*Unix time is in UTC/,
   );
 });
 
