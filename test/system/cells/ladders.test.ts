@@ -134,7 +134,7 @@ test("a rung that watches a part without a limit gets a note", () => {
 
 test.each([
   ["ladder.rungs.0.watches=wep", '"web"'],
-  ["ladder.rungs.0.saves=10%", "no saves"],
+  ["ladder.rungs.0.saves=10%", "no `saves` key"],
   ["services.app={threads: 1, does: [{part: ranking, does: [logic: 1ms]}]}", "web/ranking or app/ranking"],
 ])("%s is refused, and the message has %s", (set, words) => {
   expect(() => system(WEB, set)).toThrow(words);
