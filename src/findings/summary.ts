@@ -1,3 +1,4 @@
+import { upgradedResult } from "../result/json/older-budget-texts.ts";
 import type { Result } from "../result/result.ts";
 import type { Explanation, Line } from "../result/schema/form.ts";
 import { withFile } from "../result/text/command-text.ts";
@@ -45,8 +46,10 @@ const DESCRIPTION_MAX = 240;
 const GOALS_MAX = 3;
 
 /** The form of a result for a terminal. */
-export const summary = (result: Result, options: SummaryOptions): string =>
-  `${opening(result, options.colour)}${details(result, options)}`;
+export function summary(stored: Result, options: SummaryOptions): string {
+  const result = upgradedResult(stored);
+  return `${opening(result, options.colour)}${details(result, options)}`;
+}
 
 /** The beginning of the summary: verdict and harm. It can be printed before the search for causes. */
 export function opening(result: Result, colour: boolean): string {

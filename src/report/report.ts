@@ -1,3 +1,4 @@
+import { upgradedResult } from "../result/json/older-budget-texts.ts";
 import type { Result } from "../result/result.ts";
 import { readAssets, readWhatIf } from "./assets.ts";
 import { drawReport, type ReportExtras } from "./draw-report.ts";
@@ -12,5 +13,14 @@ export type { ReportExtras };
  */
 export function renderReport(result: Result, extras: ReportExtras = {}): string {
   const whatIf = extras.whatIf === true && extras.before === undefined ? readWhatIf() : undefined;
-  return drawReport(result, extras, { ...readAssets(), ...(whatIf === undefined ? {} : { whatIf }) });
+  const { before, seeds } = extras;
+  const others = {
+    ...(before && { before: upgradedResult(before) }),
+    ...(seeds && { seeds: seeds.map(upgradedResult) }),
+  };
+  return drawReport(
+    upgradedResult(result),
+    { ...extras, ...others },
+    { ...readAssets(), ...(whatIf === undefined ? {} : { whatIf }) },
+  );
 }

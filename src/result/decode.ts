@@ -1,6 +1,5 @@
 import type { z } from "zod";
 import { brokenPlaces } from "./json/broken-places.ts";
-import { upgradedGoal } from "./json/older-budget-texts.ts";
 import { parseJson } from "./json/parse-json.ts";
 import { LAB_RESULT_FORMAT, LAB_RESULT_VERSION, type LabResult, labResultSchema } from "./lab/lab-result.ts";
 import { RESULT_FORMAT, RESULT_VERSION, type Result, resultSchema } from "./result.ts";
@@ -27,8 +26,7 @@ export function decodeAnyResult(text: string): Result | LabResult {
 }
 
 function checkedResult(json: unknown): Result {
-  const result = checked(json, { format: RESULT_FORMAT, version: RESULT_VERSION, schema: resultSchema });
-  return result.goals === undefined ? result : { ...result, goals: result.goals.map(upgradedGoal) };
+  return checked(json, { format: RESULT_FORMAT, version: RESULT_VERSION, schema: resultSchema });
 }
 
 interface Contract<T> {

@@ -9,7 +9,7 @@ import {
   withNotes,
 } from "../figures/metric-text.ts";
 import { durationText } from "../number-text.ts";
-import type { Goal } from "../result.ts";
+import type { Goal, Result } from "../result.ts";
 
 /** Each phrase is followed by a duration. */
 const DURATION_PHRASES = [
@@ -37,8 +37,14 @@ export function olderNotesText(notes: MetricNotes): string {
   return [...durations, ...FLAG_PHRASES.map(([member, phrase]) => (notes[member] ? phrase : ""))].join("");
 }
 
-/** A budget of a stored result, with today's members and words. A budget that has them already stays the same. */
-export function upgradedGoal(goal: Goal): Goal {
+/**
+ * A stored result whose budgets have today's members and words; those of a new result stay the same. Call it before a result is
+ * shown or compared. `decodeResult` does not, because a result that is read and written again must keep its bytes.
+ */
+export const upgradedResult = (result: Result): Result =>
+  result.goals === undefined ? result : { ...result, goals: result.goals.map(upgradedGoal) };
+
+function upgradedGoal(goal: Goal): Goal {
   const text = goal.text.replace(TOO_CLOSE, "").replace(MISSED_IN, "");
   const [, few] = TOO_FEW.exec(text) ?? [];
   return {

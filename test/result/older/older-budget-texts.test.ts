@@ -6,9 +6,12 @@ import { afterAll, expect, test } from "vitest";
 import type { CheckReport } from "../../../src/analysis/check/check-report.ts";
 import { readChecked } from "../../../src/cli/files/read-printed.ts";
 import { main } from "../../../src/cli/main.ts";
+import { summary } from "../../../src/findings/summary.ts";
+import { renderReport } from "../../../src/report/report.ts";
 import { decodeResult } from "../../../src/result/decode.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
 import { metricNotesOf } from "../../../src/result/figures/metric-notes.ts";
+import { upgradedResult } from "../../../src/result/json/older-budget-texts.ts";
 import type { Result } from "../../../src/result/result.ts";
 import { budgetWords } from "../../../src/result/text/verdict-table.ts";
 import { run } from "../../../src/run/run.ts";
@@ -48,19 +51,33 @@ test.each([
 ])(
   "A result of release %s gets the members of budget “%s” that a new result has.",
   (release, id, members) => {
-    expect(goalOf(decodeResult(stored(`result-${release}`)), id)).toMatchObject(members);
+    expect(goalOf(upgradedResult(decodeResult(stored(`result-${release}`))), id)).toMatchObject(members);
     expect(goalOf(today, id)).toMatchObject(members);
   },
 );
 
 test("A budget of an older result gets no note that its text lacks.", () => {
   const notesOf = ({ goals = [] }: Result) => goals.map(metricNotesOf);
-  expect(notesOf(decodeResult(stored("result-0.55")))).toEqual(notesOf(today));
+  expect(notesOf(upgradedResult(decodeResult(stored("result-0.55"))))).toEqual(notesOf(today));
 });
 
-test("Reading a new result changes none of its budgets.", () => {
-  const text = encodeResult(today);
-  expect(decodeResult(text).goals).toEqual(JSON.parse(text).goals);
+test("Upgrading a new result changes none of its budgets.", () => {
+  expect(upgradedResult(today).goals).toEqual(today.goals);
+});
+
+test("An older result that is read and written again keeps its bytes.", () => {
+  const text = stored("result-0.54");
+  expect(encodeResult(decodeResult(text)) === text).toBe(true);
+});
+
+test.each([
+  ["summary", (result: Result) => summary(result, { colour: false })],
+  ["report", (result: Result) => renderReport(result)],
+])("The %s of an older result is drawn from the members of its budgets.", (_, draw) => {
+  const older = decodeResult(stored("result-0.54"));
+  const drawn = draw(older);
+  expect(drawn.includes("no answer counting as")).toBe(false);
+  expect(drawn === draw(upgradedResult(older))).toBe(true);
 });
 
 test("The verdicts of an older check get their members, and are worded by them.", async () => {
