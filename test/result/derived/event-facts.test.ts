@@ -23,6 +23,11 @@ describe("an event of an earlier version", () => {
     ["switch", "from a to no line", { what: "from a to no line", to: null }],
     ["failover", "set-1/1 leads instead of set-1/0 (held dead after 700 ms)", { what: OTHER_LEADER }],
     ["failover", "set-1/0 leads again", { what: SAME_LEADER }],
+    [
+      "breaker",
+      "calls stopped: 13 of the last 22 calls failed (seen from sz)",
+      { what: "calls stopped", observer: "sz", openedBy: "13 of the last 22 calls failed" },
+    ],
     ["moneyRight", "money right again", { what: "money right again" }],
   ] as const)("has its facts read from its text: %s, %s", (kind, text, facts) => {
     expect(withFacts(event(kind, text))).toEqual({ ...event(kind, text), ...facts });

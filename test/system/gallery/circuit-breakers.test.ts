@@ -21,7 +21,12 @@ describe("cities apart for half a minute", () => {
   const result = cities();
 
   test("The texts of events agree with their facts.", () => {
-    expect(result.timeline.map(withoutFacts).map(withFacts)).toEqual(result.timeline.map(withFacts));
+    const fromTexts = result.timeline.map((event) => ({
+      ...withFacts(withoutFacts(event)),
+      // withFacts reads this member only from the wording of versions that did not store it.
+      openedBy: /^circuit breaker opens: (.*) \(seen from /.exec(event.text)?.[1],
+    }));
+    expect(fromTexts).toEqual(result.timeline.map(withFacts));
     expect(result.timeline.filter(({ observer }) => observer !== undefined).length).toBeGreaterThan(5);
   });
 

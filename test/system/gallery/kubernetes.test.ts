@@ -29,7 +29,7 @@ test("A run names a CPU limit that makes servers stand still, even if all goals 
     momentsOf(resultOf("cpu-limit", "budgets=[]", "run.to=11:01", `services.api.cores=${cores}`)).map(
       ({ text }) => plainText(text),
     );
-  expect(eventsWith("500m")).toEqual([expect.stringMatching(/^The CPU limit of api throttles its servers/)]);
+  expect(eventsWith("500m")).toEqual([expect.stringMatching(/^the CPU limit of api throttles its servers/)]);
   expect(eventsWith("1")).toEqual([]);
 });
 
@@ -63,8 +63,8 @@ test("A rolling update lasts until all servers are new, and is not finished if t
     );
     return plainText(momentsOf(result)[0]?.text ?? []);
   };
-  expect(notesWith("12:04")).toBe("front: rolling update for 1 min 20 s");
-  expect(notesWith("12:02")).toBe("front: rolling update, not finished when the run ends");
+  expect(notesWith("12:04")).toBe("front gets a rolling update for 1 min 20 s");
+  expect(notesWith("12:02")).toBe("front gets a rolling update, not finished when the run ends");
 });
 
 test("Pages wait for a migration that locks a table which they never read, once its queries have all connections.", () => {
