@@ -58,6 +58,6 @@ test("A fault without any effect is left out of the run and of its result.", asy
     const { result } = await runObserved(smallNight("run.to=20:00:10", "run.drain=5s", `faults=[${fault}]`));
     return result.timeline.flatMap(({ kind, text }) => (kind === "fault" ? [text] : []));
   };
-  expect(await kinds("20%")).toEqual(["carrier congested"]);
+  expect(await kinds("20%")).toEqual(["carrier congested, 20 % of its bandwidth left"]);
   expect(await kinds("100%")).toEqual([]);
 });

@@ -24,7 +24,7 @@ describe("two regions that work but cannot reach each other", () => {
     expect(apart.result.totals).toEqual(cut.result.totals);
     expect(apart.result.network).toEqual(cut.result.network);
     expect(eventsOf(apart.result, "fault").map(({ part, text }) => [part, text])).toEqual([
-      ["sz-sh", "regions apart"],
+      ["sz-sh", "regions partitioned"],
     ]);
     expect(eventsOf(cut.result, "fault").length).toBe(2);
     expectLawful(apart.world, apart.result);
