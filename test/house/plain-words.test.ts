@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { PAGES, textOf } from "../manual/pages.ts";
 import { ROOT, sources } from "./sources.ts";
 import { literalsOf, type Text } from "./texts.ts";
 
@@ -76,3 +77,14 @@ test("the comments and descriptions of the examples use no word that the glossar
   const descriptions = examples.map(({ place, text }) => ({ place, text: parse(text).description ?? "" }));
   expect(offending([...examples.flatMap(matches(/(?:^| )# (.*)/gm)), ...descriptions])).toEqual([]);
 });
+
+/** Pages that translate the older words. */
+const WITH_OLDER_WORDS = /\/(?:glossary|upgrading)\.md$/;
+
+test.each(PAGES.filter((page) => !WITH_OLDER_WORDS.test(page)))(
+  "%s uses no word that the glossary replaces",
+  (page) => {
+    const prose = textOf(page).replace(/^```.*?^```$/gms, (block) => block.match(/ # .*/g)?.join("\n") ?? "");
+    expect(prose.split("\n").filter(hasReplacedWord)).toEqual([]);
+  },
+);

@@ -36,7 +36,7 @@ function sectionOf(command: Command): string[] {
   const { rows, examples, epilogues } = declaredBy(command);
   return [
     `## ${nameOf(command)}`,
-    `    hongbao ${command.usage}`,
+    ["```sh", `hongbao ${command.usage}`, "```"].join("\n"),
     `${command.describe}.${command.readsInput ? " With `-` as the file, the scenario is read from standard input." : ""}`,
     ...table(["argument", "meaning", "default"], rows),
     ...(examples.length === 0 ? [] : [["```sh", ...examples, "```"].join("\n")]),

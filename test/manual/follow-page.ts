@@ -1,46 +1,25 @@
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { tmpdir } from "node:os";
-import { join } from "node:path";
 import { maxIndex } from "d3-array";
 import { expect } from "vitest";
 import { main } from "../../src/cli/main.ts";
 import { fakeTerminal } from "../cli/fake-terminal.ts";
-import { ROOT } from "../house/sources.ts";
+import { inNewFolder, saveFiles, textOf } from "./pages.ts";
 
-// docs/CONTRIBUTING.md explains the notation of files, commands and outputs.
-const FILE = /^<!-- file: (\S+) -->\n```\w*\n(.*?)^```$/gms;
+// docs/CONTRIBUTING.md explains the notation of commands and outputs.
 const COMMAND =
   /^(?<notes>(?:<!-- .* -->\n)+\n)? {4}(?:npx --no-install )?hongbao (?<line>.*)\n(?:\n```(?<language>text)?\n(?<shown>[\s\S]*?)^```$)?/gm;
 
-/** The files that a page tells its reader to save, by name. */
-export function filesOf(page: string): Record<string, string> {
-  const found = readFileSync(join(ROOT, page), "utf8").matchAll(FILE);
-  return Object.fromEntries([...found].map(([, name = "", text = ""]) => [name, text]));
-}
+export const commandsOn = (page: string): RegExpExecArray[] => [...textOf(page).matchAll(COMMAND)];
 
-/**
- * Runs the commands of a page in a new folder, as a reader would, and returns the page with their outputs of today.
- *
- * @param files files that the reader has from other pages
- */
-export async function followed(page: string, files: Record<string, string> = {}): Promise<string> {
-  const text = readFileSync(join(ROOT, page), "utf8");
-  const commands = [...text.matchAll(COMMAND)];
-  expect(commands).not.toEqual([]);
-  const folder = mkdtempSync(join(tmpdir(), "hongbao-page-"));
-  const before = process.cwd();
-  process.chdir(folder);
-  try {
-    cpSync(join(ROOT, "scenarios"), "scenarios", { recursive: true });
-    for (const [name, content] of Object.entries({ ...files, ...filesOf(page) }))
-      writeFileSync(name, content);
-    const renewed: string[] = [];
-    for (const command of commands) renewed.push(await withOutput(command));
-    return text.replace(COMMAND, () => renewed.shift() ?? "");
-  } finally {
-    process.chdir(before);
-    rmSync(folder, { recursive: true });
-  }
+/** Runs the commands of a page in a new folder, as a reader would, and returns the page with their outputs of today. */
+export function followed(page: string): Promise<string> {
+  return inNewFolder(async () => {
+    const regenerated: string[] = [];
+    for (const command of commandsOn(page)) {
+      saveFiles(page, command.index);
+      regenerated.push(await withOutput(command));
+    }
+    return textOf(page).replace(COMMAND, () => regenerated.shift() ?? "");
+  });
 }
 
 async function withOutput({ 0: whole, groups = {} }: RegExpExecArray): Promise<string> {
@@ -56,7 +35,7 @@ async function withOutput({ 0: whole, groups = {} }: RegExpExecArray): Promise<s
 
 const outcomes = new Map<string, { code: number; stdout: string; stderr: string }>();
 
-/** A command on a file of the gallery does the same on every page, so it is run once. */
+/** A command on an example does the same on every page, so it is run once. */
 async function outcomeOf(line: string) {
   const terminal = fakeTerminal();
   const outcome = outcomes.get(line) ?? { code: await main(wordsOf(line), terminal), ...terminal.printed };

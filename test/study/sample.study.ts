@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { ROOT } from "../house/sources.ts";
-import { filesOf } from "../manual/follow-page.ts";
+import { filesOf } from "../manual/pages.ts";
 import { launch, openPage } from "../report/chromium.ts";
 
 const SAMPLE = join(ROOT, "reports/sample");

@@ -6,7 +6,7 @@ import { run } from "../../../src/run/run.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
 import { PART_WINDOW_MS } from "../../../src/scenario/windows.ts";
 import { ROOT } from "../../house/sources.ts";
-import { filesOf } from "../../manual/follow-page.ts";
+import { filesOf } from "../../manual/pages.ts";
 import { load } from "../../scenario/small.ts";
 
 const SALE = filesOf("README.md")["sale.yaml"] ?? "";
