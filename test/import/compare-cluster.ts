@@ -5,7 +5,7 @@ import { loadScenario } from "../../src/scenario/load.ts";
 import { importFiles } from "./import-files.ts";
 import type { RandomCluster, TrueService } from "./random-cluster.ts";
 
-export const COMPARED = ["servers", "cores", "calls", "work", "time"] as const;
+export const COMPARED = ["servers", "cores", "calls", "CPU time", "latency"] as const;
 type Compared = (typeof COMPARED)[number];
 
 /** How far a model may be from the truth, as a share: rounded figures, and times that a run of a minute shows. */
@@ -59,8 +59,8 @@ export async function wrongValues({ truth, files }: RandomCluster): Promise<(rea
         called,
         [...calls],
       ],
-      ["work", isNear(work, workMs), work, workMs],
-      ["time", isNear(latencyOf(service), latencyMs, NEAR.simulated), latencyOf(service), latencyMs],
+      ["CPU time", isNear(work, workMs), work, workMs],
+      ["latency", isNear(latencyOf(service), latencyMs, NEAR.simulated), latencyOf(service), latencyMs],
     ];
     return checks.flatMap(([what, isRight, value, right]) =>
       isRight

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { offBy, peakAt } from "../study/scale/troubled-peaks.ts";
 
 /** A short version of test/study/troubled-peaks.study.ts: 15 s, compared with a scale four times finer. */
-test.each(["as it is", "less WiFi"])(
+test.each(["the gala's peak", "less WiFi"])(
   "the gala's peak (%s) has nearly the same figures at scale 1/1000 as at 1/250",
   async (name) => {
     const window = { fromMs: 9_015_000, toMs: 9_030_000 };

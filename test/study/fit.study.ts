@@ -4,7 +4,7 @@ import { type Answer, askFitted } from "../analysis/fit/ask-fitted.ts";
 import { randomSystem } from "../analysis/fit/random-system.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = fileURLToPath(new URL("../../docs/explanation/accuracy.md", import.meta.url));
+const PAGE = fileURLToPath(new URL("../../docs/explanation/accuracy-commands.md", import.meta.url));
 const ANSWERS = ["right", "range", "refused", "misled"] as const satisfies readonly Answer[];
 
 /** A hundred systems in ten slices, so that one of them can be run again by itself. */
@@ -28,7 +28,7 @@ afterAll(() => {
     const counts = ANSWERS.map((word) => answers.filter((answer) => answer === word).length);
     return `| ${[question, ...counts].join(" | ")} |`;
   });
-  const head = "| asked about | the truth | no verdict | refused to learn | the opposite |";
+  const head = "| asked about | right | no verdict | `fit` refused | wrong |";
   const count = Math.max(...[...found.values()].map(({ length }) => length));
   putTable(
     PAGE,

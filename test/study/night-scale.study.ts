@@ -7,7 +7,7 @@ import { runArguments } from "../system/gallery/protections.ts";
 import { resultOf, SEEDS } from "./command-result.ts";
 import { putTable } from "./put-table.ts";
 
-const PAGE = "docs/explanation/scale.md";
+const PAGE = "docs/explanation/accuracy-scale.md";
 const OWN = "1/1060";
 const FINER = "1/212";
 /** Both scales get the same seeds, because the seed decides how soon the route switches. */
@@ -37,7 +37,7 @@ const FIGURES: readonly Figure[] = [
     offMax: 0.25,
   },
   {
-    name: "harm of the cut line",
+    name: "impact of the cut line",
     of: (result) => incident(result, "cutLine")?.harm?.count,
     text: countText,
     offMax: 0.1,
@@ -63,7 +63,7 @@ test("the night has the same figures and meets the same goals at a scale that is
     expect.soft(Math.abs(coarse / fine - 1), name).toBeLessThan(offMax);
     return [name, text(coarse, 2), text(fine, 2)];
   });
-  const head = ["figure", OWN, FINER];
+  const head = ["metric", OWN, FINER];
   putTable(PAGE, "The night at a finer scale", table(head, rows).join(""));
   expect(finer.flatMap(({ goals = [] }) => goals.filter(({ isKept }) => !isKept))).toEqual([]);
 });

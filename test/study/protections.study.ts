@@ -92,7 +92,7 @@ test("each protection lessens the harm, and meets a goal that is missed without 
 
 /** What the night can do without, and the goals that only `night-strict.yaml` then misses. */
 const HARDLY_NEEDED = [
-  { name: "flexible service", off: ["ladder.rungs=[]"], missed: [] },
+  { name: "degradation rules", off: ["ladder.rungs=[]"], missed: [] },
   { name: "masking, but not the second try", off: ["sets.health.maskedMax=0%"], missed: ["masked-soon"] },
   { name: "serial grabs", off: ["sets.grab={engine: db}"], missed: ["grabs-go-on"] },
   {
@@ -116,9 +116,10 @@ test("the night meets its own goals without the protections that it hardly needs
     ];
   });
   const whole = lostRequests(resultOf(runArguments({ file: "night.yaml" }), seed));
-  put(
-    "What the night hardly needs",
-    ["switched off", "`--set`", "requests lost", "stricter goal missed"],
-    [["nothing", "", countText(whole, 2), "none"], ...rows],
+  const head = ["turned off", "`--set`", "requests without a response", "stricter budget missed"];
+  putTable(
+    "docs/explanation/accuracy-scale.md",
+    "Protections that the night does not need",
+    table(head, [["nothing", "", countText(whole, 2), "none"], ...rows]).join(""),
   );
 });

@@ -40,7 +40,7 @@ const APPLIED_MIN = 100;
 
 /**
  * The coarsest scale at which a verdict is valid: the simulated share of each part is large enough to have the same load as at a finer
- * scale (docs/explanation/scale.md has the study). At a coarser scale, chance dominates.
+ * scale (docs/explanation/accuracy-scale.md has the study). At a coarser scale, chance dominates.
  */
 export function coarsestScale(scenario: Scenario): number {
   const { commits, applyRate = Number.POSITIVE_INFINITY } = scenario.sets.storage;

@@ -7,7 +7,7 @@ import { scenarioOf } from "../../system/laws/small-night.ts";
 
 /** The gala's peak as it is, and in ten kinds of trouble: what is changed for each. */
 export const PEAKS: Readonly<Record<string, readonly string[]>> = {
-  "as it is": [],
+  "the gala's peak": [],
   "less WiFi": ["carriers.mix={wifi: 40%, 4g: 25%, 3g: 25%, 2g: 10%}"],
   "carriers of 25, 25 and 50 %": [
     `carriers.entries=[${["telecom", "unicom", "mobile"]
