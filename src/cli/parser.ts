@@ -2,6 +2,7 @@ import yargs, { type Argv } from "yargs";
 import { nearest } from "../result/text/nearest.ts";
 import { type Arguments, type Command, listOption } from "./command.ts";
 import { STDIN } from "./files/standard-input.ts";
+import { helpFooter, overview } from "./help.ts";
 import { InputError } from "./input-error.ts";
 
 /** A parsed command line. */
@@ -41,8 +42,6 @@ export async function parse(
     .help()
     .alias("help", "h")
     .wrap(Math.min(100, columns))
-    .epilogue("Manual: docs/README.md in the folder of hongbao, such as node_modules/hongbao")
-    .epilogue("Exit codes: 0 ok, 1 budget missed, 2 wrong input, 3 undecided, 4 bug, 130 interrupted")
     .demandCommand(1, "")
     .strict()
     .group([...COMMON], "Options of all commands:")
@@ -69,7 +68,7 @@ export async function parse(
     const fromInput = readsInput(words, command, args);
     return { kind: "command", command, args, debug: args.debug === true, readsInput: fromInput };
   }
-  return { kind: "text", text: `${helpOf(words, commands) ?? text}\n` };
+  return { kind: "text", text: `${words.includes("--version") ? text : helpOf(words, commands, text)}\n` };
 }
 
 /** The selected command. It is thrown, because yargs would format the whole help text after a handler that returns. */
@@ -85,16 +84,17 @@ class SelectedCommand extends Error {
 }
 
 /**
- * The overview of commands; undefined if the command line names a command, or asks for the version.
+ * The help of the command that the command line names, or else the overview of commands.
  *
+ * @param printed the help that yargs wrote
  * @throws InputError for an unknown command, for which yargs would show the general help
  */
-function helpOf(words: readonly string[], commands: readonly Command[]): string | undefined {
+function helpOf(words: readonly string[], commands: readonly Command[], printed: string): string {
   const names = namesOf(commands);
-  if (words.includes("--version") || words.some((word) => names.includes(word))) return undefined;
+  if (words.some((word) => names.includes(word))) return `${printed}\n\n${helpFooter()}`;
   const name = words.find((word) => !word.startsWith("-"));
   if (name !== undefined) throw new InputError(unknownWordText("command", name, names));
-  return OVERVIEW;
+  return overview();
 }
 
 /** Replaces `-` by the name of standard input, because yargs drops a single dash. */
@@ -156,7 +156,7 @@ function explain(message: string, words: readonly string[], commands: readonly C
     const optionNames = optionsOf(command).map((option) => `--${option}`);
     return unknown.map((name) => unknownArgumentText(name, words, optionNames)).join("\n");
   }
-  if (message === "") return `A command is missing.\n${OVERVIEW}`;
+  if (message === "") return `A command is missing.\n${overview()}`;
   const missing = /^Not enough arguments following: (.*)$/.exec(message)?.[1];
   if (missing !== undefined) return `--${missing}: a value is missing`;
   const given = /^Not enough non-option arguments: got (\d+)/.exec(message)?.[1];
@@ -199,28 +199,3 @@ function optionsOf(command: Command): string[] {
 function escaped(text: string): string {
   return text.replace(/[.*+?^${}()|[\]\\]/g, "\\$&");
 }
-
-/** The text of `hongbao --help`: all commands on one screen of 24 lines. `hongbao COMMAND --help` shows options. */
-export const OVERVIEW = `Usage: hongbao COMMAND ...   Everyday commands (FILE: a scenario; - for stdin):
-  init [FILE]              write a scenario to start from, or a CI workflow
-  open [FILE]              draw and change a system in the browser
-  run FILE                 simulate; write the result, tables and a report
-  check FILE...            check budgets, with as many seeds as needed
-  capacity FILE            find the largest load at which all budgets are met
-  ask FILE failures        break each component in turn; ask has more questions
-  validate FILE...         check scenario files, and report all problems
-  keys [PLACE]             explain the keys of scenario files
-Other commands (all have options and examples under --help; see also --version):
-  import NAME FILES        write a scenario from saved metrics and manifests
-  fit FILE DASHBOARD       estimate unknown times from measurements
-  trace FILE               follow single requests hop by hop
-  report RESULT...         regenerate the report of a result, or compare two
-  compare A B              show changes between two scenarios or results
-  baseline write|check F   store metrics in a file, and later check changes
-  results diff A B         show where two results first differ
-  sweep FILE               run with varied values, each with several seeds
-  merge FOLDER...          merge the parts of a sweep
-  worker                   execute runs from a queue, on any machine
-  schema [OF]              print the JSON Schema of scenarios or results
-  selftest                 compare simulations with known exact answers
-Exit codes: 0 ok, 1 budget missed, 2 wrong input, 3 undecided, 4 bug, 130 Ctrl-C`;

@@ -3,11 +3,12 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterEach, beforeEach, expect, test } from "vitest";
 import type { Engine } from "../../src/cli/engine.ts";
+import { overview } from "../../src/cli/help.ts";
 import { InputError } from "../../src/cli/input-error.ts";
 import { main } from "../../src/cli/main.ts";
-import { OVERVIEW } from "../../src/cli/parser.ts";
 import { tables } from "../../src/result/csv/tables.ts";
 import { decodeResult } from "../../src/result/decode.ts";
+import { ROOT } from "../house/sources.ts";
 import { IS_LINUX } from "../platform.ts";
 import { sampleResult } from "../result/sample-result.ts";
 import { fakeEngine } from "./fake-engine.ts";
@@ -116,7 +117,7 @@ test("--scale, --from, --to and every --set reach the simulation, and the comman
 });
 
 const refused: [words: string[], message: string][] = [
-  [[], `A command is missing.\n${OVERVIEW}`],
+  [[], `A command is missing.\n${overview()}`],
   [["help", "rnu"], 'command "rnu" is unknown: did you mean run?'],
   [["chekc", "--help"], 'command "chekc" is unknown: did you mean check?'],
   [["rum", "a.yaml"], 'command "rum" is unknown: did you mean run?'],
@@ -176,22 +177,29 @@ for (const command of [
 
 for (const words of [["--help"], ["-h"], ["help"], ["help", "--help"]])
   test(`"hongbao ${words.join(" ")}" shows all commands`, async () => {
-    expect(await hongbao(words)).toEqual({ code: 0, stdout: `${OVERVIEW}\n`, stderr: "" });
+    expect(await hongbao(words)).toEqual({ code: 0, stdout: `${overview()}\n`, stderr: "" });
   });
 
 test("the overview names every command, and fits a screen of 24 lines and 80 columns", async () => {
   const { stderr } = await hongbao(["frobnicate"]);
   const names = stderr.trim().split("expected one of: ")[1]?.split(", ") ?? [];
-  const lines = OVERVIEW.split("\n");
+  const lines = overview().split("\n");
   expect(names.length).toBeGreaterThan(10);
   expect(names.filter((name) => !lines.some((line) => line.startsWith(`  ${name} `)))).toEqual([]);
   // One line is left for the prompt.
   expect(lines.length).toBeLessThan(24);
-  expect(lines.filter((line) => line.length > 80)).toEqual([]);
+  // The last line has the path of the manual, whose length depends on the installation.
+  expect(lines.slice(0, -1).filter((line) => line.length > 80)).toEqual([]);
+});
+
+test.each(["--help", "check --help"])('"hongbao %s" ends with the path of the manual', async (line) => {
+  const { stdout } = await hongbao(line.split(" "));
+  const [, path = ""] = /\nManual: (.*)\n$/.exec(stdout) ?? [];
+  expect(path).toBe(join(ROOT, "docs/README.md"));
 });
 
 test("the overview begins with the eight commands of every day, and names the survey of failures", () => {
-  const [first = "", ...others] = OVERVIEW.split(/^\S.*\n/m).slice(1);
+  const [first = "", ...others] = overview().split(/^\S.*\n/m).slice(1);
   const everyday = ["init", "open", "run", "check", "capacity", "ask", "validate", "keys"];
   expect(first.match(/(?<=^ {2})\w+/gm)).toEqual(everyday);
   expect(first).toContain("ask FILE failures");
