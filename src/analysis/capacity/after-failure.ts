@@ -1,7 +1,7 @@
 import { judgedGoals } from "../../result/ask/failures.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { aboutFile, commandText } from "../../result/text/command-text.ts";
-import { OUTCOMES } from "../../result/text/failure-outcomes.ts";
+import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { RequiredFailure } from "../../scenario/failures/required.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -92,7 +92,7 @@ export class FailureJudge {
       goals,
       why:
         why === null || (misses > 0 && goals.length === 0)
-          ? `the failure gate does not pass${outcome === null ? "" : `: ${OUTCOMES[outcome].meaning}`}${omitted}`
+          ? `the failure gate does not pass${outcome === null ? "" : `: ${FAILURE_OUTCOMES[outcome].meaning}`}${omitted}`
           : why,
       command: () => replay ?? found.command(),
     };

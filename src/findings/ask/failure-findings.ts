@@ -10,7 +10,7 @@ import {
 } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { capitalised } from "../../result/text/message.ts";
-import { amountText, errorRateText, type ShownRow, shownSteps } from "./failure-tables.ts";
+import { errorRateText, failureCountText, type ShownRow, shownSteps } from "./failure-tables.ts";
 
 /** The sentence on the error rate of each request type during a failure; empty without errors. */
 export function errorRatesText(row: FailureRow): string {
@@ -31,7 +31,7 @@ export function errorRatesText(row: FailureRow): string {
 }
 
 /** What a failure did, apart from its error rates, as sentences. */
-export function findingsOf(row: ShownRow): string[] {
+export function failureFindings(row: ShownRow): string[] {
   const missed = judgedGoals(row.missed);
   const undecided = judgedGoals(row.undecided);
   const withoutRepair = row.lasting?.state === "untested" ? undefined : row.lasting?.why;
@@ -53,7 +53,7 @@ export function findingsOf(row: ShownRow): string[] {
 export function errorsText(row: FailureRow): string {
   const reactions = reactionsText(row.id, row.reactions);
   const end = endText(row);
-  const amount = `${amountText(row.lostRequests)} error${row.lostRequests === 1 ? "" : "s"}`;
+  const amount = `${failureCountText(row.lostRequests)} error${row.lostRequests === 1 ? "" : "s"}`;
   const errors = row.lostRequests > 0 ? [amount, end && `which ${end}`] : [end && `the impact ${end}`];
   const text = [errors.filter(Boolean).join(", "), reactions].filter(Boolean).join("; ");
   return text === "" ? "" : `${capitalised(text)}.`;
@@ -81,7 +81,7 @@ const DATA_NAMES = [
 
 export function dataText({ data }: FailureRow): string {
   const counts = DATA_NAMES.flatMap(([kind, name]) =>
-    data[kind] > 0 ? `${name}: ${amountText(data[kind])}` : [],
+    data[kind] > 0 ? `${name}: ${failureCountText(data[kind])}` : [],
   );
   return counts.length === 0 ? "" : `${capitalised(counts.join("; "))}.`;
 }

@@ -5,7 +5,7 @@ import { indentedLines } from "../../result/text/indented-lines.ts";
 import { firstRows } from "../../result/text/report-table.ts";
 import { fittedTable } from "../../result/text/terminal-table.ts";
 import { plainLine, wrapped } from "../../result/text/terminal-text.ts";
-import { dataText, errorRatesText, errorsText, findingsOf, responsesText } from "./failure-findings.ts";
+import { dataText, errorRatesText, errorsText, failureFindings, responsesText } from "./failure-findings.ts";
 import {
   databaseTable,
   failureGroups,
@@ -71,7 +71,8 @@ const rowLines = ({ label, id }: FailureRow, sentences: readonly string[]): stri
   ...sentences.flatMap((sentence) => (sentence === "" ? [] : indentedLines(sentence, 4))),
 ];
 
-const detailLines = (row: ShownRow): string[] => rowLines(row, [errorRatesText(row), ...findingsOf(row)]);
+const detailLines = (row: ShownRow): string[] =>
+  rowLines(row, [errorRatesText(row), ...failureFindings(row)]);
 
 /** The size of the impact, for the outcomes whose heading leaves it open. */
 const SUMMARIES: Readonly<Partial<Record<FailureVerdict, (row: FailureRow) => string>>> = {

@@ -3,7 +3,7 @@ import { needsAttention } from "../../result/ask/failure-verdicts.ts";
 import type { FailureRow, FailureSurvey } from "../../result/ask/failures.ts";
 import { countText, durationText, wholeText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
-import { OUTCOMES } from "../../result/text/failure-outcomes.ts";
+import { FAILURE_OUTCOMES } from "../../result/text/failure-outcomes.ts";
 import { roundedSecondsText, secondsRangeText } from "../../result/text/failure-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import type { ReportTable, Tone } from "../../result/text/report-table.ts";
@@ -20,7 +20,7 @@ export interface ShownRow extends FailureRow {
 export const failureGroups = ({ rows }: FailureSurvey) =>
   groups(rows, ({ verdict }) => verdict).map(([verdict, all]) => ({
     verdict,
-    ...OUTCOMES[verdict],
+    ...FAILURE_OUTCOMES[verdict],
     advice: verdict === "no spare" ? REQUIRE_FALLBACK : undefined,
     count: all.length,
     isFolded: !needsAttention(verdict),
@@ -111,7 +111,7 @@ export function shownSteps({ steps, rows }: Pick<FailureSurvey, "steps" | "rows"
 export const errorRateText = (share: number): string =>
   `${share < 0.001 ? "<0.1" : (100 * share).toFixed(share < 0.0995 ? 1 : 0)} %`;
 
-export const amountText = (count: number): string =>
+export const failureCountText = (count: number): string =>
   count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
 
 /** RTO and lost writes for the loss of each primary, campus and region; no rows without a named database. */
@@ -132,7 +132,7 @@ export function databaseTable(
       if (row.rtoMs === null) return [];
       const rto =
         row.rtoMs >= row.forMs ? `${roundedSecondsText(row.rtoMs)} (until repair)` : durationText(row.rtoMs);
-      return [[nameOf(row), rto, amountText(row.lostWrites), OUTCOMES[row.verdict].heading]];
+      return [[nameOf(row), rto, failureCountText(row.lostWrites), FAILURE_OUTCOMES[row.verdict].heading]];
     }),
   };
 }

@@ -16,11 +16,11 @@ import { capitalised } from "../../result/text/message.ts";
 import type { Tone } from "../../result/text/report-table.ts";
 import {
   addedBy,
-  caseName,
   goalIds,
   grownItems,
   growthText,
   isPartlyPriced,
+  planCaseText,
   signedText,
   VISIBLE_SHARE_MIN,
   visibleShareText,
@@ -143,13 +143,15 @@ function degradationRow(order: Order): OptionRow[] {
   const shares = order.choices.map((choice) => caseResultOf(choice, "planned")?.degraded ?? 0);
   if (shares.every((share) => share < VISIBLE_SHARE_MIN)) return [];
   const cells = shares.map((share) => ({ text: visibleShareText(share) }));
-  return [{ kind: "degradation", name: "Degraded responses", remarks: [caseName(order, "planned")], cells }];
+  return [
+    { kind: "degradation", name: "Degraded responses", remarks: [planCaseText(order, "planned")], cells },
+  ];
 }
 
 const verdictRows = (order: Order): OptionRow[] =>
   CASES.filter((kind) => caseResultOf(order.choices[0], kind)).map((kind) => ({
     kind: "verdict",
-    name: kind === "failure" ? failureName(order) : caseName(order, kind),
+    name: kind === "failure" ? failureName(order) : planCaseText(order, kind),
     remarks: kind === "failure" ? failureRemarks(order) : [],
     cells: order.choices.map((choice) => verdictCell(caseResultOf(choice, kind) as CaseResult)),
   }));
@@ -162,7 +164,7 @@ function failureName(order: Order): string {
   const { count } = order.failures;
   const failure = caseResultOf(order.choices[0], "failure")?.failure;
   if (count > 1) return `after the worst of ${count} failures`;
-  return failure ? ifText(failure.label) : caseName(order, "failure");
+  return failure ? ifText(failure.label) : planCaseText(order, "failure");
 }
 
 function failureRemarks({ choices }: Order): string[] {

@@ -41,7 +41,7 @@ export const markOf = (order: Order): { text: string; tone: Tone } =>
   missesGate(order) ? { text: "Gate not passed", tone: "bad" } : { text: "Recommended", tone: "good" };
 
 /** "with 20 % more traffic" */
-export function caseName({ reserve, assumption }: Order, kind: CaseResult["case"]): string {
+export function planCaseText({ reserve, assumption }: Order, kind: CaseResult["case"]): string {
   const margin = percentText(reserve);
   return {
     planned: "at the planned traffic",

@@ -16,11 +16,11 @@ import { listText } from "../../result/text/listed.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import {
   addedBy,
-  caseName,
   grownItems,
   growthText,
   isPartlyPriced,
   letterOf,
+  planCaseText,
   recommendedOf,
   visibleShareText,
 } from "./order-table.ts";
@@ -114,7 +114,7 @@ function purposeText(order: Order, choice: Choice): string {
 /** What the headroom of the headline means. */
 const headroomText = (order: Order, choice: Choice): string[] =>
   isForHeadroom(order, choice)
-    ? [`With this headroom, the budgets are still met ${caseName(order, "moreWork")}.`]
+    ? [`With this headroom, the budgets are still met ${planCaseText(order, "moreWork")}.`]
     : [];
 
 /** The letter of the option that the headline is about, and its price. */

@@ -21,7 +21,7 @@ import { listText } from "../../result/text/listed.ts";
 import { capitalised, plainText } from "../../result/text/message.ts";
 import { goalsText } from "../run/verdict-text.ts";
 import { graceText } from "./option-rows.ts";
-import { caseName, letterOf, recommendedOf, visibleShareText } from "./order-table.ts";
+import { letterOf, planCaseText, recommendedOf, visibleShareText } from "./order-table.ts";
 import { ifText } from "./search-words.ts";
 
 /** A labelled remark on a capacity plan. Each text begins a line. */
@@ -43,7 +43,7 @@ const quoted = (names: readonly string[]): string[] => names.map((name) => `“$
 
 /** "with 20 % more traffic" */
 const whenText = (order: Order, { case: kind, failure }: CaseResult): string =>
-  failure ? ifText(failure.label) : caseName(order, kind);
+  failure ? ifText(failure.label) : planCaseText(order, kind);
 
 /**
  * "with 20 % more traffic, option B misses budget “fast” (error rate 14 %)"

@@ -1,4 +1,4 @@
-import { messagesOf } from "../../result/figures/metric-text.ts";
+import { queueMessagesText } from "../../result/figures/metric-text.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -105,7 +105,7 @@ function reconciliation(result: Result, fault: FaultGroup): Effect[] {
     const recovered = sumAt(result, "books", part, "byReconciliation");
     // Reconciliation also writes records that were only late.
     if (recovered.value === 0 || recovered.value > sumAt(result, "books", part, "lost").value) return [];
-    const messages = hasPackets(result) ? messagesOf(part) : "messages";
+    const messages = hasPackets(result) ? queueMessagesText(part) : "messages";
     const text = msg`a reconciliation job recovers ${countIn(result, recovered)} lost ${inNumber(recovered, [messages])}`;
     return [{ event: "repair", text }];
   });

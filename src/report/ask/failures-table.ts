@@ -1,5 +1,5 @@
 import { max } from "d3-array";
-import { findingsOf } from "../../findings/ask/failure-findings.ts";
+import { failureFindings } from "../../findings/ask/failure-findings.ts";
 import {
   databaseTable,
   errorRateText,
@@ -43,7 +43,7 @@ ${groups}${others}</div>`;
 }
 
 function cellsMarkup(row: ShownRow, steps: readonly string[], peak: number): (Markup | string)[] {
-  const findings = findingsOf(row).map((text) => html`<p><bdi>${withNbsp(text)}</bdi></p>`);
+  const findings = failureFindings(row).map((text) => html`<p><bdi>${withNbsp(text)}</bdi></p>`);
   return [
     html`<details class="quiet"><summary data-failure="${row.id}"><bdi>${row.label}</bdi></summary><small>Its id is ${row.id}. It lasts ${roundedSecondsText(row.forMs)}, and budgets must be met again after ${roundedSecondsText(row.withinMs)}. To reproduce it:</small><code>${verdictCommand(row)}</code></details>`,
     ...steps.map((name) => {

@@ -1,6 +1,5 @@
 import { type OptionCell, type OptionRow, optionRows } from "../../findings/capacity/option-rows.ts";
 import {
-  caseName,
   choiceName,
   extraCostText,
   hasTotalRow,
@@ -8,6 +7,7 @@ import {
   letterOf,
   markOf,
   PURPOSE_NAMES,
+  planCaseText,
   purposeOf,
   recommendedOf,
 } from "../../findings/capacity/order-table.ts";
@@ -137,7 +137,7 @@ function sensitivityTable(order: Order): Markup | null {
   const rows = cases.map(({ kind, factor, enough, isMet }) => [
     assumption
       ? `${workText(assumption.meanMs * factor)}${kind === "planned" ? ", as assumed" : ""}`
-      : capitalised(caseName(order, kind)),
+      : capitalised(planCaseText(order, kind)),
     enough ? `${isMet ? "" : "perhaps "}${choiceName(order, enough)}` : "none",
     ...(bill ? [enough ? extraCostText(enough) : ""] : []),
   ]);
@@ -162,7 +162,7 @@ function commands(order: Order): Markup {
     html`<p>${text(title)}</p><pre><code>${escapeControls(command)}</code></pre>`;
   const ofChoices = order.choices.map(
     (choice) =>
-      html`<h3>Option ${choiceName(order, choice)}</h3>${choice.cells.map((cell) => block(`${capitalised(cell.failure?.label ?? caseName(order, cell.case))} (${cell.verdict}, ${counted(cell.seeds, "run")})`, cell.command))}`,
+      html`<h3>Option ${choiceName(order, choice)}</h3>${choice.cells.map((cell) => block(`${capitalised(cell.failure?.label ?? planCaseText(order, cell.case))} (${cell.verdict}, ${counted(cell.seeds, "run")})`, cell.command))}`,
   );
   const ofUnmet = order.unmet.map(
     ({ purpose, cell, command }) =>

@@ -41,15 +41,15 @@ const MESSAGES: Readonly<Partial<Record<string, string>>> = {
   avatars: "pictures",
 };
 
-export const messagesOf = (queue: string): string => MESSAGES[queue] ?? `${queue} messages`;
+export const queueMessagesText = (queue: string): string => MESSAGES[queue] ?? `${queue} messages`;
 
-export const lateMetric = (queue: string): string => `share of late or missing ${messagesOf(queue)}`;
+export const lateMetric = (queue: string): string => `share of late or missing ${queueMessagesText(queue)}`;
 
 /** @param fault the fault from whose start the time counts, in words */
 export function correctAgainMetric(queue: string, fault?: string): string {
   const since = fault === undefined ? "" : ` from the start of ${fault}`;
   const done = queue === "wallet" ? "credited" : "processed";
-  return `time${since} until all late or lost ${messagesOf(queue)} were ${done} (none twice)`;
+  return `time${since} until all late or lost ${queueMessagesText(queue)} were ${done} (none twice)`;
 }
 
 export const queueAgeMetric = (queue: string): string => `age of the oldest ${queue} message`;

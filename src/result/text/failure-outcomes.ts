@@ -7,7 +7,7 @@ interface OutcomeWords {
 }
 
 /** The outcomes of a single failure as every output names them. The keys are the values of JSON and of `failures.accept[].as`. */
-export const OUTCOMES: Readonly<Record<FailureVerdict, OutcomeWords>> = {
+export const FAILURE_OUTCOMES: Readonly<Record<FailureVerdict, OutcomeWords>> = {
   "stays down": { heading: "No recovery", meaning: "the outage continues after the component is back" },
   "loses data": { heading: "Data loss", meaning: "accepted writes or messages are lost permanently" },
   spreads: { heading: "Cascading failure", meaning: "requests that do not need the component fail, too" },

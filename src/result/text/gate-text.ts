@@ -3,7 +3,7 @@ import { wholeText } from "../number-text.ts";
 import { type GateVerdict, isAccepted } from "../schema/gate-verdict.ts";
 import { assumptionLines } from "../schema/verdict-assumption.ts";
 import { acceptLines, HOW_TO_ACCEPT } from "./accept-entry.ts";
-import { OUTCOMES } from "./failure-outcomes.ts";
+import { FAILURE_OUTCOMES } from "./failure-outcomes.ts";
 import { omittedKeyTexts, reactionsText, secondsRangeText } from "./failure-text.ts";
 import { figureText } from "./figure-text.ts";
 import type { Tone } from "./report-table.ts";
@@ -54,7 +54,7 @@ function sizeText({ loss, lostRecords, accepted }: GateVerdict): string {
 function outcomeText(judged: GateVerdict): string {
   const { id, rule, verdict, outcome, misses, reactions = [] } = judged;
   if (outcome === null) return "Not tested.";
-  const { heading, meaning } = OUTCOMES[outcome];
+  const { heading, meaning } = FAILURE_OUTCOMES[outcome];
   const size = misses === 0 ? sizeText(judged) : "";
   const sizeNote = size === "" ? "" : ` (${size})`;
   if (verdict === "pass" && outcome === "short gap" && size !== "")

@@ -191,11 +191,11 @@ export function worstRunText(
   start: string | null,
   seeds?: readonly string[],
 ): string {
-  const when = start === null ? "" : `, ${periodText(start, fromMs, toMs)}`;
+  const when = start === null ? "" : `, ${clockPeriodText(start, fromMs, toMs)}`;
   return `Worst run: ${value}${part === "" ? "" : ` at ${part}`}${when} (${runAmongText(seed, seeds)}).`;
 }
 
-export const periodText = (start: string, fromMs: number, toMs: number): string =>
+export const clockPeriodText = (start: string, fromMs: number, toMs: number): string =>
   toMs > fromMs
     ? `from ${timeOfDay(start, fromMs)} to ${timeOfDay(start, toMs)}`
     : `at ${timeOfDay(start, fromMs)}`;

@@ -11,7 +11,7 @@ import type { ObservedRun } from "../observe/observed.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
 import type { MissedLimit } from "./curve.ts";
 import { finestWindowMs, isOfLatency, requestBudgetOf, type ShareBudget } from "./request-budget.ts";
-import { fullPartsIn, lostIn, MOST, noConnectionIn } from "./request-parts.ts";
+import { fullPartsIn, lostIn, MOST_OF_A_MISS, noConnectionIn } from "./request-parts.ts";
 
 type RequestBudget = ShareBudget | LatencyBudget;
 
@@ -38,7 +38,7 @@ export function badRequestsOf(
   const spells = spellsOf(bad, good);
   const largest = sort(spells, (spell) => -badIn(spell))
     .slice(0, 2)
-    .filter((spell, i) => i === 0 || badIn(spell) >= (1 - MOST) * allBad);
+    .filter((spell, i) => i === 0 || badIn(spell) >= (1 - MOST_OF_A_MISS) * allBad);
   const isOnAndOff = spells.length > largest.length && 2 * sum(largest, badIn) < allBad;
   // A few requests are bad all the time, and can prolong a spell far beyond its outage.
   const told: Spell[] = isOnAndOff
@@ -103,7 +103,7 @@ function whoIn(budget: RequestBudget, period: Span, run: ObservedRun): NonNullab
     if (most === undefined) return [];
     const ofMiss = most.bad / sum(groups, ({ bad }) => bad);
     const ofRequests = most.all / sum(groups, ({ all }) => all);
-    return ofMiss >= MOST && ofRequests <= WELL_BELOW * ofMiss
+    return ofMiss >= MOST_OF_A_MISS && ofRequests <= WELL_BELOW * ofMiss
       ? { by, name: most.part, ofMiss, ofRequests }
       : [];
   });

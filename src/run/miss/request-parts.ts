@@ -15,7 +15,7 @@ import type { LatencyBudget } from "../observe/unanswered.ts";
 import { isOfLatency, type ShareBudget } from "./request-budget.ts";
 
 /** A share that is most of a miss. */
-export const MOST = 0.8;
+export const MOST_OF_A_MISS = 0.8;
 /** A smaller share of failed calls is left out. */
 const NOTABLE = 0.01;
 /** A call is named only if it failed at least this often for each bad request. Some failures come after the period. */
@@ -189,7 +189,7 @@ export function lostIn(
   const all = sum(reasons, ([, lost]) => lost);
   const [name = "", most = 0] = greatest(reasons, ([, lost]) => lost) ?? [];
   // Only the whole run has reasons, so they describe only a period whose bad requests are about the same as the run's losses.
-  const isOfPeriod = count >= MOST * all && all >= MOST * count;
+  const isOfPeriod = count >= MOST_OF_A_MISS * all && all >= MOST_OF_A_MISS * count;
   const isTold = name.startsWith("refused.") && full.some(({ refused }) => refused > NOTABLE);
   return isOfPeriod && 2 * most > all && !isTold && name !== "failed.service"
     ? { by: "reason", name, share: most / all }

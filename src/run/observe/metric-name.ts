@@ -5,8 +5,8 @@ import {
   LEDGER_METRIC,
   lateMetric,
   latencyMetric,
-  messagesOf,
   queueAgeMetric,
+  queueMessagesText,
   REQUEST_METRICS,
   STALE_READS_METRIC,
   utilisationMetric,
@@ -106,7 +106,7 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "lateRecords":
       return lateMetric(budget.of);
     case "bookLag":
-      return `${quantileText(budget.quantile)} lag of ${messagesOf(budget.book)}`;
+      return `${quantileText(budget.quantile)} lag of ${queueMessagesText(budget.book)}`;
     case "moneyRight":
       return correctAgainMetric(budget.book, budget.fault && faultInWords(scenario, budget.fault));
     case "allRight":

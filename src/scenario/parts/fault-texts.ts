@@ -3,16 +3,16 @@ import { type FaultKeys, faultSize, timesSlower } from "../../result/text/fault-
 import { count } from "../units/unit.ts";
 
 /** The text of a fault that its size describes. */
-export const sizeText = (fault: FaultKeys): string => faultSize(fault) || "no effect";
+export const faultSizeText = (fault: FaultKeys): string => faultSize(fault) || "no effect";
 
 export function grayText(fault: FaultKeys): string {
   if (fault.frozen) return "frozen";
-  return fault.silent === 1 ? "never responds" : sizeText(fault);
+  return fault.silent === 1 ? "never responds" : faultSizeText(fault);
 }
 
-export const flappingText = (fault: FaultKeys): string => `line flaps, ${sizeText(fault)}`;
+export const flappingText = (fault: FaultKeys): string => `line flaps, ${faultSizeText(fault)}`;
 
-export const congestionText = (fault: FaultKeys): string => `carrier congested, ${sizeText(fault)}`;
+export const congestionText = (fault: FaultKeys): string => `carrier congested, ${faultSizeText(fault)}`;
 
 /** "1 server", or "servers" if all are meant. */
 export const serversText = (servers: number): string =>

@@ -9,7 +9,7 @@ import { plainLine } from "../../../result/text/terminal-text.ts";
 import { budgetWords, VERDICT_STYLES, worstFirst } from "../../../result/text/verdict-table.ts";
 import { verdictSentence } from "../../../result/text/verdict-text.ts";
 import { allVerdicts, type CheckedScenario, type CheckReport, type Judged } from "../check-report.ts";
-import { commandsOf } from "./commands.ts";
+import { commandsAfterCheck } from "./commands.ts";
 import {
   countsText,
   detailsOf,
@@ -40,7 +40,7 @@ const budgets = (count: number): string => `${count} budget${count === 1 ? "" : 
 function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
   const { file, name, failures } = scenario;
   const verdicts = worstFirst(scenario.verdicts);
-  const commands = commandsOf(scenario).flatMap(({ label, command }) => {
+  const commands = commandsAfterCheck(scenario).flatMap(({ label, command }) => {
     const fence = codeFence(command, 3);
     return [...paragraphs([`${label}:`]), `${fence}sh`, plainLine(command), fence, ""];
   });

@@ -12,7 +12,7 @@ import { columnsOf, plainLine, wrapped } from "../../../result/text/terminal-tex
 import { budgetWords, VERDICT_STYLES, worstFirst } from "../../../result/text/verdict-table.ts";
 import { verdictClause } from "../../../result/text/verdict-text.ts";
 import type { CheckedScenario, CheckReport, Judged } from "../check-report.ts";
-import { commandsOf } from "./commands.ts";
+import { commandsAfterCheck } from "./commands.ts";
 import {
   countsText,
   detailsOf,
@@ -61,7 +61,7 @@ function scenarioBlocks(scenario: CheckedScenario, paint: Paint, told: readonly 
     ],
   ];
   const gate = failures === undefined ? [] : gateBlocks(failures, paint);
-  const commands = commandsOf(scenario).flatMap(({ label, command }) => [
+  const commands = commandsAfterCheck(scenario).flatMap(({ label, command }) => [
     ...indentedLines(`${label}:`, 0),
     `  ${plainLine(command)}`,
   ]);

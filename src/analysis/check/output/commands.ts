@@ -11,7 +11,7 @@ interface LabelledCommand {
 }
 
 /** The commands that reproduce each budget and failure that has not passed, and that search for causes. */
-export function commandsOf({ verdicts, failures, seeds }: CheckedScenario): LabelledCommand[] {
+export function commandsAfterCheck({ verdicts, failures, seeds }: CheckedScenario): LabelledCommand[] {
   const unmet = worstFirst(verdicts).filter(({ verdict }) => verdict !== "pass");
   const ofBudgets = groups(unmet, ({ seen, replay }) => seen?.replay ?? replay).flatMap(
     ([command, budgets], i) => {

@@ -4,9 +4,9 @@ import { figureText } from "../../../result/text/figure-text.ts";
 import { withoutRepeatedRows } from "../../../result/text/repeated-rows.ts";
 import { runAmongText } from "../../../result/text/seed-text.ts";
 import {
+  clockPeriodText,
   ONLY_WARNS,
   passDetails,
-  periodText,
   reasonTexts,
   worstFirst,
   worstRunText,
@@ -68,7 +68,7 @@ export function scopeTexts(judged: Judged, scenario: CheckedScenario): string[] 
   return [
     ...(isWholeRun(judged, scenario)
       ? []
-      : [`Measured ${periodText(scenario.start, judged.fromMs, judged.toMs)}.`]),
+      : [`Measured ${clockPeriodText(scenario.start, judged.fromMs, judged.toMs)}.`]),
     ...(all <= 1 ? [] : [windows]),
   ];
 }

@@ -1,4 +1,4 @@
-import { errorRatesText, findingsOf } from "../../../findings/ask/failure-findings.ts";
+import { errorRatesText, failureFindings } from "../../../findings/ask/failure-findings.ts";
 import {
   failureGroups,
   failuresHeadline,
@@ -105,5 +105,5 @@ export class SurveyView {
 function findingsText(row: ShownRow): string {
   const rtoMs = row.rtoMs ?? 0;
   const rto = rtoMs < OUTAGE_MIN_MS ? "" : `No writes for ${durationText(rtoMs)} (RTO).`;
-  return [errorRatesText(row), rto, ...findingsOf(row)].filter(Boolean).join(" ");
+  return [errorRatesText(row), rto, ...failureFindings(row)].filter(Boolean).join(" ");
 }
