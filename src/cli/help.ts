@@ -8,7 +8,8 @@ export const helpFooter = (): string =>
   `Exit codes: 0 ok, 1 budget missed, 2 wrong input, 3 undecided, 4 bug, 130 Ctrl-C\n${manualLine()}`;
 
 /** The text of `hongbao --help`: all commands on one screen of 24 lines. `hongbao COMMAND --help` shows options. */
-export const overview = (): string => `Usage: hongbao COMMAND ...   Everyday commands (FILE: a scenario; - for stdin):
+export const overview =
+  (): string => `Usage: hongbao COMMAND ...   Everyday commands (FILE: a scenario; - for stdin):
   init [FILE]              write a scenario to start from, or a CI workflow
   open [FILE]              draw and change a system in the browser
   run FILE                 simulate; write the result, tables and a report

@@ -199,7 +199,9 @@ test.each(["--help", "check --help"])('"hongbao %s" ends with the path of the ma
 });
 
 test("the overview begins with the eight commands of every day, and names the survey of failures", () => {
-  const [first = "", ...others] = overview().split(/^\S.*\n/m).slice(1);
+  const [first = "", ...others] = overview()
+    .split(/^\S.*\n/m)
+    .slice(1);
   const everyday = ["init", "open", "run", "check", "capacity", "ask", "validate", "keys"];
   expect(first.match(/(?<=^ {2})\w+/gm)).toEqual(everyday);
   expect(first).toContain("ask FILE failures");
