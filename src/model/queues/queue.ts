@@ -1,5 +1,5 @@
 /**
- * A message queue with consumers: at-least-once delivery, batches, retries and dead letters. See docs/how-to/queues.md.
+ * A message queue with consumers: at-least-once delivery, batches, retries and dead letters. README.md has the rules.
  *
  *     send buffer -> publish -> partition -> Dispatcher -> Consumers -> MessageAttempts -> acknowledged
  *                     |   ^         ^                                     |        |

@@ -6,7 +6,7 @@
  *     read  --> R replicas: which writes have arrived there? <------------------+--> Staleness
  *
  * A read is stale if it misses a write that was acknowledged before the read began. Formulas, disciplines and limits:
- * docs/explanation/eventual-consistency.md.
+ * README.md in this folder.
  */
 
 import type { Distribution } from "../../kernel/distribution.ts";
