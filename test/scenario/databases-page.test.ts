@@ -1,14 +1,14 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
 import { run } from "../../src/run/run.ts";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { notesOn } from "../../src/scenario/notes/notes.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
+import { blocksOf, filesOf, textOf } from "../manual/pages.ts";
 import { scenarioOf } from "../system/laws/small-night.ts";
 
-const PAGE = readFileSync("docs/how-to/databases.md", "utf8");
-const [, SHOP = ""] = /```yaml\n(.*?)```/s.exec(PAGE) ?? [];
+const PAGE = "docs/how-to/databases.md";
+const SHOP = filesOf(PAGE)["postgres.yaml"] ?? "";
 
 test("The shop on the page answers everybody, and its pools let as many pages pass as the page says.", async () => {
   const usual = await run(scenarioOf(SHOP));
@@ -33,14 +33,14 @@ test("Large idle pools get a note, but harm nobody while every server has the co
 });
 
 test("Through the PgBouncer on the page, 40 servers share 20 connections, without a note.", async () => {
-  const [, , bouncer = ""] = PAGE.split("```yaml\n");
-  const services = parse(bouncer.split("```")[0] ?? "") as Record<string, object>;
+  const bouncer = blocksOf(PAGE).find(({ text }) => text.includes("bouncer:"));
+  const { services } = parse(bouncer?.text ?? "") as { services: Record<string, object> };
   const set = Object.entries(services).map(([name, spec]) => `services.${name}=${JSON.stringify(spec)}`);
   expect(await withPools(set)).toEqual({ isAnswered: true, notes: [] });
 });
 
 test("Every key in the table of settings can be set in the shop.", () => {
-  const keys = [...PAGE.matchAll(/`((?:services|databases)\.[\w.]+)`/g)].map(([, key = ""]) => key);
+  const keys = [...textOf(PAGE).matchAll(/`((?:services|databases)\.[\w.]+)`/g)].map(([, key = ""]) => key);
   expect(keys.length).toBeGreaterThan(8);
   for (const key of keys) {
     const value = /timeout|rest|every/.test(key) ? "2s" : "7";
