@@ -1,30 +1,30 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
-import { loadAny, loadScenario } from "../../src/scenario/load.ts";
+import { loadAny } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
 
-const FILES = readdirSync("scenarios").flatMap((name) => name.match(/^(.*)\.yaml$/)?.[1] ?? []);
+const examplesIn = (folder: string): string[] =>
+  readdirSync(folder).flatMap((name) => name.match(/^(.*)\.yaml$/)?.[1] ?? []);
+
+const FILES = examplesIn("scenarios");
 const PAGE = readFileSync("scenarios/README.md", "utf8");
 
-test("the gallery's page names every scenario, and no other", () => {
-  const guide = PAGE.slice(0, PAGE.indexOf("## Writing one"));
-  const rows = [...guide.matchAll(/^\| `([a-z0-9-]+)` \|/gm)].map(([, name = ""]) => name);
-  expect(rows.sort()).toEqual(FILES.sort());
+/** The examples that the rows of the page name, such as "night" or "start/chat". */
+const LISTED = Array.from(PAGE.matchAll(/^\| `([a-z0-9/-]+)` \|/gm), ([, name = ""]) => name);
+
+test("the page of examples names every example, and no other", () => {
+  const inFolders = ["start", "classics", "rehearsals"].flatMap((folder) =>
+    examplesIn(`scenarios/${folder}`).map((name) => `${folder}/${name}`),
+  );
+  expect([...LISTED].sort()).toEqual([...FILES, ...inFolders].sort());
 });
 
-test("the example on the gallery's page loads", () => {
-  const [, text = ""] = /```yaml\n([\s\S]*?)```/.exec(PAGE) ?? [];
-  const loaded = loadScenario({ text, name: "scenarios/page.yaml" });
-  expect(loaded.ok ? [] : loaded.problems.map(formatProblem)).toEqual([]);
-  expect(loaded.ok && loaded.scenario.faults.map(({ kind }) => kind)).toEqual(["cutLine"]);
-});
-
-test("the remedies in the manual can be set in the avalanche", () => {
-  const page = readFileSync("docs/explanation/degradation-and-masking.md", "utf8");
-  const table = page.slice(page.indexOf("| remedy |"));
-  const remedies = [...table.matchAll(/`'?([a-zA-Z.]+=[^`]*?)'?`/g)].map(([, set = ""]) => set);
-  expect(remedies.length).toBeGreaterThan(5);
-  expect(problemsOf("avalanche", remedies)).toEqual([]);
+test("the fixes in the manual can be set in the avalanche", () => {
+  const page = readFileSync("docs/explanation/protections.md", "utf8");
+  const table = page.slice(page.indexOf("| fix |"));
+  const fixes = [...table.matchAll(/`'?([a-zA-Z.]+=[^`]*?)'?`/g)].map(([, set = ""]) => set);
+  expect(fixes.length).toBeGreaterThan(5);
+  expect(problemsOf("avalanche", fixes)).toEqual([]);
 });
 
 test.each(FILES)("the --set options in the comments of %s are valid", (name) => {

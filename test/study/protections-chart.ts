@@ -2,7 +2,7 @@ import { parse, View } from "vega";
 import { compile, type TopLevelSpec } from "vega-lite";
 import { countText } from "../../src/result/number-text.ts";
 
-/** The mean harm of a scenario with and without a protection. */
+/** The mean impact of a scenario with and without a protection. */
 export interface Worth {
   readonly name: string;
   readonly file: string;
@@ -29,7 +29,7 @@ export async function worthChart(rows: readonly Worth[]): Promise<string> {
     axis: {
       values: TICKS,
       labelExpr: `${JSON.stringify(Object.fromEntries(TICKS.map((tick) => [tick, countText(tick)])))}[datum.value]`,
-      title: "requests or payments lost, mean of five seeds (logarithmic)",
+      title: "errors or lost payments, mean of five seeds (logarithmic)",
     },
   });
   const end = (field: "withIt" | "withoutIt", color: string, label: object) => [
@@ -95,5 +95,5 @@ export async function worthChart(rows: readonly Worth[]): Promise<string> {
   // Screen readers get one title, and the page's table, instead of the roles of Vega's groups.
   return svg
     .replace(/ (?:role|aria-roledescription)="[^"]*"/g, "")
-    .replace(">", "><title>What is lost with and without each protection</title>");
+    .replace(">", "><title>The impact with and without each protection</title>");
 }

@@ -65,7 +65,7 @@ test("each protection lessens the harm, and meets a goal that is missed without 
   const rows = PROTECTIONS.map(rowOf);
   put(
     "With and without",
-    ["protection", "scenario", "lost with it", "lost without it", "goal missed without it"],
+    ["protection", "scenario", "impact with it", "impact without it", "budget missed without it"],
     rows.map(({ name, file, saves, withIt, withoutIt, missed }) => [
       saves === undefined ? name : `${name} (${saves})`,
       code(file.replace(".yaml", "")),
@@ -75,7 +75,7 @@ test("each protection lessens the harm, and meets a goal that is missed without 
     ]),
   );
   put(
-    "Switch one off",
+    "Turn one off",
     ["protection", "key", "the run without it"],
     rows.map((row) => [row.name, code(row.key), code(commandWithout(row))]),
   );

@@ -1,10 +1,9 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { labTwin, runLab } from "../../../src/run/lab/lab-run.ts";
 import { loadAny } from "../../../src/scenario/load.ts";
+import { filesOf } from "../../manual/pages.ts";
 
-const PAGE = readFileSync(new URL("../../../docs/reference/labs.md", import.meta.url), "utf8");
-const EXAMPLES = [...PAGE.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, text = ""]) => text);
+const EXAMPLES = Object.values(filesOf("scenarios/lab/README.md"));
 
 test.each(EXAMPLES)("An example of the page runs: %s", async (text) => {
   const loaded = loadAny({ text, name: "README.md" });

@@ -6,7 +6,7 @@ import { scenarioOf } from "../laws/small-night.ts";
 import { commandWithout, PAGE, PROTECTIONS, type Protection, runArguments } from "./protections.ts";
 
 /** Each run takes seconds, so only the study holds the goals of these rows. */
-const ONLY_IN_STUDY = ["flexible service", "asynchronous payment"];
+const ONLY_IN_STUDY = ["degradation in sets", "asynchronous payment"];
 
 /** The load of this file is steady, so a part of its time shows the same. */
 const SHORTER: Readonly<Record<string, readonly string[]>> = {

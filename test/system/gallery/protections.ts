@@ -1,6 +1,6 @@
 import { commandText } from "../../../src/result/text/command-text.ts";
 
-/** A lesson of the real system, and the scenario of the gallery that needs it. */
+/** A lesson of the real system, and the example that needs it. */
 export interface Protection {
   readonly name: string;
   readonly key: string;
@@ -31,14 +31,14 @@ export const PROTECTIONS: readonly Protection[] = [
     goal: "line-back",
   },
   {
-    name: "lossy service",
+    name: "degradation of shakes",
     key: "ladder.access",
     file: "night.yaml",
     off: ["ladder.access.rungs=[]"],
     goal: "core",
   },
   {
-    name: "flexible service",
+    name: "degradation in sets",
     key: "ladder.rungs",
     file: "flexible-service.yaml",
     off: ["ladder.rungs=[]"],
@@ -60,7 +60,7 @@ export const PROTECTIONS: readonly Protection[] = [
     isMissedByChance: true,
   },
   {
-    name: "N = 3 with W = 2",
+    name: "writes to 2 of 3 replicas",
     key: "sets.storage.write",
     file: "night.yaml",
     off: ["sets.storage.write=3"],
@@ -95,7 +95,7 @@ export const PROTECTIONS: readonly Protection[] = [
   },
 ];
 
-/** The arguments of `hongbao` that run a file of the gallery. */
+/** The arguments of `hongbao` that run an example. */
 export const runArguments = (
   { file, scale }: Pick<Protection, "file" | "scale">,
   set: readonly string[] = [],

@@ -17,8 +17,7 @@ test("the page states how often a correct simulator would fail", () => {
   const beyond = 6.334e-5;
   const figures = exactLabs().reduce((sum, lab) => sum + readLab(lab).exact.length, 0);
   const stated =
-    /one seed in ([\d,]+), and at least one of the (\d+) figures here with one seed in (\d+)/.exec(PAGE) ??
-    [];
+    /one seed in ([\d,]+), and at least one of the (\d+) values here with one seed in (\d+)/.exec(PAGE) ?? [];
   const [one = 0, all = 0, once = 0] = stated.slice(1).map((digits) => Number(digits.replace(",", "")));
   // A few more labs make no other page.
   for (const ratio of [one * beyond, all / figures, once * (1 - (1 - beyond) ** figures)])
