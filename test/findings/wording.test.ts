@@ -49,9 +49,14 @@ test("The opening does not change with the search for causes and fixes.", () => 
   expect(opening(run, false)).toBe(opening(shop, false));
 });
 
-test("The reference has a paragraph on each code of a note, and names each entry of the timeline.", () => {
-  const page = readFileSync(join(ROOT, "docs/reference/answer.md"), "utf8");
-  const codes = [...page.matchAll(/^`(warning|note)\[(.+?)\]`: /gm)].map(([, level, code]) => [code, level]);
-  expect(Object.fromEntries(codes)).toEqual(NOTE_LEVELS);
+const pageText = (page: string): string => readFileSync(join(ROOT, "docs", page), "utf8");
+
+test("Troubleshooting has a paragraph on each code of a warning or note.", () => {
+  const paragraphs = pageText("how-to/troubleshooting.md").matchAll(/^`(warning|note)\[(.+?)\]`: /gm);
+  expect(Object.fromEntries([...paragraphs].map(([, level, code]) => [code, level]))).toEqual(NOTE_LEVELS);
+});
+
+test("The reference of outputs names each entry of the timeline.", () => {
+  const page = pageText("reference/outputs.md");
   expect(Object.values(EVENT_LABELS).filter((label) => !page.includes(`\`${label}\``))).toEqual([]);
 });
