@@ -145,9 +145,11 @@ test('the scenario that the installed init writes can be run to its end, and its
     expect(report.includes(part), part).toBe(true);
 });
 
-const PAGE = readFileSync(join(ROOT, "docs/reference/library.md"), "utf8");
+const PAGES = ["docs/reference/library.md", "src/kernel/README.md"]
+  .map((page) => readFileSync(join(ROOT, page), "utf8"))
+  .join("");
 const EXAMPLES = [
-  ...PAGE.slice(PAGE.indexOf("## The kernel")).matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g),
+  ...PAGES.slice(PAGES.indexOf("## The kernel")).matchAll(/```js\n([\s\S]*?)```\n\n```text\n([\s\S]*?)```/g),
 ].map(([, code = "", output = ""]) => ({ code, output }));
 
 /** If a declaration is missing, its types become `any`, and the expected errors do not come. */
@@ -186,7 +188,7 @@ test("a user's program is type-checked with the declarations of the installed pa
   expect({ status, stdout }).toEqual({ status: 0, stdout: "" });
 });
 
-test("a program can import the package, and the kernel's examples print what its page says", () => {
+test("a program can import the package, and the kernel's examples print what its pages say", () => {
   expect(EXAMPLES.length).toBe(3);
   for (const [i, { code }] of EXAMPLES.entries()) writeFileSync(join(repository, `example-${i}.mjs`), code);
   const script = `
