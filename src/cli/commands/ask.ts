@@ -78,9 +78,9 @@ export const askCommand: Command = {
         type: "boolean",
         describe: "Do not write report.html, the run's report with the results of why, cure and plan",
       })
-      .example("$0 ask shop.yaml why", "which fault or bottleneck caused the missed budgets?")
-      .example("$0 ask shop.yaml failures", "which single failures does the system not survive?")
-      .example("$0 ask shop.yaml alerts rules.yml", "would our alerts have fired?"),
+      .example("$0 ask sale.yaml why", "which fault or bottleneck caused the missed budgets?")
+      .example("$0 ask sale.yaml failures", "which single failures does the system not survive?")
+      .example("$0 ask sale.yaml alerts rules.yml", "would our alerts have fired?"),
   execute,
 };
 

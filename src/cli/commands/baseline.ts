@@ -60,10 +60,10 @@ export const baselineCommand: Command = {
     )
       .option("quiet", QUIET)
       .example(
-        "$0 baseline write shop.yaml --out shop.baseline.json",
+        "$0 baseline write sale.yaml --out sale.baseline.json",
         "store the metrics; then commit the file",
       )
-      .example("$0 baseline check shop.yaml --baseline shop.baseline.json", "in CI"),
+      .example("$0 baseline check sale.yaml --baseline sale.baseline.json", "in CI"),
   execute,
 };
 

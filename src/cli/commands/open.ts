@@ -39,7 +39,7 @@ export const openCommand: Command = {
           "With --rehearse: files with your Prometheus alerting rules. The page shows which alerts fire",
       })
       .example("$0 open", "choose an example to start from")
-      .example("$0 open shop.yaml", "edit this file"),
+      .example("$0 open sale.yaml", "edit this file"),
   execute,
 };
 

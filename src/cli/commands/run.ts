@@ -68,7 +68,8 @@ export const runCommand: Command = {
       })
       .option("advise", {
         type: "boolean",
-        describe: "Search for a fix without a time limit; by default the search ends after a few seconds",
+        describe:
+          "Complete the search for a fix; by default it ends after a limited number of simulated events",
       })
       .option(
         "beside",
@@ -91,11 +92,11 @@ export const runCommand: Command = {
         type: "boolean",
         describe: "Do not search for causes and fixes, which takes further runs",
       })
-      .example("$0 run shop.yaml", "write the results to reports/shop/")
-      .example("$0 run shop.yaml --set services.shop.servers=8", "change a value of the file")
-      .example("$0 run shop.yaml --beside shop-with-timeouts.yaml", "compare two scenarios in one chart")
-      .example("$0 run shop.yaml --measured metrics.csv", "compare the simulation with your own metrics")
-      .example("$0 run shop.yaml --json --quiet", "print the result for a program")
+      .example("$0 run sale.yaml", "write the results to reports/sale/")
+      .example("$0 run sale.yaml --set services.shop.servers=8", "change a value of the file")
+      .example("$0 run sale.yaml --beside sale-with-timeouts.yaml", "compare two scenarios in one chart")
+      .example("$0 run sale.yaml --measured metrics.csv", "compare the simulation with your own metrics")
+      .example("$0 run sale.yaml --json --quiet", "print the result for a program")
       .example("$0 run scenarios/night.yaml --from 22:30 --to 22:32", "simulate only two minutes")
       .example("$0 run scenarios/night.yaml --scale 1/35", "simulate 1 in 35 requests")
       .example("$0 run scenarios/night.yaml --workers 2", "simulate two regions on two cores")
@@ -296,7 +297,7 @@ interface SearchContext {
 
 /**
  * Adds to a result what happened without each suspected cause, and the changes that would have helped. The search for changes has no
- * time limit with `--advise`; otherwise it is skipped with `--beside`. An error of these searches is returned, not thrown, so that the
+ * limit with `--advise`; otherwise it is skipped with `--beside`. An error of these searches is returned, not thrown, so that the
  * result is written first.
  */
 async function withWhy(

@@ -19,7 +19,7 @@ export type Step = "verdict" | "causes" | "fixes" | "seeds";
 export interface Wanted {
   /** Whether to search for causes, and to try goals, causes and fixes with other seeds. */
   readonly hasCauses: boolean;
-  /** The search for some fixes gives up after some seconds. The search for all fixes has no limit. */
+  /** The search for some fixes gives up after a number of simulated events. The search for all fixes has no limit. */
   readonly fixes: "none" | "some" | "all";
   /** Called before each step, with all that is known by then. */
   readonly onStep?: (next: Step, known: Result) => void | Promise<void>;
