@@ -39,7 +39,8 @@ export const labExactSchema = z
       ...labFigureMembers,
       is: knownValue("The exact value: a duration for a time, otherwise a number"),
       tolerance: positive(share, {
-        description: "The estimate's standard error must be at most a quarter of this share of the value",
+        description:
+          "The estimate and its 95 % confidence interval must be within this share of the exact value",
         assumed: "as exact as most comparisons need",
       }).prefault("1%"),
     }),
