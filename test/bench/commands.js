@@ -1,4 +1,4 @@
-// The processor time of whole commands for the manual's small shop: their start, their simulations and their reports. Also that
+// The processor time of whole commands for a small shop: their start, their simulations and their reports. Also that
 // of loading large files.
 // Usage: node test/bench/commands.js [--size 0.1]; needs `npm run build` first.
 import { spawnSync } from "node:child_process";
@@ -16,8 +16,7 @@ const COMMANDS = {
   "validate with 5,000 services": ["validate", "5000.yaml"],
 };
 
-const page = readFileSync(new URL("../../docs/tutorials/shop.md", import.meta.url), "utf8");
-const [, shop] = /```yaml\n(version: 1\n[\s\S]*?)```/.exec(page);
+const shop = readFileSync(new URL("../system/small-shop.yaml", import.meta.url), "utf8");
 const folder = mkdtempSync(join(tmpdir(), "hongbao-bench-"));
 
 /** Processor time of a command with all its threads [s]. A busy machine stretches it less than the time that passes. */

@@ -1,4 +1,4 @@
-import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { sum } from "d3-array";
@@ -9,11 +9,7 @@ import { fakeTerminal } from "../cli/fake-terminal.ts";
 const folder = mkdtempSync(join(tmpdir(), "hongbao-events-"));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-const SHOP = join(folder, "shop.yaml");
-writeFileSync(
-  SHOP,
-  /```yaml\n(version: 1\n[\s\S]*?)```/.exec(readFileSync("docs/tutorials/shop.md", "utf8"))?.[1] ?? "",
-);
+const SHOP = "test/system/small-shop.yaml";
 
 /** `npm run study -- test/study/capacity-events.study.ts`. Unlike times, events are the same on every machine. */
 test.each([

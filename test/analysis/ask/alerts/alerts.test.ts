@@ -4,9 +4,8 @@ import { metricsOf } from "../../../../src/analysis/ask/alerts/metrics.ts";
 import { askedSchema } from "../../../../src/result/ask/asked.ts";
 import { errorShare, judged, rulesFor } from "./judged.ts";
 
-/** The small shop of the manual: its provider is slow for a minute, from 20:02 on. */
-const PAGE = readFileSync(new URL("../../../../docs/tutorials/shop.md", import.meta.url), "utf8");
-const SHOP = /```yaml\n(version: 1\nname: Our shop\n.*?)```/s.exec(PAGE)?.[1] ?? "";
+/** A small shop: its provider is slow for a minute, from 20:02 on. */
+const SHOP = readFileSync(new URL("../../../system/small-shop.yaml", import.meta.url), "utf8");
 
 const shareOf = (name: string, code: string) =>
   `sum(rate(${name}{${code}=~"5..",region=~"eu-.*"}[2m])) / sum(rate(${name}{region=~"eu-.*"}[2m])) > 0.02`;
