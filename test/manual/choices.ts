@@ -3,24 +3,24 @@ import { isKindKey, type Key, sharedKeys } from "../../src/scenario/reference/ke
 import { code } from "./markdown.ts";
 
 /** Whether a part of a path, such as "kind=codel", chooses one of several shapes of a map. */
-export const isKind = (part: string): boolean => part.includes("=");
+export const isKindPart = (part: string): boolean => part.includes("=");
 
 /** "codel" for "kind=codel"; any other part of a path as it is. */
-export const wordOf = (part: string): string => part.slice(part.indexOf("=") + 1);
+export const withoutKindPrefix = (part: string): string => part.slice(part.indexOf("=") + 1);
 
 /** Lists the key that chooses a kind, and the keys that all kinds share, once instead of once for each kind. */
 export function withChoicesMerged(keys: readonly Key[]): Key[] {
-  const depthOf = ({ path }: Key) => path.findIndex(isKind);
+  const depthOf = ({ path }: Key) => path.findIndex(isKindPart);
   return groups(keys, (key) => (depthOf(key) < 0 ? key : key.path.slice(0, depthOf(key)).join())).flatMap(
     ([, same]) => {
       const [first] = same;
-      return first === undefined || depthOf(first) < 0 ? same : merged(first, same, depthOf(first));
+      return first === undefined || depthOf(first) < 0 ? same : mergeKinds(first, same, depthOf(first));
     },
   );
 }
 
 /** @param first the key that chooses the first kind */
-function merged(first: Key, keys: readonly Key[], depth: number): Key[] {
+function mergeKinds(first: Key, keys: readonly Key[], depth: number): Key[] {
   const withoutKind = (key: Key): Key => ({ ...key, path: key.path.filter((_, i) => i !== depth) });
   const kinds = keys.filter(isKindKey);
   const shared = sharedKeys(keys, depth);
@@ -32,7 +32,7 @@ function merged(first: Key, keys: readonly Key[], depth: number): Key[] {
   ];
 }
 
-const kindOf = ({ path }: Key): string => wordOf(path.at(-2) ?? "");
+const kindOf = ({ path }: Key): string => withoutKindPrefix(path.at(-2) ?? "");
 
 /** A line for each kind, below the words with which all of their descriptions begin. */
 function meaningOf(kinds: readonly Key[]): string {

@@ -1,11 +1,11 @@
 import { greatest, group } from "d3-array";
 import { keyName } from "../../src/scenario/reference/key-defaults.ts";
 import { factsOf, type Key } from "../../src/scenario/reference/key-list.ts";
-import { isKind } from "./choices.ts";
+import { isKindPart } from "./choices.ts";
 import { anchorOf, code, type Row, table } from "./markdown.ts";
 
-/** Fewer keys are described again, because following a link would take longer than reading them. */
-const REPEATED_MIN = 3;
+/** The fewest repeated keys that get a link. One or two keys take less time to read again than a link takes to follow. */
+const LINKED_MIN = 3;
 /** A row names at most this many keys. More are "the other keys". */
 const LISTED_MAX = 8;
 
@@ -16,15 +16,15 @@ interface KeyGroup {
   /** The heading above the table. */
   heading: string;
   /** The number of a path's parts that the heading already names. */
-  omitted: number;
+  headingDepth: number;
 }
 
 export const keyTable = (rows: readonly Row[]): string =>
   table(["key", "meaning", "type", "default"], rows).join("");
 
-export function rowOf({ path, meaning, type, gala = "required", neutral }: Key, omitted: number): Row {
+export function rowOf({ path, meaning, type, gala = "required", neutral }: Key, headingDepth: number): Row {
   const preset = neutral === undefined ? gala : `**neutral:** ${neutral}\n**gala:** ${gala}`;
-  return [nameOf(path.slice(omitted)), meaning, withWordsAsCode(type), preset];
+  return [nameOf(path.slice(headingDepth)), meaning, withWordsAsCode(type), preset];
 }
 
 const withWordsAsCode = (type: string): string =>
@@ -32,23 +32,23 @@ const withWordsAsCode = (type: string): string =>
 
 /** Makes the rows of a page's tables, from the top. Keys that the page has already described get a link instead of a description. */
 export class KeyRows {
-  /** The groups so far, each with its `meaningsOf`. */
-  readonly #described = new Map<KeyGroup, ReadonlySet<string>>();
+  /** The groups that the page has described so far. */
+  readonly #meaningsByGroup = new Map<KeyGroup, ReadonlySet<string>>();
 
-  /** @param omitted the number of a path's parts that the heading already names */
-  of(keys: readonly Key[], heading: string, omitted: number): Row[] {
-    return this.#rowsOf({ place: keys[0]?.path.slice(0, omitted) ?? [], keys, heading, omitted });
+  /** @param headingDepth the number of a path's parts that the heading already names */
+  of(keys: readonly Key[], heading: string, headingDepth: number): Row[] {
+    return this.#rowsOf({ place: keys[0]?.path.slice(0, headingDepth) ?? [], keys, heading, headingDepth });
   }
 
   #rowsOf(own: KeyGroup): Row[] {
     const original = this.#originalOf(own);
     const repeated = original === undefined ? [] : equalMembers(own, original);
-    this.#described.set(own, meaningsOf(own));
+    this.#meaningsByGroup.set(own, meaningsOf(own));
     const rows = [...membersOf(own)].flatMap(([name, keys]) => {
       if (name === undefined || repeated.includes(name)) return [];
       const member = { ...own, place: [...own.place, name], keys };
       const values = membersOf(member).get(undefined) ?? [];
-      const valueRows = values.map((key) => rowOf(withLink(key, own, original), own.omitted));
+      const valueRows = values.map((key) => rowOf(withLink(key, own, original), own.headingDepth));
       return [...valueRows, ...(values.length < keys.length ? this.#rowsOf(member) : [])];
     });
     return original === undefined || repeated.length === 0
@@ -60,16 +60,16 @@ export class KeyRows {
   #originalOf(own: KeyGroup): KeyGroup | undefined {
     const meanings = [...meaningsOf(own)];
     const byCount = group(
-      [...this.#described],
+      [...this.#meaningsByGroup],
       ([, known]) => meanings.filter((one) => known.has(one)).length,
     );
-    const most = Math.max(REPEATED_MIN, ...byCount.keys());
+    const most = Math.max(LINKED_MIN, ...byCount.keys());
     const candidates = (byCount.get(most) ?? []).map(([other]) => other);
     return greatest(candidates, (other) => equalMembers(own, other).length);
   }
 }
 
-/** By the next part of their paths; under `undefined` is the key of the place itself. */
+/** A group's keys by the next part of their paths. The key of the place itself is under `undefined`. */
 const membersOf = ({ place, keys }: KeyGroup) =>
   group(keys, ({ path }): string | undefined => path[place.length]);
 
@@ -95,15 +95,15 @@ function withLink(key: Key, own: KeyGroup, original: KeyGroup | undefined): Key 
 
 /** One row for all members that repeat those of the original. */
 function linkRow(own: KeyGroup, original: KeyGroup, repeated: readonly string[]): Row {
-  const place = own.place.slice(own.omitted);
-  if (repeated.length === 1 && !repeated.some(isKind)) {
+  const place = own.place.slice(own.headingDepth);
+  if (repeated.length === 1 && !repeated.some(isKindPart)) {
     const member = { ...original, place: [...original.place, ...repeated] };
     return [nameOf([...place, ...repeated]), `The same as ${linkOf(member)}`, "", ""];
   }
   const lacking = namesOf(original).filter((name) => !namesOf(own).includes(name));
   const isWhole = repeated.length === namesOf(own).length;
   const isListed =
-    repeated.length <= LISTED_MAX && !repeated.some(isKind) && !(isWhole && lacking.length === 0);
+    repeated.length <= LISTED_MAX && !repeated.some(isKindPart) && !(isWhole && lacking.length === 0);
   if (isListed || place.length === 0) {
     const of = place.length === 0 ? "" : ` of ${nameOf(place)}`;
     return [repeated.map(code).join(", ") + of, `As in ${linkOf(original)}`, "", ""];
@@ -118,6 +118,6 @@ const linkOf = ({ place, heading }: KeyGroup): string => `[${nameOf(place)}](${a
 
 /** "`overload.target` with `kind: codel`" */
 function nameOf(path: readonly string[]): string {
-  const kinds = path.filter(isKind).map((part) => code(part.replace("=", ": ")));
-  return [code(keyName(path.filter((part) => !isKind(part)))), ...kinds].join(" with ");
+  const kinds = path.filter(isKindPart).map((part) => code(part.replace("=", ": ")));
+  return [code(keyName(path.filter((part) => !isKindPart(part)))), ...kinds].join(" with ");
 }

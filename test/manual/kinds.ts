@@ -1,6 +1,6 @@
 import { groups } from "d3-array";
 import { allKeys, isKindKey, type Key, sharedKeys } from "../../src/scenario/reference/key-list.ts";
-import { wordOf } from "./choices.ts";
+import { withoutKindPrefix } from "./choices.ts";
 
 /** In `faults` and `budgets`, the position of the kind in a path. */
 const KIND = 2;
@@ -15,12 +15,12 @@ export interface Kind {
 
 const keysOf = (list: "faults" | "budgets"): Key[] => allKeys().filter(({ path }) => path[0] === list);
 
-const fromKindOn = (key: Key): Key => ({ ...key, path: key.path.slice(KIND).map(wordOf) });
+const fromKindOn = (key: Key): Key => ({ ...key, path: key.path.slice(KIND).map(withoutKindPrefix) });
 
 export function kindsOf(list: "faults" | "budgets"): Kind[] {
   const all = keysOf(list);
   const shared = sharedKeys(all, KIND);
-  return groups(all, ({ path }) => wordOf(path[KIND] ?? "")).map(([name, keys]) => ({
+  return groups(all, ({ path }) => withoutKindPrefix(path[KIND] ?? "")).map(([name, keys]) => ({
     name,
     meaning: `${keys.find(isKindKey)?.meaning}.`,
     keys: keys.filter((key) => !isKindKey(key) && !shared.includes(key)).map(fromKindOn),
