@@ -95,7 +95,7 @@ function count(): string {
   ];
   const all = NAMES.map((name) => ({ name, scenario: outage(name), statements: statementsOf(name) }));
   return table([
-    ["outage", "what went wrong", "told in", ...Object.values(FIRST), "shown today"],
+    ["outage", "what went wrong", "source", ...Object.values(FIRST), "shown today"],
     ["---", "---", "---", "---", "---", "---", "---", "---"],
     ...all.map(({ name, scenario: { name: trouble, published }, statements }) => [
       `[${name}](${name}.yaml)`,

@@ -40,7 +40,7 @@ test("Online Boutique: checkout times with retries, from the runs without them",
     { name: "hongbao, predicted", pairs: besideMeasured(({ hongbao }) => Number(hongbao)) },
     { name: "hongbao, simulated", pairs: besideMeasured((_, i) => simulated[i] ?? Number.NaN) },
     { name: "formula: checkout time + mean pause", pairs: formula(withMeanPause) },
-    { name: "dice program of 15 lines", pairs: formula(withDice) },
+    { name: "Monte Carlo script of 15 lines", pairs: formula(withDice) },
     { name: "no change", pairs: formula((_, { checkoutMs }) => checkoutMs) },
   ]);
 });

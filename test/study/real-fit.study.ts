@@ -26,7 +26,7 @@ test("fit learns three real systems at their light load, and predicts their heav
     const lines = [...stdout.matchAll(/^ {2}(.+?) {2,}(.+?) +measured +(.+)$/gm)].map(lineOf);
     const waits = lines.filter(({ name }) => / p\d+$/.test(name));
     const worst = waits.reduce((a, b) => (b.off > a.off ? b : a));
-    const both = (line: Line | undefined) => line?.texts.join(" / ") ?? "nothing";
+    const both = (line: Line | undefined) => line?.texts.join(" / ") ?? "none";
     const most = waits.find(({ name }) => /^(?:browse|page|search) p50$/.test(name));
     const [, traffic = "the same load"] =
       /the model saturates at (.+) than your system\.$/m.exec(stdout) ?? [];
@@ -38,7 +38,7 @@ test("fit learns three real systems at their light load, and predicts their heav
     expect(stdout).toMatch(/eliable up to this load/);
   }
   const head =
-    "| system | fitted at | predicted at | p50 of most requests | worst of all waits | lost | the model is full at |";
+    "| system | fitted at | predicted at | p50 of most requests | least accurate latency | errors | the model saturates at |";
   putOnPage(
     "Learned from a dashboard",
     [
@@ -46,7 +46,7 @@ test("fit learns three real systems at their light load, and predicts their heav
       "| --- | --- | --- | --- | --- | --- | --- |",
       ...rows,
       "",
-      '"Lost" is the share of requests without an answer.',
+      "Pairs are `predicted / measured`.",
     ].join("\n"),
   );
 });

@@ -39,7 +39,7 @@ export function publish(heading: string, methods: readonly Method[]): void {
     return `| ${name} | ${pairs.length} | ${[half, most, worst].map((error) => percent(error ?? 0)).join(" | ")} |`;
   });
   const table = [
-    "| method | set-ups | median error | 9 of 10 are at most | largest |",
+    "| method | set-ups | median error | 90th percentile | largest error |",
     "| --- | --- | --- | --- | --- |",
     ...rows,
   ].join("\n");

@@ -36,11 +36,11 @@ export function tableOf(
   const middle = judged.filter((near) => near.middle).length;
   const lateMs = Math.max(...measured.map((measured) => measured.lateMs)).toFixed(0);
   return [
-    "| case | requests | answered [%] | p50 [ms] | p90 [ms] | p99 [ms] |",
+    "| case | requests | availability [%] | p50 [ms] | p90 [ms] | p99 [ms] |",
     "| --- | --- | --- | --- | --- | --- |",
     ...rows.map(({ head, cells }) => `${head} ${cells.map(({ text }) => text).join(" | ")} |`),
     "",
-    `As predicted: ${judged.filter((near) => near.range).length} of ${judged.length} figures, ${middle} of them near the middle of the range. Measured on ${new Date().toISOString().slice(0, 10)}; 99 % of the requests were sent at most ${lateMs} ms late.`,
+    `As predicted: ${judged.filter((near) => near.range).length} of ${judged.length} values, ${middle} of them near the middle of the range. Measured on ${new Date().toISOString().slice(0, 10)}; 99 % of the requests were sent at most ${lateMs} ms late.`,
   ].join("\n");
 }
 
