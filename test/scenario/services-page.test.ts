@@ -1,0 +1,16 @@
+import { expect, test } from "vitest";
+import { loadScenario } from "../../src/scenario/load.ts";
+import { formatProblem } from "../../src/scenario/problem.ts";
+import { filesOf, textOf } from "../manual/pages.ts";
+
+const PAGE = "docs/how-to/services.md";
+
+test("Every key in the table of settings can be set in the product page.", () => {
+  const text = filesOf(PAGE)["product-page.yaml"] ?? "";
+  const settings = [...textOf(PAGE).matchAll(/`(services\.[\w.]+)(?:=(\w+))?`/g)];
+  expect(settings.length).toBeGreaterThan(8);
+  for (const [, key = "", value = /timeout|rest|every/.test(key) ? "2s" : "7"] of settings) {
+    const loaded = loadScenario({ text, name: "scenarios/page.yaml" }, { set: [`${key}=${value}`] });
+    expect(loaded.ok ? [] : loaded.problems.map(formatProblem)).toEqual([]);
+  }
+});
