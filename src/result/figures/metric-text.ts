@@ -25,7 +25,7 @@ export const REQUEST_METRICS = {
   full: (requests: string) => `share of ${requests} with a complete response`,
   refused: (requests: string) => `share of ${requests} that were refused`,
   failed: (requests: string) => `share of ${requests} that failed`,
-  goodput: (requests: string) => `rate of successful ${requests}`,
+  goodput: (requests: string) => `rate of responses to ${requests}`,
   amplification: (requests: string) => `mean number of attempts of ${requests}`,
 };
 
