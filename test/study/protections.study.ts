@@ -92,7 +92,7 @@ test("each protection lessens the harm, and meets a goal that is missed without 
 
 /** What the night can do without, and the goals that only `night-strict.yaml` then misses. */
 const HARDLY_NEEDED = [
-  { name: "degradation rules", off: ["ladder.rungs=[]"], missed: [] },
+  { name: "degradation in sets", off: ["ladder.rungs=[]"], missed: [] },
   { name: "masking, but not the second try", off: ["sets.health.maskedMax=0%"], missed: ["masked-soon"] },
   { name: "serial grabs", off: ["sets.grab={engine: db}"], missed: ["grabs-go-on"] },
   {
