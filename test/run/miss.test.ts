@@ -183,3 +183,16 @@ test("A fault that begins together with the cause of a miss is not named with it
   const rows = (result.goals ?? []).flatMap((goal) => missRows(result, goal));
   expect(rows.flatMap(({ fault }) => fault?.places ?? [])).toEqual([0]);
 });
+
+test("Saturated replicas of a database are counted as instances, not as shards.", async () => {
+  const result = await run(
+    shop(
+      UP,
+      "run.to=20s",
+      "databases.db={cores: 1, primary: east-1, replicas: [{in: east-1}, {in: east-1}], reads: {search: [logic: 100ms]}}",
+      "services.shop.does.browse=[{call: db/search, from: replica}]",
+    ),
+  );
+  const details = (result.goals ?? []).flatMap((goal) => missRows(result, goal)).map(({ detail }) => detail);
+  expect(details).toContainEqual(expect.stringContaining("2 of 3 instances"));
+});

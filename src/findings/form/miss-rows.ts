@@ -157,6 +157,11 @@ function refusedText(family: string, share: number): string {
   return `${percent(share)} of incoming ${work} refused`;
 }
 
+/** What the separately measured units of a service are called. Those of a database are its primary and its replicas. */
+function unitsOfService(result: Result, [part = ""]: readonly string[]): string {
+  return scenarioValue(result, "databases", part.split(":")[0] ?? "") === undefined ? "shards" : "instances";
+}
+
 /** @param isPeak whether the figure is the highest one, and no mean */
 function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
   const { family, metric, parts, of, busy, refused, waitsFor } = full;
@@ -168,7 +173,7 @@ function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
   const detail = present([
     parts.length > 1 &&
       parts.length < of &&
-      `${parts.length} of ${of} ${family === "services" ? "shards" : kind?.many}`,
+      `${parts.length} of ${of} ${family === "services" ? unitsOfService(result, parts) : kind?.many}`,
     `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}`,
     waitsFor !== undefined && `waiting for ${partLabel(result, waitsFor)}`,
   ]).join(", ");
