@@ -183,8 +183,8 @@ describe("runs that go through a queue", () => {
     expect(await redis.get("hongbao:needed-version")).toBe(VERSION);
   });
 
-  test("need only the permissions that the page lists", async () => {
-    const page = readFileSync(new URL("../../../docs/how-to/many-machines.md", import.meta.url), "utf8");
+  test("need only the permissions that the README lists", async () => {
+    const page = readFileSync(new URL("../../../src/analysis/execute/README.md", import.meta.url), "utf8");
     const [, words = ""] = /^ACL (SETUSER hongbao .*)$/m.exec(page) ?? [];
     await redis.call("ACL", ...words.replace("PASSWORD", "narrow").split(" "));
     await redis.call("ACL", "LOG", "RESET");
