@@ -6,6 +6,7 @@ import { expect, test } from "vitest";
 import { ROOT } from "../house/sources.ts";
 import { filesOf } from "../manual/pages.ts";
 import { launch, openPage } from "../report/chromium.ts";
+import { press, pressButton, simulated } from "../web/editor/browser.ts";
 
 const SAMPLE = join(ROOT, "reports/sample");
 
@@ -55,4 +56,24 @@ test("the sample of a failed check is that of the README's sale", async () => {
   const { wrongs } = await openPage(browser, file, {});
   await browser.close();
   expect(wrongs).toEqual([]);
+});
+
+test("the picture of the editor shows the web shop of its tutorial, after the region Main has gone down", async () => {
+  const browser = await launch();
+  const viewport = { width: 1280, height: 760 };
+  const { page } = await openPage(browser, join(ROOT, "dist/browser/open.html"), { viewport });
+  await press(page.getByRole("button", { name: "Web shop" }).first());
+  await simulated(page);
+  for (const name of ["Region", "Replica"]) await pressButton(page, name);
+  await simulated(page);
+  await press(page.locator('#map [data-part="regions/main"] text').first());
+  await pressButton(page, /: down$/);
+  await page.locator("#verdict", { hasText: "budgets missed" }).waitFor();
+  await simulated(page);
+  const picture = await page.screenshot({
+    path: join(ROOT, "docs/tutorials/browser.png"),
+    clip: { x: 0, y: 0, ...viewport, height: 628 },
+  });
+  await browser.close();
+  expect(picture.length).toBeLessThan(150_000);
 });

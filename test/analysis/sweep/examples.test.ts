@@ -1,13 +1,13 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { parseDocument } from "yaml";
-import { ROOT } from "../../house/sources.ts";
+import { blocksOf } from "../../manual/pages.ts";
 
-const page = readFileSync(join(ROOT, "docs/how-to/many-machines.md"), "utf8");
-const manifests = [...page.matchAll(/```yaml\n([\s\S]*?)```/g)].map(([, text = ""]) => parseDocument(text));
+const manifests = [
+  ...blocksOf("docs/how-to/changes.md").filter(({ mark }) => mark === "not a scenario"),
+  ...blocksOf("src/analysis/execute/README.md").filter(({ language }) => language === "yaml"),
+].map(({ text }) => parseDocument(text));
 
-test("the page's manifests are YAML as it should be", () => {
+test("the manifests for sweeps on many machines are valid YAML", () => {
   expect(manifests.map(({ errors }) => errors)).toEqual([[], []]);
 });
 
