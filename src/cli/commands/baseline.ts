@@ -151,7 +151,11 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const whole = ran.error === null && !ran.interrupted;
   const { sinceBaseline } = await import("../../analysis/check/baseline/since-baseline.ts");
   const verdicts = whole
-    ? judgeIncreases(scenario.limits, ran.replications, sinceBaseline(baseline, ran.replications))
+    ? judgeIncreases(
+        scenario.limits,
+        ran.replications,
+        sinceBaseline(baseline, ran.replications, scenario.limits),
+      )
     : [];
   const { checkedScenario, reportOf } = await import("../check/check-scenarios.ts");
   const report = reportOf([checkedScenario(scenario, ran, verdicts, policy)], [baseline.seeds.length]);

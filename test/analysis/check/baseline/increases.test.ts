@@ -39,7 +39,7 @@ function baselineOf(replications: readonly Replication[]): Baseline {
 }
 
 const check = (budgets: readonly Limit[], baseline: Baseline, now: readonly Replication[]) =>
-  judgeIncreases(budgets, now, sinceBaseline(baseline, now));
+  judgeIncreases(budgets, now, sinceBaseline(baseline, now, budgets));
 
 const limit = (changes: Partial<Limit>): Limit => ({
   id: "b",
@@ -144,6 +144,36 @@ test("Too few samples, then or now, give no data, and an interrupted run decides
   expect(say(enough, few)).toMatchObject({ verdict: "no data", samples: 5, samplesMin: 6 });
   const cut = enough.map((run) => ({ ...run, complete: false, incompleteBecause: ["a cap"] }));
   expect(say(enough, cut)?.verdict).toBe("undecided");
+});
+
+/** Two budgets on the same latency. That of "limited" is higher, because a budget with a `max` counts errors as too slow. */
+const TWINS = [limit({ id: "limited", max: 5000 }), limit({ maxIncrease: 0.05 })].map((budget) => ({
+  ...budget,
+  measures: { figure: "latency" },
+}));
+
+const twinRuns = (factor: number, errorsMs = 1000): Replication[] =>
+  runs(BEFORE.map((value) => level(value * factor))).map((run, i) => ({
+    ...run,
+    budgets: [figureOf(level((BEFORE[i] ?? 0) * factor + errorsMs), { id: "limited" }), ...run.budgets],
+  }));
+
+function twinBaseline(ids: readonly string[], errorsMs?: number): Baseline {
+  const before = twinRuns(1, errorsMs);
+  const figures = baselineFigures(before, TWINS).filter(({ id }) => ids.includes(id));
+  return { ...baselineOf(before), figures };
+}
+
+test.each([
+  [1, "pass"],
+  [1.5, "fail"],
+])("A budget that has grown by a factor of %d is compared with its own earlier value.", (factor, verdict) => {
+  expect(check(TWINS, twinBaseline(["limited", "b"]), twinRuns(factor))).toMatchObject([{ verdict }]);
+});
+
+test("A new budget uses the earlier value of another budget only if both have the same value now.", () => {
+  expect(check(TWINS, twinBaseline(["limited"]), twinRuns(1.5))).toMatchObject([{ verdict: "no data" }]);
+  expect(check(TWINS, twinBaseline(["limited"], 0), twinRuns(1.5, 0))).toMatchObject([{ verdict: "fail" }]);
 });
 
 test("more limits make each interval wider", () => {
