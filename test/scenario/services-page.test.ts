@@ -9,7 +9,7 @@ test("Every key in the table of settings can be set in the product page.", () =>
   const text = filesOf(PAGE)["product-page.yaml"] ?? "";
   const settings = [...textOf(PAGE).matchAll(/`(services\.[\w.]+)(?:=(\w+))?`/g)];
   expect(settings.length).toBeGreaterThan(8);
-  for (const [, key = "", value = /timeout|rest|every/.test(key) ? "2s" : "7"] of settings) {
+  for (const [, key = "", value = /timeout|rest|every|takes/.test(key) ? "2s" : "7"] of settings) {
     const loaded = loadScenario({ text, name: "scenarios/page.yaml" }, { set: [`${key}=${value}`] });
     expect(loaded.ok ? [] : loaded.problems.map(formatProblem)).toEqual([]);
   }
