@@ -190,7 +190,7 @@ const indented = (text: string): string[] =>
 /**
  * The number of a path's parts that lead to a place; undefined if they do not.
  *
- * @param allowsNames whether a word may be a name from a file
+ * @param allowsNames whether a word may be a name from a file, and the kind of a map may be left out, as in a path of `--set`
  */
 function depthOf(
   [part, ...path]: readonly string[],
@@ -200,7 +200,10 @@ function depthOf(
   const [next, ...others] = wanted;
   if (next === undefined) return isName(part) ? 1 + (depthOf(path, wanted, allowsNames) ?? 0) : 0;
   const isMatch = part === next || part?.endsWith(`=${next}`);
-  const left = isMatch ? [others] : !isName(part) ? [] : allowsNames ? [wanted, others] : [wanted];
+  const isKind = part?.includes("=") === true;
+  const canSkip = isName(part) || (allowsNames && isKind);
+  const canBeName = allowsNames && isName(part);
+  const left = isMatch ? [others] : [...(canSkip ? [wanted] : []), ...(canBeName ? [others] : [])];
   for (const rest of left) {
     const deeper = depthOf(path, rest, allowsNames);
     if (deeper !== undefined) return 1 + deeper;

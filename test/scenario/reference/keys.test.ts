@@ -18,6 +18,11 @@ test("a path may contain names from a file, or leave them out", () => {
   expect(text("access.overload.codel")).toContain("Default: 5ms.");
 });
 
+test("a path may leave out the kind of a map, as a path of --set does", () => {
+  expect(text("services.api.overload.burst")).toBe(text("services.overload.tokenBucket.burst"));
+  expect(text("sets.grab.engine")).toContain("cas");
+});
+
 test("a single key is shown with its expected value and the source of its default", () => {
   const queue = text("services.queue");
   expect(queue).toMatch(/^services\.NAME\.queue .*Default: 100\./s);
