@@ -23,13 +23,17 @@ function nightOf(file: string): Scenario | undefined {
 export const checkedFiles = (): string[] =>
   readdirSync(FOLDER).filter((file) => file.endsWith(".yaml") && nightOf(file)?.run.study === false);
 
+/** The comment at the top of an example that says why it does not pass `check`; empty if there is none. */
+export function checkNoteOf(file: string): string {
+  const [head = ""] = readFileSync(`${FOLDER}/${file}`, "utf8").split("\nversion:");
+  return /^# Check: .*/ms.exec(head)?.[0] ?? "";
+}
+
 /** Goals that one run of a gallery file misses, although the comment at the file's top does not say so. */
 export async function missedGoals(file: string): Promise<string[]> {
   const scenario = nightOf(file);
   if (scenario === undefined) throw new Error(`${file} is a lab`);
   const { goals = [] } = await run(scenario);
-  const [head = ""] = readFileSync(`${FOLDER}/${file}`, "utf8").split("\nversion:");
-  return goals.flatMap(({ id, isKept }) =>
-    isKept === false && !head.includes(`misses \`${id}\``) ? [id] : [],
-  );
+  const note = checkNoteOf(file);
+  return goals.flatMap(({ id, isKept }) => (isKept === false && !note.includes(`\`${id}\``) ? [id] : []));
 }
