@@ -1,5 +1,3 @@
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
 import { expect, test } from "vitest";
 import { markdownDocument } from "../../src/analysis/check/output/markdown-document.ts";
 import { formOf } from "../../src/findings/form/form.ts";
@@ -12,7 +10,7 @@ import { opening, summary } from "../../src/findings/summary.ts";
 import { explanationMarkup } from "../../src/report/form-markup.ts";
 import type { Result } from "../../src/result/result.ts";
 import { plainText } from "../../src/result/text/message.ts";
-import { ROOT } from "../house/sources.ts";
+import { textOf } from "../manual/pages.ts";
 import { STORED, stored } from "./stored.ts";
 
 const MEDIA: Readonly<Record<string, (result: Result) => string>> = {
@@ -49,14 +47,12 @@ test("The opening does not change with the search for causes and fixes.", () => 
   expect(opening(run, false)).toBe(opening(shop, false));
 });
 
-const pageText = (page: string): string => readFileSync(join(ROOT, "docs", page), "utf8");
-
 test("Troubleshooting has a paragraph on each code of a warning or note.", () => {
-  const paragraphs = pageText("how-to/troubleshooting.md").matchAll(/^`(warning|note)\[(.+?)\]`: /gm);
+  const paragraphs = textOf("docs/how-to/troubleshooting.md").matchAll(/^`(warning|note)\[(.+?)\]`: /gm);
   expect(Object.fromEntries([...paragraphs].map(([, level, code]) => [code, level]))).toEqual(NOTE_LEVELS);
 });
 
 test("The reference of outputs names each entry of the timeline.", () => {
-  const page = pageText("reference/outputs.md");
+  const page = textOf("docs/reference/outputs.md");
   expect(Object.values(EVENT_LABELS).filter((label) => !page.includes(`\`${label}\``))).toEqual([]);
 });

@@ -3,6 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../src/scenario/load.ts";
+import { anchorOf } from "../manual/markdown.ts";
 import { ROOT, sources } from "./sources.ts";
 
 const readme = readFileSync(join(ROOT, "README.md"), "utf8");
@@ -28,7 +29,7 @@ test.each(pages)("every page and heading that %s links to exists", (page) => {
   const links = [...readFileSync(join(ROOT, page), "utf8").matchAll(/\]\(([^)#:]*)(?:#([^)]*))?\)/g)];
   const missing = links.filter(([, to = "", heading]) => {
     const file = to === "" ? join(ROOT, page) : join(ROOT, dirname(page), to);
-    return !existsSync(file) || (heading !== undefined && !headingsOf(file).includes(heading));
+    return !existsSync(file) || (heading !== undefined && !anchorsOf(file).includes(`#${heading}`));
   });
   expect(missing.map(([link]) => link)).toEqual([]);
 });
@@ -63,12 +64,7 @@ test("every promise names tests or scripts that exist", () => {
   }
 });
 
-/** Headings as GitHub names them in links. */
-function headingsOf(file: string): string[] {
-  return [...readFileSync(file, "utf8").matchAll(/^#+ (.*)$/gm)].map(([, text = ""]) =>
-    text
-      .toLowerCase()
-      .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
-      .replaceAll(" ", "-"),
-  );
+/** The targets of links to a file's headings. */
+function anchorsOf(file: string): string[] {
+  return [...readFileSync(file, "utf8").matchAll(/^#+ (.*)$/gm)].map(([, text = ""]) => anchorOf(text));
 }

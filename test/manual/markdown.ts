@@ -4,7 +4,7 @@ export const code = (text: string): string => `\`${text}\``;
 export const anchorOf = (heading: string): string =>
   `#${heading
     .toLowerCase()
-    .replaceAll(/[^\w -]/g, "")
+    .replaceAll(/[^\p{L}\p{N} _-]/gu, "")
     .replaceAll(" ", "-")}`;
 
 /** A link to a heading of the same page that is the name of a key or a command. */

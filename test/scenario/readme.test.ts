@@ -1,12 +1,12 @@
-import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { loadScenario } from "../../src/scenario/load.ts";
 import { formatProblem } from "../../src/scenario/problem.ts";
+import { textOf } from "../manual/pages.ts";
 
 // test/manual/examples.test.ts loads the page's YAML blocks.
 
 test("every distribution in the table of scenario-files.md is valid", () => {
-  const page = readFileSync("docs/reference/scenario-files.md", "utf8");
+  const page = textOf("docs/reference/scenario-files.md");
   const distributions = Array.from(page.matchAll(/^\| `(\{.*?\})` \|/gm), ([, text]) => text);
   expect(distributions).toHaveLength(9);
   for (const distribution of distributions) {
