@@ -4,6 +4,8 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import type { Plugin } from "vitest/config";
+import type { TestProject } from "vitest/node";
+import { needsBundles } from "./needs-bundles.ts";
 import { findProgram } from "./programs.ts";
 
 const ROOT = fileURLToPath(new URL("..", import.meta.url));
@@ -31,9 +33,12 @@ export function importBuilt(fileOf = compiledFile): Plugin {
   };
 }
 
-/** Before the tests: builds anew where a source has changed since. */
-export default function build(): () => void {
-  const { status } = spawnSync(process.execPath, [join(ROOT, "src/build/build.js")], { stdio: "inherit" });
+/** Before the tests: compiles the sources that have changed, and bundles them if one of the chosen tests needs that. */
+export default function build({ vitest }: TestProject): () => void {
+  const options = needsBundles(vitest.state.getPaths()) ? [] : ["--no-bundles"];
+  const { status } = spawnSync(process.execPath, [join(SRC, "build/build.js"), ...options], {
+    stdio: "inherit",
+  });
   if (status !== 0) throw new Error("the build failed");
   // The tests' processes inherit this folder, so that their temporary files are removed with it.
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "hb-"));

@@ -1,14 +1,24 @@
-// Builds the program, without checking types, unless the build is up to date. `npm start` and the tests begin with it.
+// Builds the program, without checking types, unless the build is up to date. With `--no-bundles`, it only compiles the modules.
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { changedMs, DIST, PAGE, ROOT, SRC, sourceNames } from "./files.js";
+import { compile } from "./compile.js";
+import { DIST, filesIn, hashOf, MANIFESTS, textOf } from "./files.js";
 
-const builtMs = changedMs(join(DIST, "bundle", "main.js")) > 0 ? changedMs(PAGE) : 0;
-const inputs = [join(ROOT, "package-lock.json"), ...sourceNames().map((name) => join(SRC, name))];
+/** The hash of the files from which the bundles were built. It is missing while they are incomplete. */
+const STAMP = join(DIST, "bundle", "inputs.sha256");
 
-if (inputs.some((file) => changedMs(file) > builtMs)) {
-  // The bundler is slow to load, and an up-to-date build does not need it.
-  const { compile } = await import("./compile.js");
-  const { bundle } = await import("./bundle.js");
+if (process.argv.includes("--no-bundles")) compile();
+else await compileAndBundle();
+
+async function compileAndBundle() {
+  // The editor's page contains examples.
+  const examples = filesIn("scenarios", /\.yaml$/);
+  const inputs = hashOf([...MANIFESTS, ...filesIn("src", /\.(?:ts|js|css|html)$/), ...examples]);
   compile();
+  if (textOf(STAMP) === inputs && existsSync(join(DIST, "browser"))) return;
+  rmSync(STAMP, { force: true });
+  // The bundler is slow to load, and an up-to-date build does not need it.
+  const { bundle } = await import("./bundle.js");
   await bundle();
+  writeFileSync(STAMP, inputs);
 }

@@ -2,7 +2,7 @@ import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { build } from "rolldown";
 import { bundleCommandLine } from "./command-line.js";
-import { DIST, PAGE } from "./files.js";
+import { DIST } from "./files.js";
 import { bundleForBrowsers } from "./for-browsers.js";
 import { licencesOf } from "./licences.js";
 import { engineElement, openPage } from "./open-page.js";
@@ -77,5 +77,5 @@ export async function bundle() {
   // A report contains the engine and the page in one package, which the page in it reads, too.
   const both = packed(engine.code, `${before}${engineElement(HERE)}${after}`);
   writeFileSync(`${FOR_BROWSERS}what-if.json`, JSON.stringify({ hashes, unpack, packed: both }));
-  writeFileSync(PAGE, `${before}${engineElement(packed(engine.code))}${after}`);
+  writeFileSync(`${FOR_BROWSERS}open.html`, `${before}${engineElement(packed(engine.code))}${after}`);
 }

@@ -1,10 +1,9 @@
-import { existsSync, readFileSync } from "node:fs";
+import { existsSync } from "node:fs";
 import { dirname, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
 import { build } from "rolldown";
 
 const pathOf = (path) => fileURLToPath(new URL(path, import.meta.url));
-const { version } = JSON.parse(readFileSync(pathOf("../../package.json"), "utf8"));
 
 /** `NAME.browser.ts` replaces `NAME.ts`, which needs Node.js. */
 function inBrowsers(wanted, importer) {
@@ -50,10 +49,7 @@ export async function bundleForBrowsers(input, format, name) {
     input: pathOf(`../../dist/${input}`),
     platform: "browser",
     output: { format, minify: true, ...(name === undefined ? {} : { name }) },
-    transform: {
-      define: { HONGBAO_VERSION: JSON.stringify(version) },
-      inject: { Buffer: ["buffer/", "Buffer"] },
-    },
+    transform: { inject: { Buffer: ["buffer/", "Buffer"] } },
     write: false,
     plugins: [forBrowsers],
     logLevel: "warn",

@@ -1,5 +1,5 @@
 import { fileURLToPath } from "node:url";
-import { inPackage } from "../result/engine-version.ts";
+import { inPackage } from "../result/in-package.ts";
 
 const manualLine = (): string => `Manual: ${fileURLToPath(inPackage("docs/README.md"))}`;
 

@@ -1,12 +1,5 @@
-import { readFileSync } from "node:fs";
+/** The compiler fills it in from package.json, so that a build keeps its version when a clone is updated. */
+declare const HONGBAO_VERSION: string;
 
-/** A file or folder of this package. Both compiled and bundled modules are two folders below its root. */
-export function inPackage(path: string): URL {
-  return new URL(`../../${path}`, import.meta.url);
-}
-
-/** The version in this package's package.json. Results contain it because other versions may give other bytes. */
-export function engineVersion(): string {
-  const text = readFileSync(inPackage("package.json"), "utf8");
-  return (JSON.parse(text) as { version: string }).version;
-}
+/** The version of the code that runs. Results contain it because other versions may give other bytes. */
+export const engineVersion = (): string => HONGBAO_VERSION;

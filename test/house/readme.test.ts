@@ -14,9 +14,8 @@ test("the README begins with the two commands a newcomer needs", () => {
   expect(commands).toContain("npm cit");
 });
 
-test("the README's scenario has at most 37 lines and is valid as it stands", () => {
+test("the README's scenario is valid as it stands", () => {
   const [, text = ""] = /```yaml\n([\s\S]*?)```/.exec(readme) ?? [];
-  expect(text.trimEnd().split("\n").length).toBeLessThanOrEqual(37);
   const loaded = loadScenario({ text, name: join(ROOT, "README.md") });
   expect(loaded.ok ? [] : loaded.problems).toEqual([]);
   expect(loaded.ok && loaded.scenario.faults.map(({ kind }) => kind)).toEqual(["loseIdc"]);

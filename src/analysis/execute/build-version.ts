@@ -2,7 +2,8 @@ import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { engineVersion, inPackage } from "../../result/engine-version.ts";
+import { engineVersion } from "../../result/engine-version.ts";
+import { inPackage } from "../../result/in-package.ts";
 
 /**
  * The version of hongbao with a hash of its code: "0.1.0+5bc1aa90cf2e". Stored runs contain it, because changed code can give other

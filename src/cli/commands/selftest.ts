@@ -1,7 +1,7 @@
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { inPackage } from "../../result/engine-version.ts";
+import { inPackage } from "../../result/in-package.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import { byKind } from "../../scenario/by-kind.ts";
 import { type Arguments, type Command, type Context, flag, QUIET } from "../command.ts";

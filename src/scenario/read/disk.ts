@@ -1,6 +1,6 @@
 import { closeSync, fstatSync, openSync, readdirSync, readFileSync, readSync, statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { inPackage } from "../../result/engine-version.ts";
+import { inPackage } from "../../result/in-package.ts";
 import { tooLargeText, whyUnreadable } from "./unreadable.ts";
 
 /** The content of a file, or why it cannot be read. */

@@ -2,7 +2,7 @@ import { createHash } from "node:crypto";
 import { existsSync, readFileSync } from "node:fs";
 import { basename } from "node:path";
 import { fileURLToPath } from "node:url";
-import { inPackage } from "../../../result/engine-version.ts";
+import { inPackage } from "../../../result/in-package.ts";
 import { escaped } from "../../../result/text/escaped.ts";
 import { InputError } from "../../../scenario/input-error.ts";
 import type { ScenarioFile } from "./scenario-file.ts";
