@@ -7,18 +7,18 @@ import { DIST, filesIn, hashOf, MANIFESTS, textOf } from "./files.js";
 /** The hash of the files from which the bundles were built. It is missing while they are incomplete. */
 const STAMP = join(DIST, "bundle", "inputs.sha256");
 
-if (process.argv.includes("--no-bundles")) compile();
-else await compileAndBundle();
+compile();
+export const hasNewBundles = !process.argv.includes("--no-bundles") && (await updateBundles());
 
-async function compileAndBundle() {
-  // The editor's page contains examples.
-  const examples = filesIn("scenarios", /\.yaml$/);
-  const inputs = hashOf([...MANIFESTS, ...filesIn("src", /\.(?:ts|js|css|html)$/), ...examples]);
-  compile();
-  if (textOf(STAMP) === inputs && existsSync(join(DIST, "browser"))) return;
+/** @returns whether the bundles were outdated */
+async function updateBundles() {
+  // Examples are no input, although the editor's page contains some: users edit them, and each release changes package.json anyway.
+  const inputs = hashOf([...MANIFESTS, ...filesIn("src", /\.(?:ts|js|css|html)$/)]);
+  if (textOf(STAMP) === inputs && existsSync(join(DIST, "browser"))) return false;
   rmSync(STAMP, { force: true });
   // The bundler is slow to load, and an up-to-date build does not need it.
   const { bundle } = await import("./bundle.js");
   await bundle();
   writeFileSync(STAMP, inputs);
+  return true;
 }

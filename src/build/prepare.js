@@ -1,5 +1,7 @@
-// npm runs this after it has installed a checkout without a build.
-await import("./build.js");
+// npm runs this after it has installed a checkout. `npx` prepares a clone before each command, so package.json skips this
+// for `npx` if there is a build.
+import { hasNewBundles } from "./build.js";
 
-// `npm ci` and `npm cit` prepare a clone, which needs no declarations. For a git address, npm runs `npm install` and packs the result.
-if (!["ci", "install-ci-test"].includes(process.env.npm_command)) await import("./declarations.js");
+// A clone needs no declarations. For a git address, npm runs `npm install` and packs the result.
+const isClone = ["ci", "install-ci-test", "exec"].includes(process.env.npm_command);
+if (hasNewBundles && !isClone) await import("./declarations.js");

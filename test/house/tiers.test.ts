@@ -2,9 +2,10 @@ import { mkdirSync, mkdtempSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
+import { needsBundles } from "../needs-bundles.ts";
 import { findProgram, missingPrograms } from "../programs.ts";
 import { LONG_TIER } from "../tiers.ts";
-import { occurrences, sources } from "./sources.ts";
+import { occurrences, ROOT, sources } from "./sources.ts";
 
 const files = sources("test").filter(({ path }) => path.endsWith(".test.ts"));
 const patterns = LONG_TIER.map((entry) => new RegExp(`^${entry.replaceAll("*", "[^/]*")}$`));
@@ -16,6 +17,17 @@ test("every entry of test/tiers.ts names a file", () => {
 test("files that import Chromium, Redis or promtool are listed in test/tiers.ts", () => {
   const quick = files.filter(({ path }) => !patterns.some((pattern) => pattern.test(path)));
   expect(occurrences(quick, /\/(?:chromium|redis-server|promtool)\.ts"/)).toEqual([]);
+});
+
+test.each([
+  ["model/lines/route", false],
+  ["system/laws/bank", false],
+  ["cli/bin", true],
+  ["report/large", true],
+  ["analysis/execute/build-version", true],
+  ["web/editor/page", true],
+])("bundles are built only for tests that can reach one: %s", (name, isNeeded) => {
+  expect(needsBundles([join(ROOT, `test/${name}.test.ts`)])).toBe(isNeeded);
 });
 
 function folderWith(...programs: string[]): string {

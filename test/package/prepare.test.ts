@@ -1,49 +1,111 @@
-import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execSync } from "node:child_process";
+import {
+  cpSync,
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  utimesSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
-import { expect, test } from "vitest";
-import { IS_UNIX } from "../platform.ts";
+import { dirname, join } from "node:path";
+import { beforeEach, expect, test } from "vitest";
+import { ROOT } from "../house/sources.ts";
 
-const { scripts } = JSON.parse(readFileSync(new URL("../../package.json", import.meta.url), "utf8")) as {
+const manifest = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8")) as {
   scripts: { prepare: string };
 };
 
-/** The steps that `prepare` runs for a command of npm, in a checkout with these folders. */
-function prepare(command: string, ...folders: string[]): string {
-  const cwd = mkdtempSync(join(tmpdir(), "hongbao-prepare-"));
-  for (const folder of folders) mkdirSync(join(cwd, folder), { recursive: true });
-  if (folders.includes("src")) {
-    mkdirSync(join(cwd, "src/build"));
-    writeFileSync(join(cwd, "package.json"), '{"type": "module"}');
-    cpSync(new URL("../../src/build/prepare.js", import.meta.url), join(cwd, "src/build/prepare.js"));
-    for (const step of ["build", "declarations"])
-      writeFileSync(join(cwd, `src/build/${step}.js`), `console.log("${step}");`);
-  }
-  const env = { ...process.env, npm_command: command };
-  const { status, stdout, stderr } = spawnSync("bash", ["-c", scripts.prepare], {
-    cwd,
-    env,
-    encoding: "utf8",
-  });
-  rmSync(cwd, { recursive: true });
-  expect({ status, stderr }).toEqual({ status: 0, stderr: "" });
-  return stdout.trim();
+/** Stands in for the real bundler, which needs the whole program. */
+const BUNDLER = `import { cpSync, mkdirSync } from "node:fs";
+export function bundle() {
+  cpSync("dist/result", "dist/bundle", { recursive: true });
+  mkdirSync("dist/browser", { recursive: true });
+  console.log("bundles");
+}`;
+
+/** A clone with the real build scripts and a tiny program. */
+let clone = "";
+
+beforeEach(() => {
+  clone = mkdtempSync(join(tmpdir(), "hongbao-prepare-"));
+  for (const path of ["src/build", "src/result/engine-version.ts"])
+    cpSync(join(ROOT, path), join(clone, path), { recursive: true });
+  symlinkSync(join(ROOT, "node_modules"), join(clone, "node_modules"), "junction");
+  write("src/build/bundle.js", BUNDLER);
+  write("src/build/declarations.js", 'console.log("declarations");');
+  checkOut("1.0.0", "old");
+});
+
+/** Files get an old time, as they do when an archive is unpacked. */
+function write(path: string, text: string): void {
+  const file = join(clone, path);
+  mkdirSync(dirname(file), { recursive: true });
+  writeFileSync(file, text);
+  utimesSync(file, 1e9, 1e9);
 }
 
-test.runIf(IS_UNIX)(
-  "npm builds hongbao in a checkout without a build, with declarations when it installs from a git address.",
-  () => {
-    expect(prepare("install", "src", "node_modules/typescript")).toBe("build\ndeclarations");
-    expect(prepare("ci", "src", "node_modules/typescript")).toBe("build");
-  },
-);
+function checkOut(version: string, word: string): void {
+  write("package.json", JSON.stringify({ ...manifest, version }));
+  write(
+    "src/result/main.ts",
+    `import { engineVersion } from "./engine-version.ts"; console.log(engineVersion(), "${word}");`,
+  );
+}
 
-test.runIf(IS_UNIX)(
-  "`npm ci` builds nothing where there is a build, or where sources or the compiler are missing.",
-  () => {
-    expect(prepare("ci", "src", "node_modules/typescript", "dist")).toBe("");
-    expect(prepare("ci", "src", "node_modules/yaml")).toBe("");
-    expect(prepare("ci", "node_modules/typescript")).toBe("");
-  },
-);
+const outputOf = (command: string, env = process.env) =>
+  execSync(command, { cwd: clone, env, encoding: "utf8", stdio: "pipe" }).trim();
+const prepare = (command = "ci") =>
+  outputOf(manifest.scripts.prepare, { ...process.env, npm_command: command });
+const run = () => outputOf("node dist/bundle/main.js");
+
+test("an updated clone runs the old code under the old version until `npm ci`, and then the new code", () => {
+  prepare();
+  checkOut("1.0.1", "new");
+  expect(run()).toBe("1.0.0 old");
+  prepare();
+  expect(run()).toBe("1.0.1 new");
+});
+
+test("bundles are rebuilt after a unit test has compiled the changed source", () => {
+  prepare();
+  checkOut("1.0.0", "new");
+  expect(outputOf("node src/build/build.js --no-bundles")).toBe("");
+  prepare();
+  expect(run()).toBe("1.0.0 new");
+});
+
+test("a changed style or a deleted source causes a build, and an unchanged clone does not", () => {
+  prepare();
+  expect(prepare()).toBe("");
+  write("src/report/page.css", "a {}");
+  expect(prepare()).toBe("bundles");
+  rmSync(join(clone, "src/result/main.ts"));
+  expect(prepare()).toBe("bundles");
+  expect(existsSync(join(clone, "dist/result/main.js"))).toBe(false);
+});
+
+test("`npx` waits for a build only if there is none", () => {
+  expect(prepare("exec")).toBe("bundles");
+  checkOut("1.0.1", "new");
+  expect(prepare("exec")).toBe("");
+});
+
+test("a failed build does not count as up to date", () => {
+  prepare();
+  write("src/result/main.ts", "const = 1");
+  expect(prepare).toThrow();
+  expect(prepare).toThrow();
+});
+
+test("an install from a git address writes the declarations, too", () => {
+  expect(prepare("install")).toBe("bundles\ndeclarations");
+});
+
+test.each(["src", "node_modules"])("`npm ci` builds nothing without %s", (folder) => {
+  rmSync(join(clone, folder), { recursive: true });
+  expect(prepare()).toBe("");
+});
