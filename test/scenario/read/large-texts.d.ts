@@ -1,0 +1,1 @@
+export const LARGE_TEXTS: Record<string, string>;
