@@ -1,7 +1,6 @@
-import { relative, sep } from "node:path";
 import { least, sort, sum } from "d3-array";
-import { BaseSequencer, type Reporter, type TestModule, type TestSpecification } from "vitest/node";
-import { secondsOf } from "./tiers.ts";
+import { BaseSequencer, type Reporter, type TestSpecification } from "vitest/node";
+import { durationOf, nameOf, secondsOf } from "./durations.ts";
 
 /** Divides files into parts of about the same time. Each part begins with its longest file. */
 export function partsOf<File>(
@@ -18,12 +17,6 @@ export function partsOf<File>(
   return parts.map((part) => part.files);
 }
 
-/** The name of a file as `tiers.ts` writes it. */
-const nameOf = ({ project, moduleId }: TestSpecification | TestModule): string =>
-  relative(`${project.config.root}/test`, moduleId)
-    .replaceAll(sep, "/")
-    .replace(/\.test\.ts$/, "");
-
 /** On a clean checkout, Vitest would order files by their size, and `--shard` would divide them by a hash. */
 export class LongestFirst extends BaseSequencer {
   override async shard(files: TestSpecification[]): Promise<TestSpecification[]> {
@@ -38,14 +31,10 @@ export class LongestFirst extends BaseSequencer {
 
 const SLOWEST = 30;
 
-/** Prints the slowest files. Their time includes their import, in which many of them simulate, and which Vitest's own list leaves out. */
+/** Prints the slowest files. */
 export const slowestFiles: Reporter = {
   onTestRunEnd(modules) {
-    const files = modules.map((module) => {
-      const { collectDuration, duration } = module.diagnostic();
-      return { name: nameOf(module), seconds: (collectDuration + duration) / 1000 };
-    });
-    const sorted = sort(files, ({ seconds }) => -seconds);
+    const sorted = sort(modules.map(durationOf), ({ seconds }) => -seconds);
     const others = sorted.splice(SLOWEST);
     const rest = { name: `${others.length} other files`, seconds: sum(others, ({ seconds }) => seconds) };
     const lines = [...sorted, rest].map(

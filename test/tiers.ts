@@ -116,7 +116,6 @@ const SLOW = [
   "import/import",
   "import/random-cluster",
   "import/sources",
-  "kernel/event-list-mixes",
   "kernel/theory",
   "run/lab/lab-advice",
   "run/lab/lab-run",
@@ -170,6 +169,7 @@ const SLOW = [
   "web/editor/random-edits",
   "web/editor/rehearsal",
   "package/bundle",
+  "package/prepare",
   "package/tarball",
   "system/places/figures",
   "system/places/rules",
@@ -221,30 +221,3 @@ const SLOW = [
 ];
 
 export const LONG_TIER = [...WITH_PROGRAMS, ...SEARCHES, ...SLOW].map((name) => `test/${name}.test.ts`);
-
-/** The rough time of the longest files [s], from the list that a tier prints. It decides only the order of files, and their parts. */
-const SECONDS: Readonly<Record<string, number>> = {
-  "system/cases/long-1": 270,
-  "system/cases/long-2": 330,
-  "system/cases/long-3": 240,
-  "system/cases/long-4": 230,
-  "manual/outputs": 300,
-  "system/cases/random-systems": 130,
-  "system/catastrophes/every-figure": 100,
-  "system/limits/questions": 90,
-  "analysis/experiment/verdicts": 90,
-  "system/gallery/protections": 65,
-  "system/places/verdicts": 65,
-  "scenario/every-key": 55,
-  "web/editor/page": 45,
-  "analysis/ask/alerts/lag-and-backlog": 40,
-  "scenario/outages": 40,
-  "web/editor/kept-work": 35,
-  "system/catastrophes/checks": 35,
-  "system/limits/capacity-and-compare": 35,
-  "cli/interrupt": 30,
-  "analysis/ask/recovery-limit/partner-storm": 30,
-};
-const USUAL_SECONDS = 6;
-
-export const secondsOf = (name: string): number => SECONDS[name] ?? USUAL_SECONDS;

@@ -14,8 +14,12 @@ concurrency:
 
 jobs:
   both-tiers:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [quick, 1/6, 2/6, 3/6, 4/6, 5/6, 6/6]
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 40
     # .ci/run installs Debian's packages.
     container:
       image: node:20-bookworm
@@ -24,7 +28,7 @@ jobs:
       - uses: actions/checkout@v7
       # Tests call git, and the checkout belongs to another user than the container's.
       - run: git config --global --add safe.directory "$GITHUB_WORKSPACE"
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.part }}
 
   quick-tier:
     strategy:

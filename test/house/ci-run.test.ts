@@ -32,13 +32,25 @@ const cases: [rule: string, quick: string, long: string, line: string, code: num
 for (const [rule, quick, long, line, code] of cases)
   test.runIf(IS_UNIX)(`.ci/run ends with the counts and an honest exit code: ${rule}`, () => {
     command("npm", `case "$*" in cit) ${quick};; "run test:long") ${long};; esac`);
-    const { stdout, status } = spawnSync(join(ROOT, ".ci/run"), {
-      encoding: "utf8",
-      env: { ...process.env, PATH: `${folder}:${process.env.PATH}` },
-    });
-    expect(stdout.trimEnd().split("\n").at(-1)).toBe(line);
-    expect(status).toBe(code);
+    expect(ciRun()).toEqual({ line, code });
   });
+
+test.runIf(IS_UNIX).each([
+  ["quick", "49 passed, 0 failed", 0],
+  ["2/6", "47 passed, 2 failed", 1],
+  ["quik", "0 passed, 1 failed", 1],
+])(".ci/run %s runs no other part", (part, line, code) => {
+  command("npm", `case "$*" in cit) ${GOOD};; "run test:long -- --shard 2/6") ${BAD};; esac`);
+  expect(ciRun(part)).toEqual({ line, code });
+});
+
+function ciRun(...words: string[]) {
+  const { stdout, status } = spawnSync(join(ROOT, ".ci/run"), words, {
+    encoding: "utf8",
+    env: { ...process.env, PATH: `${folder}:${process.env.PATH}` },
+  });
+  return { line: stdout.trimEnd().split("\n").at(-1), code: status };
+}
 
 function summary(line: string): string {
   return `printf '%s\\n' ' Test Files  1 passed (1)' '${line}' '   Duration  1.19s'`;
