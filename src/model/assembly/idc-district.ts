@@ -4,6 +4,7 @@ import type { Federation } from "../../kernel/federation.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { Histogram } from "../../stats/histogram.ts";
+import { FaultSchedule } from "../base/fault-schedule.ts";
 import { address, MAIL_COPY } from "../base/mail.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { type PlaceInLoad, SharedLoad } from "../base/shared-load.ts";
@@ -41,6 +42,7 @@ interface IdcOptions {
 export class IdcDistrict {
   readonly idc: PlannedIdc;
   readonly sim: Simulation;
+  readonly schedule: FaultSchedule;
   readonly cells: readonly SetCell[];
   readonly door: SetGateway;
   readonly timeline: TimelineLog;
@@ -56,6 +58,7 @@ export class IdcDistrict {
     this.idc = plan.idcs[index];
     this.district = district;
     this.sim = federation.district(district);
+    this.schedule = new FaultSchedule(this.sim);
     this.timeline = options.timeline;
     const onWrite = this.copiesAbroad(options);
     const own = plan.sets.filter(({ idc }) => idc === index);
@@ -160,7 +163,7 @@ export class IdcDistrict {
     const showChecks = Math.max(1, Math.round(catchUpMs / everyMs));
     const region = (regions[this.idc.region] as { id: string }).id;
     for (const cell of this.cells)
-      takeRungsByHand(params.scenario, region, this.sim, cell.degradation, cell.parts.ladder);
+      takeRungsByHand(params.scenario, region, this.schedule, cell.degradation, cell.parts.ladder);
     const tick = this.sim.register(() => {
       const nowMs = this.sim.now;
       this.alike.check(this.cells, nowMs);

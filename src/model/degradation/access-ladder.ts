@@ -2,6 +2,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import { coresOf } from "../../scenario/places/campus-weights.ts";
 import type { AccessLayer } from "../access/access-layer.ts";
 import { AccessRungs, type AccessServer } from "../access/access-server.ts";
+import type { FaultSchedule } from "../base/fault-schedule.ts";
 import { counterIncrease } from "../measure/part-series.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -53,7 +54,12 @@ export class AccessLadder {
    * Updates the ladder regularly from now on.
    * @param disturb runs a function that changes a part of the edge
    */
-  start(sim: Simulation, access: AccessLayer, disturb: (change: () => void) => void): void {
+  start(
+    sim: Simulation,
+    schedule: FaultSchedule,
+    access: AccessLayer,
+    disturb: (change: () => void) => void,
+  ): void {
     const { scenario, endMs } = this.params;
     const { every: everyMs } = scenario.ladder;
     if (this.ladder.rungs.length === 0) return;
@@ -75,7 +81,7 @@ export class AccessLadder {
           this.apply();
         }),
     };
-    takeRungsByHand(scenario, this.region, sim, taker, this.ladder);
+    takeRungsByHand(scenario, this.region, schedule, taker, this.ladder);
   }
 
   /** Means over the window: utilisation, then the figures of `FIGURES`. */

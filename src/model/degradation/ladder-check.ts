@@ -3,6 +3,7 @@ import { activeActions } from "../../scenario/names.ts";
 import { orderOf, planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Load, limitLoad, poolLoad } from "../assembly/watch/loads.ts";
+import type { FaultSchedule } from "../base/fault-schedule.ts";
 import { growthRatio } from "../measure/part-series.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -144,18 +145,19 @@ interface PartWithRungs {
 export function takeRungsByHand(
   scenario: Scenario,
   region: string,
-  sim: Simulation,
+  schedule: FaultSchedule,
   taker: PartWithRungs,
   { rungs }: Ladder,
 ): void {
   for (const { rung, at, for: lasts, regions } of rungsByHand(scenario)) {
     const index = rungs.findIndex(({ name, watches }) => name === rung && watches !== OF_OTHERS);
     if (index < 0 || (regions !== "all" && !regions.includes(region))) continue;
-    const untilMs = at + (lasts ?? Number.POSITIVE_INFINITY);
-    if (untilMs <= sim.now) continue;
-    sim.callAt(Math.max(at, sim.now), () => taker.takeByHand(sim.now, index, true));
-    if (untilMs < Number.POSITIVE_INFINITY)
-      sim.callAt(untilMs, () => taker.takeByHand(sim.now, index, false));
+    schedule.add({
+      atMs: at,
+      untilMs: at + (lasts ?? Number.POSITIVE_INFINITY),
+      apply: (nowMs) => taker.takeByHand(nowMs, index, true),
+      revert: (nowMs) => taker.takeByHand(nowMs, index, false),
+    });
   }
 }
 

@@ -1,7 +1,7 @@
-import type { Simulation } from "../../kernel/simulation.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import { planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
+import type { FaultSchedule } from "../base/fault-schedule.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -49,7 +49,7 @@ export class ServiceLadders {
   }
 
   /** From now on, services obey the rungs, and operators can take them. */
-  start(sim: Simulation, services: Services | undefined): void {
+  start(schedule: FaultSchedule, services: Services | undefined): void {
     const { scenario } = this.params;
     for (const [rung, { parts }] of this.plans.entries())
       for (const { service, step } of parts) {
@@ -62,7 +62,7 @@ export class ServiceLadders {
     for (const ladder of this.ladders.values()) {
       const takeByHand = (nowMs: number, rung: number, isTaken: boolean) =>
         isTaken ? ladder.take(nowMs, rung) : ladder.letGo(nowMs, rung);
-      takeRungsByHand(scenario, this.region, sim, { takeByHand }, ladder);
+      takeRungsByHand(scenario, this.region, schedule, { takeByHand }, ladder);
     }
   }
 }

@@ -1,45 +1,45 @@
-import type { Simulation } from "../../kernel/simulation.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { actionText } from "../../scenario/parts/actions.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
+import type { FaultSchedule } from "../base/fault-schedule.ts";
+import { NEVER } from "../base/never.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
-import { FaultSchedule } from "./fault-schedule.ts";
 
 /**
- * Calls `change` whenever an operator's action begins or ends. If several actions change a setting, the last one is in force. When it ends,
+ * Calls `change` whenever the action in force on a setting changes. If several actions change a setting, the last one is in force. When it ends,
  * the previous action or the scenario's value applies again.
  *
  * @param change receives the action in force, if any, and the one that begins or ends
  */
 export function followActions(
   scenario: Scenario,
-  sim: Simulation,
+  schedule: FaultSchedule,
   sink: TimelineSink | undefined,
   change: (now: Action | undefined, last: Action) => void,
 ): void {
   const actions = activeActions(scenario).sort((a, b) => a.at - b.at);
-  if (actions.length === 0) return;
-  const schedule = new FaultSchedule(sim, sink, "action");
-  const held = new Map<string, Action[]>();
+  const inForce = new Map<string, Action | undefined>();
   for (const action of actions) {
     const setting = settingOf(action, scenario);
-    const active = held.get(setting) ?? [];
-    held.set(setting, active);
+    const ofSetting = actions.filter((other) => settingOf(other, scenario) === setting);
+    const update = (nowMs: number) => {
+      const now = ofSetting.findLast(({ at, for: lasts = NEVER }) => at <= nowMs && nowMs < at + lasts);
+      if (now === inForce.get(setting)) return;
+      inForce.set(setting, now);
+      change(now, action);
+    };
+    const { part, text } = actionText(action, hasOnlyCustomRequests(scenario) ? "requests" : "shakes");
+    const untilMs = untilMsOf(action, ofSetting);
+    const end = untilMs === undefined ? {} : { untilMs };
     schedule.add({
-      ...actionText(action, hasOnlyCustomRequests(scenario) ? "requests" : "shakes"),
       atMs: action.at,
-      untilMs: untilMsOf(action, actions, scenario),
-      apply: () => {
-        active.push(action);
-        change(action, action);
+      untilMs,
+      apply: (atMs) => {
+        update(atMs);
+        sink?.({ atMs, ...end, kind: "action", part, text });
       },
-      revert: () => {
-        // A permanent action stays in the list, below later actions on the same setting.
-        if (action.for === undefined) return;
-        active.splice(active.indexOf(action), 1);
-        change(active.at(-1), action);
-      },
+      revert: update,
     });
   }
 }
@@ -55,10 +55,7 @@ function settingOf({ set, to }: Action, { routes }: Scenario): string {
  * When an action ends [ms]: after its duration, or when a permanent action changes the same setting; undefined if it
  * lasts until the end.
  */
-function untilMsOf(action: Action, actions: readonly Action[], scenario: Scenario): number | undefined {
+function untilMsOf(action: Action, ofSetting: readonly Action[]): number | undefined {
   if (action.for !== undefined) return action.at + action.for;
-  const setting = settingOf(action, scenario);
-  return actions.find(
-    (next) => next.at > action.at && next.for === undefined && settingOf(next, scenario) === setting,
-  )?.at;
+  return ofSetting.find((next) => next.at > action.at && next.for === undefined)?.at;
 }

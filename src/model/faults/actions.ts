@@ -126,7 +126,7 @@ export function scheduleActions(
   idcs: readonly IdcDistrict[],
 ) {
   for (const [i, district] of [...edges, ...idcs].entries())
-    followActions(scenario, district.sim, i === 0 ? district.timeline.sink : undefined, (now, last) => {
+    followActions(scenario, district.schedule, i === 0 ? district.timeline.sink : undefined, (now, last) => {
       const { atEdge, atIdc } = effectOf(last.set);
       const edge = edges[i];
       if (edge === undefined) atIdc?.(idcs[i - edges.length], now, scenario);

@@ -10,12 +10,12 @@ import { kindsCalled } from "../../scenario/services/work.ts";
 import { isBuiltInBank } from "../../scenario/steps.ts";
 import type { IdcDistrict } from "../assembly/idc-district.ts";
 import type { RegionEdge } from "../assembly/region-edge.ts";
+import type { ScheduledFault } from "../base/fault-schedule.ts";
 import type { Impairment } from "../network/impairments.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { FaultEffect } from "../services/fault-effect.ts";
 import type { Services } from "../services/services.ts";
 import type { SetCell } from "../sets/set-cell.ts";
-import { FaultSchedule } from "./fault-schedule.ts";
 import { followPlacesAtCampus, followPlacesAtEdge } from "./follow-places.ts";
 import { ReplicaFaults } from "./replica-faults.ts";
 
@@ -25,31 +25,22 @@ import { ReplicaFaults } from "./replica-faults.ts";
  */
 export function scheduleFaults(targets: FaultTargets): void {
   const { edges, idcs, params } = targets;
-  const schedules = [...edges, ...idcs].map((district) => ({
-    loud: new FaultSchedule(district.sim, district.timeline.sink),
-    silent: new FaultSchedule(district.sim),
-  }));
+  const districts = [...edges, ...idcs];
   const copies: Copies = new Map(
     idcs.flatMap((idc) => idc.cells.map((cell) => [cell, new ReplicaFaults(cell.parts.replicas)])),
   );
   for (const fault of activeFaults(params.scenario).sort((a, b) => a.at - b.at)) {
     const named = { part: faultTarget(fault).part, text: incidentText(fault, params.scenario) };
     const whole = spanOf(fault);
-    effectsOf(fault, targets, copies).forEach((effect, i) => {
-      const { district } = effect;
+    const end = whole.untilMs === undefined ? {} : { untilMs: whole.untilMs };
+    effectsOf(fault, targets, copies).forEach(({ district, span = whole, apply, revert, settle }, i) => {
+      const { schedule, timeline } = districts[district];
       const edge = edges[district];
-      const at = (change: (nowMs: number) => void) => (nowMs: number) =>
-        edge === undefined ? change(nowMs) : edge.disturb(() => change(nowMs));
-      const apply = at(effect.apply);
-      const revert = at(effect.revert);
-      const { loud, silent } = schedules[district];
-      const schedule = i === 0 ? loud : silent;
-      if (effect.span === undefined) {
-        schedule.add({ ...named, ...whole, apply, revert });
-        return;
-      }
-      if (i === 0) loud.add({ ...named, ...whole, apply: () => {}, revert: () => {} });
-      silent.add({ ...named, ...effect.span, apply, revert });
+      const at = (change?: (nowMs: number) => void) => (nowMs: number) =>
+        edge === undefined ? change?.(nowMs) : edge.disturb(() => change?.(nowMs));
+      schedule.add({ ...span, apply: at(apply), revert: at(revert), settle: at(settle) });
+      if (i === 0)
+        schedule.callAt(fault.at, () => timeline.sink({ atMs: fault.at, ...end, kind: "fault", ...named }));
     });
   }
   for (const edge of edges) followPlacesAtEdge(edge, params);
@@ -62,7 +53,7 @@ const spanOf = (fault: Fault): Outage => ({
 });
 
 /** A fault that is only recorded here. Those of lines, campuses and regions reach the parts through the table of paths (`places/`). */
-const recorded = (): Effect[] => [{ district: 0, apply: () => {}, revert: () => {} }];
+const recorded = (): Effect[] => [{ district: 0 }];
 
 /** The effect of each kind of fault. The compiler requires one for each kind in the scenario's schema. */
 const EFFECTS: {
@@ -80,7 +71,8 @@ const EFFECTS: {
   crashReplica: (fault, on, copies) =>
     onCells(on, [fault.set], (cell) => ({
       apply: (nowMs) => copies.get(cell)?.crash(fault.replica, nowMs, fault.disk === "lost"),
-      revert: (nowMs) => copies.get(cell)?.restart(fault.replica, nowMs),
+      revert: () => copies.get(cell)?.restart(fault.replica),
+      settle: (nowMs) => copies.get(cell)?.settle(nowMs),
     })),
   setDatabaseDown: (fault, on) =>
     onCells(on, [fault.set], (cell) => ({
@@ -162,12 +154,13 @@ const EFFECTS: {
           ],
     );
   },
-  loseCallCache: ({ service, share }, { edges, params }) => {
+  loseCallCache: ({ service, share, at }, { edges, params }) => {
     const number = Object.keys(params.scenario.services ?? {}).indexOf(service);
     return edges.map(({ users: { services } }, district) => ({
       district,
-      apply: () => {
-        for (const cache of services?.cachesOf(number) ?? []) cache.lose(share);
+      // Shares add up, so an adjacent fault has to return its share first.
+      settle: (nowMs) => {
+        if (nowMs === at) for (const cache of services?.cachesOf(number) ?? []) cache.lose(share);
       },
       revert: () => {
         for (const cache of services?.cachesOf(number) ?? []) cache.restore(share);
@@ -176,13 +169,17 @@ const EFFECTS: {
   },
   slowReplicas,
   partitionReplicas: ({ sets, replicas, callers }, on, copies) =>
-    onCells(on, sets, (cell) => ({
-      apply: (nowMs) =>
-        copies
-          .get(cell)
-          ?.part(replicas, callers ?? new Set(replicas).size / cell.parts.replicas.replicas, nowMs),
-      revert: (nowMs) => copies.get(cell)?.part([], 0, nowMs),
-    })),
+    onCells(on, sets, (cell) => {
+      const partition = {
+        replicas,
+        callersShare: callers ?? new Set(replicas).size / cell.parts.replicas.replicas,
+      };
+      return {
+        apply: () => copies.get(cell)?.part(partition),
+        revert: () => copies.get(cell)?.rejoin(partition),
+        settle: (nowMs) => copies.get(cell)?.settle(nowMs),
+      };
+    }),
   loseCache: ({ sets, tier }, on) =>
     onCells(on, sets, ({ parts: { caches } }) => {
       const lost = tier === "both" ? caches : caches.slice(...(tier === "first" ? [0, 1] : [1]));
@@ -218,7 +215,7 @@ const EFFECTS: {
       revert: () => cell.book(queue)?.queue.addDuplicateShare(-share),
     })),
   // Only recorded here, because its effect depends on the other brokers and their places (`queue-brokers.ts`).
-  loseBroker: ({ sets }, on) => onCells(on, sets, () => ({ apply: () => {}, revert: () => {} })).slice(0, 1),
+  loseBroker: ({ sets }, on) => onCells(on, sets, () => ({})).slice(0, 1),
 };
 
 function effectsOf(fault: Fault, targets: FaultTargets, copies: Copies): Effect[] {
@@ -236,12 +233,13 @@ function slowReplicas(
     const all = Array.from({ length: cell.parts.replicas.replicas }, (_, i) => i);
     const slowed = fault.replica === undefined ? all : [fault.replica];
     return {
-      apply: (nowMs) => {
-        for (const replica of slowed) copies.get(cell)?.slow(replica, slowdown, nowMs);
+      apply: () => {
+        for (const replica of slowed) copies.get(cell)?.slow(replica, slowdown);
       },
-      revert: (nowMs) => {
-        for (const replica of slowed) copies.get(cell)?.quicken(replica, slowdown, nowMs);
+      revert: () => {
+        for (const replica of slowed) copies.get(cell)?.quicken(replica, slowdown);
       },
+      settle: (nowMs) => copies.get(cell)?.settle(nowMs),
     };
   });
 }
@@ -424,12 +422,10 @@ type FaultOf<Kind extends Fault["kind"]> = Extract<Fault, { kind: Kind }>;
 type Copies = ReadonlyMap<SetCell, ReplicaFaults>;
 
 /** The effect of a fault in one district. */
-interface Effect {
+interface Effect extends Omit<ScheduledFault, keyof Outage> {
   district: number;
   /** When the effect lasts; absent if as long as the fault. */
   span?: Outage;
-  apply: (nowMs: number) => void;
-  revert: (nowMs: number) => void;
 }
 
 /** The districts of a world, as faults see them. */

@@ -14,22 +14,21 @@ import type { ReplicaFaults } from "./replica-faults.ts";
 
 /** Lets the lines, access servers and services of a region follow the losses of places. */
 export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTroubles }: WorldParams): void {
-  const { sim, access, users } = edge;
+  const { sim, schedule, access, users } = edge;
   breakLines(lineTroubles, edge, (change) => edge.disturb(change));
   for (const campus of scenario.regions[edge.region].campuses) {
     const location = locationOfCampus(scenario, campus);
     const clusters = access.clusters.flatMap(({ idc }, i) => (idc === campus ? [i] : []));
-    const tell = (change: (cluster: number, isGone: boolean) => void) =>
-      edge.disturb(() => {
-        for (const cluster of clusters) change(cluster, !paths.isPresent(location, sim.now));
-      });
-    paths.gone[location].follow(sim, () => {
-      tell((cluster, isGone) => access.setLost(cluster, isGone, sim.now));
-      sim.callAt(sim.now + scenario.access.failover, () =>
-        tell((cluster, isGone) => access.setAvoided(cluster, isGone)),
-      );
+    const tell = (change: (cluster: number) => void) => edge.disturb(() => clusters.forEach(change));
+    const gone = paths.gone[location];
+    gone.follow(schedule, (value) => {
+      tell((cluster) => access.setLost(cluster, value === 1, sim.now));
+      // Clients notice only a state that lasts longer than their failover.
+      const noticedMs = sim.now + scenario.access.failover;
+      if (noticedMs < gone.untilMs(sim.now))
+        sim.callAt(noticedMs, () => tell((cluster) => access.setAvoided(cluster, value === 1)));
     });
-    paths.lost[location].follow(sim, (lost) =>
+    paths.lost[location].follow(schedule, (lost) =>
       edge.disturb(() =>
         lost === 1 ? users.services?.loseCampus(location) : users.services?.restoreCampus(location),
       ),
@@ -43,13 +42,16 @@ export function followPlacesAtCampus(
   params: WorldParams,
   replicas: ReadonlyMap<SetCell, ReplicaFaults>,
 ): void {
-  const { sim, cells, district } = idc;
+  const { schedule, cells, district } = idc;
   if (cells.length === 0) return;
   for (const reach of reachOfReplicas(params, district))
-    sim.callAt(reach.atMs, () => {
-      for (const cell of cells) replicas.get(cell)?.follow(reach);
-    });
-  params.setPlaces[district].follow(sim, (place) =>
+    for (const cell of cells)
+      schedule.add({
+        atMs: reach.atMs,
+        apply: () => replicas.get(cell)?.follow(reach),
+        settle: (nowMs) => replicas.get(cell)?.settle(nowMs),
+      });
+  params.setPlaces[district].follow(schedule, (place) =>
     idc.serveIn(place === NOWHERE ? undefined : params.paths.regionOf[place]),
   );
   for (const cell of cells)
@@ -57,10 +59,12 @@ export function followPlacesAtCampus(
       const book = () => cell.book(name) as Book;
       const places = params.queuePlaces(name, district);
       for (const atMs of turnsOf(places.sites))
-        sim.callAt(atMs, () => book().placeConsumers(places.sites.map((site) => site.at(atMs) !== NOWHERE)));
+        schedule.callAt(atMs, () =>
+          book().placeConsumers(places.sites.map((site) => site.at(atMs) !== NOWHERE)),
+        );
       const { outages = [] } = queueBrokers(params, name, cell.parts.index) ?? {};
       for (const [broker, outage] of outages.entries())
-        outage.follow(sim, (state) => {
+        outage.follow(schedule, (state) => {
           const { queue } = book();
           if (state === CRASHED) queue.loseBroker(broker);
           else if (state === HUNG) queue.stallBroker(broker);

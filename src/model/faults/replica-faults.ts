@@ -8,16 +8,29 @@ interface Slowdown {
   readonly lagMs: number;
 }
 
-/** The overlapping faults of a set's replicas. A replica is down until its last fault ends. Factors multiply, and lags add up. */
+/** The replicas that a fault cuts off, and the share of the callers on their side. */
+interface Partition {
+  readonly replicas: readonly number[];
+  readonly callersShare: number;
+}
+
+const NO_PARTITION: Partition = { replicas: [], callersShare: 0 };
+
+/**
+ * The overlapping faults of a set's replicas. A replica is down until its last fault ends. Factors multiply, and lags add up.
+ *
+ * Crashes take effect at once. All other changes wait for `settle`, so the group sees only the net change of an instant.
+ */
 export class ReplicaFaults {
   private readonly group: ReplicaGroup;
   private readonly crashes: Int32Array;
   private readonly slowdowns: Slowdown[][];
-  /** Replicas in lost campuses, those to which no path leads, and those that a fault cuts off, with their share of the callers. */
+  private readonly changedPaces = new Set<number>();
+  /** Replicas in lost campuses, and replicas to which no path leads. */
   private lost: readonly number[] = [];
   private unreachable: readonly number[] = [];
-  private parted: readonly number[] = [];
-  private callersShare = 0;
+  private partition = NO_PARTITION;
+  private hasNewSides = false;
   private survivors: number;
 
   constructor(group: ReplicaGroup) {
@@ -29,64 +42,71 @@ export class ReplicaFaults {
 
   /** Starts a fault that takes a copy down. Faults may overlap. The copy may lose its disk, too. */
   crash(replica: number, nowMs: number, losesDisk = false): void {
-    const crashes = this.crashes[replica] + 1;
-    this.crashes[replica] = crashes;
-    if (crashes === 1) this.group.crashReplica(replica, nowMs);
+    this.crashes[replica]++;
+    this.group.crashReplica(replica, nowMs);
     if (losesDisk) this.group.loseDisk(replica, nowMs);
   }
 
   /** Ends one of the reasons for which a copy is down. */
-  restart(replica: number, nowMs: number): void {
-    const crashes = this.crashes[replica] - 1;
-    this.crashes[replica] = crashes;
-    if (crashes === 0) this.group.restartReplica(replica, nowMs);
+  restart(replica: number): void {
+    this.crashes[replica]--;
   }
 
-  /** Follows a change of the places and paths. A replica that is lost has to stop before the others meet again. */
+  /** Follows a change of the places and paths. */
   follow({ atMs, lost, unreachable, survivors, places }: ReplicaReach): void {
     this.group.reroutePaths(places);
     if (survivors.length > 0 && survivors.length < this.survivors)
       this.group.keepOnlyReplicas(survivors, atMs);
     this.survivors = survivors.length;
     for (const replica of lost) if (!this.lost.includes(replica)) this.crash(replica, atMs);
-    if (unreachable.join() !== this.unreachable.join()) {
-      this.unreachable = unreachable;
-      this.part(this.parted, this.callersShare, atMs);
-    }
-    for (const replica of this.lost) if (!lost.includes(replica)) this.restart(replica, atMs);
+    for (const replica of this.lost) if (!lost.includes(replica)) this.restart(replica);
     this.lost = lost;
+    this.hasNewSides ||= unreachable.join() !== this.unreachable.join();
+    this.unreachable = unreachable;
   }
 
-  /** Sets the replicas that a fault cuts off. They share a side with those to which no path leads. */
-  part(replicas: readonly number[], callersShare: number, nowMs: number): void {
-    this.parted = replicas;
-    this.callersShare = callersShare;
-    const away = [...replicas, ...this.unreachable];
-    if (away.length === 0) this.group.reconnectReplicas(nowMs);
-    else this.group.cutOffReplicas(away, callersShare, nowMs);
+  /** Starts a partition, which replaces the previous partition. Its replicas share a side with the replicas to which no path leads. */
+  part(partition: Partition): void {
+    this.partition = partition;
+    this.hasNewSides = true;
   }
 
-  slow(replica: number, slowdown: Slowdown, nowMs: number): void {
-    this.pace(replica, [...this.slowdowns[replica], slowdown], nowMs);
+  /** Ends a partition, unless the next partition has replaced it. */
+  rejoin(partition: Partition): void {
+    if (this.partition === partition) this.part(NO_PARTITION);
+  }
+
+  slow(replica: number, slowdown: Slowdown): void {
+    this.slowdowns[replica].push(slowdown);
+    this.changedPaces.add(replica);
   }
 
   /** Ends a slowdown. It must be the object that was passed to `slow`. */
-  quicken(replica: number, slowdown: Slowdown, nowMs: number): void {
-    this.pace(
-      replica,
-      this.slowdowns[replica].filter((other) => other !== slowdown),
-      nowMs,
-    );
+  quicken(replica: number, slowdown: Slowdown): void {
+    this.slowdowns[replica] = this.slowdowns[replica].filter((other) => other !== slowdown);
+    this.changedPaces.add(replica);
   }
 
-  private pace(replica: number, slowdowns: Slowdown[], nowMs: number): void {
-    this.slowdowns[replica] = slowdowns;
-    const product = slowdowns.reduce((product, { factor }) => product * factor, 1);
-    this.group.slowReplica(
-      replica,
-      product,
-      sum(slowdowns, ({ lagMs }) => lagMs),
-      nowMs,
-    );
+  /** Passes the changes of an instant to the group. Replicas restart last, because they catch up from their new side. */
+  settle(nowMs: number): void {
+    for (const replica of this.changedPaces) this.pace(replica, nowMs);
+    this.changedPaces.clear();
+    if (this.hasNewSides) this.divide(nowMs);
+    this.hasNewSides = false;
+    for (const [replica, crashes] of this.crashes.entries())
+      if (crashes === 0) this.group.restartReplica(replica, nowMs);
+  }
+
+  private divide(nowMs: number): void {
+    const away = [...this.partition.replicas, ...this.unreachable];
+    if (away.length === 0) this.group.reconnectReplicas(nowMs);
+    else this.group.cutOffReplicas(away, this.partition.callersShare, nowMs);
+  }
+
+  private pace(replica: number, nowMs: number): void {
+    const slowdowns = this.slowdowns[replica];
+    const factor = slowdowns.reduce((product, { factor }) => product * factor, 1);
+    const lagMs = sum(slowdowns, ({ lagMs }) => lagMs);
+    this.group.slowReplica(replica, factor, lagMs, nowMs);
   }
 }

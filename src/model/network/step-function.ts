@@ -1,6 +1,7 @@
 import { bisectRight, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { Span } from "../../result/span.ts";
+import type { FaultSchedule } from "../base/fault-schedule.ts";
 import { NEVER } from "../base/never.ts";
 
 /** A number that changes at times which are known before the run. */
@@ -45,10 +46,9 @@ export class Steps {
   }
 
   /** Schedules a call of `change` for each new value. */
-  follow(sim: Simulation, change: (value: number, before: number) => void): void {
+  follow(clock: Simulation | FaultSchedule, change: (value: number, before: number) => void): void {
     const { fromMs, values } = this;
-    for (let i = 1; i < values.length; i++)
-      sim.callAt(Math.max(sim.now, fromMs[i]), () => change(values[i], values[i - 1]));
+    for (let i = 1; i < values.length; i++) clock.callAt(fromMs[i], () => change(values[i], values[i - 1]));
   }
 
   protected indexAt(atMs: number): number {

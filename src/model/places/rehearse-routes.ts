@@ -1,6 +1,7 @@
 import { min } from "d3-array";
 import { Federation } from "../../kernel/federation.ts";
 import { openStream } from "../../kernel/random.ts";
+import { FaultSchedule } from "../base/fault-schedule.ts";
 import { followActions } from "../faults/actions-in-force.ts";
 import { LinePost } from "../lines/line-post.ts";
 import type { WayTo } from "../lines/region-lines.ts";
@@ -53,7 +54,7 @@ export function rehearseRoutes(params: NetworkParams): (WayTo | undefined)[][] {
     edgeHandler.push(federation.onMessage(region, (slot) => post.probeArrived(slot), "probe"));
     probePaths(params, region, sim, ways, post);
     breakLines(lineTroubles, { name, sim, ways });
-    followActions(scenario, sim, undefined, (now, last) => {
+    followActions(scenario, new FaultSchedule(sim), undefined, (now, last) => {
       if (last.set === "routes.lines") preferLine(ways, last.to, now?.to as string | undefined);
     });
     return ways;

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { Simulation } from "../../../src/kernel/simulation.ts";
 import type { AccessLayer } from "../../../src/model/access/access-layer.ts";
+import { FaultSchedule } from "../../../src/model/base/fault-schedule.ts";
 import { AccessLadder } from "../../../src/model/degradation/access-ladder.ts";
 import type { WorldParams } from "../../../src/model/parameters/world-params.ts";
 import { smallNight } from "../../system/laws/small-night.ts";
@@ -17,7 +18,7 @@ function degrades(busyMs: readonly number[], isGone: boolean, ...set: string[]):
     return { lanes: [{ ...lane, isGone: isGone && i > 0, busyMs: (nowMs: number) => busy * nowMs }] };
   });
   const ladder = new AccessLadder("sz", { scenario, endMs: 20_000 } as WorldParams, () => {});
-  ladder.start(sim, { clusters } as unknown as AccessLayer, (change) => change());
+  ladder.start(sim, new FaultSchedule(sim), { clusters } as unknown as AccessLayer, (change) => change());
   sim.runUntil(10_000);
   return ladder.rungs.degrades;
 }

@@ -23,9 +23,11 @@ test("a copy with two overlapping faults is down until both have ended", () => {
   const { group, faults } = made();
   faults.crash(1, 10);
   faults.crash(1, 20);
-  faults.restart(1, 30);
+  faults.restart(1);
+  faults.settle(30);
   expect(group.isUp(1)).toBe(false);
-  faults.restart(1, 40);
+  faults.restart(1);
+  faults.settle(40);
   expect(group.isUp(1)).toBe(true);
 });
 
@@ -33,11 +35,14 @@ test("delays of overlapping faults of a copy add up, and each ends with its faul
   const { group, faults } = made();
   const tenfold = { factor: 10, lagMs: 0 };
   const threefold = { factor: 3, lagMs: 0 };
-  faults.slow(2, tenfold, 0);
-  faults.slow(2, threefold, 0);
+  faults.slow(2, tenfold);
+  faults.slow(2, threefold);
+  faults.settle(0);
   expect(group.write(0, -1)).toBe(60);
-  faults.quicken(2, tenfold, 100);
+  faults.quicken(2, tenfold);
+  faults.settle(100);
   expect(group.write(100, -1)).toBe(106);
-  faults.quicken(2, threefold, 200);
+  faults.quicken(2, threefold);
+  faults.settle(200);
   expect(group.write(200, -1)).toBe(202);
 });

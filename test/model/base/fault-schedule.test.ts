@@ -1,18 +1,14 @@
 import { describe, expect, it } from "vitest";
 import { Simulation } from "../../../src/kernel/simulation.ts";
-import { FaultSchedule, type ScheduledFault } from "../../../src/model/faults/fault-schedule.ts";
-import type { TimelineEntry } from "../../../src/model/measure/timeline.ts";
+import { FaultSchedule, type ScheduledFault } from "../../../src/model/base/fault-schedule.ts";
 
-function world(): { sim: Simulation; schedule: FaultSchedule; log: string[]; events: TimelineEntry[] } {
+function world(): { sim: Simulation; schedule: FaultSchedule; log: string[] } {
   const sim = new Simulation();
-  const events: TimelineEntry[] = [];
-  return { sim, schedule: new FaultSchedule(sim, (event) => events.push(event)), log: [], events };
+  return { sim, schedule: new FaultSchedule(sim), log: [] };
 }
 
 function fault(log: string[], part: string, atMs: number, untilMs?: number): ScheduledFault {
   return {
-    part,
-    text: "cut",
     atMs,
     ...(untilMs === undefined ? {} : { untilMs }),
     apply: (nowMs) => log.push(`${part} breaks at ${nowMs}`),
@@ -22,12 +18,10 @@ function fault(log: string[], part: string, atMs: number, untilMs?: number): Sch
 
 describe("FaultSchedule", () => {
   it("applies each fault once when it begins, and reverts it once when it ends", () => {
-    const { sim, schedule, log, events } = world();
+    const { sim, schedule, log } = world();
     schedule.add(fault(log, "b", 20, 30));
     schedule.add(fault(log, "a", 10, 25));
     schedule.add(fault(log, "c", 40));
-    sim.runUntil(22);
-    expect(schedule.active).toBe(2);
     sim.runIdle();
     expect(log).toEqual([
       "a breaks at 10",
@@ -36,12 +30,15 @@ describe("FaultSchedule", () => {
       "b mends at 30",
       "c breaks at 40",
     ]);
-    expect(schedule.active).toBe(1);
-    expect(events).toEqual([
-      { atMs: 10, untilMs: 25, kind: "fault", part: "a", text: "cut" },
-      { atMs: 20, untilMs: 30, kind: "fault", part: "b", text: "cut" },
-      { atMs: 40, kind: "fault", part: "c", text: "cut" },
-    ]);
+  });
+
+  it("applies, then reverts, then settles the faults of an instant, with no other event in between", () => {
+    const { sim, schedule, log } = world();
+    schedule.add(fault(log, "a", 10, 20));
+    sim.callAt(20, () => log.push("other event"));
+    schedule.add({ ...fault(log, "b", 20), settle: () => log.push("b settles") });
+    sim.runIdle();
+    expect(log).toEqual(["a breaks at 10", "b breaks at 20", "a mends at 20", "b settles", "other event"]);
   });
 
   it("applies a fault that has begun at once, and ignores a fault that is over", () => {
@@ -55,6 +52,6 @@ describe("FaultSchedule", () => {
 
   it("rejects a fault that ends before it begins", () => {
     const { schedule, log } = world();
-    expect(() => schedule.add(fault(log, "odd", 10, 10))).toThrow(/odd/);
+    expect(() => schedule.add(fault(log, "odd", 10, 10))).toThrow(RangeError);
   });
 });
