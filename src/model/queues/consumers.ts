@@ -32,6 +32,8 @@ export interface Consumers {
   resize(consumers: number, nowMs: number): void;
   /** All consumers shut down after their current batches. */
   shutDown(): void;
+  /** A broker has crashed. The messages that consumers have from it return to the queue, and their acknowledgements no longer count. */
+  forgetDeliveries?(): void;
   impair(trouble: ConsumerTrouble): void;
   mend(trouble: ConsumerTrouble): void;
   /** Mean busy time of a consumer until nowMs [ms]; 0 without a limit on consumers. */

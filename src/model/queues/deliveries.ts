@@ -1,3 +1,4 @@
+import { sort } from "d3-array";
 import { NEVER } from "../base/never.ts";
 import type { DeliveryId, MessageId } from "../base/numbers.ts";
 import type { QueueParts } from "./consumers.ts";
@@ -15,6 +16,8 @@ export class Delivery {
   /** Whether the consumer has the message, or had it and has left a call behind. */
   isWithConsumer = false;
   isAbandoned = false;
+  /** Whether its broker has crashed since it gave the message out. */
+  isForgotten = false;
   /** Whether it is the first and the last of its batch. */
   isFirst = false;
   isLast = false;
@@ -61,6 +64,7 @@ export class Deliveries {
     delivery.isAwaited = true;
     delivery.isWithConsumer = true;
     delivery.isAbandoned = false;
+    delivery.isForgotten = false;
     delivery.dueMs = simulation.now + (visibilityTimeout ?? NEVER);
     delivery.givenMs = simulation.now;
     delivery.fetchedMs = Math.max(simulation.now + fetch, ring.publishedMs(messageId));
@@ -73,23 +77,25 @@ export class Deliveries {
 
   /** The consumer has done its work. Returns false if the message will be tried again. */
   complete(deliveryId: DeliveryId): boolean {
-    const { options, ring, attempts, brokers, counts } = this.parts;
+    const { options, ring, attempts, ages, counts } = this.parts;
     const delivery = this.all[deliveryId];
     const { messageId } = delivery;
     counts.heldMaxMs = Math.max(counts.heldMaxMs, options.simulation.now - delivery.givenMs);
     const isAcknowledged = this.takeEffect(delivery) && delivery.isAnswered;
     let isFinished = true;
-    if (isAcknowledged && brokers?.hasCrashed(delivery.partition) !== true)
-      attempts.acknowledgeNow(messageId);
-    else if (this.isOpen(delivery)) {
-      this.parts.ages.note(messageId, options.simulation.now);
-      if (isAcknowledged) {
+    if (delivery.isForgotten) {
+      if (isAcknowledged && !ring.isFinished(messageId)) {
+        ages.note(messageId, options.simulation.now);
         ring.markHandled(messageId);
-        this.redeliver(messageId);
-      } else this.fail(delivery, +attempts.pauseMs(messageId));
+      }
+      isFinished = isAcknowledged;
+    } else if (isAcknowledged) attempts.acknowledgeNow(messageId);
+    else if (this.isOpen(delivery)) {
+      ages.note(messageId, options.simulation.now);
+      this.fail(delivery, +attempts.pauseMs(messageId));
       isFinished = ring.isFinished(messageId);
     }
-    this.stopWaiting(delivery);
+    this.stopWaiting(deliveryId);
     this.leave(deliveryId);
     return isFinished;
   }
@@ -108,8 +114,21 @@ export class Deliveries {
   /** The broker takes a message back, which does not count as an attempt. */
   takeBack(deliveryId: DeliveryId): void {
     const delivery = this.all[deliveryId];
-    if (this.isOpen(delivery)) this.redeliver(delivery.messageId);
-    this.stopWaiting(delivery);
+    if (this.isOpen(delivery)) {
+      this.parts.counts.redelivered++;
+      this.parts.putBack(delivery.messageId);
+    }
+    this.stopWaiting(deliveryId);
+  }
+
+  /** Takes back the deliveries of crashed brokers, the newest first, so that they return in their order. Their consumers work on. */
+  forget(): void {
+    const { all, parts } = this;
+    for (const deliveryId of sort(all.keys(), (id) => -all[id].messageId)) {
+      if (parts.brokers?.hasCrashed(all[deliveryId].partition) !== true) continue;
+      all[deliveryId].isForgotten = true;
+      this.takeBack(deliveryId);
+    }
   }
 
   /** The consumer no longer has a message. */
@@ -121,11 +140,6 @@ export class Deliveries {
   /** Whether the broker waits for the acknowledgement of a message that no other consumer has acknowledged. */
   isOpen({ isAwaited, messageId }: Delivery): boolean {
     return isAwaited && !this.parts.ring.isFinished(messageId);
-  }
-
-  private redeliver(messageId: MessageId): void {
-    this.parts.counts.redelivered++;
-    this.parts.putBack(messageId);
   }
 
   private fail({ messageId, partition }: Delivery, pauseMs: number): void {
@@ -147,16 +161,17 @@ export class Deliveries {
       parts.ages.note(delivery.messageId, nowMs);
       this.fail(delivery, 0);
     }
-    this.stopWaiting(delivery);
-    if (!delivery.isWithConsumer) this.idle.push(deliveryId);
+    this.stopWaiting(deliveryId);
     parts.releaseFinished();
   }
 
-  private stopWaiting(delivery: Delivery): void {
+  private stopWaiting(deliveryId: DeliveryId): void {
     const { options, ring, partitions } = this.parts;
+    const delivery = this.all[deliveryId];
     const { partition } = delivery;
     if (!delivery.isAwaited) return;
     delivery.isAwaited = false;
+    if (!delivery.isWithConsumer) this.idle.push(deliveryId);
     if (options.ordered !== true || --this.awaited[partition] > 0) return;
     partitions.hold(partition, this.retryMs[partition]);
     if (ring.waiting[partition] > 0) partitions.pollLater(partition);

@@ -1,4 +1,5 @@
 import type { Simulation } from "../../kernel/simulation.ts";
+import { NEVER } from "../base/never.ts";
 import { scattered } from "../services/scattered.ts";
 import type { Brokers } from "./brokers.ts";
 import type { MessageRing } from "./message-ring.ts";
@@ -48,7 +49,8 @@ export class Partitions {
   /** By partition: when a consumer may next poll it, and until when a consumer has exclusive access [ms]. */
   private readonly dueMs: Float64Array;
   private readonly heldMs: Float64Array;
-  private readonly pollPending: Uint8Array;
+  /** By partition: when its next poll is scheduled [ms]; Infinity if none is. */
+  private readonly pollMs: Float64Array;
   private readonly pollHandler: number;
   /** Recent rate of simulated messages [1/ms], and when it was updated [ms]. */
   private ratePerMs = 0;
@@ -75,9 +77,10 @@ export class Partitions {
     this.setConsumers(consumers);
     this.dueMs = new Float64Array(partitions);
     this.heldMs = new Float64Array(partitions);
-    this.pollPending = new Uint8Array(partitions);
+    this.pollMs = new Float64Array(partitions).fill(NEVER);
     this.pollHandler = simulation.register((partition) => {
-      this.pollPending[partition] = 0;
+      if (this.pollMs[partition] !== simulation.now) return;
+      this.pollMs[partition] = NEVER;
       poll(partition);
     }, `${name} flush`);
   }
@@ -159,19 +162,22 @@ export class Partitions {
   isReady(partition: number, nowMs: number): boolean {
     const waiting = this.ring.waiting[partition];
     if (waiting === 0 || this.heldMs[partition] > nowMs || this.isCut(partition)) return false;
-    const { k, batchSize } = this.options;
-    // Some of the k real messages that the newest simulated message stands for are still to come.
-    const isFull = k === 1 ? waiting >= batchSize : (waiting - 1) * k >= batchSize;
-    return isFull || this.dueMs[partition] <= nowMs;
+    return this.fillsBatch(waiting) || this.dueMs[partition] <= nowMs;
   }
 
-  /** Schedules a poll of a partition for when it may have a batch. */
+  private fillsBatch(waiting: number): boolean {
+    const { k, batchSize } = this.options;
+    // Some of the k real messages that the newest simulated message stands for are still to come.
+    return k === 1 ? waiting >= batchSize : (waiting - 1) * k >= batchSize;
+  }
+
+  /** Schedules a poll of a partition for when it may have a batch. Only a full batch brings a scheduled poll forward. */
   pollLater(partition: number): void {
-    if (this.pollPending[partition] === 1 || this.isCut(partition)) return;
-    if (this.heldMs[partition] === Number.POSITIVE_INFINITY) return;
-    this.pollPending[partition] = 1;
-    const { now } = this.simulation;
-    const atMs = Math.max(now, this.dueMs[partition], this.heldMs[partition]);
+    const isFull = this.fillsBatch(this.ring.waiting[partition]);
+    if ((this.pollMs[partition] < NEVER && !isFull) || this.isCut(partition)) return;
+    const atMs = Math.max(this.simulation.now, this.heldMs[partition], isFull ? 0 : this.dueMs[partition]);
+    if (atMs >= this.pollMs[partition]) return;
+    this.pollMs[partition] = atMs;
     this.simulation.post(atMs, this.pollHandler, partition);
   }
 

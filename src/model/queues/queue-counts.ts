@@ -1,4 +1,4 @@
-/** What a queue counts, in simulated messages. At any time, published = acked + dead + lost + depth + onDisk. */
+/** What a queue counts, in simulated messages. At any time, published = acked + dead + lost + unfinished + onDisk. */
 export class QueueCounts {
   readonly name: string;
   published = 0;
@@ -33,12 +33,14 @@ export class QueueCounts {
   }
 
   /** Messages in the queue or with its consumers. */
-  get depth(): number {
+  get unfinished(): number {
     return this.published - this.acked - this.dead - this.lost - this.onDisk;
   }
 
   /** Violated invariants; empty if all messages are accounted for. */
   audit(): string[] {
-    return this.depth >= 0 ? [] : [`${this.name}: ${-this.depth} more messages are done than were published`];
+    return this.unfinished >= 0
+      ? []
+      : [`${this.name}: ${-this.unfinished} more messages are done than were published`];
   }
 }

@@ -32,11 +32,14 @@ const DRAINED_AGE_MS = 5000;
 /** Whether consumers are simulated one by one, which is slower than simulating them as a pool. */
 function hasSingleConsumers(options: MessageQueueOptions): boolean {
   // The end of a call to a service is not known in advance, so a pool cannot compute it.
-  const callsService = options.begin !== undefined;
-  if (callsService) return true;
-  // Faults and prefetching concern individual consumers, which exist only if the run is not scaled.
-  const prefetches = options.isScenarioDefined === true && options.prefetch !== undefined;
-  return options.k === 1 && (options.hasConsumerFaults === true || prefetches);
+  if (options.begin !== undefined) return true;
+  // Individual consumers exist only if the run is not scaled. The gala's queues need them only for faults and calls.
+  return (
+    options.k === 1 &&
+    (options.isScenarioDefined === true ||
+      options.hasConsumerFaults === true ||
+      options.partner !== undefined)
+  );
 }
 
 /**
@@ -46,10 +49,10 @@ function hasSingleConsumers(options: MessageQueueOptions): boolean {
  *
  * The counters are inherited from `QueueCounts`. Every published message is in exactly one of five states:
  *
- *     published = acked + dead + lost + onDisk + depth
+ *     published = acked + dead + lost + onDisk + unfinished
  *
- * `onDisk` counts messages that wait on publishers' disks. `depth` is computed as the remainder: messages in the queue or with its
- * consumers. So raising `lost`, for example, also lowers `depth`.
+ * `onDisk` counts messages that wait on publishers' disks. `unfinished` is computed as the remainder: messages in the queue or with its
+ * consumers. So raising `lost`, for example, also lowers `unfinished`.
  */
 export class MessageQueue extends QueueCounts {
   /** Number of real messages that one simulated message stands for. */
@@ -57,6 +60,8 @@ export class MessageQueue extends QueueCounts {
   readonly consumers: Consumers;
   /** The external service that consumers call, if any. */
   readonly partner: Partner | undefined;
+  /** Whether `depth` includes messages that consumers hold. */
+  readonly countsHeld: boolean;
   /** Messages that were published while the queue was full; undefined if it has no limit. */
   readonly spill: Spill | undefined;
   /** The highest age that a backlog would have reached without the consumers that were added to it [ms]; -0 marks a fraction for V8. */
@@ -92,6 +97,10 @@ export class MessageQueue extends QueueCounts {
     this.consumerCount = options.consumers;
     this.simulation = simulation;
     this.partner = options.partner;
+    this.countsHeld =
+      keepsMessagesUntilAck(options) ||
+      options.begin !== undefined ||
+      (k === 1 && options.hasConsumerFaults === true);
     this.depthMax = Math.max(1, (depthMax ?? Number.POSITIVE_INFINITY) / k);
     this.spill = depthMax === undefined ? undefined : new Spill();
     this.retryHandler = simulation.register((id) => this.retryMessage(id), `${this.name} retry`);
@@ -392,6 +401,7 @@ export class MessageQueue extends QueueCounts {
         if (this.options.isScenarioDefined === true) ring.markHandled(id);
       },
     });
+    this.consumers.forgetDeliveries?.();
   }
 
   /** Pauses the partitions of a broker until `replaceBroker`. No message is lost. */
@@ -409,13 +419,12 @@ export class MessageQueue extends QueueCounts {
 
   /** Messages that no consumer holds. */
   get ready(): number {
-    return this.depth - this.ring.held;
+    return this.unfinished - this.ring.held;
   }
 
-  /** Whether `depth` includes messages that consumers hold. Otherwise a batch counts as done when it is taken. */
-  get countsHeld(): boolean {
-    const { options } = this;
-    return hasSingleConsumers(options) || keepsMessagesUntilAck(options);
+  /** The backlog that users see. README.md says which messages it counts. */
+  get depth(): number {
+    return this.countsHeld ? this.unfinished : this.ready;
   }
 
   /** Number of messages in send buffers. */

@@ -240,6 +240,10 @@ export class SingleConsumers implements Consumers {
     this.parts.releaseFinished();
   }
 
+  forgetDeliveries(): void {
+    this.deliveries.forget();
+  }
+
   impair(trouble: ConsumerTrouble): void {
     const { group, deliveries } = this;
     // A broker with a visibility timeout keeps no connection to its consumers.
