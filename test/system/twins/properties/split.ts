@@ -1,0 +1,28 @@
+import { EVENT_DURATION, EVENT_START, kindOf, timed } from "../events.ts";
+import { examplesOf, KINDS } from "../examples.ts";
+import { type Property, titleOf } from "../property.ts";
+import { SYSTEMS } from "../systems.ts";
+
+const HALF = EVENT_DURATION / 2;
+
+/** Two halves of a restart would restart every server twice. */
+const kinds = KINDS.filter((kind) => kind !== "restartServers");
+
+export const split: Property = {
+  name: "split",
+  rule: "an event equals its two adjacent halves",
+  kinds,
+  sampleSize: 20,
+  pairs: () =>
+    SYSTEMS.flatMap((system) =>
+      examplesOf(system.targets)
+        .filter((event) => kinds.some((kind) => kind === kindOf(event)))
+        .map((event) => ({
+          title: titleOf(system, event),
+          twins: [
+            { system, events: [timed(event)] },
+            { system, events: [timed(event, EVENT_START, HALF), timed(event, EVENT_START + HALF, HALF)] },
+          ],
+        })),
+    ),
+};

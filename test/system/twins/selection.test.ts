@@ -1,0 +1,4 @@
+import { selectionOf } from "./property.ts";
+import { testProperties } from "./suite.ts";
+
+testProperties(selectionOf);
