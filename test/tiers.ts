@@ -218,6 +218,7 @@ const SLOW = [
   "system/theory/levels",
   "system/theory/retry-storm",
   "system/theory/services",
+  "system/twins/selection",
 ];
 
 export const LONG_TIER = [...WITH_PROGRAMS, ...SEARCHES, ...SLOW].map((name) => `test/${name}.test.ts`);

@@ -158,7 +158,7 @@ export const KINDS: readonly Kind[] = [...FAULT_KINDS, ...ACTION_KINDS];
 /** All examples of faults and actions for these components. */
 export function examplesOf(targets: Targets): Event[] {
   const faults = Object.entries(FAULTS).flatMap(([kind, examples]) =>
-    examples(targets).map((keys) => ({ kind: kind as FaultKind, ...keys })),
+    examples(targets).map((keys) => ({ ...keys, kind: kind as FaultKind })),
   );
   const actions = Object.entries(ACTIONS).flatMap(([pattern, examples]) =>
     examples(targets).map(([to, ...names]) => ({
