@@ -2,6 +2,7 @@ import type { Federation } from "../../kernel/federation.ts";
 import type { DeliveryId, RegionIndex, SetIndex, StepNumber } from "../base/numbers.ts";
 import { NOWHERE, type Paths } from "../network/paths.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
+import { mailedWork } from "../requests/remote-calls.ts";
 import { ENDING_OK } from "../services/link.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 
@@ -15,6 +16,7 @@ export type CallForConsumer = (
   user: number,
   step: StepNumber,
   message: number,
+  about: number,
 ) => void;
 
 /**
@@ -41,7 +43,7 @@ export function callsOfCampus(
     },
     "service answers a consumer",
   );
-  return (places, set, queue, deliveryId, kind, user, step, message) => {
+  return (places, set, queue, deliveryId, kind, user, step, message, about) => {
     const consumer = places.consumerAt(deliveryId, sim.now);
     // A consumer may take a message in the very instant in which its place is lost.
     const location = consumer === NOWHERE ? district : consumer;
@@ -55,9 +57,9 @@ export function callsOfCampus(
       set,
       queue,
       deliveryId,
-      kind,
+      mailedWork(kind, step),
       user,
-      step,
+      about,
       message,
       location,
     );

@@ -35,6 +35,7 @@ interface MessageStreamsOptions {
     publisher: number,
     atMs: number,
     user: number,
+    about: number,
   ) => number;
   /** Called at `home` when the oldest message that waits at a publisher arrives. With `confirms`, a busy line may have held it up. */
   arrive: (queue: number, publisher: number, wasHeldUp: boolean) => void;
@@ -72,15 +73,34 @@ export class MessageStreams {
   }
 
   /** Sends a message that is published at `atMs` in a district for which `crosses` is true. */
-  send(district: number, what: number, queue: number, publisher: number, atMs: number, user: number): void {
+  send(
+    district: number,
+    what: number,
+    queue: number,
+    publisher: number,
+    atMs: number,
+    user: number,
+    about: number,
+  ): void {
     const { params, federation } = this.options;
     const region = params.paths.regionOf[district];
     if (district === region) {
-      this.enter(region, what, queue, publisher, atMs, user);
+      this.enter(region, what, queue, publisher, atMs, user, about);
       return;
     }
     const atEdgeMs = Math.max(atMs, federation.district(district).now + params.paths.campusDelayMs);
-    federation.send(district, region, atEdgeMs, this.edgeHandler[region], what, queue, publisher, atMs, user);
+    federation.send(
+      district,
+      region,
+      atEdgeMs,
+      this.edgeHandler[region],
+      what,
+      queue,
+      publisher,
+      atMs,
+      user,
+      about,
+    );
   }
 
   private openEdge(region: RegionIndex): void {
@@ -98,6 +118,7 @@ export class MessageStreams {
           inbox.get(slot, 1),
           inbox.get(slot, 2),
           inbox.get(slot, 3),
+          inbox.get(slot, 4),
         ),
       "message for another region",
     );
@@ -113,6 +134,7 @@ export class MessageStreams {
     publisher: number,
     atMs: number,
     user: number,
+    about: number,
   ) {
     const { federation, places, owe } = this.options;
     const sim = federation.district(region);
@@ -120,7 +142,7 @@ export class MessageStreams {
     const number = this.numbers[region].get(key) ?? this.connect(region, queue, publisher);
     this.numbers[region].set(key, number);
     const connection = this.connections[region][number];
-    connection.owedMs = Math.max(connection.owedMs, owe(region, what, queue, publisher, atMs, user));
+    connection.owedMs = Math.max(connection.owedMs, owe(region, what, queue, publisher, atMs, user, about));
     if (atMs > sim.now) sim.post(atMs, this.addHandler[region], number);
     else this.add(region, number);
   }

@@ -10,6 +10,7 @@ import { CellCalls } from "../requests/custom/cell-calls.ts";
 import { DirectPublishing } from "../requests/custom/direct-publishing.ts";
 import { OwnRequests, type OwnRequestsOptions } from "../requests/custom/own-requests.ts";
 import type { Program } from "../requests/custom/program.ts";
+import { RequestDraws } from "../requests/custom/request-draws.ts";
 import { isRemoteCall } from "../requests/remote-calls.ts";
 import type { Partner } from "../services/partner.ts";
 import type { Services } from "../services/services.ts";
@@ -62,7 +63,10 @@ export class RegionUsers {
     return new QuasiRandomDraws(this.edge.params.k, step, this.stream(cause));
   }
 
-  private makePublishing(program: Program): Pick<OwnRequestsOptions, "publishing" | "confirmations"> {
+  private makePublishing(
+    program: Program,
+    draws: RequestDraws,
+  ): Pick<OwnRequestsOptions, "publishing" | "confirmations"> {
     const { params, region, sharedQueues } = this.edge;
     const isPlaced = Array.from(
       queuesByName(params.scenario.queues).values(),
@@ -74,7 +78,7 @@ export class RegionUsers {
     const done = makeIdempotencyStores(params.scenario, program);
     const stream = this.stream("publishing");
     return {
-      publishing: new DirectPublishing({ program, isPlaced, outbox, confirmations, done, stream }),
+      publishing: new DirectPublishing({ program, draws, isPlaced, outbox, confirmations, done, stream }),
       confirmations,
     };
   }
@@ -93,6 +97,7 @@ export class RegionUsers {
     const { own, scenario, toMs } = params;
     if (own === undefined) return undefined;
     const { program, items } = own;
+    const draws = new RequestDraws(program, params.salt);
     return new OwnRequests({
       sim,
       requests,
@@ -105,9 +110,9 @@ export class RegionUsers {
       services: this.services,
       cells: this.cells,
       leavesOut: this.edge.leavesOut,
-      salt: params.salt,
+      draws,
       askers: makeAskers(params, region, entries),
-      ...this.makePublishing(program),
+      ...this.makePublishing(program, draws),
       region,
       ownSets: ownSets.map(({ index }) => index),
       homes: router.ring,

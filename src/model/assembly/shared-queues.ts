@@ -64,8 +64,9 @@ export class SharedQueues {
         inbox.get(slot, 1),
         inbox.get(slot, 2),
         inbox.get(slot, 3),
-        sim.now,
         inbox.get(slot, 4),
+        sim.now,
+        inbox.get(slot, 5),
       );
     this.handler = federation.onMessage(this.home, receive, "message from another data centre");
     this.streams = new MessageStreams({
@@ -75,8 +76,8 @@ export class SharedQueues {
       places: this.places,
       linesOf,
       soonestMs: (region) => this.soonestMs(region),
-      owe: (region, what, queue, publisher, atMs, user) =>
-        this.mail(region, what, queue, publisher, atMs, user, false),
+      owe: (region, what, queue, publisher, atMs, user, about) =>
+        this.mail(region, what, queue, publisher, atMs, user, about, false),
       arrive: (queue, publisher, wasHeldUp) => office().bookAt(queue).arrive(publisher, sim.now, wasHeldUp),
     });
   }
@@ -93,10 +94,10 @@ export class SharedQueues {
       };
       this.listeners.push({ district, handler: federation.onMessage(district, hear, "queue is full") });
     }
-    const send = (what: number, queue: number, publisher: number, atMs: number, user: number) => {
+    const send = (what: number, queue: number, publisher: number, atMs: number, user: number, about = 0) => {
       if ((what === MESSAGE || what === MESSAGE_AGAIN) && this.streams.crosses(district, queue))
-        this.streams.send(district, what, queue, publisher, atMs, user);
-      else this.mail(district, what, queue, publisher, atMs, user, true);
+        this.streams.send(district, what, queue, publisher, atMs, user, about);
+      else this.mail(district, what, queue, publisher, atMs, user, about, true);
     };
     return {
       isShared: (queue) => places[queue] !== undefined,
@@ -107,8 +108,8 @@ export class SharedQueues {
         return true;
       },
       giveUp: (queue, publisher, atMs, user) => send(UNCONFIRMED, queue, publisher, atMs, user),
-      publish: (queue, publisher, atMs, user, isAgain) =>
-        send(isAgain ? MESSAGE_AGAIN : MESSAGE, queue, publisher, atMs, user),
+      publish: (queue, publisher, atMs, user, about, isAgain) =>
+        send(isAgain ? MESSAGE_AGAIN : MESSAGE, queue, publisher, atMs, user, about),
     };
   }
 
@@ -124,6 +125,7 @@ export class SharedQueues {
     publisher: number,
     atMs: number,
     user: number,
+    about: number,
     arrives: boolean,
   ): number {
     const { federation, home, handler } = this;
@@ -132,11 +134,11 @@ export class SharedQueues {
     const dueMs = Math.min(overPathMs, atMs + Math.max(0, path.usualMs));
     const arrivalMs = arrives ? overPathMs : Number.POSITIVE_INFINITY;
     if (district === home) {
-      this.receive(what, queue, publisher, user, atMs, dueMs, arrivalMs);
+      this.receive(what, queue, publisher, user, about, atMs, dueMs, arrivalMs);
       return dueMs;
     }
     const heardMs = Math.max(dueMs, federation.district(district).now + this.soonestMs(district));
-    federation.send(district, home, heardMs, handler, what, queue, publisher, user, atMs, arrivalMs);
+    federation.send(district, home, heardMs, handler, what, queue, publisher, user, about, atMs, arrivalMs);
     return heardMs;
   }
 
@@ -151,6 +153,7 @@ export class SharedQueues {
     queue: number,
     publisher: number,
     user: number,
+    about: number,
     sentMs: number,
     dueMs: number,
     arrivalMs: number,
@@ -164,7 +167,7 @@ export class SharedQueues {
       book.noteUnconfirmed(user, arrivalMs);
       return;
     }
-    book.receive(publisher, user, sentMs, dueMs, arrivalMs);
+    book.receive(publisher, user, about, sentMs, dueMs, arrivalMs);
     if (what === MESSAGE_AGAIN) book.publishedTwice++;
     if (book.refusesWhenFull && this.listeners.length > 0 && this.toldFull[queue] !== true)
       this.announce(queue);

@@ -42,8 +42,8 @@ export const M_VALUE = 3;
 export const M_MEMBER = 4;
 export const M_STATUS = 4;
 /**
- * MAIL_CALL: the caller's deadline, if known to the set [ms]; else Infinity. MAIL_REPLY: 1 if the answer is degraded, plus twice the number
- * of priorities that the set rejects, plus `mailedWait`.
+ * MAIL_CALL: the caller's deadline, if known to the set [ms]; else Infinity. MAIL_REPLY: 1 if the answer is degraded, plus
+ * `REPLY_WROTE_NOTHING`, `mailedLevels` and `mailedWait`.
  */
 export const M_UNTIL = 5;
 export const M_DEGRADED = 5;
@@ -102,15 +102,21 @@ export function lineOf(arg: number): number {
   return arg >>> 27;
 }
 
-/** The place of an own request in the program, together with the number of a service's call that visits the set. */
+/** The place of an own request in the program, together with its number (`RequestTable.call`). */
 export const mailedPlace = (place: number, call: number): number => place + PLACES_MAX * call;
 export const placeOf = (mailed: number): number => mailed % PLACES_MAX;
 export const callOf = (mailed: number): number => Math.floor(mailed / PLACES_MAX);
 const PLACES_MAX = 2 ** 16;
 
+/** Flag of a set's answer: an own request has succeeded without a write. */
+export const REPLY_WROTE_NOTHING = 2;
+
+/** The number of priorities that a set rejects, among the flags of its answer. */
+export const mailedLevels = (levels: number): number => 4 * levels;
+export const levelsOf = (flags: number): number => (flags % FLAGS_MAX) >> 2;
+
 /** How long a caller waits for a broker after a set's answer, in whole milliseconds, above the other flags of the answer. */
 export const mailedWait = (waitMs: number): number => FLAGS_MAX * Math.min(WAIT_MAX, Math.ceil(waitMs));
-export const levelsOf = (flags: number): number => (flags % FLAGS_MAX) >> 1;
 export function waitOf(flags: number): number {
   const waitMs = Math.floor(flags / FLAGS_MAX);
   return waitMs < WAIT_MAX ? waitMs : Number.POSITIVE_INFINITY;

@@ -170,11 +170,24 @@ export class RequestTable {
 
   /** Whether the answer lacks an optional part so far. */
   isDegraded(slot: RequestSlot): boolean {
-    return this.words[(slot << 4) | 11] === 1;
+    return (this.words[(slot << 4) | 11] & 1) === 1;
   }
 
   setDegraded(slot: RequestSlot, isDegraded: boolean): void {
-    this.words[(slot << 4) | 11] = isDegraded ? 1 : 0;
+    this.words[(slot << 4) | 11] = (this.call(slot) << 1) | (isDegraded ? 1 : 0);
+  }
+
+  /**
+   * Distinguishes a user's own requests of one type, and the visits that services make for one request or message. All attempts have the
+   * same number, which is below 2^31.
+   */
+  call(slot: RequestSlot): number {
+    return this.words[(slot << 4) | 11] >>> 1;
+  }
+
+  /** Numbers a new request or visit, whose answer is not degraded yet. */
+  setCall(slot: RequestSlot, call: number): void {
+    this.words[(slot << 4) | 11] = call << 1;
   }
 
   /** Task of the service that visits a set with this request. */
@@ -182,16 +195,9 @@ export class RequestTable {
     return this.enteredMs(slot);
   }
 
-  /** @param call distinguishes the visits of one request or message. It uses the time of the first attempt, which a visit lacks. */
-  setTask(slot: RequestSlot, task: TaskSlot, call: number): void {
+  setTask(slot: RequestSlot, task: TaskSlot): void {
     this.setEnteredMs(slot, task);
-    this.setFirstMs(slot, call);
     this.bytes[(slot << 6) | 59] = OF_SERVICE;
-  }
-
-  /** Number of a service's visit to a set, see `setTask`; 0 for a request. */
-  callOfTask(slot: RequestSlot): number {
-    return this.isOfService(slot) ? this.firstMs(slot) : 0;
   }
 
   isOfService(slot: RequestSlot): boolean {

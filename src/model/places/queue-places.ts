@@ -18,7 +18,7 @@ export const setsAsPublisher = (home: number): number => -1 - home;
 
 /** Where the brokers and consumers of a queue are, and how publishers reach them. */
 export class QueuePlaces {
-  /** The queue's sites, to which brokers and consumers go in turn: the location of each, or `NOWHERE` while it takes no part. */
+  /** The queue's sites, to which consumers go in turn: the location of each, or `NOWHERE` while its consumers cannot work. */
   readonly sites: readonly Steps[];
   /** By broker: its site. */
   readonly brokers: readonly Steps[];
@@ -26,10 +26,12 @@ export class QueuePlaces {
   private readonly paths = new Map<number, Path>();
 
   /** @param home the location of the campus of the queue's set */
-  constructor(params: Params, { in: campuses, brokers: { count } }: QueueSpec, home: number) {
+  constructor(params: Params, { in: campuses, calls = "", brokers: { count } }: QueueSpec, home: number) {
     this.params = params;
-    this.sites = campuses === undefined ? [params.setPlaces[home]] : sitesIn(campuses, params);
-    this.brokers = range(count).map((broker) => this.sites[broker % this.sites.length]);
+    const sites = campuses === undefined ? [params.setPlaces[home]] : sitesIn(campuses, params);
+    this.brokers = range(count).map((broker) => sites[broker % sites.length]);
+    const needsNetwork = campuses === undefined && params.scenario.partners?.[calls] !== undefined;
+    this.sites = needsNetwork ? [whileConnected(sites[0], params.paths)] : sites;
   }
 
   /** The location of a consumer; `NOWHERE` if no site takes part. */
@@ -76,6 +78,14 @@ export class QueuePlaces {
     this.paths.set(publisher, path);
     return path;
   }
+}
+
+/** A site, or `NOWHERE` while it is isolated. External services have no location, so no path stops the calls to them. */
+function whileConnected(site: Steps, paths: Paths): Steps {
+  return new Steps(turnsOf([site, ...paths.gone]), (atMs) => {
+    const location = site.at(atMs);
+    return location !== NOWHERE && paths.isPresent(location, atMs) ? location : NOWHERE;
+  });
 }
 
 /** Of two campuses that cannot reach each other, the later one leaves the cluster. */

@@ -84,8 +84,8 @@ export class BackOffice {
   }
 
   /** Publishes a user's message at atMs to a queue that the scenario defines, given its index among the books. */
-  publish(book: number, atMs: number, user: number): void {
-    this.allBooks[book].send(atMs, user);
+  publish(book: number, atMs: number, user: number, about: number): void {
+    this.allBooks[book].send(atMs, user, about);
   }
 
   /** Counts messages that were published again, because a retry was not recognised. */

@@ -89,9 +89,8 @@ export class Book {
   }
 
   /** Publishes a message of the set's own requests at atMs. */
-  send(atMs: number, user: number): void {
-    if (this.confirms) this.receive(0, user, atMs, atMs, atMs);
-    else this.owe(atMs, 0, user);
+  send(atMs: number, user: number, about: number): void {
+    this.receive(0, user, about, atMs, atMs, atMs);
   }
 
   noteUnconfirmed(user: number, arrivalMs: number): void {
@@ -108,8 +107,16 @@ export class Book {
    * Owes a message of a publisher elsewhere from sentMs on. It is due at dueMs, and waits at the publisher if it arrives later. If arrivalMs
    * is Infinity, it waits for `arrive`.
    */
-  receive(publisher: number, user: number, sentMs: number, dueMs: number, arrivalMs: number): void {
+  receive(
+    publisher: number,
+    user: number,
+    about: number,
+    sentMs: number,
+    dueMs: number,
+    arrivalMs: number,
+  ): void {
     const claim = this.centre.owe(sentMs, dueMs, 0, user, publisher);
+    this.centre.setAbout(claim, about);
     if (arrivalMs === NEVER) {
       this.queue.bufferMessage(sendBufferOf(publisher, ON_LINES), dueMs, claim, user);
       if (!this.confirms) return;

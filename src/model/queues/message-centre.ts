@@ -77,6 +77,8 @@ export class MessageCentre {
   private times = new Float64Array(64 * 4);
   private words = new Int32Array(this.times.buffer);
   private indexMask = 63;
+  /** A second ring, which grows only in queues that a scenario defines: see `aboutOf`. */
+  private abouts = new Float64Array(1);
 
   constructor(options: MessageCentreOptions) {
     this.name = options.name;
@@ -202,6 +204,16 @@ export class MessageCentre {
   /** The user of a claim: the messages of a user may have to stay in order. */
   userOf(claim: number): number {
     return this.words[(claim & this.indexMask) * 8 + USER];
+  }
+
+  /** The data that a claim's message is about (`requests/custom/about.ts`). */
+  aboutOf(claim: number): number {
+    return this.abouts[claim & (this.abouts.length - 1)];
+  }
+
+  setAbout(claim: number, about: number): void {
+    while (this.abouts.length <= this.indexMask) this.abouts = doubleRing(this.abouts);
+    this.abouts[claim & this.indexMask] = about;
   }
 
   /** Number of claims that are overdue and not credited at nowMs. */

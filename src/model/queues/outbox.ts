@@ -6,5 +6,12 @@ export interface Outbox {
   /** Counts a publication that no broker confirms in time. */
   giveUp(queue: number, publisher: number, atMs: number, user: number): void;
   /** @param isAgain whether the message was published before, but the retry was not recognised */
-  publish(queue: number, publisher: number, atMs: number, user: number, isAgain: boolean): void;
+  publish(
+    queue: number,
+    publisher: number,
+    atMs: number,
+    user: number,
+    about: number,
+    isAgain: boolean,
+  ): void;
 }

@@ -155,7 +155,7 @@ export class RegionMail {
     const shares = isProbe
       ? 0
       : isOwn
-        ? mailedPlace(requests.place(slot), requests.callOfTask(slot))
+        ? mailedPlace(requests.place(slot), requests.call(slot))
         : requests.shares(slot);
     const untilMs = this.untilMs === undefined ? Number.POSITIVE_INFINITY : this.untilMs(slot, leaveMs);
     if (to === this.region) {

@@ -2,7 +2,6 @@ import type { Federation } from "../../kernel/federation.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
 import { fromRegion, kindOf, M_DUE, MAIL_SERVICE_CALL, MAIL_SERVICE_REPLY, stepOf } from "../base/mail.ts";
 import type { CallEnding, RegionIndex, StepNumber, TaskSlot } from "../base/numbers.ts";
-import { orderNumber } from "../base/order-number.ts";
 import type { LinePost } from "../lines/line-post.ts";
 import type { StreamLines } from "../lines/stream.ts";
 import type { Paths } from "../network/paths.ts";
@@ -27,6 +26,9 @@ const M_CALL = 6;
 const VERSIONS = 2 ** 26;
 const KINDS = 2 ** 20;
 const SHARDS = 2 ** 10;
+
+/** The kind of work that a consumer calls, and the step for which it counts, as one field of its mail. */
+export const mailedWork = (kind: number, step: StepNumber): number => step * KINDS + kind;
 
 /** A call that the region's services work on, and where its answer goes. */
 class IncomingCall {
@@ -200,13 +202,12 @@ export class RemoteCalls implements WayAbroad {
     call.set = inbox.get(slot, 0);
     call.queue = inbox.get(slot, 1);
     call.hand = inbox.get(slot, 2);
-    const kind = inbox.get(slot, 3);
+    const kind = inbox.get(slot, 3) % KINDS;
+    const step = Math.floor(inbox.get(slot, 3) / KINDS);
     const user = inbox.get(slot, 4);
-    const step = inbox.get(slot, 5);
+    const about = inbox.get(slot, 5);
     const message = inbox.get(slot, 6);
     const location = inbox.get(slot, 7);
-    // Even numbers are those of rows.
-    const about = orderNumber(call.set, 2 * message);
     const id = callNumber(message, call.queue);
     this.options.services.call(
       kind,

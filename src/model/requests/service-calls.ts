@@ -46,7 +46,9 @@ export function callService(
     about,
     requests.step(slot),
     // Members of different groups have equal numbers, so the time of the first attempt tells their requests apart.
-    requests.step(slot) < FIRST_OWN ? (requests.firstMs(slot) * 1024) | 0 : requests.place(slot),
+    requests.step(slot) < FIRST_OWN
+      ? (requests.firstMs(slot) * 1024) | 0
+      : requests.place(slot) ^ requests.call(slot),
   );
   return true;
 }

@@ -4,6 +4,7 @@ import type { AccessRungs } from "../access/access-server.ts";
 import type { CallDeadlines } from "../base/call-deadlines.ts";
 import {
   levelsOf,
+  REPLY_WROTE_NOTHING,
   STATUS_GIVEN_UP,
   STATUS_LATER,
   STATUS_NONE_LEFT,
@@ -281,7 +282,7 @@ export class SetCalls {
     requests.renew(slot);
     const step = requests.step(slot);
     this.count(this.replied, slot);
-    this.report(slot, status !== STATUS_UNAVAILABLE && status !== STATUS_LATER, nowMs);
+    this.report(slot, status !== STATUS_UNAVAILABLE && status !== STATUS_LATER, nowMs, flags);
     this.tellBreaker(slot, status !== STATUS_UNAVAILABLE, nowMs);
     if (requests.isProbe(slot)) {
       requests.free(slot);
@@ -437,7 +438,7 @@ export class SetCalls {
    * Reports a call to its set's health, if the set belongs to this region. Grabs do not count, because the cache may answer them.
    * Own requests that do not write count only if they fail.
    */
-  private report(slot: RequestSlot, ok: boolean, nowMs: number): void {
+  private report(slot: RequestSlot, ok: boolean, nowMs: number, flags = 0): void {
     const { requests, own } = this;
     const step = requests.step(slot);
     if (step === GRAB || step === SHARE || requests.isLuckless(slot)) return;
@@ -451,7 +452,7 @@ export class SetCalls {
       ok,
       isSlow,
       nowMs,
-      step < FIRST_OWN || own?.changes[requests.place(slot)] !== 0,
+      step < FIRST_OWN || (own?.changes[requests.place(slot)] !== 0 && (flags & REPLY_WROTE_NOTHING) === 0),
     );
   }
 

@@ -15,8 +15,10 @@ import {
   M_VALUE,
   MAIL_FAN_OUT,
   MAIL_REPLY,
+  mailedLevels,
   mailedWait,
   placeOf,
+  REPLY_WROTE_NOTHING,
   STATUS_OK,
   STATUS_PENDING,
   STATUS_SILENT,
@@ -175,9 +177,11 @@ export class SetGateway {
     degraded,
     doneMs,
     confirmedMs,
+    hasWritten,
   }: Visit): void {
     const wait = confirmedMs > doneMs ? +mailedWait(confirmedMs - doneMs) : 0;
-    this.send(from, caller, tag, set, step, value, status, Number(degraded) + wait, doneMs);
+    const flags = Number(degraded) + (status === STATUS_OK && !hasWritten ? REPLY_WROTE_NOTHING : 0);
+    this.send(from, caller, tag, set, step, value, status, flags + wait, doneMs);
   }
 
   /** Sends the answer that `service` has prepared. */
@@ -208,7 +212,7 @@ export class SetGateway {
       set,
       value,
       status,
-      flags + 2 * (this.cells[set] as SetCell).levelsRefused,
+      flags + mailedLevels((this.cells[set] as SetCell).levelsRefused),
       doneMs,
     );
   }

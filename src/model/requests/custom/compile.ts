@@ -1,5 +1,7 @@
+import { disjoint } from "d3-array";
 import { compileDistribution } from "../../../kernel/compile-distribution.ts";
 import type { Distribution } from "../../../kernel/distribution.ts";
+import { traverseCalls } from "../../../scenario/flow/call-graph.ts";
 import { hasCalls } from "../../../scenario/flow/operations.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { ServiceWork } from "../../../scenario/parts/services.ts";
@@ -55,9 +57,16 @@ export function compileRequests(scenario: Scenario): Program | undefined {
   };
   const places: Place[] = [];
   const requestOf: number[] = [];
+  const followers = new Map(names.map((name) => [name, specs[name].then.map(({ request }) => request)]));
+  const typesAfter = (next: readonly { request: string }[]) =>
+    traverseCalls(
+      next.map(({ request }) => request),
+      followers,
+    ).met;
+  let branches = 0;
   const requests = Object.entries(specs).map(([name, spec], number): CustomRequest => {
     const start = places.length;
-    places.push(...messagesLast(spec.does).flatMap((work) => placesOf(work, lookup)));
+    places.push(...spec.does.flatMap((work) => placesOf(work, lookup)));
     places.push({ verb: REQUEST_VERB_END, which: 0, share: 1 });
     while (requestOf.length < places.length) requestOf.push(number);
     const { usesCell, commits } = reachOf(spec.does, scenario);
@@ -70,10 +79,11 @@ export function compileRequests(scenario: Scenario): Program | undefined {
       isNew: spec.home === "new",
       unrecognised: spec.unrecognised,
       // biome-ignore lint/suspicious/noThenProperty: the word of the file language
-      then: spec.then.map(({ request, share, after }) => ({
+      then: spec.then.map(({ request, share, after }, i) => ({
         request: names.indexOf(request),
         share,
         after: compileDistribution(after),
+        branch: disjoint(typesAfter(spec.then.slice(0, i)), typesAfter([{ request }])) ? 0 : ++branches,
       })),
     };
   });
@@ -85,7 +95,7 @@ export function compileRequests(scenario: Scenario): Program | undefined {
       const [first] = visit as [ServiceWork];
       if (!isOfSet(first)) continue;
       visits.set(first, places.length);
-      places.push(...messagesLast(visit.map(asOfRequest)).flatMap((work) => placesOf(work, lookup)));
+      places.push(...visit.map(asOfRequest).flatMap((work) => placesOf(work, lookup)));
       places.push({ verb: REQUEST_VERB_END, which: 0, share: 1 });
     }
   while (requestOf.length < places.length) requestOf.push(NONE);
@@ -102,39 +112,24 @@ export function compileRequests(scenario: Scenario): Program | undefined {
       const { usesCell, usesSet } = reachOf([{ call: lookup.called[which] }], scenario);
       return Number(usesCell || usesSet);
     }),
-    changes: Uint8Array.from(places, (_, at) =>
-      places.slice(at, endOfVisit(places, at)).some(({ verb }) => CHANGES.includes(verb)) ? 1 : 0,
-    ),
+    item: Int32Array.from(places, (_, at) => findInVisit(places, at, ROW_VERBS)?.which ?? NONE),
+    changes: Uint8Array.from(places, (_, at) => (findInVisit(places, at, CHANGES) === undefined ? 0 : 1)),
     request: Int16Array.from(requestOf),
     requests,
   };
 }
 
-const CHANGES: readonly number[] = [
-  REQUEST_VERB_WRITE,
-  REQUEST_VERB_WRITE_ROW,
-  REQUEST_VERB_TAKE,
-  REQUEST_VERB_KEEP,
-];
+const ROW_CHANGES = [REQUEST_VERB_WRITE_ROW, REQUEST_VERB_TAKE, REQUEST_VERB_KEEP];
+const ROW_VERBS = [REQUEST_VERB_READ_ROW, ...ROW_CHANGES];
+const CHANGES = [REQUEST_VERB_WRITE, ...ROW_CHANGES];
+
+const findInVisit = (places: readonly Place[], from: number, verbs: readonly number[]): Place | undefined =>
+  places.slice(from, endOfVisit(places, from)).find(({ verb }) => verbs.includes(verb));
 
 /** Converts a service's step at a set to the form of a request's step. */
 function asOfRequest({ read, hit, write, take, keep, publish, times }: ServiceWork): Work {
   const distribution = times === undefined ? undefined : ({ kind: "constant", value: times } as const);
   return { read, hit, write, take, keep, publish, times: distribution } as Work;
-}
-
-/** Moves messages to the end of their visit, because they go out after all commits. */
-function messagesLast(does: readonly Work[]): Work[] {
-  const ordered: Work[] = [];
-  let messages: Work[] = [];
-  for (const work of does) {
-    if (hasCalls(work)) {
-      ordered.push(...messages);
-      messages = [];
-    }
-    (work.publish === undefined ? ordered : messages).push(work);
-  }
-  return [...ordered, ...messages];
 }
 
 function endOfVisit(places: readonly Place[], from: number): number {
@@ -163,7 +158,7 @@ function placesOf(work: Work, lookup: Lookup): Place[] {
     return [{ verb: REQUEST_VERB_PUBLISH, which: lookup.queues.indexOf(publish), share: 1, distribution }];
   }
   const isCalling = hasCalls(work);
-  const inside = (isCalling ? messagesLast(does) : does).flatMap((work) => placesOf(work, lookup));
+  const inside = does.flatMap((work) => placesOf(work, lookup));
   const which = lookup.rungs.indexOf(part ?? "");
   return [
     { verb: isCalling ? REQUEST_VERB_CALLING_PART : REQUEST_VERB_PART, which, share, length: inside.length },

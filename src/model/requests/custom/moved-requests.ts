@@ -17,6 +17,7 @@ const M_AIR_PATH = 2;
 const M_USER = 3;
 const M_ABOUT = 4;
 const M_HOME = 5;
+const M_CALL = 6;
 
 /** The requests of a region, as far as they know more than its request table. */
 export interface RequestOwner {
@@ -98,6 +99,7 @@ export class MovedRequests implements Travellers {
       requests.member(slot),
       owner.aboutOf(slot),
       home,
+      requests.call(slot),
     );
     // Until it arrives, the request is under way here, so that no run ends without it.
     sim.post(atMs, this.releaseHandler, slot);
@@ -132,6 +134,7 @@ export class MovedRequests implements Travellers {
     requests.setFirstMs(slot, inbox.get(mail, M_FIRST));
     requests.resume(slot, inbox.get(mail, M_ATTEMPT), (arg >> 16) & 255, arg >> 24 === 1);
     requests.setMember(slot, inbox.get(mail, M_USER));
+    requests.setCall(slot, inbox.get(mail, M_CALL));
     this.setHome(slot, inbox.get(mail, M_HOME));
     owner.adopt(slot, inbox.get(mail, M_ABOUT));
     journey.recount(slot, 1);

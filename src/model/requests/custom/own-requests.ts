@@ -25,20 +25,29 @@ import {
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { StepParts } from "../../red-packets/packet-step.ts";
 import { ENDING_FAILED, ENDING_OK } from "../../services/link.ts";
-import { callNumber, drawOfRequest, scattered } from "../../services/scattered.ts";
+import { callNumber, scattered } from "../../services/scattered.ts";
 import type { Services } from "../../services/services.ts";
 import { ABOUT_HOLD_EXPIRED, ABOUT_NONE_LEFT, isFinal } from "../../services/tasks.ts";
 import type { VisitReply } from "../../sets/set-calls.ts";
 import type { Arrivals } from "../../traffic/arrivals.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
 import type { StepWorkflow } from "../step-workflow.ts";
+import { aboutRef, aboutRow, itemOfAbout } from "./about.ts";
 import type { CellCalls } from "./cell-calls.ts";
 import { type ClientGroup, ClosedClients } from "./closed-clients.ts";
 import type { DirectPublishing } from "./direct-publishing.ts";
-import type { ItemPlan } from "./item-plan.ts";
+import { type ItemPlan, rowsIn } from "./item-plan.ts";
 import { type MovedRequests, type RequestOwner, STAYS } from "./moved-requests.ts";
 import type { Program } from "./program.ts";
-import { NONE, REQUEST_VERB_CALL, REQUEST_VERB_CALLING_PART, REQUEST_VERB_END } from "./program.ts";
+import {
+  NONE,
+  REQUEST_VERB_CALL,
+  REQUEST_VERB_CALLING_PART,
+  REQUEST_VERB_END,
+  REQUEST_VERB_PART,
+  REQUEST_VERB_PUBLISH,
+} from "./program.ts";
+import type { RequestDraws } from "./request-draws.ts";
 
 /** The request is not about any row or order yet. */
 const NO_ORDER = -1;
@@ -71,8 +80,7 @@ export interface OwnRequestsOptions extends StepParts {
   cells: CellCalls | undefined;
   /** Whether the region's ladder leaves out the part of a rung now. */
   leavesOut: (rung: number) => boolean;
-  /** See `drawOfRequest`. */
-  salt: number;
+  draws: RequestDraws;
   /** Only if a queue has places of its own. */
   publishing: DirectPublishing | undefined;
   /** Only if a queue has `confirms`. */
@@ -178,6 +186,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     const slot = this.requests.take(FIRST_OWN + request, entry, way.draw(stream));
     this.users = (this.users + this.options.userStep) | 0;
     this.requests.setMember(slot, this.users);
+    this.requests.setCall(slot, 0);
     this.moved?.setHome(slot, home);
     this.address(slot, request, NONE, NO_ORDER);
     return slot;
@@ -247,10 +256,11 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   private drawRow(request: number, item: number): number {
-    const { rows, sets, hot } = this.options.items[item];
+    const plan = this.options.items[item];
+    const { rows, hot } = plan;
     const stream = this.options.streams[request];
     const row = stream.integer(hot !== undefined && stream.chance(hot.share) ? hot.rows : rows);
-    return orderNumber(sets[row % sets.length], 2 * Math.floor(row / sets.length));
+    return aboutRow(plan, item, row);
   }
 
   entered(slot: RequestSlot, _server: AccessServer, nowMs: number, doneMs: number): void {
@@ -314,7 +324,8 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     } else if (verb === REQUEST_VERB_CALL) {
       if (doneMs > options.sim.now) options.sim.post(doneMs, this.callHandler, slot);
       else this.call(slot);
-    } else if (options.publishing?.replaces(place)) this.publish(slot, options.publishing, nowMs, doneMs);
+    } else if (!this.needsSet(place, requests.member(slot), requests.step(slot), requests.call(slot)))
+      this.doWithoutSet(slot, nowMs, doneMs);
     else if (requests.order(slot) >= 0) options.calls.call(slot, setOfOrder(requests.order(slot)), doneMs);
     else options.sim.post(Math.max(doneMs, options.sim.now), this.createHandler, slot);
   }
@@ -322,26 +333,47 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   /** Whether a request does a part with calls. If a rung leaves the part out, the answer is degraded. */
   private doesPart(slot: RequestSlot, place: number): boolean {
     const { program, requests, options } = this;
-    const draw = drawOfRequest(
-      options.salt,
-      requests.member(slot),
-      requests.step(slot),
-      callNumber(0, place),
-    );
-    if (draw >= program.share[place]) return false;
+    if (!options.draws.wantsPart(place, requests.member(slot), requests.step(slot), requests.call(slot)))
+      return false;
     const rung = program.which[place];
     if (rung === NONE || !options.leavesOut(rung)) return true;
     requests.setDegraded(slot, true);
     return false;
   }
 
-  private publish(slot: RequestSlot, publishing: DirectPublishing, nowMs: number, doneMs: number): void {
+  /** Whether the visit that begins at a place has any work for a set. A part with a rung has, because the set decides on the rung. */
+  private needsSet(first: number, user: number, step: StepNumber, call: number): boolean {
+    const { verb, which, next, afterPart } = this.program;
+    const { draws, publishing } = this.options;
+    let place = first;
+    while (place < next[first]) {
+      const isPart = verb[place] === REQUEST_VERB_PART;
+      if (isPart && !draws.wantsPart(place, user, step, call)) place = afterPart[place];
+      else if (isPart && which[place] === NONE) place++;
+      else if (verb[place] === REQUEST_VERB_PUBLISH && publishing?.reaches(which[place])) place++;
+      else return true;
+    }
+    return false;
+  }
+
+  /** Publishes the messages of a visit that needs no set, if it has any, and continues. */
+  private doWithoutSet(slot: RequestSlot, nowMs: number, doneMs: number): void {
     const { program, requests, options } = this;
+    const { publishing } = options;
     const place = requests.place(slot);
     const atMs = Math.max(doneMs, options.sim.now);
-    if (!publishing.publish(place, options.region, atMs, requests.member(slot), requests.step(slot), 0))
-      options.journey.responses.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
-    else if (publishing.confirmedMs > atMs) this.awaitBroker(slot, publishing.confirmedMs);
+    const isTaken = publishing?.publish(
+      place,
+      options.region,
+      atMs,
+      requests.member(slot),
+      requests.step(slot),
+      requests.call(slot),
+      requests.order(slot),
+    );
+    if (isTaken === false) options.journey.responses.refuse(slot, nowMs, doneMs, REFUSED_BY_SET);
+    else if (publishing !== undefined && publishing.confirmedMs > atMs)
+      this.awaitBroker(slot, publishing.confirmedMs);
     else {
       requests.setPlace(slot, program.next[place]);
       this.goOn(slot, nowMs, doneMs);
@@ -385,12 +417,13 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   /** Sends the request of a service's task to a set. @param call distinguishes the visits of one request or message */
-  visit(task: TaskSlot, place: number, user: number, about: number, step: StepNumber, call: number): void {
+  visit(task: TaskSlot, place: number, user: number, before: number, step: StepNumber, call: number): void {
     const { requests, options } = this;
+    const about = this.aboutVisit(place, user, before, step, call);
     // A health check belongs to no request. Its work is done as for the first one.
     const ownStep = Math.max(FIRST_OWN, step);
     const { publishing, services } = options;
-    const isDirect = publishing?.replaces(place) === true;
+    const isDirect = publishing !== undefined && !this.needsSet(place, user, ownStep, call);
     if (isDirect) {
       const isTaken = publishing.publish(
         place,
@@ -399,6 +432,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
         user,
         ownStep,
         call,
+        about,
       );
       if (!isTaken || publishing.confirmedMs <= options.sim.now) {
         services?.visited(task, isTaken ? ENDING_OK : ENDING_FAILED, false, about);
@@ -406,16 +440,27 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       }
     }
     const slot = requests.take(ownStep, 0, 0);
-    requests.setTask(slot, task, call);
+    requests.setTask(slot, task);
+    requests.setCall(slot, call);
     requests.attempt(slot, options.sim.now);
     requests.setMember(slot, user);
     requests.setPlace(slot, place);
-    requests.setDegraded(slot, false);
     requests.setRingKey(slot, options.keys.next(user));
     requests.setOrder(slot, about);
     if (isDirect) this.awaitBroker(slot, publishing.confirmedMs);
     else if (about >= 0) options.calls.call(slot, setOfOrder(about), options.sim.now);
     else options.calls.create(slot, options.sim.now);
+  }
+
+  /** What a service's visit is about: the data that its task was about before, or a random row if it needs another item. */
+  private aboutVisit(place: number, user: number, before: number, step: StepNumber, call: number): number {
+    const item = this.program.item[place];
+    if (item === NONE || item === itemOfAbout(before)) return before;
+    const plan = this.options.items[item];
+    const isCheckOfCell = step < FIRST_OWN && before >= 0;
+    return isCheckOfCell && rowsIn(plan, setOfOrder(before)) > 0
+      ? aboutRef(setOfOrder(before), item, 0)
+      : aboutRow(plan, item, this.options.draws.row(plan, user, step, call));
   }
 
   /** The set did not answer, had nothing left, or the hold had expired. */
@@ -470,9 +515,10 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     const { then } = this.program.requests[number];
     const stream = options.streams[number];
     for (let i = 0; i < then.length; i++) {
-      const { request, share, after } = then[i];
+      const { request, share, after, branch } = then[i];
       if (share < 1 && !stream.chance(share)) continue;
       const next = requests.takeNext(FIRST_OWN + request, slot);
+      requests.setCall(next, branch === 0 ? requests.call(slot) : callNumber(requests.call(slot), branch));
       this.moved?.setHome(next, this.moved.homeOf(slot));
       this.address(next, request, number, requests.order(slot));
       const delayMs = after.sample(stream);

@@ -43,7 +43,9 @@ export interface Program {
   readonly afterPart: Int32Array;
   /** By place: 1 for a call that reaches the servers or the data of a cell. */
   readonly entersCell: Uint8Array;
-  /** By place: 1 if the visit that begins here writes. Its answer then proves that the database works. */
+  /** By place: the item that the visit which begins here uses, or `NONE`. */
+  readonly item: Int32Array;
+  /** By place: 1 if the visit that begins here writes. Its answer then proves that the database works, unless it skipped the writes. */
   readonly changes: Uint8Array;
   /** By place: its request; `NONE` for work that sets do for services. */
   readonly request: Int16Array;
@@ -66,6 +68,9 @@ export interface CustomRequest {
   readonly commits: boolean;
   /** Share of retries that sets take for new requests. */
   readonly unrecognised: number;
-  /** The user's next requests after a success. */
-  readonly then: readonly { request: number; share: number; after: Distribution }[];
+  /**
+   * The user's next requests after a success. `branch` is 0 unless a request leads to a type that an earlier one in the list leads to. It
+   * then tells the user's requests of that type apart.
+   */
+  readonly then: readonly { request: number; share: number; after: Distribution; branch: number }[];
 }

@@ -12,13 +12,12 @@ import {
 } from "../../base/mail.ts";
 import { NEVER } from "../../base/never.ts";
 import type { OrderNumber, SetIndex, SetStatus, StepNumber } from "../../base/numbers.ts";
-import { orderNumber, packetOfOrder } from "../../base/order-number.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { Outbox } from "../../queues/outbox.ts";
-import { callNumber, drawOfRequest } from "../../services/scattered.ts";
 import { READ_SOURCE } from "../../sets/read-path.ts";
 import type { SetCell } from "../../sets/set-cell.ts";
+import { aboutMessage, aboutRef, itemOfAbout, refOfAbout } from "./about.ts";
 import { keyOfCall, NOT_DONE } from "./idempotency-store.ts";
 import type { OwnData } from "./own-data.ts";
 import type { CustomRequest, Program } from "./program.ts";
@@ -34,6 +33,7 @@ import {
   REQUEST_VERB_TAKE,
   REQUEST_VERB_WRITE,
 } from "./program.ts";
+import { RequestDraws } from "./request-draws.ts";
 import type { Rows } from "./rows.ts";
 
 const NO_TIME = new ConstantDistribution(0);
@@ -48,12 +48,17 @@ export class Visit {
   user = 0;
   /** Number of the request's step. */
   step = 0;
-  /** Distinguishes a service's visits for one request or message; 0 for visits of requests. */
+  /** See `RequestTable.call`. */
   call = 0;
   /** Current place in the program. */
   place = 0;
-  /** What the visit is about: 2 x the number of a row, or 2 x the number of a unit + 1. */
+  /** What the visit is about: see `about.ts`. */
+  item = NONE;
   ref = -0;
+  /** The places of the `publish` steps that it has passed. Only the first `publications` elements count. */
+  readonly publishAt: number[] = [];
+  publications = 0;
+  hasWritten = false;
   enteredMs = -0;
   /** Content of the answer, and when it leaves the set [ms]. */
   status = STATUS_OK;
@@ -78,7 +83,7 @@ export class SetWork {
   private readonly confirmations: Confirmations | undefined;
   private readonly publisher: number;
   private readonly stream: RandomStream;
-  private readonly salt: number;
+  private readonly draws: RequestDraws;
   private readonly handler: number;
   private readonly visits: Visit[] = [];
   private readonly idle: number[] = [];
@@ -111,7 +116,7 @@ export class SetWork {
     this.confirmations = options.confirmations;
     this.publisher = options.publisher;
     this.stream = options.stream;
-    this.salt = options.salt;
+    this.draws = new RequestDraws(options.program, options.salt);
     this.handler = this.sim.register((number) => this.goOn(number), "own request");
   }
 
@@ -124,7 +129,7 @@ export class SetWork {
    * @param place first place of the visit in the program
    * @param untilMs when the caller gives up
    * @param step number of the request's step
-   * @param call distinguishes a service's visits for one request or message
+   * @param call see `RequestTable.call`
    */
   begin(
     from: number,
@@ -150,18 +155,21 @@ export class SetWork {
     visit.step = step;
     visit.call = call;
     visit.place = place;
-    visit.ref = packetOfOrder(order);
+    visit.item = itemOfAbout(order);
+    visit.ref = refOfAbout(order);
+    visit.publications = 0;
+    visit.hasWritten = false;
     visit.enteredMs = nowMs;
     visit.degraded = false;
     visit.confirmedMs = 0;
     const cell = this.cells[set] as SetCell;
     const priority = cell.priorityOf(step, order, user, nowMs);
-    const hasLogic = program.verb[place] === REQUEST_VERB_LOGIC;
+    const hasLogic = this.nextVerb(visit) === REQUEST_VERB_LOGIC;
     const admission = cell.admitRequest(
       nowMs,
       priority,
       untilMs,
-      hasLogic ? program.distribution[place] : NO_TIME,
+      hasLogic ? program.distribution[visit.place] : NO_TIME,
     );
     if (admission !== STATUS_OK) {
       this.end(number, visit, admission, cell.readyMs);
@@ -181,8 +189,21 @@ export class SetWork {
   }
 
   /** Whether the set has no more work to do. */
-  private isOver({ place }: Visit): boolean {
-    return endsVisit(this.program.verb[place]);
+  private isOver(visit: Visit): boolean {
+    return endsVisit(this.nextVerb(visit)) && visit.publications === 0;
+  }
+
+  /** Moves on to the next verb that is not `publish`. Messages wait for the end of the visit, because they go out after all commits. */
+  private nextVerb(visit: Visit): number {
+    const { verb } = this.program;
+    while (verb[visit.place] === REQUEST_VERB_PUBLISH) visit.publishAt[visit.publications++] = visit.place++;
+    return verb[visit.place];
+  }
+
+  private publishAll(visit: Visit, cell: SetCell): void {
+    for (let i = 0; i < visit.publications && visit.status === STATUS_OK; i++)
+      this.perform(visit, cell, REQUEST_VERB_PUBLISH, visit.publishAt[i]);
+    visit.publications = 0;
   }
 
   private goOn(number: number): void {
@@ -197,7 +218,9 @@ export class SetWork {
     visit.doneMs = nowMs;
     let isOver = this.isOver(visit);
     while (visit.status === STATUS_OK && visit.doneMs === nowMs && !isOver) {
-      this.perform(visit, cell, this.program.verb[visit.place], visit.place++);
+      const verb = this.nextVerb(visit);
+      if (endsVisit(verb)) this.publishAll(visit, cell);
+      else this.perform(visit, cell, verb, visit.place++);
       isOver = this.isOver(visit);
     }
     // An answer can be sent ahead of time.
@@ -212,7 +235,7 @@ export class SetWork {
   private end(number: number, visit: Visit, status: SetStatus, doneMs: number): void {
     visit.status = status;
     visit.doneMs = doneMs;
-    visit.value = status === STATUS_OK ? orderNumber(visit.set, visit.ref) : 0;
+    visit.value = status === STATUS_OK ? aboutRef(visit.set, visit.item, visit.ref) : 0;
     if (status !== STATUS_SILENT) this.answer(visit);
     this.idle.push(number);
   }
@@ -225,7 +248,13 @@ export class SetWork {
     else if (verb === REQUEST_VERB_READ_ROW) this.readRow(visit, cell, which);
     else if (verb === REQUEST_VERB_PART) this.part(visit, cell, which, place);
     else if (verb === REQUEST_VERB_PUBLISH) this.publish(visit, cell, which, place);
-    else if (cell.databaseFaults.isDown) this.failWithoutDatabase(visit, cell);
+    else this.performWrite(visit, cell, verb, place);
+  }
+
+  private performWrite(visit: Visit, cell: SetCell, verb: number, place: number): void {
+    const which = this.program.which[place];
+    visit.hasWritten = true;
+    if (cell.databaseFaults.isDown) this.failWithoutDatabase(visit, cell);
     else if (!cell.admitWrite(visit.doneMs)) visit.status = STATUS_SET_BUSY;
     else if (verb === REQUEST_VERB_WRITE) this.write(visit, cell, which, place);
     else if (verb === REQUEST_VERB_KEEP) this.keep(visit, cell, which, place);
@@ -359,6 +388,9 @@ export class SetWork {
     const earlierMs = this.earlierResult(visit, cell, place);
     visit.confirmedMs = Math.max(visit.confirmedMs, earlierMs);
     if (earlierMs !== NOT_DONE || visit.confirmedMs === NEVER) return;
+    const { set, user, step, call, doneMs } = visit;
+    const messages = this.draws.messages(place, user, step, call, this.stream);
+    if (messages === 0) return;
     const { outbox, publisher } = this;
     const office = outbox.isShared(queue) ? undefined : cell.parts.office;
     if (office?.refuses(queue) ?? outbox.refuses(queue, publisher)) {
@@ -366,23 +398,21 @@ export class SetWork {
       visit.status = STATUS_SET_BUSY;
       return;
     }
-    const { set, user, step, doneMs } = visit;
     const confirmedMs = this.confirmations?.confirmedMs(queue, set, publisher, user, step, doneMs) ?? 0;
     visit.confirmedMs = Math.max(visit.confirmedMs, confirmedMs);
     if (confirmedMs === NEVER) return;
-    const distribution = this.program.distribution[place];
-    const messages = distribution === undefined ? 1 : Math.round(distribution.sample(this.stream));
-    for (let i = 0; i < messages; i++)
-      if (office === undefined) outbox.publish(queue, publisher, doneMs, user, this.isTwice);
-      else office.publish(queue, doneMs, user);
+    for (let i = 0; i < messages; i++) {
+      const about = aboutMessage(aboutRef(set, visit.item, visit.ref), i);
+      if (office === undefined) outbox.publish(queue, publisher, doneMs, user, about, this.isTwice);
+      else office.publish(queue, doneMs, user, about);
+    }
     if (this.isTwice) office?.publishedAgain(queue, messages);
     this.note(visit, cell, place, confirmedMs);
   }
 
   /** Skips a part for requests that do not need it, and for all requests while the ladder has given up its rung. */
   private part(visit: Visit, cell: SetCell, rung: number, place: number): void {
-    const share = this.program.share[place];
-    const isWanted = drawOfRequest(this.salt, visit.user, visit.step, callNumber(visit.call, place)) < share;
+    const isWanted = this.draws.wantsPart(place, visit.user, visit.step, visit.call);
     const isLeftOut = isWanted && rung !== NONE && cell.degradation.omitsRung(rung);
     if (isLeftOut) visit.degraded = true;
     if (!isWanted || isLeftOut) visit.place = this.program.afterPart[place];
@@ -399,7 +429,7 @@ export class SetWork {
   /** Earlier result of this place for the user; `NOT_DONE` also if a retry is not recognised. */
   private earlierResult(visit: Visit, cell: SetCell, place: number): number {
     this.isTwice = false;
-    const result = dataOf(cell).done[place].find(this.resultKey(visit, place));
+    const result = dataOf(cell).done[place].find(resultKey(visit));
     if (result === NOT_DONE) return NOT_DONE;
     const { unrecognised } = this.requestOf(visit);
     this.isTwice = unrecognised > 0 && this.stream.chance(unrecognised);
@@ -407,12 +437,7 @@ export class SetWork {
   }
 
   private note(visit: Visit, cell: SetCell, place: number, result: number): void {
-    dataOf(cell).done[place].note(this.resultKey(visit, place), result, this.sim.now);
-  }
-
-  /** Key of the result: the user or, for work of services, one call that a request or message of the user causes. */
-  private resultKey({ user, step, call }: Visit, place: number): number {
-    return this.program.request[place] === NONE ? keyOfCall(user, step, call) : user;
+    dataOf(cell).done[place].note(resultKey(visit), result, this.sim.now);
   }
 
   /** Fails because the database is down, without an answer if it hangs. A new order can go to another set; other requests must come back later. */
@@ -430,6 +455,11 @@ export class SetWork {
   }
 }
 
+/** Key of a visit's results. Most requests have no number of their own, and consecutive users are found faster. */
+function resultKey({ user, step, call }: Visit): number {
+  return call === 0 ? user : keyOfCall(user, step, call);
+}
+
 function dataOf({ parts }: SetCell): OwnData {
   return parts.own as OwnData;
 }
@@ -438,7 +468,7 @@ function rowsOf(cell: SetCell, item: number): Rows {
   return dataOf(cell).rows[item];
 }
 
-/** The row that a visit is about. Messages have numbers of their own, which are spread over the rows. */
+/** The row that a visit is about. */
 function rowOf({ ref }: Visit, rows: Rows): number {
-  return ref % 2 === 0 ? (ref / 2) % rows.version.length : rows.rowOf((ref - 1) / 2);
+  return ref % 2 === 0 ? ref / 2 : rows.rowOf((ref - 1) / 2);
 }
