@@ -1,7 +1,9 @@
 import { expect, test } from "vitest";
 import { differencesOf, type Twins } from "./compare.ts";
 import { timed } from "./events.ts";
-import { judge, type Property } from "./property.ts";
+import { KINDS } from "./examples.ts";
+import { recovery } from "./properties/recovery.ts";
+import { judge, kindsOf, type Property, selectionOf } from "./property.ts";
 import { NEUTRAL, type System, steady } from "./systems.ts";
 import type { Twin } from "./twin.ts";
 
@@ -63,4 +65,9 @@ test("a known bug is no alarm, and is reported once it no longer shows", async (
     { rule: "fixed", pairs: /outage/, metrics: /^end/ },
   ];
   expect(await judged({ knownBugs })).toEqual({ alarms: [], fixedBugs: ["fixed"] });
+});
+
+test("the selection for CI has every kind of fault and action, however small its sample is", () => {
+  const selection = selectionOf({ ...recovery, sampleSize: 0 });
+  expect(new Set(selection.flatMap(kindsOf))).toEqual(new Set(KINDS));
 });

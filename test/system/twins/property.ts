@@ -25,7 +25,9 @@ export interface Property {
   readonly pairs: () => Pair[];
   /** The kinds of fault and action that must occur in the pairs. */
   readonly kinds: readonly Kind[];
-  /** Number of pairs that CI draws, besides one for each of `kinds`. */
+  /** The kinds of which CI runs at least one pair; by default, all of `kinds`. */
+  readonly kindsInCi?: readonly Kind[];
+  /** Number of pairs that CI draws, whatever their kinds. */
   readonly sampleSize: number;
   /** The metrics that must agree; all by default. */
   readonly metrics?: RegExp;
@@ -46,10 +48,10 @@ export const shuffled = <T>(items: readonly T[], seed: string, nameOf: (item: T)
   sort(items, (item) => openStream(seed, nameOf(item)).uniform());
 
 /** The pairs that CI runs. All properties draw in the same order, so that they share runs. */
-export function selectionOf({ pairs, kinds, sampleSize }: Property): Pair[] {
+export function selectionOf({ pairs, kinds, kindsInCi = kinds, sampleSize }: Property): Pair[] {
   const all = shuffled(pairs(), "selection", ({ title }) => title);
   const selection = all.filter(({ isAlwaysRun }, i) => isAlwaysRun || i < sampleSize);
-  for (const kind of kinds) {
+  for (const kind of kindsInCi) {
     const hasKind = (pair: Pair) => kindsOf(pair).includes(kind);
     if (!selection.some(hasKind)) selection.push(...all.filter(hasKind).slice(0, 1));
   }

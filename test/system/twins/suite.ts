@@ -13,15 +13,16 @@ const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale];
 export function testProperties(choosePairs: (property: Property) => Pair[]): void {
   for (const property of PROPERTIES)
     describe(`${property.name}: ${property.rule}`, () => {
-      const pairs = choosePairs(property);
+      const all = property.pairs();
+      const chosen = choosePairs({ ...property, pairs: () => all });
 
       test("the pairs have every kind of event that the property is about", () => {
-        const kinds = new Set(pairs.flatMap(kindsOf));
-        expect(pairs).not.toEqual([]);
+        const kinds = new Set(all.flatMap(kindsOf));
+        expect(chosen).not.toEqual([]);
         expect(property.kinds.filter((kind) => !kinds.has(kind))).toEqual([]);
       });
 
-      for (const pair of pairs)
+      for (const pair of chosen)
         test(pair.title, async () => {
           if (process.env.HONGBAO_SHOW_TWINS) console.log(pair.twins.map(twinText).join("---\n"));
           expect(await judge(property, pair)).toEqual({ alarms: [], fixedBugs: [] });

@@ -1,19 +1,38 @@
 import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
-import { timed } from "../events.ts";
+import { type Kind, kindOf, timed } from "../events.ts";
 import { examplesOf, KINDS } from "../examples.ts";
 import { type Pair, type Property, titleOf } from "../property.ts";
 import { LARGE_SYSTEMS } from "../systems.ts";
 import { scenarioOf, type Twin } from "../twin.ts";
 
+/** A server of a large system has one call at a time, so the size of its pool changes nothing. */
+const kinds: readonly Kind[] = KINDS.filter((kind) => kind !== "services.*.calls.*.pool");
+
 export const scale: Property = {
   name: "scale",
   rule: "the coarsest accepted scale agrees with 1/1",
-  kinds: KINDS,
-  sampleSize: 0,
+  kinds,
+  // Large systems take too long for a pair of every kind.
+  kindsInCi: ["loseServers", "restartServers", "stopConsumers"],
+  sampleSize: 8,
   pairs: () =>
     LARGE_SYSTEMS.flatMap((system) =>
-      examplesOf(system.targets).flatMap((event) => atBothScales({ system, events: [timed(event)] })),
+      examplesOf(system.targets)
+        .filter((event) => kinds.includes(kindOf(event)))
+        .flatMap((event) => atBothScales({ system, events: [timed(event)] })),
     ),
+  exceptions: [
+    {
+      why: "A coarse run masks a set later, because it has to wait for several simulated calls to fail.",
+      pairs: /gala: (cutCampuses|graySet|setDatabaseDown|partitionReplicas)/,
+      metrics: /^(run|event)-masked/,
+    },
+    {
+      why: "A replica lags during an outage only if a write was on its way at the start, which is rarer with fewer writes.",
+      pairs: /shop: (loseIdc|isolateCampus|loseServers service=db|grayService service=db.* (frozen|silent))/,
+      metrics: /^(run|event)-lag/,
+    },
+  ],
 };
 
 /** The pair of a twin at 1/1 and at its coarsest scale; no pair if a verdict needs 1/1. */

@@ -1,4 +1,4 @@
-import { EVENT_DURATION, EVENT_START, kindOf, timed } from "../events.ts";
+import { EVENT_DURATION, EVENT_START, type Kind, kindOf, timed } from "../events.ts";
 import { examplesOf, KINDS } from "../examples.ts";
 import { type Property, titleOf } from "../property.ts";
 import { SYSTEMS } from "../systems.ts";
@@ -6,7 +6,7 @@ import { SYSTEMS } from "../systems.ts";
 const HALF = EVENT_DURATION / 2;
 
 /** Two halves of a restart would restart every server twice. */
-const kinds = KINDS.filter((kind) => kind !== "restartServers");
+const kinds: readonly Kind[] = KINDS.filter((kind) => kind !== "restartServers");
 
 export const split: Property = {
   name: "split",
@@ -16,7 +16,7 @@ export const split: Property = {
   pairs: () =>
     SYSTEMS.flatMap((system) =>
       examplesOf(system.targets)
-        .filter((event) => kinds.some((kind) => kind === kindOf(event)))
+        .filter((event) => kinds.includes(kindOf(event)))
         .map((event) => ({
           title: titleOf(system, event),
           twins: [
