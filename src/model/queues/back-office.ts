@@ -74,7 +74,7 @@ export class BackOffice {
 
   /** Like `refuses`, without counting a rejection. */
   isRefusing(book: number): boolean {
-    return this.allBooks[book].refusesWhenFull && this.books[book].queue.isFull;
+    return this.allBooks[book].refusesWhenFull && this.books[book].queue.reportsFull;
   }
 
   /** Whether the queue at this index of the books rejects a message now. */

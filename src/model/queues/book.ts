@@ -170,7 +170,7 @@ export class Book {
 
   /** Whether the queue rejects a publication because it is full. Counts the rejection. */
   refuses(): boolean {
-    if (!this.refusesWhenFull || !this.queue.isFull) return false;
+    if (!this.refusesWhenFull || !this.queue.reportsFull) return false;
     this.refused++;
     return true;
   }

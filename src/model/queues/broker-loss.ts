@@ -36,5 +36,4 @@ export function loseBroker(
       loss.redeliver(message, publishedMs, partition),
     );
   }
-  ring.dropFinished();
 }

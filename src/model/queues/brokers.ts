@@ -49,11 +49,15 @@ export class Brokers {
     return this.crashed[partition % this.options.count] === 1;
   }
 
-  /** The extra delay of a message whose broker is lost, while no publisher has noticed the loss [ms]. */
-  delayMs(partition: number, nowMs: number): number {
+  /** Whether any partition has a broker that is up. */
+  get isAnyUp(): boolean {
+    return this.isUp(this.nearestUp(0));
+  }
+
+  /** Whether the partition's broker is lost, and publishers still send messages to it. */
+  isLossUnnoticed(partition: number, nowMs: number): boolean {
     const { publishTimeout, count } = this.options;
-    if (this.isUp(partition)) return 0;
-    return nowMs < this.lostAtMs[partition % count] + publishTimeout ? publishTimeout : 0;
+    return !this.isUp(partition) && nowMs < this.lostAtMs[partition % count] + publishTimeout;
   }
 
   /** The partition itself, or the next one whose broker is up; the partition itself if all brokers are down. */

@@ -1,5 +1,7 @@
+import { sort } from "d3-array";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import { NO_LIMIT } from "../../scenario/units/unit.ts";
+import { NEVER } from "../base/never.ts";
 import type { ConsumerTrouble } from "./consumers.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
@@ -20,11 +22,25 @@ export class Consumer {
   /** Whether it has begun with its first message, and whether that work has ended while it was frozen. */
   isWorking = false;
   hasResult = false;
+  /** Whether it waits for the response to a call, and from when on a slowdown lengthens that wait [ms]. */
+  isCalling = false;
+  slowSinceMs = -0;
+  /** The event that ends its own work, and the `slower` with which that event was scheduled. */
+  endEvent = -0;
+  scheduledSlower = 1;
 
   constructor(number: number) {
     this.number = number;
   }
 }
+
+function effectOf({ frozen, slower }: ConsumerTrouble): "freezes" | "kills" | "slows" {
+  if (frozen === true) return "freezes";
+  return slower === undefined ? "kills" : "slows";
+}
+
+const endsBy = ({ at = 0, for: lengthMs = NEVER }: ConsumerTrouble, nowMs: number): boolean =>
+  at + lengthMs <= nowMs;
 
 /** The only line of `turns`. */
 const TURNS = 0;
@@ -108,13 +124,24 @@ export class ConsumerGroup {
     this.turns.leave(TURNS, consumer.number);
   }
 
-  /** Begins a fault. It hits members before consumers that stand by, and those that no other fault has hit first. */
-  impair(trouble: ConsumerTrouble): void {
+  /**
+   * Begins a fault. It hits consumers that no lasting fault has hit, and members before consumers that stand by. A fault that ends now
+   * passes its consumers on, preferably to a fault of its own kind.
+   */
+  impair(trouble: ConsumerTrouble, nowMs: number): void {
     const { all } = this;
     const count = trouble.consumers === undefined ? undefined : this.simulated(trouble.consumers);
     while (count !== undefined && all.length < Math.min(this.size, count)) this.add();
-    const rank = ({ faults, isMember }: Consumer) => 2 * Math.sign(faults) + Number(!isMember);
-    const candidates = all.slice(0, this.size).sort((a, b) => rank(a) - rank(b));
+    const candidates = sort(
+      all.slice(0, this.size),
+      (consumer) => this.troublesOf(consumer).some((other) => !endsBy(other, nowMs)),
+      (consumer) =>
+        !this.troublesOf(consumer).some(
+          (other) => effectOf(other) === effectOf(trouble) && endsBy(other, nowMs),
+        ),
+      (consumer) => !this.troublesOf(consumer).some((other) => endsBy(other, nowMs)),
+      ({ isMember }) => !isMember,
+    );
     this.troubles.set(trouble, count === undefined ? undefined : new Set(candidates.slice(0, count)));
     this.examineAll();
   }
@@ -129,11 +156,15 @@ export class ConsumerGroup {
     for (const consumer of this.all) this.examine(consumer);
   }
 
+  private troublesOf(consumer: Consumer): ConsumerTrouble[] {
+    return [...this.troubles].flatMap(([trouble, hit]) => (hit?.has(consumer) === false ? [] : trouble));
+  }
+
   private examine(consumer: Consumer): void {
-    const own = [...this.troubles].flatMap(([trouble, hit]) => (hit?.has(consumer) === false ? [] : trouble));
+    const own = this.troublesOf(consumer);
     consumer.faults = own.length;
-    consumer.freezes = own.filter(({ frozen }) => frozen === true).length;
-    consumer.kills = own.filter(({ frozen, slower }) => frozen !== true && slower === undefined).length;
+    consumer.freezes = own.filter((trouble) => effectOf(trouble) === "freezes").length;
+    consumer.kills = own.filter((trouble) => effectOf(trouble) === "kills").length;
     consumer.slower = own.reduce((product, { slower = 1 }) => product * slower, 1);
   }
 

@@ -13,6 +13,9 @@ export interface ConsumerTrouble {
   readonly consumers?: number | undefined;
   readonly slower?: number | undefined;
   readonly frozen?: boolean | undefined;
+  /** When it begins, and how long it lasts [ms]; default: forever. */
+  readonly at?: number;
+  readonly for?: number | undefined;
 }
 
 /**
@@ -40,7 +43,7 @@ export interface Consumers {
   busyMs(nowMs: number): number;
   /** Total busy time of the simulated consumers until nowMs [ms]. */
   workedMs(nowMs: number): number;
-  /** For how long faulty consumers will keep the messages that they have now, if their faults last [ms]. */
+  /** For how long consumers that are faulty, or wait for a partner, will keep the messages that they have now, if the faults last [ms]. */
   stuckForMs(nowMs: number): number;
   /** Whether messages wait in a partition whose only reader is frozen. */
   readonly blocksPartition: boolean;

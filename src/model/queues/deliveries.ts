@@ -111,6 +111,15 @@ export class Deliveries {
     if (this.isOpen(this.all[deliveryId])) this.parts.ring.interruptWork(this.all[deliveryId].messageId);
   }
 
+  /** Stops the ageing of a message, because its consumer is healthy again. */
+  resume(deliveryId: DeliveryId): void {
+    const { options, ring, ages } = this.parts;
+    const delivery = this.all[deliveryId];
+    if (!this.isOpen(delivery)) return;
+    ages.note(delivery.messageId, Math.max(options.simulation.now, delivery.fetchedMs));
+    ring.hold(delivery.messageId, true);
+  }
+
   /** The broker takes a message back, which does not count as an attempt. */
   takeBack(deliveryId: DeliveryId): void {
     const delivery = this.all[deliveryId];

@@ -7,23 +7,20 @@ import { Spill } from "./spill.ts";
 /** How old the unfinished messages of a queue are: in the queue, with its consumers, or still at their publishers. */
 export class MessageAges {
   private readonly ring: MessageRing;
-  private readonly spill: Spill | undefined;
+  /** All buffers in which publishers keep messages. */
+  private readonly buffers: Spill[] = [];
   /** Messages that wait for a path or a broker, by send buffer. The queue has not counted them yet. */
   private readonly sendBuffers = new Map<number, Spill>();
   /** The highest age that a message has reached since the last `takePeakMs` [ms]. */
   private peakMs = -0;
-  /** The latest publication in the queue, and by how much any message that came after a later one was older [ms]. */
-  private latestMs = 0;
-  private disorderMs = 0;
 
-  constructor(ring: MessageRing, spill: Spill | undefined) {
+  constructor(ring: MessageRing) {
     this.ring = ring;
-    this.spill = spill;
   }
 
   /** Age of the oldest message [ms]; 0 without messages. */
   oldestMs(nowMs: number): number {
-    return Math.max(0, nowMs - this.earliestMs(this.ring.firstAgeing));
+    return Math.max(0, nowMs - this.earliestMs(this.ring.oldestAgeing));
   }
 
   recentPeakMs(nowMs: number): number {
@@ -51,20 +48,25 @@ export class MessageAges {
     this.peakMs = Math.max(this.peakMs, ageMs);
   }
 
-  notePublication(publishedMs: number): void {
-    this.latestMs = Math.max(this.latestMs, publishedMs);
-    this.disorderMs = Math.max(this.disorderMs, this.latestMs - publishedMs);
-  }
-
   /** All messages published before this time are acknowledged, dead or lost [ms]. */
   watermarkMs(nowMs: number): number {
-    const earliestMs = this.earliestMs(this.ring.isEmpty ? NO_MESSAGE : this.ring.first);
-    return earliestMs === NEVER ? nowMs : earliestMs - this.disorderMs;
+    const { ring } = this;
+    let earliestMs = Math.min(nowMs, this.earliestMs(NO_MESSAGE));
+    for (let id = ring.first; id < ring.next; id++)
+      if (!ring.isFinished(id)) earliestMs = Math.min(earliestMs, ring.publishedMs(id));
+    return earliestMs;
+  }
+
+  /** Adds a buffer of publishers, whose messages age. */
+  addBuffer(): Spill {
+    const buffer = new Spill();
+    this.buffers.push(buffer);
+    return buffer;
   }
 
   /** The messages that wait in one send buffer of a publisher. */
   sendBuffer(buffer: number): Spill {
-    const waiting = this.sendBuffers.get(buffer) ?? new Spill();
+    const waiting = this.sendBuffers.get(buffer) ?? this.addBuffer();
     this.sendBuffers.set(buffer, waiting);
     return waiting;
   }
@@ -75,10 +77,9 @@ export class MessageAges {
 
   /** The earliest publication of a message in the ring and of all messages at publishers [ms]; Infinity without messages. */
   private earliestMs(id: MessageId): number {
-    const { ring, spill, sendBuffers } = this;
+    const { ring, buffers } = this;
     let earliestMs = id === NO_MESSAGE ? NEVER : ring.publishedMs(id);
-    if (sendBuffers.size > 0)
-      for (const { oldestMs } of sendBuffers.values()) earliestMs = Math.min(earliestMs, oldestMs);
-    return spill === undefined ? earliestMs : Math.min(earliestMs, spill.oldestMs);
+    for (let i = 0; i < buffers.length; i++) earliestMs = Math.min(earliestMs, buffers[i].oldestMs);
+    return earliestMs;
   }
 }

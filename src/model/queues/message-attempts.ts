@@ -1,9 +1,11 @@
 import { power } from "../../kernel/power.ts";
 import type { MessageId } from "../base/numbers.ts";
 import type { Brokers } from "./brokers.ts";
+import { CombinedChance } from "./chance.ts";
 import type { DeadLetters } from "./dead-letters.ts";
 import type { MessageAges } from "./message-ages.ts";
 import type { MessageRing } from "./message-ring.ts";
+import type { MessageStore } from "./message-store.ts";
 import type { QueueCounts } from "./queue-counts.ts";
 import type { MessageQueueOptions } from "./queue-options.ts";
 
@@ -14,6 +16,7 @@ interface AttemptParts {
   options: MessageQueueOptions;
   counts: QueueCounts;
   ring: MessageRing;
+  store: MessageStore;
   ages: MessageAges;
   brokers: Brokers | undefined;
   deadLetters: DeadLetters;
@@ -23,31 +26,35 @@ interface AttemptParts {
 
 /** What becomes of a message that a consumer has worked on: its effect, and then an acknowledgement, a retry or a dead letter. */
 export class MessageAttempts {
-  /** Share of the attempts whose acknowledgement a fault loses. */
-  extraAckLoss = -0;
+  /** Chance that the acknowledgement of a successful attempt is lost. */
+  readonly ackLoss: CombinedChance;
+  /** Lets the seed decide which messages are poison; 0 to 1. */
+  private readonly poisonOffset: number;
   private readonly parts: AttemptParts;
 
   constructor(parts: AttemptParts) {
+    const { ackLoss = 0, poison = 0, stream } = parts.options;
     this.parts = parts;
+    this.ackLoss = new CombinedChance(ackLoss);
+    this.poisonOffset = poison > 0 ? stream.uniform() : 0;
   }
 
   /** Lets a message take effect at effectMs, unless the attempt fails. Returns whether the consumer's acknowledgement arrives. */
   process(message: number, effectMs: number): boolean {
     const { options, counts } = this.parts;
-    const ackLoss = (options.ackLoss ?? 0) + this.extraAckLoss;
+    const ackLoss = (1 - options.failure) * this.ackLoss.value;
     const draw = options.failure + ackLoss > 0 ? options.stream.uniform() : 1;
-    if (draw < options.failure || effectMs >= NEVER_MS || isPoison(message, options.poison)) return false;
+    if (draw < options.failure || effectMs >= NEVER_MS || this.isPoison(message)) return false;
     if (!options.consume(message, effectMs)) counts.duplicates++;
     return draw >= options.failure + ackLoss;
   }
 
   /** Finishes a message whose acknowledgement comes at atMs, which may be later than nowMs. */
   acknowledge(id: MessageId, atMs: number, nowMs: number): void {
-    const { counts, ring, brokers } = this.parts;
-    counts.acked++;
+    const { counts, ring, store, brokers } = this.parts;
     if (ring.tries(id) > 0) counts.recovered++;
     brokers?.acknowledge(ring.partition(id), ring.message(id), ring.publishedMs(id), atMs, nowMs);
-    ring.finish(id);
+    store.leave(id, "acked");
   }
 
   /** An acknowledgement arrives now. It counts even if the message has become visible again: a copy that still waits is dropped. */
@@ -55,7 +62,6 @@ export class MessageAttempts {
     const { options, counts, ring, ages, deadLetters } = this.parts;
     const nowMs = options.simulation.now;
     if (!ring.isFinished(id)) {
-      ages.note(id, nowMs);
       if (ring.isListed(id)) ring.remove(id);
       this.acknowledge(id, nowMs, nowMs);
       return;
@@ -82,11 +88,10 @@ export class MessageAttempts {
    * keeps this one at the front of its partition until then.
    */
   fail(id: MessageId, atMs: number, pauseMs: number): number {
-    const { options, counts, ring, deadLetters, retryHandler } = this.parts;
+    const { options, counts, ring, store, deadLetters, retryHandler } = this.parts;
     if (this.isLast(id)) {
-      counts.dead++;
       deadLetters.add(ring, id, atMs);
-      ring.finish(id);
+      store.leave(id, "dead");
       return 0;
     }
     ring.countTry(id);
@@ -95,7 +100,10 @@ export class MessageAttempts {
     if (options.ordered !== true) options.simulation.post(atMs + pauseMs, retryHandler, id);
     return atMs + pauseMs;
   }
-}
 
-/** Whether a message fails at every attempt. Such messages are spread evenly, and fail again when they are replayed. */
-const isPoison = (message: number, share = 0): boolean => share > 0 && (message * Math.SQRT2) % 1 < share;
+  /** Whether a message fails at every attempt. Such messages are spread evenly, and fail again when they are replayed. */
+  private isPoison(message: number): boolean {
+    const { poison = 0 } = this.parts.options;
+    return poison > 0 && (this.poisonOffset + message * Math.SQRT2) % 1 < poison;
+  }
+}

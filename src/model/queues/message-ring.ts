@@ -1,5 +1,6 @@
 import { Table } from "../../kernel/table.ts";
 import type { MessageId } from "../base/numbers.ts";
+import { OldestFirst } from "./oldest-first.ts";
 
 /** The id that stands for no message. */
 export const NO_MESSAGE = -1;
@@ -17,6 +18,8 @@ const AT_WORK = 4;
 const HANDLED = 8;
 /** The message is dropped if it returns to its list. */
 const EXPIRED = 16;
+/** The message entered after a younger one, for example because it was replayed. */
+const OVERTAKEN = 32;
 const AGELESS = FINISHED | AT_WORK | HANDLED;
 
 /** Messages in a ring, by id. */
@@ -41,6 +44,9 @@ export class MessageRing extends MessageTable {
   held = 0;
   /** No message before this one ages. */
   private ageingFrom = 0;
+  /** The latest publication so far [ms], and the overtaken messages. Some of these may have stopped ageing. */
+  private latestMs = Number.NEGATIVE_INFINITY;
+  private readonly overtaken = new OldestFirst();
   private indexMask = 63;
   /** By partition: first and last message of its list, and its length. */
   private readonly heads: Float64Array;
@@ -54,10 +60,6 @@ export class MessageRing extends MessageTable {
     this.waiting = new Int32Array(partitions);
   }
 
-  get isEmpty(): boolean {
-    return this.first === this.next;
-  }
-
   /** Adds a message that was published at ms, and returns its id. The message is not in a list yet. */
   add(message: number, ms: number, partition: number): number {
     if (this.next - this.first > this.indexMask) this.enlarge();
@@ -69,6 +71,10 @@ export class MessageRing extends MessageTable {
     this.states[at] = 0;
     this.following[at] = UNLISTED;
     this.partitions[at] = partition;
+    if (ms < this.latestMs) {
+      this.mark(id, OVERTAKEN);
+      this.overtaken.add(id, ms);
+    } else this.latestMs = ms;
     return id;
   }
 
@@ -124,10 +130,21 @@ export class MessageRing extends MessageTable {
     if (!this.has(id, AT_WORK)) return;
     this.unmark(id, AT_WORK);
     this.ageingFrom = Math.min(this.ageingFrom, id);
+    if (this.has(id, OVERTAKEN)) this.overtaken.add(id, this.publishedMs(id));
+  }
+
+  countAtWork(): number {
+    let count = 0;
+    for (let id = this.first; id < this.next; id++) if (this.has(id, AT_WORK)) count++;
+    return count;
   }
 
   markHandled(id: MessageId): void {
     this.mark(id, HANDLED);
+  }
+
+  isHandled(id: MessageId): boolean {
+    return this.has(id, HANDLED);
   }
 
   markExpired(id: MessageId): void {
@@ -139,14 +156,18 @@ export class MessageRing extends MessageTable {
   }
 
   isAgeing(id: MessageId): boolean {
-    return !this.has(id, AGELESS);
+    return id >= this.first && !this.has(id, AGELESS);
   }
 
-  /** The first message that ages, or NO_MESSAGE. */
-  get firstAgeing(): number {
+  /** The oldest message that ages, or NO_MESSAGE. */
+  get oldestAgeing(): number {
+    const { overtaken } = this;
+    while (!overtaken.isEmpty && !this.isAgeing(overtaken.oldest)) overtaken.removeOldest();
     let id = Math.max(this.first, this.ageingFrom);
     while (id < this.next && !this.isAgeing(id)) id++;
     this.ageingFrom = id;
+    if (!overtaken.isEmpty && this.publishedMs(overtaken.oldest) < this.publishedMs(id))
+      return overtaken.oldest;
     return id < this.next ? id : NO_MESSAGE;
   }
 

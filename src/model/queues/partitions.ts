@@ -1,5 +1,6 @@
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NEVER } from "../base/never.ts";
+import type { MessageId } from "../base/numbers.ts";
 import { scattered } from "../services/scattered.ts";
 import type { Brokers } from "./brokers.ts";
 import type { MessageRing } from "./message-ring.ts";
@@ -19,10 +20,11 @@ export function partitionOfUser(
     largest = 0,
   }: Pick<MessageQueueOptions, "partitions" | "ordered" | "readBy" | "largest">,
   user: number,
+  count = partitions,
 ): number {
-  if (ordered === true && readBy !== "owner" && largest === 0) return user % partitions;
+  if (ordered === true && readBy !== "owner" && largest === 0) return user % count;
   const place = scattered(user) / 2 ** 32;
-  return place < largest ? 0 : Math.floor(((place - largest) / (1 - largest)) * partitions);
+  return place < largest ? 0 : Math.floor(((place - largest) / (1 - largest)) * count);
 }
 
 /**
@@ -33,7 +35,8 @@ export function partitionOfUser(
  * These times follow from the rate of real messages.
  */
 export class Partitions {
-  readonly count: number;
+  /** Number of partitions in use. Only that of `lists` can grow. */
+  count: number;
   /** Simulated messages that a consumer takes at a time. */
   readonly batchMax: number;
 
@@ -45,6 +48,7 @@ export class Partitions {
   private readonly brokers: Brokers | undefined;
   /** Whether the user decides the partition of a message. Otherwise messages go to the partitions in turn. */
   private readonly isKeyed: boolean;
+  private turn = 0;
   private pollGapMs = -0;
   /** By partition: when a consumer may next poll it, and until when a consumer has exclusive access [ms]. */
   private readonly dueMs: Float64Array;
@@ -64,7 +68,7 @@ export class Partitions {
     poll: (partition: number) => void,
   ) {
     const { partitions, consumers, simulation, name } = options;
-    this.count = partitions;
+    this.count = options.lists?.countFor(consumers) ?? partitions;
     this.batchMax = Math.ceil(options.batchSize / options.k);
     const { mean } = options.serviceMs;
     this.serviceMs = mean < Number.POSITIVE_INFINITY ? mean : options.serviceMs.quantile(0.5);
@@ -90,12 +94,28 @@ export class Partitions {
    * each every pollIdle.
    */
   setConsumers(consumers: number): void {
-    this.pollGapMs = (this.options.pollIdle * this.count) / consumers;
+    const { lists, pollIdle } = this.options;
+    const before = this.count;
+    this.count = Math.max(before, lists?.countFor(consumers) ?? 0);
+    this.pollGapMs = (pollIdle * this.count) / consumers;
+    if (lists !== undefined && this.count > before) this.spread(lists.userOf);
   }
 
-  /** The partition of a user's message, which is the ring's next. */
-  partitionOf(user: number): number {
-    return this.isKeyed ? partitionOfUser(this.options, user) : this.ring.next % this.count;
+  /** Moves waiting messages to their users' new lists. A message that has failed stays in the list that waits for its retry. */
+  private spread(userOf: (message: number) => number): void {
+    const { ring } = this;
+    const waiting: MessageId[] = [];
+    for (let list = 0; list < this.count; list++)
+      while (ring.waiting[list] > 0) waiting.push(ring.dequeue(list));
+    for (const id of waiting.sort((a, b) => a - b)) {
+      if (ring.tries(id) === 0) ring.move(id, this.choose(userOf(ring.message(id))));
+      if (ring.enqueue(id)) this.taken(ring.partition(id), ring.publishedMs(id));
+    }
+  }
+
+  /** Chooses the partition for a message of a user. */
+  choose(user: number): number {
+    return this.isKeyed ? partitionOfUser(this.options, user, this.count) : this.turn++ % this.count;
   }
 
   /** Updates the rate for a message that arrives now. */

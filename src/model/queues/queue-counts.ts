@@ -17,8 +17,9 @@ export class QueueCounts {
   /** Publications that were repeated after the loss of a broker, and deliveries after that of a broker or a consumer. */
   republished = 0;
   redelivered = 0;
-  /** Messages that found the queue full and went to their publishers' disks, and their current number there. */
+  /** Messages that found the queue full and went to their publishers' disks. */
   spilled = 0;
+  /** Messages that are on their publishers' disks now, because the queue is full or has no broker for them. */
   onDisk = 0;
   batches = 0;
   /** The longest time from the delivery of a message until its consumer was done with it [ms]. */

@@ -11,6 +11,11 @@ export interface MessageQueueOptions {
   /** Number of real messages that a simulated message stands for. */
   k: number;
   partitions: number;
+  /**
+   * Only if the partitions are mere lists that keep each user's messages in order: how many of them a number of consumers needs, at most
+   * `partitions`, and the user of a message.
+   */
+  lists?: { countFor(consumers: number): number; userOf(message: number): number } | undefined;
   /** Number of real consumers, and how long a consumer takes for a message [ms]. */
   consumers: number;
   serviceMs: Distribution;

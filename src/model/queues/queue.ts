@@ -1,10 +1,10 @@
 /**
  * A message queue with consumers: at-least-once delivery, batches, retries and dead letters. README.md has the rules.
  *
- *     send buffer -> publish -> partition -> Dispatcher -> Consumers -> MessageAttempts -> acknowledged
- *                     |   ^         ^                                     |        |
- *               full  v   | room    +------------ retry after a pause ----+        v
- *               publisher's disk                                              dead letter
+ *     send buffer -> Publishers -> partition -> Dispatcher -> Consumers -> MessageAttempts -> acknowledged
+ *                       |   ^          ^                                     |        |
+ *    full, or no broker v   |          +------------ retry after a pause ----+        v
+ *                 publisher's disk                                               dead letter
  */
 
 import { InvariantError } from "../../kernel/invariant.ts";
@@ -19,12 +19,14 @@ import { Dispatcher } from "./dispatcher.ts";
 import { MessageAges } from "./message-ages.ts";
 import { MessageAttempts } from "./message-attempts.ts";
 import { MessageRing, NO_MESSAGE } from "./message-ring.ts";
+import { MessageStore } from "./message-store.ts";
 import { Partitions } from "./partitions.ts";
 import { PooledConsumers } from "./pooled-consumers.ts";
+import { Publishers } from "./publishers.ts";
 import { QueueCounts } from "./queue-counts.ts";
 import { keepsMessagesUntilAck, type MessageQueueOptions } from "./queue-options.ts";
 import { SingleConsumers } from "./single-consumers.ts";
-import { Spill } from "./spill.ts";
+import type { Spill } from "./spill.ts";
 
 /** Maximum age of the oldest message in a queue that counts as drained [ms]. */
 const DRAINED_AGE_MS = 5000;
@@ -62,7 +64,7 @@ export class MessageQueue extends QueueCounts {
   readonly partner: Partner | undefined;
   /** Whether `depth` includes messages that consumers hold. */
   readonly countsHeld: boolean;
-  /** Messages that were published while the queue was full; undefined if it has no limit. */
+  /** Messages that were published while the queue was full; undefined if it always makes room. */
   readonly spill: Spill | undefined;
   /** The highest age that a backlog would have reached without the consumers that were added to it [ms]; -0 marks a fraction for V8. */
   unsharedAgeMs = -0;
@@ -70,6 +72,8 @@ export class MessageQueue extends QueueCounts {
   private readonly options: MessageQueueOptions;
   private readonly simulation: Simulation;
   private readonly ring: MessageRing;
+  private readonly store: MessageStore;
+  private readonly publishers: Publishers;
   private readonly ages: MessageAges;
   private readonly brokers: Brokers | undefined;
   private readonly partitions: Partitions;
@@ -78,12 +82,6 @@ export class MessageQueue extends QueueCounts {
   private readonly depthMax: number;
   /** Number of real consumers. */
   private consumerCount: number;
-  /** Chance of losing a message that current faults add. */
-  private extraLossChance = 0;
-  private readonly retryHandler: number;
-  private readonly refillHandler: number;
-  private readonly expiryHandler: number;
-  private isRefillDue = false;
   /** Whether the queue was full since the last `takeFilledShare`. */
   private wasFull = false;
 
@@ -102,29 +100,40 @@ export class MessageQueue extends QueueCounts {
       options.begin !== undefined ||
       (k === 1 && options.hasConsumerFaults === true);
     this.depthMax = Math.max(1, (depthMax ?? Number.POSITIVE_INFINITY) / k);
-    this.spill = depthMax === undefined ? undefined : new Spill();
-    this.retryHandler = simulation.register((id) => this.retryMessage(id), `${this.name} retry`);
-    this.refillHandler = simulation.register(() => this.refillFromDisks(), `${this.name} room`);
-    this.expiryHandler = simulation.register((id) => this.expireMessage(id), `${this.name} expiry`);
+    const retryHandler = simulation.register((id) => this.retryMessage(id), `${this.name} retry`);
     const ring = new MessageRing(options.partitions);
-    const ages = new MessageAges(ring, this.spill);
+    const ages = new MessageAges(ring);
     const brokers = options.brokers && new Brokers(options.brokers, options.partitions);
     const offer = (partition: number) => this.dispatcher.offer(partition);
     const deadLetters = new DeadLetters(options, (message, ms, partition) =>
       this.replayDeadLetter(message, ms, partition),
     );
-    const shared = { options, counts: this, ring, ages, brokers };
+    const shared = {
+      options,
+      counts: this,
+      ring,
+      ages,
+      brokers,
+      releaseFinished: () => this.releaseFinished(),
+    };
     this.ring = ring;
     this.ages = ages;
     this.brokers = brokers;
     this.partitions = new Partitions(options, ring, brokers, offer);
-    this.attempts = new MessageAttempts({ ...shared, deadLetters, retryHandler: this.retryHandler });
+    this.store = new MessageStore(shared);
+    this.attempts = new MessageAttempts({ ...shared, store: this.store, deadLetters, retryHandler });
+    this.publishers = new Publishers({
+      ...shared,
+      partitions: this.partitions,
+      isFull: () => this.isFull,
+      accept: (publishedMs, message, partition) => this.acceptMessage(publishedMs, message, partition),
+    });
+    this.spill = this.publishers.spill;
     const parts: QueueParts = {
       ...shared,
       partitions: this.partitions,
       attempts: this.attempts,
       putBack: (id) => this.putBack(id),
-      releaseFinished: () => this.releaseFinished(),
       offer,
       offerAll: () => this.dispatcher.rebalance(),
     };
@@ -165,48 +174,19 @@ export class MessageQueue extends QueueCounts {
    * @param user selects the partition
    */
   publish(nowMs: number, message: number, user = 0): void {
-    const { spill } = this;
-    if (this.dropsWhenFull && this.isFull) this.dropOldest();
-    const mustSpill = spill !== undefined && (spill.size > 0 || this.isFull);
-    this.published++;
-    this.ages.notePublication(nowMs);
-    if (mustSpill) {
-      this.spilled++;
-      this.onDisk++;
-      spill.keep(nowMs, message, user);
-    } else this.acceptMessage(nowMs, message, user);
+    this.publishers.publish(nowMs, message, user);
     if (this.isFull) this.wasFull = true;
   }
 
-  /** Stores a published message, unless it is lost in transit. */
-  private acceptMessage(publishedMs: number, message: number, user: number): void {
-    const lossChance = this.options.loss + this.extraLossChance;
-    if (lossChance > 0 && this.options.stream.chance(lossChance)) {
-      this.lost++;
-      return;
-    }
-    this.storeMessage(message, publishedMs, this.partitions.partitionOf(user));
+  /** Stores a message that has reached a broker. */
+  private acceptMessage(publishedMs: number, message: number, partition: number): void {
+    if (this.dropsWhenFull) this.makeRoom();
+    this.partitions.countArrival();
+    this.enqueueMessage(this.store.enter(message, publishedMs, partition));
     if (this.depth > this.depthPeak) {
       this.depthPeak = this.depth;
       this.peakAtMs = this.simulation.now;
       this.drainedAtMs = Number.POSITIVE_INFINITY;
-    }
-  }
-
-  /** Gives a message its id, and starts its `ttl`. If its broker is down, the publisher may have to send it again later. */
-  private storeMessage(message: number, publishedMs: number, partition: number): void {
-    const { simulation, options } = this;
-    this.partitions.countArrival();
-    const id = this.ring.add(message, publishedMs, partition);
-    if (options.ttl !== undefined) simulation.post(simulation.now + options.ttl, this.expiryHandler, id);
-    const delayMs = this.brokers?.delayMs(partition, simulation.now) ?? 0;
-    // An ordered message waits in its partition, so that no later message overtakes it. With `confirms`, the publisher's wait
-    // for the broker is simulated outside the queue (confirmations.ts).
-    const skipsDelay = options.ordered === true || options.confirms === true;
-    if (delayMs === 0 || skipsDelay) this.enqueueMessage(id);
-    else {
-      this.republished++;
-      simulation.post(simulation.now + delayMs, this.retryHandler, id);
     }
   }
 
@@ -239,10 +219,7 @@ export class MessageQueue extends QueueCounts {
   private putBack(id: MessageId): void {
     const { ring, partitions } = this;
     ring.release(id);
-    if (ring.isExpired(id)) {
-      this.dropExpired(id);
-      return;
-    }
+    if (this.store.dropIfExpired(id)) return;
     const partition = ring.partition(id);
     const wasEmpty = this.options.ordered === true ? ring.enqueueInOrder(id) : ring.enqueueFirst(id);
     if (wasEmpty) partitions.filled(partition, this.simulation.now, id);
@@ -250,23 +227,20 @@ export class MessageQueue extends QueueCounts {
 
   /** Enqueues a message after its pause. Meanwhile it may have expired, or a late acknowledgement may have finished it. */
   private retryMessage(id: MessageId): void {
-    if (this.ring.isFinished(id)) return;
-    if (this.ring.isExpired(id)) this.dropExpired(id);
-    else this.enqueueMessage(id);
+    if (!this.ring.isFinished(id) && !this.store.dropIfExpired(id)) this.enqueueMessage(id);
   }
 
   private replayDeadLetter(message: number, publishedMs: number, partition: number): void {
     this.dead--;
     this.replayed++;
-    this.ages.notePublication(publishedMs);
-    this.storeMessage(message, publishedMs, partition);
+    this.acceptMessage(publishedMs, message, partition);
   }
 
   /** Frees the room of finished messages, and records when the backlog has drained. */
   private releaseFinished(): void {
     const nowMs = this.simulation.now;
     this.ring.dropFinished();
-    this.scheduleRefill();
+    this.publishers.scheduleRefill();
     if (this.drainedAtMs > nowMs && this.ages.oldestMs(nowMs) <= DRAINED_AGE_MS) this.drainedAtMs = nowMs;
   }
 
@@ -277,58 +251,29 @@ export class MessageQueue extends QueueCounts {
     return this.ready >= this.depthMax;
   }
 
+  /** Whether the queue is full, and has a broker that tells its publishers. */
+  get reportsFull(): boolean {
+    return this.isFull && this.brokers?.isAnyUp !== false;
+  }
+
   get dropsWhenFull(): boolean {
     return this.options.whenFull === "dropOldest";
   }
 
-  /** Loses the message that has waited longest, if any waits. */
-  private dropOldest(): void {
+  /** Loses the messages that have waited longest, until an arriving message fits. `ready` includes that message already. */
+  private makeRoom(): void {
     const { ring, partitions } = this;
-    let oldest = NO_MESSAGE;
-    for (let partition = 0; partition < partitions.count; partition++) {
-      const head = ring.head(partition);
-      if (head !== NO_MESSAGE && (oldest === NO_MESSAGE || head < oldest)) oldest = head;
+    while (this.ready - 1 >= this.depthMax) {
+      let oldest = NO_MESSAGE;
+      for (let partition = 0; partition < partitions.count; partition++) {
+        const head = ring.head(partition);
+        if (head !== NO_MESSAGE && (oldest === NO_MESSAGE || head < oldest)) oldest = head;
+      }
+      if (oldest === NO_MESSAGE) return;
+      ring.remove(oldest);
+      this.store.leave(oldest, "lost");
+      ring.dropFinished();
     }
-    if (oldest === NO_MESSAGE) return;
-    ring.dequeue(ring.partition(oldest));
-    ring.finish(oldest);
-    ring.dropFinished();
-    this.lost++;
-  }
-
-  /** Publishers learn at once that the queue has room. */
-  private scheduleRefill(): void {
-    if (this.onDisk === 0 || this.isRefillDue) return;
-    this.isRefillDue = true;
-    this.simulation.post(this.simulation.now, this.refillHandler);
-  }
-
-  /** Takes messages from the publishers' disks while the queue has room. */
-  private refillFromDisks(): void {
-    const { spill } = this;
-    this.isRefillDue = false;
-    while (spill !== undefined && spill.size > 0 && !this.isFull) {
-      this.onDisk--;
-      spill.giveBack((publishedMs, message, user) => this.acceptMessage(publishedMs, message, user));
-    }
-  }
-
-  /** The `ttl` of a message is over. A consumer that holds it may still acknowledge it. */
-  private expireMessage(id: MessageId): void {
-    const { ring } = this;
-    if (ring.isFinished(id)) return;
-    ring.markExpired(id);
-    if (!ring.isListed(id)) return;
-    ring.remove(id);
-    this.dropExpired(id);
-  }
-
-  private dropExpired(id: MessageId): void {
-    this.ages.note(id, this.simulation.now);
-    this.ring.finish(id);
-    this.lost++;
-    this.expired++;
-    this.releaseFinished();
   }
 
   // Scaling and faults
@@ -362,14 +307,14 @@ export class MessageQueue extends QueueCounts {
     this.dispatcher.offerAll();
   }
 
-  /** Raises the share of messages that are lost; a negative share lowers it again. */
+  /** Begins a fault that loses a share of the messages. The negative share ends it. */
   addLossShare(share: number): void {
-    this.extraLossChance += share;
+    this.publishers.loss.change(share);
   }
 
-  /** Raises the share of attempts whose acknowledgement is lost; a negative share lowers it again. */
+  /** Begins a fault that loses a share of the acknowledgements. The negative share ends it. */
   addDuplicateShare(share: number): void {
-    this.attempts.extraAckLoss += share;
+    this.attempts.ackLoss.change(share);
   }
 
   /**
@@ -377,23 +322,18 @@ export class MessageQueue extends QueueCounts {
    * if they were not acknowledged, and lost otherwise.
    */
   loseBroker(broker: number): void {
-    const { brokers, ring, simulation } = this;
+    const { brokers, ring, store, simulation } = this;
     if (brokers === undefined) throw new InvariantError(this.name, "has no brokers to lose");
     loseBroker(brokers, broker, ring, simulation.now, {
       republish: (id) => {
-        this.republished++;
-        simulation.at(simulation.now + brokers.options.publishTimeout, this.retryHandler, id);
+        this.publishers.republish(ring.publishedMs(id), ring.message(id), ring.partition(id));
+        store.leave(id, "republished");
       },
-      lose: (id) => {
-        this.lost++;
-        ring.finish(id);
-        this.scheduleRefill();
-      },
+      lose: (id) => store.leave(id, "lost"),
       redeliver: (message, publishedMs, partition) => {
         this.acked--;
         this.redelivered++;
-        this.ages.notePublication(publishedMs);
-        const id = ring.add(message, publishedMs, partition);
+        const id = store.enter(message, publishedMs, partition);
         // The broker's copy has the message, and delivers it after taking over.
         ring.countTry(id);
         ring.enqueue(id);
@@ -402,6 +342,7 @@ export class MessageQueue extends QueueCounts {
       },
     });
     this.consumers.forgetDeliveries?.();
+    this.releaseFinished();
   }
 
   /** Pauses the partitions of a broker until `replaceBroker`. No message is lost. */
@@ -413,6 +354,7 @@ export class MessageQueue extends QueueCounts {
   replaceBroker(broker: number): void {
     this.brokers?.replace(broker);
     this.dispatcher.offerAll();
+    this.publishers.scheduleRefill();
   }
 
   // Metrics
@@ -425,6 +367,11 @@ export class MessageQueue extends QueueCounts {
   /** The backlog that users see. README.md says which messages it counts. */
   get depth(): number {
     return this.countsHeld ? this.unfinished : this.ready;
+  }
+
+  /** Messages that have stopped ageing, because healthy consumers work on them. */
+  get atWork(): number {
+    return this.ring.countAtWork();
   }
 
   /** Number of messages in send buffers. */

@@ -25,11 +25,14 @@ export class SingleConsumers implements Consumers {
   /** By consumer: its deliveries, in the order of its work. */
   private readonly buffers = new WaitingLines();
   private readonly hasCalls: boolean;
+  /** Whether messages age while a healthy consumer has them. */
+  private readonly agesAtWork: boolean;
   /** Consumers that have a message. */
   private readonly busy = new Gauges(1);
   /** Corrects the mean busy time for work that another number of consumers has done [ms]. */
   private offsetMs = -0;
   private readonly fetchedHandler: number;
+  private readonly responseHandler: number;
   private readonly endHandler: number;
   private readonly sessionHandler: number;
 
@@ -40,7 +43,10 @@ export class SingleConsumers implements Consumers {
     this.group = new ConsumerGroup(parts.options);
     this.deliveries = new Deliveries(parts);
     this.hasCalls = (begin ?? partner) !== undefined;
+    this.agesAtWork =
+      this.hasCalls || parts.options.prefetch !== undefined || keepsMessagesUntilAck(parts.options);
     const { all } = this.group;
+    this.responseHandler = simulation.register((deliveryId) => this.endCall(deliveryId), `${name} response`);
     this.fetchedHandler = simulation.register((consumer) => this.proceed(all[consumer]), `${name} fetched`);
     this.endHandler = simulation.register((deliveryId) => this.end(deliveryId), `${name} consumer done`);
     this.sessionHandler = simulation.register(
@@ -63,12 +69,7 @@ export class SingleConsumers implements Consumers {
     const { group, buffers, deliveries } = this;
     const consumer = group.next(reader) ?? group.addMember();
     const size = Math.min(partitions.batchMax, ring.waiting[partition], this.roomOf(consumer));
-    // Such a batch is left out of the age, as that of pooled consumers is. So a fault changes no age before it begins.
-    const isAtWork =
-      options.prefetch === undefined &&
-      !keepsMessagesUntilAck(options) &&
-      !this.hasCalls &&
-      consumer.faults === 0;
+    const isAtWork = !this.agesAtWork && consumer.faults === 0;
     counts.batches++;
     if (buffers.length(consumer.number) === 0) this.busy.change(0, 1, this.simulation.now);
     for (let i = 1; i <= size; i++) {
@@ -112,34 +113,61 @@ export class SingleConsumers implements Consumers {
     consumer.isWorking = true;
     delivery.startMs = nowMs;
     delivery.endMs = nowMs;
-    if (begin !== undefined) {
-      begin(deliveryId, delivery.message);
-      return;
-    }
-    let workMs = 0;
-    if (partner !== undefined) {
+    consumer.isCalling = this.hasCalls;
+    consumer.slowSinceMs = nowMs;
+    consumer.scheduledSlower = consumer.slower;
+    if (begin !== undefined) begin(deliveryId, delivery.message);
+    else if (partner !== undefined) {
       partner.call(nowMs, 0);
       partner.release();
-      workMs = partner.doneMs;
+      delivery.endMs = nowMs + partner.doneMs;
       delivery.isAnswered = partner.ending === ENDING_OK;
       // A partner may do its work after the consumer has stopped waiting.
       delivery.effectAfterMs = partner.effectMs - partner.doneMs;
-    } else if (batchMs === undefined) workMs = serviceMs.sample(stream);
-    else if (delivery.isFirst) workMs = batchMs.sample(stream);
-    delivery.endMs = nowMs + consumer.slower * workMs;
-    if (delivery.endMs < NEVER_MS) this.simulation.post(delivery.endMs, this.endHandler, deliveryId);
+      if (delivery.endMs < NEVER_MS) this.simulation.post(delivery.endMs, this.responseHandler, deliveryId);
+    } else if (batchMs === undefined) this.work(consumer, serviceMs.sample(stream));
+    else this.work(consumer, delivery.isFirst ? batchMs.sample(stream) : 0);
   }
 
   /** The service that `begin` has called answers now. */
   finishDelivery(deliveryId: DeliveryId, isDone: boolean): void {
+    this.deliveries.all[deliveryId].effectAfterMs = isDone ? 0 : NEVER;
+    this.endCall(deliveryId);
+  }
+
+  /** A call ends now. A slow consumer needs further time, in proportion to the part of the call during which it was slow. */
+  private endCall(deliveryId: DeliveryId): void {
     const delivery = this.deliveries.all[deliveryId];
-    const { slower } = this.group.all[delivery.consumer];
-    const nowMs = this.simulation.now;
-    delivery.effectAfterMs = isDone ? 0 : NEVER;
-    delivery.endMs = nowMs + (slower - 1) * (nowMs - delivery.startMs);
-    if (slower > 1 && !delivery.isAbandoned)
-      this.simulation.post(delivery.endMs, this.endHandler, deliveryId);
-    else this.end(deliveryId);
+    const consumer = this.group.all[delivery.consumer];
+    if (!delivery.isAbandoned) consumer.isCalling = false;
+    if (delivery.isAbandoned || consumer.slower === 1) this.end(deliveryId);
+    else this.work(consumer, this.simulation.now - consumer.slowSinceMs);
+  }
+
+  /** Schedules the end of a consumer's own work on its first message, at its current speed. */
+  private work(consumer: Consumer, workMs: number): void {
+    const deliveryId = this.buffers.first(consumer.number);
+    const delivery = this.deliveries.all[deliveryId];
+    delivery.endMs = this.simulation.now + Math.min(NEVER_MS, this.stretchOf(consumer.slower) * workMs);
+    consumer.endEvent = this.simulation.at(delivery.endMs, this.endHandler, deliveryId);
+  }
+
+  /** Factor from a message's normal time to the consumer's own time. A call has taken the normal time already. */
+  private stretchOf(slower: number): number {
+    return this.hasCalls ? slower - 1 : slower;
+  }
+
+  /** Lets the rest of a consumer's work run at its new speed. A call keeps its duration. */
+  private changeSpeed(consumer: Consumer): void {
+    const { simulation } = this;
+    const before = consumer.scheduledSlower;
+    if (!consumer.isWorking || consumer.hasResult || consumer.slower === before) return;
+    consumer.scheduledSlower = consumer.slower;
+    if (before === 1) consumer.slowSinceMs = simulation.now;
+    if (consumer.isCalling) return;
+    const { endMs } = this.deliveries.all[this.buffers.first(consumer.number)];
+    simulation.cancel(consumer.endEvent);
+    this.work(consumer, (endMs - simulation.now) / this.stretchOf(before));
   }
 
   /** The time of the work on a message is over. */
@@ -200,7 +228,10 @@ export class SingleConsumers implements Consumers {
       return;
     }
     deliveries.all[deliveryId].isAbandoned = true;
-    if (consumer.hasResult) this.end(deliveryId);
+    if (!consumer.isCalling) {
+      if (!consumer.hasResult) this.simulation.cancel(consumer.endEvent);
+      this.end(deliveryId);
+    }
     consumer.isWorking = false;
     consumer.hasResult = false;
   }
@@ -248,10 +279,11 @@ export class SingleConsumers implements Consumers {
     const { group, deliveries } = this;
     // A broker with a visibility timeout keeps no connection to its consumers.
     const isNoticed = this.parts.options.visibilityTimeout === undefined;
-    group.impair(trouble);
+    group.impair(trouble, this.simulation.now);
     for (const consumer of group.all.filter(({ faults }) => faults > 0)) {
       for (const deliveryId of this.deliveriesOf(consumer)) deliveries.interrupt(deliveryId);
       if (consumer.kills > 0) this.giveUpAll(consumer, isNoticed);
+      this.changeSpeed(consumer);
     }
     this.rebalance();
   }
@@ -259,6 +291,11 @@ export class SingleConsumers implements Consumers {
   mend(trouble: ConsumerTrouble): void {
     const { group } = this;
     group.mend(trouble);
+    for (const consumer of group.all) {
+      this.changeSpeed(consumer);
+      if (consumer.faults > 0 || this.agesAtWork) continue;
+      for (const deliveryId of this.deliveriesOf(consumer)) this.deliveries.resume(deliveryId);
+    }
     const thawed = group.all.filter(({ freezes }) => freezes === 0);
     for (const consumer of thawed) {
       consumer.sessionEndMs = NEVER;
@@ -323,12 +360,12 @@ export class SingleConsumers implements Consumers {
     const open = deliveries.all.filter((delivery) => deliveries.isOpen(delivery));
     const waitsMs = open.map(({ consumer, isWithConsumer, isAbandoned, dueMs }) => {
       if (!isWithConsumer || isAbandoned) return dueMs - nowMs;
-      const { faults, freezes, sessionEndMs } = group.all[consumer];
+      const { faults, freezes, sessionEndMs, isCalling, slower } = group.all[consumer];
       if (freezes > 0) return Math.min(dueMs, sessionEndMs) - nowMs;
-      if (faults === 0) return 0;
-      // Each message of a slow consumer may take as long as the current one.
       const { startMs, endMs } = deliveries.all[buffers.first(consumer)];
-      return buffers.length(consumer) * (Math.max(nowMs, endMs) - startMs);
+      if (faults === 0) return isCalling ? Math.max(0, Math.min(dueMs, endMs) - nowMs) : 0;
+      // Each message of a slow consumer may take as long as the current one.
+      return buffers.length(consumer) * (isCalling ? slower : 1) * (Math.max(nowMs, endMs) - startMs);
     });
     return max(waitsMs) ?? 0;
   }

@@ -3,8 +3,10 @@ export class Spill {
   /** Maximum number of messages kept at once. */
   peak = 0;
   private messages: number[] = [];
-  private users: number[] = [];
+  private keys: number[] = [];
   private publishedMs: number[] = [];
+  /** By message: the earliest publication of it and all following messages [ms]. */
+  private earliestMs: number[] = [];
   /** Number of messages at the start of the arrays that have returned to the queue. */
   private returned = 0;
 
@@ -14,25 +16,31 @@ export class Spill {
 
   /** When the oldest message kept was published [ms]; Infinity without messages. */
   get oldestMs(): number {
-    return this.size > 0 ? this.publishedMs[this.returned] : Number.POSITIVE_INFINITY;
+    return this.size > 0 ? this.earliestMs[this.returned] : Number.POSITIVE_INFINITY;
   }
 
-  keep(publishedMs: number, message: number, user: number): void {
+  /** @param key the message's user or, once the publisher has chosen it, its partition */
+  keep(publishedMs: number, message: number, key: number): void {
     this.messages.push(message);
-    this.users.push(user);
+    this.keys.push(key);
     this.publishedMs.push(publishedMs);
+    const { earliestMs } = this;
+    for (let i = earliestMs.length - 1; i >= this.returned && earliestMs[i] > publishedMs; i--)
+      earliestMs[i] = publishedMs;
+    earliestMs.push(publishedMs);
     this.peak = Math.max(this.peak, this.size);
   }
 
   /** Returns the oldest message to the queue. */
-  giveBack(put: (publishedMs: number, message: number, user: number) => void): void {
+  giveBack(put: (publishedMs: number, message: number, key: number) => void): void {
     const { returned } = this;
     this.returned++;
-    put(this.publishedMs[returned], this.messages[returned], this.users[returned]);
+    put(this.publishedMs[returned], this.messages[returned], this.keys[returned]);
     if (this.returned < RETURNED_MAX || this.size > this.returned) return;
     this.messages = this.messages.slice(this.returned);
-    this.users = this.users.slice(this.returned);
+    this.keys = this.keys.slice(this.returned);
     this.publishedMs = this.publishedMs.slice(this.returned);
+    this.earliestMs = this.earliestMs.slice(this.returned);
     this.returned = 0;
   }
 }

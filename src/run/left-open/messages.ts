@@ -80,11 +80,13 @@ export const unwrittenRecords: Source = (budget, figure, run) => {
 
 /** How old the last waiting message will be when it is done, if consumers stay as fast as they were while the oldest one waited. */
 export const waitingAge: Source = (budget, figure, run) => {
-  const { name, waiting, missing, series } = queueOf(budget, run);
+  const { name, waiting, missing, series, books } = queueOf(budget, run);
   const { oldestAgeMs = [], depth = [], creditedRps = [], doneRps = creditedRps } = series;
   const isToEnd = reachesEnd(budget, figure, run);
-  const all = waiting + (isToEnd ? Math.min(missing, depth.at(-1) ?? 0) : 0);
-  if (all <= 0) return undefined;
+  const untaken = run.result.scale.k * sum(books, ({ queue }) => queue.untaken);
+  const all = waiting + (isToEnd ? Math.min(missing, Math.max(untaken, depth.at(-1) ?? 0)) : 0);
+  const isAllAtWork = books.every(({ centre, queue }) => unwrittenIn(centre) <= queue.atWork);
+  if (all <= 0 || isAllAtWork) return undefined;
   const ageMs = oldestAgeMs.at(-1) ?? 0;
   const oldestFromMs = run.result.series.fromMs + oldestAgeMs.length * PART_WINDOW_MS - ageMs;
   // Messages that were published after a budget's period do not concern it.
@@ -104,13 +106,13 @@ export const stoppedQueue: Source = (budget, _, run) => {
     : undefined;
 };
 
-/** A faulty consumer keeps its messages, however fast the others are. */
+/** A consumer that is faulty, or waits for an external service, keeps its messages, however fast the others are. */
 export const stuckAge: Source = (budget, figure, run) => {
   const { name, books } = queueOf(budget, run);
   const stuckMs = max(books, ({ queue }) => queue.stuckForMs) ?? 0;
   if (stuckMs <= 0 || !reachesEnd(budget, figure, run)) return undefined;
   return {
-    why: `a faulty consumer still holds ${name} messages when the run ends: set a longer \`run.drain\` to see whether they return`,
+    why: `a consumer still holds ${name} messages when the run ends: set a longer \`run.drain\` to see whether they return`,
     ...(stuckMs < Number.POSITIVE_INFINITY && { worst: withLevel(figure, (ageMs) => ageMs + stuckMs) }),
   };
 };

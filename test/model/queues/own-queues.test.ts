@@ -23,15 +23,21 @@ const labels = async (...set: string[]) => {
   return books.labels as NonNullable<(typeof books)[string]>;
 };
 
+/** Single consumers, and pooled ones. */
+const SCALES = ["run.scale=1/1", "run.scale=1/2"];
+
 describe("A queue that the scenario defines", () => {
-  test("has no more working consumers than partitions, if it has partitions.", async () => {
-    // 5 partitions / 50 ms = 100/s for 150/s: 50 more messages wait each second.
-    const { depthPeak, late } = await labels("queues.labels.partitions=5");
-    expect(Math.abs(depthPeak / 3000 - 1)).toBeLessThan(0.1);
-    expect(late).toBeGreaterThan(5000);
-    expect((await labels()).late).toBe(0);
-    expect((await labels("queues.labels.partitions=10")).late).toBe(0);
-  });
+  test.each(SCALES)(
+    "has no more working consumers than partitions, if it has partitions: %s",
+    async (scale) => {
+      // 5 partitions / 50 ms = 100/s for 150/s: 50 more messages wait each second.
+      const { depthPeak, late } = await labels("queues.labels.partitions=5", scale);
+      expect(Math.abs(depthPeak / 3000 - 1)).toBeLessThan(0.1);
+      expect(late).toBeGreaterThan(5000);
+      expect((await labels(scale)).late).toBe(0);
+      expect((await labels("queues.labels.partitions=10", scale)).late).toBe(0);
+    },
+  );
 
   test("can have the name of a built-in queue, such as orders.", async () => {
     const text = PARCELS.replaceAll("labels", "orders");
@@ -44,8 +50,12 @@ describe("A queue that the scenario defines", () => {
     expect(loaded.ok && notesOnIdle(loaded.scenario, loaded.source.tree).flat()).toEqual([]);
   });
 
-  test("keeps a long pause before retries.", async () => {
-    const { owed, late, lagMs } = await labels("queues.labels.failure=10%", "queues.labels.retryPause=20min");
+  test.each(SCALES)("keeps a long pause before retries: %s", async (scale) => {
+    const { owed, late, lagMs } = await labels(
+      "queues.labels.failure=10%",
+      "queues.labels.retryPause=20min",
+      scale,
+    );
     expect(Math.abs(late / owed - 0.1)).toBeLessThan(0.015);
     expect(lagMs?.max).toBeGreaterThan(20 * 60_000);
   });
@@ -99,9 +109,9 @@ describe("A queue that the scenario defines", () => {
     expect((await labels(ordered, "queues.labels.partitions=4")).late).toBeGreaterThan(1000);
   });
 
-  test("can lose its oldest messages when it is full.", async () => {
+  test.each(SCALES)("can lose its oldest messages when it is full: %s", async (scale) => {
     // 100/s of 150/s are processed. The newest 50 wait for half a second.
-    const full = ["queues.labels.consumers=5", "queues.labels.depthMax=50"];
+    const full = ["queues.labels.consumers=5", "queues.labels.depthMax=50", scale];
     const { owed, missing, lagMs } = await labels(...full, "queues.labels.whenFull=dropOldest");
     expect(Math.abs(missing / owed - 1 / 3)).toBeLessThan(0.05);
     expect(lagMs?.max).toBeLessThan(700);

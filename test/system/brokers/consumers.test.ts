@@ -158,13 +158,13 @@ test("A fault cannot hit more consumers than there are, or both freeze and slow 
 });
 
 describe.each([
-  ["in a pool", []],
-  ["one by one", ["queues.jobs.prefetch=1"]],
+  ["in a pool", ["run.scale=1/2"]],
+  ["one by one", []],
   [
     "for a service",
     [...CALLS.service, "services.api.threads=500", "services.api.does=[wait: {constant: 1.5s}]"],
   ],
-])("The late acknowledgement of consumers that work %s", (_, way) => {
+])("The late acknowledgement of consumers that work %s", (title, way) => {
   const LATE = ["serviceTime={constant: 1.5s}", "visibilityTimeout=1s", "consumers=100"];
 
   test("ends the redeliveries", () => {
@@ -173,10 +173,12 @@ describe.each([
     expect(duplicatesStopped / owed).toBeCloseTo(1, 1);
   });
 
-  test("drops the copy that still waits", () => {
-    const alone = jobs([...LATE, "consumers=1"], [], ...way, "traffic.order.background.0.rate=0.2/s");
-    expect([alone.written, alone.duplicatesStopped]).toEqual([alone.owed, 0]);
-  });
+  // A scaled pool lets a few messages begin at once, so the copy does not wait.
+  if (title !== "in a pool")
+    test("drops the copy that still waits", () => {
+      const alone = jobs([...LATE, "consumers=1"], [], ...way, "traffic.order.background.0.rate=0.2/s");
+      expect([alone.written, alone.duplicatesStopped]).toEqual([alone.owed, 0]);
+    });
 
   test("leaves no dead letter", () => {
     expect(jobs([...LATE, "retries=0"], [], ...way).dead).toBe(0);

@@ -1,4 +1,5 @@
 import type { Result } from "../../../src/result/result.ts";
+import { run } from "../../../src/run/run.ts";
 import { runWorld, scenarioOf } from "../laws/small-night.ts";
 
 /** Ten orders a second for a minute, each of which publishes a message. */
@@ -40,6 +41,12 @@ export function jobs(...keys: Parameters<typeof jobsScenario>) {
   };
 }
 
+/** Whether a run of `jobsScenario` meets its first budget; null if that is undecided. */
+export const isMet = async (...keys: Parameters<typeof jobsScenario>) =>
+  (await run(jobsScenario(...keys))).goals?.[0]?.isKept;
+
+export const traffic = (...periods: string[]): string =>
+  `traffic.order.background=[${periods.map((period) => `{${period}}`).join(", ")}]`;
 export const consumers = (keys: string): string => `kind: stopConsumers, queue: jobs, at: 20s, ${keys}`;
 export const broker = (number: number, keys = "at: 20s, for: 20s"): string =>
   `kind: loseBroker, queue: jobs, broker: ${number}, ${keys}`;

@@ -64,7 +64,7 @@ const anySystem = fc.record({
   isBulk: fc.boolean(),
   faults: fc.array(anyFault, { maxLength: 3 }),
   calls: fc.constantFrom([], [], CALLS.service, CALLS.partner),
-  scale: fc.constantFrom(1, 1, 1, 2),
+  scale: fc.constantFrom(1, 1, 2),
   seed: fc.nat(1000),
 });
 
@@ -83,7 +83,7 @@ test("Every message is accounted for; and if none is lost, the highest age is at
     const { queue, centre } = book;
     expect(violatedInvariants(run.world.snapshot, run.result)).toEqual([]);
     // Messages that fail for good and are replayed never leave.
-    const left = queue.depth + queue.onDisk + queue.atPublishers;
+    const left = queue.unfinished + queue.onDisk + queue.atPublishers;
     expect(centre.claims).toBe(queue.acked + queue.dead + queue.lost + left);
     expect(queue.acked).toBeLessThanOrEqual(centre.credits);
     expect(centre.claims - centre.credits).toBeLessThanOrEqual(queue.dead + queue.lost);
