@@ -161,6 +161,7 @@ const SLOW = [
   "model/queues/own-queues",
   "model/services/fleet",
   "model/services/health-checks",
+  "system/servers/combinations",
   "model/replicas/workers",
   "web/editor/changes",
   "web/editor/files",

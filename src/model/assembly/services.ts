@@ -100,6 +100,7 @@ export function makeServices(
     ...(visit === undefined ? {} : { visit }),
     ...(partners === undefined ? {} : { partners }),
     priorities,
+    trafficFromMs: params.startMs,
     patienceMs: Math.min(...timeoutsByStep(params).flat()),
     k,
     sink,

@@ -75,8 +75,11 @@ const NAMED_EFFECTS: {
     };
   },
   "services.*.servers": ([name = ""]) => ({
-    atEdge: ({ users }, now, { services = {} }) =>
-      users.services?.resize(Object.keys(services).indexOf(name), now?.to as number | undefined),
+    atEdge: ({ users, sim }, now, { services = {} }) => {
+      // When an action ends, an autoscaler continues from the present size: earlier numbers say nothing about the present load.
+      if (now?.at === sim.now || services[name]?.scaling === undefined)
+        users.services?.resize(Object.keys(services).indexOf(name), now?.to as number | undefined);
+    },
   }),
   "services.*.does.*.share": ([service, part]) => ({
     atEdge: ({ users }, now) => users.services?.doPart(`${service}/${part}`, now?.to as number | undefined),

@@ -13,7 +13,10 @@ import type { RegionEdge } from "../assembly/region-edge.ts";
 import type { ScheduledFault } from "../base/fault-schedule.ts";
 import type { Impairment } from "../network/impairments.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
+import { restartInBatches } from "../services/batch-restart.ts";
 import type { FaultEffect } from "../services/fault-effect.ts";
+import type { UpdateTerms } from "../services/fleet.ts";
+import type { ServerFault } from "../services/server-faults.ts";
 import type { Services } from "../services/services.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 import { followPlacesAtCampus, followPlacesAtEdge } from "./follow-places.ts";
@@ -33,12 +36,12 @@ export function scheduleFaults(targets: FaultTargets): void {
     const named = { part: faultTarget(fault).part, text: incidentText(fault, params.scenario) };
     const whole = spanOf(fault);
     const end = whole.untilMs === undefined ? {} : { untilMs: whole.untilMs };
-    effectsOf(fault, targets, copies).forEach(({ district, span = whole, apply, revert, settle }, i) => {
+    effectsOf(fault, targets, copies).forEach(({ district, apply, revert, settle }, i) => {
       const { schedule, timeline } = districts[district];
       const edge = edges[district];
       const at = (change?: (nowMs: number) => void) => (nowMs: number) =>
         edge === undefined ? change?.(nowMs) : edge.disturb(() => change?.(nowMs));
-      schedule.add({ ...span, apply: at(apply), revert: at(revert), settle: at(settle) });
+      schedule.add({ ...whole, apply: at(apply), revert: at(revert), settle: at(settle) });
       if (i === 0)
         schedule.callAt(fault.at, () => timeline.sink({ atMs: fault.at, ...end, kind: "fault", ...named }));
     });
@@ -94,40 +97,11 @@ const EFFECTS: {
     }));
   },
   grayPartner,
-  loseServers: (fault, on) =>
-    onServices(fault, on, (services, some, groups) => {
-      if (fault.servers === undefined)
-        return { apply: () => services.loseAll(groups), revert: () => services.restoreAll(groups) };
-      // Servers that are up when the fault begins.
-      let lost: readonly number[] = [];
-      return {
-        apply: () => {
-          lost = some();
-          for (const server of lost) services.loseServer(server);
-        },
-        revert: () => {
-          for (const server of lost) services.restoreServer(server);
-        },
-      };
-    }),
+  loseServers: (fault, on) => onServers(fault, on, "outage"),
   restartServers,
   grayService: (fault, on) => {
     const part = fault.part && `${fault.service}/${fault.part}`;
-    const trouble = { ...troubleOf(fault), part, frozen: fault.frozen };
-    return onServices(fault, on, (services, some, groups) => {
-      let struck: readonly number[] = [];
-      return fault.servers === undefined
-        ? { apply: () => services.impair(groups, trouble), revert: () => services.mend(groups, trouble) }
-        : {
-            apply: () => {
-              struck = some();
-              for (const server of struck) services.servers.impair(server, trouble);
-            },
-            revert: () => {
-              for (const server of struck) services.servers.mend(server, trouble);
-            },
-          };
-    });
+    return onServers(fault, on, { ...troubleOf(fault), part, frozen: fault.frozen });
   },
   degradeCalls: ({ from, to, loss = 0, delay = 0, region }, { edges }) => {
     const impairment: Impairment = { capacityShare: 1, extraRttMs: delay, extraLoss: loss };
@@ -244,93 +218,80 @@ function slowReplicas(
   });
 }
 
-/**
- * Restarts a service's servers in batches, one after the other. Each server stops taking requests, finishes its current requests, and
- * starts again. It serves requests before the next batch begins, unless a start takes longer than a batch.
- */
-function restartServers(
-  { batches, at, drain, ...fault }: FaultOf<"restartServers">,
-  on: FaultTargets,
-): Effect[] {
-  if (batches === undefined) return updateServers({ drain, ...fault }, on);
-  const endMs = fault.for === undefined ? on.params.endMs : at + fault.for;
-  const batchMs = (endMs - at) / batches;
-  const service = Object.keys(on.params.scenario.services ?? {}).indexOf(fault.service);
-  return on.edges.flatMap(({ name, users: { services } }, district) => {
-    if (services === undefined || (fault.region ?? name) !== name) return [];
-    const { takesMs, spreadMs } = services.graph.services[service].start;
-    const servers = services.someServers(service);
-    return servers.map((server, i): Effect => {
-      const atMs = at + batchMs * Math.floor((i * batches) / servers.length);
-      const fleet = services.fleetOf(server);
-      return {
-        district,
-        span: { atMs, untilMs: atMs + Math.max(1, batchMs - takesMs - spreadMs) },
-        apply: () => fleet.stop(server, drain),
-        revert: () => fleet.start(server),
-      };
-    });
-  });
+function restartServers(fault: FaultOf<"restartServers">, on: FaultTargets): Effect[] {
+  const { batches, drain } = fault;
+  const { untilMs = Math.max(fault.at, on.params.endMs) } = spanOf(fault);
+  return onService(fault, on, (services, service) => ({
+    apply: () => {
+      if (batches !== undefined) restartInBatches(services, service, { batches, untilMs, drainMs: drain });
+      else
+        for (const group of services.groupsOf(service))
+          if (services.fleets[group].size > 0) services.fleets[group].update(updateTerms(fault, on.params.k));
+    },
+  }));
 }
 
-/** Replaces a service's servers as Kubernetes does: starts a few new ones, and stops old ones when these serve. */
-function updateServers(
-  fault: Pick<FaultOf<"restartServers">, "service" | "region" | "drain" | "maxSurge" | "maxUnavailable">,
-  { edges, params }: FaultTargets,
-): Effect[] {
-  const service = Object.keys(params.scenario.services ?? {}).indexOf(fault.service);
-  const { maxSurge = "25%", maxUnavailable = "25%", drain } = fault;
-  const terms = {
-    surge: (servers: number) => Math.ceil(ofServers(maxSurge, servers * params.k) / params.k - 1e-9),
-    unavailable: (servers: number) =>
-      Math.floor(ofServers(maxUnavailable, servers * params.k) / params.k + 1e-9),
-    drainMs: drain,
-  };
-  return edges.flatMap(({ name, users: { services } }, district) => {
-    if (services === undefined || (fault.region ?? name) !== name) return [];
-    const apply = () => {
-      for (const group of services.groupsOf(service))
-        if (services.fleets[group].size > 0) services.fleets[group].update(terms);
-    };
-    return [{ district, apply, revert: () => {} }];
-  });
-}
+/** The limits of a rolling update in simulated servers, rounded as in Kubernetes. */
+const updateTerms = (
+  { maxSurge = "25%", maxUnavailable = "25%", drain }: FaultOf<"restartServers">,
+  k: number,
+): UpdateTerms => ({
+  surge: (servers) => Math.ceil(ofServers(maxSurge, servers * k) / k - 1e-9),
+  unavailable: (servers) => Math.floor(ofServers(maxUnavailable, servers * k) / k + 1e-9),
+  drainMs: drain,
+});
 
-/**
- * Applies an effect to a service's first shards or a named one, or to some of their servers, in each affected region.
- * @param effect receives a region's services, a function that returns the affected servers, and the shards as groups
- */
-function onServices(
+/** Applies an effect to the servers that a fault names. */
+function onServers(
   fault: FaultOf<"loseServers" | "grayService">,
+  on: FaultTargets,
+  effect: ServerFault["effect"],
+): Effect[] {
+  return onService(fault, on, (services, service) => {
+    const serverFault = {
+      ...scopeOf(fault, services, service, on.params),
+      effect,
+      untilMs: spanOf(fault).untilMs,
+    };
+    return {
+      apply: () => services.faults.begin(serverFault),
+      revert: () => services.faults.end(serverFault),
+    };
+  });
+}
+
+/** The servers that a fault may hit: instances of a database, or servers of a service's first shards or of a named shard. */
+function scopeOf(
+  fault: FaultOf<"loseServers" | "grayService">,
+  services: Services,
+  service: number,
+  { scenario, k }: WorldParams,
+): Pick<ServerFault, "groups" | "location" | "count"> {
+  const first = services.firstGroup[service];
+  if (services.databases[service] !== undefined)
+    return { groups: instancesHit(scenario, fault).map((instance) => first + instance) };
+  const shard = namedShard(fault, scenario);
+  return {
+    groups: services
+      .groupsOf(service, fault.shards)
+      .filter((group) => shard === undefined || group === first + shard),
+    location: fault.in === undefined ? undefined : locationOfCampus(scenario, fault.in),
+    count: fault.servers && Math.max(1, Math.round(fault.servers / k)),
+  };
+}
+
+/** Applies an effect to a service in each affected region. */
+function onService(
+  fault: { service: string; region?: string | undefined },
   { edges, params }: FaultTargets,
-  effect: (
-    services: Services,
-    some: () => readonly number[],
-    groups: readonly number[],
-  ) => Omit<Effect, "district">,
+  effect: (services: Services, service: number) => Omit<Effect, "district">,
 ): Effect[] {
   const service = Object.keys(params.scenario.services ?? {}).indexOf(fault.service);
-  return edges.flatMap(({ name, users: { services } }, district) => {
-    if (services === undefined || (fault.region ?? name) !== name) return [];
-    if (services.databases[service] !== undefined) {
-      const groups = instancesHit(params.scenario, fault).map((i) => services.firstGroup[service] + i);
-      return [
-        {
-          district,
-          ...effect(services, () => groups.flatMap((group) => services.servers.members[group]), groups),
-        },
-      ];
-    }
-    const count = fault.servers && Math.max(1, Math.round(fault.servers / params.k));
-    const location = fault.in === undefined ? undefined : locationOfCampus(params.scenario, fault.in);
-    const shard = namedShard(fault, params.scenario);
-    const groups = services
-      .groupsOf(service, fault.shards)
-      .filter((group) => shard === undefined || group === services.firstGroup[service] + shard);
-    return [
-      { district, ...effect(services, () => services.someServers(service, groups, count, location), groups) },
-    ];
-  });
+  return edges.flatMap(({ name, users: { services } }, district) =>
+    services === undefined || (fault.region ?? name) !== name
+      ? []
+      : { district, ...effect(services, service) },
+  );
 }
 
 /** How a fault degrades a service or a partner. */
@@ -424,8 +385,6 @@ type Copies = ReadonlyMap<SetCell, ReplicaFaults>;
 /** The effect of a fault in one district. */
 interface Effect extends Omit<ScheduledFault, keyof Outage> {
   district: number;
-  /** When the effect lasts; absent if as long as the fault. */
-  span?: Outage;
 }
 
 /** The districts of a world, as faults see them. */

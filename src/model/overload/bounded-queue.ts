@@ -1,5 +1,5 @@
 import { FutureFigures } from "./future-figures.ts";
-import { type ControlOf, NoControl } from "./overload-control.ts";
+import { type ControlOf, NoControl, type Occupancy } from "./overload-control.ts";
 
 /**
  * A queue with a fixed number of places: M/M/c/K with K = c + length. A request waits from its arrival until its
@@ -17,9 +17,7 @@ export class BoundedQueue extends NoControl {
   }
 
   override admit(nowMs: number): boolean {
-    this.starts.takeUntil(nowMs);
-    this.waiting -= this.starts.count;
-    if (this.waiting >= this.length) return false;
+    if (this.waitingAt(nowMs) >= this.length) return false;
     this.waiting++;
     return true;
   }
@@ -30,5 +28,15 @@ export class BoundedQueue extends NoControl {
 
   override gone(atMs: number): void {
     this.starts.add(atMs, 0);
+  }
+
+  override occupancy(nowMs: number): Occupancy {
+    return { waiting: this.waitingAt(nowMs) };
+  }
+
+  private waitingAt(nowMs: number): number {
+    this.starts.takeUntil(nowMs);
+    this.waiting -= this.starts.count;
+    return this.waiting;
   }
 }

@@ -72,7 +72,7 @@ export class CircuitBreaker {
     return this.awayMs + (this.closed ? 0 : nowMs - this.openedMs);
   }
 
-  /** Whether a call may be made at nowMs. If so, the caller must make it and report its outcome. */
+  /** Whether a call may be made at nowMs. If so, the caller must report its outcome, or withdraw the call. */
   admits(nowMs: number): boolean {
     if (this.closed) return true;
     if (nowMs < this.halfOpenMs || this.probesLeft === 0) {
@@ -84,10 +84,25 @@ export class CircuitBreaker {
     return true;
   }
 
+  /** Probes for whose outcome the breaker waits. */
+  get openProbes(): number {
+    return this.closed ? 0 : this.successesNeeded - this.probesLeft;
+  }
+
+  /** Whether a call that was admitted at calledMs is one of the current probes. */
+  isProbe(calledMs: number): boolean {
+    return calledMs >= this.halfOpenMs;
+  }
+
+  /** A call made at calledMs ends without an outcome. If it was a probe, another call takes its place. */
+  withdraw(calledMs: number): void {
+    if (this.isProbe(calledMs)) this.probesLeft++;
+  }
+
   /** Takes the outcome, known at nowMs, of a call made at calledMs. */
   report(ok: boolean, calledMs: number, nowMs: number): void {
     if (!this.closed) {
-      if (calledMs >= this.halfOpenMs) this.judgeProbe(ok, nowMs);
+      if (this.isProbe(calledMs)) this.judgeProbe(ok, nowMs);
       return;
     }
     const { window, params } = this;

@@ -1,5 +1,5 @@
 import { InFlight } from "./in-flight.ts";
-import { type ControlOf, NoControl } from "./overload-control.ts";
+import { type ControlOf, NoControl, type Occupancy } from "./overload-control.ts";
 
 /**
  * Rejects a request that finds `limit` requests in the server. With c workers it is M/M/c/K with K = limit: at most
@@ -27,5 +27,9 @@ export class ConcurrencyLimit extends NoControl {
 
   override gone(atMs: number): void {
     this.inFlight.leave(atMs);
+  }
+
+  override occupancy(nowMs: number): Occupancy {
+    return { inside: this.inFlight.at(nowMs) };
   }
 }

@@ -16,6 +16,12 @@ export interface ServerView {
 /** The parameters of one kind of control, with numbers of requests as the simulated server sees them. */
 export type ControlOf<Kind extends Overload["kind"]> = Extract<Overload, { kind: Kind }> & ServerView;
 
+/** The requests that a control counts, if it limits their number: waiting requests, or all that have not left. */
+export interface Occupancy {
+  waiting?: number;
+  inside?: number;
+}
+
 /**
  * How a part protects itself from overload. Each server that decides by itself has its own object.
  *
@@ -45,6 +51,8 @@ export interface OverloadControl {
   ended(responseMs: number, endMs: number): void;
   /** An admitted request leaves unserved at atMs: it was dropped, timed out or given up. */
   gone(atMs: number): void;
+  /** For the invariants of a run, which compare it with the requests in progress. */
+  occupancy(nowMs: number): Occupancy;
 }
 
 /** Admits all requests. The other controls extend this class and override what they decide. */
@@ -67,4 +75,8 @@ export class NoControl implements OverloadControl {
   ended(_responseMs: number, _endMs: number): void {}
 
   gone(_atMs: number): void {}
+
+  occupancy(_nowMs: number): Occupancy {
+    return {};
+  }
 }

@@ -1,6 +1,6 @@
 import { FutureFigures } from "./future-figures.ts";
 import { InFlight } from "./in-flight.ts";
-import { type ControlOf, NoControl } from "./overload-control.ts";
+import { type ControlOf, NoControl, type Occupancy } from "./overload-control.ts";
 
 /** Limits the number of requests inside, and adapts the limit once a window to the response times. */
 export abstract class ResponseLimit extends NoControl {
@@ -46,6 +46,10 @@ export abstract class ResponseLimit extends NoControl {
 
   override gone(atMs: number): void {
     this.inFlight.leave(atMs);
+  }
+
+  override occupancy(nowMs: number): Occupancy {
+    return { inside: this.inFlight.at(nowMs) };
   }
 
   protected resetMean(): void {

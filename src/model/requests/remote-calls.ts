@@ -99,7 +99,7 @@ export class RemoteCalls implements WayAbroad {
     const { post, region, services, serviceBytes } = this.options;
     const { tasks, sim, graph, firstGroup } = services;
     const kind = tasks.kind[task];
-    // Consumers use the links of the access layer, but do not send the user's request.
+    // Consumers call from outside, like the access layer, but do not send the user's request.
     const isOfConsumer = tasks.caller[task] === CALLER_OUTSIDE && isRemoteCall(tasks.slot[task]);
     const link = isOfConsumer ? graph.links.length : tasks.link[task];
     const shard = tasks.group[task] - firstGroup[graph.serviceOf[kind]];

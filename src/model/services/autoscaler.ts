@@ -58,6 +58,8 @@ export class Autoscaler {
     sim: Simulation;
     fleet: Fleet;
     terms: ScalingTerms;
+    /** When the simulated traffic begins [ms]. */
+    trafficFromMs: number;
     /** Cores or threads of each server, of which `target` is a share. */
     capacity: number;
     /** Cores or threads in use, and servers that got requests, summed since the last check [ms]. */
@@ -103,9 +105,10 @@ export class Autoscaler {
     const { sim, fleet, terms, lostSinceMs, hasWorkingPlace, name, sink } = this.options;
     if (terms.replaceMs === Number.POSITIVE_INFINITY || !hasWorkingPlace()) return;
     const before = fleet.size;
-    const lost = fleet.discard((server) => lostSinceMs(server) + terms.replaceMs <= sim.now);
+    const overdue = fleet.all.filter((server) => lostSinceMs(server) + terms.replaceMs <= sim.now);
+    const lost = overdue.length;
     if (lost === 0) return;
-    fleet.resize(Math.max(fleet.size, Math.min(before, this.limits.max)));
+    fleet.replace(overdue, () => this.limits.max);
     this.wasSteady = false;
     const servers = fleet.size - before;
     const all = `${lost} failed server${lost > 1 ? "s" : ""}`;
@@ -128,7 +131,9 @@ export class Autoscaler {
     const isNear = Math.abs(inUse / before - 1) <= TOLERANCE;
     const needed =
       add !== undefined && inUse > fleet.serving ? before + add : isNear ? before : Math.ceil(inUse);
-    const count = Math.min(max, Math.max(min, needed));
+    // A run skips the traffic before its warm-up, so idle servers in that time are no reason to shrink.
+    const isMeasured = sim.now >= this.options.trafficFromMs + everyMs;
+    const count = Math.min(max, Math.max(min, needed, isMeasured ? 0 : before));
     const wanted = this.allowedSize(count);
     const isSteady = wanted === before && count <= before && fleet.serving === before;
     if (isSteady && this.wasSteady) this.reportMissedOverload(inUse, running);

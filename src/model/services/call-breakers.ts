@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { ServerIndex } from "../base/numbers.ts";
 import type { TimelineEntry, TimelineSink } from "../measure/timeline.ts";
 import { type BreakerParams, CircuitBreaker } from "../overload/breaker.ts";
@@ -55,6 +56,11 @@ export class CallBreakers {
     return target.byServer.get(owner) ?? this.add(target, owner);
   }
 
+  /** Probes for whose outcome any breaker waits. */
+  get openProbes(): number {
+    return sum(this.targets, ({ byServer }) => sum(byServer.values(), ({ openProbes }) => openProbes));
+  }
+
   /** A server starts with closed breakers. */
   serverStarts(server: ServerIndex, atMs: number): void {
     const what = "circuit breaker closes";
@@ -81,9 +87,7 @@ export class CallBreakers {
 
   private record(target: Target, entry: TimelineEntry): void {
     const { servers, sink } = this.options;
-    const isRunning = (server: ServerIndex) =>
-      server === ALL_SERVERS ||
-      (servers.away[server] === 0 && servers.members[servers.group[server]].includes(server));
+    const isRunning = (server: ServerIndex) => server === ALL_SERVERS || servers.state[server] === "running";
     const isStopped = [...target.byServer].some(([server, { isClosed }]) => !isClosed && isRunning(server));
     if (isStopped !== target.isStopped) sink?.(entry);
     target.isStopped = isStopped;

@@ -31,6 +31,8 @@ import {
   CALLER_CHECK,
   CALLER_GONE,
   CALLER_OUTSIDE,
+  TASK_ADMITTED,
+  TASK_ADRIFT,
   TASK_BALANCED,
   TASK_CANCELS,
   TASK_COMMITS,
@@ -82,6 +84,8 @@ interface CallsOptions {
  *                            |                                                                         |
  *     `heard` or `ended` <- over, or leave: the caller gives up         <-------- network <-------- reply
  *                            `- a bad answer, or none in time: attempt again, a limited number of times
+ *
+ * However a try ends, it goes through `close`, which returns everything that the flags of its task say it holds.
  */
 export class Calls {
   readonly links: readonly ServiceLink[];
@@ -134,6 +138,7 @@ export class Calls {
         servers: options.servers,
         due: (task) => this.leave(task, ENDING_TIMED_OUT),
         hedge: (task) => this.hedge(task),
+        poolResized: (link, pool) => this.serveAllWaiting(link, pool),
         k,
         sink,
       });
@@ -232,13 +237,13 @@ export class Calls {
       this.options.firstGroup[service] + (shard < 0 ? this.shardOf(service, task) : shard % shards);
     link.calls++;
     link.waiting.change(0, 1, this.sim.now);
+    if (link.cache !== undefined && this.isKept(task, link.cache)) {
+      this.endCall(task, link, ENDING_OK);
+      return;
+    }
     const { madeShare } = link;
     if (madeShare < 1 && !this.streamOf(task).chance(madeShare)) {
       this.endCall(task, link, ENDING_STOPPED);
-      return;
-    }
-    if (link.cache !== undefined && this.isKept(task, link.cache)) {
-      this.endCall(task, link, ENDING_OK);
       return;
     }
     link.client.countFirstAttempt();
@@ -249,6 +254,11 @@ export class Calls {
   private isKept(task: TaskSlot, cache: CallCache): boolean {
     const { tasks } = this;
     const place = tasks.entry[task];
+    // A health check asks whether the called service works.
+    if (tasks.caller[tasks.caller[task]] === CALLER_CHECK) {
+      tasks.entry[task] = NO_ENTRY;
+      return false;
+    }
     const isWrite = this.options.databases[this.graph.serviceOf[tasks.kind[task]]]?.writes(task);
     const location = this.links[tasks.link[task]].plan.cache?.location;
     const isSkipped =
@@ -347,7 +357,7 @@ export class Calls {
 
   /**
    * Takes a connection to the server that the balancer chooses. If none is free, it takes one to any other server, healthy
-   * servers first.
+   * servers first. The second try of a hedged call takes the server of the first only as a last resort.
    */
   private reachable(task: TaskSlot, pool: ConnectionPool, from: number): number {
     const { tasks, graph } = this;
@@ -356,17 +366,20 @@ export class Calls {
     const group = tasks.group[task];
     const shard = this.shard(task);
     const { choose, routing } = graph.services[graph.serviceOf[tasks.kind[task]]];
+    const busy = tasks.serverOfTwin(task);
     const chosen = servers.choose(
       group,
       choose,
       balancing,
-      NOBODY,
+      busy,
       routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS,
     );
     if (chosen !== NOBODY && pool.takeTo(from, shard, chosen, nowMs)) return chosen;
-    for (const server of servers.open[group]) if (pool.takeTo(from, shard, server, nowMs)) return server;
-    for (const server of servers.members[group]) if (pool.takeTo(from, shard, server, nowMs)) return server;
-    return NOBODY;
+    for (const server of servers.open[group])
+      if (server !== busy && pool.takeTo(from, shard, server, nowMs)) return server;
+    for (const server of servers.members[group])
+      if (server !== busy && pool.takeTo(from, shard, server, nowMs)) return server;
+    return busy !== NOBODY && pool.takeTo(from, shard, busy, nowMs) ? busy : NOBODY;
   }
 
   setDeadline(task: TaskSlot, link: ServiceLink, caller: number, nowMs: number): void {
@@ -404,8 +417,24 @@ export class Calls {
     return breakers.of(this.tasks.server[this.tasks.caller[task]], this.shard(task));
   }
 
+  private passesBreaker(task: TaskSlot, breakers: CallBreakers): boolean {
+    const { tasks, sim } = this;
+    if (!this.breakerOf(task, breakers).admits(sim.now)) return false;
+    tasks.flags[task] |= TASK_ADMITTED;
+    tasks.admittedMs[task] = sim.now;
+    return true;
+  }
+
+  /** Whether a half-open breaker waits for the outcome of a try. */
+  isProbe(task: TaskSlot): boolean {
+    const { tasks } = this;
+    if ((tasks.flags[task] & TASK_ADMITTED) === 0) return false;
+    const breakers = this.links[tasks.link[task]].breakers as CallBreakers;
+    return this.breakerOf(task, breakers).isProbe(tasks.admittedMs[task]);
+  }
+
   private send(task: TaskSlot, link: ServiceLink): void {
-    if (link.breakers !== undefined && !this.breakerOf(task, link.breakers).admits(this.sim.now)) {
+    if (link.breakers !== undefined && !this.passesBreaker(task, link.breakers)) {
       // Otherwise an open breaker would hide a failing service from the rungs that watch it.
       this.countTry(task, false);
       this.over(task, ENDING_STOPPED);
@@ -507,7 +536,20 @@ export class Calls {
     this.notifyCaller(link, caller, slot, tag, ending, false, ABOUT_NO_ORDER);
   }
 
-  /** Counts how a try ended, and gives its connection to the next waiting caller. */
+  /** Closes the connections of a server that is lost: those of its own calls, and those of callers that it never answered. */
+  loseConnections(server: ServerIndex): void {
+    const { tasks } = this;
+    for (let task = 0; task < tasks.used; task++) {
+      const caller = tasks.caller[task];
+      const flags = tasks.flags[task];
+      if ((flags & TASK_SILENT) !== 0 && tasks.server[task] === server && caller !== CALLER_GONE)
+        this.leave(task, ENDING_LOST);
+      else if ((flags & (TASK_CONNECTED | TASK_ADMITTED | TASK_ADRIFT)) !== 0 && tasks.isDead(caller))
+        this.leave(task, ENDING_STOPPED);
+    }
+  }
+
+  /** Counts how a try ended, and returns its place at the balancer, its breaker's probe and its connection. */
   close(task: TaskSlot, link: ServiceLink, caller: number, ending: CallEnding): void {
     const { tasks } = this;
     link.endings[ending] = link.endings[ending] + 1;
@@ -527,9 +569,20 @@ export class Calls {
       this.countTry(task, ending === ENDING_OK);
       if (checks?.countsFailedCalls === true) checks.called(tasks.server[task], ending);
     }
-    if (link.breakers !== undefined && ending !== ENDING_STOPPED && ending !== ENDING_NO_CONNECTION)
-      this.breakerOf(task, link.breakers).report(ending === ENDING_OK, tasks.calledMs[task], this.sim.now);
+    if (link.breakers !== undefined) this.leaveBreaker(task, link.breakers, ending);
     if ((tasks.flags[task] & TASK_CONNECTED) !== 0) this.disconnect(task, link, caller);
+  }
+
+  private leaveBreaker(task: TaskSlot, breakers: CallBreakers, ending: CallEnding): void {
+    const { tasks, sim } = this;
+    const breaker = this.breakerOf(task, breakers);
+    const isAdmitted = (tasks.flags[task] & TASK_ADMITTED) !== 0;
+    tasks.flags[task] &= ~TASK_ADMITTED;
+    // A try that fails while it waits for a connection can open the breaker, but is no probe.
+    const admittedMs = isAdmitted ? tasks.admittedMs[task] : Number.NEGATIVE_INFINITY;
+    if (ending === ENDING_STOPPED || ending === ENDING_NO_CONNECTION || tasks.isDead(tasks.caller[task]))
+      breaker.withdraw(admittedMs);
+    else breaker.report(ending === ENDING_OK, admittedMs, sim.now);
   }
 
   private countTry(task: TaskSlot, isOk: boolean): void {
@@ -548,7 +601,7 @@ export class Calls {
       tasks.flags[task] = flags | TASK_LINGERS;
     } else if ((flags & TASK_COMMITS) !== 0) {
       // A statement's timeout does not end a commit that waits for a replica, so its connection stays in use.
-      pool.blocked.set(task, this.callerIndex(caller));
+      pool.blocked.set(task, { server: this.callerIndex(caller), shard: this.shard(task) });
       tasks.flags[task] = (flags & ~TASK_CONNECTED) | TASK_LINGERS;
     }
   }
@@ -568,6 +621,11 @@ export class Calls {
     const shard = this.shard(task);
     pool.giveBack(server, shard, tasks.server[task], this.sim.now);
     this.serveWaiting(link, pool, server, shard);
+  }
+
+  private serveAllWaiting(link: ServiceLink, pool: ConnectionPool): void {
+    for (let server = 0; server < this.options.servers.count; server++)
+      for (let shard = 0; shard < pool.shards; shard++) this.serveWaiting(link, pool, server, shard);
   }
 
   /** Gives free connections of a calling server to its waiting calls. */

@@ -16,6 +16,7 @@ import type { ScalingTerms } from "./autoscaler.ts";
 import type { LinkPlan, ServiceGraph, ServicePlan } from "./graph.ts";
 import {
   SERVICE_VERB_ALL,
+  SERVICE_VERB_ANSWER,
   SERVICE_VERB_CALL,
   SERVICE_VERB_COMMIT,
   SERVICE_VERB_END,
@@ -187,10 +188,14 @@ export function compileServices({
         linkFromAfar: links.push({ ...linkPlan(), from: -1, to, isFromAfar: true }) - 1,
       };
   for (const { link, place } of fallbacks) links[link] = { ...links[link], fallback: places.push(place) - 1 };
-  places.push({ verb: SERVICE_VERB_LOCKED });
+  const firstConsumerLink = links.length;
+  links.push(...links.slice(0, names.length));
+  // Faults send tasks to the last two places.
+  places.push({ verb: SERVICE_VERB_ANSWER }, { verb: SERVICE_VERB_LOCKED });
   return {
     services: [...plans, ...Object.entries(partners).map(planOfPartner)],
     links,
+    firstConsumerLink,
     serviceOf: Int32Array.from(serviceOf),
     start: Int32Array.from(start),
     verb: Uint8Array.from(places, ({ verb }) => verb),
@@ -228,7 +233,13 @@ function withPoolAfar(
   servers: number | undefined,
 ): ReturnType<typeof linkPlan> {
   if (servers === undefined || !plan.poolToEachServer) return plan;
-  return { ...plan, poolToEachServer: false, pool: plan.pool * servers, poolMin: plan.poolMin * servers };
+  return {
+    ...plan,
+    poolToEachServer: false,
+    pool: plan.pool * servers,
+    poolMin: plan.poolMin * servers,
+    mergedPools: servers,
+  };
 }
 
 /** The region's part of a scaling rule. */
@@ -345,7 +356,6 @@ function planOfPartner(
 }
 
 function linkPlan(terms?: CallSpec): Omit<LinkPlan, "from" | "to"> {
-  const pool = terms?.pool ?? Number.POSITIVE_INFINITY;
   return {
     madeShare: terms?.made ?? 1,
     timeoutMs: terms?.timeout ?? Number.POSITIVE_INFINITY,
@@ -353,8 +363,8 @@ function linkPlan(terms?: CallSpec): Omit<LinkPlan, "from" | "to"> {
     pauseMs: terms?.retryPause ?? 0,
     backOff: terms?.backOff,
     retryShare: terms?.retryBudget,
-    pool,
-    poolMin: Math.min(pool, terms?.poolMin ?? pool),
+    pool: terms?.pool ?? Number.POSITIVE_INFINITY,
+    poolMin: terms?.poolMin ?? Number.POSITIVE_INFINITY,
     poolToEachServer: terms?.poolTo === "server",
     poolWaits: terms?.whenFull === "wait",
     breaker: terms?.breaker,

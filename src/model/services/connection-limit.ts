@@ -173,6 +173,7 @@ export class ConnectionLimit {
   start(service: number, server: ServerIndex, location: number, group: number): void {
     for (const pool of this.pools.filter(({ from }) => from === service)) {
       pool.locations[server] = location;
+      pool.hasEnded[server] = false;
       pool.cells[server] = this.options.cellOf(service, group);
     }
     for (const pool of this.pools)
@@ -189,8 +190,7 @@ export class ConnectionLimit {
     const isGone = (caller: Caller) => caller.pool.from === service && caller.server === server;
     const gone = this.callers.filter(isGone);
     this.callers = this.callers.filter((caller) => !isGone(caller));
-    for (const { pool } of gone)
-      for (let shard = 0; shard < pool.shards; shard++) pool.resize(server, shard, 0);
+    for (const { pool } of gone) pool.closeAll(server, this.options.sim.now);
     this.scheduleDeal();
   }
 
@@ -289,8 +289,10 @@ export class LimitedPool extends ConnectionPool {
   /** By calling server: its campus, and its cell if it calls no other. */
   readonly locations: number[] = [];
   readonly cells: (number | undefined)[] = [];
-  /** The calling server of each abandoned task that still uses its connection. */
-  readonly blocked = new Map<number, number>();
+  /** By calling server: whether its process has ended. A request that was still on its way there leaves no connection open. */
+  readonly hasEnded: boolean[] = [];
+  /** The calling server and the shard of each abandoned task that still uses its connection. */
+  readonly blocked = new Map<TaskSlot, { server: ServerIndex; shard: number }>();
   /** By shard: connections in use, and those that stay open for other regions. */
   readonly inUseTo: Gauges;
   private readonly reserved: Int32Array;
@@ -316,6 +318,11 @@ export class LimitedPool extends ConnectionPool {
     limit.add(this);
   }
 
+  override resizeTo(max: number, nowMs: number): void {
+    super.resizeTo(max, nowMs);
+    this.limit.scheduleDeal();
+  }
+
   override take(server: ServerIndex, shard: number, nowMs: number): boolean {
     const isTaken = this.hasFree(server, shard) && super.take(server, shard, nowMs);
     if (isTaken) this.inUseTo.change(shard, 1, nowMs);
@@ -331,8 +338,11 @@ export class LimitedPool extends ConnectionPool {
   override giveBack(server: ServerIndex, shard: number, called: number, nowMs: number): void {
     super.giveBack(server, shard, called, nowMs);
     this.inUseTo.change(shard, -1, nowMs);
-    if (!this.staysOpen)
-      this.resize(server, shard, Math.max(this.reserved[shard], this.used[server * this.shards + shard]));
+    const at = server * this.shards + shard;
+    if (!this.staysOpen || this.hasEnded[server])
+      this.resize(server, shard, Math.max(this.reserved[shard], this.used[at]));
+    // A pool that has become smaller closes its surplus connections as their calls end.
+    else if (this.open[at] > this.largest(shard)) this.close(server, shard, 1);
   }
 
   /** Sets the connections that stay open for other regions. Returns how many are open. */
@@ -346,7 +356,7 @@ export class LimitedPool extends ConnectionPool {
   /** Connections of a calling server that stay open while they are idle. */
   private idleMin(server: ServerIndex, shard: number): number {
     return this.limit.isCalled(this, server, shard)
-      ? this.min * this.placesIn(shard) + this.reserved[shard]
+      ? Math.min(this.min, this.max) * this.placesIn(shard) + this.reserved[shard]
       : 0;
   }
 
@@ -417,6 +427,18 @@ export class LimitedPool extends ConnectionPool {
     this.resize(server, shard, Math.max(this.used[at], this.open[at] - count));
   }
 
+  /** Closes the connections of a calling server whose process has ended. Its next process does not wait for blocked connections. */
+  closeAll(server: ServerIndex, nowMs: number): void {
+    this.hasEnded[server] = true;
+    for (const [task, { server: owner, shard }] of this.blocked) {
+      if (owner !== server) continue;
+      this.blocked.delete(task);
+      this.abandon(server, shard);
+      this.giveBack(server, shard, 0, nowMs);
+    }
+    for (let shard = 0; shard < this.shards; shard++) this.resize(server, shard, 0);
+  }
+
   /** A caller closes a connection whose call is still running. The service has the connection open until the call's work is done. */
   abandon(server: ServerIndex, shard: number): void {
     const at = this.placeOf(server, shard);
@@ -424,7 +446,7 @@ export class LimitedPool extends ConnectionPool {
   }
 
   closeAbandoned(task: TaskSlot, shard: number, nowMs: number): void {
-    const server = this.blocked.get(task);
+    const server = this.blocked.get(task)?.server;
     if (server === undefined) this.limit.change(shard, -1, this.size);
     else {
       this.blocked.delete(task);

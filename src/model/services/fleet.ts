@@ -1,217 +1,279 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { ServerIndex } from "../base/numbers.ts";
-import type { FaultEffect } from "./fault-effect.ts";
-import { RollingUpdate, type UpdateTerms } from "./rolling-update.ts";
-import type { Servers } from "./servers.ts";
+import type { StartTerms } from "./graph.ts";
+import type { Processes } from "./processes.ts";
+import type { ServerState, Servers } from "./servers.ts";
 
-/** How long a server takes to start, and how slow it is at first. */
-export interface StartTerms {
-  readonly takesMs: number;
-  /** Maximum random extra time [ms]. */
-  readonly spreadMs: number;
-  /** Factor on the duration of all work after a start, and how long it applies [ms]. */
-  readonly slower: number;
-  readonly coldMs: number;
+/** Terms of a rolling update, as of a Deployment in Kubernetes. */
+export interface UpdateTerms {
+  /** Servers that may run beyond the wanted number, and servers of the wanted number that may be missing. */
+  readonly surge: (servers: number) => number;
+  readonly unavailable: (servers: number) => number;
+  /** How long an old server keeps its connections after its last request [ms]. */
+  readonly drainMs: number;
 }
 
 interface FleetOptions {
   sim: Simulation;
   servers: Servers;
+  processes: Processes;
   /** Group of the servers: those of one shard. */
   group: number;
   terms: StartTerms;
   /** Draws how long a start takes. */
   stream: RandomStream;
-  /** Builds another server, which gets no requests yet. */
-  build: () => number;
-  /** Whether a removed server can be added again, which it cannot while its campus is gone or full. */
+  /** Builds another server: on a new machine, or on the machine of `predecessor`. */
+  build: (predecessor?: ServerIndex) => ServerIndex;
+  /** Whether the machine of a removed server is as good as a new machine. */
   isReusable: (server: ServerIndex) => boolean;
   /** Whether a server's campus keeps its minimum without it. */
   isDispensable: (server: ServerIndex) => boolean;
-  /** Called when a server has started. */
-  started: (server: ServerIndex) => void;
+  /** Whether health checks keep requests away from a server. */
+  isOut: (server: ServerIndex) => boolean;
   /** Tells the balancer that the group's servers have changed. */
-  deal: (group: number) => void;
-  /** Connections that servers open when they start, and close when they end. */
-  connections: {
-    start: (server: ServerIndex) => void;
-    stop: (server: ServerIndex, drainMs?: number) => void;
-  };
+  deal: () => void;
 }
 
 /**
- * The servers of one shard, whose number can change during a run. A removed server finishes its requests and gets no new ones. An
- * added server needs time to start, and is slow at first.
+ * The servers of one shard. Only this class changes their states during a run, and only `reconcile` decides how many there are.
+ *
+ *     absent -> starting -> running -> stopped -> starting      added, then restarted
+ *               running -> down -> recovering -> running        an outage, and its end
+ *               starting -> pending -> starting                 an outage before the server is ready
  */
 export class Fleet {
-  /** Wanted number of servers, including starting ones. */
+  /** Wanted number of servers, in any state. */
   size: number;
-  /** When each starting server will be ready [ms]. */
-  private readonly starting = new Map<number, number>();
-  /** Removed servers, which can be added again. */
-  private readonly spare: number[] = [];
-  /** Servers that were stopped for a restart. */
-  private readonly stopped = new Set<number>();
-  /** Lost servers that were given up. They stay away when their fault ends. */
-  private readonly discarded = new Set<number>();
-  private rollingUpdate: RollingUpdate | undefined;
   /** When each rolling update began and ended; null if it has not ended [ms]. */
   readonly updates: { readonly atMs: number; untilMs: number | null }[] = [];
   private readonly options: FleetOptions;
+  /** The servers that are not absent. The server that has last begun or completed a planned start is at the end. */
+  private readonly present: Set<ServerIndex>;
+  /** Absent servers whose machines may be used again. */
+  private readonly freeList: ServerIndex[] = [];
+  /** By starting or recovering server: when it will be ready [ms]. */
+  private readonly readyMs = new Map<ServerIndex, number>();
+  /** By stopped server: the number of restarts that keep it stopped. */
+  private readonly stops = new Map<ServerIndex, number>();
+  /** The rolling update in progress, and the servers that it still has to replace. */
+  private rollout: UpdateTerms | undefined;
+  private readonly outdated = new Set<ServerIndex>();
+  private isReconciling = false;
 
   constructor(options: FleetOptions) {
     this.options = options;
-    this.size = this.members.length;
+    this.present = new Set(options.servers.members[options.group]);
+    this.size = this.present.size;
   }
 
-  private get members(): number[] {
-    return this.options.servers.members[this.options.group];
-  }
-
-  /** Servers that have started. */
+  /** Number of servers that the balancer knows. */
   get serving(): number {
-    return this.members.length;
+    return this.options.servers.members[this.options.group].length;
   }
 
-  /** Servers that serve, start, or wait for their restart. */
-  get all(): number[] {
-    return [...this.members, ...this.starting.keys(), ...this.stopped];
-  }
-
-  private another(): number {
-    const at = this.spare.findLastIndex(this.options.isReusable);
-    return at < 0 ? this.options.build() : this.spare.splice(at, 1)[0];
-  }
-
-  /** The youngest server that its campus can do without, or else the youngest of all. */
-  private nextToRemove(): number | undefined {
-    const { isDispensable } = this.options;
-    const starting = [...this.starting.keys()];
-    return (
-      starting.findLast(isDispensable) ??
-      this.members.findLast(isDispensable) ??
-      starting.at(-1) ??
-      this.members.at(-1)
-    );
+  get all(): ServerIndex[] {
+    return [...this.present];
   }
 
   /** Sets the wanted number of servers, at least 1. */
   resize(count: number): void {
-    const target = Math.max(1, count);
-    for (; this.size < target; this.size++) this.enter(this.another());
-    for (; this.size > target; this.size--) {
-      const youngest = this.nextToRemove();
-      if (youngest === undefined) return;
-      this.starting.delete(youngest);
-      if (!this.leave(youngest)) this.options.connections.stop(youngest);
-      this.spare.push(youngest);
-    }
+    this.size = Math.max(1, count);
+    this.reconcile();
   }
 
-  /** Removes the started servers that pass a test, for good. Returns their number. */
-  discard(isLost: (server: ServerIndex) => boolean): number {
-    const lost = this.members.filter(isLost);
-    for (const server of lost) {
-      this.leave(server);
-      this.discarded.add(server);
-    }
-    this.size -= lost.length;
-    return lost.length;
+  /** Replaces some servers at once, up to the size that `sizeMax` allows once they are gone. */
+  replace(lost: readonly ServerIndex[], sizeMax: () => number): void {
+    const { size } = this;
+    for (const server of lost) this.remove(server);
+    this.size = Math.min(size, this.present.size);
+    this.resize(Math.max(this.size, Math.min(size, sizeMax())));
+  }
+
+  /** Replaces all servers, a few at a time. An earlier update that is still in progress ends with this update. */
+  update(terms: UpdateTerms): void {
+    this.updates.push({ atMs: this.options.sim.now, untilMs: null });
+    this.rollout = terms;
+    for (const server of this.present) this.outdated.add(server);
+    this.reconcile();
   }
 
   /**
-   * Stops a running server until `start` is called.
+   * Stops a server until `start` is called. It finishes its requests.
    *
    * @param drainMs how long it keeps its connections after its last request [ms]
    */
   stop(server: ServerIndex, drainMs = 0): void {
-    if (this.leave(server, drainMs)) this.stopped.add(server);
-  }
-
-  /** Replaces all servers, a few at a time. */
-  update(terms: UpdateTerms): void {
-    const { sim } = this.options;
-    const span: Fleet["updates"][number] = { atMs: sim.now, untilMs: null };
-    this.updates.push(span);
-    this.rollingUpdate = new RollingUpdate({
-      terms,
-      old: [...this.members, ...this.starting.keys()],
-      wanted: () => this.size,
-      serving: () => this.members,
-      starting: () => this.starting,
-      add: () => this.enter(this.options.build()),
-      remove: (server, drainMs) => {
-        this.starting.delete(server);
-        if (!this.leave(server, drainMs)) this.options.connections.stop(server);
-      },
-      ended: () => {
-        span.untilMs = sim.now;
-      },
-    });
-    this.rollingUpdate.goOn();
+    if (this.is(server, "absent")) return;
+    this.stops.set(server, (this.stops.get(server) ?? 0) + 1);
+    this.shutDown(server, "stopped", drainMs);
+    this.reconcile();
   }
 
   start(server: ServerIndex): void {
-    if (this.stopped.delete(server)) this.enter(server);
+    const stops = this.stops.get(server) ?? 0;
+    if (stops > 1) this.stops.set(server, stops - 1);
+    if (stops !== 1) return;
+    this.stops.delete(server);
+    const { processes, build } = this.options;
+    if (processes.isIdle(server)) this.launch(server);
+    else {
+      // The old process keeps its number while it finishes its requests, so that it shares nothing with the new process.
+      const successor = build(server);
+      this.remove(server);
+      this.launch(successor);
+    }
+    this.reconcile();
   }
 
-  /** Takes a server out of service. It finishes its requests. */
-  private leave(server: ServerIndex, drainMs = 0): boolean {
-    const { sim, servers, deal, group, connections } = this.options;
-    if (!servers.leave(server, sim.now)) return false;
-    connections.stop(server, drainMs);
-    deal(group);
+  /** Adds one reason for an outage of a server's machine, which kills its process. */
+  lose(server: ServerIndex): void {
+    const { sim, servers, processes } = this.options;
+    if (!servers.isDown(server)) servers.downSinceMs[server] = sim.now;
+    servers.outages[server]++;
+    if (this.is(server, "running", "recovering")) this.setState(server, "down");
+    else if (this.is(server, "starting")) this.setState(server, "pending");
+    processes.kill(server);
+    this.reconcile();
+  }
+
+  /** Removes one reason for an outage. After the last, the server starts, unless it was stopped or removed meanwhile. */
+  restore(server: ServerIndex): void {
+    if (--this.options.servers.outages[server] > 0) return;
+    if (this.is(server, "down")) this.startProcess(server, "recovering");
+    else if (this.is(server, "pending")) this.launch(server);
+    this.reconcile();
+  }
+
+  /** Contradictions between the servers and their wanted number, in words. */
+  audit(): string[] {
+    const { all, size, rollout, options } = this;
+    if (rollout === undefined)
+      return all.length === size ? [] : [`fleet ${options.group}: ${all.length} servers, ${size} wanted`];
+    const isAtRest = all.every((server) => this.is(server, "running"));
+    return isAtRest ? [`fleet ${options.group}: all servers run, but the update has not ended`] : [];
+  }
+
+  /** Adds and removes servers until the fleet has its wanted size, or has to wait for a start. */
+  private reconcile(): void {
+    // A server that needs no time to start calls this from within `adjust`.
+    if (this.isReconciling) return;
+    this.isReconciling = true;
+    while (this.adjust());
+    this.isReconciling = false;
+    if (this.rollout === undefined || this.outdated.size > 0) return;
+    if (this.all.some((server) => this.is(server, "starting", "pending"))) return;
+    this.rollout = undefined;
+    for (const update of this.updates) update.untilMs ??= this.options.sim.now;
+  }
+
+  /** Adds or removes one server; false if neither is needed or allowed now. */
+  private adjust(): boolean {
+    const { size, present, outdated, rollout } = this;
+    const sizeMax = size + (rollout?.surge(size) ?? 0);
+    const upToDate = present.size - outdated.size;
+    if (present.size < sizeMax && upToDate < size) this.launch(this.nextToAdd());
+    else if (rollout !== undefined && this.canSpareOutdated(rollout))
+      this.remove(this.nextToUpdate(), rollout.drainMs);
+    else if (present.size > sizeMax || upToDate > size) {
+      const server = this.nextToRemove();
+      this.remove(server);
+      this.freeList.push(server);
+    } else return false;
     return true;
   }
 
-  /** Starts a server, which then enters service. */
-  private enter(server: ServerIndex): void {
-    const { sim, servers, group, deal, connections } = this.options;
-    connections.start(server);
-    const startMs = this.drawStartMs();
+  /** As in Kubernetes, old servers count in any state, because the unavailable ones among them go first. */
+  private canSpareOutdated({ surge, unavailable }: UpdateTerms): boolean {
+    const { size, outdated } = this;
+    const counted = this.all.filter((server) => outdated.has(server) || this.is(server, "running"));
+    // If no server may be added or missing, the update would never begin.
+    const missingMax = Math.max(surge(size) === 0 ? 1 : 0, unavailable(size));
+    return outdated.size > 0 && counted.length > size - missingMax;
+  }
+
+  private nextToAdd(): ServerIndex {
+    const { build, isReusable, processes } = this.options;
+    if (this.rollout !== undefined) return build();
+    const at = this.freeList.findLastIndex((server) => isReusable(server) && processes.isIdle(server));
+    return at < 0 ? build() : this.freeList.splice(at, 1)[0];
+  }
+
+  /** An old server that is unavailable, or else the oldest. */
+  private nextToUpdate(): ServerIndex {
+    const old = [...this.outdated];
+    return old.find((server) => !this.is(server, "running")) ?? old.find(this.options.isOut) ?? old[0];
+  }
+
+  /** Failed servers go first. Then campuses keep their minimum, running servers stay, and the youngest server goes. */
+  private nextToRemove(): ServerIndex {
+    const { servers, isOut, isDispensable } = this.options;
+    const all = this.all.filter((server) => !this.outdated.has(server));
+    const unready = all.filter((server) => !this.is(server, "running"));
+    return (
+      all.findLast((server) => servers.outages[server] > 0) ??
+      all.findLast((server) => servers.isDown(server) || isOut(server)) ??
+      unready.findLast(isDispensable) ??
+      all.findLast(isDispensable) ??
+      unready.at(-1) ??
+      all[all.length - 1]
+    );
+  }
+
+  /** Starts a server that the balancer does not know, as soon as its machine works. */
+  private launch(server: ServerIndex): void {
+    this.markYoungest(server);
+    if (this.options.servers.outages[server] > 0) this.setState(server, "pending");
+    else this.startProcess(server, "starting");
+  }
+
+  private startProcess(server: ServerIndex, state: "starting" | "recovering"): void {
+    const { sim, processes, terms, stream } = this.options;
+    this.setState(server, state);
+    processes.start(server);
+    const startMs = terms.takesMs + (terms.spreadMs === 0 ? 0 : terms.spreadMs * stream.uniform());
     const readyMs = sim.now + startMs;
-    this.starting.set(server, readyMs);
-    this.after(startMs, () => {
-      // The server may have been removed meanwhile, and started again.
-      if (this.starting.get(server) !== readyMs) return;
-      this.starting.delete(server);
-      servers.enter(server, sim.now);
-      deal(group);
-      this.warm(server);
-      this.rollingUpdate?.goOn();
-    });
+    this.readyMs.set(server, readyMs);
+    if (startMs === 0) this.completeStart(server);
+    else
+      sim.callAt(readyMs, () => {
+        if (this.readyMs.get(server) === readyMs) this.completeStart(server);
+      });
   }
 
-  /** Removes one reason for a server's outage. It starts, and answers again if no other reason is left. */
-  restore(server: ServerIndex): void {
-    if (this.discarded.has(server)) return;
-    const { sim, servers, connections } = this.options;
-    if (servers.away[server] === 1) connections.start(server);
-    this.after(this.drawStartMs(), () => {
-      servers.lose(server, -1, sim.now);
-      this.warm(server);
-    });
+  private completeStart(server: ServerIndex): void {
+    if (this.is(server, "starting")) this.markYoungest(server);
+    this.setState(server, "running");
+    this.options.processes.warmUp(server);
+    this.reconcile();
   }
 
-  private drawStartMs(): number {
-    const { terms, stream } = this.options;
-    const { takesMs, spreadMs } = terms;
-    return spreadMs === 0 ? takesMs : takesMs + spreadMs * stream.uniform();
+  private markYoungest(server: ServerIndex): void {
+    this.present.delete(server);
+    this.present.add(server);
   }
 
-  private warm(server: ServerIndex): void {
-    const { sim, servers, terms, started } = this.options;
-    started(server);
-    if (terms.slower === 1 || terms.coldMs === 0) return;
-    const cold: FaultEffect = { slower: terms.slower, delayMs: 0, failShare: 0, silentShare: 0 };
-    servers.impair(server, cold);
-    sim.callAt(sim.now + terms.coldMs, () => servers.mend(server, cold));
+  private remove(server: ServerIndex, drainMs = 0): void {
+    for (const records of [this.present, this.outdated, this.stops]) records.delete(server);
+    this.shutDown(server, "absent", drainMs);
   }
 
-  private after(ms: number, act: () => void): void {
-    const { sim } = this.options;
-    if (ms === 0) act();
-    else sim.callAt(sim.now + ms, act);
+  private shutDown(server: ServerIndex, state: "stopped" | "absent", drainMs: number): void {
+    const before = this.options.servers.state[server];
+    this.setState(server, state);
+    if (before !== "stopped") this.options.processes.stop(server, before === "running" ? drainMs : 0);
+  }
+
+  /** Any change of state cancels a start that is in progress. */
+  private setState(server: ServerIndex, state: ServerState): void {
+    const { sim, servers, deal } = this.options;
+    const wasMember = servers.isMember(server);
+    this.readyMs.delete(server);
+    servers.setState(server, state, sim.now);
+    if (servers.isMember(server) !== wasMember) deal();
+  }
+
+  private is(server: ServerIndex, ...states: ServerState[]): boolean {
+    return states.includes(this.options.servers.state[server]);
   }
 }

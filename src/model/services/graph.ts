@@ -3,7 +3,6 @@ import type { ServerCounts } from "../../scenario/parts/access.ts";
 import type { OverloadParams } from "../overload/create-overload-control.ts";
 import type { ScalingTerms } from "./autoscaler.ts";
 import type { BreakerTerms } from "./call-breakers.ts";
-import type { StartTerms } from "./fleet.ts";
 import type { ServerChoice } from "./servers.ts";
 
 /** Verbs: what a step of a service's work does. */
@@ -26,6 +25,8 @@ export const SERVICE_VERB_LOCKED = 7;
 /** The first step of a database's read, and the last one of its write. */
 export const SERVICE_VERB_READ = 8;
 export const SERVICE_VERB_COMMIT = 9;
+/** Answers after the delay of a fault. */
+export const SERVICE_VERB_ANSWER = 10;
 
 /** No limit on threads, cores or places. */
 export const UNLIMITED = 2 ** 30;
@@ -35,6 +36,8 @@ export interface ServiceGraph {
   readonly services: readonly ServicePlan[];
   /** Links between callers and services. */
   readonly links: readonly LinkPlan[];
+  /** The first links are those of the access layer, one for each service. The links of consumers begin here, in the same order. */
+  readonly firstConsumerLink: number;
   /** By kind of work: the service that does it, and its first place, which is the last one (`SERVICE_VERB_LOCKED`) during a lock. */
   readonly serviceOf: Int32Array;
   readonly start: Int32Array;
@@ -153,8 +156,10 @@ export interface LinkPlan {
    * Connections of each calling server to each shard, or to each of its servers, and whether callers wait for a free one or fail.
    */
   readonly pool: number;
-  /** Connections of a pool that stay open while idle. It matters if the called service has `maxConnections`. */
+  /** Connections of a pool that stay open while idle; Infinity: all. It matters if the called service has `maxConnections`. */
   readonly poolMin: number;
+  /** Number of real pools that `pool` and `poolMin` add up; default 1. */
+  readonly mergedPools?: number;
   readonly poolToEachServer: boolean;
   readonly poolWaits: boolean;
   readonly breaker?: BreakerTerms | undefined;
@@ -185,4 +190,14 @@ export interface LinkPlan {
   readonly isOptional: boolean;
   /** Place of the call that the caller makes instead when the call fails; undefined: none. */
   readonly fallback?: number;
+}
+
+/** How long a server takes to start, and how slow it is at first. */
+export interface StartTerms {
+  readonly takesMs: number;
+  /** Maximum random extra time [ms]. */
+  readonly spreadMs: number;
+  /** Factor on the duration of all work after a start, and how long it applies [ms]. */
+  readonly slower: number;
+  readonly coldMs: number;
 }

@@ -101,6 +101,11 @@ export class HealthChecks {
     return new Set([...this.out, ...this.resting, ...(this.pods?.notReady ?? [])]).size;
   }
 
+  /** Whether a server has failed its checks or calls, or is a pod that is not ready. */
+  isOut(server: ServerIndex): boolean {
+    return this.out.has(server) || this.resting.has(server) || this.pods?.notReady.has(server) === true;
+  }
+
   /** Records the outcome of a call to a server, or to `NOBODY`. */
   called(server: ServerIndex, ending: CallEnding): void {
     if (server === NOBODY || this.resting.has(server)) return;
@@ -159,7 +164,7 @@ export class HealthChecks {
 
   private check(server: ServerIndex): void {
     const { sim, servers, terms } = this.options;
-    if (servers.isMember[server] === 0) {
+    if (!servers.isMember(server)) {
       this.forget(server);
       return;
     }
@@ -187,9 +192,7 @@ export class HealthChecks {
     const { sim, servers, terms, allOut } = this.options;
     const members = servers.members[group];
     for (const server of members) if (!this.checked.has(server)) this.begin(server, terms.everyMs);
-    const open = members.filter(
-      (server) => !this.out.has(server) && !this.resting.has(server) && !this.pods?.notReady.has(server),
-    );
+    const open = members.filter((server) => !this.isOut(server));
     const isTooMany = open.length === 0 || members.length - open.length > terms.outMax * members.length;
     const fallback = terms.asksAll ? [...members] : [];
     servers.openTo(group, isTooMany ? fallback : open, sim.now);

@@ -59,6 +59,8 @@ interface LinkOptions {
   due: (task: TaskSlot) => void;
   /** Called when a try has had no answer for `hedgeMs`. */
   hedge: (task: TaskSlot) => void;
+  /** Called when operators have changed the size of the pool. */
+  poolResized: (link: ServiceLink, pool: ConnectionPool) => void;
   /** One simulated call stands for k. */
   k: number;
   sink?: TimelineSink | undefined;
@@ -92,6 +94,7 @@ export class ServiceLink {
   private readonly sim: Simulation;
   private readonly tasks: Tasks;
   private readonly due: (task: TaskSlot) => void;
+  private readonly poolResized: LinkOptions["poolResized"];
   private deadlines: CallDeadlines | undefined;
   private readonly hedges: CallDeadlines | undefined;
 
@@ -108,6 +111,7 @@ export class ServiceLink {
     servers,
     due,
     hedge,
+    poolResized,
     k,
     sink,
   }: LinkOptions) {
@@ -118,6 +122,7 @@ export class ServiceLink {
     this.tasks = tasks;
     this.sim = sim;
     this.due = due;
+    this.poolResized = poolResized;
     const { timeoutMs, retries, pauseMs, backOff, retryShare, breaker, cache } = plan;
     this.cache =
       cache &&
@@ -156,7 +161,10 @@ export class ServiceLink {
     const { timeoutMs, pool } = terms;
     // Calls under way keep their deadlines.
     if (timeoutMs !== undefined) this.deadlines = this.deadlinesAfter(timeoutMs, this.due);
-    if (pool !== undefined && this.pool !== undefined) this.pool.resizeTo(pool, this.sim.now);
+    if (pool === undefined || this.pool === undefined) return;
+    this.plan = { ...this.plan, pool: pool * (this.plan.mergedPools ?? 1) };
+    this.pool.resizeTo(this.plan.pool, this.sim.now);
+    this.poolResized(this, this.pool);
   }
 
   /** Whether all calls are made, and the network neither delays nor loses them. */

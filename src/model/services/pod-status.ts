@@ -43,16 +43,16 @@ export class PodStatus {
     for (const group of groups)
       for (const server of servers.members[group]) this.setReady(server, this.isReady(server));
     // A removed server starts without a history if it is added again.
-    for (const server of this.notReady) if (servers.isMember[server] === 0) this.setReady(server, true);
+    for (const server of this.notReady) if (!servers.isMember(server)) this.setReady(server, true);
     for (const server of this.lostSinceMs.keys())
-      if (servers.isMember[server] === 0) this.lostSinceMs.delete(server);
+      if (!servers.isMember(server)) this.lostSinceMs.delete(server);
   }
 
   private isReady(server: ServerIndex): boolean {
     const { sim, servers, graceMs, isNodeLost } = this.options;
     if (!isNodeLost(server)) {
       this.lostSinceMs.delete(server);
-      return servers.away[server] === 0;
+      return servers.state[server] === "running";
     }
     const sinceMs = this.lostSinceMs.get(server) ?? sim.now;
     this.lostSinceMs.set(server, sinceMs);

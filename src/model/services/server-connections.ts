@@ -12,6 +12,7 @@ interface ServerConnectionsOptions {
   limits: readonly ConnectionLimit[];
   /** Service of each group of servers. */
   serviceOf: (group: number) => number;
+  isIdle: (server: ServerIndex) => boolean;
 }
 
 /** Opens and closes the pools of servers that start and end, if the services that they call limit connections. */
@@ -23,8 +24,6 @@ export class ServerConnections {
   constructor(options: ServerConnectionsOptions) {
     this.options = options;
     const { servers, limits } = options;
-    if (limits.length === 0) return;
-    for (const members of servers.members) for (const server of members) this.start(server);
     servers.changes = () => {
       for (const limit of limits) limit.scheduleDeal();
     };
@@ -52,11 +51,10 @@ export class ServerConnections {
   }
 
   private endIfIdle(server: ServerIndex, stop: { drainMs: number }): void {
-    const { sim, servers } = this.options;
+    const { sim, isIdle } = this.options;
     // The server may have started again meanwhile.
     if (this.stopping.get(server) !== stop) return;
-    if (servers.busy[server] > 0 || servers.queue.length(server) > 0)
-      sim.callAt(sim.now + CHECK_MS, () => this.endIfIdle(server, stop));
+    if (!isIdle(server)) sim.callAt(sim.now + CHECK_MS, () => this.endIfIdle(server, stop));
     else if (stop.drainMs === 0) this.end(server);
     else
       sim.callAt(sim.now + stop.drainMs, () => {

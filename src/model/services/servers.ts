@@ -1,3 +1,4 @@
+import { range } from "d3-array";
 import type { RandomStream } from "../../kernel/random.ts";
 import { Table } from "../../kernel/table.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
@@ -26,6 +27,21 @@ interface PeerTerms {
   size: number;
 }
 
+/** The state of a server; `Fleet` has the transitions. The balancer knows the servers that are running, down or recovering. */
+export type ServerState =
+  /** Not in the fleet. A removed server still finishes its requests. */
+  | "absent"
+  /** Would be starting, but its machine has an outage. */
+  | "pending"
+  | "starting"
+  | "running"
+  /** Killed by an outage that still lasts. */
+  | "down"
+  /** Starts again after an outage. */
+  | "recovering"
+  /** Finishes its requests, and waits for its planned restart. */
+  | "stopped";
+
 /** How a balancer chooses a server of a shard. */
 export type ServerChoice = "random" | "inTurn" | "twoChoices" | "leastBusy";
 
@@ -44,8 +60,6 @@ class ServerTable extends Table {
   index = new Int32Array(this.room);
   /** Its campus, as `Paths` numbers it. */
   location = new Int32Array(this.room);
-  /** 1 while the server is among the `members` of its group, which would take long to search. */
-  isMember = new Uint8Array(this.room);
   threads = new Int32Array(this.room);
   busy = new Int32Array(this.room);
   /** Calls that the balancer has sent there, and whose callers still wait. It knows nothing else of the server's load. */
@@ -65,16 +79,13 @@ class ServerTable extends Table {
   /** Core time for a millisecond of work [ms], and the factor by which faults slow all work. */
   coreMs = new Float64Array(this.room);
   slower = new Float64Array(this.room).fill(1);
-  /**
-   * Number of reasons for an outage, delay added to each answer [ms], and shares of the tasks that fail at once and that get no
-   * answer.
-   */
-  away = new Uint8Array(this.room);
+  /** Delay added to each answer [ms], and shares of the tasks that fail at once and that get no answer. */
   delayMs = new Float64Array(this.room);
   failShare = new Float64Array(this.room);
   silentShare = new Float64Array(this.room);
-  /** When its latest outage began [ms]. */
-  awaySinceMs = new Float64Array(this.room);
+  /** Number of faults that keep its machine down, and when it last went down [ms]. */
+  outages = new Int32Array(this.room);
+  downSinceMs = new Float64Array(this.room);
   /** Whether `Work.serveWaiting` is emptying the server's queue. */
   calling = new Uint8Array(this.room);
 }
@@ -88,7 +99,8 @@ export class Servers extends ServerTable {
   readonly slowParts = new Map<number, ReadonlyMap<string, number>>();
   /** Number of servers. */
   count = 0;
-  /** By group: its servers, and those that get tasks. */
+  readonly state: ServerState[] = [];
+  /** By group: the servers that the balancer knows, and the servers that get tasks. */
   readonly members: number[][];
   readonly open: number[][];
   readonly controls: (OverloadControl | undefined)[] = [];
@@ -125,7 +137,7 @@ export class Servers extends ServerTable {
   freezes: (server: ServerIndex, isFrozen: boolean) => void = () => {};
   /** Called when work on a server, by the part that it belongs to, begins to take `factorOf` times as long. */
   changesPace: (server: ServerIndex, factorOf: (part: string) => number) => void = () => {};
-  /** Called when the running servers of a group change. */
+  /** Called when a server of a group changes its state. */
   changes: (group: number) => void = () => {};
 
   /** @param peers by group; default: no reserved threads */
@@ -151,8 +163,8 @@ export class Servers extends ServerTable {
     this.working = new Gauges(groups);
   }
 
-  /** Adds a server to a group and returns its number. It gets no tasks until it enters. */
-  add(group: number, index: number, terms: ServerTerms, control?: OverloadControl): number {
+  /** Adds an absent server to a group, and returns its number. */
+  add(group: number, index: number, terms: ServerTerms): number {
     if (this.count === this.room) this.moveInto(new ServerTable(2 * this.room));
     const server = this.count++;
     this.group[server] = group;
@@ -165,7 +177,8 @@ export class Servers extends ServerTable {
     this.crowding[server] = terms.crowding;
     this.queueMax[server] = terms.queueMax;
     this.coreMs[server] = 1 / terms.coreSpeed;
-    this.controls[server] = control;
+    this.controls[server] = undefined;
+    this.state[server] = "absent";
     return server;
   }
 
@@ -178,50 +191,49 @@ export class Servers extends ServerTable {
   }
 
   private keepThreads(server: ServerIndex, wanted: number, nowMs: number): void {
-    const kept = this.away[server] === 0 ? Math.min(this.threads[server], wanted) : 0;
+    const kept = this.state[server] === "running" ? Math.min(this.threads[server], wanted) : 0;
     this.takeThread(server, kept - this.kept[server], nowMs);
     this.kept[server] = kept;
   }
 
-  /** Puts a server into service. */
-  enter(server: ServerIndex, nowMs: number): void {
-    const group = this.group[server];
-    this.members[group]?.push(server);
-    this.isMember[server] = 1;
-    this.open[group]?.push(server);
-    this.zones[group] = [];
-    if (this.away[server] === 0) this.serving.change(group, 1, nowMs);
-    this.updatePeerThreads(group, nowMs);
-    this.changes(group);
+  /** Whether a server is among the `members` of its group. */
+  isMember(server: ServerIndex): boolean {
+    const state = this.state[server];
+    return state === "running" || state === "down" || state === "recovering";
   }
 
-  /** Takes a server out of service; false if it was not in service. */
-  leave(server: ServerIndex, nowMs: number): boolean {
+  /** Whether a server refuses connections because of an outage. */
+  isDown(server: ServerIndex): boolean {
+    return this.outages[server] > 0 || this.state[server] === "recovering";
+  }
+
+  /** Sets a server's state, and the lists and gauges that follow from it. If `members` changes, the balancer has to call `openTo`. */
+  setState(server: ServerIndex, state: ServerState, nowMs: number): void {
     const group = this.group[server];
     const members = this.members[group];
-    const at = members.indexOf(server);
-    if (at < 0) return false;
-    members.splice(at, 1);
-    this.isMember[server] = 0;
-    if (this.away[server] === 0) this.serving.change(group, -1, nowMs);
-    this.keepThreads(server, 0, nowMs);
+    const wasMember = this.isMember(server);
+    this.serving.change(group, Number(state === "running") - Number(this.state[server] === "running"), nowMs);
+    this.state[server] = state;
+    if (wasMember === this.isMember(server)) this.countSpare(group, nowMs);
+    else if (wasMember) {
+      members.splice(members.indexOf(server), 1);
+      this.keepThreads(server, 0, nowMs);
+    } else members.push(server);
     this.updatePeerThreads(group, nowMs);
     this.changes(group);
-    return true;
   }
 
-  /** Adds or removes one reason for a server's outage. */
-  lose(server: ServerIndex, by: 1 | -1, nowMs: number): void {
-    const before = this.away[server];
-    const after = before + by;
-    this.away[server] = after;
-    if (before === 0) this.awaySinceMs[server] = nowMs;
-    const group = this.group[server];
-    if ((before === 0) !== (after === 0) && this.isMember[server] === 1)
-      this.serving.change(group, after === 0 ? 1 : -1, nowMs);
-    this.countSpare(group, nowMs);
-    this.updatePeerThreads(group, nowMs);
-    this.changes(group);
+  /** The members of some groups, taken from each group in turn, and then their other servers that are not absent. */
+  inTurn(groups: readonly number[]): ServerIndex[] {
+    const members = groups
+      .flatMap((group) => this.members[group].map((server, i) => ({ server, i })))
+      .sort((a, b) => a.i - b.i)
+      .map(({ server }) => server);
+    const others = range(this.count).filter(
+      (server) =>
+        !this.isMember(server) && this.state[server] !== "absent" && groups.includes(this.group[server]),
+    );
+    return [...members, ...others];
   }
 
   /** Sets the servers of a group that get tasks. */
@@ -234,7 +246,7 @@ export class Servers extends ServerTable {
   }
 
   private countSpare(group: number, nowMs: number): void {
-    const inUse = this.open[group].filter((server) => this.away[server] === 0).length;
+    const inUse = this.open[group].filter((server) => this.state[server] === "running").length;
     const spare = inUse === 0 ? 0 : Math.max(0, this.serving.value[group] - inUse);
     this.spare.change(group, spare - this.spare.value[group], nowMs);
   }

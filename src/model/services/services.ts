@@ -5,7 +5,6 @@ import { orderNumber } from "../base/order-number.ts";
 import type { DatabaseHost, NamedDatabase } from "../databases/database.ts";
 import { counterIncrease } from "../measure/part-series.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
-import { createOverloadControl } from "../overload/create-overload-control.ts";
 import type { Priorities } from "../overload/priorities.ts";
 import { audit } from "./audit.ts";
 import { Autoscaler } from "./autoscaler.ts";
@@ -14,17 +13,16 @@ import { Calls } from "./calls.ts";
 import { Cores } from "./cores.ts";
 import { LimitedCores } from "./cpu-limit.ts";
 import { Crossings, callsCrossPaths } from "./crossings.ts";
-import type { FaultEffect } from "./fault-effect.ts";
 import { Fleet } from "./fleet.ts";
 import { FrozenServers } from "./frozen.ts";
 import type { HealthTerms, ServiceGraph, ServicePlan } from "./graph.ts";
 import { HealthChecks } from "./health-checks.ts";
 import { ENDING_FAILED, ENDING_OK, type ServiceLink } from "./link.ts";
-import { loseServer } from "./loss.ts";
 import type { Partner } from "./partner.ts";
 import type { Placement } from "./placement.ts";
 import { CampusChoice } from "./placement.ts";
-import { ServerConnections } from "./server-connections.ts";
+import { Processes } from "./processes.ts";
+import { type ServerFault, ServerFaults } from "./server-faults.ts";
 import { Servers } from "./servers.ts";
 import { ABOUT_NO_ORDER, CALLER_CHECK, CALLER_OUTSIDE, TASK_CANCELS, Tasks } from "./tasks.ts";
 import { Work } from "./work.ts";
@@ -54,6 +52,8 @@ export interface ServicesOptions {
   priorities?: readonly (Priorities | undefined)[];
   /** Shortest time that clients wait for an answer [ms]. */
   patienceMs?: number;
+  /** When the simulated traffic begins; default 0 [ms]. */
+  trafficFromMs?: number;
   /** One simulated call stands for k; default 1. */
   k?: number;
   sink?: TimelineSink | undefined;
@@ -76,21 +76,18 @@ export class Services {
   readonly crossings: Crossings | undefined;
   private readonly placement: Placement | undefined;
   private readonly campuses: CampusChoice | undefined;
-  /** By lost campus: its servers. */
-  private readonly lostWithCampus = new Map<number, number[]>();
+  readonly faults: ServerFaults;
+  /** By lost campus: the outage of each group's servers. */
+  private readonly campusOutages = new Map<number, ServerFault[]>();
   /** Health checks, by service. */
   readonly checks: (HealthChecks | undefined)[] = [];
   /** Called when health checks have taken out the last server of a shard, and when the first is back. */
   allOut: (service: number, shard: number, isOut: boolean) => void = () => {};
-  private readonly connections: ServerConnections;
+  private readonly processes: Processes;
   /** By group: adds and removes servers. */
   readonly fleets: readonly Fleet[];
   /** First group of each service. A group is the servers of one shard. */
   readonly firstGroup: readonly number[];
-  /** Current faults of whole groups. */
-  /** Groups of which a fault holds all servers down. */
-  private readonly lost: (readonly number[])[] = [];
-  private readonly troubles: { groups: readonly number[]; trouble: FaultEffect }[] = [];
   /** By service: number of servers ever built. */
   private readonly built: number[];
   readonly sim: Simulation;
@@ -200,16 +197,27 @@ export class Services {
         placement,
       });
     for (const [service, plan] of services.entries()) checks.push(this.healthChecks(service, plan, options));
-    this.connections = new ServerConnections({
+    this.faults = new ServerFaults({
       sim,
       servers,
-      limits: this.calls.limits,
+      lose: (server) => this.loseServer(server),
+      restore: (server) => this.restoreServer(server),
+    });
+    this.processes = new Processes({
+      sim,
+      graph,
+      servers,
+      calls: this.calls,
+      work: this.work,
+      frozen: this.frozen,
+      faults: this.faults,
+      checks,
       serviceOf: (group) => this.serviceOf(group),
     });
     this.fleets = services.flatMap((plan, service) =>
       plan.servers.map((_, shard) => this.fleet(service, shard)),
     );
-    for (const [service, plan] of services.entries()) this.scale(service, plan, sink);
+    for (const [service, plan] of services.entries()) this.scale(service, plan, options);
   }
 
   private serviceOf(group: number): number {
@@ -241,58 +249,63 @@ export class Services {
   }
 
   private addServers(service: number, plan: ServicePlan): void {
-    for (const [shard, servers] of plan.servers.entries())
-      for (let i = 0; i < servers; i++)
-        this.servers.enter(this.addServer(service, shard, Number.NEGATIVE_INFINITY), this.sim.now);
+    const { servers, sim } = this;
+    for (const [shard, count] of plan.servers.entries()) {
+      const group = this.firstGroup[service] + shard;
+      for (let i = 0; i < count; i++) {
+        const location = this.campuses?.next(service, shard, group, Number.NEGATIVE_INFINITY);
+        servers.setState(this.addServer(service, group, location), "running", sim.now);
+      }
+      servers.openTo(group, [...servers.members[group]], sim.now);
+    }
   }
 
   /** Builds another server of a service, which gets no requests yet. */
-  private addServer(service: number, shard: number, builtMs = this.sim.now): number {
+  private addServer(service: number, group: number, location = 0): number {
     const plan = this.graph.services[service];
-    const { threadsSize, overload } = plan;
+    const { threadsSize } = plan;
     const index = this.built[service];
     this.built[service] = index + 1;
     // Whole threads, distributed so that the total equals that of the real servers.
     const threadsUpTo = (servers: number) => Math.floor(servers * threadsSize * plan.threads);
     const threads = threadsUpTo(index + 1) - threadsUpTo(index);
     const terms = { ...plan, threads: Math.max(1, threads) };
-    const control = overload && createOverloadControl(overload);
-    const group = this.firstGroup[service] + shard;
-    const server = this.servers.add(group, index, terms, control);
-    const location = this.campuses?.next(service, shard, group, builtMs) ?? 0;
+    const server = this.servers.add(group, index, terms);
     this.servers.location[server] = location;
-    this.lostWithCampus.get(location)?.push(server);
-    if (this.lostWithCampus.has(location)) this.servers.lose(server, 1, this.sim.now);
-    for (const { groups, trouble } of this.troubles)
-      if (groups.includes(group)) this.servers.impair(server, trouble);
-    for (const groups of this.lost) if (groups.includes(group)) this.servers.lose(server, 1, this.sim.now);
     return server;
   }
 
   private fleet(service: number, shard: number): Fleet {
+    const { sim, servers, campuses, faults } = this;
     const plan = this.graph.services[service];
+    const group = this.firstGroup[service] + shard;
+    const checks = this.checks[service];
     return new Fleet({
-      sim: this.sim,
-      servers: this.servers,
-      group: this.firstGroup[service] + shard,
+      sim,
+      servers,
+      processes: this.processes,
+      group,
       terms: plan.start,
       stream: this.streams[service],
-      build: () => this.addServer(service, shard),
-      isReusable: (server) =>
-        this.campuses?.takes(service, this.servers.location[server], this.sim.now) ?? true,
-      isDispensable: (server) => (this.campuses?.surplusIn(service, this.servers.location[server]) ?? 1) > 0,
-      started: (server) => {
-        for (const cache of this.cachesOf(service)) cache.serverStarts(this.servers.index[server]);
-        for (const { breakers } of this.links) breakers?.serverStarts(server, this.sim.now);
+      build: (predecessor) => {
+        const location =
+          predecessor === undefined
+            ? campuses?.next(service, shard, group, sim.now)
+            : servers.location[predecessor];
+        const server = this.addServer(service, group, location);
+        faults.extendTo(server, predecessor);
+        return server;
       },
-      connections: this.connections,
-      deal: (group) => {
-        const checks = this.checks[service];
-        if (checks === undefined) this.servers.openTo(group, [...this.servers.members[group]], this.sim.now);
+      isReusable: (server) =>
+        !faults.isSingledOut(server) && (campuses?.takes(service, servers.location[server], sim.now) ?? true),
+      isDispensable: (server) => (campuses?.surplusIn(service, servers.location[server]) ?? 1) > 0,
+      isOut: (server) => checks?.isOut(server) ?? false,
+      deal: () => {
+        if (checks === undefined) servers.openTo(group, [...servers.members[group]], sim.now);
         else checks.deal(group);
         // A removed server frees threads that the others reserved for it.
         if (plan.threadsPerPeer > 0)
-          for (const server of this.servers.members[group]) this.work.serveWaiting(server);
+          for (const server of servers.members[group]) this.work.serveWaiting(server);
       },
     });
   }
@@ -306,7 +319,7 @@ export class Services {
   private isNodeLost(server: ServerIndex): boolean {
     return (
       this.servers.isSilent(server) ||
-      this.lostWithCampus.has(this.servers.location[server]) ||
+      this.campusOutages.has(this.servers.location[server]) ||
       this.crossings?.reaches(server) === false
     );
   }
@@ -316,7 +329,7 @@ export class Services {
     const { servers, sim } = this;
     const gone = this.placement?.paths.gone[servers.location[server]];
     return Math.min(
-      servers.away[server] > 0 ? servers.awaySinceMs[server] : Number.POSITIVE_INFINITY,
+      servers.isDown(server) ? servers.downSinceMs[server] : Number.POSITIVE_INFINITY,
       gone?.at(sim.now) === 1 ? gone.sinceMs(sim.now) : Number.POSITIVE_INFINITY,
     );
   }
@@ -325,7 +338,7 @@ export class Services {
   private scale(
     service: number,
     { name, scaling, cpuLimit, threads }: ServicePlan,
-    sink?: TimelineSink,
+    { trafficFromMs = 0, sink }: ServicesOptions,
   ): void {
     if (scaling === undefined) return;
     const { sim, servers } = this;
@@ -338,6 +351,7 @@ export class Services {
       sim,
       fleet: this.fleets[group],
       terms: scaling,
+      trafficFromMs,
       capacity,
       usedMs,
       serversMs,
@@ -393,8 +407,8 @@ export class Services {
     if (this.crossings !== undefined)
       tasks.origin[task] = origin < 0 ? (this.placement as Placement).accessAt(this.sim.now) : origin;
     const service = graph.serviceOf[kind];
-    // The first links are those of the access layer, one for each service.
-    calls.begin(task, kind, shard < 0 ? service : (graph.services[service].linkFromAfar as number), shard);
+    const link = isOfMessage ? graph.firstConsumerLink + service : service;
+    calls.begin(task, kind, shard < 0 ? link : (graph.services[service].linkFromAfar as number), shard);
   }
 
   /** Continues a task after its visit to a set. See `Work.visited`. */
@@ -424,10 +438,11 @@ export class Services {
       return;
     }
     if (kind === undefined || link === undefined) {
-      const { away, failShare, silentShare } = servers;
+      const { failShare, silentShare } = servers;
+      const isDown = servers.isDown(server);
       const badShare = failShare[server] + silentShare[server];
-      const draw = away[server] + badShare > 0 ? this.streams[service].uniform() : 1;
-      if (away[server] > 0 || draw < failShare[server]) checks.answered(server, ENDING_FAILED);
+      const draw = isDown || badShare > 0 ? this.streams[service].uniform() : 1;
+      if (isDown || draw < failShare[server]) checks.answered(server, ENDING_FAILED);
       else if (draw < badShare) checks.unanswered(server);
       else checks.answered(server, ENDING_OK);
       return;
@@ -462,16 +477,14 @@ export class Services {
     return this.calls.links;
   }
 
-  /** Contradictions between the counts of calls and threads, in words. */
+  /** Contradictions between the counts of calls, resources and servers, in words. */
   audit(): string[] {
-    return audit(this.tasks, this.servers, this.links);
+    return [...audit(this), ...this.fleets.flatMap((fleet) => fleet.audit())];
   }
 
   /** A server is lost with all its tasks. */
   loseServer(server: ServerIndex): void {
-    loseServer(this, server);
-    this.connections.end(server);
-    this.checks[this.serviceOf(this.servers.group[server])]?.serverChanged(server);
+    this.fleetOf(server).lose(server);
   }
 
   /** Removes one reason for a server's outage. After the last, it starts and is back, idle. */
@@ -569,76 +582,25 @@ export class Services {
       .slice(0, shards);
   }
 
-  /** Adds the effect of a fault to all servers of some groups, including servers added later. */
-  impair(groups: readonly number[], trouble: FaultEffect): void {
-    this.troubles.push({ groups, trouble });
-    for (const server of this.builtIn(groups)) this.servers.impair(server, trouble);
-  }
-
-  /** Removes the effect of a fault. */
-  mend(groups: readonly number[], trouble: FaultEffect): void {
-    const at = this.troubles.findIndex((fault) => fault.groups === groups && fault.trouble === trouble);
-    this.troubles.splice(at, 1);
-    for (const server of this.builtIn(groups)) this.servers.mend(server, trouble);
-  }
-
-  /** Takes down all servers of some groups, including spare ones and servers added later. */
-  loseAll(groups: readonly number[]): void {
-    this.lost.push(groups);
-    for (const server of this.spareLast(groups)) this.loseServer(server);
-  }
-
-  /** Ends a fault that took down all servers of these groups. */
-  restoreAll(groups: readonly number[]): void {
-    this.lost.splice(this.lost.indexOf(groups), 1);
-    for (const server of this.spareLast(groups)) this.restoreServer(server);
-  }
-
-  private spareLast(groups: readonly number[]): Set<number> {
-    return new Set([...this.inTurn(groups), ...this.builtIn(groups)]);
-  }
-
-  /** Every server ever built in some groups. */
-  private builtIn(groups: readonly number[]): number[] {
-    return Array.from({ length: this.servers.count }, (_, server) => server).filter((server) =>
-      groups.includes(this.servers.group[server]),
-    );
-  }
-
-  /** Servers of a service, or of some of its groups, taken from each group in turn, and from one campus if it is given; default: all. */
-  someServers(
-    service: number,
-    groups = this.groupsOf(service),
-    count = Number.POSITIVE_INFINITY,
-    location?: number,
-  ): number[] {
-    return this.inTurn(groups)
-      .filter((server) => location === undefined || this.servers.location[server] === location)
-      .slice(0, count);
-  }
-
-  /** The servers in use of some groups, taken from each group in turn. */
-  private inTurn(groups: readonly number[]): number[] {
-    return groups
-      .flatMap((group) => this.servers.members[group].map((server, i) => ({ server, i })))
-      .sort((a, b) => a.i - b.i)
-      .map(({ server }) => server);
+  /** The servers of a service, taken from each shard in turn. */
+  someServers(service: number): number[] {
+    return this.servers.inTurn(this.groupsOf(service));
   }
 
   /** Takes down the caches and servers in a campus, including servers that are added later. */
   loseCampus(location: number): void {
-    const lost = this.fleets
-      .flatMap(({ all }) => all)
-      .filter((server) => this.servers.location[server] === location);
-    this.lostWithCampus.set(location, [...lost]);
-    for (const server of lost) this.loseServer(server);
+    const outages = this.fleets.map(
+      (_, group): ServerFault => ({ effect: "outage", groups: [group], location }),
+    );
+    this.campusOutages.set(location, outages);
+    for (const outage of outages) this.faults.begin(outage);
     for (const cache of this.cachesIn(location)) cache.lose(1);
   }
 
   restoreCampus(location: number): void {
-    const lost = this.lostWithCampus.get(location) ?? [];
-    this.lostWithCampus.delete(location);
-    for (const server of lost) this.restoreServer(server);
+    const outages = this.campusOutages.get(location) ?? [];
+    this.campusOutages.delete(location);
+    for (const outage of outages) this.faults.end(outage);
     for (const cache of this.cachesIn(location)) cache.restore(1);
   }
 

@@ -37,6 +37,8 @@ export const TASK_FROZEN = 256;
 export const TASK_LINGERS = 512;
 /** The task's call or answer was lost on its path, or is with another region. */
 export const TASK_ADRIFT = 1024;
+/** The caller's circuit breaker has let the call through, and waits for its outcome. */
+export const TASK_ADMITTED = 2048;
 /** The balancer counts the call among the open calls of its server. */
 export const TASK_BALANCED = 4096;
 /** The task has committed a write, and waits for a synchronous replica. */
@@ -91,6 +93,8 @@ export class Tasks extends Table {
   twin = new Int32Array(this.room);
   /** When its caller made this try [ms]. */
   calledMs = new Float64Array(this.room);
+  /** With `TASK_ADMITTED`: when the breaker let it through, which is after any wait for a connection [ms]. */
+  admittedMs = new Float64Array(this.room);
   /** When its caller gives up; Infinity between tries [ms]. */
   dueMs = new Float64Array(this.room);
   /** When it reached its server, and the core time that it needs, as `Cores` counts it [ms]. */
@@ -143,6 +147,11 @@ export class Tasks extends Table {
   /** The other try of a hedged call, or `NOBODY`. */
   twinOf(task: TaskSlot): number {
     return this.twin[task] === 0 ? NOBODY : this.twin[task] - 1;
+  }
+
+  /** The server of the other try of a hedged call, or `NOBODY`. */
+  serverOfTwin(task: TaskSlot): number {
+    return this.twin[task] === 0 ? NOBODY : this.server[this.twin[task] - 1];
   }
 
   /** Marks two tasks as the tries of one hedged call. */

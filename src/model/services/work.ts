@@ -10,6 +10,7 @@ import type { Cores } from "./cores.ts";
 import type { FrozenServers } from "./frozen.ts";
 import {
   SERVICE_VERB_ALL,
+  SERVICE_VERB_ANSWER,
   SERVICE_VERB_CALL,
   SERVICE_VERB_COMMIT,
   SERVICE_VERB_LOCKED,
@@ -68,6 +69,8 @@ interface WorkOptions {
  * blocks the threads of its callers.
  *
  *     arrive -> server chosen -> [queue] -> thread -> step by step: logic, wait, calls of its own -> answer
+ *
+ * However an admitted task leaves its server, it goes through `release`.
  */
 export class Work {
   private readonly options: WorkOptions;
@@ -124,8 +127,7 @@ export class Work {
     // A pool with connections to each server has already chosen the server.
     if (tasks.server[task] !== NOBODY) return tasks.server[task];
     // The second try of a hedged call goes to another server.
-    const first = tasks.twinOf(task);
-    const busy = first === NOBODY ? NOBODY : tasks.server[first];
+    const busy = tasks.serverOfTwin(task);
     const { choose, routing } = graph.services[service];
     const campus = routing === "sameZone" ? tasks.origin[task] : ANY_CAMPUS;
     return servers.choose(tasks.group[task], choose, this.options.balancing, busy, campus);
@@ -137,7 +139,7 @@ export class Work {
     const group = tasks.group[task];
     servers.came[group] = servers.came[group] + 1;
     tasks.server[task] = server;
-    if (servers.away[server] !== 0) {
+    if (servers.isDown(server)) {
       this.calls.reply(task, ENDING_LOST);
       return;
     }
@@ -162,7 +164,7 @@ export class Work {
     } else if (servers.busy[server] < servers.threads[server]) this.start(task, server);
     else if (servers.queue.length(server) < servers.queueMax[server]) servers.join(server, task, nowMs);
     else {
-      control?.gone(nowMs);
+      this.release(task, server);
       if (graph.services[service].drops) this.drop(task, group);
       else this.refuse(task, group);
     }
@@ -208,7 +210,7 @@ export class Work {
     if (control !== undefined) {
       const waitMs = nowMs - tasks.arrivedMs[task];
       if (control.drops(waitMs, nowMs)) {
-        control.gone(nowMs);
+        this.release(task, server);
         this.refuse(task, tasks.group[task]);
         return;
       }
@@ -276,6 +278,9 @@ export class Work {
         case SERVICE_VERB_PART:
           if (!this.doesPart(task, place)) tasks.place[task] = place + 1 + graph.which[place];
           continue;
+        case SERVICE_VERB_ANSWER:
+          this.finish(task, server, ENDING_OK);
+          return;
         default:
           this.end(task, server);
           return;
@@ -410,10 +415,8 @@ export class Work {
       this.finish(task, server, ENDING_OK);
       return;
     }
-    this.sim.callAt(this.sim.now + delayMs, () => {
-      if ((this.tasks.flags[task] & TASK_DEAD) === 0) this.finish(task, server, ENDING_OK);
-      else this.tasks.rest(task);
-    });
+    this.tasks.place[task] = this.graph.verb.length - 2;
+    this.sim.post(this.sim.now + delayMs, this.waitedHandler, task);
   }
 
   /** Tells the server that a task's caller has given up. A wait, such as for a query, ends at once. */
@@ -429,21 +432,48 @@ export class Work {
     // The event for the end of the wait is still scheduled, or the task still waits for the end of a lock.
     tasks.flags[task] = flags | TASK_DEAD;
     this.release(task, tasks.server[task]);
+    this.serveWaiting(tasks.server[task]);
   }
 
   /** Frees a task's thread and answers. */
   private finish(task: TaskSlot, server: ServerIndex, ending: CallEnding): void {
     // The thread goes to the next task in the queue before the answer can cause another call.
     this.release(task, server);
+    this.serveWaiting(server);
     this.calls.reply(task, ending);
   }
 
+  /** Returns a task's place in the overload control, and its thread if it has one. */
   private release(task: TaskSlot, server: ServerIndex): void {
     const { tasks, servers, sim } = this;
+    if ((tasks.flags[task] & TASK_HOLDS) === 0) {
+      servers.controls[server]?.gone(sim.now);
+      return;
+    }
     tasks.flags[task] = tasks.flags[task] & ~(TASK_HOLDS | TASK_HURT);
     servers.takeThread(server, -1, sim.now);
     servers.controls[server]?.ended(sim.now - tasks.arrivedMs[task], sim.now);
-    this.serveWaiting(server);
+  }
+
+  /** Fails all tasks of a server that is lost. */
+  loseTasks(server: ServerIndex): void {
+    const { tasks, servers, calls, sim } = this;
+    const queued: TaskSlot[] = [];
+    while (servers.queue.length(server) > 0) queued.push(servers.call(server, sim.now));
+    const withoutEvent = this.options.cores.lose(server);
+    const notAdmitted: TaskSlot[] = [];
+    for (const task of this.options.frozen.lose(server))
+      if ((tasks.flags[task] & TASK_HOLDS) === 0) notAdmitted.push(task);
+      else withoutEvent.add(task);
+    const held = tasks.heldBy(server);
+    for (const task of [...queued, ...held]) this.release(task, server);
+    for (const task of held) tasks.flags[task] |= TASK_DEAD;
+    for (const task of [...queued, ...notAdmitted]) calls.over(task, ENDING_LOST);
+    for (const task of held) {
+      // A task that has ended meanwhile may have passed its record on.
+      if (tasks.isDead(task) && tasks.caller[task] !== CALLER_GONE) calls.leave(task, ENDING_LOST);
+      if (withoutEvent.has(task)) tasks.rest(task);
+    }
   }
 
   /** Gives a server's free threads to waiting tasks. */
@@ -455,7 +485,7 @@ export class Work {
     while (servers.queue.length(server) > 0 && servers.busy[server] < servers.threads[server]) {
       const task = servers.call(server, sim.now);
       if (tasks.isCancelled(task, sim.now)) {
-        servers.controls[server]?.gone(sim.now);
+        this.release(task, server);
         this.calls.reply(task, ENDING_TIMED_OUT);
       } else this.start(task, server);
     }

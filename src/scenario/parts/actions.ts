@@ -63,9 +63,15 @@ const NAMED = {
     (to, [request = ""]) => [request, `${share.print(to)} admitted`],
   ),
   "services.*.servers": part(
-    positive(count, whatIf("New number of servers of the service, in all regions together"), {
-      max: 100_000,
-    }),
+    positive(
+      count,
+      whatIf(
+        "New number of servers of the service, in all regions together. With `scaling`, the autoscaler continues from this number, and the end of the action changes nothing",
+      ),
+      {
+        max: 100_000,
+      },
+    ),
     ({ services }) => Object.keys(services).map((name) => `services.${name}.servers`),
     (to, [service = ""]) => [service, `${count.print(to)} ${to === 1 ? "server" : "servers"}`],
   ),

@@ -310,7 +310,7 @@ const healthSchema = (custom: CustomNames | undefined) =>
     needs: customName(
       custom && [...calledNames(custom), ...custom.partners],
       "a service or external service",
-      "The service or external service that a server calls in each health check. If the call fails, the check fails, unless the call has a fallback in `whenFailed`",
+      "The service or external service that a server calls in each health check, on a thread that serves requests, and without its cache. If the call fails, the check fails, unless the call has a fallback in `whenFailed`",
     ).optional(),
     restart: flag({
       description: "Whether a server that fails its health checks is restarted, as by a liveness probe",
@@ -451,7 +451,8 @@ const callTerms = z.strictObject({
   made: quantity(
     share,
     role("decision", {
-      description: "Share of the calls that are made; the rest fail at once, without a retry",
+      description:
+        "Share of the calls that are made; the rest fail at once, without a retry. The cache still answers",
       assumed: "all calls are made",
     }),
   ).prefault("100%"),

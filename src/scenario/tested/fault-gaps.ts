@@ -73,6 +73,7 @@ const ACTS_ON: {
   grayService: (fault, use) =>
     onServers(fault, use) ??
     onOwnWork(fault, use) ??
+    onFrozenFeature(fault) ??
     (stopsAnswers(fault) ? undefined : withoutQueries(fault, use)),
   degradeCalls: ({ from, to, region }, use) =>
     withoutCalls(to, use) ??
@@ -226,6 +227,16 @@ function onOwnWork(
     `${service} has no logic or wait of its own that could get slower`,
     `\`logic\` in \`services.${service}.does\`, or \`delay\` in the fault`,
   );
+}
+
+/** Health checks may remove a frozen server, but would miss a feature that hangs. So the run says nothing about that feature. */
+function onFrozenFeature({ part, frozen }: FaultOf<"grayService">): Gap | undefined {
+  if (part === undefined || !frozen) return undefined;
+  return {
+    why: `\`frozen\` stops whole servers, and not only their feature ${part}`,
+    key: "`slower: 1000` instead of `frozen` for a feature that hangs, or no `part` for frozen servers",
+    isPartial: true,
+  };
 }
 
 function onCarrier(

@@ -40,8 +40,11 @@ export function bearsOn({ fault, budget: own }: Untested, budget: Budget, period
 }
 
 /** "faults.0 (line cut) acts on nothing: …" */
-export const untestedText = ({ path, fault, budget, why, key, isPartial }: Untested): string =>
-  `${path} (${fault === undefined ? `${budget?.figure}) ${isPartial ? "is incomplete" : "tests nothing"}` : `${faultText(fault)}) has no effect`}: ${why}. The scenario needs ${key}`;
+export function untestedText({ path, fault, budget, why, key, isPartial }: Untested): string {
+  const subject = fault === undefined ? budget?.figure : faultText(fault);
+  const wholeGap = fault === undefined ? "tests nothing" : "has no effect";
+  return `${path} (${subject}) ${isPartial ? "is incomplete" : wholeGap}: ${why}. The scenario needs ${key}`;
+}
 
 /** A gate may provoke a budget in place of a written fault. If it does not, the verdict has the note. */
 export function notesOnUntested(scenario: Scenario): string[] {

@@ -42,13 +42,13 @@ test("Servers that were lost together return one by one, evenly over the spread 
 
 test("A fault that takes down all servers takes down servers that are added during it, too.", () => {
   const system = served("a: {servers: 2, threads: 9, does: [logic: 10ms]}");
-  const groups = system.services.groupsOf(0);
-  system.services.loseAll(groups);
+  const outage = { effect: "outage", groups: system.services.groupsOf(0) } as const;
+  system.services.faults.begin(outage);
   system.services.resize(0, 6);
   system.sim.runUntil(100);
   system.call("a", 100);
   expect(system.endings[ENDING_LOST]).toBe(1);
-  system.services.restoreAll(groups);
+  system.services.faults.end(outage);
   system.sim.runUntil(200);
   expect(system.services.servers.serving.value[0]).toBe(6);
   system.call("a", 200);
@@ -191,14 +191,14 @@ test("An autoscaler with fixed steps adds servers at each check while the runnin
 test("A fault of a whole service also affects servers added during it, and no server after it.", () => {
   const system = served("a: {servers: 2, threads: 9, does: [logic: 10ms]}");
   const { services, sim } = system;
-  const groups = services.groupsOf(0);
-  const trouble = { slower: 5, delayMs: 0, failShare: 0, silentShare: 0 };
-  services.impair(groups, trouble);
+  const effect = { slower: 5, delayMs: 0, failShare: 0, silentShare: 0 };
+  const fault = { effect, groups: services.groupsOf(0) };
+  services.faults.begin(fault);
   services.resize(0, 4);
   const times = () =>
     Array.from(services.servers.members[0] ?? [], (server) => services.servers.slower[server]);
   expect(times()).toEqual([5, 5, 5, 5]);
-  services.mend(groups, trouble);
+  services.faults.end(fault);
   expect(times()).toEqual([1, 1, 1, 1]);
   sim.runIdle();
 });

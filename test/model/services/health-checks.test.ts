@@ -146,11 +146,11 @@ test("A server that fails a liveness probe loses its tasks, and returns after it
   system.sim.runUntil(1600);
   expect(system.endedMs.get(7)).toBe(1600);
   expect(system.endings[ENDING_LOST]).toBe(1);
-  const { away } = system.services.servers;
+  const { state } = system.services.servers;
   system.sim.runUntil(6599);
-  expect([away[0], away[1]]).toEqual([1, 0]);
+  expect(state).toEqual(["recovering", "running"]);
   system.sim.runUntil(6600);
-  expect(away[0]).toBe(0);
+  expect(state[0]).toBe("running");
 });
 
 test("If health checks depend on another service, an outage of that service takes all servers out.", () => {

@@ -61,6 +61,7 @@ export function served(text: string, seed = "1", k = 1): Served {
   const sim = new Simulation();
   const graph = compileServices({
     services: specs,
+    overloadOf: ({ overload }) => overload,
     serversOf: (
       _,
       { servers, shards, does },

@@ -218,10 +218,12 @@ export class AttemptRecorder {
       fromMs: number,
     ): void => {
       const [status, cause] = (server === undefined ? CALLER_ENDINGS : SERVICE_ENDINGS)[ending] ?? [0, ""];
-      const key = ((link + 1) * SERVERS + (server?.number ?? -1)) * ENDINGS + ending;
+      const { from, to } = calls.links[link].plan;
+      // All callers that are no services have the same name, so they share the number of the access layer's link.
+      const named = from < 0 ? to : link;
+      const key = ((named + 1) * SERVERS + (server?.number ?? -1)) * ENDINGS + ending;
       let group = groups.get(key);
       if (group === undefined) {
-        const { from, to } = calls.links[link].plan;
         const names = { from: nameOf(from), to: nameOf(to), server: server?.name ?? null };
         group = { ...names, ...this.noCounts(status, cause) };
         groups.set(key, group);

@@ -35,15 +35,10 @@ export class RunningServers {
     this.secondOf = secondOf;
     const { servers } = services;
     for (const server of servers.members.flat()) this.update(server);
-    for (const change of ["enter", "lose"] as const)
-      around(servers, change, (go: () => void, server: ServerIndex) => {
-        go();
-        this.update(server);
-      });
-    around(servers, "leave", (go, server) => {
-      const hasLeft = go();
-      this.update(server);
-      return hasLeft;
+    around(servers, "setState", (go, server) => {
+      const wasMember = servers.isMember(server);
+      go();
+      if (wasMember || servers.isMember(server)) this.update(server);
     });
     around(servers, "freezes", (go, server, isFrozen) => {
       go();
@@ -79,8 +74,7 @@ export class RunningServers {
     if (found === undefined) return;
     const { running, period } = found;
     const wasRunning = running.size > 0;
-    const isMember = servers.members[servers.group[server]].includes(server);
-    if (isMember && servers.away[server] === 0 && !this.frozen.has(server)) running.add(server);
+    if (servers.state[server] === "running" && !this.frozen.has(server)) running.add(server);
     else running.delete(server);
     const isRunning = running.size > 0;
     if (isRunning === wasRunning) return;
