@@ -2,12 +2,9 @@
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { compile } from "./compile.js";
-import { DIST, filesIn, hashOf, MANIFESTS, textOf } from "./files.js";
+import { DIST, filesIn, hashOf, MANIFESTS, STAMP, textOf } from "./files.js";
 
-/** The hash of the files from which the bundles were built. It is missing while they are incomplete. */
-const STAMP = join(DIST, "bundle", "inputs.sha256");
-
-compile();
+await compile();
 export const hasNewBundles = !process.argv.includes("--no-bundles") && (await updateBundles());
 
 /** @returns whether the bundles were outdated */

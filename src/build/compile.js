@@ -1,12 +1,8 @@
 // Writes a JavaScript module for each TypeScript source, without checking types. All JavaScript in `dist` comes from here: `tsc` only checks
 // types and writes declarations, which takes many times as long.
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
-import { transformSync } from "rolldown/utils";
-import { DIST, filesIn, hashOf, MANIFESTS, ROOT, textOf } from "./files.js";
-
-/** The hashes of the compiler's settings and of each source, as they were last compiled. */
-const STAMP = join(DIST, "compiled.json");
+import { filesIn, hashOf, MANIFESTS, ROOT, SRC, textOf } from "./files.js";
 
 const { version } = JSON.parse(readFileSync(join(ROOT, "package.json"), "utf8"));
 
@@ -24,33 +20,29 @@ const OPTIONS = {
   },
 };
 
-const moduleOf = (source) => join(DIST, relative("src", source).replace(/ts$/, "js"));
+const moduleOf = (source) => source.replace(/^src(.*)ts$/, "dist$1js");
 
 /** Compiles the sources that have changed, and removes the modules of deleted sources. */
-export function compile() {
-  const last = JSON.parse(textOf(STAMP) || '{"sources": {}}');
+export async function compile() {
+  const sources = filesIn("src", /\.ts$/);
+  removeModulesExcept(new Set(sources.map(moduleOf)));
   const settings = hashOf([...MANIFESTS, "src/build/compile.js"]);
-  const sources = Object.fromEntries(filesIn("src", /\.ts$/).map((source) => [source, hashOf([source])]));
-  const outdated = Object.keys(last.sources).filter(
-    (source) => settings !== last.settings || sources[source] !== last.sources[source],
-  );
-  const added = Object.keys(sources).filter((source) => !(source in last.sources));
-  // Modules are removed before the stamp changes, so that a build that fails midway leaves only missing modules and current ones.
-  for (const source of [...outdated, ...added]) rmSync(moduleOf(source), { force: true });
-  if (outdated.length + added.length > 0) writeWhole(STAMP, JSON.stringify({ settings, sources }));
-  for (const source of Object.keys(sources))
-    if (!existsSync(moduleOf(source))) compileFile(join(ROOT, source), moduleOf(source));
+  for (const source of sources) {
+    const target = join(ROOT, moduleOf(source));
+    // A module ends with the hashes of its inputs, so it is also replaced if it is incomplete, or if another version has written it.
+    const ending = `// ${settings} ${hashOf([source])}\n//# sourceMappingURL=${basename(target)}.map\n`;
+    if (!textOf(target).endsWith(ending)) await compileFile(join(ROOT, source), target, ending);
+  }
 }
 
-/** Writes a file so that an interrupted build leaves no part of it. */
-function writeWhole(file, text) {
-  const temporary = `${file}.${process.pid}`;
-  mkdirSync(dirname(file), { recursive: true });
-  writeFileSync(temporary, text);
-  renameSync(temporary, file);
+function removeModulesExcept(wanted) {
+  const modules = readdirSync(SRC).flatMap((folder) => filesIn(`dist/${folder}`, /\.js$/));
+  for (const module of modules) if (!wanted.has(module)) rmSync(join(ROOT, module));
 }
 
-function compileFile(source, target) {
+async function compileFile(source, target, ending) {
+  // An up-to-date build works without the compiler.
+  const { transformSync } = await import("rolldown/utils");
   const { code, map, errors, helpersUsed } = transformSync(source, readFileSync(source, "utf8"), OPTIONS);
   if (errors.length > 0) throw errors[0];
   // The compiler imports its helpers from a package that is not installed.
@@ -58,6 +50,7 @@ function compileFile(source, target) {
   if (helper !== undefined)
     throw new Error(`${source} uses syntax that needs the compiler's helper ${helper}`);
   const sources = [relative(dirname(target), source).replaceAll("\\", "/")];
-  writeWhole(`${target}.map`, JSON.stringify({ ...map, sources, sourcesContent: undefined }));
-  writeWhole(target, `${code}//# sourceMappingURL=${basename(target)}.map\n`);
+  mkdirSync(dirname(target), { recursive: true });
+  writeFileSync(`${target}.map`, JSON.stringify({ ...map, sources, sourcesContent: undefined }));
+  writeFileSync(target, code + ending);
 }

@@ -10,12 +10,20 @@ export const DIST = join(ROOT, "dist/");
 /** The files that decide the package's version, and the versions of the compiler and of bundled packages. */
 export const MANIFESTS = ["package.json", "package-lock.json"];
 
-/** The files below a top folder whose names match, as paths from the root. */
-export const filesIn = (folder, pattern) =>
-  readdirSync(join(ROOT, folder), { recursive: true })
-    .filter((name) => pattern.test(name))
-    .sort()
-    .map((name) => join(folder, name));
+/** The hash of the files from which the bundles were built. It is missing while they are incomplete. */
+export const STAMP = join(DIST, "bundle", "inputs.sha256");
+
+/** The files below a folder whose names match, as paths from the root. Hidden files belong to editors, and are left out. */
+export function filesIn(folder, pattern) {
+  if (!existsSync(ROOT + folder)) return [];
+  return readdirSync(ROOT + folder, { withFileTypes: true })
+    .filter((entry) => !entry.name.startsWith(".") && (entry.isDirectory() || pattern.test(entry.name)))
+    .flatMap((entry) => {
+      const path = `${folder}/${entry.name}`;
+      return entry.isDirectory() ? filesIn(path, pattern) : path;
+    })
+    .sort();
+}
 
 /** A file's text, which is empty if the file is missing. */
 export const textOf = (file) => (existsSync(file) ? readFileSync(file, "utf8") : "");
@@ -26,6 +34,6 @@ export const textOf = (file) => (existsSync(file) ? readFileSync(file, "utf8") :
  */
 export function hashOf(paths) {
   const hash = createHash("sha256");
-  for (const path of paths) hash.update(`${path}\0${textOf(join(ROOT, path))}\0`);
+  for (const path of paths) hash.update(`${path}\0${textOf(ROOT + path)}\0`);
   return hash.digest("hex");
 }

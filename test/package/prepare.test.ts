@@ -60,6 +60,7 @@ const outputOf = (command: string, env = process.env) =>
   execSync(command, { cwd: clone, env, encoding: "utf8", stdio: "pipe" }).trim();
 const prepare = (command = "ci") =>
   outputOf(manifest.scripts.prepare, { ...process.env, npm_command: command });
+const build = () => outputOf("node src/build/build.js");
 const run = () => outputOf("node dist/bundle/main.js");
 
 test("an updated clone runs the old code under the old version until `npm ci`, and then the new code", () => {
@@ -71,21 +72,42 @@ test("an updated clone runs the old code under the old version until `npm ci`, a
 });
 
 test("bundles are rebuilt after a unit test has compiled the changed source", () => {
-  prepare();
+  build();
   checkOut("1.0.0", "new");
   expect(outputOf("node src/build/build.js --no-bundles")).toBe("");
-  prepare();
+  build();
   expect(run()).toBe("1.0.0 new");
 });
 
 test("a changed style or a deleted source causes a build, and an unchanged clone does not", () => {
-  prepare();
-  expect(prepare()).toBe("");
+  build();
+  expect(build()).toBe("");
   write("src/report/page.css", "a {}");
-  expect(prepare()).toBe("bundles");
+  expect(build()).toBe("bundles");
   rmSync(join(clone, "src/result/main.ts"));
-  expect(prepare()).toBe("bundles");
+  expect(build()).toBe("bundles");
   expect(existsSync(join(clone, "dist/result/main.js"))).toBe(false);
+});
+
+test("modules that another version has written are replaced or removed", () => {
+  build();
+  write("dist/result/main.js", 'console.log("other");');
+  write("dist/result/main.browser.js", "");
+  prepare();
+  expect(run()).toBe("1.0.0 old");
+  expect(existsSync(join(clone, "dist/result/main.browser.js"))).toBe(false);
+});
+
+test("`npm ci` bundles the installed packages, even if no source has changed", () => {
+  build();
+  expect(prepare()).toBe("bundles");
+});
+
+test("an up-to-date build needs no compiler, and ignores the hidden files of editors", () => {
+  build();
+  rmSync(join(clone, "node_modules"), { recursive: true });
+  write("src/result/.#main.ts", "const = 1");
+  expect(build()).toBe("");
 });
 
 test("`npx` waits for a build only if there is none", () => {
@@ -97,8 +119,8 @@ test("`npx` waits for a build only if there is none", () => {
 test("a failed build does not count as up to date", () => {
   prepare();
   write("src/result/main.ts", "const = 1");
-  expect(prepare).toThrow();
-  expect(prepare).toThrow();
+  expect(build).toThrow();
+  expect(build).toThrow();
 });
 
 test("an install from a git address writes the declarations, too", () => {

@@ -10,5 +10,6 @@ export default defineConfig({
     include: ["test/study/**/*.study.ts"],
     testTimeout: 1_800_000,
     maxWorkers: 2,
+    server: { deps: { external: [/\/dist\//] } },
   },
 });
