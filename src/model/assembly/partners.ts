@@ -73,7 +73,6 @@ export function partnerOfQueue(
     refuses: spec.whenFull === "refuse",
     timeoutMs: spec.timeout,
     madeShare: spec.made,
-    hasBatches: true,
     k,
     stream,
   });

@@ -36,7 +36,7 @@ export interface Consumers {
   /** All consumers shut down after their current batches. */
   shutDown(): void;
   /** A broker has crashed. The messages that consumers have from it return to the queue, and their acknowledgements no longer count. */
-  forgetDeliveries?(): void;
+  forgetDeliveries(): void;
   impair(trouble: ConsumerTrouble): void;
   mend(trouble: ConsumerTrouble): void;
   /** Mean busy time of a consumer until nowMs [ms]; 0 without a limit on consumers. */

@@ -134,11 +134,12 @@ export class Partitions {
   }
 
   /** How long a consumer works on the previous real messages of the same batch [ms]; 0 at scale 1/1. */
-  beforeMs(message: number, serviceMs = this.serviceMs): number {
-    return this.positionInBatch(message) * serviceMs;
+  beforeMs(message: number): number {
+    return this.positionInBatch(message) * this.serviceMs;
   }
 
-  private positionInBatch(message: number): number {
+  /** Number of real messages before this one in its batch; 0 at scale 1/1. */
+  positionInBatch(message: number): number {
     return this.options.k === 1 ? 0 : Math.floor(((message * GOLDEN) % 1) * this.usualBatch);
   }
 

@@ -100,3 +100,7 @@ export const keepsMessagesUntilAck = ({
   prefetch,
   batchSize,
 }: MessageQueueOptions): boolean => isScenarioDefined === true && (prefetch !== undefined || batchSize > 1);
+
+/** Whether a delivered message ages while a healthy consumer has it. */
+export const agesAtWork = (options: MessageQueueOptions): boolean =>
+  (options.begin ?? options.partner ?? options.prefetch) !== undefined || keepsMessagesUntilAck(options);

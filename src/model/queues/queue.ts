@@ -341,7 +341,7 @@ export class MessageQueue extends QueueCounts {
         if (this.options.isScenarioDefined === true) ring.markHandled(id);
       },
     });
-    this.consumers.forgetDeliveries?.();
+    this.consumers.forgetDeliveries();
     this.releaseFinished();
   }
 

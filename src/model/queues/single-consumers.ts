@@ -10,7 +10,7 @@ import type { Consumers, ConsumerTrouble, QueueParts } from "./consumers.ts";
 import { Deliveries } from "./deliveries.ts";
 import { NEVER_MS } from "./message-attempts.ts";
 import { NO_MESSAGE } from "./message-ring.ts";
-import { keepsMessagesUntilAck } from "./queue-options.ts";
+import { agesAtWork } from "./queue-options.ts";
 
 /**
  * Consumers that each hold their own messages, and can fail alone. The broker deals batches out in turn to all that have room, whether or
@@ -43,8 +43,7 @@ export class SingleConsumers implements Consumers {
     this.group = new ConsumerGroup(parts.options);
     this.deliveries = new Deliveries(parts);
     this.hasCalls = (begin ?? partner) !== undefined;
-    this.agesAtWork =
-      this.hasCalls || parts.options.prefetch !== undefined || keepsMessagesUntilAck(parts.options);
+    this.agesAtWork = agesAtWork(parts.options);
     const { all } = this.group;
     this.responseHandler = simulation.register((deliveryId) => this.endCall(deliveryId), `${name} response`);
     this.fetchedHandler = simulation.register((consumer) => this.proceed(all[consumer]), `${name} fetched`);
@@ -119,7 +118,6 @@ export class SingleConsumers implements Consumers {
     if (begin !== undefined) begin(deliveryId, delivery.message);
     else if (partner !== undefined) {
       partner.call(nowMs, 0);
-      partner.release();
       delivery.endMs = nowMs + partner.doneMs;
       delivery.isAnswered = partner.ending === ENDING_OK;
       // A partner may do its work after the consumer has stopped waiting.

@@ -42,6 +42,12 @@ export class FaultSchedule {
     return this.present;
   }
 
+  /** When the total effect changes next after ms [ms]; Infinity if it never does. */
+  nextChangeMs(ms: number): number {
+    this.at(ms);
+    return this.presentUntilMs;
+  }
+
   private moveTo(ms: number): void {
     const { all } = this;
     this.present = combinedEffect(

@@ -19,8 +19,6 @@ interface PartnerOptions {
   timeoutMs: number;
   /** Share of the calls that is made; default 1. */
   madeShare?: number;
-  /** Whether a caller makes a batch of calls one after the other with one connection, until `release`; default: one call. */
-  hasBatches?: boolean;
   /** One simulated call stands for k. */
   k: number;
   stream: RandomStream;
@@ -53,10 +51,9 @@ export class Partner {
   limitShare = 1;
   poolElsewhere = 0;
   limitElsewhere = 0;
-  /** The connection of the current batch: since when it is needed [ms], for how long [ms], and its number of calls. */
-  private heldFromMs = -0;
-  private heldMs = -0;
-  private heldCalls = 0;
+  /** How long the last call waited for its turn, and how long it would have taken afterwards without a fault [ms]. */
+  private lastWaitMs = -0;
+  private lastServiceMs = -0;
   private readonly options: PartnerOptions;
   private madeShare: number;
   private readonly troubles = new FaultSchedule();
@@ -90,10 +87,11 @@ export class Partner {
     }
     const timeoutMs = Math.min(options.timeoutMs, patienceMs);
     const turnAfterMs = options.refuses === true || limit === undefined ? 0 : this.limitedMs(nowMs, limit);
-    let waitMs = turnAfterMs;
-    if (this.heldCalls === 0) waitMs += pool?.backlogMs(nowMs + waitMs) ?? 0;
+    const waitMs = turnAfterMs + (pool?.backlogMs(nowMs + turnAfterMs) ?? 0);
     const { slower, delayMs, failShare, silentShare } = this.troubles.at(nowMs + waitMs);
-    let neededMs = serviceMs.sample(stream) * slower + delayMs;
+    this.lastWaitMs = waitMs;
+    this.lastServiceMs = serviceMs.sample(stream);
+    let neededMs = this.lastServiceMs * slower + delayMs;
     const draw = failShare + silentShare > 0 ? stream.uniform() : 1;
     const fails = draw < failShare;
     if (!fails && draw < failShare + silentShare) neededMs = Number.POSITIVE_INFINITY;
@@ -111,16 +109,26 @@ export class Partner {
     } else if (fails) this.failed++;
     if (!hasTurn) return;
     limit?.arrive(nowMs);
-    if (this.heldCalls++ === 0) this.heldFromMs = nowMs + turnAfterMs;
-    this.heldMs += Math.min(neededMs, timeoutMs - waitMs);
-    if (options.hasBatches !== true) this.release();
+    pool?.arrive(nowMs + turnAfterMs, Math.min(neededMs, timeoutMs - waitMs));
   }
 
-  /** Ends a batch of calls, whose connection is free for other callers afterwards. */
-  release(): void {
-    if (this.heldCalls > 0) this.pool?.arrive(this.heldFromMs, this.heldMs, this.heldCalls);
-    this.heldMs = 0;
-    this.heldCalls = 0;
+  /**
+   * How long it takes to repeat the last call `times` times in a row, from fromMs on [ms]. The repetitions are other real calls for which
+   * the simulated call stands, so they are not counted. Each meets the faults of the moment at which it begins.
+   */
+  repeatedMs(times: number, fromMs: number): number {
+    if (this.ending === ENDING_STOPPED || this.ending === ENDING_REFUSED) return 0;
+    const { troubles, timeoutMs } = this;
+    let atMs = fromMs;
+    for (let left = times; left > 0; ) {
+      const { slower, delayMs, silentShare } = troubles.at(atMs);
+      const answeredMs = Math.min(timeoutMs, this.lastWaitMs + this.lastServiceMs * slower + delayMs);
+      const callMs = answeredMs + Math.min(1, silentShare) * (timeoutMs - answeredMs);
+      const calls = Math.min(left, Math.ceil((troubles.nextChangeMs(atMs) - atMs) / callMs));
+      atMs += calls * callMs;
+      left -= calls;
+    }
+    return atMs - fromMs;
   }
 
   /** How long a call waits for its turn [ms]. With `burst`, the first calls after a pause do not wait. */
@@ -133,7 +141,7 @@ export class Partner {
   /** Whether the partner rejects a call now: its token bucket of size `burst` is empty, or its connections are in use. */
   private isFull(nowMs: number, burst: number): boolean {
     const { limit, pool, options } = this;
-    if (this.heldCalls === 0 && pool !== undefined && pool.backlogMs(nowMs) > 0) return true;
+    if (pool !== undefined && pool.backlogMs(nowMs) > 0) return true;
     const places = Math.max(options.k === 1 ? 1 : COARSE_BURST, burst / options.k);
     return limit !== undefined && limit.backlogAt(nowMs) > places - 1;
   }

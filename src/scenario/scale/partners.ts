@@ -3,7 +3,7 @@ import { sum } from "d3-array";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { meanMs } from "../flow/times.ts";
 import { activeFaults } from "../names.ts";
-import type { Scenario } from "../scenario.ts";
+import type { Fault, Scenario } from "../scenario.ts";
 import { BUSY_MIN, ofPool, placesForNoLoss, shortestGoalMs } from "./pools.ts";
 
 type Partner = NonNullable<Scenario["partners"]>[string];
@@ -26,14 +26,19 @@ export function ofPartners(scenario: Scenario, flow: LoadEstimate): number[] {
   });
 }
 
+/** Mean duration of a call during a fault [ms]. */
+export const callMsDuring = (
+  { slower = 1, delay = 0, silent = 0 }: Extract<Fault, { kind: "grayPartner" }>,
+  usualMs: number,
+  timeoutMs: number,
+): number => (1 - silent) * (usualMs * slower + delay) + (silent && silent * timeoutMs);
+
 /** Mean time for which a call holds a connection during the worst fault; 0 without a fault that lengthens it. */
 function slowestMs(scenario: Scenario, name: string, { serviceTime, timeout }: Partner): number {
   const usualMs = meanMs(serviceTime);
-  const times = activeFaults(scenario).map((fault) => {
-    if (fault.kind !== "grayPartner" || fault.partner !== name) return 0;
-    const { slower = 1, delay = 0, silent = 0 } = fault;
-    return (1 - silent) * (usualMs * slower + delay) + (silent && silent * timeout);
-  });
+  const times = activeFaults(scenario).map((fault) =>
+    fault.kind === "grayPartner" && fault.partner === name ? callMsDuring(fault, usualMs, timeout) : 0,
+  );
   return Math.max(0, ...times.filter((ms) => ms > usualMs));
 }
 

@@ -16,7 +16,7 @@ import { hasOnlyCustomRequests } from "../steps.ts";
 import { duration, scale } from "../units/unit.ts";
 import { ofPartners } from "./partners.ts";
 import { hasSpare, ofPool, placesFor, shortestGoalMs } from "./pools.ts";
-import { ofPrefetch, ofSingleConsumers } from "./queues.ts";
+import { ofPooledConsumers, ofSingleConsumers } from "./queues.ts";
 import { ofCallingConsumers, ofServices } from "./services.ts";
 
 /** Notes on parts of a scenario for which the scale is too coarse; none for a lab, which has no scale. */
@@ -59,7 +59,7 @@ export function coarsestScale(scenario: Scenario): number {
     ...ofPartners(scenario, flow),
     ...ofSingleServers(scenario),
     ...ofSingleConsumers(scenario),
-    ...ofPrefetch(scenario, flow),
+    ...ofPooledConsumers(scenario, flow),
     // The mask of a cell depends on single requests: those in its window, and its probes.
     ...(hasCells(scenario) && hasNewOrders(scenario) ? [1] : []),
     ...(lacksConnections(scenario, flow) ? [1] : []),

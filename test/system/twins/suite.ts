@@ -1,5 +1,6 @@
 /** Turns the properties into tests. */
 import { describe, expect, test } from "vitest";
+import { pool } from "./properties/pool.ts";
 import { recovery } from "./properties/recovery.ts";
 import { scale } from "./properties/scale.ts";
 import { setting } from "./properties/setting.ts";
@@ -8,7 +9,7 @@ import { sum } from "./properties/sum.ts";
 import { judge, kindsOf, type Pair, type Property } from "./property.ts";
 import { fileOf, type Twin } from "./twin.ts";
 
-const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale];
+const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale, pool];
 
 export function testProperties(choosePairs: (property: Property) => Pair[]): void {
   for (const property of PROPERTIES)

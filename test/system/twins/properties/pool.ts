@@ -1,0 +1,83 @@
+/** Compares pooled consumers, which a scaled run has, with the single consumers of scale 1/1. */
+import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
+import { type Event, isFault, timed } from "../events.ts";
+import { examplesOf } from "../examples.ts";
+import { type Pair, type Property, titleOf } from "../property.ts";
+import { NEUTRAL, type System, steady } from "../systems.ts";
+import { scenarioOf } from "../twin.ts";
+
+const CONSUMERS = 12;
+/** At coarser scales, chance moves the counts of messages by more than their tolerance. */
+const COMPARED_MAX = 20;
+
+/** Each system has one choice from each row. */
+const CHOICES = [
+  ["", "batch: {size: 8}"],
+  ["", "prefetch: 1", "prefetch: 16"],
+  ["", "order: user"],
+  ["", `partitions: ${CONSUMERS}, readBy: owner`],
+  ["serviceTime: {exponential: 20ms}", "calls: mailer"],
+];
+
+const SYSTEMS = CHOICES.reduce<string[][]>(
+  (combinations, row) => combinations.flatMap((keys) => row.map((key) => [...keys, key])),
+  [[]],
+).map((keys) => systemWith(keys.filter((key) => key !== "").join(", ")));
+
+function systemWith(keys: string): System {
+  const hasCalls = keys.includes("calls");
+  return {
+    name: `{${keys}}`,
+    yaml: `${NEUTRAL}
+traffic: {order: ${steady(80)}}
+requests: {order: {does: [publish: jobs]}}
+${hasCalls ? "partners: {mailer: {serviceTime: {exponential: 20ms}, timeout: 2s}}" : ""}
+queues: {jobs: {consumers: ${CONSUMERS}, allowedLag: 10s, ${keys}}}`,
+    steps: ["order"],
+    targets: { queues: [{ queue: "jobs", consumers: CONSUMERS }], partners: hasCalls ? ["mailer"] : [] },
+  };
+}
+
+/** The examples, and faults that leave about two thirds of the capacity that the load needs. Only broker 0 leads in every system. */
+const eventsOf = ({ targets }: System): Event[] => [
+  ...examplesOf(targets)
+    .filter((event) => isFault(event) && (event.queue ?? event.partner) !== undefined)
+    .map((event) => (event.kind === "loseBroker" ? { ...event, broker: 0 } : event)),
+  { kind: "stopConsumers", queue: "jobs", slower: 12 },
+  ...(targets.partners ?? []).flatMap((partner): Event[] => [
+    { kind: "grayPartner", partner, delay: "220ms" },
+    { kind: "grayPartner", partner, silent: "10%" },
+  ]),
+];
+
+/** A pair without a fault and one for each fault, unless a verdict needs 1/1. One load of the file serves all pairs. */
+function pairsOf(system: System): Pair[] {
+  const events = eventsOf(system).map((event) => timed(event));
+  const scenario = scenarioOf({ system, events });
+  const choices = [
+    { events: [], faults: [] },
+    ...events.map((event, i) => ({ events: [event], faults: scenario.faults.slice(i, i + 1) })),
+  ];
+  return choices.flatMap(({ events, faults }): Pair[] => {
+    const k = Math.min(COMPARED_MAX, coarsestScale({ ...scenario, faults }));
+    const title = `${titleOf(system, ...events.map(({ event }) => event))} at 1/${k}`;
+    const single = { system, events };
+    return k === 1 ? [] : [{ title, twins: [single, { ...single, set: [`run.scale=1/${k}`] }] }];
+  });
+}
+
+export const pool: Property = {
+  name: "pool",
+  rule: "pooled consumers agree with single consumers, or get no verdict",
+  kinds: ["stopConsumers", "loseBroker", "loseMessages", "duplicateMessages", "grayPartner"],
+  sampleSize: 3,
+  metrics: /-jobs$/,
+  exceptions: [
+    {
+      pairs: /loseMessages|grayPartner/,
+      metrics: /missing/,
+      why: "the number of missing messages is random; those that are lost or dead are compared instead",
+    },
+  ],
+  pairs: () => SYSTEMS.flatMap(pairsOf),
+};
