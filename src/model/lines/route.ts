@@ -76,6 +76,8 @@ export class Route {
   private readonly paths: readonly PathHealth[];
   /** The paths in order of preference. */
   private preference: readonly number[];
+  /** The path that operators have chosen, until the route has switched to it. */
+  private requested = NO_PATH;
   private inUse = 0;
   private switchingTo = NO_PATH;
 
@@ -143,6 +145,7 @@ export class Route {
   prefer(path?: number): void {
     const all = [...this.paths.keys()];
     this.preference = path === undefined ? all : [path, ...all.filter((other) => other !== path)];
+    this.requested = path === undefined || path === this.inUse ? NO_PATH : path;
     this.choose();
   }
 
@@ -239,7 +242,10 @@ export class Route {
 
   private use(path: number): void {
     const from = this.inUse;
-    const isBack = path !== NO_PATH && (from === NO_PATH || path < from);
+    // A switch that operators request is a return only if it follows the normal order.
+    const rankOf = (other: number) => (path === this.requested ? other : this.preference.indexOf(other));
+    const isBack = path !== NO_PATH && (from === NO_PATH || rankOf(path) < rankOf(from));
+    if (path === this.requested) this.requested = NO_PATH;
     this.inUse = path;
     this.switches.push({ atMs: this.sim.now, from, to: path });
     const text = `from ${this.nameOf(from)} to ${this.nameOf(path)}`;

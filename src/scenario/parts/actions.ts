@@ -40,7 +40,9 @@ const SETTINGS = {
   ),
   "routes.lines": reference(
     "line",
-    whatIf("The line that traffic is switched to. Its route prefers this line while it works well"),
+    whatIf(
+      "The line that traffic is switched to. Its route prefers this line while it works well. A line that has just recovered is used only after `holdDown`",
+    ),
   ),
   "sets.masked": reference(
     "set",
