@@ -4,7 +4,7 @@ import { orderOf, planOfRung, type RungPlan } from "../../scenario/rungs.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { type Load, limitLoad, poolLoad } from "../assembly/watch/loads.ts";
 import type { FaultSchedule } from "../base/fault-schedule.ts";
-import { growthRatio } from "../measure/part-series.ts";
+import { counterIncrease } from "../measure/part-series.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { SetCell } from "../sets/set-cell.ts";
@@ -51,11 +51,16 @@ export function makeLadder(
   return new Ladder({ ...ladder, part, rungs }, sink);
 }
 
-/** The mean ratio of two totals' increases over the last `checks`; a check without an increase counts as 0. */
-export function movingRatio(sum: () => number, base: () => number, checks: number): Load {
-  const ratio = growthRatio(sum, base);
-  return movingMean((everyMs) => ratio(everyMs) ?? 0, checks);
+/** A mean over all calls of the last `checks`, so that checks without a call do not lower it. */
+export function meanPerCall(amount: Load, calls: Load, checks: number): Load {
+  const meanAmount = movingMean(amount, checks);
+  const meanCalls = movingMean(calls, checks);
+  return (everyMs) => meanAmount(everyMs) / Math.max(1 / checks, meanCalls(everyMs));
 }
+
+/** `meanPerCall` for two running totals. */
+export const movingRatio = (amount: () => number, calls: () => number, checks: number): Load =>
+  meanPerCall(counterIncrease(amount), counterIncrease(calls), checks);
 
 /** The mean wait in a set [ms], and the share of its requests that were refused or failed. */
 export const troubleMeters = (cell: SetCell, checks: number): Load[] => [

@@ -3,8 +3,8 @@ import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { campusesOfQueue, regionOfCampus } from "../../../scenario/places/locations.ts";
 import type { Watched } from "../../../scenario/rungs.ts";
 import type { RegionIndex, SetIndex } from "../../base/numbers.ts";
-import { movingMean, movingRatio, troubleMeters } from "../../degradation/ladder-check.ts";
-import { counterIncrease } from "../../measure/part-series.ts";
+import { meanPerCall, movingMean, troubleMeters } from "../../degradation/ladder-check.ts";
+import { counterIncrease, growthRatio } from "../../measure/part-series.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
 import type { Book } from "../../queues/book.ts";
 import type { Gauges } from "../../services/levels.ts";
@@ -106,12 +106,13 @@ function metersOfShard(services: Services, service: number, shard: number, check
   const group = firstGroup[service] + shard;
   const waitedMs = counterIncrease(() => servers.waiting.sumMs(group, sim.now));
   const stalled = () => sum(servers.members[group], (server) => services.frozen.waitingFor(server));
-  const use = (level: Gauges, each: number) =>
-    movingRatio(
+  const use = (level: Gauges, each: number): Load => {
+    const ratio = growthRatio(
       () => level.sumMs(group, sim.now),
       () => each * servers.inUseMs(group, sim.now),
-      1,
     );
+    return (everyMs) => ratio(everyMs) ?? 0;
+  };
   return [
     busiest(
       [use(servers.held, threadsSize * Math.min(threads, maxConnections)), use(servers.working, cpuLimit)],
@@ -129,11 +130,4 @@ function metersOfShard(services: Services, service: number, shard: number, check
     ),
     () => (services.waitingIn(group) + stalled()) / Math.max(1, servers.serving.value[group]),
   ];
-}
-
-/** A mean over all calls of the last `checks`, so that checks without a call do not lower it. */
-function meanPerCall(amount: Load, calls: Load, checks: number): Load {
-  const meanAmount = movingMean(amount, checks);
-  const meanCalls = movingMean(calls, checks);
-  return (everyMs) => meanAmount(everyMs) / Math.max(1 / checks, meanCalls(everyMs));
 }
