@@ -1,7 +1,7 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
-import { activeFaults } from "../../scenario/names.ts";
+import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { faultTarget, isMarked } from "../../scenario/parts/faults.ts";
 import { campusesTakenBy } from "../../scenario/places/locations.ts";
 import { type AccessLayer, servesEntry } from "../access/access-layer.ts";
@@ -11,6 +11,7 @@ import { FIRST_OWN, SHARE } from "../base/step.ts";
 import { ACCESS_TYPES, AccessType } from "../carriers/access-type.ts";
 import { CarrierEntry } from "../carriers/carrier.ts";
 import { DirectEntry } from "../carriers/direct-entry.ts";
+import { type EntryFaults, entryConditions } from "../carriers/entry-conditions.ts";
 import { Batches, type LinePost } from "../lines/line-post.ts";
 import { Router } from "../masking/router.ts";
 import type { TimelineLog, TimelineSink } from "../measure/timeline.ts";
@@ -25,6 +26,7 @@ import { Showings } from "../red-packets/showings.ts";
 import type { CallChainParams } from "../requests/call-trips.ts";
 import { IdleConnections } from "../requests/idle-connections.ts";
 import { Population } from "../traffic/population.ts";
+import { eveningSteps } from "./evenings.ts";
 import { timeoutsMs } from "./handsets.ts";
 
 export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEntry[] {
@@ -47,6 +49,14 @@ export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEn
   const link = ({ bandwidth, buffer }: { bandwidth: number; buffer: number }) => {
     return { bandwidth: capacity * bandwidth, buffer };
   };
+  const { interconnect } = carriers;
+  const faults = faultsOfEntries(params, region);
+  const nextOf = (entry: number) => (entry + 1) % faults.length;
+  const bypassOf = (entry: number) => ({
+    through: faults[nextOf(entry)],
+    failoverMs: params.scenario.access.failover,
+    interconnect: { capacityShare: 1, extraRttMs: interconnect.extraRtt, extraLoss: interconnect.loss },
+  });
   const entries = carriers.entries.map(
     (entry, i) =>
       new CarrierEntry({
@@ -58,11 +68,11 @@ export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEn
         downlink: link(entry.downlink ?? carriers.downlink),
         scaleK: params.k,
         tcpResendsDrops: network.resend === "tcp",
+        conditions: entryConditions(faults[i], nextOf(i) === i ? undefined : bypassOf(i)),
       }),
   );
-  const { interconnect } = carriers;
   entries.forEach((entry, i) => {
-    const through = entries[(i + 1) % entries.length];
+    const through = entries[nextOf(i)];
     const cross = (way: "up" | "down") =>
       new Link({
         name: `${entry.name} ${way} through ${through.name}`,
@@ -70,10 +80,32 @@ export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEn
         buffer: interconnect.buffer,
         scaleK: params.k,
       });
-    const longWay = { capacityShare: 1, extraRttMs: interconnect.extraRtt, extraLoss: interconnect.loss };
-    if (through !== entry) entry.detour = { through, up: cross("up"), down: cross("down"), longWay };
+    if (through !== entry) entry.detour = { through, up: cross("up"), down: cross("down") };
   });
   return entries;
+}
+
+function faultsOfEntries(params: WorldParams, region: RegionIndex): EntryFaults[] {
+  const { scenario } = params;
+  return scenario.carriers.entries.map(({ id, evening }) => {
+    const faults = activeFaults(scenario).filter(
+      (fault) => "carrier" in fault && fault.carrier === id && fault.region === scenario.regions[region].id,
+    );
+    return {
+      congestions: faults
+        .filter((fault) => fault.kind === "congestCarrier")
+        .map((fault) => ({
+          ...periodOfFault(fault),
+          impairment: {
+            capacityShare: fault.capacity,
+            extraRttMs: fault.extraRtt ?? 0,
+            extraLoss: fault.loss ?? 0,
+          },
+        })),
+      outages: faults.filter(({ kind }) => kind === "loseEntry").map(periodOfFault),
+      evening: eveningSteps(evening, params),
+    };
+  });
 }
 
 /** The way of closed clients to the access servers; undefined without them, or if the file describes the carriers that they use. */

@@ -1,6 +1,5 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { AirPath } from "../base/numbers.ts";
-import { type Impairment, Impairments } from "../network/impairments.ts";
 import { Link } from "../network/link.ts";
 import {
   furtherRoundsMs,
@@ -8,8 +7,10 @@ import {
   RETRANSMIT_MIN_MS,
   retransmissionMs,
 } from "../network/retransmission.ts";
+import { turnsOf } from "../network/step-function.ts";
 import { ACCESS_TYPES, type AccessType } from "./access-type.ts";
 import { AirPathMix, accessOf, halfMsOf } from "./air-path.ts";
+import { ENTRY_DOWN, ENTRY_UP, type EntryConditions, entryConditions } from "./entry-conditions.ts";
 
 /** Quantile at which an unbounded distribution of round trip times is cut off. */
 const ROUND_TRIP_QUANTILE_MAX = 1 - 1e-9;
@@ -30,6 +31,8 @@ export interface CarrierEntryParams {
   scaleK: number;
   /** Whether TCP sends again what a full link drops, and slows down under congestion; default: no. */
   tcpResendsDrops?: boolean;
+  /** Default: no faults. */
+  conditions?: EntryConditions;
 }
 
 /** The way of messages while an entry is down: the entry of another carrier, and the links between the carriers. */
@@ -37,8 +40,6 @@ export interface Detour {
   through: CarrierEntry;
   up: Link;
   down: Link;
-  /** Additional delay and loss on the detour. */
-  longWay: Impairment;
 }
 
 /** A carrier's share of WiFi users, and of users of cellular networks, 0..1. */
@@ -79,6 +80,7 @@ export class CarrierEntry {
   readonly name: string;
   readonly uplink: Link;
   readonly downlink: Link;
+  readonly conditions: EntryConditions;
   /** One-way delay between the carrier's network and the access cluster [ms]. */
   readonly cityHalfMs: number;
   /** Attempts and responses that an outage lost. */
@@ -87,8 +89,8 @@ export class CarrierEntry {
   tooLate = 0;
   /** Messages in the access network, in both directions, including those that are dropped later. */
   airMessages = 0;
-  /** Messages that the access network lost at least once, plus those that congestion lost. A message can count for both. */
-  retransmittedMessages = 0;
+  /** Messages that the access network or congestion lost at least once. */
+  retransmittedMessages = -0;
   /** Messages for which the radio's state was checked, if radios sleep. */
   radioChecks = 0;
   /** Messages that had to wake the radio. */
@@ -106,11 +108,7 @@ export class CarrierEntry {
   private readonly tcpResendsDrops: boolean;
   /** Losses of the access types, copied for speed. */
   private readonly loss: Float64Array;
-  private readonly impairments = new Impairments();
-  /** Share of the capacity that is available in the evening. */
-  private eveningShare = 1;
-  private outages = 0;
-  private detourFromMs = 0;
+  private state = ENTRY_UP;
   /** Air paths of all attempts, of attempts that the access network does not lose, and of those that it loses. */
   private readonly airPaths: AirPathMix;
   private readonly airPathsLossless: AirPathMix;
@@ -126,8 +124,9 @@ export class CarrierEntry {
     if (weights.length !== access.length || !(scaleK >= 1)) {
       throw new RangeError(`${name}: needs a weight for each of ${access.length} access types`);
     }
-    const makeLink = (direction: string, capacity: { bandwidth: number; buffer: number }): Link =>
-      new Link({ name: `${name} ${direction}`, ...capacity, scaleK });
+    this.conditions = params.conditions ?? entryConditions({ congestions: [], outages: [] });
+    const makeLink = (direction: string, size: { bandwidth: number; buffer: number }): Link =>
+      new Link({ name: `${name} ${direction}`, ...size, scaleK, capacity: this.conditions.capacity });
     this.name = name;
     this.access = access;
     this.tcpResendsDrops = params.tcpResendsDrops ?? false;
@@ -151,16 +150,6 @@ export class CarrierEntry {
     this.retransmittedShare = sum(lostWeights) / sum(weights);
     const inUse = access.filter((_, type) => weights[type] > 0);
     this.losslessAirMaxMs = Math.max(...inUse.map((type) => type.rttMs(ROUND_TRIP_QUANTILE_MAX))) / 2;
-  }
-
-  /** Whether the entry is down. */
-  get isOut(): boolean {
-    return this.outages > 0;
-  }
-
-  /** Share of the capacity that is available now, 0..1. */
-  get capacityShare(): number {
-    return this.impairments.capacityShare * this.eveningShare;
   }
 
   /** Whether congestion affects messages now. */
@@ -230,18 +219,20 @@ export class CarrierEntry {
   }
 
   /** The additional delay by congestion [ms]; 0, without a random draw, if there is none. */
-  congestionMs(airPath: AirPath, bytes: number, stream: RandomStream): number {
+  congestionMs(nowMs: number, airPath: AirPath, bytes: number, stream: RandomStream): number {
     if (!this.impaired) return 0;
     const access = this.access[accessOf(airPath)];
     const draw = stream.uniform();
+    const { extraLoss } = this.conditions;
     let delayMs = this.extraHalfMs;
     if (draw < this.extraLoss) {
-      this.retransmittedMessages++;
-      delayMs += retransmissionMs(access.retransmit, this.extraLoss, draw);
+      // The access network loses its share of these messages independently, and has counted that share.
+      this.retransmittedMessages += 1 - access.loss;
+      delayMs += retransmissionMs(access.retransmit, extraLoss, draw, nowMs);
     }
     if (this.tcpResendsDrops) {
       const roundTripMs = 2 * (halfMsOf(airPath) + this.cityHalfMs + this.extraHalfMs);
-      delayMs += furtherRoundsMs(bytes, this.extraLoss, roundTripMs, access.retransmit, stream);
+      delayMs += furtherRoundsMs(bytes, extraLoss, roundTripMs, access.retransmit, stream, nowMs + delayMs);
     }
     // The message in the other direction is delayed, too.
     if (delayMs + this.extraHalfMs > access.giveUpMs) this.tooLate++;
@@ -255,8 +246,7 @@ export class CarrierEntry {
    * double. A connection through an entry that is down is broken permanently.
    */
   tcpResendMs(airPath: AirPath, firstMs: number, nowMs: number): number {
-    if (!this.tcpResendsDrops || (this.outages > 0 && !this.takesDetour(nowMs)))
-      return Number.POSITIVE_INFINITY;
+    if (!this.tcpResendsDrops || this.state === ENTRY_DOWN) return Number.POSITIVE_INFINITY;
     const sentMs = Math.max(firstMs, nowMs);
     const firstPauseMs = Math.max(RETRANSMIT_MIN_MS, this.access[accessOf(airPath)].retransmit);
     return sentMs + Math.min(RETRANSMIT_MAX_MS, firstPauseMs + (sentMs - firstMs));
@@ -267,8 +257,8 @@ export class CarrierEntry {
    * is lost.
    */
   sendOverUplink(nowMs: number, bytes: number): number {
-    if (this.outages === 0) return this.uplink.send(nowMs, bytes);
-    if (!this.takesDetour(nowMs)) return this.loseToOutage();
+    if (this.state === ENTRY_UP) return this.uplink.send(nowMs, bytes);
+    if (this.state === ENTRY_DOWN) return this.loseToOutage();
     const { up, through } = this.detour as Detour;
     return sendOverBoth(up, through.uplink, nowMs, bytes);
   }
@@ -281,7 +271,7 @@ export class CarrierEntry {
     const sentMs = this.sendOverDownlink(nowMs, bytes);
     if (sentMs === Number.POSITIVE_INFINITY) return sentMs;
     const airMs = this.drawAndCountAirMs(airPath, stream);
-    const delayMs = airMs + this.congestionMs(airPath, bytes, stream);
+    const delayMs = airMs + this.congestionMs(nowMs, airPath, bytes, stream);
     return sentMs + aheadMs + this.cityHalfMs + delayMs;
   }
 
@@ -290,49 +280,27 @@ export class CarrierEntry {
     return this.sendOverDownlink(nowMs, bytes) + aheadMs + this.cityHalfMs + airMs;
   }
 
-  // Faults and the evening's load
+  // Faults
 
-  /** Congestion begins: less capacity, more delay, more loss. */
-  impair(nowMs: number, impairment: Impairment): void {
-    this.impairments.add(impairment);
-    this.impairmentsChanged(nowMs);
+  /** The times at which `update` must be called [ms]. */
+  get turnsMs(): number[] {
+    const { state, extraRttMs, extraLoss } = this.conditions;
+    return turnsOf([state, extraRttMs, extraLoss]);
   }
 
-  /** Congestion ends. `impairment` must be the object that was passed to `impair`. */
-  unimpair(nowMs: number, impairment: Impairment): void {
-    this.impairments.remove(impairment);
-    this.impairmentsChanged(nowMs);
-  }
-
-  /** Sets the share of the capacity (> 0) that is available in the evening, before other impairments. */
-  setEvening(nowMs: number, capacityShare: number): void {
-    if (capacityShare === this.eveningShare) return;
-    this.eveningShare = capacityShare;
-    this.capacityChanged(nowMs);
-  }
-
-  /**
-   * Takes the entry down until `restore` is called for each outage. From detourFromMs on, users take the detour
-   * through another carrier.
-   */
-  fail(detourFromMs = Number.POSITIVE_INFINITY): void {
-    // Users who have found the detour keep using it.
-    if (this.outages === 0) this.detourFromMs = detourFromMs;
-    this.outages++;
-  }
-
-  restore(): void {
-    this.outages--;
-  }
-
-  private takesDetour(nowMs: number): boolean {
-    return this.detour !== undefined && nowMs >= this.detourFromMs && !this.detour.through.isOut;
+  /** Copies the current conditions, so that messages need not look them up. */
+  update(nowMs: number): void {
+    const { state, extraRttMs, extraLoss } = this.conditions;
+    this.state = state.at(nowMs) | 0;
+    this.extraHalfMs = extraRttMs.at(nowMs) / 2;
+    this.extraLoss = extraLoss.at(nowMs);
+    this.impaired = this.extraHalfMs > 0 || this.extraLoss > 0;
   }
 
   /** Sends a response. Returns when it has passed the downlink [ms]; Infinity if it is lost. */
   private sendOverDownlink(nowMs: number, bytes: number): number {
-    if (this.outages === 0) return this.downlink.send(nowMs, bytes);
-    if (!this.takesDetour(nowMs)) return this.loseToOutage();
+    if (this.state === ENTRY_UP) return this.downlink.send(nowMs, bytes);
+    if (this.state === ENTRY_DOWN) return this.loseToOutage();
     const { down, through } = this.detour as Detour;
     return sendOverBoth(through.downlink, down, nowMs, bytes);
   }
@@ -340,18 +308,6 @@ export class CarrierEntry {
   private loseToOutage(): number {
     this.lostByOutage++;
     return Number.POSITIVE_INFINITY;
-  }
-
-  private capacityChanged(nowMs: number): void {
-    this.uplink.setCapacityShare(nowMs, this.capacityShare);
-    this.downlink.setCapacityShare(nowMs, this.capacityShare);
-  }
-
-  private impairmentsChanged(nowMs: number): void {
-    this.capacityChanged(nowMs);
-    this.extraHalfMs = this.impairments.extraRttMs / 2;
-    this.extraLoss = 1 - this.impairments.survival;
-    this.impaired = this.extraHalfMs > 0 || this.extraLoss > 0;
   }
 }
 

@@ -166,8 +166,8 @@ const EFFECTS: {
         },
       };
     }),
-  congestCarrier,
-  loseEntry,
+  congestCarrier: recordedInRegion,
+  loseEntry: recordedInRegion,
   stopConsumers: (fault, on) =>
     onCells(on, fault.sets, (cell) => {
       const book = () => cell.book(fault.queue);
@@ -327,47 +327,9 @@ function grayPartner(fault: FaultOf<"grayPartner">, { edges, idcs, params }: Fau
   return recorded();
 }
 
-function congestCarrier(fault: FaultOf<"congestCarrier">, { edges, params }: FaultTargets): Effect[] {
-  const region = edges.findIndex((edge) => edge.name === fault.region);
-  const index = params.scenario.carriers.entries.findIndex((entry) => entry.id === fault.carrier);
-  const entry = edges[region]?.entries[index];
-  const impairment: Impairment = {
-    capacityShare: fault.capacity,
-    extraRttMs: fault.extraRtt ?? 0,
-    extraLoss: fault.loss ?? 0,
-  };
-  return [
-    {
-      district: region,
-      apply: (nowMs) => entry?.impair(nowMs, impairment),
-      revert: (nowMs) => entry?.unimpair(nowMs, impairment),
-    },
-  ];
-}
-
-/**
- * Takes down a carrier's entry. Its users get no answer until their handsets have connected to another carrier,
- * `failover` later. From then on they use that carrier's entry, and the links between the two carriers.
- */
-function loseEntry(fault: FaultOf<"loseEntry">, { edges, params }: FaultTargets): Effect[] {
-  const { carriers, access } = params.scenario;
-  const region = edges.findIndex((edge) => edge.name === fault.region);
-  const entry = edges[region]?.entries[carriers.entries.findIndex(({ id }) => id === fault.carrier)];
-  const longWay = entry?.detour?.longWay;
-  return [
-    {
-      district: region,
-      // The detour has the same delay for any number of faults of the entry.
-      apply: (nowMs) => {
-        if (longWay !== undefined && entry?.isOut === false) entry.impair(nowMs, longWay);
-        entry?.fail(nowMs + access.failover);
-      },
-      revert: (nowMs) => {
-        entry?.restore();
-        if (longWay !== undefined && entry?.isOut === false) entry.unimpair(nowMs, longWay);
-      },
-    },
-  ];
+/** A fault of a carrier is only recorded here, because entries know their faults in advance (`carriers/entry-conditions.ts`). */
+function recordedInRegion({ region }: { region: string }, { edges }: FaultTargets): Effect[] {
+  return [{ district: edges.findIndex(({ name }) => name === region) }];
 }
 
 /** When a part is down [ms]; until the end of the run if `untilMs` is undefined. */

@@ -12,10 +12,12 @@ import { CRASHED, HUNG } from "../queues/broker-cluster.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 import type { ReplicaFaults } from "./replica-faults.ts";
 
-/** Lets the lines, access servers and services of a region follow the losses of places. */
+/** Lets the lines and carriers of a region follow their faults, and its access servers and services the losses of places. */
 export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTroubles }: WorldParams): void {
   const { sim, schedule, access, users } = edge;
   breakLines(lineTroubles, edge, (change) => edge.disturb(change));
+  for (const entry of edge.entries)
+    for (const atMs of entry.turnsMs) schedule.callAt(atMs, () => edge.disturb(() => entry.update(atMs)));
   for (const campus of scenario.regions[edge.region].campuses) {
     const location = locationOfCampus(scenario, campus);
     const clusters = access.clusters.flatMap(({ idc }, i) => (idc === campus ? [i] : []));

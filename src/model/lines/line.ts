@@ -46,7 +46,7 @@ export interface LineParams extends LinkParams {
 /**
  * One direction of a dedicated line between two regions: a queue of bytes, then propagation, loss and cuts.
  *
- * This is the sender's side, and `send` knows only the present. A cut loses the messages that are on their way. The
+ * This is the sender's side, and `send` knows only the present cuts. A cut loses the messages that are on their way. The
  * receiver finds out at delivery, by `diedIn` of its own copy of the cuts. Not modelled: packets, protection switching
  * below the route.
  */
@@ -105,10 +105,15 @@ export class Line {
     return this.cuts.isCut || this.currentLoss === 1;
   }
 
+  /** Simulated bytes that the line carries in a time, at its current bandwidth. */
+  bytesIn(ms: number): number {
+    return this.link.bytesIn(ms, this.impairments.capacityShare);
+  }
+
   /** Largest piece of a stream that the line takes at a time: a small part of its buffer, but at least a packet [simulated bytes]. */
   get pieceBytes(): number {
     const { link } = this;
-    return Math.ceil(Math.max(PACKET_BYTES / link.k, link.bytesIn(link.buffer / BUFFERED_MIN)));
+    return Math.ceil(Math.max(PACKET_BYTES / link.k, this.bytesIn(link.buffer / BUFFERED_MIN)));
   }
 
   /**
@@ -191,20 +196,15 @@ export class Line {
     this.cuts.mend(nowMs);
   }
 
-  /** The line degrades: less bandwidth, more delay, more loss. */
-  impair(nowMs: number, impairment: Impairment): void {
+  /** The line degrades. Its link knows the loss of bandwidth in advance, from `capacity`. */
+  impair(impairment: Impairment): void {
     this.impairments.add(impairment);
-    this.impairmentsChanged(nowMs);
+    this.recompute();
   }
 
   /** An impairment ends. It must be the object that was passed to `impair`. */
-  unimpair(nowMs: number, impairment: Impairment): void {
+  unimpair(impairment: Impairment): void {
     this.impairments.remove(impairment);
-    this.impairmentsChanged(nowMs);
-  }
-
-  private impairmentsChanged(nowMs: number): void {
-    this.link.setCapacityShare(nowMs, this.impairments.capacityShare);
     this.recompute();
   }
 
@@ -259,11 +259,11 @@ export class IncomingLine {
     this.cuts.mend(nowMs);
   }
 
-  impair(_nowMs: number, impairment: Impairment): void {
+  impair(impairment: Impairment): void {
     this.impairments.add(impairment);
   }
 
-  unimpair(_nowMs: number, impairment: Impairment): void {
+  unimpair(impairment: Impairment): void {
     this.impairments.remove(impairment);
   }
 }

@@ -170,10 +170,7 @@ export class StreamPost {
     const leftMs = line.fill(nowMs, bytes, USE_TRANSIT);
     if (leftMs === NEVER) return nowMs + RETRY_MS;
     relay.bytes -= bytes;
-    const windowBytes = Math.min(
-      line.link.bytesIn(2 * delayMs + AHEAD_MS),
-      2 * (pace?.pieceBytes(line) ?? NEVER),
-    );
+    const windowBytes = Math.min(line.bytesIn(2 * delayMs + AHEAD_MS), 2 * (pace?.pieceBytes(line) ?? NEVER));
     this.mail(
       from,
       nowMs + delayMs,

@@ -1,3 +1,5 @@
+import type { Span } from "../../result/span.ts";
+
 /** How a fault degrades a part of the network that still works. */
 export interface Impairment {
   /** Share of the capacity that is available, > 0 to 1. */
@@ -38,4 +40,17 @@ export class Impairments {
     this.extraRttMs = this.active.reduce((sum, impairment) => sum + impairment.extraRttMs, 0);
     this.survival = this.active.reduce((product, impairment) => product * (1 - impairment.extraLoss), 1);
   }
+}
+
+/** An impairment that is known before the run. */
+export interface ImpairedPeriod extends Span {
+  readonly impairment: Impairment;
+}
+
+/** Combines the impairments whose periods include a time. */
+export function impairmentsAt(periods: readonly ImpairedPeriod[], atMs: number): Impairments {
+  const impairments = new Impairments();
+  for (const { fromMs, toMs, impairment } of periods)
+    if (fromMs <= atMs && atMs < toMs) impairments.add(impairment);
+  return impairments;
 }

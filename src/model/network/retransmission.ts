@@ -1,6 +1,7 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import { furtherRounds } from "../../scenario/places/tcp.ts";
 import type { GilbertElliott } from "./gilbert-elliott.ts";
+import type { Steps } from "./step-function.ts";
 
 /** Maximum number of retransmissions, as in TCP on Linux. */
 export const RETRANSMISSIONS_MAX = 15;
@@ -13,6 +14,11 @@ export const RETRANSMIT_MAX_MS = 120_000;
 export const meanRoundMs = (loss: number, roundTripMs: number): number =>
   roundTripMs + ((RETRANSMIT_MIN_MS + roundTripMs) * loss) / (1 - loss);
 
+/** A share of lost messages, which is constant or changes over time. */
+type Loss = number | Steps;
+
+const lossAt = (loss: Loss, atMs: number): number => (typeof loss === "number" ? loss : loss.at(atMs));
+
 /** Maximum number of rounds of a message that are drawn. They stand for all its rounds. */
 const DRAWS_MAX = 256;
 
@@ -22,16 +28,20 @@ const DRAWS_MAX = 256;
  */
 export function furtherRoundsMs(
   bytes: number,
-  loss: number,
+  loss: Loss,
   roundTripMs: number,
   firstTimeoutMs: number,
   stream: RandomStream,
+  sentMs = 0,
 ): number {
-  const rounds = furtherRounds(bytes, loss);
+  const rounds = furtherRounds(bytes, lossAt(loss, sentMs));
   if (rounds === 0) return 0;
   const draws = Math.min(rounds, DRAWS_MAX);
   let waitedMs = 0;
-  for (let i = 0; i < draws; i++) waitedMs += retransmissionMs(firstTimeoutMs, loss, stream.uniform());
+  for (let i = 0; i < draws; i++) {
+    const roundMs = sentMs + ((i * roundTripMs + waitedMs) * rounds) / draws;
+    waitedMs += retransmissionMs(firstTimeoutMs, loss, stream.uniform(), roundMs);
+  }
   return rounds * (roundTripMs + waitedMs / draws);
 }
 
@@ -39,18 +49,20 @@ export function furtherRoundsMs(
  * The delay of a lost message by its retransmissions [ms]. The first timeout doubles until a transmission succeeds.
  * The mean over all messages is q / (1 - 2q) first timeouts.
  *
- * @param loss share of the messages that are lost
+ * @param loss share of the messages that are lost; each transmission meets the share of its own time
  * @param draw a uniform draw below `loss`: draw / loss is uniform again, so one draw is enough
  */
-export function retransmissionMs(firstTimeoutMs: number, loss: number, draw: number): number {
+export function retransmissionMs(firstTimeoutMs: number, loss: Loss, draw: number, sentMs = 0): number {
   let timeoutMs = firstTimeoutMs;
   let waitedMs = 0;
   let remaining = draw;
   // Bounded because a draw of 0, one in four billion, stays 0 after any division.
-  for (let sent = 0; remaining < loss && sent < RETRANSMISSIONS_MAX; sent++) {
+  for (let sent = 0; sent < RETRANSMISSIONS_MAX; sent++) {
+    const share = lossAt(loss, sentMs + waitedMs);
+    if (remaining >= share) break;
     waitedMs += timeoutMs;
     timeoutMs *= 2;
-    remaining /= loss;
+    remaining /= share;
   }
   return waitedMs;
 }

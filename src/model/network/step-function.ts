@@ -67,6 +67,10 @@ export class Steps {
 export const turnsOf = (all: readonly Steps[]): number[] =>
   sort(new Set(all.flatMap(({ fromMs }) => [...fromMs.subarray(1)])));
 
+/** The times at which the periods begin or end [ms]. */
+export const boundsOf = (periods: readonly Span[]): number[] =>
+  periods.flatMap(({ fromMs, toMs }) => [fromMs, toMs]);
+
 /** 1 during any of the periods, and 0 otherwise. */
 export function during(periods: readonly Span[]): Steps {
   const starts = sort(periods.map(({ fromMs }) => fromMs));

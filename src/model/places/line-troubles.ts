@@ -77,8 +77,8 @@ export function breakLines(
     const way = ways.find((way) => way?.names.includes(line));
     if (way === undefined) continue;
     const end = (from === name ? way.lines : way.back)[way.names.indexOf(line)];
-    sim.callAt(fromMs, () => disturb(() => (impairment ? end.impair(fromMs, impairment) : end.cut(fromMs))));
+    sim.callAt(fromMs, () => disturb(() => (impairment ? end.impair(impairment) : end.cut(fromMs))));
     if (toMs < Number.POSITIVE_INFINITY)
-      sim.callAt(toMs, () => disturb(() => (impairment ? end.unimpair(toMs, impairment) : end.mend(toMs))));
+      sim.callAt(toMs, () => disturb(() => (impairment ? end.unimpair(impairment) : end.mend(toMs))));
   }
 }

@@ -8,7 +8,8 @@ import { PathProbes } from "../lines/path-probes.ts";
 import type { WayTo } from "../lines/region-lines.ts";
 import { Route } from "../lines/route.ts";
 import type { TimelineLog } from "../measure/timeline.ts";
-import { during } from "../network/step-function.ts";
+import { impairmentsAt } from "../network/impairments.ts";
+import { boundsOf, during, Steps } from "../network/step-function.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 
 /** What the network of a world is built from. */
@@ -57,10 +58,17 @@ export function makeRouteEnds(
 }
 
 function makeLine(params: NetworkParams, line: LineSpec, from: string): Line {
-  const cuts = params.lineTroubles.filter(
-    (trouble) => trouble.line === line.id && trouble.from === from && trouble.impairment === undefined,
+  const troubles = params.lineTroubles.filter((trouble) => trouble.line === line.id && trouble.from === from);
+  const impaired = troubles.flatMap(({ impairment, ...period }) =>
+    impairment ? { ...period, impairment } : [],
   );
-  return new Line({ ...line, name: `${line.id} from ${from}`, scaleK: params.k, plannedCuts: during(cuts) });
+  return new Line({
+    ...line,
+    name: `${line.id} from ${from}`,
+    scaleK: params.k,
+    capacity: new Steps(boundsOf(impaired), (atMs) => impairmentsAt(impaired, atMs).capacityShare),
+    plannedCuts: during(troubles.filter(({ impairment }) => impairment === undefined)),
+  });
 }
 
 type LineSpec = Scenario["lines"][number];

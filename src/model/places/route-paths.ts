@@ -58,7 +58,7 @@ export class RoutePaths {
     );
     return new Path(turnsOf([cuts, ...impaired.map(({ when }) => when)]), (atMs) => {
       const state = new IncomingLine(line);
-      for (const { impairment, when } of impaired) if (when.at(atMs) === 1) state.impair(atMs, impairment);
+      for (const { impairment, when } of impaired) if (when.at(atMs) === 1) state.impair(impairment);
       const { oneWayMs, lossShare } = state;
       if (cuts.at(atMs) === 1 || lossShare === 1) return CUT;
       return oneWayMs + ((2 * oneWayMs + RETRANSMIT_MIN_MS) * lossShare) / (1 - lossShare);

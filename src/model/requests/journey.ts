@@ -208,7 +208,7 @@ export class Journey {
   private drawCongestionMs(slot: RequestSlot): number {
     const { requests } = this;
     const bytes = this.upBytes[requests.step(slot)];
-    return this.entryOf(slot).congestionMs(requests.airPath(slot), bytes, this.stream);
+    return this.entryOf(slot).congestionMs(this.sim.now, requests.airPath(slot), bytes, this.stream);
   }
 
   /** Sends an attempt over the carrier's uplink. Only a long wait there needs an event of its own. */

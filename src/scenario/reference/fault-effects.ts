@@ -45,7 +45,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   congestCarrier:
     "Reduces the bandwidth of one carrier's connection to a region (its entry), and can add delay and packet loss. With `network.resend: tcp`, the loss slows down large requests and responses. It affects only this carrier's users in this region",
   loseEntry:
-    "Cuts one carrier's connection to a region (its entry). The carrier's users there get no responses until `access.failover` has passed, and then share the entry of the next carrier",
+    "Cuts one carrier's connection to a region (its entry). The carrier's users there get no responses until `access.failover` has passed, and then share the entry of the next carrier, with its congestion. If that entry is down, too, they try no third",
   stopConsumers:
     "Stops the consumers of a message queue, or kills, freezes or slows some of them. Messages pile up and are processed late. Requests are only affected if the queue becomes full",
   loseMessages:

@@ -4,6 +4,7 @@ import { RandomStream } from "../../../src/kernel/random.ts";
 import { AccessType } from "../../../src/model/carriers/access-type.ts";
 import { accessOf, airPathOf } from "../../../src/model/carriers/air-path.ts";
 import { CarrierEntry, type CarrierEntryParams, entryWeights } from "../../../src/model/carriers/carrier.ts";
+import { entryConditions } from "../../../src/model/carriers/entry-conditions.ts";
 
 /** When a message that reaches the uplink at nowMs arrives, with its time in the access network added at the end. */
 function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, stream: RandomStream): number {
@@ -12,7 +13,7 @@ function up(carrier: CarrierEntry, nowMs: number, path: number, bytes: number, s
     atMs +
     carrier.cityHalfMs +
     carrier.drawAndCountAirMs(path, stream) +
-    carrier.congestionMs(path, 0, stream)
+    carrier.congestionMs(nowMs, path, 0, stream)
   );
 }
 
@@ -213,36 +214,43 @@ describe("CarrierEntry", () => {
   });
 
   it("has less capacity, more delay and more loss only during congestion", () => {
-    const carrier = entry({ uplink: { bandwidth: 8000, buffer: 1000 } });
     const jam = { capacityShare: 0.5, extraRttMs: 80, extraLoss: 0 };
     const storm = { capacityShare: 0.5, extraRttMs: 40, extraLoss: 0.9 };
+    const congestions = [
+      { fromMs: 1000, toMs: 9000, impairment: jam },
+      { fromMs: 2000, toMs: 8000, impairment: storm },
+    ];
+    const carrier = entry({
+      uplink: { bandwidth: 8000, buffer: 1000 },
+      conditions: entryConditions({ congestions, outages: [] }),
+    });
     const stream = new RandomStream("jam");
     const before = up(carrier, 0, airPathOf(1, 75), 10, stream);
-    carrier.impair(1000, jam);
+    carrier.update(1000);
     expect(up(carrier, 1000, airPathOf(1, 75), 10, stream) - 1000).toBe(before + 10 + 40);
-    carrier.impair(2000, storm);
+    carrier.update(2000);
     const hit = Array.from(
       { length: 50 },
       (_, i) => up(carrier, 2000 + 100 * i, airPathOf(1, 75), 10, stream) - 2000 - 100 * i,
     );
     expect(Math.min(...hit)).toBe(before + 30 + 60);
     expect(hit.filter((ms) => ms > before + 500).length).toBeGreaterThan(30);
-    carrier.unimpair(8000, storm);
+    carrier.update(8000);
     expect(up(carrier, 8000, airPathOf(1, 75), 10, stream) - 8000).toBe(before + 10 + 40);
-    carrier.unimpair(9000, jam);
+    carrier.update(9000);
     expect(up(carrier, 9000, airPathOf(1, 75), 10, stream) - 9000).toBe(before);
   });
 
   it("loses messages only during an outage", () => {
-    const carrier = entry();
+    const carrier = entry({
+      conditions: entryConditions({ congestions: [], outages: [1, 2].map((toMs) => ({ fromMs: 0, toMs })) }),
+    });
     const stream = new RandomStream("out");
-    carrier.fail();
-    carrier.fail();
+    carrier.update(0);
     expect(up(carrier, 0, 0.5, 10, stream)).toBe(Infinity);
-    carrier.restore();
+    carrier.update(1);
     expect(carrier.sendResponse(1, 0.5, 10, stream)).toBe(Infinity);
-    carrier.restore();
-    expect(carrier.isOut).toBe(false);
+    carrier.update(2);
     expect(up(carrier, 2, 0.5, 10, stream)).toBeLessThan(Infinity);
     expect(carrier.lostByOutage).toBe(2);
     expect(carrier.uplink.messages).toBe(1);

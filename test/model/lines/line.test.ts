@@ -9,6 +9,7 @@ import {
   USE_PROBES,
   USE_SHOWN,
 } from "../../../src/model/lines/line.ts";
+import { Steps } from "../../../src/model/network/step-function.ts";
 
 const stream = new RandomStream("line");
 
@@ -111,14 +112,14 @@ describe("Line", () => {
   });
 
   it("has less bandwidth, more delay and more loss while it is impaired", () => {
-    const way = line();
+    const way = line({ capacity: new Steps([100], (atMs) => (atMs < 100 ? 0.5 : 1)) });
     const brownOut = { capacityShare: 0.5, extraRttMs: 20, extraLoss: 1 };
-    way.impair(0, brownOut);
+    way.impair(brownOut);
     expect(way.oneWayMs).toBe(25);
     expect(way.lossShare).toBe(1);
     expect(way.send(0, 10, stream)).toBe(Infinity);
     expect(way.link.backlogMs(0)).toBe(20);
-    way.unimpair(100, brownOut);
+    way.unimpair(brownOut);
     expect(way.send(100, 10, stream)).toBe(125);
     expect([way.lostByLoss, way.lostByCut]).toEqual([1, 0]);
   });

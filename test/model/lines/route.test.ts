@@ -189,7 +189,7 @@ describe("Route", () => {
   it("detects losses on the way back", () => {
     const { sim, route, lines } = world();
     const deaf = { capacityShare: 1, extraRttMs: 0, extraLoss: 1 };
-    sim.callAt(10_000, () => lines[0]?.back.impair(10_000, deaf));
+    sim.callAt(10_000, () => lines[0]?.back.impair(deaf));
     sim.runUntil(16_000);
     expect(route.current).toBe(1);
   });
@@ -262,9 +262,7 @@ describe("Route", () => {
 
   it("does not detect an impairment that only adds delay and reduces bandwidth", () => {
     const { sim, route, lines } = world();
-    sim.callAt(10_000, () =>
-      lines[0]?.out.impair(10_000, { capacityShare: 0.01, extraRttMs: 500, extraLoss: 0 }),
-    );
+    sim.callAt(10_000, () => lines[0]?.out.impair({ capacityShare: 0.01, extraRttMs: 500, extraLoss: 0 }));
     sim.runUntil(100_000);
     expect(route.switches.length).toBe(0);
   });

@@ -21,7 +21,6 @@ import type { WorldParams } from "../../parameters/world-params.ts";
 import type { Partner } from "../../services/partner.ts";
 import type { SetCell } from "../../sets/set-cell.ts";
 import { totalsOfLanes } from "../access-lanes.ts";
-import { eveningsOf } from "../evenings.ts";
 import type { IdcDistrict } from "../idc-district.ts";
 import { RegionEdge } from "../region-edge.ts";
 import { watchServices } from "../services.ts";
@@ -86,9 +85,8 @@ function watchCalled(series: PartSeries, { cells, sim }: IdcDistrict, { scenario
 
 function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): void {
   const now = () => edge.sim.now;
-  const evenings = eveningsOf(edge, params);
   const lost = activeFaults(params.scenario).some(({ kind }) => kind === "loseEntry");
-  for (const entry of edge.entries) {
+  for (const [i, entry] of edge.entries.entries()) {
     const { uplink, downlink } = entry;
     const record = new PartRecorder(series, "carriers", entry.name, params.k);
     record.busy("upUtilisation", () => uplink.busyMs(now()));
@@ -100,7 +98,9 @@ function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): v
     record.share("silentShare", () => [entry.tooLate, entry.airMessages]);
     if (entry.radiosSleep) record.share("wokenShare", () => [entry.radioWakeUps, entry.radioChecks]);
     if (lost && entry.detour !== undefined) watchInterconnect(record, entry.detour, now);
-    if (evenings.has(entry)) record.level("capacityShare", () => entry.capacityShare);
+    // The value of the window's last millisecond: a step that begins now belongs to the next window.
+    if (params.scenario.carriers.entries[i].evening.length > 0)
+      record.level("capacityShare", () => entry.conditions.capacity.at(now() - 1));
   }
   watchClusters(series, edge, params);
   watchSetTimeouts(series, edge, params);
