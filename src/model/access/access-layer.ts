@@ -1,4 +1,7 @@
+import { enlarge } from "../../kernel/enlarge.ts";
 import { InvariantError } from "../../kernel/invariant.ts";
+import type { RequestSlot } from "../base/numbers.ts";
+import type { Steps } from "../network/step-function.ts";
 import type { AccessServer } from "./access-server.ts";
 
 /** Entry of a cluster that serves the users of all carriers. */
@@ -66,8 +69,18 @@ export class AccessLayer {
   private readonly isBalanced: boolean;
   private turn = 0;
   private readonly turnIn: Int32Array;
+  /** Whether any cluster crashes during the run. */
+  readonly hasCrashes: boolean;
+  private readonly crashes: readonly Steps[];
+  /** The place in `choices` of the last `pick`. */
+  private picked = 0;
+  /** By request: the cluster of its current attempt; only if `hasCrashes`. */
+  private clusterOf = new Int32Array(0);
 
-  constructor(clusters: readonly AccessCluster[], entries: number) {
+  /** @param crashes by cluster: 1 while its servers are down. An isolated cluster is lost to clients, but keeps running. */
+  constructor(clusters: readonly AccessCluster[], entries: number, crashes: readonly Steps[] = []) {
+    this.crashes = crashes;
+    this.hasCrashes = crashes.some(({ isConstant }) => !isConstant);
     this.clusters = clusters;
     this.isBalanced = clusters.some(({ entry }) => entry === EVERY_ENTRY);
     // Clusters that share simulated servers start with different ones.
@@ -89,6 +102,7 @@ export class AccessLayer {
     if (this.isBalanced) return this.nextOf(servers, this.choices[entry]);
     const place = draw * servers.length;
     const at = place | 0;
+    this.picked = at;
     const lanes = servers[at];
     // The rest of the draw is uniform again, so each lane is equally likely.
     if (lanes !== undefined) return lanes[((place - at) * lanes.length) | 0];
@@ -101,6 +115,7 @@ export class AccessLayer {
     choices: Int16Array,
   ): AccessServer | undefined {
     const at = this.turn % servers.length;
+    this.picked = at;
     this.turn = at + 1;
     const cluster = choices[at];
     const lanes = servers[at];
@@ -111,6 +126,27 @@ export class AccessLayer {
     const lane = this.turnIn[cluster] % lanes.length;
     this.turnIn[cluster] = lane + 1;
     return lanes[lane];
+  }
+
+  /** Records that a request's attempt goes to the server of the last `pick`. */
+  connect(slot: RequestSlot, entry: number): void {
+    if (slot >= this.clusterOf.length) this.clusterOf = enlarge(this.clusterOf, 2 * slot + 1);
+    this.clusterOf[slot] = this.choices[entry][this.picked];
+  }
+
+  /** The first time from `fromMs` on at which the server of a request is down [ms]; Infinity if never. */
+  crashMs(slot: RequestSlot, fromMs: number): number {
+    if (slot >= this.clusterOf.length) return Number.POSITIVE_INFINITY;
+    const down = this.crashes[this.clusterOf[slot]];
+    return down.at(fromMs) === 1 ? fromMs : down.untilMs(fromMs);
+  }
+
+  /** Resets each simulated server whose real servers are all down at `nowMs`. */
+  resetCrashed(nowMs: number): void {
+    const running = new Set(
+      this.clusters.flatMap(({ lanes }, i) => (this.crashes[i].at(nowMs) === 0 ? lanes : [])),
+    );
+    for (const lane of this.clusters.flatMap(({ lanes }) => lanes)) if (!running.has(lane)) lane.reset(nowMs);
   }
 
   /** Marks a cluster's servers as lost or restored from `nowMs` on. */
@@ -170,8 +206,13 @@ export class AccessLayer {
 
   private renewChoices(entry: number): void {
     const choices: { index: number; place: number }[] = [];
+    // Clients that would avoid all clusters keep trying them, and so find each cluster as soon as it is back.
+    const hasChoice = this.clusters.some(
+      (cluster, i) => servesEntry(cluster, entry) && this.avoided[i] === 0,
+    );
+    const excluded = hasChoice ? this.avoided : this.lost;
     this.clusters.forEach((cluster, index) => {
-      if (!servesEntry(cluster, entry) || this.avoided[index] === 1) return;
+      if (!servesEntry(cluster, entry) || excluded[index] === 1) return;
       for (let i = 0; i < cluster.servers; i++) choices.push({ index, place: (i + 0.5) / cluster.servers });
     });
     // A balancer alternates between clusters, so that no campus gets many requests in a row.

@@ -7,7 +7,7 @@ import { SHAKE } from "../base/step.ts";
 import { REFUSED_BY_ACCESS, REFUSED_BY_ADMISSION, REFUSED_BY_LADDER } from "../measure/step-counts.ts";
 import type { OverloadControl } from "../overload/overload-control.ts";
 import type { Priorities } from "../overload/priorities.ts";
-import type { BurstBacklog } from "./burst-backlog.ts";
+import { BurstBacklog } from "./burst-backlog.ts";
 import type { Release } from "./release.ts";
 
 /** The request gets a worker, or passes the check. Negative, unlike every `Refuser`. */
@@ -53,11 +53,11 @@ interface AccessServerOptions {
   speed: number;
   /** Waits up to this length are random, longer ones are an overload [ms]; default: all are random. */
   chanceMs?: number;
-  /** Finds overloads whose waits stay below `chanceMs`. Only a server that is smaller than a real one needs it. */
-  burst?: BurstBacklog | null;
-  /** Mean work for a shake [ms], for `burst`. */
+  /** For a `BurstBacklog`, which finds overloads whose waits stay below `chanceMs`. Only a server that is smaller than a real one needs it. */
+  burstOnsetMs?: number | undefined;
+  /** Mean work for a shake [ms], for the `BurstBacklog`. */
   shakeMeanMs?: number;
-  overload: OverloadControl;
+  createOverload: () => OverloadControl;
   priorities: Priorities;
   rungs: AccessRungs;
   release: Release;
@@ -103,14 +103,19 @@ export class AccessServer {
   /** When the last served request leaves [ms]. */
   departureMs = 0;
   /** Speed relative to a real server. It is lower while some of the real servers are lost. */
-  private pace: number;
+  pace: number;
   private readonly chanceMs: number;
   private readonly shakeMeanMs: number;
-  private readonly burst: BurstBacklog | null;
   private computedMs = -0;
 
-  private readonly station: FcfsStation;
-  private readonly overload: OverloadControl;
+  /** Worker time used before the last crash [ms]. */
+  private earlierBusyMs = -0;
+
+  private readonly options: AccessServerOptions;
+  // The state of the server's process, which `startProcess` creates.
+  private station!: FcfsStation;
+  private burst!: BurstBacklog | null;
+  private overload!: OverloadControl;
   /** Whether the overload control needs to know the end of every request. */
   private readonly follows: boolean;
   private readonly priorities: Priorities;
@@ -124,19 +129,27 @@ export class AccessServer {
     this.pace = options.speed;
     this.chanceMs = options.chanceMs ?? Number.POSITIVE_INFINITY;
     this.shakeMeanMs = options.shakeMeanMs ?? 0;
-    this.burst = options.burst ?? null;
-    this.overload = options.overload;
-    this.follows = options.overload.followsRequests;
+    this.options = options;
+    this.startProcess();
+    this.follows = this.overload.followsRequests;
     this.priorities = options.priorities;
     this.rungs = options.rungs;
     this.release = options.release;
     this.stream = options.stream;
     this.windowMs = options.windowMs;
-    this.station = new FcfsStation({
-      servers: options.workers,
-      waitingMax: options.queueMax,
-      name: options.name,
-    });
+  }
+
+  private startProcess(): void {
+    const { name, workers, queueMax, burstOnsetMs, createOverload } = this.options;
+    this.station = new FcfsStation({ servers: workers, waitingMax: queueMax, name });
+    this.burst = burstOnsetMs === undefined ? null : new BurstBacklog(burstOnsetMs);
+    this.overload = createOverload();
+  }
+
+  /** Discards the queue and the overload control after a crash, so that the server comes back like a new server. */
+  reset(nowMs: number): void {
+    this.earlierBusyMs = this.busyMs(nowMs);
+    this.startProcess();
   }
 
   /**
@@ -293,8 +306,13 @@ export class AccessServer {
 
   /** Refuses a request that keeps its worker, because all workers are busy and the queue is full. */
   refuseForFullQueue(nowMs: number): Refuser {
-    this.overload.gone(nowMs);
+    this.leftUnserved(nowMs);
     return this.refuse(REFUSED_BY_ACCESS, 0);
+  }
+
+  /** Reports the end of an admitted request that never got a worker. */
+  leftUnserved(nowMs: number): void {
+    this.overload.gone(nowMs);
   }
 
   /** Reports the end of a request that keeps its worker, `responseMs` after its arrival. */
@@ -367,7 +385,9 @@ export class AccessServer {
   /** Sets the share of the real servers that are alive, 0..1. Without any, clients cannot connect. */
   keep(aliveShare: number): void {
     this.isGone = aliveShare === 0;
-    if (!this.isGone) this.pace = this.speed * aliveShare;
+    if (this.isGone) return;
+    this.pace = this.speed * aliveShare;
+    this.overload.keep?.(aliveShare);
   }
 
   /** Requests that wait for a worker at nowMs. */
@@ -377,6 +397,6 @@ export class AccessServer {
 
   /** Total worker time used [ms]. Its maximum is `workers` times the time passed. */
   busyMs(nowMs: number): number {
-    return this.station.busyMs(nowMs);
+    return this.earlierBusyMs + this.station.busyMs(nowMs);
   }
 }

@@ -2,12 +2,15 @@ import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { NOBODY, WaitingLines } from "../../kernel/waiting-lines.ts";
 import type { RequestSlot } from "../base/numbers.ts";
+import type { RequestTable } from "../base/request-table.ts";
 import { Gauges } from "../services/levels.ts";
+import type { AccessLayer } from "./access-layer.ts";
 import type { AccessServer } from "./access-server.ts";
 
 interface HeldWorkersOptions {
   sim: Simulation;
-  servers: readonly AccessServer[];
+  requests: RequestTable;
+  access: AccessLayer;
   /** Workers of each real server, and requests that may wait for one. Further requests are rejected. */
   workers: number;
   queueMax: number;
@@ -26,11 +29,11 @@ interface HeldWorkersOptions {
 export class BlockingWorkers {
   readonly servers: readonly AccessServer[];
   /** Workers of each simulated server. */
-  readonly workers: readonly number[];
+  readonly workers: number[] = [];
   /** By server: busy workers. */
   readonly held: Gauges;
   private readonly options: HeldWorkersOptions;
-  private readonly queueMax: readonly number[];
+  private readonly queueMax: number[] = [];
   /** By server: requests that wait for a worker. */
   private readonly queue: WaitingLines;
   private readonly freeHandler: number;
@@ -38,26 +41,33 @@ export class BlockingWorkers {
   private holds = new Int32Array(1024).fill(NOBODY);
 
   constructor(options: HeldWorkersOptions) {
-    const { servers, workers, queueMax, sim } = options;
+    const { access, sim } = options;
+    const servers = [...new Set(access.clusters.flatMap(({ lanes }) => lanes))];
     this.options = options;
     this.servers = servers;
     for (const [number, server] of servers.entries()) server.number = number;
-    // Whole workers, distributed so that the total equals that of the real servers.
-    let workersBefore = 0;
-    this.workers = servers.map(({ speed }) => {
-      const before = Math.round(workersBefore);
-      workersBefore += workers * speed;
-      return Math.max(1, Math.round(workersBefore) - before);
-    });
-    this.queueMax = servers.map(({ speed }) =>
-      queueMax === 0 ? 0 : Math.max(1, Math.round(queueMax * speed)),
-    );
     this.held = new Gauges(servers.length);
     this.queue = new WaitingLines(servers.length);
     this.freeHandler = sim.register((server) => {
       options.catchUp();
-      this.free(server);
+      this.held.change(server, -1, sim.now);
+      this.serveWaiting(server);
     }, "worker free");
+    this.resize();
+  }
+
+  /** Gives each simulated server the workers and the queue of its real servers that are up. */
+  resize(): void {
+    const { workers, queueMax } = this.options;
+    // Whole workers, distributed so that the total equals that of the real servers.
+    let workersBefore = 0;
+    for (const { number, pace } of this.servers) {
+      const before = Math.round(workersBefore);
+      workersBefore += workers * pace;
+      this.workers[number] = Math.max(1, Math.round(workersBefore) - before);
+      this.queueMax[number] = queueMax === 0 ? 0 : Math.max(1, Math.round(queueMax * pace));
+      this.serveWaiting(number);
+    }
   }
 
   /** Gives a request, which reaches its server at `enteredMs`, a worker now or later; false if the queue is full. */
@@ -74,18 +84,37 @@ export class BlockingWorkers {
     return true;
   }
 
-  /**
-   * Frees a request's worker at `leaveMs`, when the answer leaves or the work ends. Returns the server; undefined if the request
-   * had no worker.
-   */
-  leave(slot: RequestSlot, leaveMs: number): AccessServer | undefined {
+  /** Returns the worker of a served request, and its place in the overload control, at `leaveMs` or when its server crashes. */
+  finish(slot: RequestSlot, leaveMs: number): void {
     const number = this.holds[slot] ?? NOBODY;
-    if (number === NOBODY) return undefined;
-    this.holds[slot] = NOBODY;
+    if (number === NOBODY) return;
+    const { requests, access } = this.options;
+    const enteredMs = requests.enteredMs(slot);
+    const endMs = Math.min(leaveMs, access.crashMs(slot, enteredMs));
+    this.leave(slot, endMs);
+    this.servers[number].left(endMs - enteredMs, endMs);
+  }
+
+  /** Frees a request's worker at `leaveMs`. */
+  leave(slot: RequestSlot, leaveMs: number): void {
     // The next request begins in an event of its own, before which all earlier traffic catches up.
     const { sim } = this.options;
-    sim.post(Math.max(leaveMs, sim.now), this.freeHandler, number);
-    return this.servers[number];
+    sim.post(Math.max(leaveMs, sim.now), this.freeHandler, this.holds[slot]);
+    this.holds[slot] = NOBODY;
+  }
+
+  /** Removes the requests of real servers that are down now from the workers and the queues. */
+  dropCrashed(): void {
+    const { sim, requests, access } = this.options;
+    const isCrashed = (slot: RequestSlot) => access.crashMs(slot, sim.now) === sim.now;
+    for (const slot of this.holds.keys())
+      if (isCrashed(slot)) this.finish(slot, Math.max(sim.now, requests.enteredMs(slot)));
+    for (const { number } of this.servers)
+      for (let waiting = this.queue.length(number); waiting > 0; waiting--) {
+        const slot = this.queue.take(number);
+        if (isCrashed(slot)) this.drop(slot, number);
+        else this.queue.join(number, slot);
+      }
   }
 
   /** Requests that wait for a worker, over all servers. */
@@ -99,11 +128,15 @@ export class BlockingWorkers {
     this.options.begin(slot, this.servers[number], nowMs);
   }
 
-  private free(number: number): void {
-    this.held.change(number, -1, this.options.sim.now);
+  private drop(slot: RequestSlot, number: number): void {
+    this.servers[number].leftUnserved(this.options.sim.now);
+    this.options.lost(slot);
+  }
+
+  private serveWaiting(number: number): void {
     while (this.queue.length(number) > 0 && this.held.value[number] < this.workers[number]) {
       const slot = this.queue.take(number);
-      if (this.servers[number]?.isGone) this.options.lost(slot);
+      if (this.servers[number].isGone) this.drop(slot, number);
       else this.begin(slot, number, this.options.sim.now, this.options.sim.now);
     }
   }

@@ -14,7 +14,7 @@ import type { ReplicaFaults } from "./replica-faults.ts";
 
 /** Lets the lines and carriers of a region follow their faults, and its access servers and services the losses of places. */
 export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTroubles }: WorldParams): void {
-  const { sim, schedule, access, users } = edge;
+  const { sim, schedule, access, journey, users } = edge;
   breakLines(lineTroubles, edge, (change) => edge.disturb(change));
   for (const entry of edge.entries)
     for (const atMs of entry.turnsMs) schedule.callAt(atMs, () => edge.disturb(() => entry.update(atMs)));
@@ -25,11 +25,19 @@ export function followPlacesAtEdge(edge: RegionEdge, { scenario, paths, lineTrou
     const gone = paths.gone[location];
     gone.follow(schedule, (value) => {
       tell((cluster) => access.setLost(cluster, value === 1, sim.now));
+      journey.workers?.resize();
       // Clients notice only a state that lasts longer than their failover.
       const noticedMs = sim.now + scenario.access.failover;
       if (noticedMs < gone.untilMs(sim.now))
         sim.callAt(noticedMs, () => tell((cluster) => access.setAvoided(cluster, value === 1)));
     });
+    for (const { fromMs } of paths.lost[location].periodsOf(1))
+      schedule.callAt(fromMs, () =>
+        edge.disturb(() => {
+          journey.workers?.dropCrashed();
+          access.resetCrashed(fromMs);
+        }),
+      );
     paths.lost[location].follow(schedule, (lost) =>
       edge.disturb(() =>
         lost === 1 ? users.services?.loseCampus(location) : users.services?.restoreCampus(location),

@@ -53,6 +53,8 @@ export interface OverloadControl {
   gone(atMs: number): void;
   /** For the invariants of a run, which compare it with the requests in progress. */
   occupancy(nowMs: number): Occupancy;
+  /** Only for a limit that several real servers add up to: sets the share of these servers that are up. */
+  keep?(share: number): void;
 }
 
 /** Admits all requests. The other controls extend this class and override what they decide. */

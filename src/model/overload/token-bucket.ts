@@ -5,16 +5,22 @@ import { type ControlOf, NoControl } from "./overload-control.ts";
  * rejected share is the loss of M/D/1/K with K = burst.
  */
 export class TokenBucket extends NoControl {
-  private readonly ratePerMs: number;
+  private readonly fullRatePerMs: number;
+  private ratePerMs: number;
   private readonly burst: number;
   private tokens: number;
   private filledMs = 0;
 
   constructor({ rate, burst }: ControlOf<"tokenBucket">) {
     super();
-    this.ratePerMs = rate / 1000;
+    this.fullRatePerMs = rate / 1000;
+    this.ratePerMs = this.fullRatePerMs;
     this.burst = burst;
     this.tokens = burst;
+  }
+
+  keep(share: number): void {
+    this.ratePerMs = share * this.fullRatePerMs;
   }
 
   override admit(nowMs: number): boolean {

@@ -245,7 +245,7 @@ export class Shake extends PacketStep implements Feed {
       const { population } = this.shakers[entry];
       if (population.win(user)) {
         const slot = this.record(row);
-        this.requests.setEnteredMs(slot, enteredMs + waitedMs);
+        this.journey.enter(slot, enteredMs + waitedMs);
         this.journey.attempts.begin(slot);
         this.won(slot, server, nowMs, leaveMs);
         return;
@@ -256,7 +256,7 @@ export class Shake extends PacketStep implements Feed {
       carrier.countMessage((retransmittedBits & ANSWER_RETRANSMITTED) > 0);
     if (!(readMs <= deadlineMs)) {
       const slot = this.record(row);
-      this.requests.setEnteredMs(slot, enteredMs + waitedMs);
+      this.journey.enter(slot, enteredMs + waitedMs);
       const kind = server.rungs.degrades ? DEGRADED_ANSWER : FULL_ANSWER;
       this.journey.responses.handleMissedResponse(slot, readMs, leaveMs, kind, OUTCOME_NO_LUCK);
       return;

@@ -265,7 +265,7 @@ export class Journey {
       this.turnAway(slot, nowMs, enteredMs, server, verdict);
       return;
     }
-    requests.setEnteredMs(slot, enteredMs);
+    this.enter(slot, enteredMs);
     const uplinkWaitMs = uplinkEndMs - nowMs;
     const doneMs = server.departureMs + uplinkWaitMs;
     if (stopsAfterTimeout(step) && doneMs > this.attempts.deadlineMs(slot)) {
@@ -275,6 +275,12 @@ export class Journey {
     }
     this.attempts.begin(slot);
     this.continueWithStep(step, slot, server, nowMs, doneMs);
+  }
+
+  /** Records that an attempt reaches the server that was just picked, at `enteredMs`. */
+  enter(slot: RequestSlot, enteredMs: number): void {
+    this.requests.setEnteredMs(slot, enteredMs);
+    if (this.access.hasCrashes) this.access.connect(slot, this.requests.entry(slot));
   }
 
   /** Lets the server decide on an attempt, and do its own work if it accepts. */
@@ -317,7 +323,7 @@ export class Journey {
     server: AccessServer,
     verdict: AccessVerdict,
   ): void {
-    this.requests.setEnteredMs(slot, enteredMs);
+    this.enter(slot, enteredMs);
     if (verdict === VERDICT_SKIPPED) this.attempts.unanswered(slot, FAILED_TIMEOUT);
     else this.responses.refuse(slot, nowMs, enteredMs + server.heldMs, verdict);
   }
@@ -332,7 +338,7 @@ export class Journey {
   ): void {
     const { requests } = this;
     const step = requests.step(slot);
-    requests.setEnteredMs(slot, enteredMs);
+    this.enter(slot, enteredMs);
     let verdict = this.checkAdmission(step, slot, server);
     if (verdict === VERDICT_ACCEPTED)
       verdict = server.checkOverload(enteredMs, step, requests.order(slot), requests.member(slot));

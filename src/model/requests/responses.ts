@@ -1,5 +1,6 @@
 import type { RandomStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import type { AccessLayer } from "../access/access-layer.ts";
 import type { BlockingWorkers } from "../access/blocking-workers.ts";
 import type {
   AnswerDetail,
@@ -15,6 +16,7 @@ import type { CarrierEntry } from "../carriers/carrier.ts";
 import {
   COLUMN_DEGRADED,
   COLUMN_FULL,
+  FAILED_ACCESS,
   FAILED_CARRIER,
   FAILED_LAPSED,
   FAILED_TIMEOUT,
@@ -52,6 +54,7 @@ export class Responses {
   private readonly journey: OutwardJourney;
   private readonly sim: Simulation;
   private readonly requests: RequestTable;
+  private readonly access: AccessLayer;
   private readonly attempts: Attempts;
   private readonly steps: StepWorkflows;
   private readonly tallies: Tallies;
@@ -63,6 +66,7 @@ export class Responses {
     this.journey = journey;
     this.sim = options.sim;
     this.requests = options.requests;
+    this.access = options.access;
     this.attempts = journey.attempts;
     this.steps = journey.steps;
     this.tallies = options.tallies;
@@ -80,8 +84,7 @@ export class Responses {
    */
   answer(slot: RequestSlot, nowMs: number, leaveMs: number, degraded: boolean, outcome: AnswerOutcome): void {
     const { journey, requests } = this;
-    if (journey.workers !== undefined) this.freeWorker(slot, leaveMs, journey.workers);
-    if (this.freeIfClientLeft(slot)) return;
+    if (!this.endWork(slot, leaveMs)) return;
     const step = requests.step(slot);
     const readMs = this.sendToClient(slot, nowMs, leaveMs, degraded ? DEGRADED_ANSWER : FULL_ANSWER, outcome);
     if (readMs === Number.POSITIVE_INFINITY) return;
@@ -105,8 +108,7 @@ export class Responses {
   /** Tells the client that its request is refused. If the response says "later", WeChat's client does not retry at once. */
   refuse(slot: RequestSlot, nowMs: number, leaveMs: number, refuser: Refuser): void {
     const { journey, requests } = this;
-    if (journey.workers !== undefined) this.freeWorker(slot, leaveMs, journey.workers);
-    if (this.freeIfClientLeft(slot)) return;
+    if (!this.endWork(slot, leaveMs)) return;
     const readMs = this.sendToClient(slot, nowMs, leaveMs, BUSY_PAGE, refuser);
     if (readMs === Number.POSITIVE_INFINITY) return;
     const step = requests.step(slot);
@@ -130,9 +132,7 @@ export class Responses {
 
   /** Sends an error. WeChat's client shows it. Clients of own requests retry, unless the error is permanent. */
   fail(slot: RequestSlot, nowMs: number, leaveMs: number, reason: FailureReason): void {
-    const { workers } = this.journey;
-    if (workers !== undefined) this.freeWorker(slot, leaveMs, workers);
-    if (this.freeIfClientLeft(slot)) return;
+    if (!this.endWork(slot, leaveMs)) return;
     const readMs = this.sendToClient(slot, nowMs, leaveMs, ERROR_PAGE, reason);
     if (readMs === Number.POSITIVE_INFINITY) return;
     const isRetryable = this.requests.step(slot) >= FIRST_OWN && reason !== FAILED_LAPSED;
@@ -142,20 +142,25 @@ export class Responses {
 
   /** Ends the work on an attempt without a response, because its client has timed out by `atMs`. */
   abandon(slot: RequestSlot, atMs = this.sim.now): void {
-    const { workers } = this.journey;
-    if (workers !== undefined) this.freeWorker(slot, atMs, workers);
-    if (!this.freeIfClientLeft(slot)) this.attempts.unanswered(slot, FAILED_TIMEOUT);
+    if (this.endWork(slot, atMs)) this.attempts.unanswered(slot, FAILED_TIMEOUT);
   }
 
-  private freeWorker(slot: RequestSlot, leaveMs: number, workers: BlockingWorkers): void {
-    workers.leave(slot, leaveMs)?.left(leaveMs - this.requests.enteredMs(slot), leaveMs);
-  }
-
-  /** Frees the slot of an attempt whose client has timed out before, and returns whether it did. */
-  private freeIfClientLeft(slot: RequestSlot): boolean {
-    if (!this.requests.isLeft(slot)) return false;
-    this.requests.free(slot);
-    return true;
+  /**
+   * Ends the access server's work on an attempt at `leaveMs`, and returns whether server and client are still connected. If the client
+   * has timed out, or the server has crashed, the attempt ends here.
+   */
+  private endWork(slot: RequestSlot, leaveMs: number): boolean {
+    const { requests, access } = this;
+    this.journey.workers?.finish(slot, leaveMs);
+    if (requests.isLeft(slot)) {
+      requests.free(slot);
+      return false;
+    }
+    // A response that is sent again has its `leaveMs` in the past.
+    const isCrashed =
+      access.hasCrashes && access.crashMs(slot, requests.enteredMs(slot)) <= Math.max(leaveMs, this.sim.now);
+    if (isCrashed) this.attempts.unanswered(slot, FAILED_ACCESS);
+    return !isCrashed;
   }
 
   /**

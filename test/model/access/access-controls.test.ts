@@ -30,7 +30,7 @@ function server(overload: OverloadParams, { workers, queueMax }: Size): AccessSe
     workers,
     queueMax,
     speed: 1,
-    overload: createOverloadControl(overload),
+    createOverload: () => createOverloadControl(overload),
     priorities: new Priorities([0], 1),
     rungs: new AccessRungs(),
     release: createRelease({ rateRps: 0, windows: [] }),

@@ -13,7 +13,7 @@ function server(name: string, rateRps = 0): AccessServer {
     workers: 1,
     queueMax: 100,
     speed: 1,
-    overload: createOverloadControl({ kind: "none" }),
+    createOverload: () => createOverloadControl({ kind: "none" }),
     priorities: new Priorities([0], 1),
     rungs: new AccessRungs(),
     release: createRelease({ rateRps, windows: [{ fromMs: 0, toMs: 10_000 }] }),
@@ -71,8 +71,10 @@ describe("a client", () => {
 
   test("gets no answer if all clusters of its carrier are lost, and other carriers are not affected", () => {
     const { made, other } = layer();
-    made.setAvoided(0, true);
-    made.setAvoided(1, true);
+    for (const cluster of [0, 1]) {
+      made.setLost(cluster, true, 0);
+      made.setAvoided(cluster, true);
+    }
     expect(made.pick(0, stream.uniform())).toBe(undefined);
     expect(made.pick(1, stream.uniform())).toBe(other);
   });

@@ -7,7 +7,6 @@ import {
   VERDICT_ACCEPTED,
   VERDICT_SKIPPED,
 } from "../../../src/model/access/access-server.ts";
-import { BurstBacklog } from "../../../src/model/access/burst-backlog.ts";
 import { createRelease } from "../../../src/model/access/create-release.ts";
 import { REFUSED_BY_ACCESS } from "../../../src/model/measure/step-counts.ts";
 import { createOverloadControl } from "../../../src/model/overload/create-overload-control.ts";
@@ -22,7 +21,7 @@ function server(
     queueMax?: number;
     speed?: number;
     chanceMs?: number;
-    burst?: BurstBacklog;
+    burstOnsetMs?: number;
   } = {},
 ): AccessServer {
   return new AccessServer({
@@ -31,9 +30,9 @@ function server(
     queueMax: options.queueMax ?? 100,
     speed: options.speed ?? 1,
     ...(options.chanceMs === undefined ? {} : { chanceMs: options.chanceMs }),
-    burst: options.burst ?? null,
+    burstOnsetMs: options.burstOnsetMs,
     shakeMeanMs: 1,
-    overload: createOverloadControl({ kind: "none" }),
+    createOverload: () => createOverloadControl({ kind: "none" }),
     priorities: new Priorities([0], 1),
     rungs: new AccessRungs(),
     release: createRelease({ rateRps: 0, windows: [] }),
@@ -103,14 +102,14 @@ test("A lasting overload causes the same waits at a tenth of a server as at a wh
 });
 
 test("A tenth of a server shows a short overload in full, if its requests come evenly.", () => {
-  const made = server({ speed: 0.1, chanceMs: 120, burst: new BurstBacklog(300), queueMax: 1e9 });
+  const made = server({ speed: 0.1, chanceMs: 120, burstOnsetMs: 300, queueMax: 1e9 });
   // A quarter more than the capacity for 2 s leaves a backlog of 0.5 s, which is only 50 simulated requests.
   for (let atMs = 0; atMs <= 2000; atMs += 8) made.serveShake(atMs, 1);
   expect(made.departureMs - 2000).toBeCloseTo(501, 6);
 });
 
 test("A tenth of a server hardly ever takes random arrivals below its capacity for an overload.", () => {
-  const meanWaitMs = (options: { burst?: BurstBacklog }) => {
+  const meanWaitMs = (options: { burstOnsetMs?: number }) => {
     const made = server({ speed: 0.1, chanceMs: 120, queueMax: 1e9, ...options });
     const stream = openStream("arrivals", "random");
     for (let i = 0, atMs = 0; i < 200_000; i++) {
@@ -119,7 +118,7 @@ test("A tenth of a server hardly ever takes random arrivals below its capacity f
     }
     return made.waitSumMs / made.served;
   };
-  expect(meanWaitMs({ burst: new BurstBacklog(300) }) / meanWaitMs({})).toBeLessThan(1.1);
+  expect(meanWaitMs({ burstOnsetMs: 300 }) / meanWaitMs({})).toBeLessThan(1.1);
 });
 
 test("Shakes count in the window in which they arrive.", () => {

@@ -226,6 +226,21 @@ describe("Route", () => {
     ]);
   });
 
+  it("records a switch away from the line that operators prefer, and a switch back to it", () => {
+    const { sim, route, events } = world();
+    sim.callAt(1000, () => route.prefer(1));
+    sim.callAt(10_000, () => route.setBrown(1, true, "late"));
+    sim.callAt(20_000, () => route.setBrown(1, false, "in time"));
+    sim.callAt(90_000, () => route.prefer());
+    sim.runUntil(100_000);
+    expect(switchesOf(events).map(({ kind }) => kind)).toEqual([
+      "switch",
+      "switch",
+      "switchBack",
+      "switchBack",
+    ]);
+  });
+
   it("prefers a brown line to a dead line", () => {
     const { sim, route, lines } = world();
     sim.callAt(1000, () => route.setBrown(1, true, "late"));

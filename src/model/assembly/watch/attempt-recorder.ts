@@ -147,14 +147,14 @@ export class AttemptRecorder {
     return Math.floor((ms - this.world.params.fromMs) / SECOND_MS);
   }
 
-  private watchGateway({ requests, journey, tallies, sim }: RegionEdge): void {
+  private watchGateway({ access, requests, journey, tallies, sim }: RegionEdge): void {
     /** When each attempt under way reached its access server, by its place in the request table [ms]. */
     const entered = new Map<number, number>();
     const end = (slot: RequestSlot, status: SetStatus, cause: string | undefined, atMs: number): void => {
       const fromMs = entered.get(slot);
       if (fromMs === undefined) return;
       entered.delete(slot);
-      this.add(GATEWAY, status, cause ?? "", fromMs, atMs);
+      if (atMs < access.crashMs(slot, fromMs)) this.add(GATEWAY, status, cause ?? "", fromMs, atMs);
     };
     around(requests, "setEnteredMs", (go, slot, ms) => {
       go();

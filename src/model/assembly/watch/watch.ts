@@ -230,9 +230,9 @@ function heldShare(
   { sim }: RegionEdge,
 ): Load {
   const numbers = lanes.map(({ number }) => number);
-  const count = numbers.reduce((sum, number) => sum + workers[number], 0);
+  const count = () => numbers.reduce((sum, number) => sum + workers[number], 0);
   const heldMs = counterIncrease(() => numbers.reduce((sum, number) => sum + held.sumMs(number, sim.now), 0));
-  return (windowMs) => (count === 0 ? 0 : Math.min(1, heldMs() / (windowMs * count)));
+  return (windowMs) => (lanes.length === 0 ? 0 : Math.min(1, heldMs() / (windowMs * count())));
 }
 
 /**
