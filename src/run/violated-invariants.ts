@@ -30,8 +30,8 @@ export function violatedInvariants(world: WorldSnapshot, result: Result): string
         ? []
         : `${name}: of ${writes} acknowledged writes, ${keptWrites} are kept and ${lostWrites} lost`,
     ),
-    ...world.edges.flatMap(({ name, services }) =>
-      (services?.violations ?? []).map((violation) => `${name}: ${violation}`),
+    ...world.edges.flatMap(({ name, violations, services }) =>
+      [...violations, ...(services?.violations ?? [])].map((violation) => `${name}: ${violation}`),
     ),
     ...rowsOf(world).flatMap((rows) => rows.flatMap(({ violations }) => violations)),
   ];

@@ -5,7 +5,7 @@ import { type CountedWindows, WindowedCounts } from "../../stats/time-series.ts"
 import type { OrderNumber, Refuser, StepNumber } from "../base/numbers.ts";
 import { SHAKE } from "../base/step.ts";
 import { REFUSED_BY_ACCESS, REFUSED_BY_ADMISSION, REFUSED_BY_LADDER } from "../measure/step-counts.ts";
-import type { OverloadControl } from "../overload/overload-control.ts";
+import type { Occupancy, OverloadControl } from "../overload/overload-control.ts";
 import type { Priorities } from "../overload/priorities.ts";
 import { BurstBacklog } from "./burst-backlog.ts";
 import type { Release } from "./release.ts";
@@ -356,6 +356,11 @@ export class AccessServer {
     overload.gone(nowMs + waitMs);
     this.refuse(REFUSED_BY_ACCESS, waitMs);
     return true;
+  }
+
+  /** The requests that the overload control counts. */
+  get occupancy(): Occupancy {
+    return this.overload.occupancy();
   }
 
   /** Total number of arrived requests. */

@@ -122,6 +122,19 @@ export class BlockingWorkers {
     return this.servers.reduce((sum, { number }) => sum + this.queue.length(number), 0);
   }
 
+  /** Contradictions between the requests in progress and the counts of the overload controls, in words. */
+  audit(): string[] {
+    const working = new Int32Array(this.servers.length);
+    for (const number of this.holds) if (number !== NOBODY) working[number]++;
+    return this.servers.flatMap(({ name, number, occupancy }) => {
+      const queued = this.queue.length(number);
+      const all = queued + working[number];
+      const { waiting = queued, inside = all } = occupancy;
+      if (waiting === queued && inside === all) return [];
+      return `access server ${name}: ${queued} of ${all} requests wait, but its overload control counts ${waiting} of ${inside}`;
+    });
+  }
+
   private begin(slot: RequestSlot, number: number, nowMs: number, fromMs: number): void {
     this.holds[slot] = number;
     this.held.change(number, 1, fromMs);

@@ -17,7 +17,9 @@ export class BoundedQueue extends NoControl {
   }
 
   override admit(nowMs: number): boolean {
-    if (this.waitingAt(nowMs) >= this.length) return false;
+    this.starts.takeUntil(nowMs);
+    this.waiting -= this.starts.count;
+    if (this.waiting >= this.length) return false;
     this.waiting++;
     return true;
   }
@@ -30,13 +32,7 @@ export class BoundedQueue extends NoControl {
     this.starts.add(atMs, 0);
   }
 
-  override occupancy(nowMs: number): Occupancy {
-    return { waiting: this.waitingAt(nowMs) };
-  }
-
-  private waitingAt(nowMs: number): number {
-    this.starts.takeUntil(nowMs);
-    this.waiting -= this.starts.count;
-    return this.waiting;
+  override occupancy(): Occupancy {
+    return { waiting: this.waiting - this.starts.pending };
   }
 }

@@ -29,7 +29,7 @@ export class ConcurrencyLimit extends NoControl {
     this.inFlight.leave(atMs);
   }
 
-  override occupancy(nowMs: number): Occupancy {
-    return { inside: this.inFlight.at(nowMs) };
+  override occupancy(): Occupancy {
+    return { inside: this.inFlight.open };
   }
 }

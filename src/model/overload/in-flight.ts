@@ -21,6 +21,11 @@ export class InFlight {
     return this.inside;
   }
 
+  /** Number of requests whose end has not been reported. */
+  get open(): number {
+    return this.inside - this.size;
+  }
+
   /** The earliest known end [ms]; Infinity if no end is known. */
   get nextMs(): number {
     return this.size > 0 ? this.endsMs[0] : Number.POSITIVE_INFINITY;

@@ -51,8 +51,8 @@ export interface OverloadControl {
   ended(responseMs: number, endMs: number): void;
   /** An admitted request leaves unserved at atMs: it was dropped, timed out or given up. */
   gone(atMs: number): void;
-  /** For the invariants of a run, which compare it with the requests in progress. */
-  occupancy(nowMs: number): Occupancy;
+  /** For the invariants of a run, which compare it with the requests in progress. Reports made in advance count already. */
+  occupancy(): Occupancy;
   /** Only for a limit that several real servers add up to: sets the share of these servers that are up. */
   keep?(share: number): void;
 }
@@ -78,7 +78,7 @@ export class NoControl implements OverloadControl {
 
   gone(_atMs: number): void {}
 
-  occupancy(_nowMs: number): Occupancy {
+  occupancy(): Occupancy {
     return {};
   }
 }

@@ -48,8 +48,8 @@ export abstract class ResponseLimit extends NoControl {
     this.inFlight.leave(atMs);
   }
 
-  override occupancy(nowMs: number): Occupancy {
-    return { inside: this.inFlight.at(nowMs) };
+  override occupancy(): Occupancy {
+    return { inside: this.inFlight.open };
   }
 
   protected resetMean(): void {

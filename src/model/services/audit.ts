@@ -1,5 +1,4 @@
 import { range, sum } from "d3-array";
-import type { Simulation } from "../../kernel/simulation.ts";
 import type { TaskSlot } from "../base/numbers.ts";
 import type { Calls } from "./calls.ts";
 import { LimitedPool } from "./connection-limit.ts";
@@ -7,7 +6,6 @@ import type { Servers } from "./servers.ts";
 import { CALLER_GONE, TASK_BALANCED, TASK_CONNECTED, TASK_HOLDS, type Tasks } from "./tasks.ts";
 
 interface AuditedParts {
-  sim: Simulation;
   tasks: Tasks;
   servers: Servers;
   calls: Calls;
@@ -33,7 +31,7 @@ function auditLinks({ tasks, calls }: AuditedParts): string[] {
   });
 }
 
-function auditServers({ sim, tasks, servers }: AuditedParts): string[] {
+function auditServers({ tasks, servers }: AuditedParts): string[] {
   const byServer = (flag: number) =>
     tally(tasks, tasks.server, servers.count, (task) => (tasks.flags[task] & flag) !== 0);
   const open = byServer(TASK_BALANCED);
@@ -42,7 +40,7 @@ function auditServers({ sim, tasks, servers }: AuditedParts): string[] {
     const name = `server ${server}`;
     const threads = servers.threads[server];
     const queued = servers.queue.length(server);
-    const { waiting, inside } = servers.controls[server]?.occupancy(sim.now) ?? {};
+    const { waiting, inside } = servers.controls[server]?.occupancy() ?? {};
     return [
       ...mismatch(name, "calls open", open[server], servers.openCalls[server]),
       ...mismatch(name, "threads held", held[server], servers.busy[server] - servers.kept[server]),

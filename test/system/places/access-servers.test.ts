@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { SHAKE } from "../../../src/model/base/step.ts";
+import { World } from "../../../src/model/world.ts";
+import { smallNight } from "../laws/small-night.ts";
 import { faults } from "../lines/three-regions.ts";
 import { availability } from "./one-region.ts";
 
@@ -30,6 +33,15 @@ test.each(["loseIdc", "isolateCampus"])(
     expect(await availability(25, 40, ...callsProvider("100ms"), access, slowThenLost)).toBe(1);
   },
 );
+
+test("the audit of a run finds a place that an overload control has lost", () => {
+  const scenario = smallNight("access.blocking=true", "access.overload={kind: concurrencyLimit, limit: 10}");
+  const world = new World(scenario, { seed: "audit", k: 1000, fromMs: 0, toMs: 1000, warmUpMs: 0 });
+  const workers = world.edges[0]?.journey.workers;
+  expect(workers?.audit()).toEqual([]);
+  workers?.servers[0]?.checkOverload(0, SHAKE, -1, 0);
+  expect(workers?.audit()).toHaveLength(1);
+});
 
 test("a restarted access server has all its workers", async () => {
   const set = [...callsProvider("10ms"), ONLY_A, "access={servers: 1, workers: 10, queueMax: 0}"];
