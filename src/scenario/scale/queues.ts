@@ -35,6 +35,7 @@ export const ofPooledConsumers = (scenario: Scenario, flow: LoadEstimate): numbe
         ofLongHolds,
         ofOrder,
         ofOwners,
+        ofScaleDowns,
         ofFreezes,
       ].flatMap((of) => of(queue)),
     );
@@ -55,6 +56,8 @@ interface PooledQueue {
   /** The faults that may leave a backlog, and those of them that lengthen the work. */
   readonly faults: readonly (Fault & { readonly forMs: number })[];
   readonly slowdowns: readonly { readonly messageMs: number; readonly forMs: number }[];
+  /** The numbers of consumers that actions set. */
+  readonly sizes: readonly number[];
   /** Whether the consumers are busy, or a fault or action affects the queue. */
   readonly mayHaveBacklog: boolean;
 }
@@ -90,6 +93,9 @@ function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec:
     slowdowns: faults
       .map((fault) => ({ messageMs: messageMsDuring(fault), forMs: fault.forMs }))
       .filter(({ messageMs }) => messageMs > usualMs),
+    sizes: activeActions(scenario).flatMap(({ set, to }) =>
+      set === `queues.${name}.consumers` ? Number(to) : [],
+    ),
     mayHaveBacklog: (ratePerMs * usualMs) / spec.consumers >= BUSY_MIN || faults.length > 0 || hasAction,
   };
 }
@@ -146,11 +152,22 @@ function ofSlowdowns({ spec: { consumers }, pools, ratePerMs, slowdowns }: Poole
   );
 }
 
+/** Minimum number of simulated calls without a response, if other calls get one. They are most of the work, which then varies by 7 %. */
+const SILENT_MIN = 200;
+
 /**
  * If a pool has fewer than k consumers, each makes several calls in a row for a simulated message. Other messages wait meanwhile, and
  * one that has timed out is tried less often than a real one, so it may escape the dead letters.
  */
-function ofCalls({ spec, pools, faults, timeoutMs, usualMs, allowedLagMs }: PooledQueue): number[] {
+function ofCalls({
+  spec,
+  pools,
+  faults,
+  ratePerMs,
+  timeoutMs,
+  usualMs,
+  allowedLagMs,
+}: PooledQueue): number[] {
   if (spec.calls === undefined) return [];
   const consumers = spec.consumers / pools;
   const ofFaults = faults.flatMap((fault) => {
@@ -158,9 +175,10 @@ function ofCalls({ spec, pools, faults, timeoutMs, usualMs, allowedLagMs }: Pool
     const { silent = 0, forMs } = fault;
     // A slow pool would lengthen the delay of a call, too.
     if (faults.some(slowsConsumers)) return 1;
+    if (silent === 0) return callMsDuring(fault, usualMs, timeoutMs) > timeoutMs ? consumers : [];
+    if (silent === 1) return consumers;
     // Calls that hang take the consumers out one by one, but the calls in a row have their mean duration.
-    if (silent > 0 && silent < 1 && timeoutMs > forMs) return 1;
-    return silent > 0 || callMsDuring(fault, usualMs, timeoutMs) > timeoutMs ? consumers : [];
+    return timeoutMs > forMs ? 1 : [consumers, (forMs * ratePerMs * silent) / pools / SILENT_MIN];
   });
   return [consumers * Math.max(1, (NOTICED * allowedLagMs) / usualMs), ...ofFaults];
 }
@@ -225,6 +243,20 @@ function ofOwners({ spec, allowedLagMs, ratePerMs, usualMs, slowdowns }: PooledQ
     ofPool(1, heldMs, ratePerMs * share * heldMs, allowedLagMs),
   );
 }
+
+/** A pool that an action shrinks has the same limit as a pool that the file gives that size. */
+const ofScaleDowns = ({
+  spec,
+  isBuiltIn,
+  sizes,
+  ratePerMs,
+  usualMs,
+  count,
+  allowedLagMs,
+}: PooledQueue): number[] =>
+  sizes
+    .filter((size) => !isBuiltIn && size > 0 && size < spec.consumers)
+    .flatMap((size) => ofPool(count * size, usualMs, (ratePerMs * usualMs) / size, allowedLagMs));
 
 /** A frozen pool takes no messages, but frozen consumers do. That matters if the broker takes these back, or drops those that wait. */
 function ofFreezes({ spec, faults }: PooledQueue): number[] {

@@ -156,9 +156,16 @@ test("Calls that time out need a whole simulated consumer, and scale 1/1 if some
   expect([
     during("delay: 1s"),
     during("delay: 3s"),
-    during("silent: 1%"),
-    during("silent: 1%", "none"),
-  ]).toEqual([60, 40, 40, 1]);
+    during("silent: 50%"),
+    during("silent: 50%", "none"),
+  ]).toEqual([60, 40, 7, 1]);
+});
+
+test("An action that removes consumers needs the same scale as a file with fewer consumers.", () => {
+  const shrunk = "actions=[{set: queues.jobs.consumers, to: 8, at: 20s}]";
+  const needed = scaleOf(["consumers=8"], [], traffic(100));
+  expect(scaleOf(["consumers=100"], [], traffic(100), shrunk)).toBe(needed);
+  expect(scaleOf(["consumers=100"], [], traffic(100))).toBeGreaterThan(needed);
 });
 
 const SLOW = [consumers("for: 24s, slower: 30")];

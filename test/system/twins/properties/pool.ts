@@ -38,7 +38,7 @@ queues: {jobs: {consumers: ${CONSUMERS}, allowedLag: 10s, ${keys}}}`,
   };
 }
 
-/** The examples, and faults that leave about two thirds of the capacity that the load needs. Only broker 0 leads in every system. */
+/** The examples, and milder faults that still overload the consumers. Only broker 0 leads in every system. */
 const eventsOf = ({ targets }: System): Event[] => [
   ...examplesOf(targets)
     .filter((event) => isFault(event) && (event.queue ?? event.partner) !== undefined)
@@ -47,6 +47,7 @@ const eventsOf = ({ targets }: System): Event[] => [
   ...(targets.partners ?? []).flatMap((partner): Event[] => [
     { kind: "grayPartner", partner, delay: "220ms" },
     { kind: "grayPartner", partner, silent: "10%" },
+    { kind: "grayPartner", partner, silent: "50%" },
   ]),
 ];
 
