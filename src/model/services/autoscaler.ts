@@ -3,37 +3,7 @@ import type { Simulation } from "../../kernel/simulation.ts";
 import type { ServerIndex } from "../base/numbers.ts";
 import type { TimelineSink } from "../measure/timeline.ts";
 import type { Fleet } from "./fleet.ts";
-
-/** A rule that adds and removes servers. */
-export interface ScalingTerms {
-  /** The resource that the rule watches: cores at work, or threads in use. */
-  readonly by: "cores" | "threads";
-  /** Share of the resource that should be in use. */
-  readonly target: number;
-  /** Requested cores of each server, of which `target` is a share; undefined: all its cores. */
-  readonly request: number | undefined;
-  readonly min: number;
-  readonly max: number;
-  /** Servers added at each check that finds too few, even while others are starting; undefined: as many as needed, or Kubernetes' rule. */
-  readonly add: number | undefined;
-  readonly everyMs: number;
-  /** A server is removed only if fewer servers would have been enough for this time [ms]. */
-  readonly calmMs: number;
-  /** A server is added only if more servers have been needed for this time [ms]. */
-  readonly waitMs: number;
-  /** A server that has been lost for this time is replaced; Infinity: never [ms]. */
-  readonly replaceMs: number;
-  /** Whether the rule says how to scale up or down, as Kubernetes' `behavior` does. */
-  readonly hasBehavior: boolean;
-  readonly up: Ceilings;
-  readonly down: Ceilings;
-}
-
-/** Limits on the changes in one direction. Each policy allows a number of servers, or a share of them, within a period. */
-interface Ceilings {
-  readonly policies: readonly { readonly servers: number; readonly share: number; readonly perMs: number }[];
-  readonly select: "max" | "min" | "disabled";
-}
+import type { Ceilings, ScalingTerms } from "./graph.ts";
 
 /** No change while utilisation is this close to the target, as a share of it. */
 const TOLERANCE = 0.1;

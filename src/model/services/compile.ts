@@ -12,8 +12,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { isInCells } from "../../scenario/services/shards.ts";
 import { fallbackOf, isOfSet, kindsCalled, listsOf, splitIntoVisits } from "../../scenario/services/work.ts";
 import type { OverloadParams } from "../overload/create-overload-control.ts";
-import type { ScalingTerms } from "./autoscaler.ts";
-import type { LinkPlan, ServiceGraph, ServicePlan } from "./graph.ts";
+import type { LinkPlan, ScalingTerms, ServiceGraph, ServicePlan } from "./graph.ts";
 import {
   SERVICE_VERB_ALL,
   SERVICE_VERB_ANSWER,
