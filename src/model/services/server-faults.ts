@@ -1,7 +1,7 @@
 import { range, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
 import type { ServerIndex } from "../base/numbers.ts";
-import type { FaultEffect } from "./fault-effect.ts";
+import { combinedEffect, type FaultEffect } from "./fault-effect.ts";
 import type { Servers } from "./servers.ts";
 
 /** An outage or a gray failure of servers. */
@@ -37,6 +37,7 @@ export class ServerFaults {
   }
 
   begin(fault: ServerFault): void {
+    this.liftEndingFaults();
     const chosen = this.choose(fault);
     const victims: Victims = new Map();
     this.active.set(fault, victims);
@@ -65,14 +66,32 @@ export class ServerFaults {
     for (const [{ count }, victims] of this.active) {
       const effect = victims.get(server);
       if (count === undefined || effect === "outage" || !effect?.frozen) continue;
-      this.strike(server, { ...effect, frozen: false }, victims);
-      this.options.servers.mend(server, effect);
+      this.replaceEffect(server, { ...effect, frozen: false }, victims);
     }
   }
 
   /** Whether a server has a fault that a new server would not get. */
   isSingledOut(server: ServerIndex): boolean {
     return this.faultsOf(server).some(({ count }) => count !== undefined);
+  }
+
+  /**
+   * Adjacent faults overlap for an instant, in which work may begin, for example after a lock. So a gray failure that ends now keeps only
+   * its victims and their freeze, and its slowdown does not multiply with the next.
+   */
+  private liftEndingFaults(): void {
+    for (const [{ untilMs }, victims] of this.active) {
+      if (untilMs !== this.options.sim.now) continue;
+      for (const [server, effect] of victims)
+        if (effect !== "outage")
+          this.replaceEffect(server, { ...combinedEffect([]), frozen: effect.frozen }, victims);
+    }
+  }
+
+  private replaceEffect(server: ServerIndex, effect: FaultEffect, victims: Victims): void {
+    const before = victims.get(server) as FaultEffect;
+    this.strike(server, effect, victims);
+    this.options.servers.mend(server, before);
   }
 
   private strike(server: ServerIndex, effect: ServerFault["effect"], victims: Victims): void {

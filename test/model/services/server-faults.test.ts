@@ -34,6 +34,18 @@ test("An adjacent fault keeps the same server down, although an earlier server r
   expect(servers.state).toEqual(["running", "down", "running"]);
 });
 
+test("Work that begins between two adjacent slowdowns is slowed once.", () => {
+  const { sim, services, call, endedMs } = served("a: {threads: 1, does: [wait: 100ms]}");
+  const firstHalf = ofOne(SLOW, 20);
+  services.faults.begin(firstHalf);
+  sim.runUntil(20);
+  services.faults.begin(ofOne(SLOW));
+  call("a", 0);
+  services.faults.end(firstHalf);
+  sim.runIdle();
+  expect(endedMs.get(0)).toBe(20 + 2 * 100);
+});
+
 test("A server whose machine goes down during its start gets no requests.", () => {
   const { sim, services, call, endings } = served("a: {threads: 9, start: {takes: 1s}, does: [wait: 1ms]}");
   services.resize(0, 2);
