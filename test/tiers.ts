@@ -146,6 +146,7 @@ const SLOW = [
   "system/laws/recovery-limit",
   "system/laws/release-paces",
   "system/laws/replica-group",
+  "system/laws/routing",
   "system/laws/rungs",
   "system/laws/shared-partners",
   "system/laws/threads",

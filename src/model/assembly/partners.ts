@@ -4,7 +4,7 @@ import { activeFaults } from "../../scenario/names.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { isBuiltInBank } from "../../scenario/steps.ts";
-import type { RegionIndex, SetIndex } from "../base/numbers.ts";
+import type { RegionIndex } from "../base/numbers.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { Partner } from "../services/partner.ts";
 
@@ -16,7 +16,7 @@ export function makePartners(params: WorldParams, region: RegionIndex): Map<stri
   const { id } = regions[region];
   const made = Object.entries(partners).map(([name, spec]) => {
     const stream = openStream(params.seed, `partner/${name}/${id}`);
-    return [name, partnerOfRegion(params, spec, stream)] as const;
+    return [name, makePartner(params, spec, stream)] as const;
   });
   return new Map(made);
 }
@@ -30,13 +30,14 @@ export function makeBank(params: WorldParams, region: RegionIndex): Partner {
     timeout: bank.timeout,
     whenFull: "wait",
   } as const;
-  return partnerOfRegion(params, spec, openStream(params.seed, `payment/${regions[region].id}`));
+  return makePartner(params, spec, openStream(params.seed, `payment/${regions[region].id}`));
 }
 
-function partnerOfRegion(
+function makePartner(
   { k }: WorldParams,
   { serviceTime, connections, limit, timeout, whenFull, burst }: Omit<PartnerSpec, "made">,
   stream: RandomStream,
+  ofQueue?: { madeShare: number; sets: number },
 ): Partner {
   return new Partner({
     serviceMs: compileDistribution(serviceTime),
@@ -47,42 +48,22 @@ function partnerOfRegion(
     timeoutMs: timeout,
     k,
     stream,
+    ...ofQueue,
   });
 }
 
-/** The partner that the consumers of a set's queue call; undefined if they call none. All sets get an equal share of its limits. */
+/** The partner that the consumers of a set's queue call; undefined if they call none. */
 export function partnerOfQueue(
-  { scenario, plan, k }: WorldParams,
-  set: SetIndex,
+  params: WorldParams,
   queue: string,
-  queueSpec: QueueSpec,
+  { calls = "", serviceTime, isShared }: QueueSpec,
   stream: RandomStream,
 ): Partner | undefined {
-  const { calls = "", serviceTime } = queueSpec;
-  const isWallet = queue === "wallet";
-  const queues = queueSpec.isShared ? 1 : plan.sets.length;
-  const spec = isWallet ? creditor(scenario, serviceTime) : scenario.partners?.[calls];
-  if (spec === undefined) return undefined;
-  const { limit, connections } = spec;
-  const burst = spec.whenFull === "refuse" ? (spec.burst ?? limit ?? 1) : spec.burst;
-  return new Partner({
-    serviceMs: compileDistribution(spec.serviceTime),
-    connections: connections === undefined ? UNLIMITED : connectionsOfSet(connections, set, queues),
-    ratePerS: (limit ?? UNLIMITED) / queues,
-    burst: burst === undefined ? undefined : burst / queues,
-    refuses: spec.whenFull === "refuse",
-    timeoutMs: spec.timeout,
-    madeShare: spec.made,
-    k,
-    stream,
-  });
-}
-
-/** A set's part of a partner's connections: whole ones, and at least one. */
-function connectionsOfSet(connections: number, set: SetIndex, sets: number): number {
-  // Rounded sums, so that the parts of all sets add up to the whole.
-  const until = (end: number) => Math.round((connections * end) / sets);
-  return Math.max(1, until(set + 1) - until(set));
+  const { scenario, plan } = params;
+  const spec = queue === "wallet" ? creditor(scenario, serviceTime) : scenario.partners?.[calls];
+  return (
+    spec && makePartner(params, spec, stream, { madeShare: spec.made, sets: isShared ? 1 : plan.sets.length })
+  );
 }
 
 /** The bank that credits wallets; undefined if only its response time is modelled. */

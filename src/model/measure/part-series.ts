@@ -6,6 +6,9 @@ type Meter = (windowMs: number) => number | null;
 /** A value per window: family ("sets") -> part ("set-07") -> metric ("utilisation"). */
 type PartValues = Map<string, Map<string, Map<string, (number | null)[]>>>;
 
+/** Joins a metric of a partner to the name of a queue that calls it. The values of all districts add up to what that queue sees. */
+export const OF_QUEUE = " of queue ";
+
 /** Series of the parts' figures, read at the end of each window. The parts need no code for it. */
 export class PartSeries {
   readonly values: PartValues = new Map();

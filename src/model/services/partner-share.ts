@@ -1,3 +1,4 @@
+import { sum } from "d3-array";
 import type { Partner } from "./partner.ts";
 
 /** Demand is averaged over this number of calls, within these minimum and maximum times [ms]. */
@@ -10,72 +11,65 @@ export const LEAST_SHARE = 0.01;
 
 const NONE = Number.POSITIVE_INFINITY;
 
-/**
- * A caller's share of a partner's limits. A caller is a region, or the consumers of a queue. The limits are for all callers together, and
- * districts exchange only messages, so each caller regularly announces its demand.
- */
-export class PartnerShare {
+/** Measures the demand of one instance of a partner: that of a region, or of a queue's consumers in one set. */
+export class DemandForPartner {
+  /** Demand for calls a second and for connections, as shares of the partner's whole limits. */
+  calls: number;
+  connections: number;
   private readonly partner: Partner;
-  private readonly caller: number;
-  /** Demand of each caller for calls a second and for connections, as shares of the partner's limits. */
-  private readonly calls: Float64Array;
-  private readonly connections: Float64Array;
-  /** Demand of this caller, to be announced next. */
-  wantsCalls: number;
-  wantsConnections: number;
   private callsBefore = 0;
   private wantedBeforeMs = 0;
 
-  /** @param demands the demand of each caller until it is known */
-  constructor(partner: Partner, caller: number, demands: readonly number[]) {
+  /** @param demand the demand until it is known */
+  constructor(partner: Partner, demand: number) {
     this.partner = partner;
-    this.caller = caller;
-    this.calls = Float64Array.from(demands);
-    this.connections = Float64Array.from(demands);
-    this.wantsCalls = demands[caller];
-    this.wantsConnections = demands[caller];
-    this.share(0);
+    this.calls = demand;
+    this.connections = demand;
   }
 
-  /** Updates the caller's demand: calls since the last update, `overMs` ago, and calls that still wait. */
-  check(nowMs: number, overMs: number): void {
+  /** Updates the demand: calls since the last update, `overMs` ago, and calls that still wait. */
+  update(nowMs: number, overMs: number): void {
     const { partner } = this;
-    const { calls, wantedMs, pool, limit } = partner;
-    const limitPerMs = (limit?.ratePerMs ?? NONE) / partner.limitShare;
-    const connections = (pool?.capacity ?? NONE) / partner.poolShare;
+    const { calls, wantedMs, pool, limit, sets, ownConnections } = partner;
+    const limitPerMs = (limit?.ratePerMs ?? NONE) / (partner.limitShare * partner.limitOfSet);
+    const connections = ownConnections / (partner.poolShare * partner.poolOfSet);
     const newCalls = calls - this.callsBefore;
     const newCallsMs = wantedMs - this.wantedBeforeMs;
     this.callsBefore = calls;
     this.wantedBeforeMs = wantedMs;
-    const maxPerMs = Math.min(
-      limitPerMs,
-      newCalls === 0 ? limitPerMs : (connections * newCalls) / newCallsMs,
-    );
-    const meanMs = Math.min(MEAN_MAX_MS, Math.max(MEAN_MIN_MS, MEAN_CALLS / maxPerMs));
+    // One of several sets often makes no call by chance, so only other callers give up their connections at once.
+    const idlePerMs = sets === 1 ? NONE : connections / partner.usualMs;
+    const maxPerMs = Math.min(limitPerMs, newCalls === 0 ? idlePerMs : (connections * newCalls) / newCallsMs);
+    // Each set sees only its own calls. The root weighs the noise of a short average against the delay of a long one.
+    const meanMs = Math.min(MEAN_MAX_MS, Math.max(MEAN_MIN_MS, (Math.sqrt(sets) * MEAN_CALLS) / maxPerMs));
     const weight = Math.min(1, overMs / meanMs);
     const waiting = limit?.backlogAt(nowMs) ?? 0;
-    const waitingMs = pool === undefined ? 0 : pool.backlogMs(nowMs) * pool.capacity;
-    const mean = (before: number, now: number) => Math.max(LEAST_SHARE, before + weight * (now - before));
-    this.wantsCalls = mean(this.wantsCalls, (newCalls + waiting) / overMs / limitPerMs);
-    this.wantsConnections = mean(this.wantsConnections, (newCallsMs + waitingMs) / overMs / connections);
-  }
-
-  /** Records the demand that a caller has announced. All callers receive it at the same moment. */
-  hear(caller: number, calls: number, connections: number, nowMs: number): void {
-    this.calls[caller] = calls;
-    this.connections[caller] = connections;
-    this.share(nowMs);
-  }
-
-  private share(nowMs: number): void {
-    this.partner.share(partOf(this.calls, this.caller), partOf(this.connections, this.caller), nowMs);
+    const waitingMs = pool === undefined ? 0 : pool.backlogMs(nowMs) * ownConnections;
+    const mean = (before: number, now: number) =>
+      Math.max(LEAST_SHARE / sets, before + weight * (now - before));
+    this.calls = mean(this.calls, (newCalls + waiting) / overMs / limitPerMs);
+    this.connections = mean(this.connections, (newCallsMs + waitingMs) / overMs / connections);
   }
 }
 
-/** Share of one caller: the part that the others leave or, if demand exceeds the limit, a part in proportion to its demand. */
-function partOf(wanted: Float64Array, caller: number): number {
-  let total = 0;
-  for (let i = 0; i < wanted.length; i++) total += wanted[i];
-  const demand = wanted[caller];
-  return Math.max(LEAST_SHARE, total > 1 ? demand / total : 1 - (total - demand));
+/** A caller's share of one limit, and the fraction of that share for each of its sets. */
+interface CallerShare {
+  readonly share: number;
+  readonly ofSets: readonly number[];
+}
+
+/**
+ * Divides one limit of a partner. A caller may use what the other callers leave. The sets of a queue get their demand and equal parts of the
+ * rest, because a spike reaches all sets at once. If the demand exceeds the limit, both divisions are in proportion to demand.
+ *
+ * @param demands by caller and set, as shares of the limit
+ */
+export function divideLimit(demands: readonly (readonly number[])[]): CallerShare[] {
+  const total = sum(demands, (sets) => sum(sets));
+  return demands.map((sets) => {
+    const demand = sum(sets);
+    const share = Math.max(LEAST_SHARE, total > 1 ? demand / total : 1 - (total - demand));
+    const spare = Math.max(0, share - demand);
+    return { share, ofSets: sets.map((own) => (own + spare / sets.length) / (demand + spare)) };
+  });
 }

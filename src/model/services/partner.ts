@@ -19,6 +19,8 @@ interface PartnerOptions {
   timeoutMs: number;
   /** Share of the calls that is made; default 1. */
   madeShare?: number;
+  /** Number of sets whose consumers of one queue each have such an instance; default 1. */
+  sets?: number;
   /** One simulated call stands for k. */
   k: number;
   stream: RandomStream;
@@ -51,6 +53,12 @@ export class Partner {
   limitShare = 1;
   poolElsewhere = 0;
   limitElsewhere = 0;
+  /** The fractions of a queue's shares that the consumers of this set may use. */
+  poolOfSet = 1;
+  limitOfSet = 1;
+  readonly sets: number;
+  /** A set may have a fraction of a connection, but its pool has whole ones. So a call blocks its connection this many times as long. */
+  private heldFactor = 1;
   /** How long the last call waited for its turn, and how long it would have taken afterwards without a fault [ms]. */
   private lastWaitMs = -0;
   private lastServiceMs = -0;
@@ -61,6 +69,7 @@ export class Partner {
   constructor(options: PartnerOptions) {
     const { connections, ratePerS, k } = options;
     this.options = options;
+    this.sets = options.sets ?? 1;
     this.madeShare = options.madeShare ?? 1;
     this.pool = connections < Number.POSITIVE_INFINITY ? new Pool({ servers: connections, k }) : undefined;
     this.limit = ratePerS < Number.POSITIVE_INFINITY ? new RateLimit({ ratePerS, k }) : undefined;
@@ -109,7 +118,7 @@ export class Partner {
     } else if (fails) this.failed++;
     if (!hasTurn) return;
     limit?.arrive(nowMs);
-    pool?.arrive(nowMs + turnAfterMs, Math.min(neededMs, timeoutMs - waitMs));
+    pool?.arrive(nowMs + turnAfterMs, this.heldFactor * Math.min(neededMs, timeoutMs - waitMs));
   }
 
   /**
@@ -135,14 +144,16 @@ export class Partner {
   private limitedMs(nowMs: number, limit: RateLimit): number {
     const { burst, k } = this.options;
     if (burst === undefined) return limit.backlogMs(nowMs);
-    return Math.max(0, limit.backlogAt(nowMs) + 1 - Math.max(1, burst / k)) / limit.ratePerMs;
+    return (
+      Math.max(0, limit.backlogAt(nowMs) + 1 - Math.max(1, (this.limitOfSet * burst) / k)) / limit.ratePerMs
+    );
   }
 
   /** Whether the partner rejects a call now: its token bucket of size `burst` is empty, or its connections are in use. */
   private isFull(nowMs: number, burst: number): boolean {
     const { limit, pool, options } = this;
     if (pool !== undefined && pool.backlogMs(nowMs) > 0) return true;
-    const places = Math.max(options.k === 1 ? 1 : COARSE_BURST, burst / options.k);
+    const places = Math.max(options.k === 1 ? 1 : COARSE_BURST, (this.limitOfSet * burst) / options.k);
     return limit !== undefined && limit.backlogAt(nowMs) > places - 1;
   }
 
@@ -157,20 +168,42 @@ export class Partner {
     return this.options.timeoutMs;
   }
 
-  /** Sets the shares of the rate limit and of the connections that these callers may use. */
-  share(limitShare: number, poolShare: number, nowMs: number): void {
-    const { pool, limit, options } = this;
-    if (limit !== undefined) {
-      this.limitShare = limitShare;
-      this.limitElsewhere = 1 - limitShare;
-      limit.slow(nowMs, 1 / limitShare);
-    }
+  /** Mean response time without a wait or a fault [ms]. */
+  get usualMs(): number {
+    return this.options.serviceMs.mean;
+  }
+
+  /** Simulated connections that this instance may use; Infinity: no limit. */
+  get ownConnections(): number {
+    return (this.pool?.capacity ?? Number.POSITIVE_INFINITY) / this.heldFactor;
+  }
+
+  /** Sets the share of the rate limit that these callers may use, and this set's fraction of that share. */
+  shareLimit(share: number, ofSet: number, nowMs: number): void {
+    this.limitShare = share;
+    this.limitOfSet = ofSet;
+    this.limitElsewhere = 1 - share;
+    this.limit?.slow(nowMs, 1 / (share * ofSet));
+  }
+
+  /** Sets the share of the connections that these callers may use, and this set's fraction of that share. */
+  sharePool(share: number, ofSet: number, nowMs: number): void {
+    const { pool, options } = this;
     if (pool === undefined) return;
-    const connections = options.connections * poolShare;
+    const connections = options.connections * share;
     const whole = Math.max(1, Math.round(connections));
-    this.poolShare = pool.isWhole ? whole / options.connections : poolShare;
-    this.poolElsewhere = 1 - poolShare;
-    if (!pool.isWhole || whole !== pool.capacity) pool.resize(pool.isWhole ? whole : connections, nowMs);
+    this.poolShare = pool.isWhole ? whole / options.connections : share;
+    this.poolOfSet = ofSet;
+    this.poolElsewhere = 1 - share;
+    if (!pool.isWhole) {
+      pool.resize(connections * ofSet, nowMs);
+      return;
+    }
+    const servers = Math.ceil(whole / this.sets);
+    if (servers !== pool.capacity) pool.resize(servers, nowMs);
+    const heldFactor = servers / (whole * ofSet);
+    if (heldFactor !== this.heldFactor) pool.stretch(heldFactor / this.heldFactor, nowMs);
+    this.heldFactor = heldFactor;
   }
 
   /** Sets the share of the calls that is made. Other calls fail at once. */

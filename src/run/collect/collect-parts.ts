@@ -1,5 +1,6 @@
 import { BACKLOGS } from "../../model/assembly/services.ts";
 import { SHAKE } from "../../model/base/step.ts";
+import { OF_QUEUE } from "../../model/measure/part-series.ts";
 import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
@@ -29,7 +30,8 @@ export function collectParts(world: WorldSnapshot, databases: readonly Collected
   if (refusing.length > 0) parts.connections = Object.fromEntries(refusing);
   else delete parts.connections;
   for (const partners of [parts.partners ?? {}, parts.bank ?? {}, parts.connections ?? {}])
-    for (const [name, metrics] of Object.entries(partners)) partners[name] = withCrowdedOutShare(metrics);
+    for (const [name, metrics] of Object.entries(partners))
+      partners[name] = withCrowdedOutShare(withQueuesMerged(metrics));
   const queues = parts.queues ?? {};
   const windows = Math.max(
     0,
@@ -81,11 +83,18 @@ function fullest(there: Metrics | undefined, other: Metrics): Metrics {
     Array.from(names, (name) => {
       const a = there[name];
       const b = other[name];
-      const merge = OF_CALLERS.includes(name) ? bothValues : higherValue;
+      const merge = OF_CALLERS.includes(name) || name.includes(OF_QUEUE) ? bothValues : higherValue;
       return [name, a?.map((value, i) => merge(value, b?.[i] ?? null)) ?? b ?? []];
     }),
   );
 }
+
+/** A partner is as full as any queue or region sees it. */
+const withQueuesMerged = (metrics: Metrics): Metrics =>
+  Object.entries(metrics).reduce<Metrics>(
+    (merged, [name, values]) => fullest(merged, { [name.split(OF_QUEUE)[0] as string]: values }),
+    {},
+  );
 
 /** Replaces the number of calls to a partner by the share of them that it had no room for. */
 function withCrowdedOutShare({ calledCount, crowdedOutCount = [], ...others }: Metrics): Metrics {

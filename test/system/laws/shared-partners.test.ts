@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+// Threads run compiled code.
+import { encodeResult, run as runCompiled } from "../../../dist/index.js";
 import { run } from "../../../src/run/run.ts";
 import { scenarioOf } from "./small-night.ts";
 
@@ -101,3 +103,98 @@ test.each(["limit: 20/s, whenFull: refuse", "limit: 20/s", "connections: 8"])(
     expect(Math.abs(answered(direct) - answered(exact))).toBeLessThan(0.1);
   },
 );
+
+/** The consumers of each set call a partner, 50 times a second in all. */
+const SETS = `
+version: 1
+name: consumers in sets
+defaults: neutral
+run: {to: 30s}
+client: {retries: 0}
+traffic: {get: {background: [{rate: 50/s}]}}
+requests: {get: {does: [publish: q]}}
+queues: {q: {consumers: 20, calls: p}}
+partners: {p: {serviceTime: 100ms}}
+`;
+const regions = (first: number) =>
+  `regions=[{id: eu, users: ${first}%, campuses: [a]}, {id: us, users: ${100 - first}%, campuses: [b]}]`;
+
+test.each(["limit=70/s", "connections=7"])(
+  "The set of an idle region takes nothing that other consumers need of a partner (%s).",
+  async (takes) => {
+    const { books, series } = await run(scenarioOf(SETS, [`partners.p.${takes}`, regions(100)]));
+    // Half of the limit would leave a backlog of 13 s.
+    expect(books?.q?.lagMs?.p99).toBeLessThan(1000);
+    const { limitUtilisation, connectionsUtilisation } = series.parts.partners?.p ?? {};
+    expect(mean(limitUtilisation ?? connectionsUtilisation, 0, 3)).toBeCloseTo(50 / 70, 1);
+  },
+);
+
+test.each(["limit=20/s", "connections=2"])(
+  "The consumers of twelve sets together get a partner's capacity, and no more (%s).",
+  async (takes) => {
+    const { books } = await run(
+      scenarioOf(SETS, [`partners.p.${takes}`, "sets.count=12", "queues.q.consumers=2"]),
+    );
+    const lastWaitMs = (1000 * (books?.q?.published ?? 0)) / 20 - 30_000;
+    expect(books?.q?.lagMs?.max).toBeGreaterThan(0.98 * lastWaitMs);
+    // The last set to drain gets the shares of the others late, so only the mean is exact.
+    expect((books?.q?.lagMs?.mean ?? 0) / (lastWaitMs / 2)).toBeCloseTo(1, 1);
+  },
+);
+
+test.each(["set-00", "set-01"])(
+  "Requests share a partner with the consumers that still work, if those of %s have stopped.",
+  async (set) => {
+    const { series, books, totals } = await run(
+      scenarioOf(SETS, [
+        "sets.count=2",
+        "partners.p.limit=70/s",
+        "requests.pay={does: [call: p]}",
+        "traffic.pay={background: [rate: 30/s]}",
+        `faults=[{kind: stopConsumers, queue: q, sets: [${set}], at: 0s}]`,
+      ]),
+    );
+    const callsRps = ((books?.q?.written ?? 0) + (totals.pay?.offered ?? 0)) / 30;
+    expect(Math.abs(mean(series.parts.partners?.p?.limitUtilisation, 1, 3) - callsRps / 70)).toBeLessThan(
+      0.1,
+    );
+    expect(books?.q?.lagMs?.p50).toBeLessThan(500);
+  },
+);
+
+test.each([
+  ["80/s", true],
+  ["30/s", false],
+])("Sets that join later take none of the bank's credits before (%s).", async (credits, isMet) => {
+  const { goals } = await run(
+    scenarioOf(`
+version: 1
+name: about 52 credits a second
+run: {to: 60s, scale: 1/1, drain: 60s}
+population: {users: 100k}
+access: {servers: 18}
+packets: {reaction: 1s, shareDelay: 1s, openDelay: 1s, payment: 100ms, group: {members: 4}}
+traffic: {shake: {background: [], rounds: []}, send: {background: [{rate: 20/s}], rounds: []}}
+sets: {count: 2, joins: [{at: 59s, count: 2}]}
+bank: {credits: ${credits}}
+budgets: [{id: late, figure: lateCredits, max: 5%}]
+`),
+  );
+  expect(goals?.[0]?.isKept).toBe(isMet);
+});
+
+test("Consumers that share a partner, or work in the sets of another region, give the same bytes on two threads.", async () => {
+  const scenario = scenarioOf(SETS, [
+    regions(70),
+    "run.to=10s",
+    "sets.count=4",
+    "partners.p={serviceTime: 100ms, limit: 90/s, connections: 9}",
+    "items.s={count: 10, turn: 1ms}",
+    "services.w={servers: 4, threads: 10, does: [write: 1, write: s]}",
+    "queues.shared={consumers: 10, calls: w, in: [b]}",
+    "requests.get.does=[publish: q, call: p, {publish: shared, times: 1.4}]",
+  ]);
+  const bytes = async (threads: number) => encodeResult(await runCompiled(scenario, { threads }));
+  expect(await bytes(2)).toBe(await bytes(1));
+});

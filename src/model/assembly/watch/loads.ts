@@ -9,14 +9,17 @@ export type Load = (windowMs: number) => number;
 export const loadOf = (part: Pool | RateLimit, now: () => number): Load =>
   part instanceof Pool ? poolLoad(part, now) : limitLoad(part, now);
 
-/** Utilisation of a partner's connections or rate limit, with the part that other callers use; undefined without this limit. */
+/**
+ * Utilisation of a partner's connections or rate limit, with the part that other callers use; undefined without this limit. For a queue, the
+ * values of all sets add up to it.
+ */
 export function partnerLoad(partner: Partner, part: "pool" | "limit", now: () => number): Load | undefined {
   const limited = partner[part];
   if (limited === undefined) return undefined;
   const load = loadOf(limited, now);
   return part === "pool"
-    ? (windowMs) => load(windowMs) * partner.poolShare + partner.poolElsewhere
-    : (windowMs) => load(windowMs) * partner.limitShare + partner.limitElsewhere;
+    ? (windowMs) => partner.poolOfSet * (load(windowMs) * partner.poolShare + partner.poolElsewhere)
+    : (windowMs) => partner.limitOfSet * (load(windowMs) * partner.limitShare + partner.limitElsewhere);
 }
 
 export function poolLoad(pool: Pool, now: () => number): Load {

@@ -16,7 +16,7 @@ import {
   USE_PROBES,
   USE_TRANSIT,
 } from "../../lines/line.ts";
-import { counterIncrease, PartRecorder, type PartSeries } from "../../measure/part-series.ts";
+import { counterIncrease, OF_QUEUE, PartRecorder, type PartSeries } from "../../measure/part-series.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
 import type { Partner } from "../../services/partner.ts";
 import type { SetCell } from "../../sets/set-cell.ts";
@@ -64,20 +64,16 @@ function watchCalled(series: PartSeries, { cells, sim }: IdcDistrict, { scenario
     ["limit", "limitUtilisation"],
     ["pool", "connectionsUtilisation"],
   ] as const) {
-    const called = new Map<string, Load[]>();
     for (const [queue, { calls = BANK }] of queuesByName(scenario.queues)) {
       const loads = cells.flatMap(({ parts }) => {
         const partner = parts.office.books.find(({ name }) => name === queue)?.queue.partner;
         return (partner && partnerLoad(partner, part, () => sim.now)) ?? [];
       });
-      const mean: Load = (windowMs) => loads.reduce((sum, load) => sum + load(windowMs), 0) / loads.length;
-      if (loads.length > 0) called.set(calls, [...(called.get(calls) ?? []), mean]);
-    }
-    for (const [name, loads] of called) {
-      const isBank = isBuiltInBank(name, scenario);
-      const record = new PartRecorder(series, isBank ? "bank" : "partners", name);
-      record.level(isBank ? "creditsUtilisation" : metric, (windowMs) =>
-        Math.max(...loads.map((load) => load(windowMs))),
+      if (loads.length === 0) continue;
+      const isBank = isBuiltInBank(calls, scenario);
+      const record = new PartRecorder(series, isBank ? "bank" : "partners", calls);
+      record.level(`${isBank ? "creditsUtilisation" : metric}${OF_QUEUE}${queue}`, (windowMs) =>
+        loads.reduce((sum, load) => sum + load(windowMs), 0),
       );
     }
   }
