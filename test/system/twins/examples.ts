@@ -78,7 +78,7 @@ const FAULTS: { [K in FaultKind]: (targets: Targets) => KeysOf<K>[] } = {
   loseBroker: ({ queues = [] }) =>
     queues.flatMap(({ queue }) => [
       { queue, broker: 0 },
-      { queue, broker: 1, hangs: true },
+      { queue, broker: 0, hangs: true },
     ]),
   loseMessages: ({ queues = [] }) => queues.map(({ queue }) => ({ queue, share: "30%" })),
   duplicateMessages: ({ queues = [] }) => queues.map(({ queue }) => ({ queue, share: "30%" })),

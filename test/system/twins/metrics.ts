@@ -52,7 +52,15 @@ export function instrumentsOf({ steps, targets: { queues = [], databases = [], s
     return [
       instrument("availability", "undegraded", share, { answers: "full", min: "90%" }),
       ...steps.map((step) => instrument("availability", step, share, { steps: [step], min: "90%" })),
-      ...steps.map((step) => instrument("meanLatency", step, LATENCY_MS, { step, max: "2s" })),
+      ...steps.flatMap((step) =>
+        // In a short, healthy period, one retransmission on a user's network would dominate the mean at the client.
+        period === "end"
+          ? [
+              instrument("meanLatency", step, LATENCY_MS, { step, clock: "service", max: "2s" }),
+              instrument("latency", step, LATENCY_MS, { step, quantile: "50%", max: "2s" }),
+            ]
+          : instrument("meanLatency", step, LATENCY_MS, { step, max: "2s" }),
+      ),
       ...queues.map(({ queue }) => instrument("queueAge", queue, AGE_MS, { queue, max: "10s" })),
       ...(databases.length + sets.length > 0 ? [instrument("lag", "replicas", AGE_MS, { max: "1min" })] : []),
       ...(period === "run" ? databases : []).flatMap((of) => [

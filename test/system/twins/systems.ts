@@ -109,7 +109,9 @@ services:
     threads: 20
     cores: 1
     choose: leastBusy
-    scaling: {min: 4, max: 8, every: 5s, calm: 25s, replaceAfter: 15s}
+    # The autoscaler undoes an action at its next evaluation, so the servers that an action adds have to be ready by then.
+    # A longer \`calm\` would keep the file's servers, but not those of an action.
+    scaling: {min: 4, max: 8, every: 13s, calm: 10s, replaceAfter: 15s}
     health: {every: 2s, failures: 2, restart: true, nodeMonitorGracePeriod: 15s, whenMore: askNone}
     start: {takes: 4s, slower: 2, for: 4s}
     does:
@@ -122,6 +124,7 @@ services:
     threads: 10
     cores: 1
     maxConnections: 40
+    start: {takes: 2s, slower: 2, for: 2s}
     health: {every: 2s, failures: 2, passive: {failures: 3, rest: 5s}}
     does: [logic: 10ms, read: 1]
   worker: {servers: 2, threads: 10, health: {every: 2s}, does: [logic: {exponential: 30ms}]}

@@ -38,11 +38,9 @@ queues: {jobs: {consumers: ${CONSUMERS}, allowedLag: 10s, ${keys}}}`,
   };
 }
 
-/** The examples, and milder faults that still overload the consumers. Only broker 0 leads in every system. */
+/** The examples, and milder faults that still overload the consumers. */
 const eventsOf = ({ targets }: System): Event[] => [
-  ...examplesOf(targets)
-    .filter((event) => isFault(event) && (event.queue ?? event.partner) !== undefined)
-    .map((event) => (event.kind === "loseBroker" ? { ...event, broker: 0 } : event)),
+  ...examplesOf(targets).filter((event) => isFault(event) && (event.queue ?? event.partner) !== undefined),
   { kind: "stopConsumers", queue: "jobs", slower: 12 },
   ...(targets.partners ?? []).flatMap((partner): Event[] => [
     { kind: "grayPartner", partner, delay: "220ms" },

@@ -23,11 +23,23 @@ export const recovery: Property = {
     ...SYSTEMS.flatMap(disturbedUpdates),
     ...crashesInStalls(),
   ],
+  exceptions: [
+    {
+      why: "A database does not fail back, so its primary can stay in the other region.",
+      pairs: /^shop:.*(loseRegion|service=db replica=1)/,
+      metrics: /latency/i,
+    },
+    {
+      why: "A set's cache comes back empty, and light traffic does not fill it within the run.",
+      pairs: /^pods:.*loseCache/,
+      metrics: /databaseReads/,
+    },
+  ],
   knownBugs: [
     {
       rule: "Requests that a set drops with its data centre no longer count against its concurrency limit.",
       pairs: /^set with (concurrencyLimit|adaptiveLimit|gradient):/,
-      metrics: /availability|meanLatency/,
+      metrics: /availability|latency/i,
     },
   ],
 };

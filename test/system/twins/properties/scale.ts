@@ -27,9 +27,12 @@ export const scale: Property = {
       pairs: /gala: (cutCampuses|graySet|setDatabaseDown|partitionReplicas)/,
       metrics: /^(run|event)-masked/,
     },
+  ],
+  knownBugs: [
     {
-      why: "A replica lags during an outage only if a write was on its way at the start, which is rarer with fewer writes.",
-      pairs: /shop: (loseIdc|isolateCampus|loseServers service=db|grayService service=db.* (frozen|silent))/,
+      rule: "A coarse run shows the lag of the writes that were on their way to a replica when the primary failed.",
+      pairs:
+        /shop: (loseIdc|isolateCampus|loseServers service=db servers=1|grayService service=db.* (frozen|silent))/,
       metrics: /^(run|event)-lag/,
     },
   ],

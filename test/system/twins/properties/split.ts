@@ -25,4 +25,11 @@ export const split: Property = {
           ],
         })),
     ),
+  exceptions: [
+    {
+      why: "The autoscaler undoes an action on its servers, and the second half sets their number again.",
+      pairs: /^pods: services\.front\.servers/,
+      metrics: /^(run|event)-utilisation-front/,
+    },
+  ],
 };
