@@ -109,6 +109,8 @@ test("unanswered requests count beside a larger harm, and the recovery follows t
     scenarioOf(SENDS, [
       "faults=[{kind: grayPartner, partner: bank, silent: 100%, at: 30s, for: 60s}]",
       "traffic.shake.background=[{from: 0s, to: 3min, rate: 100k/s}]",
+      // The shares of earlier packets are opened during the outage. With many of them, more credits are late than sends fail.
+      "packets.personal.shares=10",
     ]),
   );
   expect(result.incidents?.[0]).toMatchObject({ harm: { kind: "late" }, unanswered: { of: "send" } });
