@@ -13,7 +13,9 @@ export interface Difference {
   readonly values: readonly (number | null)[];
 }
 
-const SEEDS_MAX = 6;
+const SEEDS_FOR_ALARM = 6;
+/** A difference of up to twice the tolerance can still be chance after six seeds. */
+const SEEDS_FOR_NARROW_ALARM = 24;
 const HEALTHY_AVAILABILITY = 0.98;
 
 /**
@@ -36,7 +38,8 @@ export async function differencesOf(
   const meansOf = (metric: string) => [meanOf(firstRuns, metric), meanOf(secondRuns, metric)] as const;
   for (let seed = 2; ; seed++) {
     suspects = suspects.filter(([metric, { tolerance }]) => !agree(...meansOf(metric), tolerance));
-    if (suspects.length === 0 || seed > SEEDS_MAX) break;
+    const isNarrow = suspects.every(([metric, { tolerance }]) => agree(...meansOf(metric), tolerance, 2));
+    if (suspects.length === 0 || seed > (isNarrow ? SEEDS_FOR_NARROW_ALARM : SEEDS_FOR_ALARM)) break;
     firstRuns.push(await measure(first, seed));
     secondRuns.push(await measure(second, seed));
   }

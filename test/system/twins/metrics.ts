@@ -131,7 +131,13 @@ function meanOfSeries({ series }: Result, { family, metric, component, from, to 
   return values.length === 0 ? undefined : (mean(values) ?? null);
 }
 
-export function agree(a: number | null, b: number | null, { absolute, relative }: Tolerance): boolean {
+/** Whether two values are within `factor` times a tolerance. */
+export function agree(
+  a: number | null,
+  b: number | null,
+  { absolute, relative }: Tolerance,
+  factor = 1,
+): boolean {
   if (a === null || b === null) return a === b;
-  return Math.abs(a - b) <= Math.max(absolute, relative * Math.max(a, b));
+  return Math.abs(a - b) <= factor * Math.max(absolute, relative * Math.max(a, b));
 }

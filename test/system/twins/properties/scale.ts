@@ -2,11 +2,32 @@ import { coarsestScale } from "../../../../src/scenario/scale/scale-notes.ts";
 import { type Kind, kindOf, timed } from "../events.ts";
 import { examplesOf, KINDS } from "../examples.ts";
 import { type Pair, type Property, titleOf } from "../property.ts";
-import { LARGE_SYSTEMS } from "../systems.ts";
+import { LARGE_SYSTEMS, NEUTRAL, type System, steady } from "../systems.ts";
 import { scenarioOf, type Twin } from "../twin.ts";
 
 /** A server of a large system has one call at a time, so the size of its pool changes nothing. */
 const kinds: readonly Kind[] = KINDS.filter((kind) => kind !== "services.*.calls.*.pool");
+
+/** On average, three real writes are on their way to the replica in the other region. */
+const DISTANT_REPLICA: System = {
+  name: "distant replica",
+  yaml: `${NEUTRAL}
+regions: [{id: eu, users: 100%, campuses: [a, b]}, {id: us, users: 0%, campuses: [c]}]
+lines: [{id: main, between: [eu, us], bandwidth: 10Gbps, delay: 30ms}]
+traffic: {buy: ${steady(100)}}
+requests: {buy: {does: [call: db/put]}}
+databases:
+  db:
+    primary: a
+    replicas: [{in: b, sync: true}, {in: c}]
+    failover: 15s
+    ackTimeout: 1s
+    cores: 64
+    maxConnections: 2000
+    writes: {put: [logic: 1ms]}`,
+  steps: ["buy"],
+  targets: { databases: ["db"] },
+};
 
 export const scale: Property = {
   name: "scale",
@@ -15,24 +36,35 @@ export const scale: Property = {
   // Large systems take too long for a pair of every kind.
   kindsInCi: ["loseServers", "restartServers", "stopConsumers"],
   sampleSize: 8,
-  pairs: () =>
-    LARGE_SYSTEMS.flatMap((system) =>
+  pairs: () => [
+    ...LARGE_SYSTEMS.flatMap((system) =>
       examplesOf(system.targets)
         .filter((event) => kinds.includes(kindOf(event)))
         .flatMap((event) => atBothScales({ system, events: [timed(event)] })),
     ),
+    ...atBothScales({
+      system: DISTANT_REPLICA,
+      events: [timed({ kind: "loseServers", service: "db", servers: 1 })],
+    }),
+  ],
   exceptions: [
     {
       why: "A coarse run masks a set later, because it has to wait for several simulated calls to fail.",
-      pairs: /gala: (cutCampuses|graySet|setDatabaseDown|partitionReplicas)/,
+      pairs:
+        /gala: (loseIdc|isolateCampus|cutOffCampus|cutCampuses|graySet|setDatabaseDown|partitionReplicas)/,
       metrics: /^(run|event)-masked/,
+    },
+    {
+      why: "With so few writes, chance decides at both scales whether the failure catches one on its way. See `knownBugs`.",
+      pairs:
+        /shop: (loseIdc|isolateCampus|loseServers service=db servers=1|grayService service=db.* (frozen|silent))/,
+      metrics: /^(run|event)-lag/,
     },
   ],
   knownBugs: [
     {
       rule: "A coarse run shows the lag of the writes that were on their way to a replica when the primary failed.",
-      pairs:
-        /shop: (loseIdc|isolateCampus|loseServers service=db servers=1|grayService service=db.* (frozen|silent))/,
+      pairs: /^distant replica/,
       metrics: /^(run|event)-lag/,
     },
   ],
