@@ -5,9 +5,12 @@ import type { Action, Fault } from "../../../src/scenario/scenario.ts";
 export type FaultKind = Fault["kind"];
 /** The key that an action sets, with `*` for the names of components. */
 export type ActionKind = NamedSetting["pattern"] | WithoutTemplates<Action["set"]>;
-type WithoutTemplates<Key extends string> = keyof {
-  [K in Key as object extends Record<K, true> ? never : K]: true;
-};
+/** A template type would absorb the patterns that match it. Unlike a literal, it demands no member of a record. */
+type WithoutTemplates<Key> = Key extends string
+  ? Record<never, never> extends Record<Key, true>
+    ? never
+    : Key
+  : never;
 export type Kind = FaultKind | ActionKind;
 
 /** A fault or an action as a file has it, without its times. */
