@@ -4,7 +4,6 @@ x-expect:
     search: none
     verdict: noGoals
     harm:
-      - {kind: late, about: crm}
       - {kind: missing, about: crm}
 
 version: 1

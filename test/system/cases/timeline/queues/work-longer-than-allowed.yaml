@@ -12,4 +12,4 @@ run: {from: 2026-01-01 12:00, to: 2min, drain: 2min, scale: 1/1}
 traffic: {upload: {background: [{rate: 1/s}]}}
 requests: {upload: {does: [publish: checks]}}
 queues:
-  checks: {consumers: 200, serviceTime: 45s, visibilityTimeout: 30s, retries: 9, retryPause: 30s, unrecognised: 100%, failure: 0%}
+  checks: {consumers: 200, prefetch: 1, serviceTime: 45s, visibilityTimeout: 30s, retries: 9, retryPause: 30s, unrecognised: 100%, failure: 0%}
