@@ -11,7 +11,7 @@ run: {from: 2026-01-01 12:00, to: 60s, drain: 60s, scale: 1/1}
 traffic: {save: {background: [{from: 0s, to: 60s, rate: 20/s}]}}
 requests: {save: {does: [publish: crm]}}
 partners: {sales: {serviceTime: 20ms}}
-queues: {crm: {consumers: {all: 4}, calls: sales, retries: 0}}
+queues: {crm: {consumers: {all: 4}, calls: sales, retries: 0, failure: 0%}}
 faults: [{kind: grayPartner, partner: sales, failures: 100%, at: 10s, for: 10s}]
 budgets:
   - {id: complete, figure: wrongRecords, of: crm, max: 0}
