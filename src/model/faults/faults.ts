@@ -219,14 +219,20 @@ function slowReplicas(
 }
 
 function restartServers(fault: FaultOf<"restartServers">, on: FaultTargets): Effect[] {
-  const { batches, drain } = fault;
-  const { untilMs = Math.max(fault.at, on.params.endMs) } = spanOf(fault);
+  const { batches, at: atMs, drain: drainMs } = fault;
+  if (batches === undefined) return updateServers(fault, on);
+  const { untilMs = Math.max(atMs, on.params.endMs) } = spanOf(fault);
+  return onService(fault, on, (services, service, { schedule }) => {
+    restartInBatches(services, service, { batches, atMs, untilMs, drainMs }, schedule);
+    return {};
+  });
+}
+
+function updateServers(fault: FaultOf<"restartServers">, on: FaultTargets): Effect[] {
   return onService(fault, on, (services, service) => ({
     apply: () => {
-      if (batches !== undefined) restartInBatches(services, service, { batches, untilMs, drainMs: drain });
-      else
-        for (const group of services.groupsOf(service))
-          if (services.fleets[group].size > 0) services.fleets[group].update(updateTerms(fault, on.params.k));
+      for (const group of services.groupsOf(service))
+        if (services.fleets[group].size > 0) services.fleets[group].update(updateTerms(fault, on.params.k));
     },
   }));
 }
@@ -284,13 +290,13 @@ function scopeOf(
 function onService(
   fault: { service: string; region?: string | undefined },
   { edges, params }: FaultTargets,
-  effect: (services: Services, service: number) => Omit<Effect, "district">,
+  effect: (services: Services, service: number, edge: RegionEdge) => Omit<Effect, "district">,
 ): Effect[] {
   const service = Object.keys(params.scenario.services ?? {}).indexOf(fault.service);
   return edges.flatMap(({ name, users: { services } }, district) =>
     services === undefined || (fault.region ?? name) !== name
       ? []
-      : { district, ...effect(services, service) },
+      : { district, ...effect(services, service, edges[district]) },
   );
 }
 

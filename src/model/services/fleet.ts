@@ -56,6 +56,8 @@ export class Fleet {
   private readonly readyMs = new Map<ServerIndex, number>();
   /** By stopped server: the number of restarts that keep it stopped. */
   private readonly stops = new Map<ServerIndex, number>();
+  /** By server that was restarted while it had requests: the server that took over its machine. */
+  private readonly successors = new Map<ServerIndex, ServerIndex>();
   /** The rolling update in progress, and the servers that it still has to replace. */
   private rollout: UpdateTerms | undefined;
   private readonly outdated = new Set<ServerIndex>();
@@ -99,18 +101,20 @@ export class Fleet {
   }
 
   /**
-   * Stops a server until `start` is called. It finishes its requests.
+   * Stops a server, or its successor, until `start` is called. It finishes its requests.
    *
    * @param drainMs how long it keeps its connections after its last request [ms]
    */
-  stop(server: ServerIndex, drainMs = 0): void {
+  stop(original: ServerIndex, drainMs = 0): void {
+    const server = this.latestOf(original);
     if (this.is(server, "absent")) return;
     this.stops.set(server, (this.stops.get(server) ?? 0) + 1);
     this.shutDown(server, "stopped", drainMs);
     this.reconcile();
   }
 
-  start(server: ServerIndex): void {
+  start(original: ServerIndex): void {
+    const server = this.latestOf(original);
     const stops = this.stops.get(server) ?? 0;
     if (stops > 1) this.stops.set(server, stops - 1);
     if (stops !== 1) return;
@@ -120,6 +124,7 @@ export class Fleet {
     else {
       // The old process keeps its number while it finishes its requests, so that it shares nothing with the new process.
       const successor = build(server);
+      this.successors.set(server, successor);
       this.remove(server);
       this.launch(successor);
     }
@@ -246,6 +251,11 @@ export class Fleet {
     this.setState(server, "running");
     this.options.processes.warmUp(server);
     this.reconcile();
+  }
+
+  private latestOf(server: ServerIndex): ServerIndex {
+    const successor = this.successors.get(server);
+    return successor === undefined ? server : this.latestOf(successor);
   }
 
   private markYoungest(server: ServerIndex): void {

@@ -48,7 +48,13 @@ function command({ sim, services }: Served, draws: RandomStream): void {
         Math.min(running.length, fleet.size - missingMax),
       );
     },
-    () => restartInBatches(services, service, { batches: 1 + draws.integer(3), untilMs, drainMs: 0 }),
+    () =>
+      restartInBatches(
+        services,
+        service,
+        { batches: 1 + draws.integer(3), atMs: services.sim.now, untilMs, drainMs: 0 },
+        services.sim,
+      ),
     () => fleet.replace(inState("down"), () => Number.POSITIVE_INFINITY),
     () => services.linkOf("web", "db")?.change({ pool: 1 + draws.integer(3) }),
   ];

@@ -59,7 +59,12 @@ test("A restarted server has free threads while its old process finishes, and it
   const { sim, services, call, endedMs } = served("a: {threads: 1, does: [wait: 10s]}");
   services.faults.begin(ofOne(SLOW));
   call("a", 0);
-  restartInBatches(services, 0, { batches: 1, untilMs: 1000, drainMs: 0 });
+  restartInBatches(
+    services,
+    0,
+    { batches: 1, atMs: services.sim.now, untilMs: 1000, drainMs: 0 },
+    services.sim,
+  );
   sim.runUntil(2000);
   call("a", 1);
   sim.runIdle();
