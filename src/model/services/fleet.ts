@@ -119,7 +119,9 @@ export class Fleet {
     if (stops > 1) this.stops.set(server, stops - 1);
     if (stops !== 1) return;
     this.stops.delete(server);
-    const { processes, build } = this.options;
+    const { servers, processes, build } = this.options;
+    // A frozen process would neither finish its requests nor close its connections.
+    if (servers.isFrozen(server)) processes.kill(server);
     if (processes.isIdle(server)) this.launch(server);
     else {
       // The old process keeps its number while it finishes its requests, so that it shares nothing with the new process.

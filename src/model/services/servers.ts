@@ -328,6 +328,10 @@ export class Servers extends ServerTable {
     this.applyFaults(server, left);
   }
 
+  isFrozen(server: ServerIndex): boolean {
+    return this.frozen.has(server);
+  }
+
   /** Whether a server answers nothing, although its process is not frozen. */
   isSilent(server: ServerIndex): boolean {
     return this.silentShare[server] >= 1 && !this.frozen.has(server);

@@ -43,6 +43,7 @@ test.each<[rule: string, system: string, availability: number, ...set: string[]]
   ["the end of an action leaves the size to the autoscaler", "action-under-autoscaler", 1],
   ["a crash frees the places of a concurrency limit", "crash-with-full-limit", 1],
   ["a liveness probe ends the freeze of a server", "freeze-with-liveness-probe", 1],
+  ["a restart frees the connections of a frozen server", "batches-after-freeze", 1],
   ["a readiness probe ends no freeze", "freeze-with-liveness-probe", 0, "services.web.health.restart=false"],
   [
     "a freeze of all servers hits restarted servers, too",
