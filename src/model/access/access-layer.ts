@@ -24,6 +24,14 @@ export interface AccessCluster {
   lanes: readonly AccessServer[];
 }
 
+/** When a cluster is lost to its clients. */
+interface ClusterOutages {
+  /** 1 while its servers are down. */
+  readonly down: Steps;
+  /** 1 while they are down, or keep running in an isolated campus. */
+  readonly unreachable: Steps;
+}
+
 /** Figures of a cluster for the result. */
 export interface ClusterSnapshot {
   idc: string;
@@ -69,18 +77,18 @@ export class AccessLayer {
   private readonly isBalanced: boolean;
   private turn = 0;
   private readonly turnIn: Int32Array;
-  /** Whether any cluster crashes during the run. */
-  readonly hasCrashes: boolean;
-  private readonly crashes: readonly Steps[];
+  /** Whether any cluster crashes or is isolated during the run. */
+  readonly hasOutages: boolean;
+  private readonly outages: readonly ClusterOutages[];
   /** The place in `choices` of the last `pick`. */
   private picked = 0;
-  /** By request: the cluster of its current attempt; only if `hasCrashes`. */
+  /** By request: the cluster of its current attempt; only if `hasOutages`. */
   private clusterOf = new Int32Array(0);
 
-  /** @param crashes by cluster: 1 while its servers are down. An isolated cluster is lost to clients, but keeps running. */
-  constructor(clusters: readonly AccessCluster[], entries: number, crashes: readonly Steps[] = []) {
-    this.crashes = crashes;
-    this.hasCrashes = crashes.some(({ isConstant }) => !isConstant);
+  /** @param outages by cluster */
+  constructor(clusters: readonly AccessCluster[], entries: number, outages: readonly ClusterOutages[] = []) {
+    this.outages = outages;
+    this.hasOutages = outages.some(({ unreachable }) => !unreachable.isConstant);
     this.clusters = clusters;
     this.isBalanced = clusters.some(({ entry }) => entry === EVERY_ENTRY);
     // Clusters that share simulated servers start with different ones.
@@ -137,14 +145,21 @@ export class AccessLayer {
   /** The first time from `fromMs` on at which the server of a request is down [ms]; Infinity if never. */
   crashMs(slot: RequestSlot, fromMs: number): number {
     if (slot >= this.clusterOf.length) return Number.POSITIVE_INFINITY;
-    const down = this.crashes[this.clusterOf[slot]];
+    const { down } = this.outages[this.clusterOf[slot]];
     return down.at(fromMs) === 1 ? fromMs : down.untilMs(fromMs);
+  }
+
+  /** Whether a response cannot leave at `leaveMs`, because its server has crashed since `enteredMs`, or is isolated. */
+  losesResponse(slot: RequestSlot, enteredMs: number, leaveMs: number): boolean {
+    if (slot >= this.clusterOf.length) return false;
+    const { unreachable } = this.outages[this.clusterOf[slot]];
+    return this.crashMs(slot, enteredMs) <= leaveMs || unreachable.at(leaveMs) === 1;
   }
 
   /** Resets each simulated server whose real servers are all down at `nowMs`. */
   resetCrashed(nowMs: number): void {
     const running = new Set(
-      this.clusters.flatMap(({ lanes }, i) => (this.crashes[i].at(nowMs) === 0 ? lanes : [])),
+      this.clusters.flatMap(({ lanes }, i) => (this.outages[i].down.at(nowMs) === 0 ? lanes : [])),
     );
     for (const lane of this.clusters.flatMap(({ lanes }) => lanes)) if (!running.has(lane)) lane.reset(nowMs);
   }

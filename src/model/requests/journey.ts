@@ -280,7 +280,7 @@ export class Journey {
   /** Records that an attempt reaches the server that was just picked, at `enteredMs`. */
   enter(slot: RequestSlot, enteredMs: number): void {
     this.requests.setEnteredMs(slot, enteredMs);
-    if (this.access.hasCrashes) this.access.connect(slot, this.requests.entry(slot));
+    if (this.access.hasOutages) this.access.connect(slot, this.requests.entry(slot));
   }
 
   /** Lets the server decide on an attempt, and do its own work if it accepts. */

@@ -147,7 +147,7 @@ export class Responses {
 
   /**
    * Ends the access server's work on an attempt at `leaveMs`, and returns whether server and client are still connected. If the client
-   * has timed out, or the server has crashed, the attempt ends here.
+   * has timed out, or the server has crashed or is isolated, the attempt ends here.
    */
   private endWork(slot: RequestSlot, leaveMs: number): boolean {
     const { requests, access } = this;
@@ -157,10 +157,11 @@ export class Responses {
       return false;
     }
     // A response that is sent again has its `leaveMs` in the past.
-    const isCrashed =
-      access.hasCrashes && access.crashMs(slot, requests.enteredMs(slot)) <= Math.max(leaveMs, this.sim.now);
-    if (isCrashed) this.attempts.unanswered(slot, FAILED_ACCESS);
-    return !isCrashed;
+    const isLost =
+      access.hasOutages &&
+      access.losesResponse(slot, requests.enteredMs(slot), Math.max(leaveMs, this.sim.now));
+    if (isLost) this.attempts.unanswered(slot, FAILED_ACCESS);
+    return !isLost;
   }
 
   /**

@@ -21,6 +21,16 @@ test.each([
   expect(await availability(10, 18, ...callsProvider("10s"), faults(fault))).toBeCloseTo(share, 1);
 });
 
+test.each([
+  ["at: 19s", 2 / 3],
+  ["at: 19s, for: 5s", 5 / 6],
+  ["at: 19s, for: 500ms", 1],
+])("an access server loses the responses that it sends while it is isolated: %s", async (period, share) => {
+  // The responses leave from 20 s to 28 s.
+  const isolated = faults(`isolateCampus, idc: main-2, ${period}`);
+  expect(await availability(10, 18, ...callsProvider("10s"), isolated)).toBeCloseTo(share, 1);
+});
+
 test.each(["loseIdc", "isolateCampus"])(
   "waiting requests return their places in the overload control after %s",
   async (kind) => {
