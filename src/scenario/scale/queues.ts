@@ -3,9 +3,10 @@
  * scale they are a pool, unless they call a service. `test/system/twins/properties/pool.ts` compares the two.
  */
 import { max, sum } from "d3-array";
-import type { LoadEstimate } from "../flow/flow.ts";
+import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
+import { withSteadyTraffic } from "../flow/steady.ts";
 import { meanMs } from "../flow/times.ts";
 import { activeActions, activeFaults } from "../names.ts";
 import { BANK } from "../parts/bank.ts";
@@ -14,7 +15,7 @@ import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/qu
 import type { Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
-import { callMsDuring } from "./partners.ts";
+import { COARSE_BURST, callMsDuring } from "./partners.ts";
 import { BUSY_MIN, NOTICED, ofPool } from "./pools.ts";
 
 export const ofSingleConsumers = (scenario: Scenario): number[] =>
@@ -31,6 +32,8 @@ export const ofPooledConsumers = (scenario: Scenario, flow: LoadEstimate): numbe
         ofLostBrokers,
         ofSlowdowns,
         ofCalls,
+        ofDeadLetters,
+        ofDepthLimit,
         ofPrefetch,
         ofLongHolds,
         ofOrder,
@@ -40,7 +43,7 @@ export const ofPooledConsumers = (scenario: Scenario, flow: LoadEstimate): numbe
       ].flatMap((of) => of(queue)),
     );
 
-/** One set's queue, with its load at the peak of all traffic. */
+/** One set's queue. */
 interface PooledQueue {
   readonly spec: QueueSpec;
   readonly isBuiltIn: boolean;
@@ -50,12 +53,16 @@ interface PooledQueue {
   /** Timeout of the consumers' calls. */
   readonly timeoutMs: number;
   readonly allowedLagMs: number;
+  /** Rate of messages at the peak of all traffic, and its mean in a period. */
   readonly ratePerMs: number;
+  rateDuring(atMs: number, forMs: number): number;
+  /** Whether dead letters count only as late, as those of the gala's queues do with reconciliation. */
+  readonly repairsDeadLetters: boolean;
   /** Mean time that a consumer takes for a message. */
   readonly usualMs: number;
   /** The faults that may leave a backlog, and those of them that lengthen the work. */
   readonly faults: readonly (Fault & { readonly forMs: number })[];
-  readonly slowdowns: readonly { readonly messageMs: number; readonly forMs: number }[];
+  readonly slowdowns: readonly { readonly messageMs: number; readonly at: number; readonly forMs: number }[];
   /** The numbers of consumers that actions set. */
   readonly sizes: readonly number[];
   /** Whether the consumers are busy, or a fault or action affects the queue. */
@@ -68,7 +75,12 @@ function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec:
   const { timeout } = partners?.[spec.calls ?? ""] ?? bank;
   const load = flow.queues.get(name)?.loads[0];
   const count = queueCount(spec, scenario);
-  const ratePerMs = (load?.rateRps ?? builtInRps(scenario, flow, name)) / 1000 / count;
+  const ratePerMs = messagesRps(scenario, flow, name) / 1000 / count;
+  const rateDuring = (fromMs: number, forMs: number): number => {
+    const steady = withSteadyTraffic(scenario, { fromMs, toMs: fromMs + forMs });
+    // A period without traffic can only have the messages that a busier one has left.
+    return messagesRps(steady, estimateLoad(steady), name) / 1000 / count || ratePerMs;
+  };
   const usualMs = load?.heldMs ?? meanMs(spec.serviceTime);
   const messageMsDuring = (fault: Fault): number => {
     if (fault.kind === "grayPartner") return callMsDuring(fault, usualMs, timeout);
@@ -88,10 +100,12 @@ function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec:
     timeoutMs: timeout,
     allowedLagMs: spec.allowedLag ?? queues.allowedLag,
     ratePerMs,
+    rateDuring,
+    repairsDeadLetters: isBuiltIn(name, spec) && queues.reconciliation.enabled,
     usualMs,
     faults,
     slowdowns: faults
-      .map((fault) => ({ messageMs: messageMsDuring(fault), forMs: fault.forMs }))
+      .map((fault) => ({ messageMs: messageMsDuring(fault), at: fault.at, forMs: fault.forMs }))
       .filter(({ messageMs }) => messageMs > usualMs),
     sizes: activeActions(scenario).flatMap(({ set, to }) =>
       set === `queues.${name}.consumers` ? Number(to) : [],
@@ -99,6 +113,9 @@ function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec:
     mayHaveBacklog: (ratePerMs * usualMs) / spec.consumers >= BUSY_MIN || faults.length > 0 || hasAction,
   };
 }
+
+const messagesRps = (scenario: Scenario, flow: LoadEstimate, name: string): number =>
+  flow.queues.get(name)?.loads[0]?.rateRps ?? builtInRps(scenario, flow, name);
 
 /** Messages to a built-in queue in all sets: one for each order or each opening, and those of the scenario's requests [1/s]. */
 function builtInRps(scenario: Scenario, { access, services }: LoadEstimate, name: string): number {
@@ -126,29 +143,36 @@ const slowsConsumers = (fault: Fault): boolean =>
 /** Minimum number of simulated messages during a fault of consumers or brokers. The first of them misses a tenth of the fault. */
 const HALTED_MIN = 10;
 
-const ofHalts = ({ faults, ratePerMs, allowedLagMs }: PooledQueue): number[] =>
+/** The first message becomes the oldest, so a rush later in the fault does not make up for a quiet beginning. */
+const ofHalts = ({ faults, rateDuring, allowedLagMs }: PooledQueue): number[] =>
   faults
     .filter(({ kind }) => kind === "stopConsumers" || kind === "loseBroker")
-    .map(({ forMs }) => (ratePerMs * Math.max(forMs, allowedLagMs)) / HALTED_MIN);
+    .map(({ at, forMs }) => {
+      const ratePerMs = Math.min(rateDuring(at, forMs), rateDuring(at, forMs / HALTED_MIN));
+      return (ratePerMs * Math.max(forMs, allowedLagMs)) / HALTED_MIN;
+    });
 
 /** Minimum mean number of simulated messages that wait at a broker when it is lost. It then has none in 5 % of the runs. */
 const STRANDED_MIN = 3;
 
 /** New messages go to other brokers. So the age depends on the few messages that were waiting for their batches to fill. */
-function ofLostBrokers({ spec, count, faults, ratePerMs }: PooledQueue): number[] {
+function ofLostBrokers({ spec, count, faults, rateDuring }: PooledQueue): number[] {
   const { batch, pollIdle, partitions, consumers } = spec;
   const brokers = Math.min(partitions, spec.brokers.count);
-  if (batch.size === 1 || brokers === 1 || !faults.some(({ kind }) => kind === "loseBroker")) return [];
+  if (batch.size === 1 || brokers === 1) return [];
   const waitMs = (batch.wait + (pollIdle * partitions) / consumers) / 2;
-  return [(count * ratePerMs * waitMs) / brokers / STRANDED_MIN];
+  return faults
+    .filter(({ kind }) => kind === "loseBroker")
+    .map(({ at }) => (count * rateDuring(at - waitMs, waitMs) * waitMs) / brokers / STRANDED_MIN);
 }
 
 /** Minimum number of simulated messages that a pool gets, or could process, during a slowdown. With fewer, chance decides its backlog. */
 const SLOWED_MIN = 50;
 
-function ofSlowdowns({ spec: { consumers }, pools, ratePerMs, slowdowns }: PooledQueue): number[] {
+function ofSlowdowns({ spec: { consumers }, pools, rateDuring, slowdowns }: PooledQueue): number[] {
   return slowdowns.map(
-    ({ messageMs, forMs }) => (forMs * Math.max(ratePerMs, consumers / messageMs)) / pools / SLOWED_MIN,
+    ({ messageMs, at, forMs }) =>
+      (forMs * Math.max(rateDuring(at, forMs), consumers / messageMs)) / pools / SLOWED_MIN,
   );
 }
 
@@ -163,7 +187,7 @@ function ofCalls({
   spec,
   pools,
   faults,
-  ratePerMs,
+  rateDuring,
   timeoutMs,
   usualMs,
   allowedLagMs,
@@ -172,16 +196,36 @@ function ofCalls({
   const consumers = spec.consumers / pools;
   const ofFaults = faults.flatMap((fault) => {
     if (fault.kind !== "grayPartner") return [];
-    const { silent = 0, forMs } = fault;
+    const { silent = 0, at, forMs } = fault;
     // A slow pool would lengthen the delay of a call, too.
     if (faults.some(slowsConsumers)) return 1;
     if (silent === 0) return callMsDuring(fault, usualMs, timeoutMs) > timeoutMs ? consumers : [];
     if (silent === 1) return consumers;
     // Calls that hang take the consumers out one by one, but the calls in a row have their mean duration.
-    return timeoutMs > forMs ? 1 : [consumers, (forMs * ratePerMs * silent) / pools / SILENT_MIN];
+    return timeoutMs > forMs ? 1 : [consumers, (forMs * rateDuring(at, forMs) * silent) / pools / SILENT_MIN];
   });
   return [consumers * Math.max(1, (NOTICED * allowedLagMs) / usualMs), ...ofFaults];
 }
+
+/**
+ * Calls that time out can use up a message's retries. A pool makes k times fewer calls, so a retry waits k times as long for the turn of
+ * its partition, and must still get all its turns during the fault. Real retries also wait for whole batches, which a pool does not make.
+ */
+function ofDeadLetters({ spec, faults, timeoutMs, usualMs, repairsDeadLetters }: PooledQueue): number[] {
+  const { retries, retryPause, consumers, partitions, batch } = spec;
+  if (repairsDeadLetters || retries === 0) return [];
+  return faults.flatMap((fault) => {
+    if (fault.kind !== "grayPartner" || fault.forMs <= retries * (timeoutMs + retryPause)) return [];
+    const callMs = Math.min(timeoutMs, callMsDuring(fault, usualMs, timeoutMs));
+    if (callMs < timeoutMs && (fault.silent ?? 0) === 0) return [];
+    const turnMs = (callMs * partitions) / consumers;
+    return batch.size > 1 ? 1 : fault.forMs / (retries + 1) / turnMs;
+  });
+}
+
+/** A queue must have room for the simulated messages that coincide by chance. */
+const ofDepthLimit = ({ spec: { depthMax } }: PooledQueue): number[] =>
+  depthMax === undefined ? [] : [depthMax / COARSE_BURST];
 
 /**
  * A pool shares its prefetched messages. That hides the waits behind a long message, and lets new consumers help with a backlog that the

@@ -168,6 +168,40 @@ test("An action that removes consumers needs the same scale as a file with fewer
   expect(scaleOf(["consumers=100"], [], traffic(100))).toBeGreaterThan(needed);
 });
 
+test.each([
+  ["for: 20s", 4],
+  ["for: 40s", 8],
+  ["for: 20s, slower: 100", 4],
+])("A fault that begins at a quiet time needs a scale for the traffic of that time (%s).", (keys, k) => {
+  const rushLater = "traffic.order.background=[{to: 50s, rate: 2/s}, {from: 50s, rate: 200/s}]";
+  expect(scaleOf(["consumers=100"], [consumers(keys)], rushLater)).toBe(k);
+  expect(scaleOf(["consumers=100"], [consumers(keys)], traffic(200))).toBeGreaterThanOrEqual(80);
+});
+
+test("The coarsest scale shows the dead letters of a queue with many partitions.", () => {
+  const queue = ["partitions=40", "consumers=40", "allowedLag=1min"];
+  const faults = [partner("for: 60s, silent: 100%")];
+  const set = [...CALLS.partner, "partners.api.timeout=2s", traffic(100, "90s"), "run.to=90s"];
+  const k = scaleOf(queue, faults, ...set);
+  expect(k).toBeGreaterThan(1);
+  // 40 consumers make 1,200 calls, and a dead letter takes six.
+  expectNear(jobs(queue, faults, ...set, `run.scale=1/${k}`).dead, 200, 0.25);
+});
+
+test("The wallet's dead letters limit the scale only if nothing repairs them.", () => {
+  const scaleWith = (...set: string[]) =>
+    coarsestScale(festival("kind: grayPartner, partner: bank, silent: 100%", "bank.timeout=2s", ...set));
+  expect(scaleWith()).toBeGreaterThanOrEqual(50);
+  expect(scaleWith("queues.reconciliation.enabled=false")).toBe(1);
+});
+
+test("Chance does not fill a short queue at its coarsest scale.", () => {
+  const queue = ["consumers=100", "depthMax=60", "whenFull=stop"];
+  const k = scaleOf(queue, [], traffic(100));
+  expect(k).toBe(5);
+  expect(jobs(queue, [], traffic(100), `run.scale=1/${k}`).ageS).toBeLessThan(1);
+});
+
 const SLOW = [consumers("for: 24s, slower: 30")];
 
 test.each<[string, string, string[], string[]]>([
