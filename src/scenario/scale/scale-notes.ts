@@ -64,6 +64,7 @@ export function coarsestScale(scenario: Scenario): number {
     ...(hasCells(scenario) && hasNewOrders(scenario) ? [1] : []),
     ...(lacksConnections(scenario, flow) ? [1] : []),
     ...ofWorkers(scenario, flow),
+    ...ofConcurrencyLimit(scenario),
     coarsestScaleOfLinks(scenario),
   );
   // A round number is easier to type.
@@ -97,6 +98,21 @@ function ofWorkers({ access: { workers }, regions }: Scenario, { access }: LoadE
 
 /** Minimum number of simulated servers for a number of real ones, so that rounding changes it by a tenth at most. */
 const ROUNDED_MIN = 5;
+
+/**
+ * Limits from the concurrency limit of blocking access servers. A simulated server has the whole limit whatever its size, so each
+ * cluster needs servers of about the real size.
+ */
+function ofConcurrencyLimit(scenario: Scenario): number[] {
+  const { access, regions } = scenario;
+  if (!access.blocking || access.overload.kind !== "concurrencyLimit") return [];
+  const byRegion = serversByCarrier(scenario);
+  return regions.flatMap(({ campuses }, region) =>
+    (byRegion[region] ?? []).flatMap((servers) =>
+      servers > 0 ? servers / campuses.length / ROUNDED_MIN : [],
+    ),
+  );
+}
 
 /** Limits from faults that hit only some servers of a service, because a simulated server stands for k of them. */
 function ofSingleServers(scenario: Scenario): number[] {

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { SHAKE } from "../../../src/model/base/step.ts";
 import { World } from "../../../src/model/world.ts";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
 import { smallNight } from "../laws/small-night.ts";
 import { faults } from "../lines/three-regions.ts";
-import { availability } from "./one-region.ts";
+import { availability, oneRegion } from "./one-region.ts";
 
 const ONLY_A = "regions=[{id: main, users: 100%, campuses: [a]}]";
 const BUSY = "traffic.get.background=[{rate: 200/s}]";
@@ -98,3 +99,19 @@ test.each(["workers: 80, queueMax: 20", "overload: {kind: tokenBucket, rate: 80/
     ).toBeGreaterThan(0.98);
   },
 );
+
+test.each([
+  [3, 50],
+  [30, 5],
+])("the concurrency limit of %i blocking servers holds at the coarsest scale", async (servers, limit) => {
+  const set = [
+    ...callsProvider("1s"),
+    BUSY,
+    `access={servers: ${servers}, overload: {kind: concurrencyLimit, limit: ${limit}}}`,
+  ];
+  const k = coarsestScale(oneRegion(...set));
+  const real = await availability(10, 40, ...set, "run.scale=1/1");
+  // 150 places carry at most 150 of 200 requests a second.
+  expect(real).toBeLessThan(0.75);
+  expect(await availability(10, 40, ...set, `run.scale=1/${k}`)).toBeCloseTo(real, 1);
+});

@@ -13,7 +13,9 @@ requests: {get: {does: [call: web]}}
 services: {web: {servers: 3, threads: 200, does: [wait: 5ms], health: {every: 1s}}}
 `;
 
-export const runWith = (...set: string[]) => run(scenarioOf(ONE_REGION, set));
+export const oneRegion = (...set: string[]) => scenarioOf(ONE_REGION, set);
+
+export const runWith = (...set: string[]) => run(oneRegion(...set));
 
 /** The value of a budget in one run. */
 export const figureWith = async (budget: string, ...set: string[]) =>
