@@ -62,14 +62,18 @@ describe.each(QUEUES)("The consumer of a queue %s", (_, queue) => {
     expect(commitShares(result).sort()).toEqual([0, 0, 0.5, 0.5]);
   });
 
-  test("keeps the unit that its publisher has taken.", async () => {
-    const result = await consumed(
-      "[keep: s]",
-      "items.s={count: 100, stock: 100, hold: 10s}",
-      "requests.get.does=[take: s, publish: q]",
-    );
-    expect(result.items?.s?.kept).toBe(offered(result));
-  });
+  test.each(["[keep: s]", "[write: other, keep: s]"])(
+    "keeps the unit that its publisher has taken, with %s.",
+    async (does) => {
+      const result = await consumed(
+        does,
+        "items.other={count: 50, turn: 1ms}",
+        "items.s={count: 100, stock: 100, hold: 10s}",
+        "requests.get.does=[take: s, publish: q]",
+      );
+      expect(result.items?.s?.kept).toBe(offered(result));
+    },
+  );
 
   test("calls no external service while its data centre is isolated.", async () => {
     const lagMs = async (...faults: string[]) => {

@@ -26,3 +26,9 @@ export const refOfAbout = (about: OrderNumber): number =>
 /** The first message of a step is about its publisher's row. Further ones share only the set, like the wages of a payroll. */
 export const aboutMessage = (publisher: OrderNumber, message: number): OrderNumber =>
   message === 0 || publisher < 0 ? publisher : aboutRef(setOfOrder(publisher), NONE, 0);
+
+const isUnit = (about: OrderNumber): boolean => itemOfAbout(about) !== NONE && refOfAbout(about) % 2 === 1;
+
+/** What a service's task is about after a visit. A row of another item does not replace its unit, which it may still have to keep. */
+export const aboutAfterVisit = (before: OrderNumber, visited: OrderNumber): OrderNumber =>
+  isUnit(before) && !isUnit(visited) ? before : visited;

@@ -32,7 +32,7 @@ import type { VisitReply } from "../../sets/set-calls.ts";
 import type { Arrivals } from "../../traffic/arrivals.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
 import type { StepWorkflow } from "../step-workflow.ts";
-import { aboutRef, aboutRow, itemOfAbout } from "./about.ts";
+import { aboutAfterVisit, aboutRef, aboutRow, itemOfAbout } from "./about.ts";
 import type { CellCalls } from "./cell-calls.ts";
 import { type ClientGroup, ClosedClients } from "./closed-clients.ts";
 import type { DirectPublishing } from "./direct-publishing.ts";
@@ -122,7 +122,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   private readonly unconfirmedHandler: number;
   private readonly closed: ClosedClients | undefined;
   private users: number;
-  /** By slot: the row or order of the request's first attempt. */
+  /** By slot: the row or order of the request's first attempt, or of a service's task before its visit. */
   private about = new Float64Array(1024);
 
   constructor(options: OwnRequestsOptions) {
@@ -226,6 +226,11 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     return this.about[slot];
   }
 
+  private setAbout(slot: RequestSlot, about: number): void {
+    if (slot >= this.about.length) this.about = enlarge(this.about, 2 * slot);
+    this.about[slot] = about;
+  }
+
   /** A row is the same everywhere. A user's own data are here now, unless guests keep their sets. */
   adopt(slot: RequestSlot, about: number): void {
     const request = this.requests.step(slot) - FIRST_OWN;
@@ -236,8 +241,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
 
   /** Begins an attempt at the start of the program. */
   private restart(slot: RequestSlot, about: number): void {
-    if (slot >= this.about.length) this.about = enlarge(this.about, 2 * slot);
-    this.about[slot] = about;
+    this.setAbout(slot, about);
     const { start } = this.program.requests[this.requests.step(slot) - FIRST_OWN];
     this.requests.setPlace(slot, start);
     this.requests.setDegraded(slot, false);
@@ -277,7 +281,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       return;
     }
     if (requests.isOfService(slot)) {
-      this.endVisit(slot, ENDING_OK, degraded, order);
+      this.endVisit(slot, ENDING_OK, degraded, aboutAfterVisit(this.about[slot], order));
       return;
     }
     const place = program.next[requests.place(slot)];
@@ -440,6 +444,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       }
     }
     const slot = requests.take(ownStep, 0, 0);
+    this.setAbout(slot, before);
     requests.setTask(slot, task);
     requests.setCall(slot, call);
     requests.attempt(slot, options.sim.now);
