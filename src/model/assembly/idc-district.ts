@@ -16,6 +16,7 @@ import { setsAsPublisher } from "../places/queue-places.ts";
 import { locationsOfReplicas } from "../places/set-places.ts";
 import { FanOut } from "../red-packets/fan-out.ts";
 import { SetWork, type Visit } from "../requests/custom/set-work.ts";
+import type { PartnerLimits } from "../services/partner-limits.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 import { SetGateway } from "../sets/set-gateway.ts";
 import { SetService } from "../sets/set-service.ts";
@@ -70,6 +71,7 @@ export class IdcDistrict {
       options.consumerHandler,
       () => cells,
     );
+    const campusLimits = new Map<string, PartnerLimits>();
     const cells: (SetCell | undefined)[] = plan.sets.map((set) =>
       set.idc === index
         ? makeSetCell({
@@ -81,6 +83,7 @@ export class IdcDistrict {
             timeline: this.timeline,
             onWrite,
             callForConsumer,
+            campusLimits,
           })
         : undefined,
     );

@@ -24,7 +24,7 @@ interface Instance {
 
 /**
  * Lets all regions, and the consumers of all queues, share the limits of their partners. Districts exchange only messages, so each
- * region and set announces its demand to the others, and the shares follow the demand of a second or two ago.
+ * region and group of sets announces its demand to the others, and the shares follow the demand of a second or two ago.
  */
 export function sharePartners(
   edges: readonly RegionEdge[],
@@ -35,8 +35,8 @@ export function sharePartners(
   const { scenario, startMs } = params;
   const users = scenario.regions.map((region) => region.users);
   const soleCallers = new Set(queuesByName(scenario.queues).keys());
-  for (const [name, { limit, pool }] of edges[0].users.partners) {
-    if (limit === undefined && pool === undefined) continue;
+  for (const [name, { limits }] of edges[0].users.partners) {
+    if ((limits.limit ?? limits.pool) === undefined) continue;
     const kinds = (estimateLoad(scenario).partners.get(name)?.loads ?? []).flatMap(({ kind, rateRps }) =>
       rateRps > 0 ? kind : [],
     );
@@ -70,20 +70,23 @@ export function sharePartners(
   }
 }
 
-/** The instances that the consumers of a queue call, one for each set; none if they call no partner with limits. */
+/** The instances that the consumers of a queue call, one for each group of sets; none if they call no partner with limits. */
 const instancesOf = (queue: string, idcs: readonly IdcDistrict[], params: WorldParams): Instance[] =>
   idcs.flatMap(({ cells, district }) =>
-    cells.flatMap(({ parts: { office, index } }) => {
-      const partner = office.book(queue)?.queue.partner;
-      return partner === undefined || (partner.limit ?? partner.pool) === undefined
+    [...group(cells, (cell) => cell.book(queue)?.queue.partner?.limits)].flatMap(([limits, sets]) =>
+      limits === undefined || (limits.limit ?? limits.pool) === undefined
         ? []
         : {
-            partner,
+            partner: sets[0].book(queue)?.queue.partner as Partner,
             district,
-            weight: Math.max(LEAST_SHARE / partner.sets, usersOf(index, params)),
-            catchUp: () => office.catchUp(),
-          };
-    }),
+            weight: Math.max(
+              LEAST_SHARE / limits.groups,
+              sum(sets, ({ parts }) => usersOf(parts.index, params)),
+            ),
+            // The queues of a group of several sets are never behind.
+            catchUp: () => sets[0].parts.office.catchUp(),
+          },
+    ),
   );
 
 /** The share of all users that a set has at the start. */
@@ -150,22 +153,22 @@ function listen(
 ) {
   const sim = federation.district(district);
   const inbox = federation.inbox(district);
-  const allCalls = expected.map((sets) => [...sets]);
-  const allConnections = expected.map((sets) => [...sets]);
+  const allCalls = expected.map((groups) => [...groups]);
+  const allConnections = expected.map((groups) => [...groups]);
   const heard = expected.map(() => 0);
   const divide = () => {
     const limits = divideLimit(allCalls);
     const pools = divideLimit(allConnections);
     for (const { partner, caller, place, catchUp } of here) {
       catchUp?.();
-      partner.shareLimit(limits[caller].share, limits[caller].ofSets[place], sim.now);
-      partner.sharePool(pools[caller].share, pools[caller].ofSets[place], sim.now);
+      partner.limits.shareLimit(limits[caller].share, limits[caller].ofGroups[place], sim.now);
+      partner.limits.sharePool(pools[caller].share, pools[caller].ofGroups[place], sim.now);
     }
   };
   const hear = (caller: number, place: number, calls: number, connections: number) => {
     allCalls[caller][place] = calls;
     allConnections[caller][place] = connections;
-    // One division is enough for all sets of a caller.
+    // One division is enough for all groups of a caller.
     if (++heard[caller] % expected[caller].length === 0) divide();
   };
   const handler = federation.onMessage(

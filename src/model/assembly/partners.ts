@@ -7,6 +7,7 @@ import { isBuiltInBank } from "../../scenario/steps.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import { Partner } from "../services/partner.ts";
+import type { PartnerLimits } from "../services/partner-limits.ts";
 
 type PartnerSpec = NonNullable<Scenario["partners"]>[string];
 
@@ -37,7 +38,7 @@ function makePartner(
   { k }: WorldParams,
   { serviceTime, connections, limit, timeout, whenFull, burst }: Omit<PartnerSpec, "made">,
   stream: RandomStream,
-  ofQueue?: { madeShare: number; sets: number },
+  ofQueue?: { madeShare: number; groups: number; limits: PartnerLimits | undefined },
 ): Partner {
   return new Partner({
     serviceMs: compileDistribution(serviceTime),
@@ -52,19 +53,43 @@ function makePartner(
   });
 }
 
-/** The partner that the consumers of a set's queue call; undefined if they call none. */
+/**
+ * The partner that the consumers of a set's queue call; undefined if they call none.
+ *
+ * @param campusLimits by queue: the limits that the sets of the campus use together. The first set adds them
+ */
 export function partnerOfQueue(
   params: WorldParams,
   queue: string,
-  { calls = "", serviceTime, isShared }: QueueSpec,
+  queueSpec: QueueSpec,
   stream: RandomStream,
+  campusLimits: Map<string, PartnerLimits>,
 ): Partner | undefined {
-  const { scenario, plan } = params;
-  const spec = queue === "wallet" ? creditor(scenario, serviceTime) : scenario.partners?.[calls];
-  return (
-    spec && makePartner(params, spec, stream, { madeShare: spec.made, sets: isShared ? 1 : plan.sets.length })
-  );
+  const spec = calledBy(params.scenario, queue, queueSpec);
+  if (spec === undefined) return undefined;
+  const isByCampus = sharesLimitsInCampus(params, queue, queueSpec);
+  const groups = queueSpec.isShared ? 1 : isByCampus ? campusesWithSets(params) : params.plan.sets.length;
+  const partner = makePartner(params, spec, stream, {
+    madeShare: spec.made,
+    groups,
+    limits: campusLimits.get(queue),
+  });
+  if (isByCampus) campusLimits.set(queue, partner.limits);
+  return partner;
 }
+
+/** Whether several sets of a campus use a partner's limits together. A coarse scale does not need that, because no call waits by chance. */
+export function sharesLimitsInCampus(params: WorldParams, queue: string, queueSpec: QueueSpec): boolean {
+  const { scenario, plan, k } = params;
+  const spec = calledBy(scenario, queue, queueSpec);
+  const hasLimits = (spec?.limit ?? spec?.connections) !== undefined;
+  return hasLimits && k === 1 && !queueSpec.isShared && plan.sets.length > campusesWithSets(params);
+}
+
+const campusesWithSets = ({ plan }: WorldParams): number => new Set(plan.sets.map(({ idc }) => idc)).size;
+
+const calledBy = (scenario: Scenario, queue: string, { calls = "", serviceTime }: QueueSpec) =>
+  queue === "wallet" ? creditor(scenario, serviceTime) : scenario.partners?.[calls];
 
 /** The bank that credits wallets; undefined if only its response time is modelled. */
 function creditor(scenario: Scenario, serviceTime: PartnerSpec["serviceTime"]): PartnerSpec | undefined {

@@ -1,28 +1,19 @@
 import type { Distribution } from "../../kernel/distribution.ts";
 import type { RandomStream } from "../../kernel/random.ts";
-import { COARSE_BURST } from "../../scenario/scale/partners.ts";
-import { Pool } from "../base/pool.ts";
-import { RateLimit } from "../base/rate-limit.ts";
 import { type FaultEffect, FaultSchedule } from "./fault-effect.ts";
 import { ENDING_FAILED, ENDING_OK, ENDING_REFUSED, ENDING_STOPPED, ENDING_TIMED_OUT } from "./link.ts";
+import { type LimitsOptions, PartnerLimits } from "./partner-limits.ts";
 
-interface PartnerOptions {
+interface PartnerOptions extends LimitsOptions {
   serviceMs: Distribution;
-  /** Maximum concurrent calls, and maximum calls a second; Infinity: no limit. */
-  connections: number;
-  ratePerS: number;
-  /** Calls beyond the rate limit that the partner accepts at once; default: none. */
-  burst?: number | undefined;
   /** Whether the partner rejects further calls. Otherwise they wait. */
   refuses?: boolean;
   /** Timeout of a call, including its wait for a connection [ms]. */
   timeoutMs: number;
   /** Share of the calls that is made; default 1. */
   madeShare?: number;
-  /** Number of sets whose consumers of one queue each have such an instance; default 1. */
-  sets?: number;
-  /** One simulated call stands for k. */
-  k: number;
+  /** The limits of another instance, which this one uses too; default: its own. */
+  limits?: PartnerLimits | undefined;
   stream: RandomStream;
 }
 
@@ -46,19 +37,7 @@ export class Partner {
   /** When the partner did the work, possibly after the timeout; Infinity: never [ms]. */
   effectMs = -0;
 
-  readonly pool: Pool | undefined;
-  readonly limit: RateLimit | undefined;
-  /** Shares of the partner's connections and rate limit that these callers may use, and that others use. */
-  poolShare = 1;
-  limitShare = 1;
-  poolElsewhere = 0;
-  limitElsewhere = 0;
-  /** The fractions of a queue's shares that the consumers of this set may use. */
-  poolOfSet = 1;
-  limitOfSet = 1;
-  readonly sets: number;
-  /** A set may have a fraction of a connection, but its pool has whole ones. So a call blocks its connection this many times as long. */
-  private heldFactor = 1;
+  readonly limits: PartnerLimits;
   /** How long the last call waited for its turn, and how long it would have taken afterwards without a fault [ms]. */
   private lastWaitMs = -0;
   private lastServiceMs = -0;
@@ -67,17 +46,15 @@ export class Partner {
   private readonly troubles = new FaultSchedule();
 
   constructor(options: PartnerOptions) {
-    const { connections, ratePerS, k } = options;
     this.options = options;
-    this.sets = options.sets ?? 1;
     this.madeShare = options.madeShare ?? 1;
-    this.pool = connections < Number.POSITIVE_INFINITY ? new Pool({ servers: connections, k }) : undefined;
-    this.limit = ratePerS < Number.POSITIVE_INFINITY ? new RateLimit({ ratePerS, k }) : undefined;
+    this.limits = options.limits ?? new PartnerLimits(options);
   }
 
   /** Makes a call at `atMs`, which is known at `nowMs`. Its caller may give up before the partner's timeout. */
   call(nowMs: number, atMs: number, patienceMs = Number.POSITIVE_INFINITY): void {
-    const { options, pool, limit } = this;
+    const { options, limits } = this;
+    const { pool, limit } = limits;
     const { serviceMs, stream } = options;
     if (this.madeShare < 1 && !stream.chance(this.madeShare)) {
       this.ending = ENDING_STOPPED;
@@ -86,7 +63,8 @@ export class Partner {
       return;
     }
     this.calls++;
-    if (options.refuses === true && this.isFull(nowMs, options.burst ?? 1)) {
+    limits.calls++;
+    if (options.refuses === true && limits.isFull(nowMs, options.burst ?? 1)) {
       this.refused++;
       this.crowdedOut++;
       this.ending = ENDING_REFUSED;
@@ -95,7 +73,7 @@ export class Partner {
       return;
     }
     const timeoutMs = Math.min(options.timeoutMs, patienceMs);
-    const turnAfterMs = options.refuses === true || limit === undefined ? 0 : this.limitedMs(nowMs, limit);
+    const turnAfterMs = options.refuses === true || limit === undefined ? 0 : limits.limitedMs(nowMs, limit);
     const waitMs = turnAfterMs + (pool?.backlogMs(nowMs + turnAfterMs) ?? 0);
     const { slower, delayMs, failShare, silentShare } = this.troubles.at(nowMs + waitMs);
     this.lastWaitMs = waitMs;
@@ -105,6 +83,7 @@ export class Partner {
     const fails = draw < failShare;
     if (!fails && draw < failShare + silentShare) neededMs = Number.POSITIVE_INFINITY;
     this.wantedMs += Math.min(neededMs, timeoutMs);
+    limits.wantedMs += Math.min(neededMs, timeoutMs);
     const isLate = waitMs + neededMs > timeoutMs;
     this.ending = isLate ? ENDING_TIMED_OUT : fails ? ENDING_FAILED : ENDING_OK;
     this.doneMs = atMs + Math.min(waitMs + neededMs, timeoutMs);
@@ -118,7 +97,7 @@ export class Partner {
     } else if (fails) this.failed++;
     if (!hasTurn) return;
     limit?.arrive(nowMs);
-    pool?.arrive(nowMs + turnAfterMs, this.heldFactor * Math.min(neededMs, timeoutMs - waitMs));
+    pool?.arrive(nowMs + turnAfterMs, limits.heldFactor * Math.min(neededMs, timeoutMs - waitMs));
   }
 
   /**
@@ -140,26 +119,10 @@ export class Partner {
     return atMs - fromMs;
   }
 
-  /** How long a call waits for its turn [ms]. With `burst`, the first calls after a pause do not wait. */
-  private limitedMs(nowMs: number, limit: RateLimit): number {
-    const { burst, k } = this.options;
-    if (burst === undefined) return limit.backlogMs(nowMs);
-    return (
-      Math.max(0, limit.backlogAt(nowMs) + 1 - Math.max(1, (this.limitOfSet * burst) / k)) / limit.ratePerMs
-    );
-  }
-
-  /** Whether the partner rejects a call now: its token bucket of size `burst` is empty, or its connections are in use. */
-  private isFull(nowMs: number, burst: number): boolean {
-    const { limit, pool, options } = this;
-    if (pool !== undefined && pool.backlogMs(nowMs) > 0) return true;
-    const places = Math.max(options.k === 1 ? 1 : COARSE_BURST, (this.limitOfSet * burst) / options.k);
-    return limit !== undefined && limit.backlogAt(nowMs) > places - 1;
-  }
-
   /** Loses a call on the way. Its caller waits for the timeout, as if the partner did not answer. */
   lose(): void {
     this.calls++;
+    this.limits.calls++;
     this.timedOut++;
   }
 
@@ -171,39 +134,6 @@ export class Partner {
   /** Mean response time without a wait or a fault [ms]. */
   get usualMs(): number {
     return this.options.serviceMs.mean;
-  }
-
-  /** Simulated connections that this instance may use; Infinity: no limit. */
-  get ownConnections(): number {
-    return (this.pool?.capacity ?? Number.POSITIVE_INFINITY) / this.heldFactor;
-  }
-
-  /** Sets the share of the rate limit that these callers may use, and this set's fraction of that share. */
-  shareLimit(share: number, ofSet: number, nowMs: number): void {
-    this.limitShare = share;
-    this.limitOfSet = ofSet;
-    this.limitElsewhere = 1 - share;
-    this.limit?.slow(nowMs, 1 / (share * ofSet));
-  }
-
-  /** Sets the share of the connections that these callers may use, and this set's fraction of that share. */
-  sharePool(share: number, ofSet: number, nowMs: number): void {
-    const { pool, options } = this;
-    if (pool === undefined) return;
-    const connections = options.connections * share;
-    const whole = Math.max(1, Math.round(connections));
-    this.poolShare = pool.isWhole ? whole / options.connections : share;
-    this.poolOfSet = ofSet;
-    this.poolElsewhere = 1 - share;
-    if (!pool.isWhole) {
-      pool.resize(connections * ofSet, nowMs);
-      return;
-    }
-    const servers = Math.ceil(whole / this.sets);
-    if (servers !== pool.capacity) pool.resize(servers, nowMs);
-    const heldFactor = servers / (whole * ofSet);
-    if (heldFactor !== this.heldFactor) pool.stretch(heldFactor / this.heldFactor, nowMs);
-    this.heldFactor = heldFactor;
   }
 
   /** Sets the share of the calls that is made. Other calls fail at once. */

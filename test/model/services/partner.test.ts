@@ -49,8 +49,8 @@ describe("A partner's connections", () => {
     expect(called(waiting, 3000)).toEqual([[4000, ENDING_OK]]);
     const slow = partner(1, NONE, 10_000);
     expect(called(slow, 0)).toEqual([[3000, ENDING_TIMED_OUT]]);
-    expect(slow.pool?.backlogMs(2999)).toBe(1);
-    expect(slow.pool?.backlogMs(3000)).toBe(0);
+    expect(slow.limits.pool?.backlogMs(2999)).toBe(1);
+    expect(slow.limits.pool?.backlogMs(3000)).toBe(0);
     // The call was slow, but did not wait for a connection.
     expect(slow).toMatchObject({ timedOut: 1, crowdedOut: 0 });
   });
@@ -67,8 +67,8 @@ describe("A partner's connections", () => {
   test("are in use for the duration of their calls.", () => {
     const bank = partner(4);
     called(bank, 0, 0);
-    expect(bank.pool?.busyMs(500)).toBe(1000);
-    expect(bank.pool?.busyMs(5000)).toBe(2000);
+    expect(bank.limits.pool?.busyMs(500)).toBe(1000);
+    expect(bank.limits.pool?.busyMs(5000)).toBe(2000);
   });
 });
 

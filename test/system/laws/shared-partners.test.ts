@@ -130,18 +130,40 @@ test.each(["limit=70/s", "connections=7"])(
   },
 );
 
+const ONE_CAMPUS = "regions=[{id: main, users: 100%, campuses: [a]}]";
+
 test.each(["limit=20/s", "connections=2"])(
   "The consumers of twelve sets together get a partner's capacity, and no more (%s).",
   async (takes) => {
-    const { books } = await run(
-      scenarioOf(SETS, [`partners.p.${takes}`, "sets.count=12", "queues.q.consumers=2"]),
-    );
-    const lastWaitMs = (1000 * (books?.q?.published ?? 0)) / 20 - 30_000;
-    expect(books?.q?.lagMs?.max).toBeGreaterThan(0.98 * lastWaitMs);
-    // The last set to drain gets the shares of the others late, so only the mean is exact.
-    expect((books?.q?.lagMs?.mean ?? 0) / (lastWaitMs / 2)).toBeCloseTo(1, 1);
+    const drain = async (...set: string[]) => {
+      const { books } = await run(
+        scenarioOf(SETS, [`partners.p.${takes}`, "sets.count=12", "queues.q.consumers=2", ...set]),
+      );
+      const workMs = (1000 * (books?.q?.published ?? 0)) / 20;
+      expect((books?.q?.lagMs?.mean ?? 0) / ((workMs - 30_000) / 2)).toBeCloseTo(1, 1);
+      // Sets do not serve their messages in a common order, so the capacity determines the end of the work, but not the longest lag.
+      const idleMs = (books?.q?.rightAgainAtMs ?? 0) - workMs;
+      expect(idleMs).toBeGreaterThan(0);
+      return idleMs;
+    };
+    // The partner is idle only until the first messages arrive.
+    expect(await drain(ONE_CAMPUS)).toBeLessThan(500);
+    // Three data centres average their demand over sqrt(3) x 100 calls, and hear of it within 2 s.
+    expect(await drain()).toBeLessThan(Math.sqrt(3) * 5000 + 2000);
   },
 );
+
+test.each([
+  // Erlang's loss formula for 8 connections and a load of 5.
+  ["one data centre are refused as often as those of one queue", [ONE_CAMPUS], 0.07],
+  // A known error: each data centre has a pool of its own, of 3 connections with a load of 5/3 x 9/8.
+  ["three data centres are refused as often as by three pools", [], 0.192],
+])("The calls of twelve sets in %s.", async (_, set, share) => {
+  const refusing = ["partners.p.connections=8", "partners.p.whenFull=refuse", "queues.q.retries=0"];
+  const { books } = await run(scenarioOf(SETS, [...refusing, "sets.count=12", ...set]));
+  // Three standard deviations of 1,500 calls.
+  expect(Math.abs((books?.q?.dead ?? 0) / (books?.q?.published ?? 0) - share)).toBeLessThan(0.03);
+});
 
 test.each(["set-00", "set-01"])(
   "Requests share a partner with the consumers that still work, if those of %s have stopped.",
@@ -164,11 +186,16 @@ test.each(["set-00", "set-01"])(
 );
 
 test.each([
-  ["80/s", true],
-  ["30/s", false],
-])("Sets that join later take none of the bank's credits before (%s).", async (credits, isMet) => {
-  const { goals } = await run(
-    scenarioOf(`
+  ["80/s", "one data centre", [ONE_CAMPUS], 0, true],
+  // A known error: a data centre without sets has almost no share at first. That can delay only the packets of the last second.
+  ["80/s", "three data centres", [], 1 / 60, true],
+  ["30/s", "three data centres", [], 1 / 60, false],
+])(
+  "Sets that join later take none of the bank's credits before (%s, %s).",
+  async (credits, _, set, lateMax, isMet) => {
+    const { goals } = await run(
+      scenarioOf(
+        `
 version: 1
 name: about 52 credits a second
 run: {to: 60s, scale: 1/1, drain: 60s}
@@ -179,10 +206,14 @@ traffic: {shake: {background: [], rounds: []}, send: {background: [{rate: 20/s}]
 sets: {count: 2, joins: [{at: 59s, count: 2}]}
 bank: {credits: ${credits}}
 budgets: [{id: late, figure: lateCredits, max: 5%}]
-`),
-  );
-  expect(goals?.[0]?.isKept).toBe(isMet);
-});
+`,
+        set,
+      ),
+    );
+    expect(goals?.[0]?.isKept).toBe(isMet);
+    expect((goals?.[0]?.value ?? 1) <= lateMax).toBe(isMet);
+  },
+);
 
 test("Consumers that share a partner, or work in the sets of another region, give the same bytes on two threads.", async () => {
   const scenario = scenarioOf(SETS, [

@@ -1,7 +1,7 @@
 import { Pool } from "../../base/pool.ts";
 import type { RateLimit } from "../../base/rate-limit.ts";
 import { counterIncrease } from "../../measure/part-series.ts";
-import type { Partner } from "../../services/partner.ts";
+import type { PartnerLimits } from "../../services/partner-limits.ts";
 
 /** Mean utilisation during the last windowMs, 0..1. */
 export type Load = (windowMs: number) => number;
@@ -11,15 +11,19 @@ export const loadOf = (part: Pool | RateLimit, now: () => number): Load =>
 
 /**
  * Utilisation of a partner's connections or rate limit, with the part that other callers use; undefined without this limit. For a queue, the
- * values of all sets add up to it.
+ * values of all groups add up to it.
  */
-export function partnerLoad(partner: Partner, part: "pool" | "limit", now: () => number): Load | undefined {
-  const limited = partner[part];
+export function partnerLoad(
+  limits: PartnerLimits,
+  part: "pool" | "limit",
+  now: () => number,
+): Load | undefined {
+  const limited = limits[part];
   if (limited === undefined) return undefined;
   const load = loadOf(limited, now);
   return part === "pool"
-    ? (windowMs) => partner.poolOfSet * (load(windowMs) * partner.poolShare + partner.poolElsewhere)
-    : (windowMs) => partner.limitOfSet * (load(windowMs) * partner.limitShare + partner.limitElsewhere);
+    ? (windowMs) => limits.poolOfGroup * (load(windowMs) * limits.poolShare + limits.poolElsewhere)
+    : (windowMs) => limits.limitOfGroup * (load(windowMs) * limits.limitShare + limits.limitElsewhere);
 }
 
 export function poolLoad(pool: Pool, now: () => number): Load {

@@ -58,7 +58,7 @@ function total<T>(all: Iterable<T>, figureOf: (figureOf: T) => number): number {
   return sum;
 }
 
-const behindMs = ({ pool, limit }: Partner, nowMs: number): number =>
+const behindMs = ({ limits: { pool, limit } }: Partner, nowMs: number): number =>
   finite(pool?.backlogMs(nowMs)) + finite(limit?.backlogMs(nowMs));
 
 /** A part that never comes back has an infinite backlog. It counts as 0, so that sums stay finite. */

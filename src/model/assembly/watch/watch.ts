@@ -65,10 +65,8 @@ function watchCalled(series: PartSeries, { cells, sim }: IdcDistrict, { scenario
     ["pool", "connectionsUtilisation"],
   ] as const) {
     for (const [queue, { calls = BANK }] of queuesByName(scenario.queues)) {
-      const loads = cells.flatMap(({ parts }) => {
-        const partner = parts.office.books.find(({ name }) => name === queue)?.queue.partner;
-        return (partner && partnerLoad(partner, part, () => sim.now)) ?? [];
-      });
+      const groups = new Set(cells.flatMap((cell) => cell.book(queue)?.queue.partner?.limits ?? []));
+      const loads = [...groups].flatMap((limits) => partnerLoad(limits, part, () => sim.now) ?? []);
       if (loads.length === 0) continue;
       const isBank = isBuiltInBank(calls, scenario);
       const record = new PartRecorder(series, isBank ? "bank" : "partners", calls);
@@ -134,8 +132,8 @@ function watchPartner(
 ): void {
   const isBank = isBuiltInBank(name, scenario);
   const record = new PartRecorder(series, isBank ? "bank" : "partners", name, k);
-  const pool = partnerLoad(partner, "pool", () => sim.now);
-  const limit = partnerLoad(partner, "limit", () => sim.now);
+  const pool = partnerLoad(partner.limits, "pool", () => sim.now);
+  const limit = partnerLoad(partner.limits, "limit", () => sim.now);
   if (pool !== undefined) record.level("connectionsUtilisation", pool);
   if (limit !== undefined) record.level(isBank ? "paymentsUtilisation" : "limitUtilisation", limit);
   watchCrowdedOut(record, [partner]);
