@@ -10,6 +10,6 @@ services:
 faults:
   - {kind: restartServers, service: web, batches: 2, at: 30s, for: 40s}
   - {kind: loseServers, service: web, servers: 1, at: 30s, for: 10s}
-  - {kind: restartServers, service: web, batches: 1, at: 15s, for: 2s, off: true}
+  - {kind: restartServers, service: web, batches: 1, at: 15s, for: 2s, "off": true}
 budgets:
   - {id: up, figure: availability, when: {from: 33s, to: 39s}, min: 95%}
