@@ -18,6 +18,6 @@ requests: {order: {does: [call: edge]}}
 services:
   edge: {threads: none, does: [call: orders], calls: {orders: {timeout: 1s}}}
   orders: {servers: 5, threads: 20, cores: 1, health: {every: 2s}, does: [logic: {exponential: 50ms}]}
-faults: [{kind: grayService, service: orders, servers: 1, failures: 100%, at: 5s, for: 50s}]
+faults: [{kind: grayService, service: orders, servers: 1, failures: 100%, at: 22s, for: 33s}]
 actions: [{name: cost cut, set: services.orders.servers, to: 3, at: 20s}]
 budgets: [{id: up, figure: availability, min: 99%}]
