@@ -224,6 +224,17 @@ requests: {look: {does: [{call: store}]}}
 faults: [{kind: loseServers, service: store, servers: 1, at: 500ms}]
 `;
 
+/** One of two servers stays frozen, unless it is restarted. */
+const FROZEN = `version: 1
+name: a frozen server
+defaults: neutral
+run: {from: 2026-01-01 09:00, to: 4s, drain: 1s}
+traffic: {look: {background: [{from: 0s, to: 4s, rate: 20/s}]}}
+services: {store: {servers: 2, threads: 9, health: {every: 200ms, timeout: 100ms}, does: [{logic: 10ms}]}}
+requests: {look: {does: [{call: store}]}}
+faults: [{kind: grayService, service: store, servers: 1, frozen: true, at: 500ms}]
+`;
+
 /** Keys that matter neither on a good day nor in this trouble, by when they do; with a scenario, that is tried. */
 const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "client.busyPause": { when: "busy pages are tried again", text: FULL },
@@ -254,6 +265,9 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "sets.health.probes": { when: "a mask lasts", text: MASKED },
   "sets.health.byCalls": { when: "it is false", text: MASKED },
   "services.front.overload.threshold": { when: "a flood", text: FLOOD },
+  "services.front.overload.window": { when: "a flood", text: FLOOD },
+  "services.front.health.restart": { when: "a running server fails its checks" },
+  "services.store.health.restart": { when: "a running server fails its checks", text: FROZEN },
   "services.store.scaling.replaceAfter": { when: "a server stays lost", text: REPLACED },
   "sets.health.rampFrom": { when: "a set is unmasked while orders are created" },
   "services.store.overload.threshold": { when: "a flood" },

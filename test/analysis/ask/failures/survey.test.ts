@@ -86,7 +86,12 @@ test("an idle backup line is in use, and a lost region shows its RTO and lost wr
 
 test("a single server of a huge system is not tried at a scale that would take many servers", async () => {
   const sizes = ["web", "stock"].map((name) => `services.${name}.servers=30000`);
-  const huge = ["run.scale=1/50", "traffic.browse.background.0.rate=100k/s", ...sizes];
+  const huge = [
+    "run.scale=1/50",
+    "traffic.browse.background.0.rate=100k/s",
+    "queues.mails.consumers=400",
+    ...sizes,
+  ];
   expect(await surveyed(["server/web/down"], shopTrials(huge))).toMatchObject({
     rows: [],
     notRun: [{ id: "server/web/down" }],
