@@ -33,13 +33,21 @@ export function importBuilt(fileOf = compiledFile): Plugin {
   };
 }
 
-/** Before the tests: compiles the sources that have changed, and bundles them if one of the chosen tests needs that. */
-export default function build({ vitest }: TestProject): () => void {
-  const options = needsBundles(vitest.state.getPaths()) ? [] : ["--no-bundles"];
-  const { status } = spawnSync(process.execPath, [join(SRC, "build/build.js"), ...options], {
-    stdio: "inherit",
-  });
+/** Vitest has loaded the compiler already, so this is quicker than another process. */
+async function compileModules(): Promise<void> {
+  const { compile } = await import(new URL("../src/build/compile.js", import.meta.url).href);
+  await compile();
+}
+
+function buildProgram(): void {
+  const { status } = spawnSync(process.execPath, [join(SRC, "build/build.js")], { stdio: "inherit" });
   if (status !== 0) throw new Error("the build failed");
+}
+
+/** Before the tests: compiles the sources that have changed, and bundles them if one of the chosen tests needs that. */
+export default async function build({ vitest }: TestProject): Promise<() => void> {
+  if (needsBundles(vitest.state.getPaths())) buildProgram();
+  else await compileModules();
   // The tests' processes inherit this folder, so that their temporary files are removed with it.
   const folder = mkdtempSync(join(realpathSync(tmpdir()), "hb-"));
   for (const name of ["TMPDIR", "TEMP", "TMP"]) process.env[name] = folder;

@@ -1,11 +1,11 @@
-// Builds the program, without checking types, unless the build is up to date. With `--no-bundles`, it only compiles the modules.
+// Builds the program, without checking types, unless the build is up to date.
 import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { compile } from "./compile.js";
 import { DIST, filesIn, hashOf, MANIFESTS, STAMP, textOf } from "./files.js";
 
 await compile();
-export const hasNewBundles = !process.argv.includes("--no-bundles") && (await updateBundles());
+export const hasNewBundles = await updateBundles();
 
 /** @returns whether the bundles were outdated */
 async function updateBundles() {

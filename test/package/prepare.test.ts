@@ -74,7 +74,7 @@ test("an updated clone runs the old code under the old version until `npm ci`, a
 test("bundles are rebuilt after a unit test has compiled the changed source", () => {
   build();
   checkOut("1.0.0", "new");
-  expect(outputOf("node src/build/build.js --no-bundles")).toBe("");
+  outputOf(`node -e "import('./src/build/compile.js').then(({ compile }) => compile())"`);
   build();
   expect(run()).toBe("1.0.0 new");
 });
