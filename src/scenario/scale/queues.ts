@@ -9,6 +9,7 @@ import { begunIn } from "../flow/rates.ts";
 import { withSteadyTraffic } from "../flow/steady.ts";
 import { meanMs } from "../flow/times.ts";
 import { activeActions, activeFaults } from "../names.ts";
+import { settingOfQueue } from "../parts/actions.ts";
 import { BANK } from "../parts/bank.ts";
 import { faultTarget } from "../parts/faults.ts";
 import { isBuiltIn, type QueueSpec, queueCount, queuesByName } from "../parts/queues.ts";
@@ -107,9 +108,7 @@ function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec:
     slowdowns: faults
       .map((fault) => ({ messageMs: messageMsDuring(fault), at: fault.at, forMs: fault.forMs }))
       .filter(({ messageMs }) => messageMs > usualMs),
-    sizes: activeActions(scenario).flatMap(({ set, to }) =>
-      set === `queues.${name}.consumers` ? Number(to) : [],
-    ),
+    sizes: activeActions(scenario).flatMap(({ set, to }) => (set === settingOfQueue(name) ? Number(to) : [])),
     mayHaveBacklog: (ratePerMs * usualMs) / spec.consumers >= BUSY_MIN || faults.length > 0 || hasAction,
   };
 }
@@ -143,7 +142,7 @@ const slowsConsumers = (fault: Fault): boolean =>
 /** Minimum number of simulated messages during a fault of consumers or brokers. The first of them misses a tenth of the fault. */
 const HALTED_MIN = 10;
 
-/** The first message becomes the oldest, so a rush later in the fault does not make up for a quiet beginning. */
+/** The first message becomes the oldest, so a spike later in the fault does not make up for a quiet beginning. */
 const ofHalts = ({ faults, rateDuring, allowedLagMs }: PooledQueue): number[] =>
   faults
     .filter(({ kind }) => kind === "stopConsumers" || kind === "loseBroker")
