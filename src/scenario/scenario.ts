@@ -86,6 +86,13 @@ export function architectureSchema(custom?: CustomNames) {
     costs: costsSchema,
     words: wordsSchema,
     metrics: metricsSchema,
+    doubts: z
+      .array(
+        text(
+          "Why the input may have been misread, such as a unit that contradicts its file. hongbao adds these entries when it loads a scenario. While there is one, no budget or gate passes",
+        ),
+      )
+      .optional(),
   });
 }
 

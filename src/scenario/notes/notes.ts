@@ -72,6 +72,7 @@ const ownKinds =
 
 /** All notes on a scenario, in the order in which `validate` prints them. Add new notes here. */
 const RULES: readonly Rule[] = [
+  { notes: ownKinds(({ doubts = [] }) => doubts), alsoIn: ["run", "check"] },
   { notes: ownKinds((_scenario, _flow, source) => [...new Set(source?.notes)]), alsoIn: ["run"] },
   { notes: ownKinds(notesOnTraffic), alsoIn: ["run"] },
   { notes: notesOnSize, alsoIn: ["run"] },

@@ -174,7 +174,14 @@ type Visit = (path: string, value: unknown, leaf: LeafRecord, schema: z.core.$Zo
 export function eachValue(scenario: Scenario, visit: Visit): void {
   // Budgets, the failure gate, switches that nobody uses, and published figures affect no simulated figure.
   collect(
-    { ...scenario, budgets: [], failures: undefined, switches: undefined, published: undefined },
+    {
+      ...scenario,
+      budgets: [],
+      failures: undefined,
+      switches: undefined,
+      published: undefined,
+      doubts: undefined,
+    },
     schemaOfRead(scenario),
     "",
     [],

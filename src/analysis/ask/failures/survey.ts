@@ -99,7 +99,7 @@ export async function repairedSurvey(trials: Trials, options: SurveyOptions): Pr
   const rows = asked.map(({ failure, tooEarly, experiments }) => {
     const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
     const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
-    const untested = tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
+    const untested = scenario.doubts?.[0] ?? tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
     return "why" in row || row.unused !== undefined || untested === undefined ? row : { ...row, untested };
   });
   const goals = baselines.flatMap(({ result }) => result.goals ?? []);
