@@ -14,6 +14,7 @@ import { InvariantError } from "../../kernel/invariant.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { NEVER } from "../base/never.ts";
 import type { ApplyLimit } from "./appliers.ts";
+import type { WriteLoss } from "./lost-writes.ts";
 import { nthSmallest } from "./nth-smallest.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
 import { type Failover, type FailoverDelays, Replicas } from "./replicas.ts";
@@ -162,6 +163,7 @@ export class ReplicaGroup {
     }
     state.trim(nowMs);
     this.version = state.log.add(nowMs, ackMs, previous, replication.arrivalMs, item);
+    state.lost.noteWrite(nowMs, item);
     if (this.isOrdered) state.deliverEarlierVersions(this.version);
     state.appliers?.add(this.version, this.primary);
     return ackMs;
@@ -320,6 +322,17 @@ export class ReplicaGroup {
     return this.state.leader.replica;
   }
 
+  /** Whether a write from the main side would be acknowledged at `nowMs`. It changes nothing. */
+  acceptsWritesAt(nowMs: number): boolean {
+    const { state, replication, isOrdered } = this;
+    if (isOrdered && !state.leader.servesAt(nowMs)) return false;
+    if (isOrdered && replication.semiSync !== undefined) return true;
+    let ready = 0;
+    for (let i = 0; i < this.replicas; i++)
+      if (isOrdered ? state.inStep(i, nowMs) : state.servesTo(i, state.sides.main, nowMs)) ready++;
+    return ready >= replication.writeQuorum;
+  }
+
   /** Changes of the primary. */
   get failovers(): readonly Failover[] {
     return this.state.leader.failovers;
@@ -364,7 +377,12 @@ export class ReplicaGroup {
 
   /** Acknowledged writes that are on no disk any longer, or that a new primary never received. */
   get lostAcknowledged(): number {
-    return this.state.lostAcknowledged;
+    return this.state.lost.count;
+  }
+
+  /** The lost writes by failure, with the period that they cover. */
+  get losses(): readonly WriteLoss[] {
+    return this.state.lost.losses;
   }
 
   /** The longest time for which one of the last writes before a failure was acknowledged, but on no survivor [ms]. */
@@ -374,7 +392,7 @@ export class ReplicaGroup {
 
   /** Acknowledged writes to an item that are lost. */
   lostOf(item: number): number {
-    return this.state.lostOfItem.get(item) ?? 0;
+    return this.state.lost.ofItem(item);
   }
 }
 

@@ -1,5 +1,6 @@
 import { NEVER } from "../base/never.ts";
 import { Appliers, type ApplyLimit } from "./appliers.ts";
+import { LostWrites } from "./lost-writes.ts";
 import { APART, MISSED, WriteLog } from "./write-log.ts";
 
 /** Writes that reached every replica this long ago are deleted [ms], because writes may be computed this far ahead of reads. */
@@ -33,10 +34,7 @@ export class ReplicaLogs {
   readonly appliers: Appliers | undefined;
   /** By replica: when its newest copy arrives [ms]. */
   readonly lastArrivalMs: Float64Array;
-  /** Acknowledged writes that are on no disk any longer, or that a new primary never received. */
-  lostAcknowledged = 0;
-  /** By the number of an item: lost writes to it. */
-  readonly lostOfItem = new Map<number, number>();
+  readonly lost = new LostWrites();
 
   protected readonly ordered: boolean;
   private readonly recovery: number;
@@ -225,13 +223,11 @@ export class ReplicaLogs {
   }
 
   /** Marks a version as lost on all replicas. */
-  protected lose(version: number): void {
+  protected lose(version: number, failedMs: number): void {
     const { log, count } = this;
     const at = log.at(version);
     if (log.acknowledgedMs[at] === NEVER) return;
-    this.lostAcknowledged++;
-    const item = log.item[at];
-    this.lostOfItem.set(item, 1 + (this.lostOfItem.get(item) ?? 0));
+    this.lost.add(failedMs, log.beganMs[at], log.acknowledgedMs[at], log.item[at]);
     log.acknowledgedMs[at] = NEVER;
     log.arrivalMs.fill(NEVER, at * count, (at + 1) * count);
   }

@@ -113,8 +113,9 @@ export class Replicas extends ReplicaLogs {
       if (log.arrivalMs[at] !== APART) log.arrivalMs[at] = MISSED;
       let held = false;
       for (let i = 0; i < count; i++) held ||= i !== replica && this.holds(version, i, nowMs);
-      if (!held) this.lose(version);
+      if (!held) this.lose(version, nowMs);
     }
+    if (range(count).every((i) => this.isEmpty(i, nowMs))) this.lost.addAll(nowMs);
     // Without a primary, the caller has sent each write to all replicas.
     if (this.ordered) this.noteExposure(range(count).filter((i) => i !== replica));
   }
@@ -181,7 +182,7 @@ export class Replicas extends ReplicaLogs {
         log.acknowledgedMs[log.at(version)] <= nowMs &&
         replicas.every((i) => this.arrivalMs(version, i) > nowMs)
       )
-        this.lose(version);
+        this.lose(version, nowMs);
   }
 
   /** Makes the new primary's log the reference: acknowledged writes that it lacks are lost. */
