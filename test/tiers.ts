@@ -58,6 +58,7 @@ const SLOW = [
   "analysis/ask/causes/suspects",
   "system/assumed/*",
   "bench/benches",
+  "cli/advice-passes-check",
   "system/brokers/*",
   "analysis/capacity/order/order",
   "analysis/capacity/order/printed-rows",

@@ -102,7 +102,7 @@ export class FailureJudge {
   async gate(rows: readonly RequiredFailure[], seeds = SHIFTS_MS.length): Promise<Gate> {
     const gate = new Gate(rows, this.commandOf);
     for (const seed of this.seeds.slice(0, seeds)) {
-      await gate.addSeed(this.trials, seed);
+      await gate.addSeed(this.trials, seed, { isVerdictEnough: true });
       this.stopIfAborted();
       if (gate.rows.some((row) => gate.verdictOf(row).verdict !== "pass")) break;
     }

@@ -22,6 +22,10 @@ export function fittingRange(range: Range, scenarioAt: (value: number) => Scenar
   return bound === undefined ? { range } : { range: { ...range, high }, bound };
 }
 
+/** The first service whose callers open more connections than the service takes. */
+export const excessDemand = (scenario: Scenario) =>
+  connectionDemands(scenario, estimateLoad(scenario)).find(exceedsLimit);
+
 /** The last value of a range with which all connections can be opened, or its first value, and the reason why larger values fail. */
 export function lastFitting(
   range: Range,
@@ -29,7 +33,7 @@ export function lastFitting(
 ): { readonly fits: number; readonly bound?: string } {
   const demandAt = (value: number) => {
     const scenario = scenarioAt(value);
-    return scenario && connectionDemands(scenario, estimateLoad(scenario)).find(exceedsLimit);
+    return scenario && excessDemand(scenario);
   };
   const step = range.step ?? 1;
   const steps = Math.floor((range.high - range.low) / step);

@@ -1,3 +1,4 @@
+import { groups, least } from "d3-array";
 import { LOAD } from "../../result/capacity/axis.ts";
 import {
   type Larger,
@@ -58,11 +59,17 @@ function layoutFor(
 ): Larger | undefined {
   const grown = (key: string, count: number) =>
     seen.grown?.(key, count) ?? { count, overrides: seen.resized(key, count) };
-  const to = parts.flatMap(({ full, size }, part) =>
-    full === null || size === null || full.load >= before
-      ? []
-      : [{ part, size, ...grown(size.key, amountOf(size, (margin * load) / full.load)) }],
+  const saturated = parts.flatMap(({ full, size }, part) =>
+    full === null || size === null || full.load >= before ? [] : [{ part, size, fullAt: full.load }],
   );
+  // Parts that share a size need one purchase, for the part that is saturated first.
+  const to = groups(saturated, ({ size }) => size.key)
+    .flatMap(([, sharing]) => least(sharing, ({ fullAt }) => fullAt) ?? [])
+    .map(({ part, size, fullAt }) => ({
+      part,
+      size,
+      ...grown(size.key, amountOf(size, (margin * load) / fullAt)),
+    }));
   if (to.length === 0 || to.some(({ size, count }) => count > largestUseful(size))) return undefined;
   const cost = to.reduce((sum, { size, count }) => sum + (count - size.count) * (size.each ?? Number.NaN), 0);
   return {

@@ -45,18 +45,20 @@ export const withRequired = (scenario: AnyScenario, more: readonly Budget[] = []
     architecture: (architecture) => {
       const judged = { ...architecture, budgets: judgedBudgets(architecture) };
       const { budgets } = isRequired(judged) ? judged : withGoals(judged);
-      return { ...judged, budgets: [...budgets, ...more] };
+      const others = budgets.filter((budget) => !more.some(({ id }) => id === budget.id));
+      return { ...judged, budgets: [...others, ...more] };
     },
     lab: (lab) => lab,
   });
 
-/** Goals for queues whose keys are varied, and that no budget covers. Without one, a single consumer would always be enough. */
+/** Goals for queues whose keys are varied, and that no required budget limits. Without one, a single consumer would always be enough. */
 export function goalsForQueues(scenario: Scenario, keys: readonly string[]): Budget[] {
+  const required = scenario.budgets.filter(({ severity, max }) => severity === "error" && max !== undefined);
   return budgetsSchema.parse(
     [...queuesByName(scenario.queues)].flatMap(([queue, { allowedLag }]) =>
       allowedLag !== undefined &&
       keys.some((key) => key.startsWith(`queues.${queue}.`)) &&
-      !scenario.budgets.some((budget) => "queue" in budget && budget.queue === queue)
+      !required.some((budget) => "queue" in budget && budget.queue === queue)
         ? { id: `${queue}-in-time`, figure: "queueAge", queue, max: duration.print(allowedLag) }
         : [],
     ),

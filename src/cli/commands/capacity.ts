@@ -221,6 +221,8 @@ async function find(
 ): Promise<SearchOutcome> {
   const { notesOnScale } = await import("../../scenario/scale/scale-notes.ts");
   const { deliverCapacity, deliverMix } = await import("../sweep/deliver-search.ts");
+  const { atMostWork, inWholeWorkRange } = await import("../../analysis/capacity/most-work.ts");
+  const hardest = atMostWork(searching);
   const { trials } = searching;
   const { k } = trials.setup.window;
   const scenarioAt = (values: readonly string[]) => trials.scenarioAt(overridesAt(ranges, values));
@@ -230,9 +232,15 @@ async function find(
   if (mixes !== undefined) {
     const { findMix } = await import("../../analysis/capacity/mix/find-mix.ts");
     const { unlessTooCoarse } = await import("../../analysis/capacity/too-coarse.ts");
-    const searched = await findMix(mixes, searching);
+    const searched = await findMix(mixes, hardest);
     const answer = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
-    const found = answer ? unlessTooCoarse(searched, scenarioAt(answer.values), k) : searched;
+    const found = answer
+      ? await inWholeWorkRange(
+          unlessTooCoarse(searched, scenarioAt(answer.values), k),
+          searching,
+          overridesAt(ranges, answer.values),
+        )
+      : searched;
     const notes = [...found.notes, ...notesOnScale(scenarioAt(ranges.map(({ ends: [low] }) => low)), k)];
     return {
       exitCode: exitOf(found),
@@ -247,12 +255,15 @@ async function find(
   const hasFractions =
     range.step === undefined && trials.isValid(overridesAt(ranges, [String(range.low + 0.5)]));
   const within = hasFractions ? { ...range, whole: false } : range;
-  const found = await (path === LOAD
-    ? withOrder(await findLoad(isOpen ? undefined : within, searching), searching)
-    : findLimit(path, within, searching));
+  const searched = await (path === LOAD
+    ? findLoad(isOpen ? undefined : within, hardest)
+    : findLimit(path, within, hardest));
+  const answer = overridesAt(ranges, [(searched.proven?.at ?? searched.to).text]);
+  const limit = await inWholeWorkRange(searched, searching, answer);
+  const found = path === LOAD ? await withOrder(limit, searching) : limit;
   const notes = [...found.notes, ...notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k)];
   const { runAtLimit } = await import("../../analysis/capacity/run-at-limit.ts");
-  const run = await runAtLimit(found, searching);
+  const run = await runAtLimit(found, hardest);
   return {
     exitCode: exitOf(found),
     deliver: (...where) => deliverCapacity({ ...found, ...untested, notes }, run, ...where),

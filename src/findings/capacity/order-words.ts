@@ -80,7 +80,7 @@ function headlineOf(order: Order): Pick<SearchAnswer, "headline" | "figure"> {
 /** A headline names at most this many additions. */
 const ADDITIONS_MAX = 2;
 
-/** "28 access servers", "7.1 % of carrier bandwidth" */
+/** "28 access servers", "7.1 % of carrier downlink bandwidth" */
 function additionsOf(choice: Choice): string[] {
   const grown = grownItems(choice);
   const paid = grown.filter((item) => !isScalingMinimum(item));

@@ -48,7 +48,7 @@ const caseResult = z.strictObject({
 /** A row of a capacity plan: a value that an option changes, in one place if the system has several. */
 const item = z.strictObject({
   key: z.string(),
-  /** The words of its size, which values that grow together share: "carrier bandwidth". */
+  /** The words of its size, which values that grow together share: "sets". */
   what: z.string(),
   /** Words for this value alone, if they differ: "uplink of each carrier entry". */
   label: z.string().optional(),

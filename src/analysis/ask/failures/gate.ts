@@ -54,8 +54,12 @@ export class Gate {
     });
   }
 
-  /** Runs the open rows with the next seed. */
-  async addSeed(trials: Trials, seed: string): Promise<void> {
+  /**
+   * Runs the open rows with the next seed.
+   *
+   * @param isVerdictEnough skips the run without a repair after a miss. The limits of an accepted risk have to cover that run, too.
+   */
+  async addSeed(trials: Trials, seed: string, { isVerdictEnough = false } = {}): Promise<void> {
     const { open, commandOf } = this;
     const shiftMs = SHIFTS_MS[this.surveys.length] ?? 0;
     const failures = open.map(({ entry }) => entry.failure);
@@ -65,23 +69,24 @@ export class Gate {
       const { entry, survivals } = gateRow;
       const found = survey.rows.find(({ id }) => id === entry.failure.id);
       const row = found && (entry.mustKeepData ? found : withoutLimitedLoss(found));
+      const isMissed = judgeFailure([gateRunOf(entry, row, survey)], entry.accepted).misses > 0;
       // Minutes of a broken part depend little on the seed, so one run that meets all goals is enough.
       const mustLast =
-        entry.rule === "survive" &&
-        survivals[0]?.state !== "met" &&
-        judgeFailure([gateRunOf(entry, row, survey)], entry.accepted).misses === 0;
+        entry.rule === "survive" && survivals[0]?.state !== "met" && !(isMissed && isVerdictEnough);
       const plan = row && row.unused === undefined && mustLast && planner.plan(entry.failure, seed, shiftMs);
-      return { gateRow, row, plan };
+      return { gateRow, row, plan, isMissed };
     });
     await prepare(
       trials,
       repaired.flatMap(({ plan }) => plan || []),
     );
-    for (const { gateRow, row, plan } of repaired) {
+    for (const { gateRow, row, plan, isMissed } of repaired) {
       const found = plan ? await survival(trials, plan, "gate") : undefined;
       const judged = row && found ? withSurvival(row, found, commandOf) : row;
       gateRow.runs.push(
-        found?.isMissing ? { why: `not run: ${found.why}` } : gateRunOf(gateRow.entry, judged, survey),
+        found?.isMissing && !isMissed
+          ? { why: `not run: ${found.why}` }
+          : gateRunOf(gateRow.entry, judged, survey),
       );
       if (judged) gateRow.seen.push(judged);
       if (found) gateRow.survivals.push(found);

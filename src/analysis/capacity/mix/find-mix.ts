@@ -7,10 +7,12 @@ import {
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { architectureOf } from "../../../scenario/by-kind.ts";
+import { demandText } from "../../../scenario/notes/notes-on-connections.ts";
 import { SearchRuns } from "../../ask/limit/tested.ts";
 import { overridesOf } from "../../ask/trials/overrides.ts";
 import { hasFigure } from "../../experiment/excess.ts";
 import { goalsOf } from "../findings.ts";
+import { excessDemand } from "../fitting-range.ts";
 import { busyParts } from "../parts-full.ts";
 import { measure, overloads, type SearchContext, tableOf } from "../trying.ts";
 import type { Grid } from "./grid.ts";
@@ -35,7 +37,11 @@ export async function findMix(
   const tested = new SearchRuns(grid, limits, runsMax, (wanted) =>
     measure(searching, axes, wanted, isArchitecture),
   );
-  const found = await searchMix(tested, costs);
+  const found = await searchMix(tested, costs, (x) => {
+    const scenario = architectureOf(trials.scenarioAt(overridesOf(axes, grid.texts(x))));
+    const demand = scenario && excessDemand(scenario);
+    return demand && demandText(demand);
+  });
   const all = tested.values.sort((a, b) => costAt(costs, a) - costAt(costs, b) || a - b);
   const placeOf = (x: number | undefined) => (x === undefined || !all.includes(x) ? null : all.indexOf(x));
   const cheapest = placeOf(found.cheapest);

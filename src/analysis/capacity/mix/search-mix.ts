@@ -22,28 +22,64 @@ const SURE = 3;
  * Searches for the cheapest mix that meets all budgets. It assumes that larger values never do harm. It first finds the minimum of each
  * value, with all others at their maximum. Then it repeatedly tests the mix that decides most others. All mixes that the answer depends on
  * are tested with several seeds, the same for all mixes; if these contradict a result, the search continues.
+ *
+ * @param whyTooLarge why a mix opens too many connections. If the largest mix fails and does so, only the other mixes are searched.
  */
-export async function searchMix(tested: SearchRuns<Grid>, costs: Float64Array): Promise<FoundMix> {
+export async function searchMix(
+  tested: SearchRuns<Grid>,
+  costs: Float64Array,
+  whyTooLarge: (x: number) => string | undefined = () => undefined,
+): Promise<FoundMix> {
+  const status = await checkEndsOfRange(tested);
+  if (status === "all hold") return { status, notes: [], cheapest: 0, atLeast: costAt(costs, 0) };
+  if (status === "found") {
+    await findFloors(tested);
+    return cheapestMix(tested, costs, () => false);
+  }
+  const why = whyTooLarge(tested.span.top);
+  if (why === undefined) return { status, notes: [] };
+  const found = await cheapestMix(
+    tested,
+    without(tested.span, costs, tested.span.top),
+    (x) => whyTooLarge(x) !== undefined,
+  );
+  return {
+    ...found,
+    status: found.status === "none holds" ? status : found.status,
+    notes: [...found.notes, `mixes that open too many connections are left out. In the largest mix, ${why}`],
+  };
+}
+
+/** Takes a mix and all larger mixes out of a search, by giving them an infinite cost. */
+const without = (grid: Grid, costs: Float64Array, mix: number): Float64Array =>
+  costs.map((cost, x) => (Number.isFinite(cost) && grid.isWithin(mix, x) ? Number.POSITIVE_INFINITY : cost));
+
+const TOO_FEW_RUNS = "there were too few runs to rule out all cheaper mixes: raise --runs";
+
+async function cheapestMix(
+  tested: SearchRuns<Grid>,
+  allCosts: Float64Array,
+  isTooLarge: (x: number) => boolean,
+): Promise<FoundMix> {
   const grid = tested.span;
-  const ends = await checkEndsOfRange(tested);
-  if (ends !== "found")
-    return {
-      status: ends,
-      notes: [],
-      ...(ends === "all hold" ? { cheapest: 0, atLeast: costAt(costs, 0) } : {}),
-    };
-  await findFloors(tested);
+  let costs = allCosts;
   for (;;) {
-    const { good, bad } = knownOf(tested);
+    const { good, bad } = knownOf(tested, costs);
     const best = cheapestOf(costs, good) ?? grid.top;
     const open = openMixes(grid, costs, (1 - TOLERANCE) * costAt(costs, best), bad);
     const next = nextMix(grid, costs, open);
+    if (next !== undefined && isTooLarge(next)) {
+      costs = without(grid, costs, next);
+      continue;
+    }
+    if (good.length === 0 && next === undefined) return { status: "none holds", notes: [] };
     const wanted = next === undefined ? mixesToConfirm(tested, costs, best) : { places: [next], seeds: 1 };
     const isEnough = wanted === undefined;
     if (!isEnough && tested.affords(wanted.places, wanted.seeds, next === undefined ? 0 : LIMIT_SEEDS)) {
       await tested.test(wanted.places, wanted.seeds);
       continue;
     }
+    if (good.length === 0) return { status: "no data", notes: [TOO_FEW_RUNS] };
     // If the runs are used up, a mix tested with several seeds is preferred to one tested with a single seed.
     const cheapest = isEnough
       ? best
@@ -54,14 +90,14 @@ export async function searchMix(tested: SearchRuns<Grid>, costs: Float64Array): 
     const proven = await prove(tested, cheapest);
     // The proof runs more seeds, with which the mix may fail.
     if (!holdsAt(tested, cheapest)) continue;
-    const left = openMixes(grid, costs, costAt(costs, cheapest), knownOf(tested).bad);
+    const left = openMixes(grid, costs, costAt(costs, cheapest), knownOf(tested, costs).bad);
     const atLeast = left.reduce((least, x) => Math.min(least, costAt(costs, x)), costAt(costs, cheapest));
     return {
       status: "found",
       cheapest,
       atLeast,
       ...(proven === undefined ? {} : { proven }),
-      notes: isEnough ? [] : ["there were too few runs to rule out all cheaper mixes: raise --runs"],
+      notes: isEnough ? [] : [TOO_FEW_RUNS],
     };
   }
 }
@@ -99,9 +135,10 @@ async function findFloors(tested: SearchRuns<Grid>): Promise<void> {
   if (tested.affords([corner], 1)) await tested.test([corner], 1);
 }
 
-function knownOf(tested: SearchRuns<Grid>): TestedMixes {
+/** The failure of a mix that is out of the search says nothing about smaller mixes. */
+function knownOf(tested: SearchRuns<Grid>, costs: Float64Array): TestedMixes {
   const good = tested.values.filter((x) => holdsAt(tested, x));
-  return { good, bad: tested.values.filter((x) => !good.includes(x)) };
+  return { good, bad: tested.values.filter((x) => !good.includes(x) && Number.isFinite(costAt(costs, x))) };
 }
 
 const isSure = (tested: SearchRuns<Grid>, x: number): boolean => tested.replications(x).length >= LIMIT_SEEDS;
@@ -150,7 +187,7 @@ function mixesToConfirm(
   if (unseen.length > 0) return { places: unseen, seeds: 1 };
   const beside = [best, ...fewer].filter(isShort);
   if (beside.length > 0) return { places: beside, seeds: LIMIT_SEEDS };
-  const { bad } = knownOf(tested);
+  const { bad } = knownOf(tested, costs);
   const sure = bad.filter((x) => !isShort(x) || isClear(tested, x, best, fewer));
   const open = openMixes(grid, costs, (1 - TOLERANCE) * costAt(costs, best), sure);
   const needed = bad.find((x) => !sure.includes(x) && open.some((mix) => grid.isWithin(mix, x)));

@@ -1,5 +1,4 @@
 import type { OrderItem } from "../../../result/capacity/order.ts";
-import { pathOf } from "../../../result/override-path.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { setCount } from "../../../scenario/names.ts";
 import { eachValue } from "../../../scenario/parameters/assumptions.ts";
@@ -7,7 +6,7 @@ import { type ServerCounts, totalOf } from "../../../scenario/parts/access.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { mostServers } from "../../../scenario/services/work.ts";
-import { unitNamed, unitOfBoth } from "../../../scenario/units/unit.ts";
+import { unitNamed } from "../../../scenario/units/unit.ts";
 import type { Size } from "./sizes.ts";
 
 /** A changed value of a scenario, without its price. */
@@ -15,17 +14,6 @@ export type ItemRow = Omit<OrderItem, "total" | "cost">;
 
 /** Significant digits of an amount that follows from another. */
 const DIGITS = 4;
-
-/** An override with an amount that can be ordered. In exact proportion to a downlink, an uplink may need 1.54166666667Mbps. */
-export function withRoundAmount(set: string): string {
-  const key = pathOf(set);
-  const text = set.slice(key.length + 1);
-  const unit = unitOfBoth(text, text);
-  const amount = unit?.parse(text);
-  return unit && typeof amount === "number"
-    ? `${key}=${unit.print(Number(amount.toPrecision(DIGITS)))}`
-    : set;
-}
 
 /** The row of the servers in one place. The place is left out if the system has no other. */
 export function serversRow(

@@ -10,7 +10,7 @@ import type { Scenario } from "../../../scenario/scenario.ts";
 import { connectionDemands, exceedsLimit, fittingPools } from "../../../scenario/services/connections.ts";
 import { serverCount } from "../../../scenario/services/work.ts";
 import { resizeOverrides } from "../../ask/fixes/lacking.ts";
-import { type ItemRow, rowsAt, serversRow, withRoundAmount } from "./item-rows.ts";
+import { type ItemRow, rowsAt, serversRow } from "./item-rows.ts";
 import type { Place, Size } from "./sizes.ts";
 
 /** The sizes of a system. A size that is left out stays as it is today. */
@@ -128,10 +128,7 @@ export class Layouts {
   private overridesOfSize(size: Size, layout: Layout): Overrides {
     const { key, lever, places } = size;
     const count = countIn(layout, size);
-    if (lever)
-      return resizeOverrides(this.today, lever, count).map((set) =>
-        lever.isCounted || pathOf(set) === key ? set : withRoundAmount(set),
-      );
+    if (lever) return resizeOverrides(this.today, lever, count);
     if (places === undefined) return [`${key}=${count}`, ...this.firstServers(size, count)];
     const all = this.sizes
       .filter((one) => one.key === key)

@@ -1,6 +1,7 @@
-import { least, max, sum } from "d3-array";
+import { groups, least, max, sum } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { type Headroom, headroomByPart } from "../../../result/parts/headroom.ts";
+import { withName } from "../../../result/parts/kinds.ts";
 import type { PartLoad } from "../../../result/parts/part-loads.ts";
 import type { Result } from "../../../result/result.ts";
 import { extraCost, type SizeParameter, sizeParametersOf } from "../../../scenario/parameters/levers.ts";
@@ -77,7 +78,9 @@ export function sizesOf(scenario: Scenario, result: Result): Size[] {
     ...services,
     ...sizesOfSets(scenario, of("sets")),
     ...consumers,
-    ...["lines", "carriers", "calls"].flatMap(of).map(sizeOfLever),
+    ...of("lines").map(sizeOfLever),
+    ...of("carriers").flatMap((lever) => carrierLinks(scenario, lever)),
+    ...of("calls").map(sizeOfLever),
   ].filter(({ today }) => today > 0);
 }
 
@@ -93,6 +96,30 @@ function sizeOfLever(lever: SizeParameter): Size {
     unit: Number(isWhole),
     relieves: (load) => kinds.includes(load.kind) && (name ?? load.name) === load.name,
   };
+}
+
+/** A size for each direction: of each carrier with a link of its own, and of all other carriers together. */
+function carrierLinks({ carriers }: Scenario, lever: SizeParameter): Size[] {
+  return (["down", "up"] as const).flatMap((way) => {
+    const link = `${way}link` as const;
+    const kinds = lever.kinds.filter(({ metric }) => metric === `${way}Utilisation`);
+    return groups(carriers.entries, (entry) => entry[link] && entry.id).map(([name, entries]): Size => {
+      const key = `carriers.${name === undefined ? "" : "entries.*."}${link}.bandwidth`;
+      return {
+        ...sizeOfLever({
+          ...lever,
+          key: withName(key, name),
+          what: `${name ?? "carrier"} ${link} bandwidth`,
+          count: (entries[0]?.[link] ?? carriers[link]).bandwidth,
+          kinds,
+          name,
+          size: { ...lever.size, keys: [key] },
+        }),
+        relieves: ({ kind, part }) =>
+          kinds.includes(kind) && entries.some(({ id }) => part.endsWith(`/${id}`)),
+      };
+    });
+  });
 }
 
 /** More sets or larger ones: for each resource the cheaper way, and without prices the larger set. */

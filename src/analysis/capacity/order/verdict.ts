@@ -51,10 +51,12 @@ export async function caseJudgement(
   if (proof === "guess" ? first.state !== "undecided" : proof === "clear" && areClear(required, runs))
     return { state: "met", goals: [], isEnough: true, runs };
   const own = await checked(trials, task);
-  const [, mostWork] = workRangeOf(scenario)?.ends ?? [];
-  if (mostWork === undefined || !own.isEnough) return own;
-  const hardest = await checked(trials, { ...task, scenario: mostWork });
-  return hardest.state === "met" ? own : { ...hardest, state: "undecided", runs: own.runs };
+  if (!own.isEnough) return own;
+  for (const end of workRangeOf(scenario)?.ends.toReversed() ?? []) {
+    const atEnd = await checked(trials, { ...task, scenario: end });
+    if (atEnd.state !== "met") return { ...atEnd, state: "undecided", runs: own.runs };
+  }
+  return own;
 }
 
 /** A goal that is undecided although runs use less than this share of its budget lacks requests, not servers. */

@@ -39,7 +39,8 @@ function largerOf({ load, choices: [, choice] }: Order, { parts }: System): Syst
   const { items, sets } = choice;
   const to = parts.flatMap(({ size }, part) => {
     const added = sum(items, ({ key, from, to }) => (key === size?.key ? to - from : 0));
-    return size && added > 0 ? { part, count: size.count + added } : [];
+    const isFirstOfSize = parts.findIndex((other) => other.size?.key === size?.key) === part;
+    return size && isFirstOfSize && added > 0 ? { part, count: size.count + added } : [];
   });
   const cost = items.some((item) => item.cost === null) ? null : costOf(choice);
   return { load, to, sets, cost, holds: caseResultOf(choice, "planned")?.verdict === "met" };

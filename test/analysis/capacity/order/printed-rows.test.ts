@@ -125,19 +125,18 @@ test.each([
   },
 );
 
-test("Carrier bandwidth is bought in both directions for each entry, and the headline has the number of the tables.", () => {
+test("Carrier bandwidth is bought for each entry, and the headline has the number of the tables.", () => {
   const layouts = layoutsOf(GALA);
-  const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
+  const sizes = layouts.sizes.filter(({ key }) => key === "carriers.downlink.bandwidth");
   const [order, option] = planOf(
     layouts,
     withCounts(TODAY, sizes, () => 18e9),
   );
   expect(option.items).toMatchObject([
     { key: "carriers.downlink.bandwidth", to: 18e9, copies: 6, addedText: "7.2Gbps" },
-    { key: "carriers.uplink.bandwidth", to: 9e9, copies: 6, addedText: "3.6Gbps" },
   ]);
   const { rows } = itemsTable(order, option);
-  expect(rows.join()).toMatch(/all 6.*7\.2Gbps.*all 6.*3\.6Gbps/);
+  expect(rows.join()).toMatch(/all 6.*7\.2Gbps/);
   const { headline } = orderAnswer({} as CapacityResult, order);
   for (const text of [headline, rows.join(), optionRows(order)[0]?.cells[1]?.text])
     expect(text).toContain("7.1 %");
@@ -167,16 +166,6 @@ test("A plan of an older version, whose rows have no counts, still has its table
   const opened = orderSchema.parse({ ...order, choices: [order.choices[0], older] });
   expect(itemsTable(opened, opened.choices[1] ?? option).rows).toHaveLength(1);
   expect(orderAnswer({} as CapacityResult, opened).headline).toContain("13 %");
-});
-
-test("An uplink that grows with the downlink is simulated and ordered as a round amount.", () => {
-  const layouts = layoutsOf(`${SHOP}carriers: {uplink: {bandwidth: 1Mbps}, downlink: {bandwidth: 1.2Mbps}}`);
-  const sizes = layouts.sizes.filter(({ key }) => key.startsWith("carriers."));
-  const [, { sets }] = planOf(
-    layouts,
-    withCounts(TODAY, sizes, () => 1.85e6),
-  );
-  expect(scenarioOf(SHOP, sets).carriers.uplink.bandwidth).toBe(1.542e6);
 });
 
 test("A carrier's own link is bought, too, and a link that no carrier uses has no row.", () => {
