@@ -3,6 +3,7 @@ import { nearest } from "../result/text/nearest.ts";
 import type { ScenarioInput } from "../scenario/load.ts";
 import type { Engine } from "./engine.ts";
 import type { ExitCode } from "./exit-code.ts";
+import type { CommandFiles } from "./files/command-files.ts";
 import { InputError } from "./input-error.ts";
 import type { Terminal } from "./terminal/terminal.ts";
 
@@ -10,6 +11,7 @@ import type { Terminal } from "./terminal/terminal.ts";
 export interface Context {
   terminal: Terminal;
   engine: Engine;
+  files: CommandFiles;
   /** The scenario in a file. Each file is read once, so that a command never mixes two states of it. */
   inputOf(file: string): ScenarioInput;
 }
@@ -24,6 +26,8 @@ export interface Command {
   describe: string;
   /** Whether `-` in place of a file means a scenario on standard input. */
   readsInput?: true;
+  /** The positionals and options that name files to read. No output may replace these, and the positionals may be patterns. */
+  inputs?: readonly string[];
   /** Adds positionals, options and examples. Imports nothing heavy: --help runs it. */
   declare(parser: Argv): Argv;
   execute(args: Arguments, context: Context): Promise<ExitCode>;

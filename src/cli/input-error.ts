@@ -7,6 +7,7 @@ export { InputError };
 const MEANINGS: Readonly<Record<string, string>> = {
   EACCES: "permission denied",
   EPERM: "permission denied",
+  EBUSY: "it is in use",
   EROFS: "the file system is read-only",
   ENOENT: "there is no such file or folder",
   ENOTDIR: "part of the path is a file, not a folder",

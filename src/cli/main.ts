@@ -1,7 +1,5 @@
 import { engineVersion } from "../result/engine-version.ts";
-import type { ScenarioInput } from "../scenario/load.ts";
-import { FilesRead } from "../scenario/read/files-read.ts";
-import type { Command } from "./command.ts";
+import { type Command, listOption } from "./command.ts";
 import { askCommand } from "./commands/ask.ts";
 import { baselineCommand } from "./commands/baseline.ts";
 import { capacityCommand } from "./commands/capacity.ts";
@@ -24,7 +22,8 @@ import { validateCommand } from "./commands/validate.ts";
 import { workerCommand } from "./commands/worker.ts";
 import type { Engine } from "./engine.ts";
 import { EXIT, type ExitCode } from "./exit-code.ts";
-import { readScenarioInput, STDIN } from "./files/standard-input.ts";
+import { CommandFiles } from "./files/command-files.ts";
+import { readScenarioInput } from "./files/standard-input.ts";
 import { lazyEngine } from "./lazy-engine.ts";
 import { parse } from "./parser.ts";
 import { processTerminal } from "./terminal/process-terminal.ts";
@@ -61,37 +60,29 @@ export async function main(
 ): Promise<ExitCode> {
   const version = engineVersion();
   const terminal = safeTerminal(unguardedTerminal);
-  let hasBegun = false;
+  const files = new CommandFiles(terminal);
   try {
     const request = await parse(words, COMMANDS, { version, columns: terminal.stdout.columns });
     if (request.kind === "text") {
       await terminal.stdout.write(request.text);
       return EXIT.ok;
     }
+    const { command, args } = request;
+    files.addInputs(command.inputs?.flatMap((name) => listOption(args, name)) ?? []);
     const text = request.readsInput ? await readScenarioInput(terminal) : undefined;
-    hasBegun = true;
-    return await request.command.execute(request.args, { terminal, engine, inputOf: inputs(text) });
+    const inputOf = (file: string) => files.scenarioInput(file, text);
+    return await command.execute(args, { terminal, engine, files, inputOf });
   } catch (error) {
     const { failureOf } = await import("./failure.ts");
-    const failure = failureOf(error);
-    if (failure !== undefined) {
-      if (!hasBegun && words.includes("check")) {
-        const { junitFileIn, writeJunitError } = await import("./junit-error.ts");
-        await writeJunitError(junitFileIn(words), error);
-      }
-      await terminal.stderr.write(`${failure.message}\n`);
-      return failure.code;
-    }
-    await terminal.stderr.write(explainFailure(error, version, words.includes("--debug")));
-    return EXIT.bug;
+    const { writeErrorOutputs } = await import("./files/error-outputs.ts");
+    const { code, message } = failureOf(error) ?? {
+      code: EXIT.bug,
+      message: explainFailure(error, version, words.includes("--debug")),
+    };
+    await writeErrorOutputs(words, message, files, terminal);
+    await terminal.stderr.write(`${message}\n`);
+    return code;
   }
-}
-
-/** Returns the source of a scenario: its file, or the text from standard input. */
-function inputs(text: Buffer | undefined): (file: string) => ScenarioInput {
-  const filesRead = new FilesRead();
-  return (file) =>
-    text !== undefined && file === STDIN ? { text, name: STDIN, filesRead } : { file, filesRead };
 }
 
 /**
@@ -99,12 +90,12 @@ function inputs(text: Buffer | undefined): (file: string) => ScenarioInput {
  */
 function explainFailure(error: unknown, version: string, debug: boolean): string {
   const message = error instanceof Error ? error.message : String(error);
-  const stack = debug && error instanceof Error && error.stack !== undefined ? `${error.stack}\n` : "";
+  const stack = debug && error instanceof Error && error.stack !== undefined ? [error.stack] : [];
   const next = debug ? "" : " and the output of the same command with --debug";
   return [
     `This is a bug in hongbao, not a mistake in your input: ${message}`,
     `Please report it with the command, the scenario file${next}`,
     `(hongbao ${version}, Node.js ${process.versions.node}, ${process.platform} ${process.arch}).`,
-    stack,
+    ...stack,
   ].join("\n");
 }

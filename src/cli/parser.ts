@@ -1,6 +1,7 @@
 import yargs, { type Argv } from "yargs";
 import { nearest } from "../result/text/nearest.ts";
 import { type Arguments, type Command, listOption } from "./command.ts";
+import { expandPattern } from "./files/patterns.ts";
 import { STDIN } from "./files/standard-input.ts";
 import { helpFooter, overview } from "./help.ts";
 import { InputError } from "./input-error.ts";
@@ -24,6 +25,8 @@ export async function parse(
   { version, columns }: { version: string; columns: number },
 ): Promise<Request> {
   const words = typed[0] === "help" ? [...typed.slice(1).filter((word) => word !== "help"), "--help"] : typed;
+  const options = words.slice(0, words.includes("--") ? words.indexOf("--") : undefined);
+  refuseSingleDashes(options, commands);
   const parser = yargs()
     .scriptName("hongbao")
     // Messages are always in English, because scripts that read them must not depend on LANG.
@@ -36,6 +39,7 @@ export async function parse(
       "duplicate-arguments-array": true,
       "parse-numbers": false,
       "parse-positional-numbers": false,
+      "short-option-groups": false,
     })
     .option("debug", { type: "boolean", describe: "Show the stack of an internal error" })
     .version(version)
@@ -66,9 +70,53 @@ export async function parse(
     refuseRepeatedFlags(words, args);
     refuseNamedPositionals(words, command);
     const fromInput = readsInput(words, command, args);
-    return { kind: "command", command, args, debug: args.debug === true, readsInput: fromInput };
+    const expanded = withExpandedPatterns(command, args);
+    return { kind: "command", command, args: expanded, debug: args.debug === true, readsInput: fromInput };
   }
-  return { kind: "text", text: `${words.includes("--version") ? text : helpOf(words, commands, text)}\n` };
+  refuseUnwantedText(options, commands);
+  // An unknown command is refused with --version, too.
+  const help = helpOf(words, commands, text);
+  return { kind: "text", text: `${options.includes("--version") ? text : help}\n` };
+}
+
+/** @throws InputError for a long option with one dash, such as `-html` */
+function refuseSingleDashes(words: readonly string[], commands: readonly Command[]): void {
+  const [option] = words.flatMap((word) => /^-[a-z][^=]+/i.exec(word) ?? []);
+  if (option === undefined) return;
+  const command = commandIn(words, commands);
+  const valid = (command === undefined ? COMMON : optionsOf(command)).map((name) => `--${name}`);
+  throw new InputError(unknownWordText("option", option, valid));
+}
+
+/**
+ * yargs also prints the help or the version for `check FILE help` and `check FILE -h page.html`, and CI would take that for a pass.
+ *
+ * @throws InputError unless the words clearly ask for one of these texts
+ */
+function refuseUnwantedText(words: readonly string[], commands: readonly Command[]): void {
+  if (words.includes("--help")) return;
+  const at = words.findIndex((word) => word === "-h" || word === "--version");
+  if (at < 0) {
+    const word = words.findLast((word) => /^(?:help|--?(?:h|help|version)(?:=.*)?)$/.test(word));
+    throw new InputError(`unexpected argument "${word ?? words.at(-1)}". For help, use --help`);
+  }
+  const value = words[at + 1];
+  const isAfterArguments = commandIn(words.slice(0, at).slice(0, -1), commands) !== undefined;
+  if (isAfterArguments && value !== undefined && !value.startsWith("-"))
+    throw new InputError(`${words[at]}: found "${value}", expected no value. For all options, use --help`);
+}
+
+/** @throws InputError if a pattern matches several files where the command takes one */
+function withExpandedPatterns({ usage, inputs = [] }: Command, args: Arguments): Arguments {
+  const expanded = { ...args };
+  for (const [, name = "", dots] of usage.matchAll(/[<[](\w+)(\.\.)?/g)) {
+    if (!inputs.includes(name)) continue;
+    const paths = listOption(args, name).flatMap(expandPattern);
+    if (dots === undefined && paths.length > 1)
+      throw new InputError(`${args[name]}: it matches ${paths.length} files, expected one`);
+    expanded[name] = dots === undefined ? paths[0] : paths;
+  }
+  return expanded;
 }
 
 /** The selected command. It is thrown, because yargs would format the whole help text after a handler that returns. */
@@ -134,7 +182,7 @@ function withFilesAfterDashes(words: readonly string[]): string[] {
   if (end < 0) return words.map(orStdin);
   return [
     ...words.slice(0, end).map(orStdin),
-    ...words.slice(end + 1).map((word) => (word.startsWith("-") ? `./${word}` : word)),
+    ...words.slice(end + 1).map((word) => (word.startsWith("-") || word === "help" ? `./${word}` : word)),
   ];
 }
 
@@ -148,7 +196,7 @@ function refuseNamedPositionals(words: readonly string[], { usage }: Command): v
 /** Rewrites an error message of yargs: the word that was found, and the nearest valid one. */
 function explain(message: string, words: readonly string[], commands: readonly Command[]): string {
   const names = namesOf(commands);
-  const command = commands[names.indexOf(words.find((word) => names.includes(word)) ?? "")];
+  const command = commandIn(words, commands);
   const unknown = /^Unknown (?:argument|command)s?: (.*)$/.exec(message)?.[1]?.split(", ");
   if (unknown !== undefined && command === undefined)
     return unknownWordText("command", words.find((word) => !word.startsWith("-")) ?? words[0] ?? "", names);
@@ -183,6 +231,11 @@ function unknownWordText(kind: string, word: string, validWords: readonly string
       ? `, expected one of: ${validWords.join(", ")}`
       : `: did you mean ${suggestion}?`;
   return `${kind} "${word}" is unknown${hint}`;
+}
+
+function commandIn(words: readonly string[], commands: readonly Command[]): Command | undefined {
+  const names = namesOf(commands);
+  return commands[names.indexOf(words.find((word) => names.includes(word)) ?? "")];
 }
 
 function namesOf(commands: readonly Command[]): string[] {

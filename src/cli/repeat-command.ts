@@ -1,5 +1,6 @@
 import { isAbsolute, relative, resolve } from "node:path";
 import { commandText, hongbao } from "../result/text/command-text.ts";
+import { portablePath } from "./files/paths.ts";
 import { STDIN } from "./files/standard-input.ts";
 
 interface RunFlags {
@@ -44,6 +45,6 @@ export const replayCommand = (file: string, flags: readonly string[]): string =>
 export function fileWord(file: string): string {
   if (file === STDIN) return "FILE";
   const relativePath = relative("", file);
-  const path = isAbsolute(file) && relativePath.startsWith("..") ? resolve(file) : relativePath;
+  const path = portablePath(isAbsolute(file) && relativePath.startsWith("..") ? resolve(file) : relativePath);
   return commandText([path.startsWith("-") ? `./${path}` : path]);
 }

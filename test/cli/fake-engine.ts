@@ -33,10 +33,9 @@ const ADVISED = {
 /** An engine whose functions return at once. Tests replace the functions that they examine. */
 export function fakeEngine(changes: Partial<LoadedScenario> = {}, result: Result = sampleResult()): Engine {
   return {
-    load: async (input) => ({
+    load: async () => ({
       kind: "architecture",
       name: "sample",
-      files: "file" in input ? [input.file] : [],
       start: "2015-02-18T20:00:00",
       fromMs: 0,
       toMs: 4.5 * 3_600_000,

@@ -23,7 +23,10 @@ This page has the same text as \`hongbao COMMAND --help\`. Here, \`hongbao\` is 
 [the README's sale](../../README.md#example-a-shop-loses-a-data-centre), files in \`scenarios/\` come with hongbao, and other files are your own.
 
 Every command takes \`--help\`, \`--version\` and \`--debug\`, which shows the stack of an internal error. Results go to standard output, and messages
-and progress go to standard error.`;
+and progress go to standard error.
+
+Input files that follow no option may be patterns with \`*\`, \`?\` and \`**\`, such as \`scenarios/*.yaml\`, even if your shell does not expand them.
+Printed commands put single quotes around words with spaces or special characters. In cmd.exe, use double quotes instead.`;
 
 /** The whole text of commands.md. */
 export function commandsPage(): string {

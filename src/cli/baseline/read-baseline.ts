@@ -3,6 +3,7 @@ import { engineVersion } from "../../result/engine-version.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { type Arguments, textOption } from "../command.ts";
 import type { Runnable } from "../engine.ts";
+import { portablePath } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { InputError } from "../input-error.ts";
 import { WINDOW_NAMES } from "../options/window-options.ts";
@@ -11,7 +12,10 @@ import { fileWord } from "../repeat-command.ts";
 /** @throws InputError naming the file and what is wrong with it. */
 export async function readBaseline(file: string): Promise<Baseline> {
   const { BaselineFormatError, decodeBaseline } = await import("../../result/compare/baseline.ts");
-  const text = await readText(file, `${hongbao("baseline", "write", "SCENARIO", "--out", file)} writes it`);
+  const text = await readText(
+    file,
+    `${hongbao("baseline", "write", "SCENARIO", "--out", portablePath(file))} writes it`,
+  );
   try {
     return decodeBaseline(text);
   } catch (error) {
@@ -50,7 +54,7 @@ export function refuseIncomparable(
   const version = engineVersion();
   const isSameEngine = minorVersion(engine.version) === minorVersion(version);
   if (isSameEngine && isSame) return;
-  const where = ["--out", source, "--seeds", String(seeds.length)];
+  const where = ["--out", portablePath(source), "--seeds", String(seeds.length)];
   const command = `${hongbao("baseline", "write")} ${fileWord(file)} ${commandText([...where, ...flags])}`;
   // The command is split over two lines, because programs look for a line that begins with "hongbao".
   const renew = command.replace(" hongbao ", " \\\nhongbao ");

@@ -1,8 +1,8 @@
 import { allVerdicts, type CheckReport, type Policy } from "../../analysis/check/check-report.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
-import { type Arguments, flag } from "../command.ts";
+import { type Arguments, type Context, flag } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { type Targets, writeTargets } from "../files/written-outputs.ts";
+import type { Targets } from "../files/written-outputs.ts";
 import { runFailure } from "../input-error.ts";
 import { mayColour, type Terminal } from "../terminal/terminal.ts";
 import { isStepSummary, repositoryPath } from "./github-step.ts";
@@ -10,22 +10,20 @@ import type { SeenRuns } from "./seen-misses.ts";
 
 /** File formats of a check, besides text and JSON. */
 export const CHECK_FORMATS = ["junit", "markdown", "html"] as const;
-type CheckFormat = (typeof CHECK_FORMATS)[number];
+export type CheckFormat = (typeof CHECK_FORMATS)[number];
 
 /** Prints a check's report and writes it in all requested formats. */
 export async function deliverCheck(
   report: CheckReport,
   targets: Targets<CheckFormat>,
   args: Arguments,
-  terminal: Terminal,
+  { terminal, files }: Context,
   seenRuns?: SeenRuns,
 ): Promise<void> {
   const { stdout, env } = terminal;
   // If a file cannot be written, the verdicts are still printed.
-  const { failure } = await writeTargets(
-    targets,
-    (format, bytesMax) => textOf(format, report, bytesMax, seenRuns),
-    terminal,
+  const { failure } = await files.writeTargets(targets, (format, bytesMax) =>
+    textOf(format, report, bytesMax, seenRuns),
   );
   if (flag(args, "json")) await stdout.write(documentText(report), "data");
   else {

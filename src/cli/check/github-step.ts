@@ -1,5 +1,5 @@
-import { realpathSync } from "node:fs";
-import { isAbsolute, relative, resolve, sep } from "node:path";
+import { isAbsolute, relative, sep } from "node:path";
+import { isSameFile, portablePath, realPath } from "../files/paths.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /**
@@ -11,20 +11,12 @@ export function repositoryPath(
   { GITHUB_WORKSPACE: repository }: Terminal["env"],
 ): string | undefined {
   if (repository === undefined || repository === "") return file;
+  // GitHub compares real paths.
   const path = relative(realPath(repository), realPath(file));
-  return isAbsolute(path) || path.split(sep)[0] === ".." ? undefined : path.replaceAll(sep, "/");
+  return isAbsolute(path) || path.split(sep)[0] === ".." ? undefined : portablePath(path);
 }
 
 /** Whether a file is the summary of the running step, to which all commands of the step append. */
 export function isStepSummary(file: string, { GITHUB_STEP_SUMMARY: summary }: Terminal["env"]): boolean {
-  return summary !== undefined && summary !== "" && realPath(file) === realPath(summary);
-}
-
-/** Resolves symbolic links, because GitHub compares real paths. */
-function realPath(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return resolve(path);
-  }
+  return summary !== undefined && summary !== "" && isSameFile(file, summary);
 }

@@ -1,4 +1,6 @@
+import { isAbsolute } from "node:path";
 import { commandText } from "../../result/text/command-text.ts";
+import { portablePath } from "../files/paths.ts";
 import { InputError } from "../input-error.ts";
 
 /** Path of the workflow file, in the folder that GitHub requires. */
@@ -16,7 +18,7 @@ export const GITHUB_WORKFLOW = ".github/workflows/hongbao.yml";
 export function githubWorkflow(file: string, folder: string, source?: string): string {
   refuseUnprintable("--ci", file);
   refuseUnprintable("--ci", folder);
-  if (file.startsWith("/") || file.split("/").includes(".."))
+  if (isAbsolute(file) || file.split("/").includes(".."))
     throw new InputError(`--ci: found ${file}, expected a scenario in this folder, the repository`);
   const scenario = commandText([file.startsWith("-") ? `./${file}` : file]);
   return `name: hongbao
@@ -77,7 +79,7 @@ export async function githubRenewal(
     (word) => !holdsMetrics(word.replace(/^'|'$/g, "").replaceAll("'\\''", "'")),
   );
   refuseUnprintable("--weekly", words);
-  const outside = manifests.find((word) => /^'?(?:\/|\.\.\/)/.test(word));
+  const outside = manifests.find((word) => /^'?(?:\/|[A-Za-z]:\/|\.\.\/)/.test(word));
   if (outside !== undefined)
     throw new InputError(
       `--weekly: ${outside} is outside the repository: import from files in this folder first`,
@@ -111,11 +113,11 @@ ${jobBegin(folder, source)}      - name: Save the metrics of the last day
           verdicts --markdown "$GITHUB_STEP_SUMMARY" > "$RUNNER_TEMP/after"
           git add ${name}.measured.yaml
           git diff --cached --quiet || {
-            git -c user.name=renewal -c user.email=renewal@localhost commit -m "Regenerate the model of ${file}"
+            git -c user.name=renewal -c user.email=renewal@localhost commit -m ${commandText([`Regenerate the model of ${file}`])}
             git push
           }
           diff "$RUNNER_TEMP/before" "$RUNNER_TEMP/after" || {
-            echo "::error::A verdict on ${file} has changed"
+            echo ${commandText([`::error::A verdict on ${file} has changed`])}
             exit 1
           }
 `;
@@ -132,7 +134,7 @@ function installFrom(source: string): string {
       `--package: found ${source}, expected a git address or a tarball (anybody can register the name hongbao on the npm registry)`,
     );
   // npm 12 and later install from these sources only if the options allow it.
-  return `npm install --no-save --no-audit --no-fund --allow-git=root --allow-remote=root ${commandText([source])}`;
+  return `npm install --no-save --no-audit --no-fund --allow-git=root --allow-remote=root ${commandText([portablePath(source)])}`;
 }
 
 /** GitHub replaces `${{ }}` before any shell sees it. */

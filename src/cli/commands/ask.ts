@@ -21,12 +21,12 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFolder, writeFiles } from "../files/output-folder.ts";
+import { writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { architectureReader, scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
-import { ALERT_OPTIONS, alertFiles, alertInputs, refuseAlertInputs } from "../options/alert-inputs.ts";
+import { ALERT_OPTIONS, alertInputs, refuseAlertInputs } from "../options/alert-inputs.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { judgedWindow, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { repeatCommand, replayCommand } from "../repeat-command.ts";
@@ -44,6 +44,7 @@ export const askCommand: Command = {
   usage: "ask <file> <question> [rules..]",
   describe: "Answer a question about a scenario by simulating it with changes",
   readsInput: true,
+  inputs: ["file", "rules", "metrics", "series"],
   declare: (parser) =>
     parser
       .positional("file", { type: "string", describe: "Scenario file (YAML)" })
@@ -85,7 +86,7 @@ export const askCommand: Command = {
 };
 
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
-  const { terminal, engine, inputOf } = context;
+  const { terminal, inputOf } = context;
   const file = positional(args, "file");
   const question = knownWord("ask", positional(args, "question"), WORDS);
   if (question !== "alerts") refuseAlertInputs(args, question);
@@ -97,7 +98,6 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-ask`);
   const where = whereOption(args, terminal.env);
   const overrides = listOption(args, "set");
-  const { files } = await engine.checkable(inputOf(file), overrides);
   // A survey chooses its own goals.
   const read = await architectureReader(inputOf(file), !isSurvey);
   const { windowOf } = await import("../../analysis/ask/trials/base-run.ts");
@@ -111,7 +111,9 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const seeds = seedsOf(textOption(args, "seed") ?? scenario.run.seed, SEEDS_MAX);
   const setup: ExperimentSetup = { overrides, read, window: windowOf(scenario, judged.window), seeds };
   const store = new FolderStore(join(folder, "runs"));
-  await prepareFolder(folder, [...files, ...alertFiles(args)]);
+  await context.files.prepare({
+    folder: { path: folder, names: [`${question}.json`, `${question}.html`, "report.html"], hasTables: true },
+  });
   await store.prepare();
   await printFinerScales([judged], terminal);
   const written = (await scenarioReader(inputOf(file)))(overrides);

@@ -17,9 +17,8 @@ import {
 } from "../command.ts";
 import type { Runnable } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFile } from "../files/output-folder.ts";
 import { writeUserFiles } from "../files/user-files.ts";
-import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
+import { targetsOf } from "../files/written-outputs.ts";
 import { InputError, runFailure } from "../input-error.ts";
 import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../options/verdict-options.ts";
 import {
@@ -45,6 +44,7 @@ export const baselineCommand: Command = {
   usage: "baseline <action> <file>",
   describe: "Store a scenario's metrics in a file, and later check how they changed",
   readsInput: true,
+  inputs: ["file", "baseline"],
   declare: (parser) =>
     declareVerdicts(
       parser
@@ -81,7 +81,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
   const target = textOption(args, "out") ?? "baseline.json";
   const seeds = countOption("seeds", textOption(args, "seeds") ?? SEEDS, SEEDS_MAX, SEEDS_MIN);
   const scenario = await loadRunnable(file, args, context, true);
-  await prepareFile(target, scenario.files);
+  await context.files.prepare({ files: [target] });
   const names = seedsOf(scenario.scenario.run.seed, seeds);
   const { replications, interrupted, error, blame } = await runSeeds(scenario, names, args, context);
   if (error !== null) throw runFailure(`${file}: ${error}`, blame);
@@ -134,6 +134,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const { terminal } = context;
   const file = positional(args, "file");
   const source = textOption(args, "baseline") ?? "baseline.json";
+  context.files.addInputs([source]);
   const policy = policyOf(args);
   const targets = targetsOf(args, CHECK_FORMATS);
   const { readBaseline, refuseIncomparable, withWindow } = await import("../baseline/read-baseline.ts");
@@ -145,7 +146,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
     throw new InputError(
       `${file}: no budget has a maxIncrease or maxDecrease, so there is nothing to check: add one`,
     );
-  await prepareTargets(targets, [...scenario.files, source], terminal);
+  await context.files.prepare({ targets });
   const ran = await runSeeds(scenario, baseline.seeds, args, context);
   // Each seed is compared with its own figures in the baseline, so a verdict needs all of them.
   const whole = ran.error === null && !ran.interrupted;
@@ -159,7 +160,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
     : [];
   const { checkedScenario, reportOf } = await import("../check/check-scenarios.ts");
   const report = reportOf([checkedScenario(scenario, ran, verdicts, policy)], [baseline.seeds.length]);
-  await deliverCheck(report, targets, args, terminal);
+  await deliverCheck(report, targets, args, context);
   if (whole) {
     const { baselineFigures, differingFigures } = await import("../../analysis/check/baseline/measure.ts");
     const now = baselineFigures(ran.replications, scenario.limits);

@@ -32,7 +32,6 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFolder } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
@@ -60,6 +59,7 @@ export const capacityCommand: Command = {
   usage: "capacity <file>",
   describe: "Find the largest load, or the fewest servers, at which all budgets are met",
   readsInput: true,
+  inputs: ["file"],
   declare: (parser) =>
     parser
       .positional("file", { type: "string", describe: "Scenario or lab file (YAML) with budgets" })
@@ -136,7 +136,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
         ranges.map(({ path }) => path),
       )
     : [];
-  const { ends, files } = await endsOf(file, input, overrides, ranges);
+  const ends = await endsOf(file, input, overrides, ranges);
   const [first] = ends;
   const { searchedWindow } = await import("../sweep/searched-window.ts");
   const judged = searchedWindow(file, args, scenario, ends);
@@ -156,7 +156,13 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   };
   const mixes = ranges.length > 1 ? await pricedMixes(file, ranges, setup) : undefined;
   const store = new FolderStore(join(folder, "runs"));
-  await prepareFolder(folder, files);
+  await context.files.prepare({
+    folder: {
+      path: folder,
+      names: [mixes === undefined ? "capacity.json" : "mix.json", "report.html"],
+      hasTables: true,
+    },
+  });
   await store.prepare();
   const isBegun = (await readdir(join(folder, "runs"))).length > 0;
   await printFinerScales([judged], terminal);
@@ -315,7 +321,7 @@ async function endsOf(
   input: ScenarioInput,
   overrides: readonly string[],
   ranges: Ranges,
-): Promise<{ ends: [AnyScenario, ...AnyScenario[]]; files: readonly string[] }> {
+): Promise<[AnyScenario, ...AnyScenario[]]> {
   const { loadPoints } = await import("../sweep/load-points.ts");
   const axes = ranges.map(({ axis }) => axis);
   const corners = ranges.reduce<string[][]>(
@@ -331,7 +337,7 @@ async function endsOf(
     throw new InputError(
       `${file}: it has no budget to search by: add one with max or min, and severity error`,
     );
-  return { ends: [first, ...higher.map(({ scenario }) => withRequired(scenario))], files: low.files };
+  return [first, ...higher.map(({ scenario }) => withRequired(scenario))];
 }
 
 /** All mixes of several ranges, and the cost of each. @throws InputError if a varied key has no price. */

@@ -17,7 +17,7 @@ import {
 import type { Runnable } from "../engine.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { FolderStore } from "../files/run-store.ts";
-import { prepareTargets, targetsOf } from "../files/written-outputs.ts";
+import { targetsOf } from "../files/written-outputs.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
 import { declareVerdicts, policyOf } from "../options/verdict-options.ts";
@@ -29,6 +29,7 @@ export const checkCommand: Command = {
   describe:
     "Check that scenarios meet their budgets (SLOs) and tolerate the failures that they list, for example in CI",
   readsInput: true,
+  inputs: ["files"],
   declare: (parser) =>
     declareVerdicts(
       parser
@@ -65,20 +66,6 @@ export const checkCommand: Command = {
 };
 
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
-  let hasReport = false;
-  try {
-    return await check(args, context, () => {
-      hasReport = true;
-    });
-  } catch (error) {
-    // A report has its own error cases, beside the verdicts of this check.
-    if (!hasReport && typeof args.junit === "string")
-      await (await import("../junit-error.ts")).writeJunitError(args.junit, error);
-    throw error;
-  }
-}
-
-async function check(args: Arguments, context: Context, onReport: () => void): Promise<ExitCode> {
   const { terminal } = context;
   const looks = looksOption(textOption(args, "seeds"));
   const where = whereOption(args, terminal.env);
@@ -87,12 +74,8 @@ async function check(args: Arguments, context: Context, onReport: () => void): P
   const files = listOption(args, "files");
   const all = await loadAll(files, args, context);
   const { scenarios, leftOut } = withoutStudies(all);
-  await prepareTargets(
-    targets,
-    all.flatMap((scenario) => scenario.files),
-    terminal,
-  );
   const store = await openStore(textOption(args, "store"), scenarios);
+  await context.files.prepare({ targets });
   await printFinerScales(scenarios, terminal);
   await printDoubts(scenarios, terminal);
 
@@ -102,8 +85,7 @@ async function check(args: Arguments, context: Context, onReport: () => void): P
     const options = { looks, policy, store, seenRuns, testsDefaults: !flag(args, "no-why"), ...runs };
     const report = await checkScenarios(scenarios, leftOut, options);
     endProgress();
-    onReport();
-    await deliverCheck(report, targets, args, terminal, seenRuns);
+    await deliverCheck(report, targets, args, context, seenRuns);
     return exitOfCheck(report, policy, runs.signal.aborted);
   });
 }
@@ -117,7 +99,7 @@ async function loadAll(files: readonly string[], args: Arguments, context: Conte
     try {
       const runnable = await loadRunnable(file, args, context);
       if (runnable.limits.some(isJudged) || runnable.gate !== undefined) scenarios.push(runnable);
-      else problems.push(`${file}: it has no budgets: add at least one`);
+      else problems.push(`${file}: ${await nothingToCheck(runnable)}`);
     } catch (error) {
       if (!(error instanceof InputError)) throw error;
       problems.push(error.message);
@@ -125,6 +107,13 @@ async function loadAll(files: readonly string[], args: Arguments, context: Conte
   }
   if (problems.length > 0) throw new InputError(problems.join("\n"));
   return scenarios;
+}
+
+async function nothingToCheck({ limits }: Runnable): Promise<string> {
+  const { hasIncrease } = await import("../../analysis/check/baseline/judge-increases.ts");
+  if (limits.some(hasIncrease))
+    return "its budgets only limit changes: use hongbao compare with --fail-on error, or add a max or min";
+  return `it has no budgets${limits.length > 0 ? " that are turned on" : ""}: add at least one`;
 }
 
 async function openStore(

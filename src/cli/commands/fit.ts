@@ -15,7 +15,7 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFolder, writeFiles } from "../files/output-folder.ts";
+import { writeFiles } from "../files/output-folder.ts";
 import { architectureReader, scenarioReader } from "../files/scenario-reader.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
@@ -30,6 +30,7 @@ const { measured: _, ...HOW_MEASURED } = MEASURED_OPTIONS;
 export const fitCommand: Command = {
   usage: "fit <file> <dashboard..>",
   describe: "Estimate unknown service times from measurements at low load, and test them at the peak",
+  inputs: ["file", "dashboard"],
   declare: (parser) =>
     parser
       .positional("file", {
@@ -70,7 +71,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const { source: read } = (await scenarioReader(inputOf(file)))(overrides);
   const texts = read.files.filter((path, i) => i === 0 || /\.ya?ml$/i.test(path)).map(writableText);
   const { tables, notes, night: architecture } = await readDashboard(files, args, scenario);
-  if (!flag(args, "dry-run")) await prepareFolder(folder);
+  if (!flag(args, "dry-run")) await context.files.prepare({ folder: { path: folder, names: ["fit.html"] } });
   for (const note of notes) await terminal.stderr.write(`Note: ${note}\n`);
 
   return withSearch(file, args, context, where, async ({ executor, signal, endProgress }) => {

@@ -1,8 +1,9 @@
 import { existsSync, statSync } from "node:fs";
-import { basename, resolve } from "node:path";
+import { basename } from "node:path";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { type Arguments, type Command, type Context, flag, listOption, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
+import { portablePath } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";
@@ -23,6 +24,7 @@ With Istio, save these instead of the service graph of Tempo or OpenTelemetry:
 export const importCommand: Command = {
   usage: "import <name> <files..>",
   describe: "Write a scenario of your system from saved metrics and Kubernetes manifests",
+  inputs: ["files"],
   declare: (parser) =>
     parser
       .positional("name", {
@@ -44,7 +46,8 @@ export const importCommand: Command = {
   execute,
 };
 
-async function execute(args: Arguments, { terminal, inputOf }: Context): Promise<ExitCode> {
+async function execute(args: Arguments, context: Context): Promise<ExitCode> {
+  const { terminal, inputOf } = context;
   const given = positional(args, "name");
   const files = listOption(args, "files");
   const path = given.replace(/(?:\.measured)?\.ya?ml$/i, "");
@@ -55,7 +58,7 @@ async function execute(args: Arguments, { terminal, inputOf }: Context): Promise
     throw new InputError(
       `import: found the file ${given}, expected a name first: hongbao import shop ${given}`,
     );
-  const input = files.find((file) => [own, measured].some((output) => resolve(output) === resolve(file)));
+  const input = [own, measured].find((output) => context.files.isInput(output));
   if (input !== undefined)
     throw new InputError(
       `import: ${input} is an input, and the scenario would have the same file name. Choose a name other than ${given}`,
@@ -69,7 +72,7 @@ async function execute(args: Arguments, { terminal, inputOf }: Context): Promise
       `${measured} was not written by hongbao import, so it is not overwritten: rename it`,
     );
   const isInMs = flag(args, "milliseconds");
-  const command = `hongbao import ${commandText([path, ...files, ...(isInMs ? ["--milliseconds"] : [])])}`;
+  const command = `hongbao import ${commandText([...[path, ...files].map(portablePath), ...(isInMs ? ["--milliseconds"] : [])])}`;
   const imported = await importSystem(readFiles(files), { name, command, earlier, isInMs });
   const isNew = !existsSync(own);
   await writeUserFiles(

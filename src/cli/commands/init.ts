@@ -1,5 +1,5 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
-import { basename, dirname, join, relative, sep } from "node:path";
+import { basename, dirname, join, relative } from "node:path";
 import { hongbao } from "../../result/text/command-text.ts";
 import {
   type Arguments,
@@ -12,6 +12,7 @@ import {
   wordOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
+import { portablePath } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, readsYaml, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";
@@ -53,7 +54,7 @@ export const initCommand: Command = {
 };
 
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
-  const file = positional(args, "file");
+  const file = portablePath(positional(args, "file"));
   const force = flag(args, "force");
   const source = textOption(args, "package");
   if (textOption(args, "ci") === undefined) {
@@ -68,7 +69,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     "../check/github-workflow.ts"
   );
   const repository = repositoryFolder();
-  const folder = relative(repository, process.cwd()).replaceAll(sep, "/");
+  const folder = portablePath(relative(repository, process.cwd()));
   const inRepository = (path: string) => join(relative(process.cwd(), repository), path);
   const check = {
     path: inRepository(GITHUB_WORKFLOW),
@@ -86,6 +87,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     // The check may have been written long ago, and changed since.
     if (existsSync(check.path) && !force) workflows.shift();
   }
+  context.files.refuseCollisions([file, ...workflows.map(({ path }) => path)]);
   for (const { path } of workflows) refuseOverwriting(path, force);
   if (!existsSync(file)) await writeScenario(file, flag(args, "own"), context);
   for (const { path, text, what } of workflows) {

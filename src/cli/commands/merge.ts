@@ -4,13 +4,14 @@ import { documentText } from "../../result/json/canonical-json.ts";
 import type { SweepPlan } from "../../result/sweep/sweep-result.ts";
 import { type Arguments, type Command, type Context, listOption, oneValue, textOption } from "../command.ts";
 import type { ExitCode } from "../exit-code.ts";
-import { prepareFolder, writeFiles } from "../files/output-folder.ts";
+import { writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { InputError } from "../input-error.ts";
 
 export const mergeCommand: Command = {
   usage: "merge <folders..>",
   describe: "Merge the parts of a sweep",
+  inputs: ["folders"],
   declare: (parser) =>
     parser
       .positional("folders", {
@@ -23,12 +24,14 @@ export const mergeCommand: Command = {
   execute,
 };
 
-async function execute(args: Arguments, { terminal }: Context): Promise<ExitCode> {
+async function execute(args: Arguments, { terminal, files }: Context): Promise<ExitCode> {
   const folders = listOption(args, "folders");
   const target = textOption(args, "out") ?? folders[0] ?? ".";
   const plan = await samePlan(folders);
   const store = new FolderStore(join(target, "runs"));
-  await prepareFolder(target);
+  await files.prepare({
+    folder: { path: target, names: ["plan.json", "sweep.json", "report.html"], hasTables: true },
+  });
   await store.prepare();
   await writeFiles(target, [{ name: "plan.json", text: () => documentText(plan) }]);
   for (const job of new Set(plan.points.flatMap(({ jobs }) => jobs)))

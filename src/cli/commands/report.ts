@@ -14,7 +14,7 @@ import {
 } from "../command.ts";
 import type { Engine, ReportExtras } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFile, writeFiles } from "../files/output-folder.ts";
+import { writeFiles } from "../files/output-folder.ts";
 import { readChecked, readScaleError } from "../files/read-printed.ts";
 import { readResult, readResultFile, resultAt } from "../files/read-result.ts";
 import { InputError } from "../input-error.ts";
@@ -24,6 +24,7 @@ import { otherThanSeed } from "../same-run.ts";
 export const reportCommand: Command = {
   usage: "report [result..]",
   describe: "Regenerate a report: of one run, of several seeds, or of two runs to compare",
+  inputs: ["result", "compare", "check", "scale-error", "measured"],
   declare: (parser) =>
     parser
       .positional("result", {
@@ -65,13 +66,14 @@ interface ReportSource {
   target: string;
 }
 
-async function execute(args: Arguments, { terminal, engine }: Context): Promise<ExitCode> {
+async function execute(args: Arguments, { terminal, engine, files }: Context): Promise<ExitCode> {
   const sources = await Promise.all(listOption(args, "result").map(resultAt));
   const pair = await Promise.all(listOption(args, "compare").map(resultAt));
   const report = pair.length > 0 ? await compared(pair, sources) : await drawFiles(sources);
   const target = textOption(args, "out") ?? report.target;
-  const beside = ["check", "scale-error", "measured"].flatMap((option) => listOption(args, option));
-  await prepareFile(target, [...sources, ...pair, ...beside]);
+  files.addInputs([...sources, ...pair]);
+  const beside = args.measured === undefined ? [] : [join(dirname(target), "measured.json")];
+  await files.prepare({ files: [target, ...beside] });
   const measured = await measuredOf(report, args);
   const page = await render(report, measured, args, engine);
   await writeFiles(dirname(target), [{ name: basename(target), text: () => page }]);
@@ -119,7 +121,7 @@ async function render(
     ...extras,
     ...(measured === undefined ? {} : { measured }),
     whatIf: !flag(args, "no-what-if"),
-    ...(judged === undefined ? {} : { budgets: judged.verdicts }),
+    ...(judged === undefined ? {} : { budgets: judged.verdicts, gate: judged.failures }),
     ...(scale === undefined ? {} : { scaleError: await readScaleError(scale, result) }),
   });
 }

@@ -10,6 +10,7 @@ const ACTIONS = ["diff"] as const;
 export const resultsCommand: Command = {
   usage: "results <action> <a> <b>",
   describe: "Show where two results first differ",
+  inputs: ["a", "b"],
   declare: (parser) =>
     parser
       .positional("action", { type: "string", describe: "diff" })

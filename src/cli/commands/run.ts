@@ -22,10 +22,11 @@ import {
 } from "../command.ts";
 import type { Engine, Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFolder, staleFiles, staleFilesText } from "../files/output-folder.ts";
-import { nameOf } from "../files/standard-input.ts";
+import { staleFiles, staleFilesText } from "../files/output-folder.ts";
+import { portablePath } from "../files/paths.ts";
+import { runFolder } from "../files/run-folder.ts";
 import type { WrittenResult } from "../files/write-result.ts";
-import { prepareTargets, type Targets, targetsOf, writeTargets } from "../files/written-outputs.ts";
+import { type Targets, targetsOf } from "../files/written-outputs.ts";
 import { InputError } from "../input-error.ts";
 import { MEASURED_OPTIONS, type Measurement, measuredOption } from "../measured/read-measured.ts";
 import { finerText, runOptions, singleRunOptions, WINDOW_OPTIONS } from "../options/window-options.ts";
@@ -39,6 +40,7 @@ export const runCommand: Command = {
   usage: "run <file>",
   describe: "Simulate a scenario, print what happened, and write a report",
   readsInput: true,
+  inputs: ["file", "beside", "measured"],
   declare: (parser) =>
     parser
       .positional("file", { type: "string", describe: "Scenario file (YAML)" })
@@ -138,7 +140,7 @@ async function runArchitecture(
   context: Context,
 ): Promise<ExitCode> {
   const { terminal, engine } = context;
-  const folder = textOption(args, "out") ?? join("reports", nameOf(file));
+  const folder = await runFolder(file, args, terminal);
   if (args.requests !== undefined)
     throw new InputError(
       `--requests: only for labs. ${scenario.name} has too many requests to write them all; use \`hongbao trace\` to follow single requests`,
@@ -149,10 +151,17 @@ async function runArchitecture(
   const measurement = await measuredOption(args, { start, fromMs, toMs, ...scenario.zoned, steps });
   const probes = flag(args, "probe-recovery");
   if (probes) await scenario.checkProbe(options);
-  const inputs = [...scenario.files, ...(measurement === undefined ? [] : [measurement.file])];
+  const besideFile = textOption(args, "beside");
+  // The files that it reads are inputs, too.
+  if (besideFile !== undefined) await engine.load(context.inputOf(besideFile), []);
   const targets = targetsOf(args, ["markdown"]);
-  await prepareFolder(folder, inputs);
-  await prepareTargets(targets, inputs, terminal);
+  const names = [
+    "result.json",
+    ...(flag(args, "no-report") ? [] : ["report.html"]),
+    ...(measurement === undefined ? [] : ["measured.json"]),
+    ...(probes ? ["recovery.json"] : []),
+  ];
+  await context.files.prepare({ folder: { path: folder, names, hasTables: true }, targets });
   for (const why of notesOn(scenario, givenOptions)) await terminal.stderr.write(`${file}: ${why}\n`);
 
   // With --json, stdout carries nothing but the result.
@@ -162,7 +171,7 @@ async function runArchitecture(
     const simulated = await simulate(
       scenario,
       { ...stoppable, ...(flag(args, "attempts") ? { attemptLimitsMs: ATTEMPT_LIMITS_MS } : {}) },
-      textOption(args, "beside"),
+      besideFile,
       context,
       progress,
     );
@@ -186,14 +195,14 @@ async function runArchitecture(
     });
     await onVerdict(explained);
     progress?.note("writing the result and its report");
-    // The first report says that the search is running, so it is replaced even after Ctrl-C.
+    // The first report lacks the outcome of the search, so it is replaced even after Ctrl-C.
     const finalSignal = hasFirstReport ? new AbortController().signal : signal;
     const written = await write({ ...explained, command }, { ...target, signal: finalSignal });
     progress?.end();
     await print(written, folder, flag(args, "json"), terminal);
     const { result, files, failure } = written;
     if (failure !== undefined) throw failure;
-    await writeMarkdown(result, targets, terminal);
+    await writeMarkdown(result, targets, context);
     if (measurement !== undefined) await compare(result, measurement, folder, output);
     if (probes && !shouldStop()) {
       const { probeRecovery } = await import("../probe-recovery.ts");
@@ -206,7 +215,7 @@ async function runArchitecture(
     const hasReport = flag(args, "no-report") || files.includes("report.html");
     if (!hasReport && failure === undefined)
       await terminal.stderr.write(
-        `Interrupted before the report was written. To write it: ${hongbao("report", join(folder, "result.json"))}\n`,
+        `Interrupted before the report was written. To write it: ${hongbao("report", portablePath(join(folder, "result.json")))}\n`,
       );
     if (unexplained !== undefined) throw unexplained;
     // A Ctrl-C after everything requested is complete does not count as an interruption.
@@ -248,7 +257,7 @@ async function compare(
   output: Output,
 ): Promise<void> {
   const { deliverMeasured, measuredBeside } = await import("../measured/deliver-measured.ts");
-  const hint = `; ${hongbao("report", join(folder, "result.json"), "--measured")} compares without another run`;
+  const hint = `; ${hongbao("report", portablePath(join(folder, "result.json")), "--measured")} compares without another run`;
   await deliverMeasured(measuredBeside(result, measurement), folder, output, hint);
 }
 
@@ -406,17 +415,13 @@ async function writeFirstReport(
   return true;
 }
 
-async function writeMarkdown(
-  result: Result,
-  targets: Targets<string>,
-  terminal: Context["terminal"],
-): Promise<void> {
+async function writeMarkdown(result: Result, targets: Targets<string>, { files }: Context): Promise<void> {
   const textOf = async (_: string, bytesMax?: number) => {
     const { formDocument } = await import("../../findings/form/tables.ts");
     const { markdownDocument } = await import("../../analysis/check/output/markdown-document.ts");
     return markdownDocument(formDocument(result), bytesMax);
   };
-  const { failure } = await writeTargets(targets, textOf, terminal);
+  const { failure } = await files.writeTargets(targets, textOf);
   if (failure !== undefined) throw failure;
 }
 

@@ -23,7 +23,7 @@ import {
   textOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFolder, writeFiles } from "../files/output-folder.ts";
+import { writeFiles } from "../files/output-folder.ts";
 import { FolderStore } from "../files/run-store.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
@@ -37,6 +37,7 @@ export const sweepCommand: Command = {
   usage: "sweep <file>",
   describe: "Run a scenario with varied values, each with several seeds",
   readsInput: true,
+  inputs: ["file"],
   declare: (parser) =>
     parser
       .positional("file", { type: "string", describe: "Scenario or lab file (YAML)" })
@@ -86,9 +87,11 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const folder = textOption(args, "out") ?? join("reports", `${nameOf(file)}-sweep`);
   const shard = shardOption(textOption(args, "shard"));
   const where = whereOption(args, terminal.env);
-  const { files, coarse, ...planned } = await plan(inputOf(file), args);
+  const { coarse, ...planned } = await plan(inputOf(file), args);
   const store = new FolderStore(join(folder, "runs"));
-  await prepareFolder(folder, files);
+  await context.files.prepare({
+    folder: { path: folder, names: ["plan.json", "sweep.json", "report.html"], hasTables: true },
+  });
   await store.prepare();
   await writeFiles(folder, [{ name: "plan.json", text: () => documentText(planned.plan) }]);
 
@@ -118,11 +121,11 @@ async function endPart(
   return runs.every(({ status }) => status === "done") ? EXIT.ok : EXIT.undecided;
 }
 
-/** All runs, the files of their scenarios, and a note if the scale is too coarse for one of them. */
+/** All runs, and a note if the scale is too coarse for one of them. */
 async function plan(
   input: ScenarioInput,
   args: Arguments,
-): Promise<PlannedSweep & { files: string[]; coarse: string | undefined }> {
+): Promise<PlannedSweep & { coarse: string | undefined }> {
   const { makePlan } = await import("../../analysis/sweep/make-plan.ts");
   const { designPoints, varyOptions } = await import("../sweep/vary-option.ts");
   const { loadPoints } = await import("../sweep/load-points.ts");
@@ -151,7 +154,6 @@ async function plan(
   const scenarios = points.map(({ scenario }) => scenario);
   return {
     ...planned,
-    files: points.flatMap((point) => point.files),
     coarse: await coarseNote(scenarios, window.k),
   };
 }

@@ -18,7 +18,7 @@ import {
 } from "../command.ts";
 import type { Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { prepareFile, writeFiles } from "../files/output-folder.ts";
+import { writeFiles } from "../files/output-folder.ts";
 import { InputError } from "../input-error.ts";
 import { runOptions, singleRunOptions, timeOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withProgress } from "../terminal/progress-line.ts";
@@ -27,6 +27,7 @@ export const traceCommand: Command = {
   usage: "trace <file>",
   describe: "Follow single requests hop by hop",
   readsInput: true,
+  inputs: ["file"],
   declare: (parser) =>
     parser
       .positional("file", { type: "string", describe: "Scenario file (YAML)" })
@@ -73,7 +74,7 @@ export const traceCommand: Command = {
   execute,
 };
 
-async function execute(args: Arguments, { terminal, engine, inputOf }: Context): Promise<ExitCode> {
+async function execute(args: Arguments, { terminal, engine, files, inputOf }: Context): Promise<ExitCode> {
   const file = positional(args, "file");
   const count = countOption("count", textOption(args, "count") ?? "1");
   const givenOptions = runOptions(args);
@@ -101,7 +102,7 @@ async function execute(args: Arguments, { terminal, engine, inputOf }: Context):
   if (atMs < fromMs) throw new InputError(`--at ${at} is before the start of the run`);
   const where = await placesOf(listOption(args, "where"), scenario);
   const out = textOption(args, "perfetto");
-  if (out !== undefined) await prepareFile(out, scenario.files);
+  if (out !== undefined) await files.prepare({ files: [out] });
 
   const wanted = { step: steps.get(step) ?? 0, fromMs: atMs, count, accepts: accepts(where, ended) };
   const { timeOfDay } = await import("../../result/text/clock-text.ts");

@@ -9,6 +9,7 @@ export const validateCommand: Command = {
   usage: "validate <files..>",
   describe: "Check scenario files and report all problems at once",
   readsInput: true,
+  inputs: ["files"],
   declare: (parser) =>
     parser
       .positional("files", { type: "string", array: true, describe: "Scenario files (YAML)" })

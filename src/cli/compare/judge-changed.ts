@@ -56,7 +56,6 @@ export function judgeResults(
   const simulation = simulationHash(scenario);
   const side: Runnable = {
     file,
-    files: [],
     scenario,
     sha256,
     simulation,

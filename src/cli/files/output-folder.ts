@@ -1,9 +1,11 @@
 import { randomBytes } from "node:crypto";
 import { readlinkSync } from "node:fs";
-import { type FileHandle, mkdir, open, readdir, rename, rm, stat } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir, rm, stat } from "node:fs/promises";
 import { hostname } from "node:os";
-import { basename, dirname, join, resolve } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { fileProblem, InputError } from "../input-error.ts";
+import { isFolder, isStream } from "./paths.ts";
+import { type Replacement, replaceFiles } from "./replace-files.ts";
 
 /** A file to be written. Its text is created just before it is written; if that is undefined, the file is skipped. */
 export interface OutputFile {
@@ -25,21 +27,13 @@ const TABLE_OR_PAGE = /^(?:report\.html|.*\.csv)$/;
  * Prepares the folder before a long run. It creates the folder, and removes temporary files of killed runs. It also writes and deletes a
  * small file, to report a read-only folder or a full disk early.
  *
- * @param inputs files that are read, which no table may replace
  * @throws InputError naming the folder and what is wrong with it
  */
-export async function prepareFolder(folder: string, inputs: readonly string[] = []): Promise<void> {
-  const input = inputs.find(
-    (path) => resolve(dirname(path)) === resolve(folder) && TABLE_OR_PAGE.test(basename(path)),
-  );
-  if (input !== undefined)
-    throw new InputError(
-      `cannot write to the folder ${folder}: ${basename(input)} there is an input, which the results might overwrite; choose another folder with --out`,
-    );
+export async function prepareFolder(folder: string): Promise<void> {
   await withFolderErrors(folder, async () => {
     await makeFolder(folder);
     for (const name of await readdir(folder))
-      if (isLeftover(name)) await rm(join(folder, name), { force: true });
+      if (isLeftover(name)) await rm(join(folder, name), { force: true }).catch(() => {});
     const probe = join(folder, temporaryName("probe"));
     try {
       await (await startWriting(probe, " ".repeat(4096))).flushed;
@@ -52,30 +46,17 @@ export async function prepareFolder(folder: string, inputs: readonly string[] = 
 /**
  * Checks before any run that a single file can be written. It creates the folder.
  *
- * @param inputs files that are read, which it must not replace
  * @throws InputError naming the file and what is wrong with it
  */
-export async function prepareFile(path: string, inputs: readonly string[] = []): Promise<void> {
+export async function prepareFile(path: string): Promise<void> {
   const refuse = (why: string): never => {
     throw new InputError(`cannot write ${path}: it is ${why}`);
   };
-  if (inputs.some((input) => resolve(input) === resolve(path))) refuse("an input of this command");
   // This might overwrite a scenario, of which there is no other copy.
   if (/\.ya?ml$/i.test(path)) refuse("the name of a scenario: choose another extension");
-  const found = await stat(path).catch(() => undefined);
-  if (found?.isDirectory()) refuse("a folder, not a file");
-  if (await isStream(path)) refuse("a device or a pipe, not a file");
+  if (isFolder(path)) refuse("a folder, not a file");
+  if (isStream(path)) refuse("a device or a pipe, not a file");
   await prepareFolder(dirname(path));
-}
-
-/** Paths of this process's open files. Even if they lead to a regular file, text must be written through the open descriptor. */
-const OPEN_ALREADY = /^\/(?:dev|proc\/[^/]+)\/fd\/|^\/dev\/std(?:in|out|err)$/;
-
-/** Whether text can only be appended at a path: a device, a pipe, standard output. */
-export async function isStream(path: string): Promise<boolean> {
-  if (OPEN_ALREADY.test(resolve(path))) return true;
-  const found = await stat(path).catch(() => undefined);
-  return found !== undefined && !found.isFile() && !found.isDirectory();
 }
 
 /**
@@ -84,14 +65,14 @@ export async function isStream(path: string): Promise<boolean> {
  * allows it.
  *
  * @param make whether to create the folder again if it has vanished since it was prepared
- * @throws InputError naming the folder and what is wrong with it
+ * @throws InputError naming the folder or file, and what is wrong with it
  */
 export async function writeFiles(
   folder: string,
   files: readonly OutputFile[],
   { make = true }: { make?: boolean } = {},
 ): Promise<void> {
-  const written: { temporary: string; final: string }[] = [];
+  const written: Replacement[] = [];
   // Flushing many files together takes a disk no longer than flushing one.
   const flushed: Promise<void>[] = [];
   await withFolderErrors(folder, async () => {
@@ -103,11 +84,11 @@ export async function writeFiles(
         if (content === undefined) continue;
         const temporary = join(folder, temporaryName(name));
         const final = join(folder, name);
-        written.push({ temporary, final });
+        written.push({ temporary, final, backup: join(folder, temporaryName(name)) });
         flushed.push((await startWriting(temporary, content, final)).flushed);
       }
       await Promise.all(flushed);
-      for (const { temporary, final } of written) await rename(temporary, final);
+      await replaceFiles(written);
       await flushFolder(folder);
     } catch (error) {
       await Promise.allSettled(flushed);
@@ -149,19 +130,12 @@ async function makeFolder(folder: string): Promise<void> {
     await mkdir(folder);
   } catch (error) {
     const code = error instanceof Error && "code" in error ? error.code : undefined;
-    if (await isFolder(folder)) return;
+    if (isFolder(folder)) return;
     const parent = dirname(folder);
-    if (code !== "ENOENT" || parent === folder || (await isFolder(parent))) throw error;
+    if (code !== "ENOENT" || parent === folder || isFolder(parent)) throw error;
     await makeFolder(parent);
     await makeFolder(folder);
   }
-}
-
-async function isFolder(path: string): Promise<boolean> {
-  return stat(path).then(
-    (found) => found.isDirectory(),
-    () => false,
-  );
 }
 
 /** Identifies the namespace of process numbers, which differs between containers with the same host name; "" if unknown. */

@@ -4,6 +4,7 @@ import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
 import { hongbao } from "../../result/text/command-text.ts";
 import { fileProblem, InputError } from "../input-error.ts";
+import { isFolder, portablePath } from "./paths.ts";
 import { readText } from "./read-text.ts";
 
 /** Length of the longest string in V8, so no result is larger [bytes]. */
@@ -30,11 +31,7 @@ async function upgraded(result: Result): Promise<Result> {
 
 /** The path of a folder's result.json; any other path unchanged. */
 export async function resultAt(path: string): Promise<string> {
-  const isFolder = await stat(path).then(
-    (found) => found.isDirectory(),
-    () => false,
-  );
-  return isFolder ? join(path, "result.json") : path;
+  return isFolder(path) ? join(path, "result.json") : path;
 }
 
 /**
@@ -55,7 +52,7 @@ async function decodeFile<T>(source: string, decode: (text: string) => T): Promi
   } catch (error) {
     if (error instanceof ResultFormatError && /\.ya?ml$/i.test(source))
       throw new InputError(
-        `${source} is a scenario, expected a result. To create one: ${hongbao("run", source)}`,
+        `${source} is a scenario, expected a result. To create one: ${hongbao("run", portablePath(source))}`,
       );
     if (error instanceof ResultFormatError) throw new InputError(`${source} ${error.message}`);
     if (error instanceof InputError) throw error;

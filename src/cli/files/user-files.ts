@@ -1,7 +1,7 @@
-import { realpathSync } from "node:fs";
 import { basename, dirname, resolve } from "node:path";
 import { DISK, type Disk } from "../../scenario/read/disk.ts";
 import { writeFiles } from "./output-folder.ts";
+import { realPath } from "./paths.ts";
 
 /** A file that its user edits or commits: a scenario, a workflow, a baseline. */
 interface UserFile {
@@ -17,7 +17,7 @@ type Reader = (file: UserFile, disk: Disk) => unknown;
  * an error is a bug, and all old files stay. The target of a symbolic link is replaced, and not the link.
  */
 export async function writeUserFiles(files: readonly UserFile[], read: Reader): Promise<void> {
-  const written = files.map(({ path, text }) => ({ path: targetOf(path), text }));
+  const written = files.map(({ path, text }) => ({ path: realPath(path), text }));
   const texts = new Map(
     [...files, ...written].map(({ path, text }) => [resolve(path), Buffer.from(text)] as const),
   );
@@ -36,15 +36,6 @@ export async function writeUserFiles(files: readonly UserFile[], read: Reader): 
       folder,
       own.map(({ path, text }) => ({ name: basename(path), text: () => text })),
     );
-  }
-}
-
-/** The file to which a path leads through symbolic links; the path itself if there is no file yet. */
-function targetOf(path: string): string {
-  try {
-    return realpathSync(path);
-  } catch {
-    return path;
   }
 }
 

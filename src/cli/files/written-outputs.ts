@@ -7,7 +7,8 @@ import { isStepSummary } from "../check/github-step.ts";
 import { type Arguments, textOption } from "../command.ts";
 import { fileProblem, InputError } from "../input-error.ts";
 import type { Output, Terminal } from "../terminal/terminal.ts";
-import { isStream, prepareFile, writeFiles } from "./output-folder.ts";
+import { prepareFile, writeFiles } from "./output-folder.ts";
+import { isSameFile, isStream } from "./paths.ts";
 
 /** Unlike the function of the same name in node:fs/promises, it takes the number of an open file. */
 const append = promisify(appendFile);
@@ -24,23 +25,22 @@ export function targetsOf<Format extends string>(
   for (const format of formats) {
     const file = textOption(args, format);
     if (file === undefined) continue;
-    const other = [...targets].find(([target]) => resolve(target) === resolve(file))?.[1];
+    const other = [...targets].find(([target]) => isSameFile(target, file))?.[1];
     if (other !== undefined) throw new InputError(`--${format}: --${other} already writes ${file}`);
     targets.set(file, format);
   }
   return targets;
 }
 
-/** Checks before any run that all output files can be written. None may be an input. */
+/** Checks before any run that all output files can be written. */
 export async function prepareTargets(
   targets: Targets<string>,
-  inputs: readonly string[],
   terminal: Pick<Terminal, "env" | "stdout" | "stderr">,
 ): Promise<void> {
   for (const file of targets.keys()) {
     if (standardStream(file, terminal) !== undefined) continue;
-    const isAppended = (await isStream(file)) || (isStepSummary(file, terminal.env) && existsSync(file));
-    await (isAppended ? withFileErrors(file, () => access(file, constants.W_OK)) : prepareFile(file, inputs));
+    const isAppended = isStream(file) || (isStepSummary(file, terminal.env) && existsSync(file));
+    await (isAppended ? withFileErrors(file, () => access(file, constants.W_OK)) : prepareFile(file));
   }
 }
 
@@ -54,21 +54,23 @@ export async function writeTargets<Format extends string>(
   targets: Targets<Format>,
   textOf: (format: Format, bytesMax?: number) => Promise<string>,
   terminal: Pick<Terminal, "env" | "stdout" | "stderr">,
-): Promise<{ failure: unknown }> {
+): Promise<{ written: string[]; failure: unknown }> {
+  const written: string[] = [];
   let failure: unknown;
   for (const [file, format] of targets)
     try {
-      if (await isStream(file)) await addToStream(file, await textOf(format), terminal);
+      if (isStream(file)) await addToStream(file, await textOf(format), terminal);
       else if (isStepSummary(file, terminal.env))
         await addToSummary(file, (bytesMax) => textOf(format, bytesMax), terminal.stderr);
       else {
         const text = await textOf(format);
         await writeFiles(dirname(file), [{ name: basename(file), text: () => text }]);
       }
+      written.push(file);
     } catch (error) {
       failure ??= error;
     }
-  return { failure };
+  return { written, failure };
 }
 
 /** Appends to the step's summary, unless it would exceed GitHub's limit: then GitHub would discard the whole summary. */

@@ -4,7 +4,7 @@ import { basename, dirname, join } from "node:path";
 import { fileProblem, InputError } from "../../cli/input-error.ts";
 import { type Cell, csvLines } from "../../result/csv/table.ts";
 import { LAB_REQUEST_COLUMNS, type LabRequest, labRequestRow } from "../../result/lab/lab-requests.ts";
-import { flush, keepAccess, prepareFile, temporaryName } from "../files/output-folder.ts";
+import { flush, keepAccess, temporaryName } from "../files/output-folder.ts";
 
 /** Rows buffered before they are written, so that a run of any length needs no more memory. */
 const BATCH_ROWS = 500;
@@ -29,14 +29,10 @@ export class RequestsFile {
     this.write(csvLines([LAB_REQUEST_COLUMNS]));
   }
 
-  /**
-   * @param inputs files that are read, which it must not replace
-   * @throws InputError naming the file and what is wrong with it
-   */
-  static async open(path: string, inputs: readonly string[]): Promise<RequestsFile> {
+  /** @throws InputError naming the file and what is wrong with it */
+  static async open(path: string): Promise<RequestsFile> {
     const temporary = join(dirname(path), temporaryName(basename(path)));
     try {
-      await prepareFile(path, inputs);
       const file = await open(temporary, "w");
       await keepAccess(file, path);
       return new RequestsFile(path, temporary, file);

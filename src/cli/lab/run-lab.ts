@@ -1,4 +1,4 @@
-import { basename, dirname, join, resolve } from "node:path";
+import { basename, dirname } from "node:path";
 import { type Arguments, type Context, flag, listOption, textOption } from "../../cli/command.ts";
 import type { LoadedLab } from "../../cli/engine.ts";
 import { EXIT, type ExitCode } from "../../cli/exit-code.ts";
@@ -6,14 +6,9 @@ import { InputError } from "../../cli/input-error.ts";
 import { repeatCommand } from "../../cli/repeat-command.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
-import {
-  type OutputFile,
-  prepareFolder,
-  staleFiles,
-  staleFilesText,
-  writeRun,
-} from "../files/output-folder.ts";
-import { nameOf } from "../files/standard-input.ts";
+import { type OutputFile, staleFiles, staleFilesText, writeRun } from "../files/output-folder.ts";
+import { isSameFile } from "../files/paths.ts";
+import { runFolder } from "../files/run-folder.ts";
 import { withProgress } from "../terminal/progress-line.ts";
 import { RequestsFile } from "./requests-file.ts";
 
@@ -38,10 +33,15 @@ export async function runLabCommand(
     throw new InputError(
       "--probe-recovery: not available for labs; use sentAt of a source to see whether it recovers",
     );
-  const folder = textOption(args, "out") ?? join("reports", nameOf(file));
+  const folder = await runFolder(file, args, terminal);
   const seed = textOption(args, "seed") ?? lab.seed;
-  await prepareFolder(folder, lab.files);
-  const requests = await openRequests(textOption(args, "requests"), folder, lab.files);
+  const { LAB_TABLE_FILES } = await import("../../result/lab/lab-tables.ts");
+  const requestsPath = textOption(args, "requests");
+  await context.files.prepare({
+    folder: { path: folder, names: ["result.json", "report.html", ...LAB_TABLE_FILES], hasTables: true },
+    files: listOption(args, "requests"),
+  });
+  const requests = requestsPath === undefined ? undefined : await RequestsFile.open(requestsPath);
   return withProgress(args, terminal, async ({ progress, shouldStop }) => {
     const simulated = await lab.run({
       seed,
@@ -55,20 +55,6 @@ export async function runLabCommand(
     await deliver({ ...simulated, command }, folder, args, context, requests);
     return shouldStop() ? EXIT.interrupted : verdict(simulated);
   }).finally(() => requests?.discard());
-}
-
-/** @throws InputError if the file cannot be written, or if the run writes another file of that name */
-async function openRequests(
-  path: string | undefined,
-  folder: string,
-  inputs: readonly string[],
-): Promise<RequestsFile | undefined> {
-  if (path === undefined) return undefined;
-  const { LAB_TABLE_FILES } = await import("../../result/lab/lab-tables.ts");
-  const others = ["result.json", "report.html", ...LAB_TABLE_FILES].map((name) => resolve(folder, name));
-  if (others.includes(resolve(path)))
-    throw new InputError(`--requests: the run writes another file to ${path}, choose another name`);
-  return RequestsFile.open(path, inputs);
 }
 
 async function deliver(
@@ -107,7 +93,7 @@ async function deliver(
     await stdout.write(labSummary(result, { footer }));
   }
   if (failure !== undefined) throw failure;
-  if (requests !== undefined && resolve(dirname(requests.path)) === resolve(folder))
+  if (requests !== undefined && isSameFile(dirname(requests.path), folder))
     names.push(basename(requests.path));
   const staleNames = await staleFiles(folder, names);
   if (staleNames.length > 0) await stderr.write(staleFilesText(staleNames));

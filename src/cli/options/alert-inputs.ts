@@ -20,12 +20,6 @@ export const ALERT_OPTIONS = {
   ),
 } as const;
 
-/** The files that a question about alerts reads. */
-export const alertFiles = (args: Arguments): string[] => [
-  ...listOption(args, "rules"),
-  ...["metrics", "series"].flatMap((name) => textOption(args, name) ?? []),
-];
-
 /**
  * What a question about alerts needs.
  *

@@ -8,8 +8,6 @@ import { InputError } from "../input-error.ts";
 interface Point {
   values: PointValues;
   scenario: AnyScenario;
-  /** All files that were read for the scenario. No output may replace them. */
-  files: readonly string[];
 }
 
 /** Maximum number of reported problems. Further points probably have the same ones. */
@@ -33,7 +31,7 @@ export async function loadPoints(
   const loaded = points.flatMap((values) => {
     const varied = overridesOf(paths, values);
     const read = loadAny(input, { set: [...overrides, ...varied] });
-    if (read.ok) return [{ values, scenario: read.scenario, files: read.source.files }];
+    if (read.ok) return [{ values, scenario: read.scenario }];
     for (const problem of read.problems) problems.add(withVaryOption(formatProblem(problem), varied));
     return [];
   });

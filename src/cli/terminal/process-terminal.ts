@@ -10,6 +10,8 @@ import type { Output, Terminal } from "./terminal.ts";
 const STREAMS = [0, 1, 2];
 /** Signals that interrupt a command. SIGHUP arrives when the terminal is closed or its connection lost. */
 const SIGNALS = ["SIGINT", "SIGTERM", "SIGHUP"] as const;
+/** Signals within this time count as one [ms]: under npx, Ctrl-C arrives from the terminal, and again from npm. */
+const FORWARDED_MS = 200;
 
 /** The terminal of this process. */
 export function processTerminal(): Terminal {
@@ -88,6 +90,8 @@ function onInterrupt(stop: () => void): () => void {
   const first = (signal: NodeJS.Signals): void => {
     process.on("SIGHUP", () => {});
     if (signal === "SIGHUP" && isUnderNohup()) return;
+    // A timer would keep the listeners during long synchronous work, which a second Ctrl-C could then not end.
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, FORWARDED_MS);
     end();
     stop();
   };

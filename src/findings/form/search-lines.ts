@@ -29,8 +29,8 @@ export function incompleteLines({ search }: Result): Line[] {
   ];
   if (search?.isRunning)
     return line(
-      "SEARCHING",
-      "the search for causes and fixes is still running. Reload this page when the command has ended",
+      "PRELIMINARY",
+      "this report was written before the search for causes and fixes. If the command is still running, reload this page when it has ended",
     );
   return search?.isInterrupted
     ? line(

@@ -13,6 +13,8 @@ import {
 } from "../../result/text/message.ts";
 import { firstRows, type ReportTable, type Tone } from "../../result/text/report-table.ts";
 import { verdictDetails, verdictTable } from "../../result/text/verdict-table.ts";
+import { gateAnswer } from "../check/gate-answer.ts";
+import { gateRows } from "../check/verdict-rows.ts";
 import { html, type Markup } from "../markup.ts";
 import { folded, tableMarkup } from "../table-markup.ts";
 import type { View } from "../view.ts";
@@ -86,9 +88,12 @@ function sliceOf(result: View["result"], goalId: string): FormattedNumber | stri
 export function budgets(view: View): Markup {
   const { goals: all = [], clock } = view.result;
   const basis = all.length === 0 ? "The scenario has no budgets." : "This is one run with one seed.";
+  const { gate } = view;
+  const failures = gate && html`<p><b>${gateAnswer([gate]).headline}</b></p>${gateRows(gate)}`;
+  const caption = `Result of the check${gate ? ", without failures" : ""}`;
   const verdicts =
     view.budgets.length > 0
-      ? tableMarkup(verdictTable("Result of the check", view.budgets, verdictDetails(clock.start)))
+      ? tableMarkup(verdictTable(caption, view.budgets, verdictDetails(clock.start)))
       : html`<p>${basis} <code>${commandOn(view.result, "check")}</code> runs as many seeds as a verdict needs.</p>`;
-  return html`${verdicts}${folded(all.length === 1 ? "The budget in this run" : `All ${all.length} budgets in this run`, goals(view))}`;
+  return html`${failures}${verdicts}${folded(all.length === 1 ? "The budget in this run" : `All ${all.length} budgets in this run`, goals(view))}`;
 }

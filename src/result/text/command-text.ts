@@ -10,10 +10,13 @@ export const isCommand = (text: string): boolean => text.startsWith(hongbao());
 const WORD = "'(?:[^']|'\\\\'')*'|\\S+";
 const RUN = new RegExp(` (?:run|capacity) (${WORD})`);
 
+/** The file of a result's own command, with its quotes. */
+export const fileInCommand = (run: string): string | undefined => RUN.exec(run)?.[1];
+
 /** A command about the file of a result's own command. Its words must already be quoted. */
 export function aboutFile(run: string, verb: string, ...words: readonly string[]): string {
   // Unknown for standard input, and in results before version 0.10.
-  const [, file = "FILE"] = RUN.exec(run) ?? [];
+  const file = fileInCommand(run) ?? "FILE";
   return [hongbao(verb), file, ...words].join(" ");
 }
 

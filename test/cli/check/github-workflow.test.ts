@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, test } from "vitest";
 import { parse } from "yaml";
+import { githubRenewal } from "../../../src/cli/check/github-workflow.ts";
 import { IS_UNIX } from "../../platform.ts";
 
 const CLI = new URL("../../../dist/cli/main.js", import.meta.url);
@@ -151,3 +152,9 @@ budgets:
     remove();
   },
 );
+
+test("the weekly workflow quotes the scenario's name in its messages", async () => {
+  const text = await githubRenewal("$a.yaml", "# Again: hongbao import '$a' k8s.yaml", "");
+  expect(text).toMatch(/commit -m '[^']*\$a\.yaml'/);
+  expect(text).toMatch(/echo '[^']*\$a\.yaml[^']*'/);
+});

@@ -35,15 +35,6 @@ test("a folder is made with its parents, and left empty", async () => {
   expect(readdirSync(deep)).toEqual([]);
 });
 
-test("results are not written into a folder from which a table is read, because they might replace it", async () => {
-  const inputs = [join(folder, "night.yaml"), join(folder, "latency.csv")];
-  await expect(prepareFolder(folder, inputs)).rejects.toThrow(
-    `cannot write to the folder ${folder}: latency.csv there is an input`,
-  );
-  await expect(prepareFolder(join(folder, "out"), inputs)).resolves.toBe(undefined);
-  await expect(prepareFolder(folder, inputs.slice(0, 1))).resolves.toBe(undefined);
-});
-
 test("temporary files of this process and of ended ones are deleted; those of other running processes and machines stay", async () => {
   const gone = await deadProcess();
   const ours = temporaryName("x");
@@ -92,7 +83,7 @@ test.runIf(process.getuid?.() === 0)("a file that root replaces keeps its owner"
 test("a folder that has the name of an output file is an error, and no temporary file stays", async () => {
   mkdirSync(join(folder, "a.txt"));
   await expect(writeFiles(folder, [{ name: "a.txt", text: () => "new" }])).rejects.toThrow(
-    `cannot write to the folder ${folder}: `,
+    `cannot replace ${join(folder, "a.txt")}: `,
   );
   expect(readdirSync(folder)).toEqual(["a.txt"]);
 });
@@ -168,14 +159,10 @@ async function deadProcess(): Promise<number> {
 }
 
 test.runIf(IS_UNIX)(
-  "an output file is refused if it is an input, has the name of a scenario, or is a folder, device or pipe",
+  "an output file is refused if it has the name of a scenario, or is a folder, device or pipe",
   async () => {
-    const own = join(folder, "a.yaml");
     const pipe = "/dev/null";
-    await expect(prepareFile(join(folder, "b.json"), [own])).resolves.toBe(undefined);
-    await expect(prepareFile(own, [own])).rejects.toThrow(
-      `cannot write ${own}: it is an input of this command`,
-    );
+    await expect(prepareFile(join(folder, "b.json"))).resolves.toBe(undefined);
     await expect(prepareFile(join(folder, "b.yml"))).rejects.toThrow("it is the name of a scenario");
     await expect(prepareFile(folder)).rejects.toThrow("it is a folder, not a file");
     await expect(prepareFile(pipe)).rejects.toThrow("it is a device or a pipe, not a file");

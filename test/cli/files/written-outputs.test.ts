@@ -17,7 +17,7 @@ afterEach(() => rmSync(folder, { recursive: true, force: true }));
 async function write(file: string, text: (bytesMax?: number) => string, env: Record<string, string> = {}) {
   const terminal = fakeTerminal({ env });
   const targets = new Map([[file, "markdown"]]);
-  await prepareTargets(targets, [], terminal);
+  await prepareTargets(targets, terminal);
   const { failure } = await writeTargets(targets, async (_, bytesMax) => text(bytesMax), terminal);
   expect(failure).toBe(undefined);
   return terminal.printed;
@@ -81,6 +81,6 @@ test.runIf(IS_UNIX)("a named pipe gets the text and stays a pipe", async () => {
 });
 
 test.runIf(IS_UNIX)("an output that cannot be written is reported in advance", async () => {
-  const prepared = prepareTargets(new Map([["/dev/fd/987", "markdown"]]), [], fakeTerminal());
+  const prepared = prepareTargets(new Map([["/dev/fd/987", "markdown"]]), fakeTerminal());
   await expect(prepared).rejects.toThrow("cannot write /dev/fd/987: there is no such file or folder");
 });

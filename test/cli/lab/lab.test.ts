@@ -121,7 +121,7 @@ test.each([
     "a table of the run",
     "scenarios/lab/mm1.yaml",
     "out/sources.csv",
-    /^--requests: the run writes another file/,
+    /sources.csv: this command writes another file/,
   ],
 ])("--requests is refused for %s", async (_, scenario, path, message) => {
   const words = ["run", join(ROOT, scenario), "--out", "out", "--requests", path];
@@ -133,7 +133,7 @@ test("--requests never replaces the lab's own file", async () => {
   const { status, stderr } = await hongbao("run", "own", "--out", "out", "--requests", "own");
   expect({ status, stderr }).toEqual({
     status: 2,
-    stderr: "cannot write own: it is an input of this command\n",
+    stderr: expect.stringContaining("cannot write own: it is an input"),
   });
 });
 

@@ -1,0 +1,140 @@
+import { linkSync, readdirSync, rmSync, symlinkSync } from "node:fs";
+import { expect, test } from "vitest";
+import { IS_UNIX } from "../../platform.ts";
+import { hongbao, inSmallProject, SHOP, save, textOf } from "../small-project.ts";
+
+inSmallProject();
+
+const RUN = "--no-why --no-what-if";
+const TARGETS = "--junit out/j --html out/h --markdown out/m";
+const MEASURED = `time,page rate [/s]\n${[10, 20, 30].map((s) => `${1767258000 + s},10\n`).join("")}`;
+const LAB = `version: 1
+kind: lab
+name: desk
+run: {requests: 100, replications: 2}
+sources: [{id: users, arrivals: {poisson: 8/s}, path: [desk]}]
+stations: [{id: desk, servers: 10, service: 10ms}]
+`;
+
+/** Words that begin with @ are inputs. The outputs are found by running the command, unless it needs more than these small files. */
+const COMMANDS: [line: string, outputs?: string[]][] = [
+  [`run @shop.yaml ${RUN} --beside @other.yaml --measured @m.csv --out out --markdown out/m`],
+  ["run @lab.yaml --out out --requests out/r"],
+  [`check @shop.yaml @other.yaml --workers 1 ${TARGETS}`],
+  [`compare @shop.yaml @other.yaml --workers 1 ${TARGETS}`],
+  ["baseline write @shop.yaml --workers 1 --out out/b"],
+  [`baseline check @shop.yaml --baseline @baseline.json --workers 1 ${TARGETS}`],
+  ["report @r/result.json --measured @m.csv --check @check.json --no-what-if --out out/page"],
+  ["trace @shop.yaml --perfetto out/p"],
+  ["sweep @shop.yaml --vary services.web.servers=1,2 --seeds 1 --workers 1 --out out"],
+  ["capacity @shop.yaml --vary services.web.servers=1..2 --workers 1 --out out"],
+  ["ask @shop.yaml why --workers 1 --out out"],
+  ["ask @shop.yaml alerts @rules.yml --workers 1 --out out", ["alerts.json", "alerts.html"]],
+  ["fit @shop.yaml @m.csv --workers 1 --out out", ["fit.html"]],
+];
+
+for (const [line, known] of COMMANDS)
+  test(`each input with each output's name is refused before any work: ${line}`, async () => {
+    save("other.yaml", SHOP);
+    save("lab.yaml", LAB);
+    save("m.csv", MEASURED);
+    save("rules.yml", "groups: [{name: g, rules: [{alert: Down, expr: up == 0}]}]\n");
+    if (line.includes("@baseline")) await hongbao("baseline write shop.yaml --workers 1");
+    if (line.startsWith("report")) {
+      await hongbao("run shop.yaml --no-why --no-report --out r");
+      save("check.json", (await hongbao("check shop.yaml --json --workers 1")).stdout);
+    }
+    if (known === undefined) {
+      const { code, stderr } = await hongbao(line.replaceAll("@", ""));
+      expect([0, 3], stderr).toContain(code);
+    }
+    const outputs = known ?? readdirSync("out").filter((name) => name !== "runs");
+    expect(outputs).not.toEqual([]);
+    for (const input of line.match(/(?<=@)\S+/g) ?? [])
+      for (const output of outputs.map((name) => `out/${name}`)) {
+        rmSync("out", { recursive: true, force: true });
+        save(output, textOf(input));
+        const ended = await hongbao(line.replace(`@${input}`, output).replaceAll("@", ""));
+        expect(ended, `${input} as ${output}`).toEqual({
+          code: 2,
+          stdout: "",
+          stderr: expect.stringContaining("an input"),
+        });
+        expect(textOf(output)).toBe(textOf(input));
+      }
+  });
+
+test("a file that the scenario of --beside reads is an input, too", async () => {
+  save("out/latency.csv", "10ms\n20ms\n");
+  save("other.yaml", SHOP.replace("20ms", "{file: out/latency.csv}"));
+  expect((await hongbao(`run shop.yaml ${RUN} --beside other.yaml --out out`)).stderr).toContain("an input");
+  expect(readdirSync("out")).toEqual(["latency.csv"]);
+});
+
+test.runIf(IS_UNIX)("an input is recognised under any other name", async () => {
+  await hongbao("baseline write shop.yaml --workers 1");
+  const baseline = textOf("baseline.json");
+  symlinkSync(".", "link");
+  // As on a disk that ignores case, two names lead to one file without a symbolic link.
+  linkSync("baseline.json", "second.json");
+  for (const name of ["link/baseline.json", "second.json"]) {
+    expect((await hongbao(`baseline check shop.yaml --workers 1 --markdown ${name}`)).code).toBe(2);
+    expect(textOf(name)).toBe(baseline);
+  }
+  save("Latency.CSV", MEASURED);
+  expect((await hongbao("run shop.yaml --measured Latency.CSV --out link")).stderr).toContain("an input");
+});
+
+test.each([
+  "run shop.yaml --out out --markdown out/result.json",
+  "run shop.yaml --out out --markdown out/latency.csv",
+  "init .github/workflows/hongbao.yml --ci github",
+])("two outputs may not share a file: %s", async (line) => {
+  expect([(await hongbao(line)).code, readdirSync(".")]).toEqual([2, ["shop.yaml"]]);
+});
+
+test("a run says when it replaces the result of another file with the same name", async () => {
+  save("stage/shop.yaml", SHOP);
+  const run = async (file: string) => (await hongbao(`run ${file} --no-why --no-report --quiet`)).stderr;
+  expect([await run("stage/shop.yaml"), await run("./stage/shop.yaml")]).toEqual(["", ""]);
+  expect(await run("shop.yaml")).toContain("stage/shop.yaml");
+});
+
+test.each([
+  "check shop.yaml",
+  "check shop.yaml ./shop.yaml",
+  "compare shop.yaml shop.yaml",
+  "compare shop.yaml --b services.web.servers=2",
+  "baseline check shop.yaml",
+])(
+  "an error replaces the earlier verdicts, and then the earlier error, in all formats: %s",
+  async (command) => {
+    await hongbao("baseline write shop.yaml --workers 1");
+    const line = `${command} --workers 1 ${TARGETS}`;
+    expect((await hongbao(line)).code).toBe(0);
+    for (const [mistake, word] of [
+      ["--set wrongkey=1", "wrongkey"],
+      ["--wrongoption", "wrongoption"],
+    ] as const) {
+      expect((await hongbao(`${line} ${mistake}`)).code).toBe(2);
+      expect(readdirSync("out").filter((name) => textOf(`out/${name}`).includes(word))).toEqual([
+        "h",
+        "j",
+        "m",
+      ]);
+    }
+  },
+);
+
+test("an error is appended to a step's summary, and replaces no results, baseline or notes", async () => {
+  await hongbao("run shop.yaml --no-why --out r --markdown summary.md");
+  await hongbao("baseline write shop.yaml --workers 1");
+  save("notes.md", "# Notes\n");
+  for (const file of ["r/report.html", "r/result.json", "summary.md", "baseline.json", "notes.md"]) {
+    const before = textOf(file);
+    for (const format of ["junit", "html", "markdown"]) await hongbao(`check absent --${format} ${file}`);
+    expect(textOf(file) === before, file).toBe(true);
+  }
+  await hongbao("check absent --markdown notes.md", { GITHUB_STEP_SUMMARY: "notes.md" });
+  expect(textOf("notes.md")).toMatch(/^# Notes\n.*absent/s);
+});
