@@ -12,6 +12,8 @@ export interface Containers {
   readonly others: readonly string[];
   /** CPU limit of the main container [cores]; undefined without a limit. */
   readonly limit: number | undefined;
+  /** What the pod reserves: the requests of all containers, and the limits of all but the main one [cores]. */
+  readonly reserved: { readonly request: number; readonly otherLimits: number };
   /** The limit as written, if it is no CPU quantity. */
   readonly unclear: string | undefined;
   /** Cores that a container requests; without a name, those of the whole pod. Undefined if a container requests none. */
@@ -19,6 +21,9 @@ export interface Containers {
   /** The part of a container's use that the main container has; without a name, its part of the pod's use. */
   shareOfMain(container?: string): number | undefined;
 }
+
+/** The kubelet grants at least 1 ms in each period of 100 ms, however low the limit is [cores]. */
+const LIMIT_MIN = 0.01;
 
 /**
  * Reads the containers of a pod.
@@ -59,10 +64,16 @@ export function containersOf(
   const own = all.find(({ name }) => name === main);
   // A pod may have a limit for all its containers together.
   const ofPod = (kind: "limits" | "requests") => coresIn(partAt(pod, "resources", kind).cpu) || undefined;
+  const limit = own?.limit ?? ofPod("limits");
+  const allLimits = ofPod("limits") ?? sum(all, (container) => container.limit);
   return {
     main,
     others: all.flatMap(({ name }) => (name === main ? [] : name)),
-    limit: own?.limit ?? ofPod("limits"),
+    limit: limit && Math.max(LIMIT_MIN, limit),
+    reserved: {
+      request: Number((ofPod("requests") ?? sum(all, ({ request }) => request)).toFixed(3)),
+      otherLimits: Number(Math.max(0, allLimits - (limit ?? 0)).toFixed(3)),
+    },
     unclear: own?.unclear,
     requestOf(container) {
       if (container !== undefined) return all.find(({ name }) => name === container)?.request;

@@ -10,7 +10,10 @@ const ERRORS = 2;
 /** The parts of a written scenario that import compares with. */
 interface Written {
   readonly services?: Readonly<
-    Record<string, { does?: readonly Step[]; calls?: Readonly<Record<string, Terms>> }>
+    Record<
+      string,
+      { measuredCores?: number; does?: readonly Step[]; calls?: Readonly<Record<string, Terms>> }
+    >
   >;
   readonly requests?: Readonly<Record<string, { readonly spread?: string }>>;
   readonly traffic?: Readonly<Record<string, { background?: readonly { rate?: string }[] }>>;
@@ -52,6 +55,7 @@ export function keepEarlier(services: readonly ModelService[], text: string): Mo
     return {
       ...service,
       latencyMs,
+      coresAtPeak: earlierIfNear(service.coresAtPeak, before.measuredCores),
       rate: earlierIfNear(service.rate, requests),
       entering: earlierIfNear(
         service.entering,

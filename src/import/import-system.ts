@@ -4,14 +4,15 @@ import { InputError } from "../scenario/input-error.ts";
 import { callsIn, type Traffic } from "./calls.ts";
 import { openQuestions } from "./conclusions.ts";
 import { keepEarlier } from "./earlier.ts";
-import { type ModelService, modelOf, THREADS } from "./model.ts";
+import { listed } from "./listed.ts";
+import { hasUnprovenCores, type ModelService, modelOf, THREADS } from "./model.ts";
 import { processorUse } from "./processors.ts";
 import { withoutQueues } from "./queueing.ts";
 import type { FilesRead } from "./read-files.ts";
+import { type FullPart, fullFirst } from "./saturation.ts";
 import { periodText } from "./saved-counters.ts";
 import { scenarioText } from "./scenario-text.ts";
 import { type System, systemOf } from "./system.ts";
-import { type FullPart, fullFirst } from "./work.ts";
 import { callableNames } from "./workloads.ts";
 
 /** Words by which import knows a file that it may overwrite. */
@@ -72,7 +73,7 @@ export async function importSystem(
     ...notUsedText([...system.unused, ...system.minor]),
     "",
   ];
-  const text = scenarioText(model, { name, head });
+  const text = scenarioText(model, { name, head, cluster: system.cluster });
   const entries = model.filter(({ entering }) => entering > 0);
   return {
     text: earlier !== undefined && withoutPeriod(earlier) === withoutPeriod(text) ? earlier : text,
@@ -131,7 +132,14 @@ function unknownText({ services, withoutPods }: System): string {
     : "No CPU limits are known, so no service saturates in the model.";
 }
 
-function fullText({ name, load }: FullPart): string {
+function fullText({ name, load, limit }: FullPart): string {
+  if (limit !== undefined) {
+    const what =
+      limit.namespace === undefined ? "The nodes are full" : `The quota of ${limit.namespace} is used up`;
+    return load > 1
+      ? `${what} first, at ${factorText(load, 2)} times the measured load.`
+      : `${what} at the measured load, so no budget can pass. If that is wrong, set ${limit.key}.`;
+  }
   return load > 1
     ? `${name} saturates first, at ${factorText(load, 2)} times the measured load.`
     : `${name} is saturated: it uses ${percentText(1 / load, 2)} of its CPU limit.`;
@@ -146,5 +154,7 @@ function assumptionsText({ unmeasured }: System, model: readonly ModelService[])
   const left = unmeasured.length === 0 ? "" : ` Not measured: ${unmeasured.join(", ")}.`;
   const sidecars = [...new Set(model.flatMap(({ from }) => from.workload?.sidecars ?? []))];
   const without = sidecars.length === 0 ? "" : ` CPU of other containers left out: ${sidecars.join(", ")}.`;
-  return `Assumed: ${threadsWord}, ${isLimited ? "no other timeouts than Istio's" : "no timeouts"}.${without}${left}`;
+  const unproven = model.filter(hasUnprovenCores).map(({ name }) => name);
+  const cores = unproven.length === 0 ? "" : `, a pod of ${listed(unproven)} can use several cores`;
+  return `Assumed: ${threadsWord}, ${isLimited ? "no other timeouts than Istio's" : "no timeouts"}${cores}.${without}${left}`;
 }

@@ -80,6 +80,10 @@ export function modelOf({ services }: System, traffic: Traffic | undefined): Mod
   });
 }
 
+/** Whether a server gets several cores, but was never measured to use more than one. */
+export const hasUnprovenCores = ({ from, coresAtPeak }: ModelService): boolean =>
+  (from.workload?.cores ?? 1) > 1 && coresAtPeak > 0 && coresAtPeak <= 1;
+
 /** The names of services in the scenario, which allows fewer signs and shorter names than Kubernetes. */
 function scenarioNames(names: readonly string[]): ReadonlyMap<string, string> {
   const isValid = (name: string) =>

@@ -1,7 +1,8 @@
+import type { Cluster, Pod } from "../scenario/parts/cluster.ts";
 import { rate as rateUnit } from "../scenario/units/unit.ts";
 import { inComment } from "../scenario/write/yaml-comment.ts";
 import type { Behavior, Scaling } from "./autoscalers.ts";
-import type { ModelCall, ModelService } from "./model.ts";
+import { hasUnprovenCores, type ModelCall, type ModelService } from "./model.ts";
 import type { Probe } from "./probes.ts";
 import type { Workload } from "./workloads.ts";
 
@@ -14,7 +15,11 @@ const LENGTH = { usual: "10min", short: "1min", manyCalls: 2000 };
 /** The scenario of a model, with the source of each value. */
 export function scenarioText(
   services: readonly ModelService[],
-  { name, head }: { readonly name: string; readonly head: readonly string[] },
+  {
+    name,
+    head,
+    cluster,
+  }: { readonly name: string; readonly head: readonly string[]; readonly cluster?: Cluster | undefined },
 ): string {
   const inOrder = [...services].sort((a, b) => (a.name < b.name ? -1 : 1));
   const entries = inOrder.filter(({ entering }) => entering > 0);
@@ -34,16 +39,41 @@ export function scenarioText(
     ["defaults: neutral"],
     [`run: {to: ${length}}`],
     ...(entries.length === 0 ? [] : [["traffic:"] as const, ...traffic, ["requests:"] as const, ...requests]),
+    ...(cluster === undefined ? [] : clusterLines(cluster)),
     ["services:"],
-    ...inOrder.flatMap(linesOf),
+    ...inOrder.flatMap((service) => linesOf(service, cluster !== undefined)),
   ];
   return `${[...head.map((text) => (text === "" ? "" : `# ${inComment(text)}`)), ...lines.map(lineText)].join("\n")}\n`;
 }
 
-function linesOf(service: ModelService): Line[] {
+function clusterLines({ cores, quotas = {} }: Cluster): Line[] {
+  const ofQuotas = Object.keys(quotas)
+    .sort()
+    .map((namespace): Line => {
+      const limits = Object.entries(quotas[namespace] ?? {}).map(([kind, max]) => `${kind}: ${max}`);
+      return [`    ${yamlWord(namespace)}: {${limits.join(", ")}}`];
+    });
+  return [
+    ["cluster:", "nodes and quotas, less what other workloads reserve"],
+    ...(cores === undefined ? [] : [[`  cores: ${cores}`] as const]),
+    ...(ofQuotas.length === 0 ? [] : [["  quotas:"] as const, ...ofQuotas]),
+  ];
+}
+
+function podText({ namespace, request, otherLimits }: Pod): string {
+  const members = [
+    ...(namespace === undefined ? [] : [`namespace: ${yamlWord(namespace)}`]),
+    `request: ${request}`,
+    ...(otherLimits ? [`otherLimits: ${otherLimits}`] : []),
+  ];
+  return `{${members.join(", ")}}`;
+}
+
+function linesOf(service: ModelService, hasCluster: boolean): Line[] {
   const { name, from, threads, calls, workMs, waitMs, source, fitted, rate, latencyMs } = service;
   const {
     scaling,
+    pod,
     servers = 1,
     file = "assumed",
     sidecars = [],
@@ -74,6 +104,7 @@ function linesOf(service: ModelService): Line[] {
       service,
       whyUnlimited === undefined ? limitOf : `${file}: the cores of a node, as there is no CPU limit`,
     ),
+    ...(hasCluster && pod !== undefined ? [[`    pod: ${podText(pod)}`, file] as const] : []),
     ...(from.workload === undefined ? [] : [healthOf(from.workload)]),
     ...(startS === 0
       ? []
@@ -100,15 +131,20 @@ const WORK = {
 };
 
 /** The cores of a server: its limit without what it uses for other things than requests, or its measured use if no limit is known. */
-function coresOf({ from, idleCores = 0, coresAtPeak }: ModelService, source: string): Line[] {
+function coresOf(service: ModelService, source: string): Line[] {
+  const { from, idleCores = 0, coresAtPeak } = service;
   const { cores, servers = 1 } = from.workload ?? {};
+  const measured = `    measuredCores: ${digits(Math.max(LEAST_CORES, coresAtPeak))}`;
   if (cores === undefined)
-    return coresAtPeak < LEAST_CORES
-      ? []
-      : [[`    measuredCores: ${digits(coresAtPeak)}`, "measured: its CPU limit is unknown"]];
+    return coresAtPeak < LEAST_CORES ? [] : [[measured, "measured: its CPU limit is unknown"]];
   const idle = digits(idleCores / servers);
   const why = idle === 0 ? source : `${source}: ${cores}, of which ${idle} are in use without requests`;
-  return [[`    cores: ${coresLeft(cores, idle)}`, why]];
+  return [
+    [`    cores: ${coresLeft(cores, idle)}`, why],
+    ...(hasUnprovenCores(service)
+      ? [[measured, "measured: it may be unable to use several cores"] as const]
+      : []),
+  ];
 }
 
 const coresLeft = (cores: number, idle: number): number =>

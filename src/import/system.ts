@@ -1,7 +1,9 @@
 import { group, sum } from "d3-array";
 import { InputError } from "../scenario/input-error.ts";
+import type { Cluster } from "../scenario/parts/cluster.ts";
 import { isAutoscaler, targetOf } from "./autoscalers.ts";
 import type { Traffic } from "./calls.ts";
+import { clusterOf, isQuotaOf } from "./cluster.ts";
 import { leftOutTexts } from "./fields.ts";
 import { listed } from "./listed.ts";
 import { mainContainer } from "./main-container.ts";
@@ -26,6 +28,8 @@ export interface SystemService {
 export interface System {
   /** In the order of their request rates, the highest first. */
   readonly services: readonly SystemService[];
+  /** What the services may use together; undefined if the files have neither nodes nor quotas. */
+  readonly cluster: Cluster | undefined;
   /** Names of services that Kubernetes runs, but that no metrics show. */
   readonly unmeasured: readonly string[];
   /** Services without a pod among those whose processor use was saved, and the pod with the most similar name. */
@@ -70,7 +74,10 @@ export function systemOf(
   const calledServices = new Set(measured.flatMap(({ calls }) => calls.map(({ to }) => to)));
   const hasCalledService = (host: string) =>
     services.some((service) => leadsTo(host, service) && calledServices.has(service.name));
+  const modelled = services.flatMap(({ workload }) => workload ?? []);
+  const others = workloads.filter((workload) => !modelled.includes(workload));
   return {
+    cluster: clusterOf(manifests, modelled, others),
     services: services.map((service) => ({ ...service, usedCores: used.get(service.name) })),
     withoutPods:
       pods.length === 0
@@ -113,7 +120,7 @@ export function systemOf(
           ({ host }) => `timeout, retries and pool of ${serviceOfHost(host)}: no metrics show its callers`,
         ),
       ...leftOutTexts([...services.flatMap(({ workload }) => workload?.leftOut ?? []), ...leftOut]),
-      ...otherKinds(manifests.filter(isInfluential)),
+      ...otherKinds(manifests.filter((one) => isInfluential(one) && !isQuotaOf(one, modelled))),
       ...idleAutoscalers(manifests, workloads).map(
         (name) => `autoscaler of ${name}: no servers here have this name`,
       ),
@@ -246,9 +253,9 @@ const USED: readonly string[] = [
   "DestinationRule",
 ];
 
-/** Routes, traffic policies and autoscalers matter to the model, even if import cannot read their kind. */
+/** Routes, traffic policies, autoscalers and quotas matter to the model, even if import cannot read their kind. */
 const isInfluential = ({ kind }: Manifest): boolean =>
-  /(?:Route|TrafficPolicy|ServiceProfile|EnvoyFilter|Autoscaler)$/.test(kind);
+  /(?:Route|TrafficPolicy|ServiceProfile|EnvoyFilter|Autoscaler|Quota)$/.test(kind);
 
 function otherKinds(manifests: readonly Manifest[]): string[] {
   const others = group(

@@ -1,4 +1,4 @@
-import type { System, SystemService } from "./system.ts";
+import type { SystemService } from "./system.ts";
 
 /** The mean times that a service spends on a request, apart from its calls [ms]. */
 export interface Times {
@@ -39,27 +39,4 @@ export function timesOf({ measured, usedCores, workload }: SystemService): Times
     return { workMs: own, waitMs: 0, source: "idle", ...(isIdle ? {} : { idleCores }) };
   }
   return { workMs, waitMs: Math.max(0, own - workMs), source: "processor" };
-}
-
-/** A part that is full at a multiple of the measured load. */
-export interface FullPart {
-  readonly name: string;
-  /** The multiple of the load at which all its cores are busy. */
-  readonly load: number;
-}
-
-/** The services with a CPU limit and measured processor use, in the order in which a growing load fills them. */
-export function fullFirst({ services }: System, peak: number): FullPart[] {
-  return services
-    .flatMap((service): FullPart[] => {
-      const { workload, measured, usedCores, name } = service;
-      if (workload?.cores === undefined || measured === undefined || !usedCores) return [];
-      const { workMs, idleCores } = timesOf(service);
-      // Little idle use does not grow with the load. A large one may come from requests that were not measured, so it counts as growing.
-      const busy = idleCores === undefined ? (workMs * measured.rate) / 1000 : usedCores;
-      const idle = Math.max(0, usedCores - busy);
-      const limit = workload.cores * (workload.scaling?.max ?? workload.servers);
-      return busy === 0 ? [] : [{ name, load: (limit - idle) / (busy * peak) }];
-    })
-    .sort((a, b) => a.load - b.load);
 }

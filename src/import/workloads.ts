@@ -1,12 +1,13 @@
 import { isDeepStrictEqual } from "node:util";
-import { group, min, sum } from "d3-array";
+import { group, sum } from "d3-array";
 import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
+import type { Pod } from "../scenario/parts/cluster.ts";
 import { autoscalingOf, type Scaling } from "./autoscalers.ts";
 import { containersOf } from "./containers.ts";
 import type { LeftOut } from "./fields.ts";
-import { coresIn } from "./kubernetes-units.ts";
-import { type Manifest, type Part, partAt, partsIn, wordsIn } from "./manifests.ts";
+import { type Manifest, type Part, partsIn, wordsIn } from "./manifests.ts";
 import { isRouted } from "./mesh.ts";
+import { coresOfNode } from "./nodes.ts";
 import { type PodGroup, podGroupsIn } from "./pod-groups.ts";
 import { type Probe, probesOf } from "./probes.ts";
 import { type PodUse, workloadOfPod } from "./processors.ts";
@@ -36,6 +37,8 @@ export interface Workload {
   readonly cores: number | undefined;
   /** Why there is no CPU limit, in words; undefined if there is one. */
   readonly whyUnlimited: string | undefined;
+  /** What each server takes from the nodes and from a quota. */
+  readonly pod: Pod;
   readonly scaling: Scaling | undefined;
   /** Settings that the model does not follow, in sentences without a full stop. */
   readonly unused: readonly string[];
@@ -142,6 +145,7 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
     namespace,
     space,
     cores,
+    pod: { namespace: space, ...containers.reserved } as Pod,
     scaling,
     file,
     aliases,
@@ -176,17 +180,6 @@ const containerDefaults = (manifests: readonly Manifest[]): Part =>
   manifests
     .flatMap(({ kind, spec }) => (kind === "LimitRange" ? partsIn(spec.limits) : []))
     .find(({ type }) => type === "Container") ?? {};
-
-/** The whole cores of the smallest node that runs services; undefined if the files have no nodes. */
-function coresOfNode(manifests: readonly Manifest[]): number | undefined {
-  const nodes = manifests.filter(
-    ({ kind, labels }) => kind === "Node" && !("node-role.kubernetes.io/control-plane" in labels),
-  );
-  const least = min(nodes, ({ status }) =>
-    coresIn(partAt(status, "allocatable").cpu ?? partAt(status, "capacity").cpu),
-  );
-  return least === undefined ? undefined : Math.max(1, Math.floor(least));
-}
 
 function selects(service: Part, labels: Readonly<Record<string, string>>): boolean {
   const wanted = Object.entries(wordsIn(service.selector));

@@ -8,6 +8,7 @@ import { budgetsSchema } from "./parts/budgets.ts";
 import { carriersSchema } from "./parts/carriers.ts";
 import { chainSchema } from "./parts/chain.ts";
 import { clientSchema } from "./parts/client.ts";
+import { clusterSchema } from "./parts/cluster.ts";
 import { costsSchema } from "./parts/costs.ts";
 import { databasesSchema } from "./parts/databases.ts";
 import { failuresSchema } from "./parts/failures.ts";
@@ -64,6 +65,7 @@ export function architectureSchema(custom?: CustomNames) {
     partners: partnersSchema(custom),
     services: servicesSchema(custom),
     databases: databasesSchema(custom),
+    cluster: clusterSchema,
     packets: packetsSchema,
     bank: bankSchema,
     client: clientSchema,

@@ -40,6 +40,7 @@ const NOT_OF_THE_NIGHT = new Set([
   "budgets",
   "failures",
   "costs",
+  "cluster",
   "requests",
   "items",
   "partners",

@@ -14,6 +14,7 @@ import type { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import { answeredIn } from "../check/figures-of-runs.ts";
 import type { Window } from "../execute/task.ts";
+import { clusterShortageIn } from "./cluster-shortage.ts";
 import { demandOf } from "./demand.ts";
 import { lostCampus } from "./failure-limits.ts";
 import { caveatAt, findingsOf } from "./findings.ts";
@@ -70,8 +71,11 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   if (seen === undefined) return undefined;
   const { own, goals, needs, unlimited = [], tried, answered } = seen;
   const planned = plan === undefined ? null : rushAt(own, plan(own));
+  const firstMissed = isOfLoad ? values.find((x) => tested.breaks(x)) : undefined;
+  const shortage = clusterShortageIn(firstMissed === undefined ? [] : tested.replications(firstMissed));
+  const hasBottleneck = limit.isFound && shortage.clusterShortage === undefined;
   const parts = isOfLoad
-    ? partsByLoad(seen, limit).map((part) => withMost(searching, seen, part))
+    ? partsByLoad(seen, { ...limit, isFound: hasBottleneck }).map((part) => withMost(searching, seen, part))
     : namesIn(tried).map((name) => ({ name, full: null, size: null }));
   const wanted = (planned ?? own).load;
   const night = architectureOf(scenario);
@@ -87,6 +91,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   const isOrdered = night !== undefined && planned !== null;
   const atPeak = limit.peak ? { ...searching, trials: trialsIn(trials, limit.peak) } : searching;
   return {
+    ...shortage,
     own,
     plan: planned,
     goals,
@@ -109,7 +114,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
       busy: parts.map(({ name }) => figureOr(testedLoad.parts.get(name)?.busy)),
     })),
     larger:
-      isOfLoad && limit.isFound && !(isOrdered && wanted > at)
+      isOfLoad && hasBottleneck && !(isOrdered && wanted > at)
         ? await largerFor(atPeak, seen, parts, at, wanted, runsLeft - 1)
         : null,
     lost: night && isOfLoad && !isOrdered && runsLeft > 0 ? await lostCampus(searching, night) : null,

@@ -108,6 +108,7 @@ const ROUNDED = 1.0005;
 export function bottleneckText(result: CapacityResult, system: System): string[] {
   const limit = theLimit(result)?.number;
   if (limit === undefined) return [];
+  if (system.clusterShortage !== undefined) return [`Beyond the limit, ${system.clusterShortage}.`];
   const next = system.parts.slice(1).find(({ full }) => full !== null && full.load > limit);
   return [
     ...stepText(system, limit),

@@ -59,8 +59,12 @@ export function orderAnswer(result: CapacityResult, order: Order): SearchAnswer 
 function headlineOf(order: Order): Pick<SearchAnswer, "headline" | "figure"> {
   const { choices } = order;
   const choice = recommendedOf(order);
-  if (choice === undefined)
-    return { headline: "Adding capacity is not enough for the planned traffic", figure: "not enough" };
+  if (choice === undefined) {
+    const lacking = order.unmet[0]?.clusterShortage
+      ? "The cluster is too small"
+      : "Adding capacity is not enough";
+    return { headline: `${lacking} for the planned traffic`, figure: "not enough" };
+  }
   const isToday = choice === choices[0];
   const enough = `${caseResultOf(choices[0], "planned")?.verdict === "met" ? "is" : "is probably"} enough for the planned traffic`;
   if (missesGate(order))

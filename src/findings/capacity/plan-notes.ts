@@ -108,7 +108,12 @@ export const NEXT_STEPS = {
 };
 
 /** Why no option serves a purpose. */
-export function unmetText(order: Order, { purpose, cell, full }: Order["unmet"][number]): string {
+export function unmetText(
+  order: Order,
+  { purpose, cell, full, clusterShortage }: Order["unmet"][number],
+): string {
+  if (clusterShortage !== undefined)
+    return `${UNMET[purpose]}, because ${clusterShortage}. Raise that key, and plan again.`;
   const most =
     purpose === "minimum"
       ? ""

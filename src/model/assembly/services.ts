@@ -32,6 +32,8 @@ import { timeoutsByStep } from "./handsets.ts";
 
 /** Family of series that the result leaves out: the calls that wait for a thread or a core of a service. */
 export const BACKLOGS = "backlogs";
+/** Another such family: the servers of each service and their busy cores, if the scenario has a `cluster`. */
+export const PODS = "pods";
 
 /** The services of a region and their partners; undefined if the scenario has neither. */
 export function makeServices(
@@ -191,6 +193,7 @@ export function watchServices(
       series.watch(BACKLOGS, part, "calls", () => services.waitingIn(firstGroup[service] + shard));
     });
   });
+  if (scenario.cluster !== undefined) watchPods(series, services, sim, params);
   watchConnections(series, services, params);
   for (const link of links) {
     const from = graph.services[link.plan.from];
@@ -266,6 +269,23 @@ function watchConnections(series: PartSeries, { graph, calls }: Services, params
       record.count("crowdedOutCount", () => countIn(refusals));
     }
   }
+}
+
+/** Records what the services take from their cluster. Databases are taken to run elsewhere. */
+function watchPods(
+  series: PartSeries,
+  services: Services,
+  sim: Simulation,
+  { scenario, k }: WorldParams,
+): void {
+  const { graph, servers, databases } = services;
+  graph.services.forEach(({ name, size }, service) => {
+    if (scenario.services?.[name] === undefined || databases[service] !== undefined) return;
+    const record = new PartRecorder(series, PODS, name);
+    const groups = services.groupsOf(service);
+    record.busy("count", () => k * size * sum(groups, (group) => servers.inUseMs(group, sim.now)));
+    record.busy("busyCores", () => k * size * sum(groups, (group) => servers.working.sumMs(group, sim.now)));
+  });
 }
 
 /** Idle pools to replicas must not hide a full one to the primary. So this counts as if all pools were as busy as the fullest [ms]. */

@@ -144,6 +144,8 @@ export const orderSchema = z.strictObject({
       purpose: z.enum(PURPOSES).exclude(["nothing"]),
       cell: caseResult,
       full: z.string().nullable(),
+      /** What the nodes or a quota lack, as a clause. */
+      clusterShortage: z.string().optional(),
       command: z.string(),
     }),
   ),

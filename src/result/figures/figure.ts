@@ -63,6 +63,8 @@ const unsettled = z.strictObject({
   endless: z.boolean(),
   /** Set if the run shows damage that never heals. Every seed would meet it in a longer run, so one run is evidence enough. */
   isForGood: z.literal(true).optional(),
+  /** Set if the run needs more than `cluster` has. */
+  isOfCluster: z.literal(true).optional(),
 });
 
 export const figureSchema = z.strictObject({

@@ -4,6 +4,7 @@ import type { Budget } from "../../scenario/scenario.ts";
 import { isKeptWell, withAnySamples } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { ignoredSize } from "./carriers.ts";
+import { severalCores } from "./cores.ts";
 import { waitingPrimary, waitingSetPrimary } from "./lost-writes.ts";
 import { fewCopies, longHold, sharedBacklog, unawaitedFollower } from "./queues.ts";
 import { instantReplay, instantSetReplay } from "./replay.ts";
@@ -19,6 +20,7 @@ const SOURCES: readonly AssumptionSource[] = [
   instantReplay,
   instantSetReplay,
   ignoredSize,
+  severalCores,
 ];
 
 /**

@@ -1,4 +1,4 @@
-import { BACKLOGS } from "../../model/assembly/services.ts";
+import { BACKLOGS, PODS } from "../../model/assembly/services.ts";
 import { SHAKE } from "../../model/base/step.ts";
 import { OF_QUEUE } from "../../model/measure/part-series.ts";
 import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
@@ -18,7 +18,7 @@ export function collectParts(world: WorldSnapshot, databases: readonly Collected
   const parts: Parts = { regions };
   for (const series of world.series) {
     for (const [family, members] of series.values) {
-      if (family === BACKLOGS) continue;
+      if (family === BACKLOGS || family === PODS) continue;
       const into = parts[family] ?? {};
       parts[family] = into;
       for (const [part, metrics] of members) into[part] = fullest(into[part], Object.fromEntries(metrics));

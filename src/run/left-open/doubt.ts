@@ -12,6 +12,8 @@ export interface Doubt {
   readonly worst?: Figure;
   /** Set if the damage never heals, and only grows in a longer run. */
   readonly isForGood?: true;
+  /** Set if the run needs more than `cluster` has. */
+  readonly isOfCluster?: true;
 }
 
 export type BudgetOn<Name extends Budget["figure"]> = Extract<Budget, { figure: Name }>;

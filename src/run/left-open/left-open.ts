@@ -3,6 +3,7 @@ import type { Budget } from "../../scenario/scenario.ts";
 import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { blockedClients, unsentRequests } from "./blocked-clients.ts";
+import { exceededCluster } from "./cluster.ts";
 import type { BudgetOn, Doubt, Source } from "./doubt.ts";
 import { lastingLosses } from "./lasting-losses.ts";
 import { lostMajority } from "./lost-brokers.ts";
@@ -68,7 +69,12 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
 /** Why a budget that a run meets cannot pass: it is missed if something that the run has left open ends badly. */
 export function leftOpen(budget: Budget, figure: Figure, run: ObservedRun): Doubt | undefined {
   const row = DOUBTS[budget.figure] as Row<Budget>;
-  for (const source of [...(typeof row === "string" ? [] : row), forbiddenPromotion, lostMajority]) {
+  for (const source of [
+    ...(typeof row === "string" ? [] : row),
+    forbiddenPromotion,
+    lostMajority,
+    exceededCluster,
+  ]) {
     const doubt = source(budget, figure, run);
     if (doubt && (doubt.worst === undefined || !isKeptWell(budget, doubt.worst))) return doubt;
   }

@@ -45,6 +45,7 @@ import {
 } from "../units/unit.ts";
 import { serverCounts } from "./access.ts";
 import { backOff } from "./client.ts";
+import { podSchema } from "./cluster.ts";
 import { breakerTerms } from "./network.ts";
 import { overloadSchema } from "./overload.ts";
 import { partKind } from "./part-kind.ts";
@@ -133,7 +134,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     ).optional(),
     measuredCores: positive(
       cores,
-      "Cores that each server used when it was measured. If `cores` is omitted, a run in which a server needs more cores than this gets no verdict",
+      "Cores that each server used when it was measured. If `cores` is omitted, a run in which a server needs more cores than this gets no verdict. If it is at most 1 and `cores` is more, a pass names the assumption that a server can use several cores",
       { max: 10_000 },
     ).optional(),
     nodeCores: positive(
@@ -164,6 +165,7 @@ export function serviceMembers(custom: CustomNames | undefined) {
     health: healthSchema(custom).prefault({}),
     start: startSchema.prefault({}),
     scaling: scalingSchema.optional(),
+    pod: podSchema,
     overload: overloadSchema.optional(),
     made: madeOfAll("service"),
     calls: sparseMapOf(

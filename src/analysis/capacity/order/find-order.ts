@@ -15,6 +15,7 @@ import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Trials } from "../../ask/trials/trials.ts";
 import type { Window } from "../../execute/task.ts";
+import { clusterShortageIn } from "../cluster-shortage.ts";
 import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";
@@ -23,7 +24,7 @@ import { CaseSimulator, FAILURE, labelOf, type Outcome, PLANNED } from "./cases.
 import { addLessWork, addRow, calmParts, choiceOf, nextBottleneck, type Row, rowsOf } from "./choices.ts";
 import { areEqual, countIn, type Layout, Layouts, TODAY } from "./layout.ts";
 import { marginsOf } from "./more-work.ts";
-import { type Purchase, Purchases } from "./purchases.ts";
+import { lacksOnlyCluster, type Purchase, Purchases } from "./purchases.ts";
 import { type Size, sizesOf } from "./sizes.ts";
 
 /**
@@ -182,6 +183,7 @@ function unmetOf(
   return {
     purpose,
     cell: outcome.caseResult,
+    ...(lacksOnlyCluster(outcome) && clusterShortageIn(outcome.runs)),
     // After a failure, parts are also full because they wait for the failed one.
     full: full && purpose !== "survives" && hasNoHeadroom(full) ? partName(outcome.result, full) : null,
     command: simulator.command(verb, words, [...layouts.overridesOf(recommended), ...column.overrides]),

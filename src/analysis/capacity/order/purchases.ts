@@ -1,6 +1,7 @@
 import { min } from "d3-array";
 import type { Purpose } from "../../../result/capacity/order.ts";
 import { InputError } from "../../../scenario/input-error.ts";
+import { clusterShortageIn } from "../cluster-shortage.ts";
 import { type Case, type CaseSimulator, type Outcome, PLANNED } from "./cases.ts";
 import { takenRungs, withFullAnswers } from "./full-answers.ts";
 import { countIn, type Layout, type Layouts, withCounts } from "./layout.ts";
@@ -19,6 +20,11 @@ export interface Purchase {
 const FIRST_STEP = 0.06;
 /** The first step if it degrades answers. The utilisation then hides the work that rungs save. */
 const DEGRADED_STEP = 0.25;
+
+/** Whether a layout would be enough on a larger cluster. The search then shrinks it, so that it fits or asks for the fewest cores. */
+export const lacksOnlyCluster = ({ runs, result }: Outcome): boolean =>
+  "clusterShortage" in clusterShortageIn(runs) &&
+  !result.goals?.some(({ isKept, severity }) => isKept === false && severity === "error");
 
 /** Finds purchases, and judges them in other cases. */
 export class Purchases {
@@ -79,10 +85,13 @@ export class Purchases {
     bounds: Omit<SizeSearch, "sizes" | "read" | "isValid">,
   ): Promise<Pick<Purchase, "layout" | "outcome">> {
     const search = async (proof: Proof, from: typeof bounds) => {
-      const read = (layout: Layout) => judge(layout, proof);
+      const read = async (layout: Layout) => {
+        const outcome = await judge(layout, proof);
+        return { ...outcome, isEnough: outcome.isEnough || lacksOnlyCluster(outcome) };
+      };
       const isValid = (layout: Layout) => this.isValid(layout);
       const layout = await smallest({ ...from, sizes: this.layouts.sizes, read, isValid });
-      return { layout, outcome: await read(layout) };
+      return { layout, outcome: await judge(layout, proof) };
     };
     const guess = await search("guess", bounds);
     return guess.outcome.isEnough

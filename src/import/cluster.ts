@@ -1,0 +1,71 @@
+import { group, min } from "d3-array";
+import type { Cluster, Quota } from "../scenario/parts/cluster.ts";
+import { type ClusterLimit, demandOn, type RunningPods } from "../scenario/services/cluster-limits.ts";
+import { coresIn, numberIn } from "./kubernetes-units.ts";
+import { type Manifest, partAt } from "./manifests.ts";
+import { coresOfAllNodes } from "./nodes.ts";
+import type { Workload } from "./workloads.ts";
+
+/** The pods of a workload, as the limits of a cluster count them. */
+export const podsOf = ({ pod, servers, cores = 0 }: Workload): RunningPods => ({
+  ...pod,
+  cores,
+  count: servers,
+  busyCores: 0,
+});
+
+/** The names in `spec.hard` of a ResourceQuota. */
+const QUOTA_NAMES = {
+  limits: ["limits.cpu"],
+  requests: ["requests.cpu", "cpu"],
+  pods: ["pods", "count/pods"],
+} satisfies Record<keyof Quota, string[]>;
+
+const QUOTA_KINDS = Object.keys(QUOTA_NAMES) as (keyof Quota)[];
+
+const namespaceOf = ({ namespace, space }: Manifest): string => namespace ?? space ?? "default";
+
+function limitIn({ spec }: Manifest, kind: keyof Quota): number | undefined {
+  const read = kind === "pods" ? numberIn : coresIn;
+  return min(QUOTA_NAMES[kind], (name) => read(partAt(spec, "hard")[name]));
+}
+
+/** Whether a manifest is a quota that limits some of these workloads. A quota with scopes covers only certain pods, and is not read. */
+export function isQuotaOf(manifest: Manifest, workloads: readonly Workload[]): boolean {
+  const { kind, spec } = manifest;
+  const namespace = namespaceOf(manifest);
+  return (
+    kind === "ResourceQuota" &&
+    (spec.scopes ?? spec.scopeSelector) === undefined &&
+    QUOTA_KINDS.some((one) => limitIn(manifest, one) !== undefined) &&
+    workloads.some(({ pod }) => (pod.namespace ?? namespace) === namespace)
+  );
+}
+
+/**
+ * What nodes and quotas leave for the modelled workloads; undefined if the files have neither.
+ *
+ * @param others workloads that the scenario does not have, and that keep what they reserve
+ */
+export function clusterOf(
+  manifests: readonly Manifest[],
+  modelled: readonly Workload[],
+  others: readonly Workload[],
+): Cluster | undefined {
+  const left = (max: number, limit: Pick<ClusterLimit, "kind" | "namespace">) =>
+    Number(Math.max(0, max - demandOn(limit, others.map(podsOf))).toFixed(3));
+  const applying = manifests.filter((manifest) => isQuotaOf(manifest, modelled));
+  const quotas = Array.from(group(applying, namespaceOf), ([namespace, own]) => {
+    const limits = QUOTA_KINDS.flatMap((kind) => {
+      const max = min(own, (quota) => limitIn(quota, kind));
+      return max === undefined ? [] : [[kind, left(max, { kind, namespace })]];
+    });
+    return [namespace, Object.fromEntries(limits)];
+  });
+  const cores = coresOfAllNodes(manifests);
+  if (cores === undefined && quotas.length === 0) return undefined;
+  return {
+    cores: cores === undefined ? undefined : left(cores, { kind: "requests" }),
+    quotas: Object.fromEntries(quotas),
+  } as Cluster;
+}

@@ -1,0 +1,80 @@
+import { expect, test } from "vitest";
+import { run } from "../../src/run/run.ts";
+import { scenarioOf } from "../system/laws/small-night.ts";
+import { importedShop, NODES, quota, SHOP_BUDGET } from "./small-cluster.ts";
+
+const ONE_CORE = "requests: {cpu: 1}, limits: {cpu: 1}";
+
+/** The budget of a run in which the pods need 0.8 cores for each multiple of the measured load. */
+async function budgetAt(text: string, load: number, ...set: string[]) {
+  const scenario = scenarioOf(text + SHOP_BUDGET, [`traffic.load=${load}`, ...set]);
+  return (await run(scenario, { toMs: 30_000 })).goals?.[0];
+}
+
+test.each([
+  ["pods without limits", { pods: 8, resources: "requests: {cpu: 250m}", rest: NODES }],
+  ["overcommitted limits", { pods: 8, resources: "requests: {cpu: 250m}, limits: {cpu: 2}", rest: NODES }],
+])("%s share the cores of the nodes", async (_, cluster) => {
+  const { text, stdout } = await importedShop(cluster);
+  expect(stdout).toContain(" 5 times");
+  expect(await budgetAt(text, 4)).toMatchObject({ isKept: true });
+  expect(await budgetAt(text, 7)).toMatchObject({ isKept: null });
+  expect(await budgetAt(text, 7, "cluster.cores=8")).toMatchObject({ isKept: true });
+  expect(await budgetAt(text, 7, "run.scale=1/2")).toMatchObject({
+    unsettled: expect.stringContaining("cluster.cores"),
+  });
+});
+
+test.each([
+  ["cluster.cores", NODES, 4, "5"],
+  ["cluster.quotas.default.limits", quota("limits.cpu: 3"), 3, "3.8"],
+  ["cluster.quotas.default.requests", quota("cpu: 3000m"), 3, "3.8"],
+  ["cluster.quotas.default.pods", quota('pods: "3"'), 3, "3.8"],
+])("an autoscaler's pods count against %s, even while they are idle", async (key, rest, fitting, load) => {
+  const { text, stdout } = await importedShop({ pods: 2, resources: ONE_CORE, hasAutoscaler: true, rest });
+  expect(stdout).toContain(` ${load} times`);
+  expect(await budgetAt(text, 2, `services.web.scaling.max=${fitting}`)).toMatchObject({ isKept: true });
+  expect(await budgetAt(text, 2, "services.web.scaling.every=5s")).toMatchObject({
+    isKept: null,
+    unsettled: expect.stringContaining(key),
+  });
+});
+
+test("other workloads keep what they reserve, and sidecars count", async () => {
+  const agent = `{kind: DaemonSet, metadata: {name: agent}, spec: {template: {spec: {containers: [{name: a, resources: {limits: {cpu: 100m}}}]}}}}\n---\n`;
+  const cordoned = `{kind: Node, metadata: {name: c}, spec: {unschedulable: true}, status: {allocatable: {cpu: 9}}}\n---\n`;
+  const { text } = await importedShop({
+    pods: 2,
+    resources: ONE_CORE,
+    sidecar: "requests: {cpu: 100m}, limits: {cpu: 2}",
+    rest: agent + cordoned + NODES + quota("limits.cpu: 6"),
+  });
+  const { cluster, services } = scenarioOf(text, []);
+  expect(cluster).toEqual({ cores: 3.7, quotas: { default: { limits: 5.7 } } });
+  expect(services?.web?.pod).toEqual({ namespace: "default", request: 1.1, otherLimits: 2 });
+  expect(await budgetAt(text, 1)).toMatchObject({ isKept: null });
+  expect(await budgetAt(text, 1, "services.web.pod.otherLimits=1")).toMatchObject({ isKept: true });
+  expect(await budgetAt(text, 1, "services.web.pod.namespace=other")).toMatchObject({ isKept: true });
+});
+
+test("a quota that import cannot apply is named", async () => {
+  const scoped = quota("limits.cpu: 1").replace("hard:", "scopes: [Terminating], hard:");
+  const { text, stdout } = await importedShop({ pods: 2, resources: ONE_CORE, rest: scoped });
+  expect(scenarioOf(text, []).cluster).toBeUndefined();
+  expect(stdout).toContain("ResourceQuota");
+});
+
+test.each([
+  ["4", 0.8, ["services.web.cores"]],
+  ["4", 2.4, []],
+  ["1", 0.8, []],
+])("two pods with a limit of %s that used %d cores pass with assumptions on %j", async (cpu, used, keys) => {
+  const { text } = await importedShop({ pods: 2, resources: `limits: {cpu: ${cpu}}`, used });
+  const { isKept, assumes = [] } = (await budgetAt(text, 1.5)) ?? {};
+  expect([isKept, assumes.map(({ key }) => key)]).toEqual([true, keys]);
+});
+
+test("a CPU limit is at least 10m, which the kubelet grants", async () => {
+  const { text } = await importedShop({ pods: 1, resources: "limits: {cpu: 2m}", used: 0.003 });
+  expect(scenarioOf(text, []).services?.web?.cores).toBe(0.01);
+});
