@@ -1,4 +1,5 @@
-import { activeActions } from "../../scenario/names.ts";
+import type { Span } from "../../result/span.ts";
+import { activeActions, periodOfFault } from "../../scenario/names.ts";
 import { actionText } from "../../scenario/parts/actions.ts";
 import type { Action, Scenario } from "../../scenario/scenario.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
@@ -43,6 +44,12 @@ export function followActions(
     });
   }
 }
+
+/** The periods in which operators mask a set. They may overlap. */
+export const masksByHand = (scenario: Scenario, name: string): Span[] =>
+  activeActions(scenario)
+    .filter(({ set, to }) => set === "sets.masked" && to === name)
+    .map(periodOfFault);
 
 /** The setting that an action changes. Each route, each rung and each set is a separate setting. */
 function settingOf({ set, to }: Action, { routes }: Scenario): string {

@@ -1,3 +1,4 @@
+import { sort } from "d3-array";
 import { instancesHit } from "../../scenario/databases/instances.ts";
 import { incidentText } from "../../scenario/incident-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
@@ -32,23 +33,43 @@ export function scheduleFaults(targets: FaultTargets): void {
   const copies: Copies = new Map(
     idcs.flatMap((idc) => idc.cells.map((cell) => [cell, new ReplicaFaults(cell.parts.replicas)])),
   );
-  for (const fault of activeFaults(params.scenario).sort((a, b) => a.at - b.at)) {
-    const named = { part: faultTarget(fault).part, text: incidentText(fault, params.scenario) };
-    const whole = spanOf(fault);
-    const end = whole.untilMs === undefined ? {} : { untilMs: whole.untilMs };
-    effectsOf(fault, targets, copies).forEach(({ district, apply, revert, settle }, i) => {
-      const { schedule, timeline } = districts[district];
+  const faults = activeFaults(params.scenario);
+  const recorders = new Map<Fault, RegionEdge | IdcDistrict>();
+  for (const fault of inOrderOfEffect(faults))
+    for (const { district, apply, revert, settle } of effectsOf(fault, targets, copies)) {
       const edge = edges[district];
       const at = (change?: (nowMs: number) => void) => (nowMs: number) =>
         edge === undefined ? change?.(nowMs) : edge.disturb(() => change?.(nowMs));
-      schedule.add({ ...whole, apply: at(apply), revert: at(revert), settle: at(settle) });
-      if (i === 0)
-        schedule.callAt(fault.at, () => timeline.sink({ atMs: fault.at, ...end, kind: "fault", ...named }));
-    });
+      districts[district].schedule.add({
+        ...spanOf(fault),
+        apply: at(apply),
+        revert: at(revert),
+        settle: at(settle),
+      });
+      if (!recorders.has(fault)) recorders.set(fault, districts[district]);
+    }
+  for (const fault of sort(faults, ({ at }) => at)) {
+    const named = { part: faultTarget(fault).part, text: incidentText(fault, params.scenario) };
+    const { atMs, untilMs } = spanOf(fault);
+    const end = untilMs === undefined ? {} : { untilMs };
+    const recorder = recorders.get(fault);
+    recorder?.schedule.callAt(atMs, () => recorder.timeline.sink({ atMs, ...end, kind: "fault", ...named }));
   }
   for (const edge of edges) followPlacesAtEdge(edge, params);
   for (const idc of idcs) followPlacesAtCampus(idc, params, copies);
 }
+
+/**
+ * Simultaneous faults take effect in an order that depends only on what they do, not on their names or their order in the file. Restarts come
+ * first, so that another fault finds their first batch stopped, like any later batch.
+ */
+const inOrderOfEffect = (faults: readonly Fault[]): Fault[] =>
+  sort(
+    faults,
+    ({ at }) => at,
+    ({ kind }) => (kind === "restartServers" ? "" : kind),
+    ({ name: _, ...keys }) => JSON.stringify(sort(Object.entries(keys), ([key]) => key)),
+  );
 
 const spanOf = (fault: Fault): Outage => ({
   atMs: fault.at,

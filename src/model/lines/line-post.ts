@@ -90,8 +90,8 @@ export class LinePost {
   readonly lines: RegionLines;
   /** Only with TCP. */
   readonly resends: Resends | undefined;
-  /** By second: group members who were not shown a packet, so they could not grab. */
-  readonly unseen = new WindowedCounts(1, STEP_WINDOW_MS);
+  /** By their region and by second: group members whose packet was lost here, so they could not grab. */
+  readonly unseen: WindowedCounts;
   private readonly federation: Federation;
   private readonly sim: Simulation;
   private readonly region: RegionIndex;
@@ -140,6 +140,7 @@ export class LinePost {
     this.district = options.district;
     this.directory = options.directory;
     this.ways = options.ways;
+    this.unseen = new WindowedCounts(options.ways.length, STEP_WINDOW_MS);
     this.unsent = new Float64Array(options.ways.length);
     this.campusDelayMs = options.campusDelayMs;
     this.serviceBytes = options.serviceBytes;
@@ -285,7 +286,7 @@ export class LinePost {
     const arg = inbox.arg[slot];
     const hop = inbox.from[slot];
     const kind = kindOf(arg);
-    if (this.died(hop, lineOf(arg), inbox.get(slot, M_ON_LINE), nowMs, kind, 0)) return;
+    if (this.died(hop, arg, inbox.get(slot, M_ON_LINE), nowMs, 0)) return;
     const from = fromRegion(arg);
     const path = inbox.get(slot, M_PATH);
     const probe = inbox.get(slot, M_PROBE);
@@ -305,12 +306,13 @@ export class LinePost {
   }
 
   /** Whether a message from a region was lost because its line was cut meanwhile. */
-  died(hop: number, line: number, sentMs: number, nowMs: number, kind: number, members: number): boolean {
+  died(hop: number, arg: number, sentMs: number, nowMs: number, members: number): boolean {
+    const kind = kindOf(arg);
     // With TCP the sender has taken such messages back.
     if (this.resends !== undefined && kind !== MAIL_PROBE && kind !== MAIL_ECHO) return false;
     const paths = this.ways[hop] as WayTo;
-    if (!paths.back[line].cuts.diedIn(sentMs, nowMs)) return false;
-    this.swallowed(kind, members, hop);
+    if (!paths.back[lineOf(arg)].cuts.diedIn(sentMs, nowMs)) return false;
+    this.swallowed(kind, members, toRegion(arg), hop);
     return true;
   }
 
@@ -459,15 +461,19 @@ export class LinePost {
   }
 
   /** Handles a message that a line has lost. It may be sent again. */
-  private swallowed(kind: number, members: number, region: RegionIndex): void {
-    if (!this.showsAgain) this.lost(kind, members, region);
+  private swallowed(kind: number, members: number, to: RegionIndex, district = to): void {
+    if (!this.showsAgain) this.lost(kind, members, to, district);
   }
 
-  /** Counts a message that is lost for good. If it would have shown a packet, all group members there are affected. */
-  lost(kind: number, members: number, district: number): void {
+  /**
+   * Counts a message that is lost for good. If it would have shown a packet, its group members in the region `to` are affected.
+   *
+   * @param district the other end of the broken path, which decides the fault that the loss counts for
+   */
+  lost(kind: number, members: number, to: RegionIndex, district = to): void {
     if (kind !== MAIL_FAN_OUT) return;
     const nowMs = this.sim.now;
-    this.unseen.add(0, nowMs, members);
+    this.unseen.add(to, nowMs, members);
     for (const blast of this.blasts) blast.countUnseen(district, members, nowMs);
   }
 }

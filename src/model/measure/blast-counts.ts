@@ -67,8 +67,8 @@ export class BlastCounts {
   }
 
   /** Counts members who were not shown a packet, on the way to or from a region or out of a campus. */
-  countUnseen(district: number, members: number, nowMs: number): void {
+  countUnseen(district: number, members: number, nowMs: number, windows = this.windows): void {
     if (this.districts[district] === 1 && nowMs >= this.fromMs && nowMs < this.untilMs)
-      this.windows.add(BLAST_UNSEEN, nowMs - this.fromMs, members);
+      windows.add(BLAST_UNSEEN, nowMs - this.fromMs, members);
   }
 }

@@ -47,10 +47,7 @@ export class PartSeries {
     sim.at(fromMs, handler);
   }
 
-  /**
-   * Takes the sample that is due exactly at the end of the run, endedMs, because events of that time are not run any
-   * more.
-   */
+  /** Takes the sample of the window that ends at `endedMs`, if there is one. Events at or after the end of a run are not run. */
   finish(endedMs: number): void {
     if (this.dueMs === endedMs) this.sample();
   }

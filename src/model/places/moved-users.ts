@@ -24,7 +24,7 @@ export function usersEnteringAt({ scenario, plan, paths }: WorldParams, host: nu
     const untilStarted = paths.lost[region]
       .periodsOf(1)
       .map((lost) => ({ ...lost, toMs: lost.toMs + startMs }));
-    return during([...paths.gone[region].periodsOf(1), ...untilStarted]);
+    return noticedAfter(access.elsewhere, during([...paths.gone[region].periodsOf(1), ...untilStarted]));
   });
   const shareAt = (atMs: number): number => {
     const left = range(regions.length).filter((region) => away[region].at(atMs) === 0 && hasAccess(region));
@@ -33,8 +33,14 @@ export function usersEnteringAt({ scenario, plan, paths }: WorldParams, host: nu
     const users = sum(left, (region) => regions[region].users);
     return users === 0 ? 1 / left.length : regions[host].users / users;
   };
-  const causesMs = new Map(turnsOf(away).map((atMs) => [atMs + access.elsewhere, atMs]));
-  return new Steps([...causesMs.keys()], (atMs) => shareAt(causesMs.get(atMs) ?? atMs));
+  return new Steps(turnsOf(away), shareAt);
+}
+
+/** Follows each change after a delay, unless the change is over by then. */
+function noticedAfter(delayMs: number, state: Steps): Steps {
+  const lasting = turnsOf([state]).filter((atMs) => atMs + delayMs < state.untilMs(atMs));
+  const causesMs = new Map(lasting.map((atMs) => [atMs + delayMs, atMs]));
+  return new Steps([...causesMs.keys()], (atMs) => state.at(causesMs.get(atMs) ?? atMs));
 }
 
 /** The longest start of a service in a region that a request needs [ms]. A database has its own failover. */

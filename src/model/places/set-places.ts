@@ -13,18 +13,23 @@ export const locationsOfReplicas = (scenario: Scenario, home: number): number[] 
 
 /**
  * By the location of a campus: where its sets are served, or `NOWHERE`. When the campus has been gone for `sets.elsewhere`, the first
- * campus with a replica that is present takes over.
+ * campus with a replica that is present takes over. If that campus goes too, the next move takes as long.
  */
 export function placesOfSets(scenario: Scenario, paths: Paths): Steps[] {
   const { elsewhere } = scenario.sets;
+  const isGivenUp = (campus: number, atMs: number) =>
+    paths.gone[campus].at(atMs) === 1 && atMs >= paths.gone[campus].sinceMs(atMs) + elsewhere;
   return paths.gone.map((gone, home) => {
     if (home < scenario.regions.length || gone.isConstant) return new Steps([], () => home);
     const others = elsewhere === NO_LIMIT ? [] : locationsOfReplicas(scenario, home);
-    const turnsMs = turnsOf([gone, paths.lost[home], ...others.map((other) => paths.gone[other])]);
-    return new Steps([...turnsMs, ...turnsOf([gone]).map((atMs) => atMs + elsewhere)], (atMs) => {
-      const isDue = gone.at(atMs) === 1 && atMs >= gone.sinceMs(atMs) + elsewhere;
-      const other = isDue ? others.find((other) => paths.isPresent(other, atMs)) : undefined;
-      return other ?? (paths.isUp(home, atMs) ? home : NOWHERE);
+    const turnsMs = turnsOf([home, ...others].flatMap((campus) => [paths.gone[campus], paths.lost[campus]]));
+    // `Steps` asks for its values in the order of time.
+    let host = home;
+    return new Steps([...turnsMs, ...turnsMs.map((atMs) => atMs + elsewhere)], (atMs) => {
+      if (!isGivenUp(home, atMs)) host = home;
+      else if (paths.isPresent(host, atMs) || isGivenUp(host, atMs))
+        host = others.find((other) => paths.isPresent(other, atMs)) ?? home;
+      return paths.isUp(host, atMs) ? host : NOWHERE;
     });
   });
 }

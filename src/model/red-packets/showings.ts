@@ -1,3 +1,4 @@
+import { enlarge } from "../../kernel/enlarge.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { CallDeadlines } from "../base/call-deadlines.ts";
 import type { RegionIndex } from "../base/numbers.ts";
@@ -9,6 +10,15 @@ interface Showing {
   members: number;
   first: number;
   tries: number;
+}
+
+/** A packet for which no receipt came. Only the other region knows whether it was shown. */
+export interface UnconfirmedShowing {
+  to: RegionIndex;
+  number: number;
+  members: number;
+  /** When the sender gave up [ms]. */
+  atMs: number;
 }
 
 /** Counts of packets shown in other regions, if they are resent until a receipt comes. */
@@ -32,13 +42,16 @@ export interface ShowingCounts {
  * receipt for each message.
  *
  * A message also names the oldest number that may still come. Older ones have been received or given up, so the
- * receiving edge can forget them, and shows them no more.
+ * receiving edge shows them no more.
  */
 export class Showings {
   readonly counts: ShowingCounts = { sent: 0, again: 0, givenUp: 0, unseen: 0, shown: 0, twice: 0 };
 
   /** Maximum number of attempts for one packet. */
   most = 1;
+  readonly unconfirmed: UnconfirmedShowing[] = [];
+  /** By sending region and number: 1 if the packet was shown here. */
+  readonly isShown: Uint8Array[];
 
   private readonly retries: number;
   private readonly post: (to: number, packet: number, members: number, first: number, number: number) => void;
@@ -47,8 +60,7 @@ export class Showings {
   /** By number, in ascending order. */
   private readonly open = new Map<number, Showing>();
   private numbered = 0;
-  /** By region: numbers shown here that may come again, starting with the oldest one named. */
-  private readonly seen: Set<number>[];
+  /** By region: the oldest number that may still come. */
   private readonly from: Float64Array;
 
   constructor(options: {
@@ -72,7 +84,7 @@ export class Showings {
       (number, tries) => this.open.get(number)?.tries === tries,
       (number) => this.overdue(number),
     );
-    this.seen = Array.from({ length: options.regions }, () => new Set<number>());
+    this.isShown = Array.from({ length: options.regions }, () => new Uint8Array(1024));
     this.from = new Float64Array(options.regions);
   }
 
@@ -103,15 +115,14 @@ export class Showings {
 
   /** Whether a packet from a region still has to be shown here. */
   isNew(region: RegionIndex, number: number, oldest: number): boolean {
-    const seen = this.seen[region];
-    let from = this.from[region];
-    for (; from < oldest; from++) seen.delete(from);
-    this.from[region] = from;
-    if (number < from || seen.has(number)) {
+    const { isShown, from } = this;
+    from[region] = Math.max(from[region], oldest);
+    if (number >= isShown[region].length) isShown[region] = enlarge(isShown[region], 2 * number);
+    if (number < from[region] || isShown[region][number] === 1) {
       this.counts.twice++;
       return false;
     }
-    seen.add(number);
+    isShown[region][number] = 1;
     this.counts.shown++;
     return true;
   }
@@ -122,6 +133,7 @@ export class Showings {
       this.open.delete(number);
       this.counts.givenUp++;
       this.counts.unseen += showing.members;
+      this.unconfirmed.push({ to: showing.to, number, members: showing.members, atMs: this.deadlines.nowMs });
       this.giveUp(showing.to, showing.members);
       return;
     }

@@ -7,7 +7,6 @@ import {
   address,
   fromRegion,
   kindOf,
-  lineOf,
   M_BYTES,
   M_DEGRADED,
   M_FIRST,
@@ -208,13 +207,12 @@ export class RegionMail {
       return;
     }
     const hop = from[slot];
-    const line = lineOf(arg);
     // Edges are the first districts, so a message from an edge has come over a line.
     const fromIdc = hop >= this.directory.edgeDistrict.length;
     if (fromIdc) {
       this.counts.hop(stepOf(arg));
       if (this.gate?.losesAnswer(hop, this.receiverOf(slot, this.gate))) {
-        this.post.lost(kind, fields[slot * 8 + M_MEMBERS], hop);
+        this.post.lost(kind, fields[slot * 8 + M_MEMBERS], toRegion(arg), hop);
         return;
       }
     } else if (fields[slot * 8 + M_ON_LINE] < 0) {
@@ -222,7 +220,7 @@ export class RegionMail {
       return;
     } else {
       const sentMs = fields[slot * 8 + M_ON_LINE];
-      if (this.post.died(hop, line, sentMs, nowMs, kind, fields[slot * 8 + M_MEMBERS])) return;
+      if (this.post.died(hop, arg, sentMs, nowMs, fields[slot * 8 + M_MEMBERS])) return;
     }
     if (toRegion(arg) !== this.region) this.passOn(slot, fromIdc, nowMs);
     else if (kind === MAIL_CALL) this.forward(slot, nowMs);
@@ -309,7 +307,10 @@ export class RegionMail {
     const caller = fields[at + M_SLOT] | 0;
     const tag = fields[at + M_TAG] | 0;
     if (status === STATUS_TOO_LATE) {
-      if (this.requests.generation(caller) === tag) this.calls?.overdue(caller);
+      if (this.requests.generation(caller) !== tag) return;
+      // The set replies at once, so the reply left when the call arrived.
+      if ((this.untilMs?.(caller, nowMs) ?? nowMs) < fields[at + M_LEFT]) this.calls?.expired(caller);
+      else this.calls?.overdue(caller);
       return;
     }
     this.calls?.answered(nowMs, caller, tag, status, fields[at + M_VALUE], fields[at + M_DEGRADED]);

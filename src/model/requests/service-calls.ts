@@ -21,6 +21,7 @@ interface ServiceCallsOptions extends CallerParts {
   /** By step: the kind of work that it needs from a service, or -1. */
   kinds: readonly number[];
   services: () => Services | undefined;
+  onEnded: (slot: RequestSlot, ending: CallEnding) => void;
 }
 
 /** Calls a service for a request, now; false if its user has given up. */
@@ -104,6 +105,7 @@ export class ServiceCalls implements NeededServices {
     const { journey, sim } = this.options;
     const nowMs = sim.now;
     journey.catchUp();
+    this.options.onEnded(slot, ending);
     if (ending === ENDING_OK) {
       if (degraded) this.lacking[slot] = 1;
       journey.steps.entered(requests.step(slot), slot, this.servers[slot], nowMs, nowMs);

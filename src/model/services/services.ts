@@ -612,4 +612,12 @@ export class Services {
   locationOf(task: TaskSlot): number | undefined {
     return this.servers.location[this.tasks.server[task]];
   }
+
+  /** The slot of the call from outside that a task works for. It may have been reused, if that caller has given up. */
+  outsideSlotOf(task: TaskSlot): number {
+    const { caller, slot } = this.tasks;
+    let first = task;
+    while (caller[first] >= 0) first = caller[first];
+    return slot[first];
+  }
 }

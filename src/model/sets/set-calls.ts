@@ -17,6 +17,7 @@ import {
 } from "../base/mail.ts";
 import type {
   AnswerOutcome,
+  CallEnding,
   FailureReason,
   OrderNumber,
   Refuser,
@@ -59,12 +60,15 @@ import {
 import type { CalleeBreakers } from "../overload/callee-breakers.ts";
 import type { CalleeLevels } from "../overload/callee-levels.ts";
 import type { Journey } from "../requests/journey.ts";
+import { ENDING_OK, ENDING_STOPPED } from "../services/link.ts";
 
 /** Parts and settings of a region's calls to sets. */
 interface SetCallsOptions {
   sim: Simulation;
   requests: RequestTable;
   router: Router;
+  /** Number of sets in all regions. */
+  sets: number;
   /** Sets where this region creates orders, in the order of the router's numbers. */
   ownSets: readonly number[];
   /** Whether these sets are in this region. A missing answer over a line does not prove that a set has failed. */
@@ -131,6 +135,9 @@ export class SetCalls {
   /** By set, for those that take the orders of this region: calls that got a reply, and calls that timed out. */
   readonly replied: Float64Array;
   readonly timedOut: Float64Array;
+  /** By set: calls of its users to shared services that succeeded, and that failed. */
+  readonly sharedOk: Float64Array;
+  readonly sharedFailed: Float64Array;
 
   private readonly sim: Simulation;
   private readonly requests: RequestTable;
@@ -168,6 +175,8 @@ export class SetCalls {
     });
     this.replied = new Float64Array(this.ownIndex.length);
     this.timedOut = new Float64Array(this.ownIndex.length);
+    this.sharedOk = new Float64Array(options.sets);
+    this.sharedFailed = new Float64Array(options.sets);
     this.setsAreHere = options.setsAreHere;
     this.probesApart = options.probesApart;
     this.journey = options.journey;
@@ -343,6 +352,20 @@ export class SetCalls {
     else if (!this.callsAgain(slot, nowMs)) this.callFailed(slot, nowMs, FAILED_CALL);
   }
 
+  /** Handles a call whose user's deadline had passed before it reached the set. This says nothing about the set's health. */
+  expired(slot: RequestSlot): void {
+    const nowMs = this.sim.now;
+    this.journey.catchUp();
+    this.requests.renew(slot);
+    this.tellBreaker(slot, false, nowMs);
+    if (this.requests.isProbe(slot)) this.requests.free(slot);
+    else {
+      this.countFirstFailure(slot, nowMs);
+      this.tried.forget(slot);
+      this.fail(slot, nowMs, FAILED_CALL);
+    }
+  }
+
   /** Repeats a call to an order's set, a limited number of times. */
   private callsAgain(slot: RequestSlot, nowMs: number): boolean {
     if (this.creates(slot) || this.livesInMasked(slot)) return false;
@@ -428,10 +451,21 @@ export class SetCalls {
     // A user who returns was counted before.
     if (this.blasts.length === 0 || requests.isBack(slot)) return;
     if (requests.isOfService(slot) && this.own?.usesCells(requests.step(slot))) return;
-    const home = this.creates(slot)
-      ? this.ownSets[this.router.ring.lookup(requests.ringKey(slot))]
-      : setOfOrder(requests.order(slot));
+    const home = this.homeOf(slot, requests.ringKey(slot));
     for (const blast of this.blasts) blast.count(home, how, nowMs);
+  }
+
+  /** Counts a call to a shared service for the set of its user, who is affected by a failure even if the set gets no call. */
+  countSharedCall(slot: RequestSlot, ending: CallEnding, ringKey: number): void {
+    if (ending === ENDING_OK) this.sharedOk[this.homeOf(slot, ringKey)]++;
+    else if (ending !== ENDING_STOPPED) this.sharedFailed[this.homeOf(slot, ringKey)]++;
+  }
+
+  /** The set of a request's order. A new order belongs to the set at its place on the ring, even if it is created elsewhere. */
+  private homeOf(slot: RequestSlot, ringKey: number): SetIndex {
+    return this.creates(slot)
+      ? this.ownSets[this.router.ring.lookup(ringKey)]
+      : setOfOrder(this.requests.order(slot));
   }
 
   /**

@@ -14,7 +14,7 @@ import type { Latencies } from "../../model/measure/latencies.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
-import { isRemembered, isWithin } from "../../scenario/names.ts";
+import { activeFaults, isRemembered, isWithin } from "../../scenario/names.ts";
 import { wordsOf } from "../../scenario/parts/faults.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
@@ -296,12 +296,19 @@ function getsRequests(
 type IsCounted = (entry: TimelineEntry) => boolean;
 
 /** Whether a route switched to a working path. If all of its lines are cut, there is none. */
-function isWayOut({ incidents }: WorldSnapshot, { atMs: nowMs, to }: TimelineEntry): boolean {
+function isWayOut({ incidents, params }: WorldSnapshot, { atMs: nowMs, to }: TimelineEntry): boolean {
+  const isPassable = activeFaults(params.scenario).map(
+    (fault) => fault.kind === "degradeLine" && fault.loss !== 1,
+  );
   return (
     to !== null &&
     !incidents.some(
-      ({ lines, atMs, untilMs = Number.POSITIVE_INFINITY }) =>
-        to !== undefined && lines?.ids.includes(to) === true && atMs <= nowMs && nowMs < untilMs,
+      ({ lines, atMs, untilMs = Number.POSITIVE_INFINITY }, fault) =>
+        !isPassable[fault] &&
+        to !== undefined &&
+        lines?.ids.includes(to) === true &&
+        atMs <= nowMs &&
+        nowMs < untilMs,
     )
   );
 }

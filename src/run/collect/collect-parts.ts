@@ -1,7 +1,9 @@
 import { BACKLOGS, PODS } from "../../model/assembly/services.ts";
 import { SHAKE } from "../../model/base/step.ts";
+import { masksByHand } from "../../model/faults/actions-in-force.ts";
 import { OF_QUEUE } from "../../model/measure/part-series.ts";
 import { COLUMN_OFFERED, COLUMNS } from "../../model/measure/step-counts.ts";
+import { during } from "../../model/network/step-function.ts";
 import type { EdgeSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import { OTHER_LEADER, SAME_LEADER, withEnds } from "../../result/derived/event-facts.ts";
 import type { Result, TimelineEvent } from "../../result/result.ts";
@@ -196,10 +198,12 @@ function markMasks(world: WorldSnapshot, sets: Parts[string], windows: number): 
   const masks = world.timelines.map(({ entries }) => withEnds(entries).filter(({ kind }) => kind === "mask"));
   for (const { name, region } of world.plan.sets) {
     const masked = new Array<number>(windows).fill(0);
-    for (const { part, atMs, untilMs } of masks[region] ?? []) {
-      const span = { fromMs: atMs, toMs: untilMs ?? Number.POSITIVE_INFINITY };
-      if (part === name) addSpan(masked, span, world.params.fromMs);
-    }
+    const byHealth = (masks[region] ?? [])
+      .filter(({ part }) => part === name)
+      .map(({ atMs, untilMs }) => ({ fromMs: atMs, toMs: untilMs ?? Number.POSITIVE_INFINITY }));
+    const byHand = masksByHand(world.params.scenario, name);
+    for (const span of during([...byHealth, ...byHand]).periodsOf(1))
+      addSpan(masked, span, world.params.fromMs);
     const metrics = sets[name];
     if (metrics !== undefined) metrics.maskedShare = masked;
   }

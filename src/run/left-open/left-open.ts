@@ -21,7 +21,6 @@ import {
   waitingMessages,
 } from "./messages.ts";
 import { unfeltLosses, unfeltWaits } from "./unfelt-waits.ts";
-import { unseenFault } from "./unseen-fault.ts";
 import {
   exposedWrites,
   forbiddenPromotion,
@@ -44,7 +43,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   amplification: [lastingLosses, unfeltWaits],
   goodput: [blockedClients, lastingLosses, unfeltWaits],
   recovery: [blockedClients, unfeltWaits],
-  queueAge: [blockedQueue, stuckAge, waitingAge, prefetchedAge, unseenFault],
+  queueAge: [blockedQueue, stuckAge, waitingAge, prefetchedAge],
   lateCredits: [stoppedQueue, blockedQueue, waitingMessages],
   lateRecords: [stoppedQueue, blockedQueue, waitingMessages],
   bookLag: [stoppedQueue, blockedQueue, unwrittenRecords],
@@ -52,12 +51,12 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   moneyRight: [neverRight, goneMessages],
   allRight: [neverRight, blockedQueue, goneMessages, caughtUpWithoutTraffic],
   ledgerError: [stoppedQueue, uncreditedMoney],
-  lag: [pendingWrites, stalledSetReplica, unseenFault],
+  lag: [pendingWrites, stalledSetReplica],
   rto: [lostDatabase, unendedOutage],
   rpo: [lostDatabase, exposedWrites],
   lostWrites: [lostDatabase, exposedWrites],
-  blastRadius: [blockedClients, unseenFault, unfeltWaits],
-  utilisation: [unseenFault],
+  blastRadius: [blockedClients, unfeltWaits],
+  utilisation: "it describes the work that was done",
   staleReads: "it describes the reads that were answered",
   staleAge: "it describes the reads that were answered",
   lapsed: "it describes the answers",

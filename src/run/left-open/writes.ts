@@ -46,9 +46,13 @@ export const pendingWrites: Source<BudgetOn<"lag">> = (budget, figure, run) => {
 export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) => {
   const { series, databases = {} } = run.result;
   if (!reachesEnd(budget, figure, run)) return undefined;
+  // A short drain cuts the last window off.
+  const lastWindowMs = (windows: number) =>
+    Math.min(PART_WINDOW_MS, run.world.nowMs - series.fromMs - (windows - 1) * PART_WINDOW_MS);
   const stalled = Object.entries(series.parts.replicas ?? {})
     .filter(
-      ([, { lagMaxMs = [] }]) => (lagMaxMs.at(-1) ?? 0) - (lagMaxMs.at(-2) ?? 0) > STALLED * PART_WINDOW_MS,
+      ([, { lagMaxMs = [] }]) =>
+        (lagMaxMs.at(-1) ?? 0) - (lagMaxMs.at(-2) ?? 0) > STALLED * lastWindowMs(lagMaxMs.length),
     )
     .flatMap(([replica]) => (budget.except?.includes(replica) ? [] : (REPLICA_LAG.partOf(replica) ?? [])));
   const isAsked = (set: string) => budget.sets?.includes(set) ?? budget.of === undefined;

@@ -14,7 +14,13 @@ import {
 import { lateCredits, lateRecords, ledgerErrorFen } from "../../result/figures/standard-figures.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { budgetSpan, inPartWindows, inStepWindows, isMisfit } from "../../scenario/budgets/budget-span.ts";
+import {
+  budgetSpan,
+  inPartWindows,
+  inStepWindows,
+  isMisfit,
+  measuredUntilMs,
+} from "../../scenario/budgets/budget-span.ts";
 import { faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
@@ -52,6 +58,9 @@ function spanOf(budget: Budget, { params }: WorldSnapshot): Span {
   // Outside the run's window the budget has no data.
   return fromMs < toMs ? { fromMs, toMs } : budgeted;
 }
+
+const measuredWindows = ({ fromMs, toMs }: Span, { params }: WorldSnapshot): Span =>
+  inPartWindows({ fromMs, toMs: measuredUntilMs(toMs, params) }, params.fromMs);
 
 /** The measurements of a budget in a period. */
 export function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetMeasurements {
@@ -119,8 +128,8 @@ type RadiusBudget = Extract<Budget, { figure: "blastRadius" }>;
 
 /** The highest level of parts, in windows that lie wholly within the time that the budget covers. */
 function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whole: Span): BudgetMeasurements {
-  const { scenario, fromMs } = world.params;
-  const span = inPartWindows(whole, fromMs);
+  const { scenario } = world.params;
+  const span = measuredWindows(whole, world);
   const of = levelOf(budget);
   const slices = slicesOf(span, budget.slices?.each);
   const budgetedParts = askedParts(budget, scenario);
@@ -189,7 +198,7 @@ function observeRadius(
   { world, result }: ObservedRun,
   whole: Span,
 ): BudgetMeasurements {
-  const span = inPartWindows(whole, world.params.fromMs);
+  const span = measuredWindows(whole, world);
   return {
     span,
     parts: [{ part: "", slices: [hurtShare(result, of, hurt, span)] }],
@@ -206,7 +215,7 @@ function observeStaleReads(
   whole: Span,
 ): BudgetMeasurements {
   const everything = budget.when === undefined && budget.slices === undefined;
-  const span = inPartWindows(whole, world.params.fromMs);
+  const span = measuredWindows(whole, world);
   const { of = "", steps } = budget;
   const { parts } = result.series;
   const ofSteps = steps && collectDatabases(world, stepNumbers(steps, world)).find(({ name }) => name === of);

@@ -1,7 +1,8 @@
 import { max, rollup } from "d3-array";
 import { NEVER } from "../../model/base/never.ts";
+import { masksByHand } from "../../model/faults/actions-in-force.ts";
 import type { Span } from "../../result/span.ts";
-import { activeActions, activeFaults, periodOfFault } from "../../scenario/names.ts";
+import { activeFaults } from "../../scenario/names.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { setsHitBy } from "../../scenario/services/cells.ts";
 import type { BudgetMeasurements, ObservedRun } from "./observed.ts";
@@ -38,8 +39,6 @@ function maskedAtMs(set: string, afterMs: number, { world, result }: ObservedRun
     ([first]) => first?.atMs,
     ({ observer }) => observer,
   );
-  const byHand = activeActions(world.params.scenario).filter(
-    (action) => action.set === "sets.masked" && action.to === set && periodOfFault(action).toMs > afterMs,
-  );
-  return Math.min(max(byRegion.values(), (atMs) => atMs) ?? NEVER, ...byHand.map(({ at }) => at));
+  const byHand = masksByHand(world.params.scenario, set).filter(({ toMs }) => toMs > afterMs);
+  return Math.min(max(byRegion.values(), (atMs) => atMs) ?? NEVER, ...byHand.map(({ fromMs }) => fromMs));
 }

@@ -1,4 +1,8 @@
+import { max, sum } from "d3-array";
+import { activeFaults } from "../../scenario/names.ts";
+import { faultTarget } from "../../scenario/parts/faults.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { NO_LIMIT } from "../../scenario/units/unit.ts";
 
 /**
  * The definition of "recovered": for `steadyMs`, each stretch of `STRETCH_S` seconds has as many full answers as before the trouble, and no backlog
@@ -36,6 +40,19 @@ export function longestPeriodMs({ client, requests = {}, services = {}, network 
   ]);
   const userPauses = Object.values(requests).map(({ retryPause = 0 }) => retryPause);
   return Math.max(client.retryPause, network.breakers?.open ?? 0, ...userPauses, ...serviceTimes);
+}
+
+/**
+ * How long a system may show no progress after a fault of a set, a place or a line [ms]: routes, users and sets move, and replicas catch up.
+ * These timers run once, so they are no periods in which a system may fail again.
+ */
+export function restorationMs(scenario: Scenario): number {
+  const { access, routes, sets } = scenario;
+  const targets = activeFaults(scenario).map((fault) => faultTarget(fault).to);
+  const isOfNetwork = targets.some((to) => to === "line" || to === "campus" || to === "region");
+  if (!isOfNetwork) return targets.includes("set") ? sets.storage.recovery : 0;
+  const movesMs = [access.elsewhere, sets.elsewhere].filter((ms) => ms !== NO_LIMIT);
+  return sum([max(routes, ({ holdDown }) => holdDown), max(movesMs), sets.storage.recovery]);
 }
 
 /** Whether too few requests were answered. Budgets and `RecoveryWatch` share this definition. */

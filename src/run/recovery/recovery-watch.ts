@@ -5,7 +5,7 @@ import type { Recovery } from "../../result/figures/figure.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import { countIn, stepNumbers } from "../observe/request-outcomes.ts";
 import type { Trouble } from "../run-options.ts";
-import { isBad, longestPeriodMs, STRETCH_S, searchSteadyMs, steadyMs } from "./recovered.ts";
+import { isBad, longestPeriodMs, restorationMs, STRETCH_S, searchSteadyMs, steadyMs } from "./recovered.ts";
 
 const SECOND_MS = 1000;
 const STRETCH_MS = STRETCH_S * SECOND_MS;
@@ -124,6 +124,7 @@ export class RecoveryWatch {
 
   private isDown(scenario: Scenario, usual: StretchCounts): boolean {
     const { seen, lastMs, goodMs, trouble } = this;
+    if (lastMs <= trouble.overMs + restorationMs(scenario) + HALF_MS) return false;
     const longestMs = longestPeriodMs(scenario);
     const trendOver = (periodMs: number) => {
       const stretches = Math.ceil(periodMs / STRETCH_MS);

@@ -141,3 +141,16 @@ function misfit(
 ): Finding {
   return { path, complaint: contradiction(path, expected, [], found).complaint, uses };
 }
+
+/**
+ * The end of the window in which the traffic ends, so that the series of parts have its last seconds. Traffic without a whole window is not
+ * lengthened, because its only values would be diluted.
+ */
+export function lastWindowEndMs({ fromMs, toMs }: Span): number {
+  const windows = (toMs - fromMs) / PART_WINDOW_MS;
+  return windows < 1 ? toMs : fromMs + PART_WINDOW_MS * Math.ceil(windows);
+}
+
+/** Until when parts are measured in a period that ends at `atMs`. If a short drain cuts the traffic's last window off, its rest counts as idle. */
+export const measuredUntilMs = (atMs: number, run: Span & { endMs: number }): number =>
+  atMs < run.endMs ? atMs : Math.max(atMs, lastWindowEndMs(run));

@@ -12,7 +12,7 @@ const shownTo = ({ world }: ReturnType<typeof night>) =>
 describe("a packet to be shown to a group in another city", () => {
   const calm = night();
 
-  test("is sent again until it is confirmed: with n retries a share of (1 - (1-q)^2)^(1+n) fails", () => {
+  test("is sent again until it is confirmed: with n retries a share of q^(1+n) is never shown", () => {
     const q = 0.3;
     const n = 2;
     const { world, result } = night(LOSSY, NEVER_DEAD, `network.showRetries=${n}`);
@@ -24,7 +24,7 @@ describe("a packet to be shown to a group in another city", () => {
     const near = (figure: number, exact: number, value: number) =>
       expect(Math.abs(figure - exact)).toBeLessThan(4 * Math.sqrt((exact * (1 - exact)) / value));
     const p = 1 - (1 - q) ** 2;
-    near((givenUp ?? 0) / sent, p ** (1 + n), count);
+    expect(givenUp).toBe(sent - shown);
     // Each try gets there with 1 - q, whatever becomes of its receipt.
     near(1 - shown / sent, q ** (1 + n), count);
     const tries = (1 - p ** (1 + n)) / (1 - p);

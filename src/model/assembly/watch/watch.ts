@@ -107,6 +107,7 @@ function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): v
         cells.ended[index],
       ]);
   if (services !== undefined) watchServices(series, services, edge.sim, params, edge.name);
+  if (services !== undefined) watchSharedCalls(series, edge, params);
   watchWaits(series, edge, params);
   watchLines(series, edge, params);
   for (const [name, partner] of edge.users.partners) watchPartner(series, name, partner, edge, params);
@@ -120,6 +121,28 @@ function watchSetTimeouts(series: PartSeries, { calls, region }: RegionEdge, { p
       timedOut[index],
       timedOut[index] + replied[index],
     ]);
+}
+
+/** Records the share of the calls of each set's users that fail in a shared service. */
+function watchSharedCalls(
+  series: PartSeries,
+  { calls, users }: RegionEdge,
+  { plan, own, scenario }: WorldParams,
+): void {
+  if (scenario.chain.calls === undefined && !own?.program.requests.some(({ belongsToSet }) => belongsToSet))
+    return;
+  for (const { name, index } of plan.sets) {
+    const failedCalls = counterIncrease(() => calls.sharedFailed[index]);
+    // One request can be in each of these counts, so their sum would dilute the share.
+    const otherCalls = [calls.sharedOk, calls.replied, users.cells?.ended].map((counts) =>
+      counterIncrease(() => counts?.[index] ?? 0),
+    );
+    series.watch("sets", name, "sharedFailShare", () => {
+      const failed = failedCalls();
+      const all = failed + Math.max(...otherCalls.map((count) => count()));
+      return all > 0 ? failed / all : null;
+    });
+  }
 }
 
 /** Records the utilisation of a partner's limits, and the calls that came too late. */

@@ -69,11 +69,12 @@ export function compileRequests(scenario: Scenario): Program | undefined {
     places.push(...spec.does.flatMap((work) => placesOf(work, lookup)));
     places.push({ verb: REQUEST_VERB_END, which: 0, share: 1 });
     while (requestOf.length < places.length) requestOf.push(number);
-    const { usesCell, commits } = reachOf(spec.does, scenario);
+    const { usesCell, usesSet, commits } = reachOf(spec.does, scenario);
     return {
       name,
       usesCell,
       commits,
+      belongsToSet: usesCell || usesSet,
       start,
       item: lookup.items.indexOf(itemsOfWork(spec.does as ServiceWork[], services)[0] ?? ""),
       isNew: spec.home === "new",

@@ -15,6 +15,7 @@ import type { RequestTable } from "../../base/request-table.ts";
 import type { OrderKeys, Ring } from "../../base/ring.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { CarrierEntry } from "../../carriers/carrier.ts";
+import { END_ANSWERED } from "../../measure/blast-counts.ts";
 import {
   FAILED_LAPSED,
   FAILED_PARTNER,
@@ -124,6 +125,8 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   private users: number;
   /** By slot: the row or order of the request's first attempt, or of a service's task before its visit. */
   private about = new Float64Array(1024);
+  /** By slot: 1 if the attempt has gone on after a visit to its set, so that its success still has to be counted for faults. */
+  private hasVisited = new Uint8Array(1024);
 
   constructor(options: OwnRequestsOptions) {
     this.options = options;
@@ -244,6 +247,8 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     this.setAbout(slot, about);
     const { start } = this.program.requests[this.requests.step(slot) - FIRST_OWN];
     this.requests.setPlace(slot, start);
+    if (slot >= this.hasVisited.length) this.hasVisited = enlarge(this.hasVisited, 2 * slot);
+    this.hasVisited[slot] = 0;
     this.requests.setDegraded(slot, false);
     this.requests.setOrder(slot, about);
     this.options.cells?.begin(slot);
@@ -291,7 +296,11 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     if (program.verb[place] === REQUEST_VERB_END) {
       this.options.cells?.succeeded(slot);
       this.options.calls.answer(slot, nowMs, requests.isDegraded(slot), OUTCOME_DONE);
-    } else this.goOn(slot, nowMs, nowMs);
+    } else {
+      // `CellCalls` counts the requests that use cells.
+      if (!program.requests[requests.step(slot) - FIRST_OWN].usesCell) this.hasVisited[slot] = 1;
+      this.goOn(slot, nowMs, nowMs);
+    }
   }
 
   /** Waits for the confirmation of a visit's messages: a user until the attempt times out, a service for the timeout of its request. */
@@ -321,6 +330,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     const verb = program.verb[place];
     if (verb === REQUEST_VERB_END) {
       options.cells?.succeeded(slot);
+      if (this.hasVisited[slot] === 1) options.calls.countForFaults(slot, END_ANSWERED, nowMs);
       options.journey.responses.answer(slot, nowMs, doneMs, requests.isDegraded(slot), OUTCOME_DONE);
     } else if (verb === REQUEST_VERB_CALLING_PART) {
       requests.setPlace(slot, this.doesPart(slot, place) ? place + 1 : program.afterPart[place]);
@@ -450,11 +460,19 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     requests.attempt(slot, options.sim.now);
     requests.setMember(slot, user);
     requests.setPlace(slot, place);
-    requests.setRingKey(slot, options.keys.next(user));
+    requests.setRingKey(slot, about >= 0 ? user : this.ringKeyOf(task, user));
     requests.setOrder(slot, about);
     if (isDirect) this.awaitBroker(slot, publishing.confirmedMs);
     else if (about >= 0) options.calls.call(slot, setOfOrder(about), options.sim.now);
     else options.calls.create(slot, options.sim.now);
+  }
+
+  /** A service creates an order at the ring key of the request that it works for, so that both count for the same set. */
+  private ringKeyOf(task: TaskSlot, user: number): number {
+    const { requests, options } = this;
+    const slot = options.services?.outsideSlotOf(task) ?? NONE;
+    const isOfRequest = slot >= 0 && requests.member(slot) === user && requests.step(slot) >= FIRST_OWN;
+    return isOfRequest ? requests.ringKey(slot) : options.keys.next(user);
   }
 
   /** What a service's visit is about: the data that its task was about before, or a random row if it needs another item. */
@@ -484,7 +502,11 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   served(slot: RequestSlot, tag: number, ending: CallEnding, degraded: boolean, about: number): void {
     const { requests, options } = this;
     if (requests.generation(slot) !== tag) return;
-    if (options.cells?.takes(slot) && options.cells.triesOtherAfter(slot, ending)) return;
+    const isOfPartner = options.services?.isOfPartner(this.program.which[requests.place(slot)]);
+    if (options.cells?.takes(slot)) {
+      if (options.cells.triesOtherAfter(slot, ending)) return;
+    } else if (!isOfPartner && this.program.requests[requests.step(slot) - FIRST_OWN].belongsToSet)
+      options.calls.countSharedCall(slot, ending, requests.ringKey(slot));
     const nowMs = options.sim.now;
     if (ending === ENDING_OK) {
       if (degraded) requests.setDegraded(slot, true);
@@ -500,8 +522,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
       this.afterCall(slot);
       return;
     }
-    const kind = this.program.which[requests.place(slot)];
-    if (options.services?.isOfPartner(kind)) this.partnerFails(slot);
+    if (isOfPartner) this.partnerFails(slot);
     else {
       options.journey.catchUp();
       serviceFailed(options, slot, ending);

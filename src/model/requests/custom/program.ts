@@ -66,6 +66,8 @@ export interface CustomRequest {
   /** Whether it can reach a service with `shards: sets`, and whether it can commit in its set. */
   readonly usesCell: boolean;
   readonly commits: boolean;
+  /** Whether it can reach a set or its services. */
+  readonly belongsToSet: boolean;
   /** Share of retries that sets take for new requests. */
   readonly unrecognised: number;
   /**
