@@ -15,7 +15,6 @@ async function selftest(verdict: Verdict, ...words: string[]) {
   const lab: LoadedLab = {
     kind: "lab",
     name: "sample",
-    files: [],
     seed: "own",
     overloads: [],
     knownFigures: 1,

@@ -18,8 +18,8 @@ import {
 import type { Runnable } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { writeUserFiles } from "../files/user-files.ts";
-import { targetsOf } from "../files/written-outputs.ts";
 import { InputError, runFailure } from "../input-error.ts";
+import { targetsOf } from "../options/target-options.ts";
 import { declareVerdicts, policyOf, VERDICT_OPTIONS } from "../options/verdict-options.ts";
 import {
   loadRunnable,

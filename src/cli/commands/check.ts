@@ -17,9 +17,9 @@ import {
 import type { Runnable } from "../engine.ts";
 import type { ExitCode } from "../exit-code.ts";
 import { FolderStore } from "../files/run-store.ts";
-import { targetsOf } from "../files/written-outputs.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
+import { targetsOf } from "../options/target-options.ts";
 import { declareVerdicts, policyOf } from "../options/verdict-options.ts";
 import { loadRunnable, printDoubts, printFinerScales, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { withRuns } from "../with-runs.ts";

@@ -4,33 +4,16 @@ import { basename, dirname, resolve } from "node:path";
 import { promisify } from "node:util";
 import { BYTES_MAX, bytes } from "../../analysis/check/output/safe-text.ts";
 import { isStepSummary } from "../check/github-step.ts";
-import { type Arguments, textOption } from "../command.ts";
 import { fileProblem, InputError } from "../input-error.ts";
 import type { Output, Terminal } from "../terminal/terminal.ts";
 import { prepareFile, writeFiles } from "./output-folder.ts";
-import { isSameFile, isStream } from "./paths.ts";
+import { isStream } from "./paths.ts";
 
 /** Unlike the function of the same name in node:fs/promises, it takes the number of an open file. */
 const append = promisify(appendFile);
 
 /** Additional output files of a command, and the format of each. */
 export type Targets<Format extends string> = ReadonlyMap<string, Format>;
-
-/** The output files of the options `--FORMAT FILE`. */
-export function targetsOf<Format extends string>(
-  args: Arguments,
-  formats: readonly Format[],
-): Targets<Format> {
-  const targets = new Map<string, Format>();
-  for (const format of formats) {
-    const file = textOption(args, format);
-    if (file === undefined) continue;
-    const other = [...targets].find(([target]) => isSameFile(target, file))?.[1];
-    if (other !== undefined) throw new InputError(`--${format}: --${other} already writes ${file}`);
-    targets.set(file, format);
-  }
-  return targets;
-}
 
 /** Checks before any run that all output files can be written. */
 export async function prepareTargets(

@@ -216,7 +216,7 @@ test("A budget without data never passes, even with --on-undecided pass.", async
 test("hongbao check refuses a scenario whose limits are all on changes, because it has no baseline to compare with", async () => {
   const terminal = fakeTerminal();
   expect(await main(["check", file, "--quiet"], terminal, lazyEngine)).toBe(2);
-  expect(terminal.printed.stderr).toContain("it has no budgets");
+  expect(terminal.printed.stderr).toContain("hongbao compare");
 });
 
 test.each([

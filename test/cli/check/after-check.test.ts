@@ -3,14 +3,6 @@ import { hongbao, inSmallProject, SHOP, save, textOf } from "../small-project.ts
 
 inSmallProject();
 
-test("check points to compare if all budgets only limit changes", async () => {
-  save("shop.yaml", SHOP.replace("max: 1s, ", ""));
-  expect(await hongbao("check shop.yaml")).toMatchObject({
-    code: 2,
-    stderr: expect.stringContaining("hongbao compare"),
-  });
-});
-
 test("report --check shows the failure that failed the gate", async () => {
   save("shop.yaml", `${SHOP.replace("30s", "1min")}failures: {survive: [server/web/down], within: 30s}\n`);
   const { code, stdout } = await hongbao("check shop.yaml --json --no-why --workers 1");
