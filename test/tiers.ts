@@ -163,6 +163,7 @@ const SLOW = [
   "system/lines/measured",
   "system/lines/resend",
   "system/lines/scale",
+  "system/lines/set-copies",
   "system/lines/streams",
   "model/queues/own-queues",
   "model/services/fleet",

@@ -5,7 +5,6 @@ import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
 import { Histogram } from "../../stats/histogram.ts";
 import { FaultSchedule } from "../base/fault-schedule.ts";
-import { address, MAIL_COPY } from "../base/mail.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { type PlaceInLoad, SharedLoad } from "../base/shared-load.ts";
 import { LadderCheck, takeRungsByHand } from "../degradation/ladder-check.ts";
@@ -13,7 +12,6 @@ import type { TimelineLog } from "../measure/timeline.ts";
 import type { PlannedIdc } from "../parameters/plan.ts";
 import { keptShares, type WorldParams } from "../parameters/world-params.ts";
 import { setsAsPublisher } from "../places/queue-places.ts";
-import { locationsOfReplicas } from "../places/set-places.ts";
 import { FanOut } from "../red-packets/fan-out.ts";
 import { SetWork, type Visit } from "../requests/custom/set-work.ts";
 import type { PartnerLimits } from "../services/partner-limits.ts";
@@ -61,7 +59,6 @@ export class IdcDistrict {
     this.sim = federation.district(district);
     this.schedule = new FaultSchedule(this.sim);
     this.timeline = options.timeline;
-    const onWrite = this.copiesAbroad(options);
     const own = plan.sets.filter(({ idc }) => idc === index);
     this.alike = new AlikeSets(own.length);
     const callForConsumer = callsOfCampus(
@@ -81,7 +78,6 @@ export class IdcDistrict {
             sim: this.sim,
             staleness: this.staleness,
             timeline: this.timeline,
-            onWrite,
             callForConsumer,
             campusLimits,
           })
@@ -136,26 +132,6 @@ export class IdcDistrict {
         stream,
         salt,
       });
-  }
-
-  /** Reports writes for copies in other regions to the region's edge; undefined without such copies. */
-  private copiesAbroad(options: IdcOptions): ((atMs: number) => void) | undefined {
-    const { params, federation, district, edgeHandler } = options;
-    const { regionOf, campusDelayMs } = params.paths;
-    const regions = locationsOfReplicas(params.scenario, district).map((location) => regionOf[location]);
-    if (regions.every((region) => region === this.idc.region)) return undefined;
-    return (atMs) => {
-      const { region } = this.door;
-      for (const to of regions)
-        if (to !== region)
-          federation.send(
-            district,
-            region,
-            atMs + campusDelayMs,
-            edgeHandler(region),
-            address(MAIL_COPY, region, to, 0),
-          );
-    };
   }
 
   /** Starts the sets' regular tasks: load measurements, expiry, reconciliation. */

@@ -22,7 +22,7 @@ export const MAIL_TRIP_BACK = 6;
 export const MAIL_HANDSHAKE = 7;
 export const MAIL_HANDSHAKE_BACK = 8;
 
-/** A write to a copy in another region, for the line's load. On the second line of a detour: any such load, of `M_BYTES`. */
+/** Load for the second line of a detour, of `M_BYTES`. */
 export const MAIL_COPY = 9;
 
 /** Confirms to the sending edge that a packet has been shown in another region. */

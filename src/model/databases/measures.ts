@@ -44,6 +44,7 @@ export function lagOf(
   { commitMs, visibleMs, lostMs, topology }: History,
   instance: number,
   run: Span,
+  unsampled: readonly Span[] = [],
 ): number[] {
   const ages = new Ages(run);
   const up = topology.down[instance].periodsOf(0);
@@ -51,7 +52,9 @@ export function lagOf(
     Math.min(atMs, up.findLast(({ fromMs }) => fromMs + REJOIN_MS < atMs)?.toMs ?? -NEVER);
   for (const [write, atMs] of commitMs.entries())
     ages.add(atMs, Math.min(visibleMs[instance][write], lostMs[write]), lastUpMs);
-  return ages.values;
+  const others = new Ages(run);
+  for (const { fromMs, toMs } of unsampled) others.add(fromMs, toMs, lastUpMs);
+  return ages.values.map((ms, window) => Math.max(ms, others.values[window]));
 }
 
 /** The lag that an instance knows of itself at rising times: the age of the oldest write that it has received, but not applied [ms]. */

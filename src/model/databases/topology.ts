@@ -182,6 +182,8 @@ export class Topology {
     const dueMs = keepsLead.flatMap(({ fromMs }) => Array.from(fromMs, (ms) => ms + failover));
     const ended: Term[] = [];
     let receivedMs = all.map(() => -NEVER);
+    // The writes until this time may have been acknowledged in earlier terms.
+    let inheritedMs = -NEVER;
     for (const atMs of Float64Array.from([...dueMs, ...turnsOf(fit)]).sort()) {
       const old = { ...term, toMs: atMs };
       const failedMs = fit[old.primary].sinceMs(atMs);
@@ -190,7 +192,11 @@ export class Topology {
       const isDue = lead.at(atMs) === 0 && atMs >= lead.sinceMs(atMs) + failover;
       if (!isDue || candidates.length === 0 || candidates.includes(old.primary)) continue;
       receivedMs = all.map((i) => Math.max(receivedMs[i], lastSentMs(this.logPath(old, old.primary, i))));
-      const inSync = this.replicasInSync(old, receivedMs, failedMs).filter((i) => candidates.includes(i));
+      const heardMs = this.lastHeardMs(old, receivedMs);
+      const acknowledgedMs = Math.max(heardMs, inheritedMs);
+      const inSync = this.wasAlone(old, heardMs, failedMs)
+        ? []
+        : candidates.filter((i) => old.roles[i]?.sync && receivedMs[i] >= acknowledgedMs);
       const allowed = promotion?.candidates === "sync" ? inSync : candidates;
       const primary = greatest(allowed, (i) => receivedMs[i]);
       if (
@@ -202,6 +208,7 @@ export class Topology {
         continue;
       }
       receivedMs = receivedMs.map((ms) => Math.min(ms, receivedMs[primary]));
+      inheritedMs = Math.min(acknowledgedMs, receivedMs[primary]);
       const heirs = all.filter(
         (i) =>
           i !== old.primary &&
@@ -217,19 +224,21 @@ export class Topology {
   }
 
   /**
-   * The synchronous replicas that have every write which the primary can have acknowledged. There are none if it had gone on alone when it
-   * failed.
+   * Until when a synchronous replica can have confirmed the writes of a term [ms].
    *
    * @param receivedMs by instance: it has the writes until then
    */
-  private replicasInSync(term: Term, receivedMs: readonly number[], failedMs: number): number[] {
-    const { ackTimeout = NEVER } = this.spec;
+  private lastHeardMs(term: Term, receivedMs: readonly number[]): number {
     const sync = range(term.roles.length).filter((i) => term.roles[i]?.sync);
-    const heardMs =
-      max(sync, (i) => Math.min(receivedMs[i], lastSentMs(this.logPath(term, i, term.primary)))) ?? -NEVER;
-    // A primary that is promoted without a synchronous replica does not wait for one.
-    const aloneMs = ackTimeout === NEVER ? NEVER : Math.max(term.fromMs, heardMs + ackTimeout);
-    return aloneMs < failedMs ? [] : sync.filter((i) => receivedMs[i] >= heardMs);
+    return (
+      max(sync, (i) => Math.min(receivedMs[i], lastSentMs(this.logPath(term, i, term.primary)))) ?? -NEVER
+    );
+  }
+
+  /** Whether a primary had stopped waiting for its synchronous replicas when it failed. If it was promoted without any, it never waited. */
+  private wasAlone(term: Term, heardMs: number, failedMs: number): boolean {
+    const { ackTimeout = NEVER } = this.spec;
+    return ackTimeout < NEVER && Math.max(term.fromMs, heardMs + ackTimeout) < failedMs;
   }
 
   /** Whether the candidates lack more than `promotion.lagMax` when a term would end. The best has the writes until `receivedMs` at most. */

@@ -217,13 +217,6 @@ export class LinePost {
     );
   }
 
-  /** Sends a write to a copy in another region, which only uses bandwidth. The replica group computes its arrival. */
-  copy(to: number): void {
-    const { serviceBytes } = this;
-    const dueMs = this.lines.firstLine(to)?.send(this.sim.now, serviceBytes, this.stream, USE_COPIES);
-    this.loadDetour(to, dueMs ?? NEVER, serviceBytes);
-  }
-
   /** Sends keep-alives of connections to another region, which only use bandwidth. */
   keepAlive(to: number, bytes: number): void {
     const line = this.lines.firstLine(to);

@@ -46,6 +46,7 @@ export function reachOfReplicas(params: Params, home: number): ReplicaReach[] {
     paths.gone[from],
     ...all.map((to) => paths.between(from, to)),
   ]);
+  let lost: readonly number[] = [];
   let unreachable: readonly number[] = [];
   return turnsOf(inputs).map((atMs) => {
     const isGivenUp = givenUp.at(atMs) === 1;
@@ -53,9 +54,11 @@ export function reachOfReplicas(params: Params, home: number): ReplicaReach[] {
     const callers = (isGivenUp ? replicas.find((at) => paths.isPresent(at, atMs)) : home) ?? home;
     const where = (test: (location: number) => boolean) =>
       range(replicas.length).filter((i) => test(replicas[i]));
-    if (!isPaused)
+    // A set that pauses makes no write that a replica could miss.
+    if (!isPaused) {
       unreachable = where((at) => paths.isUp(at, atMs) && paths.between(callers, at).at(atMs) === CUT);
-    const lost = where((at) => !paths.isUp(at, atMs) && !(isPaused && at === home));
+      lost = where((at) => !paths.isUp(at, atMs));
+    }
     const survivors = where((at) => paths.gone[at].periodsOf(0).some(({ toMs }) => toMs > atMs));
     return { atMs, lost, unreachable, survivors, places: placesAt(params, callers, replicas, atMs) };
   });
@@ -69,15 +72,16 @@ function placesAt(
 ): CopyPlaces {
   // Without a placement the legs include the delays.
   const isPlaced = scenario.sets.storage.placement !== undefined;
-  const delaysMs = (from: number) =>
-    replicas.map((to) => {
-      const path = paths.between(from, to);
-      return isPlaced ? Math.max(0, path.at(path.leaveMs(atMs))) : 0;
-    });
+  const delayMs = (from: number, to: number) => {
+    const path = paths.between(from, to);
+    return isPlaced ? Math.max(0, path.at(path.leaveMs(atMs))) : 0;
+  };
+  const delaysMs = (from: number) => replicas.map((to) => delayMs(from, to));
   const heldMs = (from: number) =>
     replicas.map((to) => Math.min(paths.between(from, to).leaveMs(atMs), 2 * endMs));
   return {
     fromCallersMs: delaysMs(callers),
+    toCallersMs: replicas.map((from) => delayMs(from, callers)),
     betweenMs: replicas.map(delaysMs),
     held: { fromCallersMs: heldMs(callers), betweenMs: replicas.map(heldMs) },
   };

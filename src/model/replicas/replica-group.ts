@@ -9,15 +9,18 @@
  * README.md in this folder.
  */
 
+import { range } from "d3-array";
 import type { Distribution } from "../../kernel/distribution.ts";
 import { InvariantError } from "../../kernel/invariant.ts";
 import type { RandomStream } from "../../kernel/random.ts";
 import { NEVER } from "../base/never.ts";
 import type { ApplyLimit } from "./appliers.ts";
+import type { Failover, FailoverDelays } from "./leader.ts";
 import type { WriteLoss } from "./lost-writes.ts";
 import { nthSmallest } from "./nth-smallest.ts";
+import { type CopyLines, RemoteCopies } from "./remote-copies.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
-import { type Failover, type FailoverDelays, Replicas } from "./replicas.ts";
+import { Replicas } from "./replicas.ts";
 import { type Recorder, Staleness } from "./staleness.ts";
 import { WriteReplication } from "./write-replication.ts";
 
@@ -65,9 +68,13 @@ export interface ReplicaGroupOptions {
   stalenessMs?: Recorder;
   /** Maximum number of stored writes; default 2^20. */
   versionsMax?: number;
+  /** The simulated time, if reads and writes are computed ahead of it. */
+  clock?: { readonly now: number };
 }
 
 const DEFAULT_VERSIONS_MAX = 2 ** 20;
+/** A copy that has waited this long for its line is part of a backlog [ms]. */
+const BACKLOG_MS = 1000;
 
 /**
  * Schedules no events: `write` and `read` return at once with the time of their response, or `NEVER` if too few replicas can be
@@ -91,6 +98,8 @@ export class ReplicaGroup {
   /** Which replicas are up, which is the primary, and which writes each has. */
   private readonly state: Replicas;
   private readonly replication: WriteReplication;
+  private remoteCopies: RemoteCopies | undefined = undefined;
+  private readonly clock: { readonly now: number };
   private readonly readQuorum: number;
   /** Whether a primary orders the writes (discipline `log`). */
   private readonly isOrdered: boolean;
@@ -102,6 +111,8 @@ export class ReplicaGroup {
   /** The replica of the last read, and the random number, 0 to 1, that chose it. */
   private chosenReplica = -1;
   private choiceDraw = 0;
+  /** The version that the last query returned. */
+  private seenVersion = -1;
   /** Share of the callers that are on the side of the cut-off replicas. */
   private cutOffShare = 0;
   /** Side of the current caller: 1 with the cut-off replicas, otherwise 0. */
@@ -125,7 +136,9 @@ export class ReplicaGroup {
     this.stream = options.stream;
     this.sidesStream = options.sidesStream ?? options.stream;
     this.staleness = new Staleness(options.stalenessMs);
+    this.clock = options.clock ?? { now: NEVER };
     this.state = new Replicas({
+      clock: this.clock,
       count: replicas,
       write,
       ordered: this.isOrdered,
@@ -139,6 +152,24 @@ export class ReplicaGroup {
     this.readArrivalMs = new Float64Array(replicas);
     this.responseMs = new Float64Array(replicas);
     this.sortedMs = new Float64Array(replicas);
+  }
+
+  /** Lets copies for other regions wait for their lines. Call it before the first write. */
+  useLines(lines: CopyLines): void {
+    const { state } = this;
+    state.regions = lines.regions;
+    state.log.lineMs = new Float64Array(state.log.arrivalMs.length);
+    this.remoteCopies = new RemoteCopies(state, lines);
+  }
+
+  /** See `ReplicaLogs.delayCopy`. */
+  delayCopy(version: number, replica: number, arrivalMs: number): void {
+    this.state.delayCopy(version, replica, arrivalMs);
+  }
+
+  /** Ends the run, and counts the losses of a failover that is still in progress. */
+  finish(nowMs: number): void {
+    this.state.finish(nowMs);
   }
 
   // Writes and reads
@@ -161,32 +192,54 @@ export class ReplicaGroup {
       this.writesUnavailable++;
       return NEVER;
     }
-    state.trim(nowMs);
+    // A line reports on a write only when the clock has reached it.
+    state.trim(this.remoteCopies === undefined ? nowMs : Math.min(nowMs, this.clock.now));
     this.version = state.log.add(nowMs, ackMs, previous, replication.arrivalMs, item);
     state.lost.noteWrite(nowMs, item);
     if (this.isOrdered) state.deliverEarlierVersions(this.version);
     state.appliers?.add(this.version, this.primary);
+    this.remoteCopies?.send(nowMs, this.isOrdered ? this.primary : -1, replication.responseMs);
     return ackMs;
   }
 
   /** Reads a key whose newest write is `version`. Returns when the response arrives [ms], or `NEVER`. */
   read(nowMs: number, version: number): number {
+    const doneMs = this.query(nowMs, version);
+    this.countRead(nowMs, version, doneMs);
+    return doneMs;
+  }
+
+  /** Like `read`, for a caller that may query again. It calls `countRead` for the response that it uses. */
+  query(nowMs: number, version: number): number {
     this.drawCallerSide();
     if (this.readsAskAll) return this.readAllReplicas(nowMs, version);
     this.chosenReplica = this.chooseReplica(nowMs);
     return this.readReplica(nowMs, version, this.chosenReplica);
   }
 
-  /** Repeats the last `read` of one replica at another available replica. Returns `NEVER` if there is none. */
-  readOther(nowMs: number, version: number): number {
+  /** Repeats the last `query` of one replica at another replica. The first response, due at `firstMs`, is kept unless this one is sooner. */
+  queryOther(nowMs: number, version: number, firstMs: number): number {
+    const { seenVersion } = this;
     // Half a turn from the first draw picks another replica without a new random number.
     const other = this.state.pick(nowMs, (this.choiceDraw + 0.5) % 1, this.callerSide);
-    return other === this.chosenReplica ? NEVER : this.readReplica(nowMs, version, other);
+    const doneMs = other === this.chosenReplica ? NEVER : this.readReplica(nowMs, version, other);
+    if (doneMs >= firstMs) this.seenVersion = seenVersion;
+    return doneMs;
   }
 
-  /** Repeats the last `read` at the primary. */
-  readPrimary(nowMs: number, version: number): number {
+  /** Repeats the last `query` at the primary. */
+  queryPrimary(nowMs: number, version: number): number {
     return this.readReplica(nowMs, version, this.state.primaryAt(nowMs, this.callerSide));
+  }
+
+  /** Counts a read that began at `beganMs`, with the staleness of its response. */
+  countRead(beganMs: number, version: number, doneMs: number): void {
+    this.reads++;
+    if (doneMs < NEVER) this.staleness.note(this.state.log, beganMs, version, this.seenVersion);
+    else {
+      this.readsUnavailable++;
+      this.staleness.noteNothing();
+    }
   }
 
   private drawCallerSide(): void {
@@ -206,46 +259,37 @@ export class ReplicaGroup {
   }
 
   private readReplica(nowMs: number, version: number, replica: number): number {
-    this.reads++;
     const { stream, legsMs, state } = this;
     const readMs = legsMs.read.sample(stream);
     const replyMs = legsMs.reply.sample(stream);
-    if (replica < 0) return this.failRead();
+    if (replica < 0) return NEVER;
     const slowness = state.slowness[replica];
     const networkMs = this.delays.directMs[replica];
     const departureMs = Math.max(nowMs, this.delays.blockedUntilMs[replica]);
-    const seenVersion = state.newestSeen(version, replica, departureMs + readMs * slowness + networkMs);
-    this.staleness.note(state.log, nowMs, version, seenVersion);
-    return departureMs + (readMs + replyMs) * slowness + 2 * networkMs;
+    this.seenVersion = state.newestSeen(version, replica, departureMs + readMs * slowness + networkMs);
+    return departureMs + (readMs + replyMs) * slowness + (networkMs + this.delays.directBackMs[replica]);
   }
 
   /** Asks all replicas, and takes the newest version among the R fastest responses. */
   private readAllReplicas(nowMs: number, version: number): number {
-    this.reads++;
     const { stream, legsMs, readArrivalMs, responseMs, sortedMs, state } = this;
     for (let i = 0; i < this.replicas; i++) {
       const networkMs = this.delays.directMs[i];
       const readMs = legsMs.read.sample(stream) * state.slowness[i] + networkMs;
-      const replyMs = legsMs.reply.sample(stream) * state.slowness[i] + networkMs;
+      const replyMs = legsMs.reply.sample(stream) * state.slowness[i] + this.delays.directBackMs[i];
       readArrivalMs[i] = Math.max(nowMs, this.delays.blockedUntilMs[i]) + readMs;
       responseMs[i] = state.servesTo(i, this.callerSide, nowMs) ? readArrivalMs[i] + replyMs : NEVER;
       sortedMs[i] = responseMs[i];
     }
     const doneMs = nthSmallest(sortedMs, this.readQuorum);
-    if (doneMs === NEVER) return this.failRead();
+    if (doneMs === NEVER) return NEVER;
     let seenVersion = -1;
     for (let i = 0; i < this.replicas; i++) {
       if (responseMs[i] > doneMs) continue;
       seenVersion = Math.max(seenVersion, state.newestSeen(version, i, readArrivalMs[i]));
     }
-    this.staleness.note(state.log, nowMs, version, seenVersion);
+    this.seenVersion = seenVersion;
     return doneMs;
-  }
-
-  private failRead(): number {
-    this.readsUnavailable++;
-    this.staleness.noteNothing();
-    return NEVER;
   }
 
   // Faults
@@ -317,15 +361,15 @@ export class ReplicaGroup {
 
   // State and metrics
 
-  /** The replica that orders the writes in `log`; -1 without a majority. */
+  /** The replica that orders the writes in `log`; -1 until an election begins. */
   get primary(): number {
     return this.state.leader.replica;
   }
 
-  /** Whether a write from the main side would be acknowledged at `nowMs`. It changes nothing. */
+  /** Whether a write from the main side would be acknowledged at `nowMs`. */
   acceptsWritesAt(nowMs: number): boolean {
     const { state, replication, isOrdered } = this;
-    if (isOrdered && !state.leader.servesAt(nowMs)) return false;
+    if (isOrdered && state.primaryAt(nowMs, state.sides.main) < 0) return false;
     if (isOrdered && replication.semiSync !== undefined) return true;
     let ready = 0;
     for (let i = 0; i < this.replicas; i++)
@@ -350,6 +394,11 @@ export class ReplicaGroup {
   /** How far a replica is behind at `nowMs` [ms]: the age of the oldest acknowledged write that its reads miss. */
   lagOfMs(replica: number, nowMs: number): number {
     return this.state.lagMs(replica, nowMs);
+  }
+
+  /** The replicas whose writes wait in the backlog of a line. */
+  backloggedAt(nowMs: number): number[] {
+    return range(this.replicas).filter((i) => this.state.waitsForLine(i, nowMs - BACKLOG_MS));
   }
 
   /** Number of disks with a write at `nowMs`, including those of stopped replicas. */

@@ -1,7 +1,7 @@
 import { NEVER } from "../base/never.ts";
 import { Appliers, type ApplyLimit } from "./appliers.ts";
 import { LostWrites } from "./lost-writes.ts";
-import { APART, MISSED, WriteLog } from "./write-log.ts";
+import { APART, MISSED, UNREPORTED, WriteLog } from "./write-log.ts";
 
 /** Writes that reached every replica this long ago are deleted [ms], because writes may be computed this far ahead of reads. */
 const TRIM_SLACK_MS = 2000;
@@ -102,20 +102,63 @@ export class ReplicaLogs {
    * log's tail.
    */
   arrivalMs(version: number, replica: number): number {
+    const { log } = this;
+    const at = log.at(version) * this.count + replica;
+    const stored = log.arrivalMs[at];
+    if (stored === APART) return NEVER;
+    const arrivalMs = stored === MISSED ? this.catchUpArrivalMs(version, replica) : stored;
+    return log.lineMs === undefined ? arrivalMs : Math.max(arrivalMs, log.lineMs[at]);
+  }
+
+  /** When a replica's catch-up reaches a version that it has missed [ms]; Infinity while the replica is away. */
+  catchUpArrivalMs(version: number, replica: number): number {
     const at = this.log.at(version);
-    const arrivalMs = this.log.arrivalMs[at * this.count + replica];
-    if (arrivalMs !== MISSED) return arrivalMs === APART ? NEVER : arrivalMs;
     const backMs = this.backMs[replica];
     if (backMs === NEVER) return NEVER;
-    if (this.wiped[replica] === 1) return this.inStepMs[replica];
+    if (this.wiped[replica] === 1 || backMs === this.inStepMs[replica]) return this.inStepMs[replica];
     const goneMs = this.goneMs[replica];
     const inStepMs = this.inStepMs[replica];
     const missedMs = Math.max(0, this.log.beganMs[at] - goneMs);
     return Math.min(inStepMs, backMs + (this.takesMs[replica] * missedMs) / (inStepMs - goneMs));
   }
 
+  /** A copy arrives no sooner than `arrivalMs`, because of its line; `NEVER`: it waits until a second report. */
+  delayCopy(version: number, replica: number, arrivalMs: number): void {
+    const { log } = this;
+    const at = log.at(version) * this.count + replica;
+    if (log.lineMs === undefined || version < log.tail) return;
+    // The first known arrival is final: reports of one instant come in any order, and `releaseCopies` overrides the line.
+    if (log.lineMs[at] !== UNREPORTED && log.lineMs[at] !== NEVER) return;
+    log.lineMs[at] = arrivalMs;
+    this.visibleTo[replica] = Math.min(this.visibleTo[replica], version);
+  }
+
+  /** The copies that wait for the line to a replica arrive now, from another sender. */
+  protected releaseCopies(replica: number, nowMs: number): void {
+    const { log } = this;
+    if (log.lineMs === undefined) return;
+    for (let version = log.tail; version < log.head; version++) {
+      const at = log.at(version) * this.count + replica;
+      log.lineMs[at] = Math.min(log.lineMs[at], nowMs);
+    }
+  }
+
+  /** Whether a write from before `beforeMs` still waits for the line to a replica. */
+  waitsForLine(replica: number, beforeMs: number): boolean {
+    const { log } = this;
+    for (let version = log.tail; log.lineMs !== undefined && version < log.head; version++) {
+      const at = log.at(version);
+      if (log.acknowledgedMs[at] < beforeMs && log.lineMs[at * this.count + replica] === NEVER) return true;
+    }
+    return false;
+  }
+
+  protected isLost(version: number): boolean {
+    return this.log.acknowledgedMs[this.log.at(version)] === NEVER;
+  }
+
   /** Whether reads at a replica see a version at `atMs`. */
-  private isVisible(version: number, replica: number, atMs: number): boolean {
+  protected isVisible(version: number, replica: number, atMs: number): boolean {
     if (this.arrivalMs(version, replica) > atMs) return false;
     return this.appliers === undefined || this.appliers.hasApplied(version, replica, atMs);
   }
@@ -132,7 +175,7 @@ export class ReplicaLogs {
   lagMs(replica: number, nowMs: number): number {
     const { log } = this;
     let version = Math.max(this.visibleTo[replica], log.tail);
-    while (version < log.head && this.isVisible(version, replica, nowMs)) version++;
+    while (version < log.head && (this.isVisible(version, replica, nowMs) || this.isLost(version))) version++;
     this.visibleTo[replica] = version;
     return version === log.head ? 0 : Math.max(0, nowMs - log.acknowledgedMs[log.at(version)]);
   }
@@ -214,14 +257,6 @@ export class ReplicaLogs {
     }
   }
 
-  /** Number of stored versions that a replica has at `nowMs`. */
-  protected lengthAt(replica: number, nowMs: number): number {
-    let length = 0;
-    for (let version = this.log.tail; version < this.log.head; version++)
-      if (this.arrivalMs(version, replica) <= nowMs) length++;
-    return length;
-  }
-
   /** Marks a version as lost on all replicas. */
   protected lose(version: number, failedMs: number): void {
     const { log, count } = this;
@@ -240,7 +275,9 @@ export class ReplicaLogs {
     const at = this.log.at(version);
     const stored = this.log.arrivalMs[at * this.count + replica];
     if (stored === MISSED || stored === APART) return this.arrivalMs(version, replica) <= nowMs;
-    return this.ordered ? stored <= Math.max(nowMs, this.log.acknowledgedMs[at]) : stored < NEVER;
+    return this.ordered
+      ? this.arrivalMs(version, replica) <= Math.max(nowMs, this.log.acknowledgedMs[at])
+      : stored < NEVER;
   }
 
   protected isEmpty(replica: number, nowMs: number): boolean {
@@ -254,6 +291,13 @@ export class ReplicaLogs {
     this.backMs[replica] = nowMs;
     this.inStepMs[replica] = nowMs + takesMs;
     this.lastArrivalMs[replica] = this.ordered ? nowMs + takesMs : nowMs;
+  }
+
+  /** Ends a replica's catch-up at once. */
+  protected markInStep(replica: number, nowMs: number): void {
+    if (this.inStep(replica, nowMs)) return;
+    this.inStepMs[replica] = nowMs;
+    this.lastArrivalMs[replica] = nowMs;
   }
 
   /** Time to apply the writes of `awayMs` and those made meanwhile: T with factor x T = away + T [ms]. */
@@ -285,7 +329,7 @@ export class ReplicaLogs {
     const { log } = this;
     for (let version = log.tail; version < log.head; version++) {
       const at = log.at(version);
-      if (log.arrivalMs[at * this.count + replica] === APART) continue;
+      if (log.arrivalMs[at * this.count + replica] === APART || this.isLost(version)) continue;
       const arrivalMs = this.arrivalMs(version, replica);
       const promised = arrivalMs <= log.acknowledgedMs[at];
       const settledMs = arrivalMs <= nowMs ? arrivalMs : promised ? nowMs : MISSED;

@@ -1,8 +1,7 @@
 import { range } from "d3-array";
-import type { Distribution } from "../../kernel/distribution.ts";
-import type { RandomStream } from "../../kernel/random.ts";
 import { NEVER } from "../base/never.ts";
 import { exposureMs } from "./exposure.ts";
+import { type FailoverDelays, Leader } from "./leader.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
 import { APART, MISSED } from "./write-log.ts";
 
@@ -11,13 +10,16 @@ interface ReplicasOptions extends ReplicaLogsOptions {
   write: number;
   /** Time until another primary serves; default: none. */
   failover: FailoverDelays | undefined;
+  clock: { readonly now: number };
 }
 
 /**
  * The replicas of a group, with crashes, lost disks, divisions, and the election of a leader.
  *
  * A replica that lost its disk does not answer until it is rebuilt from N - W + 1 others with intact disks. At least one of these has each
- * acknowledged write.
+ * acknowledged write. With W = 1, all others are enough.
+ *
+ * The end of a detection needs no event. The voters change only with faults, so the first call after that time begins the election as of then.
  */
 export class Replicas extends ReplicaLogs {
   /** By replica: the factor on its legs. */
@@ -27,15 +29,22 @@ export class Replicas extends ReplicaLogs {
   readonly sides: Sides;
   /** The longest exposure of a write in any failure so far [ms]. */
   exposedMs = -0;
+  /** By replica: its region; empty if all are in one. */
+  regions: readonly number[] = [];
 
   private readonly write: number;
   private readonly needsMajority: boolean;
+  private readonly clock: ReplicasOptions["clock"];
+  /** By replica: later arrivals do not count during a failover, because the primary had stopped sending [ms]. */
+  private readonly receivesUntilMs: Float64Array;
 
   constructor(options: ReplicasOptions) {
     super(options);
     this.write = options.write;
     this.leader = new Leader(options.failover);
     this.needsMajority = options.failover?.isDecidedOutside !== true;
+    this.clock = options.clock;
+    this.receivesUntilMs = new Float64Array(options.count).fill(NEVER);
     this.sides = new Sides(options.count);
     this.slowness = new Float64Array(options.count).fill(1);
   }
@@ -46,15 +55,15 @@ export class Replicas extends ReplicaLogs {
   }
 
   crash(replica: number, nowMs: number): void {
+    this.beforeFault(nowMs);
     this.appliers?.applyUntil(replica, nowMs);
     this.halt(replica, nowMs);
     this.down[replica] = 1;
-    if (!this.ordered || replica !== this.leader.replica) return;
-    this.leader.lose(nowMs);
-    this.elect(nowMs);
+    this.reviewLeader(nowMs);
   }
 
   restart(replica: number, nowMs: number): void {
+    this.beforeFault(nowMs);
     this.down[replica] = 0;
     this.appliers?.resume(replica, nowMs);
     // A cut-off replica catches up after the division.
@@ -65,12 +74,11 @@ export class Replicas extends ReplicaLogs {
 
   /** Divides the group, or moves its division: the named replicas reach only each other. */
   divide(cutOff: readonly number[], nowMs: number, hasCallers: boolean): void {
-    const { sides, leader } = this;
+    this.beforeFault(nowMs);
+    const { sides } = this;
     const apart = this.apart;
     sides.divide(cutOff, nowMs, this.needsMajority || hasCallers);
     for (const i of this.apart) if (this.isUp(i) && !apart.includes(i)) this.halt(i, nowMs);
-    const mayLead = !sides.isApart(leader.replica) && (sides.hasMajority || !this.needsMajority);
-    if (this.ordered && leader.replica >= 0 && !mayLead) leader.lose(nowMs);
     this.rejoin(
       apart.filter((i) => !sides.isApart(i)),
       nowMs,
@@ -88,6 +96,7 @@ export class Replicas extends ReplicaLogs {
 
   /** Ends the division. Replicas of the stopped side catch up, and writes that only they have are sent to the others. */
   heal(nowMs: number): void {
+    this.beforeFault(nowMs);
     const { sides } = this;
     const { dividedMs } = sides;
     const { apart } = this;
@@ -100,16 +109,27 @@ export class Replicas extends ReplicaLogs {
   private moreInReach(nowMs: number): void {
     for (let i = 0; i < this.count; i++)
       if (this.wiped[i] === 1 && this.isUp(i) && this.inStepMs[i] === NEVER) this.rebuild(i, nowMs);
-    if (this.ordered && this.leader.replica < 0) this.elect(nowMs);
+    this.reviewLeader(nowMs);
+  }
+
+  /** A replica that was only away while the primary was suspected has missed no write. */
+  protected override catchUp(replica: number, nowMs: number): void {
+    const { failedMs, detectedMs } = this.leader;
+    super.catchUp(replica, nowMs);
+    if (this.wiped[replica] === 0 && failedMs <= this.goneMs[replica] && nowMs <= detectedMs)
+      this.markInStep(replica, nowMs);
   }
 
   /** Stops a replica, if it is up, and deletes its disk. */
   loseDisk(replica: number, nowMs: number): void {
+    this.beforeFault(nowMs);
     if (this.isUp(replica)) this.crash(replica, nowMs);
+    this.receivesUntilMs[replica] = NEVER;
     this.wiped[replica] = 1;
     const { log, count } = this;
     for (let version = log.tail; version < log.head; version++) {
       const at = log.at(version) * count + replica;
+      if (this.isLost(version)) continue;
       if (log.arrivalMs[at] !== APART) log.arrivalMs[at] = MISSED;
       let held = false;
       for (let i = 0; i < count; i++) held ||= i !== replica && this.holds(version, i, nowMs);
@@ -123,31 +143,122 @@ export class Replicas extends ReplicaLogs {
   /** The primary if it serves callers on a side at `nowMs`, otherwise -1. Without a leader it first tries to elect one. */
   primaryAt(nowMs: number, side: number): number {
     const { leader } = this;
-    if (leader.replica < 0) this.elect(nowMs);
+    if (leader.replica < 0) this.electIfDue(nowMs);
     return leader.servesAt(nowMs) && this.sides.sideOf[leader.replica] === side ? leader.replica : -1;
   }
 
+  /** While no primary serves, a replica does not get the writes that were on their way to it. */
+  override lagMs(replica: number, nowMs: number): number {
+    const { log, leader } = this;
+    if (leader.replica < 0) this.electIfDue(nowMs);
+    if (leader.servesAt(nowMs)) return super.lagMs(replica, nowMs);
+    for (let version = log.tail; version < log.head; version++) {
+      const acknowledgedMs = log.acknowledgedMs[log.at(version)];
+      if (acknowledgedMs > leader.failedMs) continue;
+      if (this.hasReceived(version, replica, nowMs) && this.isVisible(version, replica, nowMs)) continue;
+      // A write that is about to be lost stops ageing.
+      const isKept = this.successors.some((i) => this.hasReceived(version, i, nowMs));
+      return (isKept ? nowMs : leader.failedMs) - acknowledgedMs;
+    }
+    return 0;
+  }
+
+  /** Ends the run. A primary that is still away counts as gone, with the writes that only it has. */
+  finish(nowMs: number): void {
+    const { leader, successors } = this;
+    if (leader.isSuspected) this.endDetection();
+    if (leader.replica >= 0 || this.servesTo(leader.previous, this.sides.main, nowMs)) return;
+    if (successors.length > 0) this.keepOnly(successors, nowMs);
+  }
+
+  private get successors(): number[] {
+    return range(this.count).filter((i) => i !== this.leader.previous);
+  }
+
+  /** Faults at the very end of a detection come before the election. */
+  private beforeFault(nowMs: number): void {
+    if (this.leader.isSuspected && this.leader.detectedMs < nowMs) this.endDetection();
+  }
+
+  /** @param atMs may be ahead of the clock, but a fault can still come before it */
+  private electIfDue(atMs: number): void {
+    const { leader } = this;
+    const nowMs = Math.min(atMs, this.clock.now);
+    if (nowMs < leader.detectedMs) return;
+    if (leader.isSuspected) this.endDetection();
+    if (leader.replica < 0) this.elect(nowMs);
+  }
+
+  private endDetection(): void {
+    this.leader.endDetection();
+    this.elect(this.leader.detectedMs);
+  }
+
+  /** Follows a change of the replicas that run and reach each other. */
+  private reviewLeader(nowMs: number): void {
+    const { leader } = this;
+    if (!this.ordered) return;
+    if (leader.isSuspected && this.mayLead(leader.previous, nowMs)) leader.resume(nowMs);
+    if (leader.replica >= 0 && !this.mayLead(leader.replica, nowMs)) {
+      leader.lose(nowMs);
+      // An empty disk is rebuilt from several replicas.
+      for (let i = 0; i < this.count; i++) this.receivesUntilMs[i] = this.isEmpty(i, nowMs) ? NEVER : nowMs;
+    }
+    if (leader.needsVotesAt(nowMs) && !this.hasEnoughVoters(nowMs)) leader.cancelElection();
+    if (leader.replica < 0 && !leader.isSuspected) this.elect(nowMs);
+  }
+
+  private mayLead(replica: number, nowMs: number): boolean {
+    const { sides } = this;
+    return this.servesTo(replica, sides.main, nowMs) && (sides.hasMajority || !this.needsMajority);
+  }
+
+  private countReachable(nowMs: number): number {
+    let reachable = 0;
+    for (let i = 0; i < this.count; i++) if (this.servesTo(i, this.sides.main, nowMs)) reachable++;
+    return reachable;
+  }
+
+  private hasEnoughVoters(nowMs: number): boolean {
+    return this.countReachable(nowMs) > (this.needsMajority ? this.count / 2 : 0);
+  }
+
   /**
-   * Elects the replica with the longest log if enough can be reached: a majority, or any if a separate system decides. Of equal logs, an up-to-date replica wins, then the one
-   * that got the newest write first. Writes that it lacks are lost.
+   * Elects the replica with the longest log, if there are enough voters. Of equal logs, an up-to-date replica wins, then the replica that got
+   * the newest write first. Writes that it lacks are lost.
    */
   private elect(nowMs: number): void {
-    let reachable = 0;
+    if (!this.hasEnoughVoters(nowMs)) return;
+    const { leader, regions } = this;
+    const voters = range(this.count).filter((i) => this.servesTo(i, this.sides.main, nowMs));
     let longest = -1;
     let best = -1;
-    for (let i = 0; i < this.count; i++) {
-      if (!this.servesTo(i, this.sides.main, nowMs)) continue;
-      reachable++;
+    for (const i of voters) {
       const length = this.lengthAt(i, nowMs);
       if (length < longest || (length === longest && !this.isBetter(i, best, nowMs))) continue;
       longest = length;
       best = i;
     }
-    if (reachable <= (this.needsMajority ? this.count / 2 : 0)) return;
-    this.truncate(best, nowMs);
-    this.leader.elect(best, nowMs, this.appliers?.applyUntil(best, NEVER) ?? nowMs);
-    // At another moment, another candidate would have had the longest log.
-    this.noteExposure(range(this.count).filter((i) => this.servesTo(i, this.sides.main, nowMs)));
+    this.loseUnlessOn([best], nowMs);
+    this.markInStep(best, nowMs);
+    // At another moment, another voter would have had the longest log.
+    this.noteExposure(voters);
+    for (let i = 0; i < this.count; i++)
+      if (i === best || regions[best] !== regions[leader.previous]) this.releaseCopies(i, nowMs);
+    leader.elect(best, nowMs, this.appliers?.applyUntil(best, NEVER) ?? nowMs);
+  }
+
+  private hasReceived(version: number, replica: number, nowMs: number): boolean {
+    const untilMs = this.leader.servesAt(nowMs) ? nowMs : Math.min(nowMs, this.receivesUntilMs[replica]);
+    return this.arrivalMs(version, replica) <= untilMs;
+  }
+
+  /** Number of stored versions that a replica has at `nowMs`. */
+  private lengthAt(replica: number, nowMs: number): number {
+    let length = 0;
+    for (let version = this.log.tail; version < this.log.head; version++)
+      if (this.hasReceived(version, replica, nowMs)) length++;
+    return length;
   }
 
   private isBetter(replica: number, than: number, nowMs: number): boolean {
@@ -158,6 +269,7 @@ export class Replicas extends ReplicaLogs {
 
   /** All other replicas are gone permanently. */
   keepOnly(survivors: readonly number[], nowMs: number): void {
+    this.beforeFault(nowMs);
     this.loseUnlessOn(survivors, nowMs);
     this.noteExposure(survivors);
   }
@@ -176,28 +288,22 @@ export class Replicas extends ReplicaLogs {
 
   /** Loses the acknowledged writes that none of these replicas has. */
   private loseUnlessOn(replicas: readonly number[], nowMs: number): void {
-    const { log } = this;
+    const { log, leader } = this;
+    const failedMs = leader.servesAt(nowMs) ? nowMs : leader.failedMs;
     for (let version = log.tail; version < log.head; version++)
       if (
-        log.acknowledgedMs[log.at(version)] <= nowMs &&
-        replicas.every((i) => this.arrivalMs(version, i) > nowMs)
+        log.acknowledgedMs[log.at(version)] <= failedMs &&
+        !replicas.some((i) => this.hasReceived(version, i, nowMs))
       )
-        this.lose(version, nowMs);
-  }
-
-  /** Makes the new primary's log the reference: acknowledged writes that it lacks are lost. */
-  private truncate(primary: number, nowMs: number): void {
-    this.loseUnlessOn([primary], nowMs);
-    if (this.inStep(primary, nowMs)) return;
-    this.inStepMs[primary] = nowMs;
-    this.lastArrivalMs[primary] = nowMs;
+        this.lose(version, failedMs);
+    if (replicas.every((i) => this.isEmpty(i, nowMs))) this.lost.addAll(failedMs);
   }
 
   private rebuild(replica: number, nowMs: number): void {
-    if (this.sides.isApart(replica)) return;
-    let sources = 0;
-    for (let i = 0; i < this.count; i++) if (this.servesTo(i, this.sides.main, nowMs)) sources++;
-    if (sources > this.count - this.write) this.catchUp(replica, nowMs);
+    const { count, write } = this;
+    const sourcesMin = Math.max(1, Math.min(count - write + 1, count - 1));
+    if (!this.sides.isApart(replica) && this.countReachable(nowMs) >= sourcesMin)
+      this.catchUp(replica, nowMs);
   }
 
   /**
@@ -267,73 +373,5 @@ class Sides {
     this.main = 0;
     this.hasMajority = true;
     this.dividedMs = Number.NaN;
-  }
-}
-
-/** How long a failover takes, and whether the copies decide on it. */
-export interface FailoverDelays {
-  /** Whether a separate system chooses the leader, so that it needs no majority. Default: the copies choose it. */
-  isDecidedOutside?: boolean;
-  /** Time until the other replicas consider the leader dead, and then until they have elected another [ms]. */
-  detectionMs: Distribution;
-  electionMs: Distribution;
-  stream: RandomStream;
-}
-
-/** A change of the leader. */
-export interface Failover {
-  from: number;
-  to: number;
-  /** When the previous leader stopped, when this was detected, and when the next leader began to serve [ms]. */
-  goneMs: number;
-  detectedMs: number;
-  servesMs: number;
-}
-
-/**
- * The leader of a group. After its loss, service returns after detection and an election. After a period without a majority it
- * returns after an election. The caller decides which replica is elected.
- */
-class Leader {
-  /** The current leader; -1 if there is none. */
-  replica = 0;
-  /** Changes of the leader, including those in progress. A leader that fails before it serves does not count. */
-  readonly failovers: Failover[] = [];
-
-  private readonly delays: FailoverDelays | undefined;
-  private servesMs = -NEVER;
-  private from = 0;
-  private goneMs = -NEVER;
-  private detectedMs = -NEVER;
-
-  /** @param delays undefined: another replica leads at once */
-  constructor(delays: FailoverDelays | undefined) {
-    this.delays = delays;
-  }
-
-  /** Whether the leader serves at nowMs. */
-  servesAt(nowMs: number): boolean {
-    return this.replica >= 0 && nowMs >= this.servesMs;
-  }
-
-  /** Removes the leader at `nowMs`. */
-  lose(nowMs: number): void {
-    if (nowMs < this.servesMs) this.failovers.pop();
-    else {
-      this.from = this.replica;
-      this.goneMs = nowMs;
-    }
-    this.replica = -1;
-    this.servesMs = NEVER;
-    this.detectedMs = nowMs + (this.delays?.detectionMs.sample(this.delays.stream) ?? 0);
-  }
-
-  /** Makes a replica the leader, at `nowMs`. It serves no sooner than `appliedMs`, when it has applied the writes that it received. */
-  elect(replica: number, nowMs: number, appliedMs: number): void {
-    this.replica = replica;
-    const knownMs = Math.max(nowMs, this.detectedMs);
-    this.servesMs = Math.max(appliedMs, knownMs + (this.delays?.electionMs.sample(this.delays.stream) ?? 0));
-    const { from, goneMs, detectedMs, servesMs } = this;
-    this.failovers.push({ from, to: replica, goneMs, detectedMs, servesMs });
   }
 }

@@ -4,6 +4,8 @@ import { doubleRing } from "../../kernel/enlarge.ts";
 export const MISSED = -1;
 /** Arrival of a copy that could not be sent because the group is divided. It arrives after the division. */
 export const APART = -2;
+/** In place of an arrival: no line has reported a delay of the copy. */
+export const UNREPORTED = -3;
 
 /**
  * The recent writes of a replica group, in ring buffers. Each write has a version number, which never changes.
@@ -25,6 +27,8 @@ export class WriteLog {
   item = new Int32Array(64);
   /** By `at(version) x replicas + replica`: when the copy arrived [ms], MISSED or APART. */
   arrivalMs: Float64Array;
+  /** Like `arrivalMs`, if copies cross lines: the earliest arrival that the line allows [ms], or UNREPORTED. */
+  lineMs: Float64Array | undefined = undefined;
 
   private indexMask = 63;
   private readonly versionsMax: number;
@@ -55,6 +59,7 @@ export class WriteLog {
     // V8 does not inline `set`.
     const first = at * this.replicas;
     for (let i = 0; i < arrivalMs.length; i++) this.arrivalMs[first + i] = arrivalMs[i];
+    this.lineMs?.fill(UNREPORTED, first, first + this.replicas);
     return version;
   }
 
@@ -75,6 +80,7 @@ export class WriteLog {
     this.previous = doubleRing(this.previous);
     this.item = doubleRing(this.item);
     this.arrivalMs = doubleRing(this.arrivalMs);
+    this.lineMs &&= doubleRing(this.lineMs);
     this.indexMask = this.beganMs.length - 1;
   }
 }

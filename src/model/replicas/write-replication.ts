@@ -45,7 +45,7 @@ export class WriteReplication {
   private readonly ackLegMs: Float64Array;
   /** By replica: when the current write departs, and when its response is back [ms]. */
   private readonly departureMs: Float64Array;
-  private readonly responseMs: Float64Array;
+  readonly responseMs: Float64Array;
   /** The times of the responses, for `nthSmallest` to sort. */
   private readonly sortedMs: Float64Array;
 
@@ -79,19 +79,19 @@ export class WriteReplication {
 
   /** Sends the write from a caller on `side` straight to each replica. Returns when it is acknowledged [ms], or `NEVER`. */
   sendToAll(nowMs: number, side: number, delays: ReplicaDelays): number {
-    const { writeLegMs, ackLegMs, arrivalMs, sortedMs, state } = this;
-    const { directMs, blockedUntilMs } = delays;
+    const { writeLegMs, ackLegMs, arrivalMs, responseMs, sortedMs, state } = this;
+    const { directMs, directBackMs, blockedUntilMs } = delays;
     for (let i = 0; i < this.replicas; i++) {
       if (!state.servesTo(i, side, nowMs)) {
         // Replicas that are cut off miss only what is written on the other side.
         arrivalMs[i] = side === state.sides.main || state.sides.isApart(i) ? MISSED : APART;
-        sortedMs[i] = NEVER;
+        sortedMs[i] = responseMs[i] = NEVER;
         continue;
       }
       const slowness = state.slowness[i];
       const departureMs = this.earliestDepartureMs(i, nowMs, Math.max(nowMs, blockedUntilMs[i]));
       arrivalMs[i] = departureMs + writeLegMs[i] * slowness + directMs[i];
-      sortedMs[i] = arrivalMs[i] + ackLegMs[i] * slowness + directMs[i];
+      sortedMs[i] = responseMs[i] = arrivalMs[i] + ackLegMs[i] * slowness + directBackMs[i];
     }
     return nthSmallest(sortedMs, this.writeQuorum);
   }
@@ -106,12 +106,13 @@ export class WriteReplication {
     if (primary < 0) return NEVER;
     this.legOrder.assignLegs(primary, nowMs, writeLegMs, ackLegMs);
     const networkMs = delays.through(primary);
+    const roundTripMs = delays.roundTripThrough(primary);
     const blockedUntilMs = delays.blockedUntilThrough(primary);
     for (let i = 0; i < this.replicas; i++) {
       const legsMs = (writeLegMs[i] + ackLegMs[i]) * state.slowness[i];
       const pathOpenMs = Math.max(nowMs, blockedUntilMs[i]);
       departureMs[i] = i === primary ? pathOpenMs : this.earliestDepartureMs(i, nowMs, pathOpenMs);
-      responseMs[i] = state.inStep(i, nowMs) ? departureMs[i] + legsMs + 2 * networkMs[i] : NEVER;
+      responseMs[i] = state.inStep(i, nowMs) ? departureMs[i] + legsMs + roundTripMs[i] : NEVER;
       sortedMs[i] = responseMs[i];
     }
     const quorumMs = nthSmallest(sortedMs, this.writeQuorum);

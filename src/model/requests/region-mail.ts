@@ -198,8 +198,7 @@ export class RegionMail {
     const kind = kindOf(arg);
     const nowMs = this.sim.now;
     if (kind === MAIL_COPY) {
-      if (from[slot] >= this.directory.edgeDistrict.length) this.post.copy(toRegion(arg));
-      else this.post.relayLoad(toRegion(arg), fields[slot * 8 + M_BYTES]);
+      this.post.relayLoad(toRegion(arg), fields[slot * 8 + M_BYTES]);
       return;
     }
     if (kind === MAIL_PROBE || kind === MAIL_ECHO) {

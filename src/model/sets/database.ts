@@ -12,8 +12,6 @@ interface DatabaseOptions {
   /** The flush of its log before the write is sent to the copies; default none. */
   flush?: LogFlush | undefined;
   group: ReplicaGroup;
-  /** Called for each write with the time at which it is sent to the copies [ms]. */
-  onWrite?: ((atMs: number) => void) | undefined;
 }
 
 /**
@@ -29,13 +27,11 @@ export class Database {
 
   private readonly workers: Workers | undefined;
   private readonly flush: LogFlush | undefined;
-  private readonly onWrite: ((atMs: number) => void) | undefined;
 
   constructor(options: DatabaseOptions) {
     this.commits = options.commits;
     this.workers = options.workers;
     this.flush = options.flush;
-    this.onWrite = options.onWrite;
     this.group = options.group;
   }
 
@@ -70,9 +66,7 @@ export class Database {
     const workedMs =
       this.workers === undefined ? turnMs : this.workers.commit(nowMs, turnMs) + this.workers.tookMs;
     const writtenMs = this.flush === undefined ? workedMs : this.flush.arrive(nowMs, workedMs);
-    const doneMs = this.group.write(writtenMs, previous, item);
-    if (this.onWrite !== undefined && doneMs < Number.POSITIVE_INFINITY) this.onWrite(writtenMs);
-    return doneMs;
+    return this.group.write(writtenMs, previous, item);
   }
 }
 

@@ -1,3 +1,4 @@
+import { NEVER } from "../base/never.ts";
 import type { RateLimit } from "../base/rate-limit.ts";
 import type { ReplicaGroup } from "../replicas/replica-group.ts";
 import type { Cache } from "./cache.ts";
@@ -160,31 +161,26 @@ export class ReadPath {
   private readDatabase(nowMs: number, atMs: number, version: number): ReadSource {
     this.fetches++;
     const startMs = this.turnMs(nowMs, atMs);
-    this.take(this.group.read(startMs, version));
-    if (this.doneAtMs < Number.POSITIVE_INFINITY) {
-      if (this.doneAtMs > atMs + this.hedgeMs) this.hedge(nowMs, atMs + this.hedgeMs, version);
-      return READ_SOURCE.replica;
-    }
-    if (!this.fallBackToPrimary) return READ_SOURCE.none;
-    this.take(this.group.readPrimary(startMs, version));
-    return this.doneAtMs < Number.POSITIVE_INFINITY ? READ_SOURCE.primary : READ_SOURCE.none;
+    const { group } = this;
+    this.doneAtMs = group.query(startMs, version);
+    const fallsBack = this.doneAtMs === NEVER;
+    if (fallsBack) {
+      if (this.fallBackToPrimary) this.doneAtMs = group.queryPrimary(startMs, version);
+    } else if (this.doneAtMs > atMs + this.hedgeMs) this.hedge(nowMs, atMs + this.hedgeMs, version);
+    group.countRead(startMs, version, this.doneAtMs);
+    this.stale = group.staleness.versionsBehind > 0;
+    this.seen = group.staleness.seen;
+    if (this.doneAtMs === NEVER) return READ_SOURCE.none;
+    return fallsBack ? READ_SOURCE.primary : READ_SOURCE.replica;
   }
 
   /** Reads a second copy at `atMs`. The first answer counts. */
   private hedge(nowMs: number, atMs: number, version: number): void {
     this.hedged++;
-    const doneMs = this.group.readOther(this.turnMs(nowMs, atMs), version);
+    const doneMs = this.group.queryOther(this.turnMs(nowMs, atMs), version, this.doneAtMs);
     if (doneMs >= this.doneAtMs) return;
     this.hedgesWon++;
-    this.take(doneMs);
-  }
-
-  /** Uses the group's last read, done at `doneMs`, as the answer. */
-  private take(doneMs: number): void {
-    const { staleness } = this.group;
     this.doneAtMs = doneMs;
-    this.stale = staleness.versionsBehind > 0;
-    this.seen = staleness.seen;
   }
 
   /**

@@ -45,11 +45,11 @@ export function withSlices(figure: Figure, change: (seen: Observation, slice: Sp
 export const withBadSamples = (
   { max = 0 }: Budget,
   figure: Figure,
-  countIn: (slice: Span) => number,
+  countIn: (slice: Span, samples: number) => number,
 ): Figure =>
   withSlices(figure, (seen, slice) => {
     if (seen.kind === "level") return seen;
-    const more = countIn(slice);
+    const more = countIn(slice, seen.samples);
     const samples = seen.samples + more;
     if (seen.kind === "ratio")
       return {

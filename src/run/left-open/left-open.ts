@@ -21,6 +21,7 @@ import {
   waitingMessages,
 } from "./messages.ts";
 import { unfeltLosses, unfeltWaits } from "./unfelt-waits.ts";
+import { overdueCommits, slowerCommits } from "./waiting-commits.ts";
 import {
   exposedWrites,
   forbiddenPromotion,
@@ -35,8 +36,8 @@ type Row<Of extends Budget> = readonly [Source<Of>, ...Source<Of>[]] | string;
 
 /** What can keep each figure from passing, although its value is within the limit. Work that is known to be lost belongs in the value. */
 const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
-  latency: [unsentRequests, lastingLosses, unfeltWaits, unfeltLosses],
-  meanLatency: [unsentRequests, lastingLosses, unfeltWaits],
+  latency: [unsentRequests, lastingLosses, unfeltWaits, unfeltLosses, slowerCommits],
+  meanLatency: [unsentRequests, lastingLosses, unfeltWaits, slowerCommits],
   availability: [unsentRequests, lastingLosses, unfeltWaits],
   failed: [unsentRequests, lastingLosses, unfeltWaits],
   refused: [lastingLosses, unfeltWaits],
@@ -73,6 +74,7 @@ export function leftOpen(budget: Budget, figure: Figure, run: ObservedRun): Doub
     forbiddenPromotion,
     lostMajority,
     exceededCluster,
+    overdueCommits,
   ]) {
     const doubt = source(budget, figure, run);
     if (doubt && (doubt.worst === undefined || !isKeptWell(budget, doubt.worst))) return doubt;

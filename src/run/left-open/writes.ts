@@ -49,9 +49,13 @@ export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) 
   // A short drain cuts the last window off.
   const lastWindowMs = (windows: number) =>
     Math.min(PART_WINDOW_MS, run.world.nowMs - series.fromMs - (windows - 1) * PART_WINDOW_MS);
+  const backlogged = run.world.idcs.flatMap(({ cells }) =>
+    cells.flatMap(({ parts }) => parts.replicas.backlogged.map((replica) => `${parts.name}/${replica}`)),
+  );
   const stalled = Object.entries(series.parts.replicas ?? {})
     .filter(
-      ([, { lagMaxMs = [] }]) =>
+      ([replica, { lagMaxMs = [] }]) =>
+        backlogged.includes(replica) ||
         (lagMaxMs.at(-1) ?? 0) - (lagMaxMs.at(-2) ?? 0) > STALLED * lastWindowMs(lagMaxMs.length),
     )
     .flatMap(([replica]) => (budget.except?.includes(replica) ? [] : (REPLICA_LAG.partOf(replica) ?? [])));

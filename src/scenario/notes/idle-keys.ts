@@ -96,6 +96,7 @@ export function notesOnIdle(scenario: Scenario, tree: SourceNode): KindOfNote[] 
     notesOnPartitionKeys(scenario, tree),
     notesOnCallTimeout(scenario, tree),
     notesOnBatches(scenario),
+    notesOnReadFallback(scenario, tree),
     !needsSets(scenario) && isWritten(nodeAt(tree, ["sets"]))
       ? ["sets: no effect on requests, because none uses a set"]
       : [],
@@ -205,6 +206,14 @@ function notesOnCallTimeout(scenario: Scenario, tree: SourceNode): string[] {
   if (!isWritten(nodeAt(tree, ["network", "callTimeout"])) || partsInUse(scenario).visitsSets) return [];
   return [
     "network.callTimeout: no effect on calls to services, databases or external services: set services.NAME.calls.NAME.timeout or requests.NAME.timeout",
+  ];
+}
+
+function notesOnReadFallback({ sets: { storage } }: Scenario, tree: SourceNode): string[] {
+  const key = "sets.storage.readFallback";
+  if ((storage.mode === "leader" && storage.read > 1) || !isWritten(nodeAt(tree, key.split(".")))) return [];
+  return [
+    `${key}: no effect, because only a read of several replicas can fall back to a primary. Stale reads do not fall back: to avoid them, raise sets.storage.read`,
   ];
 }
 

@@ -141,7 +141,7 @@ export const storageSchema = z
     }).prefault("leader"),
     readFallback: enumLeaf(["primary", "none"], {
       description:
-        "Where a read goes when the queried replicas do not have the row: to the primary, or nowhere",
+        "Where a read goes when fewer than `read` replicas respond: to the primary, or nowhere. A stale response does not count as a failure, so this only matters with `read` above 1",
       mark: "published",
       source: "ArchSummit deck 2014: caches, then a replica, then the primary",
     }).prefault("primary"),
@@ -201,7 +201,13 @@ export const storageSchema = z
       .strictObject({
         detection: distribution(
           duration,
-          lifted("0ms", assumed("Time until the other replicas detect that the primary is down", FAILOVER)),
+          lifted(
+            "0ms",
+            assumed(
+              "Time until the other replicas detect that the primary is down. A primary that is back by then continues",
+              FAILOVER,
+            ),
+          ),
         ).prefault("700ms"),
         election: distribution(
           duration,

@@ -7,7 +7,7 @@ export const FAULT_EFFECTS: Readonly<Record<Fault["kind"], string>> = {
   flapLine:
     "Cuts and restores a line between two regions, again and again. It affects the same calls and messages as `cutLine`",
   degradeLine:
-    "Adds packet loss or delay to a line between two regions, or reduces its bandwidth. All three affect calls, database replication and published messages; the replicas of sets are only affected by loss and delay. A route only detects this fault if it has `quality`",
+    "Adds packet loss or delay to a line between two regions, or reduces its bandwidth. All three affect calls, the replication of databases and sets, and published messages. A route only detects this fault if it has `quality`",
   partitionRegions:
     "Cuts all lines between two regions, as `cutLine` does. A detour through a third region still carries calls, replication and messages",
   cutOffCampus:

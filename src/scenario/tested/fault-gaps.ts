@@ -43,7 +43,7 @@ const ACTS_ON: {
 } = {
   cutLine: onLine,
   flapLine: onLine,
-  degradeLine: (fault, use) => onLine(fault, use) ?? onBandwidth(fault, use),
+  degradeLine: onLine,
   partitionRegions: ({ between }, use) => onRoute(between, use),
   cutOffCampus: (fault, use) => onCalledCampus([fault.idc], use) ?? onCallers(fault, use),
   cutCampuses: ({ between }, use) =>
@@ -110,17 +110,6 @@ function onLine({ line }: { line: string }, use: PartsInUse) {
 
 function onRoute(ends: readonly string[], use: PartsInUse) {
   return withoutCrossing(joins(allCrossings(use), ends, use), `between ${ends.join(" and ")}`);
-}
-
-/** The replicas of sets feel a line's delay and loss, but not its bandwidth. */
-function onBandwidth({ line, loss = 0, extraDelay = 0 }: FaultOf<"degradeLine">, use: PartsInUse) {
-  const { calls, messages } = crossingsInUse(use);
-  const isFelt = loss + extraDelay > 0 || joins([...calls, ...messages], endsOf(line, use), use);
-  return gapUnless(
-    isFelt,
-    `the bandwidth of a line affects only calls, replication logs and messages, and none crosses ${line}`,
-    KEYS_OF_CALLS_ABROAD,
-  );
 }
 
 const inCampus = (isThere: boolean, campuses: readonly string[]) =>

@@ -44,9 +44,9 @@ test("a promoted replica loses none of its backlog, and serves when it has appli
   const made = group();
   burst(made);
   made.crashReplica(0, 2000);
+  expect(made.write(9000, -1)).toBe(Number.POSITIVE_INFINITY);
   expect(made.lostAcknowledged).toBe(0);
   expect(made.failovers.map(({ servesMs }) => servesMs)).toEqual([10_001]);
-  expect(made.write(9000, -1)).toBe(Number.POSITIVE_INFINITY);
   expect(made.write(10_010, -1)).toBe(10_012);
   expect(made.lagOfMs(made.primary, 10_020)).toBe(0);
 });

@@ -17,11 +17,11 @@ test("Writes resume exactly after detection and election of a new leader.", () =
 test("A leader that fails before it serves does not count: the failover goes on.", () => {
   const made = group();
   made.crashReplica(0, 10);
-  made.restartReplica(0, 20);
-  made.crashReplica(1, 60);
-  expect(made.write(159, -1)).toBe(NEVER);
-  expect(made.write(160, -1)).toBeLessThan(NEVER);
-  expect(made.failovers).toEqual([{ from: 0, to: 2, goneMs: 10, detectedMs: 130, servesMs: 160 }]);
+  made.restartReplica(0, 85);
+  made.crashReplica(1, 90);
+  expect(made.write(189, -1)).toBe(NEVER);
+  expect(made.write(190, -1)).toBeLessThan(NEVER);
+  expect(made.failovers).toEqual([{ from: 0, to: 2, goneMs: 10, detectedMs: 160, servesMs: 190 }]);
 });
 
 test("When a majority returns after a long time without a leader, service needs only an election.", () => {

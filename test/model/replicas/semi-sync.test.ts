@@ -49,6 +49,7 @@ test("Writes that the primary acknowledged alone are lost with it.", () => {
   made.restartReplica(2, 40);
   // After a twentieth of the recovery time, the copies have none of these writes yet.
   made.crashReplica(0, 45);
+  made.finish(45);
   expect(made.lostAcknowledged).toBe(3);
   expect(made.lostAcknowledged).toBe(made.aloneWrites);
 });

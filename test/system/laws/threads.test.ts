@@ -9,7 +9,8 @@ import { abortMail, shareMail } from "../../../src/kernel/shared-mail.ts";
 import { worldOptionsOf } from "../../../src/run/run-options.ts";
 import { runOnThreads } from "../../../src/run/threads/on-threads.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
-import { smallNight } from "./small-night.ts";
+import { crash, faults, THIN_LINE } from "../databases/set-replicas.ts";
+import { scenarioOf, smallNight } from "./small-night.ts";
 
 const FAULTS = `faults=[
   {kind: cutLine, line: sz-sh-main, at: "20:00:10", for: 5s},
@@ -22,6 +23,21 @@ describe("a world on several threads", () => {
     const joins = 'sets.joins=[{at: "20:00:12", count: 2}]';
     const night = smallNight("run.to=20:00:30", "run.drain=1min", FAULTS, joins);
     expect(await bytes(night, 3)).toBe(await bytes(night, 1));
+  });
+
+  test.each([
+    ["a distant replica becomes the primary", [crash(0, "at: 6s, for: 4s"), crash(1, "at: 6s, for: 4s")]],
+    ["the sets move", ["kind: loseRegion, region: north, at: 6s, for: 4s"]],
+  ])("gives the same bytes as on one thread behind a thin line, if %s", async (_, more) => {
+    const scenario = scenarioOf(THIN_LINE, [
+      "run={to: 15s, drain: 5s}",
+      "sets.elsewhere=1s",
+      "sets.storage.recovery=1s",
+      "sets.storage.failover.decidedBy=outside",
+      "budgets=[{id: up, figure: availability, min: 60%}]",
+      faults("kind: cutLine, line: main, at: 1s", ...more),
+    ]);
+    expect(await bytes(scenario, 2)).toBe(await bytes(scenario, 1));
   });
 
   test("stops when it is interrupted, and its result is marked incomplete", async () => {

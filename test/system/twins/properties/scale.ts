@@ -45,7 +45,7 @@ export const scale: Property = {
     ...atBothScales({
       system: DISTANT_REPLICA,
       events: [timed({ kind: "loseServers", service: "db", servers: 1 })],
-    }),
+    }).map((pair) => ({ ...pair, isAlwaysRun: true })),
   ],
   exceptions: [
     {
@@ -55,16 +55,9 @@ export const scale: Property = {
       metrics: /^(run|event)-masked/,
     },
     {
-      why: "With so few writes, chance decides at both scales whether the failure catches one on its way. See `knownBugs`.",
+      why: "With so few writes, chance decides at both scales whether the failure catches one on its way.",
       pairs:
         /shop: (loseIdc|isolateCampus|loseServers service=db servers=1|grayService service=db.* (frozen|silent))/,
-      metrics: /^(run|event)-lag/,
-    },
-  ],
-  knownBugs: [
-    {
-      rule: "A coarse run shows the lag of the writes that were on their way to a replica when the primary failed.",
-      pairs: /^distant replica/,
       metrics: /^(run|event)-lag/,
     },
   ],

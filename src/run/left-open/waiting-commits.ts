@@ -1,0 +1,123 @@
+/** Doubts about commits of sets that need a replica in another region. The simulation does not let them wait for the line's bandwidth. */
+import { max, range, sum } from "d3-array";
+import type { Figure } from "../../result/figures/figure.ts";
+import { durationText } from "../../result/number-text.ts";
+import { mergedSpans, type Span } from "../../result/span.ts";
+import { countsAllLostWrites } from "../../scenario/budgets/lost-writes.ts";
+import { commitsOfRequest } from "../../scenario/flow/commits-of-request.ts";
+import type { Budget } from "../../scenario/scenario.ts";
+import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
+import { isKeptWell } from "../budgets.ts";
+import type { ObservedRun } from "../observe/observed.ts";
+import { outcomesIn } from "../observe/request-outcomes.ts";
+import { partsBehind, SETS } from "../parts-behind.ts";
+import { type BudgetOn, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
+import { requestsBehind } from "./requests-behind.ts";
+
+/** Stalls of less than this share of a period do not move a metric that counts no requests. */
+const NEGLIGIBLE = 0.01;
+
+const overlapMs = (a: Span, b: Span): number =>
+  Math.max(0, Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs));
+
+const doubtAbout = (what: string) => ({
+  why: `commits of sets ${what} for the line to a replica, and the simulation does not add this wait to them: give the line more bandwidth, or keep \`sets.storage.write\` replicas in the set's region`,
+});
+
+const waitsBehind = (budget: Budget, { world }: ObservedRun) => {
+  const waits = world.edges.flatMap(({ commitWaits }) => commitWaits);
+  if (waits.length === 0) return [];
+  const parts = partsBehind(budget, world.params.scenario);
+  return parts === "all" || parts.has(SETS) ? waits : [];
+};
+
+/** Overdue commits keep their threads and locks, so at worst every request of that time is an error. */
+export const overdueCommits: Source = (budget, figure, run) => {
+  const stalls = waitsBehind(budget, run)
+    .flatMap((waits) => waits.stalls)
+    .filter((stall) => overlapMs(stall, figure) > 0);
+  if (stalls.length === 0) return undefined;
+  const spans = mergedSpans(stalls);
+  const stalledMs = sum(spans, (span) => overlapMs(span, figure));
+  const longestMs = max(spans, ({ fromMs, toMs }) => toMs - fromMs) ?? 0;
+  const doubt = doubtAbout(`would have queued during ${durationText(stalledMs, 2)}`);
+  const errorsIn = (slice: Span) =>
+    Math.ceil(
+      Math.max(
+        requestsDuring(spans, slice, requestsBehind(budget, figure, run)),
+        sum(stalls, (stall) => (stall.commits * overlapMs(stall, slice)) / (stall.toMs - stall.fromMs)),
+      ),
+    );
+  switch (budget.figure) {
+    case "latency":
+    case "availability":
+    case "failed":
+    case "refused":
+      return { ...doubt, worst: withErrors(budget, figure, errorsIn) };
+    case "goodput":
+      return { ...doubt, worst: withErrors(budget, figure, (slice) => run.result.scale.k * errorsIn(slice)) };
+    case "recovery": {
+      const noticed = spans.filter(({ fromMs, toMs }) => toMs - fromMs > (1 - budget.good) * STEP_WINDOW_MS);
+      const endMs = max(noticed, ({ toMs }) => toMs) ?? 0;
+      if (endMs >= figure.toMs && longestMs >= STEP_WINDOW_MS) return doubt;
+      return { ...doubt, worst: withLevel(figure, (ms) => Math.max(ms, endMs - figure.fromMs)) };
+    }
+    case "rto":
+    case "lag":
+      return { ...doubt, worst: withLevel(figure, (ms) => ms + longestMs) };
+    // A commit that still waits is not acknowledged, so it cannot be lost.
+    case "rpo":
+    case "lostWrites":
+      return undefined;
+    default:
+      return countsAllLostWrites(budget) ||
+        (longestMs < STEP_WINDOW_MS && stalledMs < NEGLIGIBLE * (figure.toMs - figure.fromMs))
+        ? undefined
+        : doubt;
+  }
+};
+
+/** A latency must leave room for the waits of commits that are not overdue. */
+export const slowerCommits: Source<BudgetOn<"latency" | "meanLatency">> = (budget, figure, run) => {
+  const waitMs =
+    max(waitsBehind(budget, run), ({ shortWaitsMs }) =>
+      max(shortWaitsMs.slice(Math.floor(figure.fromMs / 1000), Math.ceil(figure.toMs / 1000))),
+    ) ?? 0;
+  if (waitMs === 0 || budget.max === undefined) return undefined;
+  const limitMs = budget.max - waitMs * commitsOfRequest(run.world.params.scenario, budget.step);
+  return limitMs > 0 && isKeptWell({ ...budget, max: limitMs }, figure)
+    ? undefined
+    : doubtAbout(`would each have waited up to ${durationText(waitMs, 2)}`);
+};
+
+function requestsDuring(
+  spans: readonly Span[],
+  slice: Span,
+  { counts, steps }: ReturnType<typeof requestsBehind>,
+): number {
+  return sum(spans, (span) => {
+    const firstMs = STEP_WINDOW_MS * Math.floor(Math.max(span.fromMs, slice.fromMs) / STEP_WINDOW_MS);
+    return sum(range(firstMs, Math.min(span.toMs, slice.toMs), STEP_WINDOW_MS), (fromMs) => {
+      const window = { fromMs, toMs: fromMs + STEP_WINDOW_MS };
+      return (outcomesIn(counts, steps, window).offered * overlapMs(span, window)) / STEP_WINDOW_MS;
+    });
+  });
+}
+
+/** A share, rate or quantile in which some of the good requests are errors instead. */
+function withErrors(budget: Budget, figure: Figure, errorsIn: (slice: Span) => number): Figure {
+  if (budget.figure === "latency") {
+    // Samples can only be added, so it takes more of them to reach the same share.
+    return withBadSamples(budget, figure, (slice, samples) => {
+      const errors = errorsIn(slice);
+      return Math.ceil((errors * samples) / Math.max(1, samples - errors));
+    });
+  }
+  return withSlices(figure, (seen, slice) => {
+    if (seen.kind !== "ratio") return seen;
+    const errors = errorsIn(slice);
+    const part =
+      figure.better === "more" ? Math.max(0, seen.part - errors) : Math.min(seen.whole, seen.part + errors);
+    return { ...seen, part };
+  });
+}
