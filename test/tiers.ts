@@ -176,6 +176,7 @@ const SLOW = [
   "web/editor/panels",
   "web/editor/random-edits",
   "web/editor/rehearsal",
+  "web/editor/same-scenario",
   "package/bundle",
   "package/prepare",
   "package/tarball",

@@ -1,4 +1,5 @@
 import { z } from "zod";
+import type { KeyOrder } from "../result/key-order.ts";
 import { DEFAULTS } from "./defaults/defaults.ts";
 import { type LabScenario, labSchema } from "./lab/lab-scenario.ts";
 import { accessSchema } from "./parts/access.ts";
@@ -109,6 +110,8 @@ export type AnyScenario = Scenario | LabScenario;
 export type Scenario = z.output<ReturnType<typeof architectureSchema>> & {
   /** Important keys that the file omits, if the scenario defines requests. */
   readonly silent?: readonly string[];
+  /** The order of the maps whose keys the file names, if any has several keys. */
+  readonly keyOrder?: KeyOrder;
 };
 /** A request that the scenario defines. */
 export type RequestSpec = NonNullable<Scenario["requests"]>[string];

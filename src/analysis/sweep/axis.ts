@@ -1,4 +1,6 @@
+import { unitNameAt } from "../../scenario/reference/key-list.ts";
 import { parseRange, type Range } from "../../scenario/units/range.ts";
+import { unitOfNumber } from "../../scenario/units/unit.ts";
 
 /** A varied key of the scenario, with its values. */
 export interface Axis {
@@ -23,7 +25,9 @@ export function parseAxis(text: string): Axis {
   return {
     path,
     items: items.map((item) => {
-      const range = parseRange(item);
+      // Other values, such as the path of a file, may have two dots, too.
+      if (!item.includes("..") || /^[[{]|\.\.[/\\]/.test(item)) return item;
+      const range = parseRange(item, unitOfNumber(unitNameAt(path) ?? ""));
       if (range !== undefined && "why" in range) throw new RangeError(`found "${item}": ${range.why}`);
       return range ?? item;
     }),

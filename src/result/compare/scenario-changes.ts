@@ -1,3 +1,4 @@
+import { orderChanges } from "../key-order.ts";
 import { withWrittenServices } from "../service-key.ts";
 
 /** A value of the scenario that differs between two sides, as text. */
@@ -10,6 +11,8 @@ export interface ScenarioChange {
 export const ABSENT = "not set";
 const EMPTY_LIST = "none";
 const EMPTY_MAP = "{}";
+/** Members that describe the file: the keys that it leaves out, and the order of its maps. */
+const NO_SETTING = /^(?:silent$|keyOrder\.)/;
 
 /**
  * Members of lists are matched by id or name, so that an added set does not shift all later sets.
@@ -81,17 +84,15 @@ export function scenarioChanges(before: ResolvedScenario, after: ResolvedScenari
     /^services\.[^.]+\.calls\.[^.]+\.[^.]+$/.test(path) &&
     a.has(path) !== b.has(path) &&
     (a.has(path) ? before : after).assumptions.some((one) => one.path === path && one.isDefault);
-  return (
-    paths
-      // `silent` lists the keys that the file leaves out, and is no setting itself.
-      .filter((path) => a.get(path) !== b.get(path) && !isNothing(path) && path !== "silent")
-      .filter((path) => !isCallDefault(path))
-      .map((path) => ({
-        path,
-        before: a.has(path) ? (saidA.get(path) ?? a.get(path) ?? ABSENT) : ABSENT,
-        after: b.has(path) ? (saidB.get(path) ?? b.get(path) ?? ABSENT) : ABSENT,
-      }))
-  );
+  return paths
+    .filter((path) => a.get(path) !== b.get(path) && !isNothing(path) && !NO_SETTING.test(path))
+    .filter((path) => !isCallDefault(path))
+    .map((path) => ({
+      path,
+      before: a.has(path) ? (saidA.get(path) ?? a.get(path) ?? ABSENT) : ABSENT,
+      after: b.has(path) ? (saidB.get(path) ?? b.get(path) ?? ABSENT) : ABSENT,
+    }))
+    .concat(orderChanges(before.resolved, after.resolved));
 }
 
 function valuesByPath({ assumptions }: ResolvedScenario): Map<string, string> {

@@ -4,11 +4,11 @@ import { PLACES_MAX } from "../parts/regions.ts";
 import {
   childOf,
   defaultList,
-  isWritten,
   keysOf,
   type LocatedMap,
   type LocatedMember,
   locatedAt,
+  nodesIn,
   placeOf,
   type SourceNode,
 } from "../read/located.ts";
@@ -42,11 +42,14 @@ function withoutDefaults(tree: SourceNode, schema: z.core.$ZodType | undefined):
   if (tree.kind !== "map" || schema === undefined || leafOf(schema) !== undefined) return tree;
   const schemas = membersOf(schema, (key) => wordAt(tree, key));
   const members = [...tree.members].flatMap(([key, member]) => {
-    if (member.value.at.byDefault === true && !isWritten(member.value)) return [];
+    if (isAllDefault(member.value)) return [];
     return [[key, { ...member, value: withoutDefaults(member.value, ownMember(schemas, key)) }] as const];
   });
   return { ...tree, members: new Map(members) };
 }
+
+const isAllDefault = (node: SourceNode): boolean =>
+  node.at.byDefault === true && [...nodesIn(node)].every(([{ at }]) => at.byDefault === true);
 
 /** Removes the default lists that a file replaces. */
 function withoutLists(base: SourceNode, over: SourceNode): SourceNode {

@@ -1,5 +1,4 @@
 import {
-  type Document,
   isAlias,
   isCollection,
   isMap,
@@ -8,15 +7,37 @@ import {
   isScalar,
   isSeq,
   type Pair,
-  parseDocument,
   visit,
   type YAMLMap,
   type YAMLSeq,
 } from "yaml";
 import { isJsonRecord } from "../../result/resolved.ts";
+import { spelledLike } from "../budgets/with-usual-spellings.ts";
+import { InputError } from "../input-error.ts";
+import { withValue } from "../read/located.ts";
+import { withPlainBlanks } from "../read/odd-text.ts";
+import { keyText } from "../read/parse-yaml.ts";
+import {
+  type FileValues,
+  fileValues,
+  isListWithIds,
+  isSameFile,
+  mattersIfEmpty,
+  treeOfValue,
+  valueOfTree,
+} from "./file-values.ts";
 import { flowText, itemText, scalarText } from "./flow-text.ts";
-import { haveIds, keptValue, mergedValue } from "./merged-value.ts";
-import { endOf, keepingComment, lineEndAt, lineStartAt, newLineOf, type Splice, startOf } from "./spans.ts";
+import { asJsonText, isJsonText } from "./json-text.ts";
+import {
+  endOf,
+  keepingComment,
+  lineEndAt,
+  lineStartAt,
+  newLineOf,
+  type Splice,
+  spliced,
+  startOf,
+} from "./spans.ts";
 
 /** Keys, and places in lists, from the top of the file to a value: `["services", "shop", "does", 0]`. */
 export type Path = readonly (string | number)[];
@@ -37,32 +58,27 @@ const SECTIONS = [
   "budgets",
 ];
 
-interface ParsedText {
-  readonly document: Document;
-  /** The inherited value, without the keys that the text replaces. */
-  readonly kept: unknown;
-  /** The value of the text alone. */
-  readonly own: unknown;
-  readonly value: unknown;
-}
-
 /**
- * A scenario's text, and edits of its values. An edit replaces only the characters of its value, so all other lines keep their comments and
- * spaces.
+ * A scenario's text, and edits of its values. An edit replaces only the characters of its value, so all other lines keep their spaces, and
+ * all comments stay.
  */
 export class EditedText {
+  private readonly original: string;
+  /** The text with the plain blanks that the loader reads. */
   private written: string;
   /** The value of the file that this one extends. */
   private readonly inherited: unknown;
-  private parsed: ParsedText | undefined;
+  private parsed: FileValues | undefined;
 
   constructor(text: string, inherited?: unknown) {
-    this.written = text;
+    this.original = text;
+    this.written = withPlainBlanks(text);
     this.inherited = inherited;
   }
 
   get text(): string {
-    return this.written;
+    if (this.written === withPlainBlanks(this.original)) return this.original;
+    return isJsonText(this.original) ? asJsonText(this.written) : this.written;
   }
 
   /** The value at a path, with what the file inherits; undefined if there is none. */
@@ -89,47 +105,36 @@ export class EditedText {
 
   /** Sets a value, and adds the maps above it that are missing. */
   set(path: Path, value: unknown): void {
-    const own = this.ownPath(path);
-    this.copyShared(own, path);
-    this.splice(this.placed(own, value));
+    const [section, , key, ...below] = path;
+    if (section !== "budgets" || key === undefined || below.length > 0) {
+      this.change(path, value, () => this.rewrite(path, value));
+      return;
+    }
+    // A key of a budget also overrides its other spelling.
+    const above = path.slice(0, -1);
+    const others = spelledLike(treeOfValue(this.value(above)), treeOfValue({ [key]: value }));
+    this.change(above, valueOfTree(withValue(others, [key], treeOfValue(value))), () =>
+      this.put(path, value),
+    );
   }
 
   /** Adds an element at the end of a list. */
   add(path: Path, item: unknown): void {
-    const items = this.items(...path);
-    const own = this.ownPath(path);
-    // Elements with ids are added to those of the extended file.
-    if (this.isMerged(path) && this.find(own).rest.length > 0) {
-      this.set(path, [item]);
-      return;
-    }
-    this.copyShared([...own, items.length], path);
-    const { node, rest } = this.find(own);
-    if (isSeq(node) && rest.length === 0 && node.items.length > 0) this.splice(this.behindItems(node, item));
-    else this.setWhole(path, [...items, item]);
+    this.change(path, [...this.items(...path), item], () => this.append(path, item));
   }
 
-  /** Removes a value with its key, and the maps and lists that become empty. */
+  /** Removes a value with its key, and the maps and lists that become empty and mean nothing then. */
   remove(path: Path): void {
     if (this.value(path) === undefined) return;
-    const list = this.mergedListAbove(path);
-    // A file cannot take anything out of a list that is merged with its own.
-    if (list !== undefined && this.isInherited(path)) this.setWhole(list, this.value(list));
-    const own = this.ownPath(path);
-    this.copyShared(own, path);
-    const isOwn = this.find(own).rest.length === 0;
-    if (isOwn) this.cut(own);
-    // A key of the extended file is removed with null.
-    if (typeof path.at(-1) === "string" && this.value(path) !== undefined) this.set(path, null);
+    const above = path.slice(0, -1);
+    const rest = withoutMember(this.value(above), path.at(-1));
+    if (Object.keys(rest).length === 0 && !this.staysIfEmpty(above)) this.remove(above);
+    else this.change(above, rest, () => this.drop(path));
   }
 
   /** Sets a value that is not merged with that of the extended file. */
   setWhole(path: Path, value: unknown): void {
-    const inherited = path.reduce(memberOf, this.current.kept);
-    const wouldMerge = isJsonRecord(inherited) || (Array.isArray(inherited) && haveIds(inherited));
-    const replaced = memberOf(this.current.own, "replace");
-    if (wouldMerge) this.set(["replace"], [...(Array.isArray(replaced) ? replaced : []), path.join(".")]);
-    this.rewrite(path, value);
+    this.change(path, value, () => this.putWhole(path, value));
   }
 
   /**
@@ -165,6 +170,82 @@ export class EditedText {
     return own === undefined ? undefined : startOf(own);
   }
 
+  /**
+   * Makes an edit, and checks that the loader then reads `value` at `path`, and everything else as before. The smallest edit can hide
+   * other values, such as those of a merge key. Then the nearest map or list above it is written out.
+   *
+   * @throws InputError if no edit has the intended effect. The text is then unchanged
+   */
+  private change(path: Path, value: unknown, smallestEdit: () => void): void {
+    const intended = valueOfTree(withValue(treeOfValue(this.value()), path, treeOfValue(value)));
+    const largerEdits = path.flatMap((_, levels) => {
+      const above = path.slice(0, path.length - levels);
+      const whole = above.reduce(memberOf, intended);
+      return [
+        () => this.rewrite(above, whole),
+        () => this.put(above, whole),
+        () => this.putWhole(above, whole),
+      ];
+    });
+    const before = this.written;
+    for (const edit of [smallestEdit, ...largerEdits]) {
+      edit();
+      if (this.current.own !== undefined && isSameFile(this.value(), intended)) return;
+      this.written = before;
+      this.parsed = undefined;
+    }
+    throw new InputError(
+      "Not changed: this edit would change other values, too. Make it in the text of the file.",
+    );
+  }
+
+  private staysIfEmpty(path: Path): boolean {
+    if (path.length === 0 || (this.isInherited(path) && !this.isMerged(path))) return true;
+    return isJsonRecord(this.value(path)) && mattersIfEmpty(this.value(), path);
+  }
+
+  private put(path: Path, value: unknown): void {
+    const own = this.ownPath(path);
+    this.copyShared(own, path);
+    this.splice(this.placed(own, value));
+  }
+
+  private append(path: Path, item: unknown): void {
+    const items = this.items(...path);
+    const own = this.ownPath(path);
+    // Elements with ids are added to those of the extended file.
+    if (this.isMerged(path) && this.find(own).rest.length > 0) {
+      this.put(path, [item]);
+      return;
+    }
+    this.copyShared([...own, items.length], path);
+    const { node, rest } = this.find(own);
+    if (isSeq(node) && rest.length === 0 && node.items.length > 0) this.splice(this.behindItems(node, item));
+    else this.putWhole(path, [...items, item]);
+  }
+
+  private drop(path: Path): void {
+    const list = this.mergedListAbove(path);
+    // A file cannot take anything out of a list that is merged with its own.
+    if (list !== undefined && this.isInherited(path)) this.putWhole(list, this.value(list));
+    const own = this.ownPath(path);
+    this.copyShared(own, path);
+    const isOwn = this.find(own).rest.length === 0;
+    if (isOwn) this.cut(own);
+    // A key of the extended file is removed with null.
+    if (typeof path.at(-1) === "string" && this.value(path) !== undefined) this.put(path, null);
+  }
+
+  private putWhole(path: Path, value: unknown): void {
+    const inherited = path.reduce(memberOf, this.current.kept);
+    const wouldMerge = isJsonRecord(inherited) || isListWithIds(inherited);
+    const isInList = path.some((key) => typeof key === "number");
+    const replaced = memberOf(this.current.own, "replace");
+    if (wouldMerge && !isInList)
+      this.put(["replace"], [...(Array.isArray(replaced) ? replaced : []), path.join(".")]);
+    this.rewrite(path, value);
+  }
+
   /** Sets a value member by member where it has lines of its own, so that their comments stay. */
   private rewrite(path: Path, value: unknown): void {
     if (JSON.stringify(this.value(path)) === JSON.stringify(value)) return;
@@ -172,13 +253,13 @@ export class EditedText {
     this.copyAliases(own);
     const { node, rest } = this.find(own);
     const hasLines = rest.length === 0 && isCollection(node) && node.flow !== true;
-    if (hasLines && isSeq(node) && Array.isArray(value) && haveIds(value)) {
+    if (hasLines && isSeq(node) && isListWithIds(value) && !this.isMerged(path)) {
       this.splice(this.relisted(own, node, value));
       for (const [i, item] of value.entries()) this.rewrite([...path, i], item);
     } else if (hasLines && isMap(node) && isJsonRecord(value) && Object.keys(value).length > 0) {
       for (const [key, member] of Object.entries(value)) this.rewrite([...path, key], member);
-      for (const key of this.keys(...path)) if (!Object.hasOwn(value, key)) this.remove([...path, key]);
-    } else this.set(path, value);
+      for (const key of this.keys(...path)) if (!Object.hasOwn(value, key)) this.drop([...path, key]);
+    } else this.put(path, value);
   }
 
   /** Gives a list the ids of `items`. Elements that it has already move with their lines, and with the comments above them. */
@@ -198,9 +279,7 @@ export class EditedText {
   private isMerged(path: Path): boolean {
     const inherited = path.reduce(memberOf, this.current.kept);
     const own = path.reduce(memberOf, this.current.own);
-    return [inherited, own === undefined ? inherited : own].every(
-      (list) => Array.isArray(list) && haveIds(list),
-    );
+    return [inherited, own === undefined ? inherited : own].every(isListWithIds);
   }
 
   private mergedListAbove(path: Path): Path | undefined {
@@ -214,21 +293,17 @@ export class EditedText {
     const id = this.value([...path.slice(0, list.length + 1), "id"]);
     const own = (list.reduce(memberOf, this.current.own) ?? []) as unknown[];
     const place = own.findIndex((item) => memberOf(item, "id") === id);
-    if (place < 0) this.add(list, { id });
+    if (place < 0) this.append(list, { id });
     return path.with(list.length, place < 0 ? own.length : place);
   }
 
-  private get current(): ParsedText {
-    if (this.parsed !== undefined) return this.parsed;
-    const document = parseDocument(this.written, { merge: true, logLevel: "error" });
-    const own = valueIn(document);
-    const kept = keptValue(this.inherited, own);
-    this.parsed = { document, kept, own, value: mergedValue(kept, own) };
+  private get current(): FileValues {
+    this.parsed ??= fileValues(this.written, this.inherited);
     return this.parsed;
   }
 
-  private splice({ from, to, put }: Splice): void {
-    this.written = this.written.slice(0, from) + put + this.written.slice(to);
+  private splice(splice: Splice): void {
+    this.written = spliced(this.written, splice);
     this.parsed = undefined;
   }
 
@@ -256,7 +331,7 @@ export class EditedText {
 
   /** Replaces aliases of the value at a path, of its members, and of the values that contain it. */
   private copyAliases(path: Path): void {
-    const { document } = this.current;
+    const { document, nodeValue } = this.current;
     const names = new Set<string>();
     const addName = (node: unknown): void => {
       if (isNode(node) && "anchor" in node && node.anchor !== undefined) names.add(node.anchor);
@@ -267,7 +342,7 @@ export class EditedText {
     const splices: Splice[] = [];
     visit(document, {
       Alias: (_, alias) => {
-        const put = names.has(alias.source) ? flowText(alias.toJS(document)) : undefined;
+        const put = names.has(alias.source) ? flowText(nodeValue(alias)) : undefined;
         if (put !== undefined) splices.push({ from: startOf(alias), to: endOf(alias), put });
       },
     });
@@ -314,7 +389,11 @@ export class EditedText {
     if (map.items.length === 0) return { from: begin + 1, to: begin + 1, put };
     // `[call: shop]` has a map without braces.
     if (map.flow && this.written[begin] !== "{")
-      return { from: begin, to: endOf(map), put: flowText({ ...map.toJSON(), [key]: value }) };
+      return {
+        from: begin,
+        to: endOf(map),
+        put: flowText({ ...Object(this.current.nodeValue(map)), [key]: value }),
+      };
     if (map.flow) return { from: last, to: last, put: `, ${put}` };
     const at = lineEndAt(this.written, isTop ? endOf(sectionBefore(map, key)) : last);
     const indent = " ".repeat(this.columnOf(startOf(map.items[0])));
@@ -340,7 +419,7 @@ export class EditedText {
     const place = items.indexOf(itemOf(node, path.at(-1)));
     const isOnly = items.length === 1 && parent.length > 0;
     if (!isOnly) this.splice(node.flow ? flowItem(items, place) : this.blockItem(items, place));
-    else if (!this.isInherited(parent) || this.isMerged(parent)) this.cut(parent);
+    else if (this.isMerged(parent)) this.cut(parent);
     else this.splice(this.replaced(parent, isSeq(node) ? [] : {}));
   }
 
@@ -377,13 +456,9 @@ export class EditedText {
   }
 }
 
-/** Undefined for a text with errors. An alias without its anchor is only found here. */
-function valueIn(document: Document): unknown {
-  try {
-    return document.errors.length > 0 ? undefined : (document.toJS() ?? undefined);
-  } catch {
-    return undefined;
-  }
+function withoutMember(value: unknown, key: string | number | undefined): object {
+  if (Array.isArray(value)) return value.toSpliced(Number(key), 1);
+  return Object.fromEntries(Object.entries(Object(value)).filter(([name]) => name !== String(key)));
 }
 
 function sectionBefore(map: YAMLMap, key: string): unknown {
@@ -410,4 +485,4 @@ function itemOf(node: unknown, key: string | number | undefined): unknown {
   return isMap(node) ? node.items.find((pair) => keyOf(pair) === String(key)) : undefined;
 }
 
-const keyOf = ({ key }: Pair): string => String(isScalar(key) ? key.value : key);
+const keyOf = ({ key }: Pair): string => keyText(key) ?? "";

@@ -1,4 +1,4 @@
-import { isCollection, isNode, isPair } from "yaml";
+import { CST, isCollection, isNode, isPair, Lexer } from "yaml";
 
 /** A replaced part of a text. */
 export interface Splice {
@@ -37,4 +37,27 @@ export function keepingComment(text: string, { from, to, put }: Splice): Splice 
   if (spaces === 0) return { from, to, put };
   const left = Math.max(1, spaces + to - from - put.length);
   return { from, to: to + spaces, put: put + " ".repeat(left) };
+}
+
+/** Applies a splice. Comments in the replaced part move to lines of their own above it. */
+export function spliced(text: string, { from, to, put }: Splice): string {
+  const lineStart = lineStartAt(text, from);
+  const indent = /^ */.exec(text.slice(lineStart))?.[0];
+  const lost = commentsBetween(text, from, to).filter((comment) => !put.includes(comment));
+  const lines = lost.map((comment) => `${indent}${comment}${newLineOf(text)}`).join("");
+  return text.slice(0, lineStart) + lines + text.slice(lineStart, from) + put + text.slice(to);
+}
+
+/** The lexer's marks, which are not in the text. */
+const MARKS: readonly string[] = [CST.DOCUMENT, CST.FLOW_END, CST.SCALAR];
+
+function commentsBetween(text: string, from: number, to: number): string[] {
+  if (!text.slice(from, to).includes("#")) return [];
+  const comments: string[] = [];
+  let at = 0;
+  for (const token of new Lexer().lex(text)) {
+    if (at >= from && at < to && token.startsWith("#")) comments.push(token.trimEnd());
+    if (!MARKS.includes(token)) at += token.length;
+  }
+  return comments;
 }

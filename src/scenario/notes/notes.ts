@@ -49,6 +49,7 @@ import {
   notesOnQueues,
   notesOnSlowMessages,
 } from "./queue-notes.ts";
+import { notesOnReplacedServers } from "./replaced-servers.ts";
 
 /** Where a note appears, in addition to `validate`: before a run, in its summary as a warning or as a default, or with the verdicts of `check`. */
 type NotePlace = "run" | "summary" | "defaults" | "check";
@@ -114,6 +115,10 @@ const RULES: readonly Rule[] = [
   { notes: notesOnFaults },
   { notes: ownKinds(notesOnUntested) },
   { notes: (scenario, _flow, source) => notesOnPlaces(scenario, source), alsoIn: ["summary", "check"] },
+  {
+    notes: oneKind((_scenario, _flow, source) => notesOnReplacedServers(source?.tree)),
+    alsoIn: ["summary", "check"],
+  },
   { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnOpenLimits) },
   { notes: oneKind(notesOnNetworks), alsoIn: ["summary", "check"] },

@@ -4,8 +4,8 @@ import { nearest } from "../../result/text/nearest.ts";
 import type { Problem } from "../problem.ts";
 import { SCENARIO_VERSION } from "../scenario.ts";
 import type { FilesRead } from "./files-read.ts";
-import { foundText, type LocatedMap, placeOf, quoted, type SourceNode } from "./located.ts";
-import { mergeNodes } from "./merge.ts";
+import { foundText, type LocatedMap, nodesIn, placeOf, quoted, type SourceNode } from "./located.ts";
+import { isWrittenNull, mergeNodes, withoutNulls } from "./merge.ts";
 import { parseYaml } from "./parse-yaml.ts";
 import { checkSize, readSource } from "./read-source.ts";
 import { replaceProblem, withoutReplaced } from "./replace.ts";
@@ -72,17 +72,29 @@ function readExtendedFile(text: string, name: string, chain: string[], reading: 
       : { problems: [...problems, replaceProblem(replace, "this file extends no other")], files };
   const base = readBase(node, name, chain, reading);
   const all = { problems: [...problems, ...base.problems], files: [...files, ...base.files] };
-  const { members, at } = node;
+  if (base.node === undefined) return all;
+  const merged = extendedBy(base.node, node, schemaOf);
+  if (merged.problems.length > 0) return { ...all, problems: [...all.problems, ...merged.problems] };
+  return { ...all, galleryFiles: base.galleryFiles, node: merged.node };
+}
+
+/** Merges a file into the tree that it extends. `kept` is the part of that tree that the file inherits. */
+export function extendedBy(
+  base: SourceNode,
+  { members, at }: LocatedMap,
+  schemaOf: SchemaOf,
+): { node: SourceNode; kept: SourceNode; problems: Problem[] } {
   const extension: LocatedMap = {
     kind: "map",
     members: new Map([...members].filter(([key]) => key !== "extends" && key !== "replace")),
     at,
   };
-  if (base.node === undefined) return all;
-  const schema = schemaOf(base.node, extension);
-  const kept = withoutReplaced(noStudy(base.node), replace, schema);
-  if (kept.problems.length > 0) return { ...all, problems: [...all.problems, ...kept.problems] };
-  return { ...all, galleryFiles: base.galleryFiles, node: mergeNodes(kept.node, extension, schema) };
+  const schema = schemaOf(base, extension);
+  const { node: kept, problems } = withoutReplaced(noStudy(base), members.get("replace")?.value, schema);
+  const merged = mergeNodes(kept, extension, schema);
+  const hasNulls = [...nodesIn(merged)].some(([value]) => isWrittenNull(value));
+  // The schema of the base does not know a misspelt name, such as that in `services: {wbe: null}`.
+  return { node: hasNulls ? withoutNulls(merged, schemaOf(base)) : merged, kept, problems };
 }
 
 /** Removes `study` from an extended file, because its variants are usually short. */

@@ -23,6 +23,8 @@ export interface LocatedMap {
   /** A Map, not an object, so that keys such as __proto__ are only keys. */
   readonly members: ReadonlyMap<string, LocatedMember>;
   readonly at: Place;
+  /** For servers by place: the earlier value, if this map has replaced it instead of being merged with it. */
+  readonly replaces?: SourceNode;
 }
 
 export interface LocatedMember {
@@ -82,6 +84,17 @@ export function childOf(node: SourceNode | undefined, key: PropertyKey): SourceN
 /** The keys of a map; none of any other node. */
 export const keysOf = (node: SourceNode | undefined): string[] =>
   node?.kind === "map" ? [...node.members.keys()] : [];
+
+/** A node and all nodes below it, each with its path. */
+export function* nodesIn(
+  node: SourceNode | undefined,
+  path: readonly string[] = [],
+): Generator<[SourceNode, readonly string[]]> {
+  if (node === undefined) return;
+  yield [node, path];
+  const keys = node.kind === "list" ? node.items.keys() : keysOf(node);
+  for (const key of keys) yield* nodesIn(childOf(node, key), [...path, String(key)]);
+}
 
 /** The node at a path, or undefined. */
 export function nodeAt(root: SourceNode | undefined, path: readonly PropertyKey[]): SourceNode | undefined {

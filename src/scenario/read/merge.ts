@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { spelledLike } from "../budgets/with-usual-spellings.ts";
 import {
   discriminatorOf,
   elementOf,
@@ -19,16 +20,40 @@ type Schema = z.core.$ZodType;
 
 /**
  * Merges `over` into `base`: maps are merged by key, `key: null` removes the key, lists whose elements have an id are
- * merged by id, and everything else is replaced. Single values that are written as a map (a distribution) are replaced
+ * merged by id, and everything else is replaced. Single values that are written as a map (a distribution, servers by place) are replaced
  * completely, as is a map whose `kind` changes. Every value keeps its position.
  */
-export function mergeNodes(base: SourceNode, over: SourceNode, schema: Schema | undefined): SourceNode {
+export function mergeNodes(earlier: SourceNode, over: SourceNode, schema: Schema | undefined): SourceNode {
+  const base = readyFor(earlier, over, schema);
+  if (base.kind === "map" && over.kind === "map" && leafOf(schema)?.unit === "servers")
+    return { ...over, replaces: base };
   if (base.kind === "map" && over.kind === "map" && !replacedWhole(base, over, schema))
     return mergedMaps(base, over, schema);
   if (base.kind === "list" && over.kind === "list" && haveIds(base) && haveIds(over))
     return mergedById(base, over, schema && elementOf(schema));
   return over;
 }
+
+/** Prepares a value for the keys of `over`. Only budgets have several spellings of a key. */
+export const readyFor = (base: SourceNode, over: SourceNode, schema: Schema | undefined): SourceNode =>
+  schema !== undefined && discriminatorOf(schema) === "figure" ? spelledLike(base, over) : base;
+
+/** Removes each `key: null` that had nothing to remove in a merge. Unknown keys and empty values stay, so that they are reported. */
+export function withoutNulls(node: SourceNode, schema: Schema | undefined): SourceNode {
+  if (node.kind === "scalar" || schema === undefined || leafOf(schema) !== undefined) return node;
+  if (node.kind === "list")
+    return { ...node, items: node.items.map((item, i) => withoutNulls(item, elementOf(schema, i))) };
+  const schemas = membersOf(schema, (key) => wordAt(node, key));
+  const members = [...node.members].flatMap(([key, { keyAt, value }]) => {
+    const below = ownMember(schemas, key);
+    if (below !== undefined && isWrittenNull(value)) return [];
+    return [[key, { keyAt, value: withoutNulls(value, below) }] as const];
+  });
+  return { ...node, members: new Map(members) };
+}
+
+export const isWrittenNull = (node: SourceNode): boolean =>
+  node.kind === "scalar" && isNull(node) && node.text !== "";
 
 function replacedWhole(base: LocatedMap, over: LocatedMap, schema: Schema | undefined): boolean {
   if (schema === undefined) return false;
@@ -62,7 +87,7 @@ function mergedById(base: LocatedList, over: LocatedList, element: Schema | unde
 }
 
 /** Whether every element has a unique id. Lists with duplicates are not merged, so that the checks report them. */
-function haveIds({ items }: LocatedList): boolean {
+export function haveIds({ items }: LocatedList): boolean {
   const ids = new Set(items.map((item) => wordAt(item, "id")));
   return items.length > 0 && ids.size === items.length && !ids.has(undefined);
 }

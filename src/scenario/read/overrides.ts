@@ -1,6 +1,8 @@
 import type { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
+import { regionsSchema } from "../parts/regions.ts";
 import type { Problem } from "../problem.ts";
+import { DISTRIBUTIONS } from "../schema/distribution.ts";
 import {
   defaultOf,
   discriminatorOf,
@@ -9,15 +11,21 @@ import {
   membersOf,
   ownMember,
 } from "../schema/schema-walk.ts";
+import { unitOfDistribution } from "../units/unit.ts";
+import { withDoubts } from "./doubts.ts";
 import {
+  childOf,
   defaultList,
+  type LocatedMap,
   type LocatedMember,
   locatedAt,
+  nodesIn,
   type Place,
   type SourceNode,
   shortened,
 } from "./located.ts";
-import { wordAt } from "./merge.ts";
+import { readyFor, wordAt } from "./merge.ts";
+import { doubtsOnNewNames } from "./new-names.ts";
 import { parseYaml } from "./parse-yaml.ts";
 
 type Schema = z.core.$ZodType;
@@ -54,12 +62,12 @@ export function withOverrides(
       });
     else {
       const segments = path.split(".");
-      const setter = new Setter(at, path, override.slice(equals + 1), problems);
+      const setter = new Setter(node, at, path, override.slice(equals + 1), problems);
       node = setter.set(node, segments, schema);
     }
     seen.add(path);
   }
-  return { node, problems };
+  return { node: withDoubts(node, doubtsOnNewNames(root, node, [...seen])), problems };
 }
 
 function bad(at: Place, path: string, found: string, expected: string, suggestion?: string): Problem {
@@ -75,12 +83,14 @@ function bad(at: Place, path: string, found: string, expected: string, suggestio
 
 /** Puts one value at one path. */
 class Setter {
+  private readonly root: SourceNode;
   private readonly at: Place;
   private readonly path: string;
   private readonly text: string;
   private readonly problems: Problem[];
 
-  constructor(at: Place, path: string, text: string, problems: Problem[]) {
+  constructor(root: SourceNode, at: Place, path: string, text: string, problems: Problem[]) {
+    this.root = root;
     this.at = at;
     this.path = path;
     this.text = text;
@@ -106,9 +116,12 @@ class Setter {
     rest: readonly string[],
     schema: Schema | undefined,
   ): SourceNode {
-    const leaf = schema !== undefined && leafOf(schema) !== undefined;
-    const kept = node.kind === "map" && !(leaf && !node.members.has(key)) ? node.members : new Map();
-    const members = new Map<string, LocatedMember>(kept);
+    const ready = rest.length > 0 ? node : readyFor(node, locatedAt({ [key]: this.text }, this.at), schema);
+    const kept =
+      leafOf(schema)?.unit === "servers"
+        ? serversBeside(key, node, this.root)
+        : keptBeside(key, ready, schema);
+    const members = new Map<string, LocatedMember>(kept.members);
     const schemas = schema && membersOf(schema, (name) => wordAt(node, name));
     const below = ownMember(schemas, key);
     const existing = members.get(key);
@@ -117,8 +130,9 @@ class Setter {
     const isKnown = existing !== undefined || below !== undefined;
     if (rest.length === 0 && isKnown && value.kind === "scalar" && value.value === null) members.delete(key);
     else members.set(key, { keyAt: this.at, value });
-    const after: SourceNode = { kind: "map", members, at: node.at };
-    const left = rest.length > 0 || schema === undefined ? [] : leftOver(after, key, schema);
+    const after: SourceNode = { ...kept, members };
+    const keepsKind = rest.length > 0 || wordAt(ready, key) === this.text;
+    const left = keepsKind || schema === undefined ? [] : leftOver(after, key, schema);
     if (left.length === 0) return after;
     this.problems.push(this.wholeShape(key, left));
     return node;
@@ -145,7 +159,9 @@ class Setter {
       this.problems.push(bad(this.at, this.path, `"${key}"`, expected, nearest(key, valid)));
       return node;
     }
-    if (rest.length === 0 && this.text === "null") return { ...node, items: node.items.toSpliced(index, 1) };
+    if (rest.length === 0 && this.text === "null")
+      // A shortened list is not a default, even if all its elements are.
+      return { ...node, items: node.items.toSpliced(index, 1), at: node.at.byDefault ? this.at : node.at };
     const element = schema && elementOf(schema, index);
     const items = node.items.map((item, i) => (i === index ? this.set(item, rest, element) : item));
     return { ...node, items };
@@ -158,6 +174,35 @@ class Setter {
     const { node, problems } = parseYaml(this.text, this.at.file);
     return node === undefined || problems.length > 0 ? plain : movedTo(node, this.at);
   }
+}
+
+/** The servers that stay when those of one place are set. A data centre replaces its region, and a region its data centres. */
+function serversBeside(place: string, servers: SourceNode, root: SourceNode): LocatedMap {
+  if (servers.kind !== "map") return { kind: "map", members: new Map(), at: servers.at, replaces: servers };
+  const regions = childOf(root, "regions") ?? locatedAt(defaultOf(regionsSchema), root.at);
+  const contains = (id: string, campus: string): boolean => {
+    const region =
+      regions.kind === "list" ? regions.items.find((item) => wordAt(item, "id") === id) : undefined;
+    return [...nodesIn(childOf(region, "campuses"))].some(
+      ([node]) => node.kind === "scalar" && node.text === campus,
+    );
+  };
+  const overlaps = (other: string) => other !== place && (contains(other, place) || contains(place, other));
+  const members = new Map([...servers.members].filter(([other]) => !overlaps(other)));
+  return members.size === servers.members.size ? servers : { ...servers, members, replaces: servers };
+}
+
+/** The part of a value that stays when one of its keys is set: nothing of a single value, or of a distribution of another kind. */
+function keptBeside(key: string, node: SourceNode, schema: Schema | undefined): LocatedMap {
+  const { unit = "" } = leafOf(schema) ?? {};
+  const empty: LocatedMap = { kind: "map", members: new Map(), at: node.at };
+  if (node.kind !== "map") return empty;
+  const isKind = unitOfDistribution(unit) !== undefined && [...DISTRIBUTIONS, "file"].includes(key);
+  // Frequencies of shares add up to 100 %, so a new one cannot join them.
+  if (node.members.has(key) || !(isKind || unit === "shares")) return node;
+  // The column of a file may be set before the file.
+  const isOption = (name: string) => key === "file" && !DISTRIBUTIONS.some((kind) => kind === name);
+  return { ...empty, members: new Map([...node.members].filter(([name]) => isOption(name))) };
 }
 
 /** If `key` selects the kind of a map, the map's keys that this kind does not have. */

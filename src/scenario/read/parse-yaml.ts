@@ -85,6 +85,26 @@ function anchorsOf(document: Document): Map<Alias, YamlNode> {
 
 type YamlNode = Alias | Scalar | YAMLMap | YAMLSeq;
 
+/** Returns a function that reads any node of a text as `parseYaml` does. It returns undefined for a node with a problem. */
+export function nodeReader({ document, lines }: ParsedText): (node: unknown) => SourceNode | undefined {
+  if (document.errors.length > 0) return () => undefined;
+  const targets = anchorsOf(document);
+  return (node) => {
+    const tree = new TreeBuilder("", lines, targets);
+    const built = tree.build(node);
+    return tree.problems.length === 0 ? built : undefined;
+  };
+}
+
+/** The text of a map's key; undefined if the key is no scalar. */
+export function keyText(key: unknown): string | undefined {
+  if (key === null) return "";
+  if (!isScalar(key)) return undefined;
+  const { value, source } = key;
+  const text = (typeof value === "string" ? value : (source ?? String(value))).normalize("NFC");
+  return key.type === Scalar.PLAIN ? trimBlanks(text) : text;
+}
+
 function isMergeKey(key: YamlNode | null): boolean {
   return isScalar(key) && key.type === Scalar.PLAIN && key.value === "<<";
 }
@@ -158,7 +178,7 @@ class TreeBuilder {
     let before: unknown;
     for (const pair of node.items as Pair<YamlNode | null, YamlNode | null>[]) {
       const keyAt = this.placeOf(pair.key, at);
-      const key = this.keyOf(pair.key);
+      const key = keyText(pair.key);
       if (pair.value === null) this.checkComma(before, pair.key);
       before = pair.value;
       if (key === undefined) {
@@ -193,14 +213,6 @@ class TreeBuilder {
     this.complain("syntax", this.placeOf(before as Scalar, { file: this.file }), why, "");
   }
 
-  private keyOf(key: YamlNode | null): string | undefined {
-    if (key === null) return "";
-    if (!isScalar(key)) return undefined;
-    const { value, source } = key;
-    const text = (typeof value === "string" ? value : (source ?? String(value))).normalize("NFC");
-    return key.type === Scalar.PLAIN ? trimBlanks(text) : text;
-  }
-
   private placeOf(node: YamlNode | null, near: Place): Place {
     const start = node?.range?.[0];
     if (start === undefined) return near;
@@ -223,12 +235,12 @@ class TreeBuilder {
 const NO_TAGS = "scenario files cannot have YAML tags";
 
 /** A parsed text, and a converter from its character offsets to lines. */
-interface ParsedText {
+export interface ParsedText {
   readonly document: Document;
   readonly lines: LineCounter;
 }
 
-function parsedText(text: string): ParsedText {
+export function parsedText(text: string): ParsedText {
   const lines = new LineCounter();
   const document = parseDocument(text, {
     version: "1.2",

@@ -57,6 +57,21 @@ function listKeys(): Key[] {
   ];
 }
 
+/** The name of the unit at a path of `--set`; undefined if the path has no key, or keys of several units. */
+export function unitNameAt(path: string): string | undefined {
+  const segments = path.split(".");
+  const keys = allKeys().filter((key) => {
+    const pattern = key.path.filter((word, i) => !word.includes("=") && (i > 0 || word !== LAB));
+    const hasPlace = key.leaf.unit === "servers" && segments.length === pattern.length + 1;
+    return (
+      (hasPlace || pattern.length === segments.length) &&
+      pattern.every((word, i) => [segments[i], NAMED, ELEMENT].includes(word))
+    );
+  });
+  const [unit, ...others] = new Set(keys.map(({ leaf }) => leaf.unit));
+  return others.length === 0 ? unit : undefined;
+}
+
 /** Whether a key is the word that chooses its object's kind, so that its meaning is that of the kind. */
 export const isKindKey = ({ path }: Key): boolean => path.at(-2)?.startsWith(`${path.at(-1)}=`) === true;
 

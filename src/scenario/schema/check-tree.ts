@@ -1,4 +1,6 @@
 import type { z } from "zod";
+import { keyOrderOf } from "../../result/key-order.ts";
+import { withWrittenServices } from "../../result/service-key.ts";
 import { withUsualSpellings } from "../budgets/with-usual-spellings.ts";
 import { byKind } from "../by-kind.ts";
 import { checkScenario } from "../checks/check.ts";
@@ -14,6 +16,7 @@ import { withWholeRun } from "../defaults/whole-run.ts";
 import { checkLab } from "../lab/check-lab.ts";
 import type { TextContext } from "../parts/moment.ts";
 import type { Problem } from "../problem.ts";
+import { withClearTimes } from "../read/clear-times.ts";
 import {
   foundText,
   locatedAt,
@@ -25,7 +28,7 @@ import {
   withValue,
 } from "../read/located.ts";
 import { remember } from "../remember.ts";
-import { type Action, type AnyScenario, type Switch, scenarioSchema } from "../scenario.ts";
+import { type Action, type AnyScenario, type Scenario, type Switch, scenarioSchema } from "../scenario.ts";
 import { withCallsToShards } from "../services/calls-to-shards.ts";
 import { type Clock, DEFAULT_CLOCK, parseDateTime, parseMoment } from "../units/clock.ts";
 import { isQuantity } from "../units/unit.ts";
@@ -46,7 +49,7 @@ export function checkTree(
   unread: readonly (readonly PropertyKey[])[] = [],
 ): CheckOutcome {
   const clock = clockOf(written);
-  const tree = withWholeRun(withUsualSpellings(written), clock);
+  const tree = withWholeRun(withClearTimes(withUsualSpellings(written), clock), clock);
   const file = plainValue(tree);
   const reserved = [...inheritedNames(file), ...namesOfDatabases(file)];
   if (reserved.length > 0) return { problems: reserved.map((finding) => findingProblem(finding, tree)) };
@@ -59,7 +62,10 @@ export function checkTree(
       lab: (lab) => lab,
       architecture: (architecture) =>
         withCallsToShards(
-          withOmittedKeys(withDependentDefaults(withDatabaseMachines(architecture), tree), tree),
+          withOmittedKeys(
+            withKeyOrder(withDependentDefaults(withDatabaseMachines(architecture), tree)),
+            tree,
+          ),
         ),
     });
     const findings = checkAny(scenario);
@@ -75,6 +81,13 @@ export function checkTree(
   );
   const broken = problemsOf(issues, tree, schema);
   return { problems: [...broken, ...(broken.length > MENDED_MAX ? [] : checkMended(tree, schema, reading))] };
+}
+
+function withKeyOrder(scenario: Scenario): Scenario {
+  // The schema has a fixed order for the built-in queues.
+  const queues = Object.fromEntries(customNamesIn(scenario).queues.map((name) => [name, {}]));
+  const keyOrder = keyOrderOf({ ...withWrittenServices(scenario), queues });
+  return Object.keys(keyOrder).length === 0 ? scenario : { ...scenario, keyOrder };
 }
 
 /** Adds an action for each switch with a time. The switch itself stays, because it may be used again. */

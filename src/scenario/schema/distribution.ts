@@ -15,7 +15,7 @@ import { acceptsBareNumber, leaf, type Meta, quantityJsonSchema, read } from "./
  * Names of distributions. A lognormal distribution has a median and 99th percentile, a mean and standard deviation, or a median and
  * sigma.
  */
-const DISTRIBUTIONS = [
+export const DISTRIBUTIONS = [
   "constant",
   "exponential",
   "uniform",

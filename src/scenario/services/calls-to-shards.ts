@@ -5,29 +5,42 @@ import { type ServiceSpec, type ServiceSpecs, serviceOf } from "./work.ts";
 type Steps = readonly Pick<ServiceWork, "all" | "does">[];
 
 /** Counts the calls to all shards of a service in `times`, so that the load of parts includes them. */
-export function withCallsToShards(scenario: Scenario): Scenario {
+export const withCallsToShards = (scenario: Scenario): Scenario =>
+  recounted(scenario, (times, shards) => times * shards);
+
+/** Undoes `withCallsToShards`: in a file, `times` counts the calls to each shard. */
+export const withCallsPerShard = (scenario: Scenario): Scenario =>
+  recounted(scenario, (times, shards) => times / shards);
+
+type Recount = (times: number, shards: number) => number;
+
+function recounted(scenario: Scenario, recount: Recount): Scenario {
   const { services } = scenario;
   if (services === undefined) return scenario;
   const counted = Object.entries(services).map(([name, service]): [string, ServiceSpec] => {
     const { does } = service;
     const work = Array.isArray(does)
-      ? countedIn(does, services)
-      : Object.fromEntries(Object.entries(does).map(([kind, steps]) => [kind, countedIn(steps, services)]));
+      ? countedIn(does, services, recount)
+      : Object.fromEntries(
+          Object.entries(does).map(([kind, steps]) => [kind, countedIn(steps, services, recount)]),
+        );
     return [name, { ...service, does: work as ServiceSpec["does"] }];
   });
   return { ...scenario, services: Object.fromEntries(counted) };
 }
 
-const countedIn = (steps: Steps, services: ServiceSpecs): Steps =>
+const countedIn = (steps: Steps, services: ServiceSpecs, recount: Recount): Steps =>
   steps.map((step) => ({
     ...step,
-    ...(step.does === undefined ? {} : { does: countedIn(step.does, services) }),
+    ...(step.does === undefined ? {} : { does: countedIn(step.does, services, recount) }),
     ...(step.all === undefined
       ? {}
       : {
           all: step.all.map((call) => {
             const shards = call.shards === "all" ? (services[serviceOf(call.call)]?.shards ?? 1) : 1;
-            return shards === 1 || shards === "sets" ? call : { ...call, times: (call.times ?? 1) * shards };
+            return shards === 1 || shards === "sets"
+              ? call
+              : { ...call, times: recount(call.times ?? 1, shards) };
           }),
         }),
   })) as Steps;

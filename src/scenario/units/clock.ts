@@ -13,10 +13,13 @@ export interface Clock {
 /** The evening of the gala, for scenarios that set no start. */
 export const DEFAULT_CLOCK: Clock = { originMs: Date.UTC(2015, 1, 18, 20), lengthMs: 4.5 * 3_600_000 };
 
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 const TIME = /^(\d{1,2}):(\d{2})(?::(\d{2})(?:\.(\d{1,3}))?)?$/;
 /** The time may end with Z, as in times copied from a file. The Z is ignored. */
 const DATE = /^(\d{4})-(\d{2})-(\d{2})[ T](.+?)Z?$/;
+
+export const isTimeOfDay = (text: string): boolean => TIME.test(text);
+export const isUtcDate = (text: string): boolean => text.endsWith("Z") && isQuantity(parseDateTime(text));
 
 export const CLOCK_EXPECTED =
   "a time such as 22:30, 22:30:05.250 or 2015-02-18 22:30, or a duration after the start such as 90s";
@@ -51,7 +54,7 @@ function parseTimeOfDay(text: string): Ms | NotAQuantity {
  * Converts a clock time, a date with a time, or a duration to ms since the start of the scenario.
  *
  * A time of day without a date is the first after the start if that is within the run, so 00:05 may be after midnight. Otherwise it is
- * the nearest, so a round at 20:40 is over in a run from 22:29.
+ * the nearest, so a round at 20:40 is over in a run from 22:29. A later time on the day of the start is measured from the end of the run.
  */
 export function parseMoment(text: string, clock: Clock): Ms | NotAQuantity {
   if (DATE.test(text)) {
@@ -65,7 +68,9 @@ export function parseMoment(text: string, clock: Clock): Ms | NotAQuantity {
   const timeMs = parseTimeOfDay(text);
   if (!isQuantity(timeMs)) return timeMs;
   const nextMs = floorMod(timeMs - clock.originMs, DAY_MS);
-  return nextMs <= clock.lengthMs || nextMs <= DAY_MS / 2 ? nextMs : nextMs - DAY_MS;
+  const isSameDay = nextMs <= timeMs;
+  const distanceMs = isSameDay ? nextMs - clock.lengthMs : nextMs;
+  return nextMs <= clock.lengthMs || distanceMs <= DAY_MS - nextMs ? nextMs : nextMs - DAY_MS;
 }
 
 /** "2015-02-18T20:00:00", with milliseconds only if they are not zero. */

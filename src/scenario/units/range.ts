@@ -1,5 +1,14 @@
+import { type Clock, DAY_MS, parseMoment, printMoment } from "./clock.ts";
 import { plainDecimal } from "./decimal.ts";
-import { isQuantity, scale, unitOfBoth } from "./unit.ts";
+import {
+  duration,
+  isQuantity,
+  type NotAQuantity,
+  quantityOfMany,
+  scale,
+  type Unit,
+  unitOfBoth,
+} from "./unit.ts";
 
 /** A range of values, in the notation of the scenario file. */
 export interface Range {
@@ -16,26 +25,33 @@ export interface Range {
 /** How to read and write the values of a range. */
 interface Notation {
   read(text: string): number;
+  /** By default, a step is written like a value. */
+  readStep?(text: string): number;
   write(value: number): string;
   whole: boolean;
 }
 
 /**
- * Reads "30..60", "30..60:10" (in steps of 10), "10Gbps..100Gbps", "500/s..2k/s".
+ * Reads "30..60", "30..60:10" (in steps of 10), "10Gbps..100Gbps", "500/s..2k/s", "20:01..20:05:30s".
  *
+ * @param unit the unit of the varied key; without it, the ends decide
  * @returns undefined if the text is no range, or the reason why the range is invalid
  */
-export function parseRange(text: string): Range | { why: string } | undefined {
-  const match = /^(.+?)\.\.([^:]+)(?::(.+))?$/.exec(text);
+export function parseRange(text: string, unit?: Unit<number>): Range | { why: string } | undefined {
+  const times = TIMES.exec(text);
+  const match = times ?? /^(.+?)\.\.([^:]+)(?::(.+))?$/.exec(text);
   if (match === null) return undefined;
   const [, from = "", to = "", stepText] = match;
-  const notation = notationOf(from, to);
+  const notation = times === null ? notationOf(from, to, stepText, unit) : timesOfDay(from);
   if (notation === undefined) return { why: `${from} and ${to} are not two quantities of the same unit` };
-  const { read, write, whole } = notation;
+  const { read, readStep = read, write } = notation;
   const low = read(from);
   const high = read(to);
   if (!(low < high)) return { why: `${from} is not below ${to}` };
-  const step = stepText === undefined ? undefined : read(stepText);
+  const step = stepText === undefined ? undefined : readStep(stepText);
+  const isFractional =
+    step !== undefined && !Number.isInteger(step) && unit !== undefined && isValid(stepText, unit);
+  const whole = notation.whole && !isFractional;
   if (step !== undefined && !(step > 0))
     return { why: `${stepText} is not a step above zero, in the unit of ${from}` };
   if (step !== undefined && whole && !Number.isInteger(step))
@@ -49,7 +65,7 @@ export function parseRange(text: string): Range | { why: string } | undefined {
     whole,
     text: (value) => {
       if (isEnd(value, low)) return from;
-      return isEnd(value, high) ? to : write(Number(value.toPrecision(digits)));
+      return isEnd(value, high) ? to : asCount(write(Number(value.toPrecision(digits))), unit);
     },
   };
 }
@@ -68,17 +84,44 @@ function digitsBetween(low: number, high: number): number {
 
 const QUANTITY = /^(\d+(?:\.\d+)?)(.*)$/s;
 
-function notationOf(from: string, to: string): Notation | undefined {
+const TIME = String.raw`\d{1,2}:\d\d(?::\d\d(?:\.\d+)?)?`;
+const TIMES = new RegExp(String.raw`^(${TIME})\.\.(${TIME})(?::(.+))?$`);
+
+const numberOf = (value: number | NotAQuantity): number => (isQuantity(value) ? value : Number.NaN);
+const isValid = (text: string | undefined, unit: Unit<number>): boolean => isQuantity(unit.parse(text ?? ""));
+
+/** Rounds a number such as 2.74805k, if its key takes only whole numbers. */
+function asCount(text: string, unit: Unit<number> | undefined): string {
+  const value = quantityOfMany.parse(text);
+  return unit === undefined || isValid(text, unit) || !isQuantity(value) ? text : String(Math.round(value));
+}
+
+/** Times as ms since the midnight before `from`. An earlier time of day is on the next day, if that is nearer. */
+function timesOfDay(from: string): Notation {
+  const day: Clock = { originMs: 0, lengthMs: DAY_MS };
+  const msOf = (text: string) => numberOf(parseMoment(text, day));
+  return {
+    read: (text) => msOf(text) + (msOf(from) - msOf(text) > DAY_MS / 2 ? DAY_MS : 0),
+    readStep: (text) => numberOf(duration.parse(text)),
+    write: (value) => printMoment(Math.round(value), day),
+    whole: false,
+  };
+}
+
+function notationOf(
+  from: string,
+  to: string,
+  step: string | undefined,
+  keyUnit: Unit<number> | undefined,
+): Notation | undefined {
   const low = QUANTITY.exec(from);
   const high = QUANTITY.exec(to);
   if (low === null || high === null) return undefined;
-  if (low[2] === high[2]) return sameSuffix(low[2] ?? "", !/\./.test(`${low[1]}${high[1]}`));
-  const unit = unitOfBoth(from, to);
+  const unit = keyUnit && isValid(from, keyUnit) && isValid(to, keyUnit) ? keyUnit : unitOfBoth(from, to);
+  const needsUnit = unit !== undefined && QUANTITY.exec(step ?? from)?.[2] !== low[2];
+  if (low[2] === high[2] && !needsUnit) return sameSuffix(low[2] ?? "", !/\./.test(`${low[1]}${high[1]}`));
   if (unit === undefined) return undefined;
-  const read = (text: string) => {
-    const value = unit.parse(text);
-    return isQuantity(value) ? value : Number.NaN;
-  };
+  const read = (text: string) => numberOf(unit.parse(text));
   // A scale is read as the k of 1/k, but 1/319 is less than 1/35.
   if (unit === scale)
     return {

@@ -276,6 +276,12 @@ export function unitOfDistribution(name: string): Unit<number> | undefined {
   return unitNamed(unitName);
 }
 
+/** The unit of a single number at a key, by the name of the key's unit or notation. */
+export const unitOfNumber = (name: string): Unit<number> | undefined =>
+  unitNamed(name) ??
+  unitOfDistribution(name) ??
+  (name === "servers" || name.startsWith("count") ? count : undefined);
+
 /** The first unit that can read both texts: for "500ms" and "2s" the duration. */
 export function unitOfBoth(a: string, b: string): Unit<number> | undefined {
   return UNITS.find((unit) => isQuantity(unit.parse(a)) && isQuantity(unit.parse(b)));

@@ -1,12 +1,14 @@
 import type { z } from "zod";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
+import { inKeyOrder } from "../../result/key-order.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { budgetsSchema } from "../parts/budgets.ts";
 import type { TextContext } from "../parts/moment.ts";
 import type { ShareCounts } from "../parts/share-counts.ts";
-import { architectureSchema, type Budget } from "../scenario.ts";
+import { architectureSchema, type Budget, type Scenario } from "../scenario.ts";
 import { customNamesIn } from "../schema/custom-names.ts";
 import { elementOf, leafOf, membersOf, ownMember } from "../schema/schema-walk.ts";
+import { withCallsPerShard } from "../services/calls-to-shards.ts";
 import { DEFAULT_CLOCK, parseDateTime, printDateTime } from "../units/clock.ts";
 import { plainDecimal } from "../units/decimal.ts";
 import { type Price, priceNamed } from "../units/price.ts";
@@ -36,7 +38,9 @@ interface WriteOptions {
  * @param isShort whether to leave out the schema's defaults even if `defaults` or `regions` may give them other values
  */
 export function writtenScenario(resolved: unknown, isShort = false): WrittenValue {
-  const scenario = withWrittenServices(resolved) as Readonly<Record<string, unknown>> & {
+  const scenario = withWrittenServices(withCallsPerShard(inKeyOrder(resolved as Scenario))) as Readonly<
+    Record<string, unknown>
+  > & {
     run?: { from?: string };
   };
   const from = parseDateTime(scenario.run?.from?.replace("T", " ") ?? "");
@@ -45,10 +49,15 @@ export function writtenScenario(resolved: unknown, isShort = false): WrittenValu
   const schema = architectureSchema(customNamesIn(scenario));
   // The values of omitted keys depend on these two keys.
   const { defaults, regions } = schema.shape;
+  // The verdict of a partition depends on whether the file says how a failover is decided.
+  const isParted =
+    (resolved as Partial<Scenario>).faults?.some(({ kind }) => kind === "partitionReplicas") === true;
   const keepsDefaults =
     !isShort &&
-    (!isDefault(scenario.defaults, defaults, reading) || !isDefault(scenario.regions, regions, reading));
-  const { silent = [], ...given } = scenario;
+    (isParted ||
+      !isDefault(scenario.defaults, defaults, reading) ||
+      !isDefault(scenario.regions, regions, reading));
+  const { silent = [], keyOrder: _, ...given } = scenario;
   const kept = (silent as readonly string[]).reduce(
     (map: object, key) => withoutPath(map, key.split(".")),
     given,

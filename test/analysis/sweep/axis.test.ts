@@ -46,3 +46,16 @@ test.each<[text: string, complaint: RegExp]>([
 test("a range of billions is counted without being made", () => {
   expect(valueCount(parseAxis("a=1..3000000000"))).toBe(3_000_000_000);
 });
+
+test.each([
+  ["traffic.get.file=../../a.csv,../b.csv", ["../../a.csv", "../b.csv"]],
+  ["faults.0.at=20:01..20:05", ["20:01", "20:02", "20:03", "20:04", "20:05"]],
+  ["faults.0.at=23:59:30..00:00:30:30s", ["23:59:30", "00:00", "00:00:30"]],
+  ["services.web.cores=500m..2:500m", ["500m", "1", "1.5", "2"]],
+  ["traffic.load=1..2:0.25", ["1", "1.25", "1.5", "1.75", "2"]],
+  ["client.timeout=1s..2s:500ms", ["1s", "1.5s", "2s"]],
+  ["services.web.servers.east=1k..1.01k", ["1k", "1003", "1.005k", "1008", "1.01k"]],
+  ["services.web.threads=1k..1.01k", ["1k", "1003", "1.005k", "1008", "1.01k"]],
+])("a range has the unit of its key: %s", (text, values) => {
+  expect(valuesOf(parseAxis(text))).toEqual(values);
+});

@@ -1,35 +1,45 @@
+import { dirname, isAbsolute, join } from "node:path";
 import { EditedText } from "../../../../scenario/edit/edited-text.ts";
-import { bytesOf } from "../../file-content.ts";
-import { fileText } from "../../file-text.ts";
-import { GIVEN_GALLERY, type GivenFiles } from "../../messages.ts";
-
-/** Longest chain of files that extend one another. */
-const CHAIN_MAX = 16;
+import { valueOfTree } from "../../../../scenario/edit/file-values.ts";
+import { readExtended } from "../../../../scenario/read/extend.ts";
+import { FilesRead } from "../../../../scenario/read/files-read.ts";
+import {
+  type LocatedScalar,
+  locatedAt,
+  nodesIn,
+  type SourceNode,
+  withValue,
+} from "../../../../scenario/read/located.ts";
+import { SCENARIO_VERSION } from "../../../../scenario/scenario.ts";
+import { schemaOf } from "../../../../scenario/schema/check-tree.ts";
+import { givenFiles } from "../../given-files.ts";
+import type { GivenFiles } from "../../messages.ts";
 
 /**
- * The value of the files that a text extends; undefined if it extends none.
+ * The value of the files that a text extends; undefined if it extends none. Its paths of measured files begin at the folder of the text,
+ * so that an edit can copy them there.
  *
  * @param files the other files, by their paths from the folder of the text
- * @param own the path of the text, if it is one of these files
  */
-export function inheritedValue(text: string, files: GivenFiles, own = "", depth = 0): unknown {
+export function inheritedValue(text: string, files: GivenFiles): unknown {
   const name = new EditedText(text).value(["extends"]);
   if (typeof name !== "string") return undefined;
-  const beside = joined(own.split("/").slice(0, -1).join("/"), name);
-  const path = beside !== own && beside in files ? beside : joined(GIVEN_GALLERY, name);
-  const content = files[path];
-  if (content === undefined || depth >= CHAIN_MAX) return undefined;
-  if (typeof content === "object" && "why" in content) return undefined;
-  const other = fileText(bytesOf(content)).text;
-  const base = inheritedValue(other, files, path, depth + 1);
-  return new EditedText(other, base).value();
+  const variant = { text: JSON.stringify({ version: SCENARIO_VERSION, extends: name }), name: "" };
+  const { node, galleryFiles = [] } = readExtended(variant, schemaOf, new FilesRead(givenFiles(files)));
+  if (node === undefined) return undefined;
+  let tree = node;
+  // The page does not know where the examples are on the disk.
+  for (const [{ text, at }, path] of measuredFilesIn(node))
+    if (!galleryFiles.includes(at.file)) tree = withValue(tree, path, locatedAt(pathFrom(at.file, text), at));
+  return valueOfTree(tree);
 }
 
-/** "outages" and "../shop.yaml" as "shop.yaml", "" and "../shop.yaml" as "../shop.yaml". */
-function joined(folder: string, name: string): string {
-  const steps: string[] = folder === "" ? [] : folder.split("/");
-  for (const step of name.split("/"))
-    if (step === ".." && steps.length > 0 && steps.at(-1) !== "..") steps.pop();
-    else if (step !== ".") steps.push(step);
-  return steps.join("/");
-}
+/** The names of measured files in a tree, each with the path of its key. */
+export const measuredFilesIn = (tree: SourceNode | undefined): [LocatedScalar, readonly string[]][] =>
+  [...nodesIn(tree)].flatMap(([node, path]) =>
+    node.kind === "scalar" && path.at(-1) === "file" && path[0] !== "words" ? [[node, path]] : [],
+  );
+
+/** The path of the file that another file names. */
+export const pathFrom = (file: string, name: string): string =>
+  isAbsolute(name) ? name : join(dirname(file), name).replaceAll("\\", "/");

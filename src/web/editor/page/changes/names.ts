@@ -27,7 +27,9 @@ export function identifierOf(typed: string, kind: string): string {
   if (typed === "") throw new InputError("A name cannot be empty.");
   const words = typed.match(/[\p{L}\p{M}\p{N}_-]+/gu) ?? [];
   const plain = words.join("-");
-  const isReserved = plain in Object.prototype || (kind === "users" && RESERVED.includes(plain));
+  // The loader skips keys that begin with x-.
+  const isReserved =
+    plain.startsWith("x-") || plain in Object.prototype || (kind === "users" && RESERVED.includes(plain));
   const name = /^\p{L}/u.test(plain) && !isReserved ? plain : [kind, ...words].join("-");
   return name.slice(0, NAME_MAX).replace(/\p{Surrogate}$/u, "");
 }

@@ -43,6 +43,8 @@ export function setServers(
   const places = scenario.regions.flatMap(({ id, campuses }) =>
     id !== place && campuses.some((zone) => named.includes(zone)) ? campuses : [id],
   );
-  const used = [...places, place].filter((id) => counts.get(id) !== 0);
+  // The order of places decides where the servers of each shard run, so it stays.
+  const written = file.keys(...path).filter((id) => places.includes(id));
+  const used = [...written, ...places, place].filter((id) => counts.get(id) !== 0);
   file.setWhole(path, Object.fromEntries(used.map((id) => [id, counts.get(id)])));
 }

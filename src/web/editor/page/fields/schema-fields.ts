@@ -5,7 +5,7 @@ import { type EditedText, memberOf, type Path } from "../../../../scenario/edit/
 import { flowText } from "../../../../scenario/edit/flow-text.ts";
 import { defaultsOf } from "../../../../scenario/reference/key-defaults.ts";
 import { discriminatorOf, leafOf, membersOf, unwrapped } from "../../../../scenario/schema/schema-walk.ts";
-import { count, type Unit, unitNamed, unitOfDistribution } from "../../../../scenario/units/unit.ts";
+import { unitOfNumber } from "../../../../scenario/units/unit.ts";
 import { leafText } from "../../../../scenario/write/written.ts";
 import { writeList } from "../changes/places.ts";
 import type { ValidDraft } from "../draft.ts";
@@ -28,11 +28,6 @@ export const MOMENT_STEP_MS = 10_000;
 
 const textOf = (value: unknown): string =>
   typeof value === "object" ? flowText(value) : String(value ?? "");
-
-const unitOf = (name: string): Unit<number> | undefined =>
-  unitNamed(name) ??
-  unitOfDistribution(name) ??
-  (name === "servers" || name.startsWith("count") ? count : undefined);
 
 /** Sets a key, or removes it if the value is undefined. */
 export function writeKey(file: EditedText, draft: ValidDraft, path: Path, value: unknown): void {
@@ -77,7 +72,7 @@ export function fieldAt(draft: ValidDraft, path: Path, label: string, options: F
   });
   if (leaf.unit === "flag") return { ...field((typed) => typed === "true"), isCheckbox: true };
 
-  const unit = unitOf(leaf.unit);
+  const unit = unitOfNumber(leaf.unit);
   const words = leaf.to === undefined ? wordsOf(schema) : targetNames(leaf.to, draft.scenario).names;
   if (unit === undefined && words.length > 0) {
     const none = schema._zod.def.type === "optional" ? [""] : [];

@@ -13,6 +13,8 @@ export function typedValue(text: string, unit: Unit<number> | undefined, like: s
   if (/^[[{]/.test(typed)) return collectionIn(typed);
   if (unit === undefined) return /^\d+$/.test(typed) ? Number(typed) : typed;
   const plain = typed
+    // No group of thousands follows a lone 0.
+    .replace(/^0,(?=\d)/, "0.")
     .replaceAll(/(?<=\d)[, ](?=\d{3}(?!\d))/g, "")
     .replace(/ (?:per|an?) /, "/")
     .replace(/(?<=s)ec(?:ond)?s?$|(?<=min)(?:ute)?s?$|(?<=h)ours?$/, "");

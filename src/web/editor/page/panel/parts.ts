@@ -29,8 +29,10 @@ export function namedPart(draft: ValidDraft, path: PartPath, kind: string): Omit
     remove: removal((file) => removePart(file, path)),
     rename(typed) {
       const wanted = identifierOf(typed, kind.toLowerCase().replaceAll(" ", "-"));
-      // The extended file goes on using the identifier.
-      const id = draft.file.isInherited(path) ? name : wanted;
+      const isMeasured = (step: string) => draft.file.value(["traffic", step, "file"]) !== undefined;
+      const selectsData = section === "requests" && draft.file.keys("traffic").some(isMeasured);
+      // The extended file goes on using the identifier, and so do the rows and columns of measured traffic.
+      const id = draft.file.isInherited(path) || selectsData ? name : wanted;
       if (id !== name && freeName(draft.file, id) !== id)
         throw new InputError(`Another component is called ${id}.`);
       return {
