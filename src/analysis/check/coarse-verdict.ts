@@ -19,6 +19,8 @@ export function coarseVerdict(
   { why, decidingK }: CoarseScale,
   decisive?: Verdict,
 ): Verdict {
+  // Unlike an undecided budget, a budget without data always fails the check.
+  if (verdict.verdict === "no data") return { ...verdict, why: `${verdict.why}; ${why}` };
   const open: Verdict = { ...verdict, verdict: "undecided", why };
   if (verdict.verdict !== "fail" || decisive === undefined || decisive.estimate === null) return open;
   const { estimate, unit, max, min, margin } = decisive;

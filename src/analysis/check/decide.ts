@@ -30,6 +30,7 @@ const isMissed = ({ estimate, max, min }: Verdict): boolean =>
 export class Decision {
   private readonly usualLooks: readonly number[];
   private readonly mayLookFurther: boolean;
+  private readonly failsCheck: (missed: Verdict) => boolean;
   private readonly asked: readonly PlacedBudget[];
   private readonly verdicts = new Map<string, Verdict>();
   /** Number of limits, which share the risk of a false fail. */
@@ -37,8 +38,16 @@ export class Decision {
   private look = 0;
   private seen: readonly Replication[] = [];
 
-  /** @param looks the ascending numbers of replications after which to evaluate the budgets; by default, cheap runs get further looks */
-  constructor(budgets: readonly Limit[], looks?: readonly number[]) {
+  /**
+   * @param looks the ascending numbers of replications after which to evaluate the budgets; by default, cheap runs get further looks
+   * @param failsCheck whether a missed budget fails the whole check for certain. No seed is then added only to look for a rare collapse.
+   */
+  constructor(
+    budgets: readonly Limit[],
+    looks?: readonly number[],
+    failsCheck: (missed: Verdict) => boolean = () => false,
+  ) {
+    this.failsCheck = failsCheck;
     this.usualLooks = looks ?? LOOKS;
     this.mayLookFurther = looks === undefined;
     this.asked = budgets.flatMap((budget, index) => (isJudged(budget) ? [{ budget, index }] : []));
@@ -51,6 +60,10 @@ export class Decision {
 
   private get hasUsualLooks(): boolean {
     return this.look >= this.usualLooks.length;
+  }
+
+  private get hasFailed(): boolean {
+    return this.all.some((judged) => judged.verdict === "fail" && this.failsCheck(judged));
   }
 
   /** Number of replications for the next look; undefined if no further look can help. */
@@ -78,7 +91,7 @@ export class Decision {
   private isSettled(judged: Verdict): boolean {
     const { id, verdict, samples, samplesMin, replications } = judged;
     if (verdict === "undecided") return this.isGrowing(id) && !isMissed(judged);
-    if (verdict !== "no data") return this.hasUsualLooks || !this.mayTip(judged);
+    if (verdict !== "no data") return this.hasUsualLooks || this.hasFailed || !this.mayTip(judged);
     if (samples >= samplesMin && budgetFigures(this.seen, id)[0]?.untested !== undefined) return true;
     if (seedWithoutLevel(id, this.seen) !== undefined) return true;
     const most = this.looks.at(-1) ?? 0;

@@ -2,7 +2,7 @@ import type { Figure } from "../../result/figures/figure.ts";
 import { decisive, judgeable } from "../../result/figures/worst.ts";
 import { tQuantile } from "../../stats/student.ts";
 import type { Bounds } from "./bounds.ts";
-import { type MergedSlice, mergedSlicesOf } from "./merged-slice.ts";
+import { alignedRunsOf, type MergedSlice, mergedSlicesOf } from "./merged-slice.ts";
 
 /** An estimate from all replications, and the bounds of the true value. */
 export interface Estimate {
@@ -116,7 +116,7 @@ export function jackknifed(figures: readonly Figure[]): Jackknifed | undefined {
   if (worst === undefined) return undefined;
   const left = mergedSlices.map((merged) => merged.without());
   const counts = mergedSlices[worst.at] as MergedSlice;
-  const alone = figures.map((figure) => valueOfRun(figure, counts));
+  const alone = alignedRunsOf(figures).map(({ parts }) => valueOfRun({ ...figure, parts }, counts));
   return {
     value: worst.value,
     without: figures.map(

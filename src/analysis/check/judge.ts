@@ -12,7 +12,7 @@ import type { Verdict, VerdictWord } from "./check-report.ts";
 import { type Estimate, type EstimateOptions, estimateOf } from "./estimate.ts";
 import { budgetFigures } from "./figures-of-runs.ts";
 import type { Limit } from "./limit.ts";
-import { mergedSlicesOf } from "./merged-slice.ts";
+import { alignedRunsOf, mergedSlicesOf } from "./merged-slice.ts";
 import { openText, WITHIN } from "./settle.ts";
 
 /** A budget of a scenario, and its index there. */
@@ -52,6 +52,10 @@ export function judge(
     (a, b) =>
       WORST_FIRST.indexOf(a.verdict) - WORST_FIRST.indexOf(b.verdict) || (a.margin ?? 0) - (b.margin ?? 0),
   ) as [Side];
+  const runsWithOutage = verdict === "pass" ? outageCount(figures, budget) : 0;
+  const outages =
+    runsWithOutage > 0 &&
+    `${runsWithOutage} of ${figures.length} runs had an outage beyond the limit; the verdict is on the average run`;
   return {
     id,
     budget: index,
@@ -61,7 +65,8 @@ export function judge(
     unit: figure.unit,
     severity: budget.severity === "warn" ? "warn" : "error",
     verdict,
-    why,
+    why: [outages, why].filter(Boolean).join("; ") || null,
+    ...(runsWithOutage > 0 && { runsWithOutage }),
     ...(isDecidedByChance && { isDecidedByChance }),
     estimate: estimate?.value ?? null,
     low: finite(estimate?.low),
@@ -85,6 +90,12 @@ export function judge(
     worst: worstOf(replications, id, better),
   };
 }
+
+/** Number of runs that miss a limit because of an outage, and not by sampling noise. */
+const outageCount = (figures: readonly Figure[], { max, min }: Limit): number =>
+  alignedRunsOf(figures).filter(
+    ({ outage }) => outage !== undefined && marginOf(outage, max ?? null, min ?? null) < 0,
+  ).length;
 
 /** The verdict on one limit, the maximum or the minimum. */
 interface Side {
@@ -113,7 +124,11 @@ function sideOf(
   const unsettled = unsettledIn(figures);
   const hasMargin = estimate !== undefined && unsettled === undefined;
   const margin = hasMargin ? marginOf(estimate.value, limit.max ?? null, limit.min ?? null) : null;
-  const strict = decided(limit, figure, estimate, replications);
+  const byInterval = decided(limit, figure, estimate, replications);
+  const strict: Decided =
+    byInterval.why === WITHIN && isRefuted(limit, figure, estimate)
+      ? { verdict: "fail", why: HAS_EXCEPTION }
+      : byInterval;
   const provable = provableLimit(limit, figure, estimate);
   const isFlawless = look.isLast && decided(provable, figure, estimate, replications).verdict === "pass";
   const decision: Decided =
@@ -141,6 +156,18 @@ function sideOf(
     isDecidedByChance: farMisses !== undefined && judged.why === farMisses,
   };
 }
+
+const HAS_EXCEPTION = "the limit allows no exception, and at least one run had one";
+
+/** Whether a limit of 0 or 100 % is missed for certain. One exception proves that for a mean or a share, but not for a quantile. */
+const isRefuted = (
+  { max, min }: Pick<Limit, "max" | "min">,
+  { unit, take }: Figure,
+  estimate: Estimate | undefined,
+): boolean =>
+  estimate !== undefined &&
+  take === "mean" &&
+  ((max === 0 && estimate.value > 0) || (unit === "share" && min === 1 && estimate.value < 1));
 
 /** Runs without an exception must prove that exceptions are rarer than this share. */
 const EXCEPTIONS_MAX = 0.001;

@@ -1,6 +1,7 @@
 import { beyondIn, type Figure, type Observation, unansweredIn } from "../../result/figures/figure.ts";
 import type { Shown } from "../../result/figures/worst.ts";
 import { binStart, LogBinSum, positionOf, ZEROS } from "../../stats/log-bins.ts";
+import { type AlignedRun, alignOutages } from "./align-outages.ts";
 import {
   type Bounds,
   type Clusters,
@@ -20,17 +21,46 @@ export interface MergedSlice extends Shown {
 
 /**
  * Merges a figure over replications, by part and slice. Times are merged as histograms, shares and rates as counts, levels as means.
- * The quantile, ratio or mean is computed after that.
+ * The quantile, ratio or mean is computed after that. Outages at random times are aligned first.
  *
  * @param figures the same figure, one of each replication
  */
 export function mergedSlicesOf(figures: readonly Figure[]): MergedSlice[] {
   const [first] = figures;
-  if (first === undefined) return [];
+  return first === undefined ? [] : mergeRuns(alignedRunsOf(figures), first);
+}
+
+/** The last alignment of each figure, by the observations of its first run. A verdict merges the same runs several times. */
+const alignments = new WeakMap<
+  Figure["parts"],
+  { inputs: readonly unknown[]; runs: readonly AlignedRun[] }
+>();
+
+/** The observations of each replication, in the order in which `mergedSlicesOf` merges them. */
+export function alignedRunsOf(figures: readonly Figure[]): readonly AlignedRun[] {
+  const [first] = figures;
+  // At scale 1/k, a random burst is k times too large for its servers, and would be mistaken for an outage.
+  if (!first?.hasFullScaleSlices || figures.length < 2) return figures;
+  const inputs = [
+    first.better,
+    first.take,
+    first.samplesMin,
+    first.badSlices,
+    ...figures.map(({ parts }) => parts),
+  ];
+  const last = alignments.get(first.parts);
+  if (last?.inputs.length === inputs.length && last.inputs.every((input, i) => input === inputs[i]))
+    return last.runs;
+  const runs = alignOutages(figures, mergeRuns(figures, first));
+  alignments.set(first.parts, { inputs, runs });
+  return runs;
+}
+
+function mergeRuns(runs: readonly AlignedRun[], first: Figure): MergedSlice[] {
   return first.parts.flatMap(({ part, slices }, p) =>
     slices.map((_, slice) => {
-      const seen = figures
-        .map((figure) => figure.parts[p]?.slices[slice])
+      const seen = runs
+        .map(({ parts }) => parts[p]?.slices[slice])
         .filter((observation) => observation !== undefined);
       const samples = seen.reduce((sum, { samples }) => sum + samples, 0);
       const unanswered = seen.reduce((sum, observation) => sum + unansweredIn(observation), 0);

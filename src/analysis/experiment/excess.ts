@@ -61,13 +61,14 @@ export function excessOf(
   if (figure === undefined) return ABSENT;
   const estimateIn = (merged: MergedSlice) =>
     (without === undefined ? merged.value : merged.without()[without]) ?? Number.NaN;
-  const highest = estimateValue(figures, "less", estimateIn);
-  const lowest = estimateValue(figures, "more", estimateIn);
-  if (highest === undefined || lowest === undefined) return UNKNOWN;
-  const { max, min } = limit;
-  const ofMax = max === undefined ? undefined : beyondMax(highest, max, figure.unit);
-  const ofMin = min === undefined ? undefined : beyondMin(lowest, min, figure.unit);
-  return worseExcess(ofMax, ofMin);
+  const excessAt = (bound: number | undefined, better: Figure["better"]) => {
+    if (bound === undefined) return undefined;
+    const value = estimateValue(figures, better, estimateIn);
+    return value === undefined
+      ? UNKNOWN
+      : (better === "less" ? beyondMax : beyondMin)(value, bound, figure.unit);
+  };
+  return worseExcess(excessAt(limit.max, "less"), excessAt(limit.min, "more"));
 }
 
 /** Distance from the limit of the interval's end that decides whether a budget passes. */
@@ -90,7 +91,7 @@ function estimateValue(
 ): number | undefined {
   const [figure] = figures;
   if (figure === undefined) return undefined;
-  const mergedSlices = judgeable(mergedSlicesOf(figures), figure);
+  const mergedSlices = judgeable(mergedSlicesOf(figures.map((one) => ({ ...one, better }))), figure);
   return decisive(mergedSlices, { ...figure, better }, (i) => estimateIn(mergedSlices[i] as MergedSlice))
     ?.value;
 }

@@ -86,8 +86,13 @@ async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<
   const { scenario, window, limits, tooCoarse } = runnable;
   // No number of seeds passes a budget at a scale that is too coarse.
   const looks = options.looks ?? (tooCoarse === undefined ? undefined : LOOKS);
+  const architecture = architectureOf(scenario);
+  const range = architecture && workRangeOf(architecture);
+  // At a coarse scale, or with a range of work, a miss may still become undecided.
+  const failsCheck = (missed: Verdict) =>
+    tooCoarse === undefined && range === undefined && levelOf(missed, policy) === "error";
   const judge = async (anyScenario: AnyScenario, runner = executor) => {
-    const decision = new Decision(limits, looks);
+    const decision = new Decision(limits, looks, failsCheck);
     const seeds = (wanted: number) => seedsOf(scenario.run.seed, wanted);
     const replicated = await replicate({ scenario: anyScenario, ...window }, seeds, decision, runner, {
       signal,
@@ -97,8 +102,6 @@ async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<
   const texts = new Map<string, string>();
   const { replicated, verdicts } = await judge(scenario, keepingMisses(executor, texts));
   const decisive = await atDecidingScale(runnable, replicated, verdicts, options);
-  const architecture = architectureOf(scenario);
-  const range = architecture && workRangeOf(architecture);
   const checked = (all: readonly Verdict[]) =>
     withRows(
       checkedScenario(runnable, replicated, all, policy, decisive),
@@ -109,6 +112,7 @@ async function checkBudgets(runnable: Runnable, options: CheckOptions): Promise<
   if (range === undefined) return checked(verdicts);
   const ends = await Promise.all(range.ends.map((end) => judge(end)));
   const isSure = ({ id, verdict }: Verdict) =>
+    verdict === "no data" ||
     ends.every((end) => end.verdicts.some((other) => other.id === id && other.verdict === verdict));
   const sure = verdicts.map(
     (verdict): Verdict => (isSure(verdict) ? verdict : { ...verdict, verdict: "undecided", why: range.why }),

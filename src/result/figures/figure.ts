@@ -91,6 +91,8 @@ export const figureSchema = z.strictObject({
   sliceMs: z.number(),
   /** The slice that the end of the period or of the traffic would cut short. It begins earlier instead, and overlaps the slice before it. */
   overlap: z.strictObject({ slice: z.number(), fromMs: z.number() }).optional(),
+  /** Set for a budget with slices in a run at scale 1/1, where a slice that stands out from other runs is a real outage. */
+  hasFullScaleSlices: z.literal(true).optional(),
   /** The parts, of which the worst counts; a single one named "" covers all. */
   parts: z.array(z.strictObject({ part: z.string(), slices: z.array(observation) })),
   /** Set if a queue grows without limit, so that a longer run would give another value. */

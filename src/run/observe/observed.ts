@@ -48,6 +48,7 @@ export function figuresOf(
     toMs,
     sliceMs: slices?.each ?? toMs - fromMs,
     ...(overlap && { overlap }),
+    ...(slices !== undefined && world.params.k === 1 && { hasFullScaleSlices: true as const }),
   };
   // A stopped queue also misses the limit in every slice after the run, so no number of bad slices covers it.
   const withParts = (some: Figure["parts"]) => ({

@@ -447,3 +447,14 @@ test("An interval without an end asks for more seeds.", () => {
   const open = { value: 539, low: 413, high: Number.POSITIVE_INFINITY, limit: 800, seeds: 5, alpha: 0.001 };
   expect(openText(open, (seeds) => `--seeds ${seeds}`)).toContain("--seeds 30");
 });
+
+test("One exception in one run misses a limit of 0 or 100 %, but no looser limit.", () => {
+  const oneLoss = (n: number) =>
+    runs(0, 0)(n).map((run, i) => ({ ...run, budgets: [figure("a", level(i === 0 ? 13 : 0))] }));
+  const verdictOn = (limits: Limits, make: (n: number) => Replication[]) =>
+    decide([budget("a", limits)], make, [5]).verdicts[0]?.verdict;
+  expect(verdictOn({ max: 0 }, oneLoss)).toBe("fail");
+  expect(verdictOn({ max: 1 }, oneLoss)).toBe("undecided");
+  expect(verdictOn({ max: 0 }, runs(0, 0))).toBe("pass");
+  expect(verdictOn({ min: 1 }, answered(1e5, 1))).toBe("fail");
+});

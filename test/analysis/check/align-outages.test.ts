@@ -1,0 +1,93 @@
+import { range } from "d3-array";
+import { expect, test } from "vitest";
+import { estimateOf, jackknifed } from "../../../src/analysis/check/estimate.ts";
+import { budgetFigures } from "../../../src/analysis/check/figures-of-runs.ts";
+import { judge } from "../../../src/analysis/check/judge.ts";
+import type { Figure, Observation } from "../../../src/result/figures/figure.ts";
+import { figureOf, level, ratio } from "./figure-of.ts";
+import { byClock, runsOf, slicedSystem } from "./sliced-systems.ts";
+
+type Seen = (run: number, slice: number, part: number) => Observation;
+
+/** Ten runs of two regions in 30 slices. */
+const figuresOf = (seen: Seen, changes: Partial<Figure> = {}): Figure[] =>
+  range(10).map((run) =>
+    figureOf(level(0), {
+      unit: "share",
+      hasFullScaleSlices: true,
+      parts: range(2).map((part) => ({
+        part: `${part}`,
+        slices: range(30).map((slice) => seen(run, slice, part)),
+      })),
+      ...changes,
+    }),
+  );
+
+const errors = (percent: number) => ratio(10 * percent, 1000);
+const valueIn = (figures: readonly Figure[]) => estimateOf(figures, 0.01)?.value;
+
+function verdictOn(max: number, figures: readonly Figure[]) {
+  const runs = figures.map((figure, i) => ({
+    seed: `${i}`,
+    events: 1,
+    complete: true,
+    incompleteBecause: [],
+    budgets: [figure],
+    figures: [],
+  }));
+  return judge({ budget: { id: "f", max, severity: "error", confidence: 0.99 }, index: 0 }, "f", runs, {
+    alpha: 0.01,
+  });
+}
+
+test.each<[string, Figure["unit"], (percent: number) => Observation]>([
+  ["an error rate", "share", errors],
+  ["a utilisation", "share", (percent) => level(percent / 100)],
+  ["an age", "ms", (percent) => level(percent / 100)],
+])("An outage counts in full at a random time and in a random region: %s", (_, unit, of) => {
+  const figures = figuresOf((run, slice, part) => of(slice === run && part === run % 2 ? 80 : 1), { unit });
+  expect(valueIn(figures)).toBeCloseTo(0.8);
+  expect(jackknifed(figures)?.each).toEqual(Array(10).fill(0.8));
+});
+
+test("Sampling noise is no outage.", () => {
+  expect(valueIn(figuresOf((run, slice) => ratio(Number(slice === run), 10)))).toBeCloseTo(0.01);
+  expect(valueIn(figuresOf((run, slice) => level(0.5 + ((run + slice) % 5) / 20)))).toBeCloseTo(0.6);
+});
+
+test("A fault at a fixed time and a worse outage at a random time are two bad slices.", () => {
+  const seen: Seen = (run, slice) => errors(slice === 20 ? 40 : slice === run ? 80 : 0);
+  expect([0, 1, 2].map((badSlices) => valueIn(figuresOf(seen, { badSlices })))).toEqual([0.8, 0.4, 0]);
+  expect(verdictOn(0.3, figuresOf(seen)).slices.bad).toBe(2);
+});
+
+test("An outage of two regions at once is one bad slice.", () => {
+  const seen: Seen = (run, slice, part) => errors(slice === run ? 50 + (part === 0 ? run : -run) : 0);
+  expect(valueIn(figuresOf(seen, { badSlices: 1 }))).toBe(0);
+});
+
+test("A met budget counts the runs with an outage beyond its limit, unless it allows that slice.", () => {
+  const seen: Seen = (run, slice) => errors(slice !== run ? 0 : run < 2 ? 62 : 30);
+  expect(verdictOn(0.6, figuresOf(seen))).toMatchObject({ verdict: "pass", runsWithOutage: 2 });
+  expect(verdictOn(0.7, figuresOf(seen)).runsWithOutage).toBeUndefined();
+  expect(verdictOn(0.6, figuresOf(seen, { badSlices: 1 })).runsWithOutage).toBeUndefined();
+});
+
+test.each([
+  ["bad-outage", "up"],
+  ["bad-stall", "mean"],
+  ["bad-queue", "age"],
+])("The estimate for %s is near the mean of each run's worst slice.", async (name, id) => {
+  const figures = budgetFigures(await runsOf(slicedSystem(name), 3), id);
+  const mean = figures.reduce((sum, figure) => sum + (valueIn([figure]) ?? 0) / figures.length, 0);
+  expect(Math.abs((valueIn(figures) ?? 0) / mean - 1)).toBeLessThan(0.2);
+});
+
+test.each(["ok-quiet", "ok-scaled"])("The slices of %s stay merged by the clock.", async (name) => {
+  const scenario = slicedSystem(name, "run.to=1min");
+  const runs = await runsOf(scenario, 3);
+  for (const { id } of scenario.budgets)
+    expect(estimateOf(budgetFigures(runs, id), 0.01)).toEqual(
+      estimateOf(budgetFigures(runs.map(byClock), id), 0.01),
+    );
+});

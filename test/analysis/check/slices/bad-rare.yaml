@@ -1,0 +1,16 @@
+version: 1
+name: bad-rare
+defaults: neutral
+run: {to: 5min}
+client: {retries: 0}
+traffic:
+  page: {background: [{rate: 5/s}]}
+  export: {background: [{rate: 0.06/min}]}
+requests:
+  page: {does: [call: web/page]}
+  export: {does: [call: web/export], core: false}
+services:
+  web: {servers: 1, cores: 1, threads: 1, queue: 2, does: {page: [logic: 2ms], export: [logic: 8s]}}
+budgets:
+  - {id: up, figure: availability, steps: [page], slices: {each: 10s}, min: 95%}
+  - {id: ok-on-average, figure: availability, steps: [page], slices: {each: 10s}, min: 60%}
