@@ -3,7 +3,8 @@ import { expect, test } from "vitest";
 import { Decision } from "../../src/analysis/check/decide.ts";
 import { estimateOf } from "../../src/analysis/check/estimate.ts";
 import { budgetFigures } from "../../src/analysis/check/figures-of-runs.ts";
-import { type Limit, LOOKS } from "../../src/analysis/check/limit.ts";
+import { decided } from "../../src/analysis/check/judge.ts";
+import { alphaOf, type Limit, LOOKS } from "../../src/analysis/check/limit.ts";
 import { openStream } from "../../src/kernel/random.ts";
 import type { Figure, Replication } from "../../src/result/figures/figure.ts";
 import { byClock, runsOf, slicedSystem } from "../analysis/check/sliced-systems.ts";
@@ -21,8 +22,8 @@ async function poolOf(name: string): Promise<Replication[]> {
   return runs;
 }
 
-function verdictsOn(limits: readonly Limit[], runs: readonly Replication[], looks?: readonly number[]) {
-  const decision = new Decision(limits, looks);
+function verdictsOn(limits: readonly Limit[], runs: readonly Replication[]) {
+  const decision = new Decision(limits);
   for (let seeds = decision.wanted; seeds !== undefined && seeds <= runs.length; seeds = decision.wanted)
     decision.see(runs.slice(0, seeds));
   return decision.all;
@@ -66,20 +67,14 @@ const ROWS = [
   ["bad-stall", "mean", "mean latency, with stalls of 3 s"],
   ["bad-queue", "age", "age of a queue with rare long jobs"],
   ["ok-quiet", "mean", "mean latency of a healthy system, at 1 request/s"],
-  ["ok-tight", "rate", "goodput of a healthy system, at 20 requests/s"],
 ] as const;
 
 const valueIn = (figures: readonly Figure[]) => estimateOf(figures, 0.5)?.value ?? Number.NaN;
 
 /** A limit that is looser than a value by this share. */
-function limitAt({ id, unit, better }: Figure, value: number, looser: number): Limit {
-  const min = unit === "share" ? 1 - (1 - value) * (1 + looser) : value * (1 - looser);
-  return {
-    id,
-    severity: "error",
-    confidence: 0.99,
-    ...(better === "less" ? { max: value * (1 + looser) } : { min }),
-  };
+function limitAt({ unit, better }: Figure, value: number, looser: number): Pick<Limit, "max" | "min"> {
+  if (better === "less") return { max: value * (1 + looser) };
+  return { min: unit === "share" ? 1 - (1 - value) * (1 + looser) : value * (1 - looser) };
 }
 
 test("the rates of wrong verdicts", async () => {
@@ -91,18 +86,21 @@ test("the rates of wrong verdicts", async () => {
       ? valueIn(figures)
       : (mean(figures, (figure) => valueIn([figure])) as number);
     const stream = openStream(name, id);
+    const runs = budgetFigures(pool, id);
+    // The intervals do not depend on the limit, so each check serves both directions.
+    const checks = Array.from({ length: CHECKS }, () => {
+      const drawn = Array.from({ length: Math.max(...LOOKS) }, () => runs[stream.integer(POOL)] as Figure);
+      return LOOKS.map((seeds) => estimateOf(drawn.slice(0, seeds), alphaOf(0.99, LOOKS.length)));
+    });
+    const [first] = runs as [Figure];
     const count = (looser: number, wrong: string) =>
-      Array.from({ length: CHECKS }, () => {
-        const runs = Array.from(
-          { length: Math.max(...LOOKS) },
-          () => pool[stream.integer(POOL)] as Replication,
-        );
-        return verdictsOn([limitAt(figures[0] as Figure, truth, looser)], runs, LOOKS)[0]?.verdict;
-      }).filter((verdict) => verdict === wrong).length;
+      checks.filter((looks) =>
+        looks.some((bounds) => decided(limitAt(first, truth, looser), first, bounds, []).verdict === wrong),
+      ).length;
     lines.push(
       `| ${text} | ${count(-DISTANCE, "pass")} of ${CHECKS} | ${count(DISTANCE, "fail")} of ${CHECKS} |`,
     );
-    console.log(lines.at(-1), truth, valueIn(budgetFigures(pool, id)));
+    console.log(lines.at(-1), truth, valueIn(runs));
   }
   putTable("docs/explanation/accuracy-commands.md", "Budgets with slices", lines.join("\n"));
 });

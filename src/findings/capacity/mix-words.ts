@@ -57,9 +57,13 @@ function cheapestAnswer(result: MixResult): SearchAnswer {
       dearest === undefined
         ? []
         : [`${capitalised(mixText(result, dearest))}: ${fateText(result, dearest)}.`];
+    const reason =
+      dearest?.verdict === "breaks"
+        ? "no tested mix meets all budgets"
+        : "even with the largest mix, there are too few requests to evaluate a budget";
     const headline =
       status === "no data"
-        ? "Undecided: even with the largest mix, there are too few requests to evaluate a budget"
+        ? `Undecided: ${reason}`
         : "No mix in these ranges meets all budgets, not even the largest";
     return { tone: status === "no data" ? "warn" : "bad", headline, figure: "", details: why, more: [] };
   }
