@@ -1,22 +1,26 @@
 /** The goals of a search that only a failure of the gate can test. */
+
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { provokedBudgets } from "../../scenario/budgets/provoked.ts";
+import { setsCoveredBy } from "../../scenario/budgets/set-databases.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import { replicasHitBy } from "../../scenario/databases/replica-names.ts";
 import { type Failure, faultsAt } from "../../scenario/failures/catalogue.ts";
 import { TOTAL_MODES } from "../../scenario/failures/modes.ts";
 import { requiredFailures } from "../../scenario/failures/required.ts";
 import { faultsSchema } from "../../scenario/parts/faults.ts";
-import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
 import { isRequired } from "./budgets.ts";
 import { goalsOf } from "./window-budgets.ts";
 
-/** Whether a failure takes the primary of a database. */
-export const takesPrimary = (failure: Failure, database: string, scenario: Scenario): boolean =>
-  TOTAL_MODES.includes(failure.mode) &&
-  replicasHitBy(faultsSchema.parse(faultsAt(failure, "0s")), scenario).some(
-    ({ of, number }) => of === database && number === 0,
+/** Whether a failure takes the primary of a database that a budget covers. */
+export function takesPrimary(failure: Failure, budget: Budget, scenario: Scenario): boolean {
+  if (!TOTAL_MODES.includes(failure.mode) || !("of" in budget)) return false;
+  const covered = [budget.of, ...setsCoveredBy(budget, scenario)];
+  return replicasHitBy(faultsSchema.parse(faultsAt(failure, "0s")), scenario).some(
+    ({ of, number }) => covered.includes(of) && number === 0,
   );
+}
 
 /** The goals on a database whose primary a row of `survive` takes, in a file without faults. A search needs some other goal. */
 export function leftToGate(scenario: Scenario): string[] {
@@ -25,8 +29,7 @@ export function leftToGate(scenario: Scenario): string[] {
   const rows = requiredFailures(scenario).filter(({ rule, accepted }) => rule === "survive" && !accepted);
   const ids = goalsOf(scenario).flatMap(({ id }) => {
     const budget = provoked.find((one) => one.id === id);
-    const database = budget && "of" in budget ? budget.of : undefined;
-    return database !== undefined && rows.some(({ failure }) => takesPrimary(failure, database, scenario))
+    return budget !== undefined && rows.some(({ failure }) => takesPrimary(failure, budget, scenario))
       ? id
       : [];
   });

@@ -114,12 +114,12 @@ export const errorRateText = (share: number): string =>
 export const failureCountText = (count: number): string =>
   count < 1e6 ? wholeText(Math.round(Number(count.toPrecision(3)))) : countText(count);
 
-/** RTO and lost writes for the loss of each primary, campus and region; no rows without a named database. */
+/** RTO and lost writes for the loss of each primary, campus and region; no rows without a named database, or a budget on those of sets. */
 export function databaseTable(
   { rows }: FailureSurvey,
   nameOf: (row: FailureRow) => string,
 ): ReportTable<string> {
-  const losses = ["database", "campus", "region"].flatMap((group) =>
+  const losses = ["database", "leader", "campus", "region"].flatMap((group) =>
     sort(
       rows.filter((row) => row.group === group && row.mode === "down"),
       ({ id }) => id,

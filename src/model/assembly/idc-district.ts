@@ -8,7 +8,9 @@ import { FaultSchedule } from "../base/fault-schedule.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { type PlaceInLoad, SharedLoad } from "../base/shared-load.ts";
 import { LadderCheck, takeRungsByHand } from "../degradation/ladder-check.ts";
+import { watchFailures } from "../measure/set-writes.ts";
 import type { TimelineLog } from "../measure/timeline.ts";
+import { NOWHERE } from "../network/paths.ts";
 import type { PlannedIdc } from "../parameters/plan.ts";
 import { keptShares, type WorldParams } from "../parameters/world-params.ts";
 import { setsAsPublisher } from "../places/queue-places.ts";
@@ -159,6 +161,24 @@ export class IdcDistrict {
     this.sim.after(everyMs, tick);
     for (const { parts } of this.cells)
       for (const { passes } of parts.office.books) for (const pass of passes) pass.start(params.endMs);
+  }
+
+  /** Records when the database of each set accepts no writes, from `fromMs` on. */
+  watchDatabases({ plan, paths, setPlaces }: WorldParams, fromMs: number): void {
+    const { sim, district } = this;
+    for (const { parts, databaseFaults } of this.cells) {
+      const acceptsWrites = () => {
+        const place = setPlaces[district].at(sim.now);
+        const isServed = place !== NOWHERE && paths.isPresent(place, sim.now);
+        return isServed && !databaseFaults.isDown && parts.replicas.acceptsWritesAt(sim.now);
+      };
+      watchFailures(
+        sim,
+        Math.max(fromMs, plan.sets[parts.index].joinsAtMs),
+        acceptsWrites,
+        databaseFaults.failures,
+      );
+    }
   }
 
   /** Updates the books of all sets to the current time. */

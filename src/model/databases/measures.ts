@@ -152,28 +152,31 @@ export function findStaleReads(
     }
 }
 
+/** The periods in which a named database has no primary that works. */
+export const failuresOf = ({ topology }: History): Span[] =>
+  topology.terms.flatMap((term) => [
+    { fromMs: term.failedMs, toMs: term.fromMs },
+    ...topology.usable[term.primary].periodsOf(0).map(({ fromMs, toMs }) => ({
+      fromMs: Math.max(fromMs, term.fromMs),
+      toMs: Math.min(toMs, term.toMs),
+    })),
+  ]);
+
 /**
  * By window: the longest time in which no write succeeded for its caller, counted from a caller's try or from the failure of a primary [ms].
+ * Named databases and sets share this definition of the RTO.
  *
  * @param trafficEndMs an outage that no write ends is counted until then, and `isDown`
  */
 export function writeOutagesOf(
-  { topology }: History,
-  journals: readonly Journal[],
+  allFailures: readonly Span[],
+  journals: readonly Pick<Journal, "triedMs" | "succeededMs">[],
   run: Span,
   trafficEndMs: number,
 ): { outageMs: number[]; isDown: boolean } {
   const acks = Float64Array.from(journals.flatMap(({ succeededMs }) => succeededMs)).sort();
   const nextAckMs = (atMs: number) => acks[bisectLeft(acks, atMs)] ?? NEVER;
-  const failures = topology.terms
-    .flatMap((term) => [
-      { fromMs: term.failedMs, toMs: term.fromMs },
-      ...topology.usable[term.primary].periodsOf(0).map(({ fromMs, toMs }) => ({
-        fromMs: Math.max(fromMs, term.fromMs),
-        toMs: Math.min(toMs, term.toMs),
-      })),
-    ])
-    .filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, trafficEndMs));
+  const failures = allFailures.filter(({ fromMs, toMs }) => fromMs < Math.min(toMs, trafficEndMs));
   // Writes that a cut-off primary still takes do not end its failure.
   const endsMs = new Map(failures.toReversed().map(({ fromMs, toMs }) => [fromMs, toMs]));
   const ages = new Ages(run);

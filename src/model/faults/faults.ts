@@ -1,4 +1,5 @@
-import { sort } from "d3-array";
+import { min, sort } from "d3-array";
+import { measuresSetDatabases } from "../../scenario/budgets/set-databases.ts";
 import { instancesHit } from "../../scenario/databases/instances.ts";
 import { incidentText } from "../../scenario/incident-text.ts";
 import { activeFaults } from "../../scenario/names.ts";
@@ -57,6 +58,9 @@ export function scheduleFaults(targets: FaultTargets): void {
   }
   for (const edge of edges) followPlacesAtEdge(edge, params);
   for (const idc of idcs) followPlacesAtCampus(idc, params, copies);
+  const firstMs = min(faults, ({ at }) => at);
+  if (firstMs !== undefined && measuresSetDatabases(params.scenario))
+    for (const idc of idcs) idc.watchDatabases(params, firstMs);
 }
 
 /**

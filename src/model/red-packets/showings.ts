@@ -14,7 +14,7 @@ interface Showing {
 
 /** A packet for which no receipt came. Only the other region knows whether it was shown. */
 export interface UnconfirmedShowing {
-  to: RegionIndex;
+  to: number;
   number: number;
   members: number;
   /** When the sender gave up [ms]. */

@@ -1,7 +1,10 @@
+import type { Span } from "../../result/span.ts";
 import type { SetCellParts } from "./set-cell-parts.ts";
 
 /** The current faults of a set's database: outages and slowdowns. Faults may overlap. */
 export class DatabaseFaults {
+  /** The periods in which the database accepted no writes, for any reason. Only recorded if a budget needs them. */
+  readonly failures: Span[] = [];
   private readonly parts: SetCellParts;
   /** Number of current outages, and how many of them make the database hang. */
   private outages = 0;

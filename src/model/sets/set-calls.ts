@@ -38,6 +38,7 @@ import {
   END_REFUSED,
   FIRST_CALL_FAILED,
 } from "../measure/blast-counts.ts";
+import type { WriteCalls } from "../measure/set-writes.ts";
 import {
   FAILED_CALL,
   FAILED_LAPSED,
@@ -69,6 +70,8 @@ interface SetCallsOptions {
   router: Router;
   /** Number of sets in all regions. */
   sets: number;
+  /** By set, if a budget needs the outages of sets. */
+  writes: readonly WriteCalls[] | undefined;
   /** Sets where this region creates orders, in the order of the router's numbers. */
   ownSets: readonly number[];
   /** Whether these sets are in this region. A missing answer over a line does not prove that a set has failed. */
@@ -138,6 +141,7 @@ export class SetCalls {
   /** By set: calls of its users to shared services that succeeded, and that failed. */
   readonly sharedOk: Float64Array;
   readonly sharedFailed: Float64Array;
+  readonly writes: readonly WriteCalls[] | undefined;
 
   private readonly sim: Simulation;
   private readonly requests: RequestTable;
@@ -175,6 +179,7 @@ export class SetCalls {
     });
     this.replied = new Float64Array(this.ownIndex.length);
     this.timedOut = new Float64Array(this.ownIndex.length);
+    this.writes = options.writes;
     this.sharedOk = new Float64Array(options.sets);
     this.sharedFailed = new Float64Array(options.sets);
     this.setsAreHere = options.setsAreHere;
@@ -259,6 +264,26 @@ export class SetCalls {
     if (set < calls.length) calls[set]++;
   }
 
+  /** Records the end of a call that writes. A response such as "sold out" is neither a write nor a failure. */
+  private recordWrite(
+    writes: readonly WriteCalls[],
+    slot: RequestSlot,
+    status: SetStatus,
+    flags: number,
+  ): void {
+    const { requests } = this;
+    const step = requests.step(slot);
+    if (step === GRAB || step === SHARE || requests.isLuckless(slot)) return;
+    if (step >= FIRST_OWN && this.own?.changes[requests.place(slot)] === 0) return;
+    const { triedMs, succeededMs, failedMs } = writes[requests.set(slot)];
+    if (status === STATUS_UNAVAILABLE || status === STATUS_LATER || status === STATUS_SET_BUSY)
+      failedMs.push(this.calledMs[slot]);
+    else if (status === STATUS_OK && (flags & REPLY_WROTE_NOTHING) === 0) {
+      triedMs.push(this.calledMs[slot]);
+      succeededMs.push(this.sim.now);
+    }
+  }
+
   private keepsBack(slot: RequestSlot, set: SetIndex): boolean {
     const { levels, requests, sim } = this;
     if (levels === undefined) return false;
@@ -291,6 +316,7 @@ export class SetCalls {
     requests.renew(slot);
     const step = requests.step(slot);
     this.count(this.replied, slot);
+    if (this.writes !== undefined) this.recordWrite(this.writes, slot, status, flags);
     this.report(slot, status !== STATUS_UNAVAILABLE && status !== STATUS_LATER, nowMs, flags);
     this.tellBreaker(slot, status !== STATUS_UNAVAILABLE, nowMs);
     if (requests.isProbe(slot)) {
@@ -346,6 +372,7 @@ export class SetCalls {
     this.journey.catchUp();
     this.requests.renew(slot);
     this.count(this.timedOut, slot);
+    if (this.writes !== undefined) this.recordWrite(this.writes, slot, STATUS_UNAVAILABLE, 0);
     if (this.setsAreHere) this.report(slot, false, nowMs);
     this.tellBreaker(slot, false, nowMs);
     if (this.requests.isProbe(slot)) this.requests.free(slot);

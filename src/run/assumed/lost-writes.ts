@@ -2,7 +2,7 @@
 import { max, min, sum } from "d3-array";
 import type { Figure } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
-import { countsAllLostWrites, isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
+import { isOnLostWrites, isOnLostWritesOfSet } from "../../scenario/budgets/lost-writes.ts";
 import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
 import { DECIDED_BY } from "../../scenario/defaults/omitted-keys.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
@@ -48,16 +48,22 @@ export const waitingSetPrimary: AssumptionSource = (budget, figure, { world, res
   const { scenario, plan } = world.params;
   const { mode, replicas, ackTimeout } = scenario.sets.storage;
   const isOfItem = budget.figure === "wrongRecords" && Object.hasOwn(scenario.items ?? {}, budget.of);
-  if (mode !== "leader" || !(countsAllLostWrites(budget) || isOfItem)) return [];
-  const isolations = plan.sets.flatMap(({ name }) => {
+  if (mode !== "leader") return [];
+  const sets = plan.sets.filter(({ name }) => isOfItem || isOnLostWritesOfSet(budget, name, scenario));
+  const isolations = sets.flatMap(({ name }) => {
     const rateRps = max(result.series.parts.sets?.[name]?.commitsRps ?? [], Number) ?? 0;
     return isolationsOf(name, scenario).map(({ lengthMs, cutOff }) => ({
       cutOff,
+      lengthMs,
       writes: (rateRps * lengthMs) / 1000,
     }));
   });
   if (isolations.length === 0) return [];
-  const worst = withLevel(figure, (lost) => lost + sum(isolations, ({ writes }) => writes));
+  const worst = withLevel(figure, (lost) =>
+    budget.figure === "rpo"
+      ? Math.max(lost, ...isolations.map(({ lengthMs }) => lengthMs))
+      : lost + sum(isolations, ({ writes }) => writes),
+  );
   const lacksMajority = isolations.some(({ cutOff }) => 2 * cutOff >= replicas);
   if (
     lacksMajority &&

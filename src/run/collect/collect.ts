@@ -28,6 +28,7 @@ import { PART_WINDOW_MS, STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import { recordOf } from "../../scenario/write/canonical.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
+import { collectSetDatabases } from "../databases/collect-set-databases.ts";
 import { forgottenFaults } from "../settling/earlier-faults.ts";
 import { withoutPackets } from "../without-packets.ts";
 import { collectIncidents } from "./collect-incidents.ts";
@@ -115,6 +116,7 @@ export function collect(
     ...collectBank(world),
     ...ownParts,
     ...ofDatabases,
+    ...collectSetDatabases(world),
     grabs: collectGrabs(world),
     ladder: collectLadder(world),
     staleness: collectStaleness(world, databases),

@@ -5,10 +5,11 @@ import { NEVER } from "../../model/base/never.ts";
 import { REPLICA_LAG } from "../../result/figures/part-levels.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { exposedDatabases, SET_STORAGE } from "../../result/schema/exposure.ts";
-import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
+import { isOnLostWrites, isOnLostWritesOfSet } from "../../scenario/budgets/lost-writes.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
+import { databasesOf } from "../databases/database-budgets.ts";
 import { doubtfulPromotions } from "../databases/promotion-rules.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { type BudgetOn, coversPart, type Doubt, reachesEnd, type Source, withLevel } from "./doubt.ts";
@@ -65,14 +66,17 @@ export const stalledSetReplica: Source<BudgetOn<"lag">> = (budget, figure, run) 
   );
 };
 
-export const lostDatabase: Source<BudgetOn<"rto" | "rpo" | "lostWrites">> = ({ of }, _, { result }) =>
-  result.databases?.[of]?.isLost
-    ? { why: `every instance of ${of} is permanently down, and backups are not simulated` }
-    : undefined;
+export const lostDatabase: Source<BudgetOn<"rto" | "rpo" | "lostWrites">> = (budget, _, run) => {
+  const lost = databasesOf(budget, run).find(({ isLost }) => isLost);
+  return lost && { why: `every instance of ${lost.name} is permanently down, and backups are not simulated` };
+};
 
-export const unendedOutage: Source<BudgetOn<"rto">> = ({ of }, figure, { result }) => {
-  const { isDown, unappliedMs = 0 } = result.databases?.[of] ?? {};
-  if (isDown) return { why: `${of} still accepts no writes when the run ends` };
+export const unendedOutage: Source<BudgetOn<"rto">> = (budget, figure, run) => {
+  const down = databasesOf(budget, run).find(({ isDown }) => isDown);
+  if (down) return { why: `${down.name} still accepts no writes when the run ends` };
+  const { of } = budget;
+  const unappliedMs = run.result.databases?.[of]?.unappliedMs;
+  if (unappliedMs === undefined) return undefined;
   return {
     why: `the promoted replica of ${of} would first need ${durationText(unappliedMs, 2)} to apply its log: add that to \`databases.${of}.failover\``,
     worst: withLevel(figure, (ms) => ms + unappliedMs),
@@ -81,10 +85,7 @@ export const unendedOutage: Source<BudgetOn<"rto">> = ({ of }, figure, { result 
 
 /** What the same failure would have lost at a less lucky moment: at least one simulated write, and the time for which it was exposed. */
 export const exposedWrites: Source = (budget, figure, run) => {
-  const exposed = greatest(
-    exposedDatabases(run.result).filter(({ name }) => dependsOnWrites(budget, name, run)),
-    ({ exposedMs }) => exposedMs,
-  );
+  const exposed = greatest(exposuresOf(budget, run), ({ exposedMs }) => exposedMs);
   if (exposed === undefined) return undefined;
   const { name, exposedMs } = exposed;
   const { k } = run.result.scale;
@@ -99,15 +100,20 @@ export const exposedWrites: Source = (budget, figure, run) => {
   };
 };
 
-/** The wrong records of an item include its lost writes, in the sets that write to it. */
-function dependsOnWrites(budget: Budget, database: string, { world }: ObservedRun): boolean {
-  if (budget.figure !== "wrongRecords") return isOnLostWrites(budget, database);
-  const item = world.params.own?.items.findIndex(({ name }) => name === budget.of) ?? -1;
-  const sets = world.idcs.flatMap(({ cells }) => cells.map(({ parts }) => parts));
-  return (
-    database === SET_STORAGE &&
-    sets.some(({ replicas, own }) => replicas.exposedMs > 0 && (own?.rows[item]?.turns ?? 0) > 0)
-  );
+/** The databases and sets with exposed writes that a budget covers. The wrong records of an item include its lost writes. */
+function exposuresOf(budget: Budget, { world, result }: ObservedRun): { name: string; exposedMs: number }[] {
+  const { scenario, own } = world.params;
+  const item =
+    budget.figure === "wrongRecords" ? (own?.items.findIndex(({ name }) => name === budget.of) ?? -1) : -1;
+  const sets = world.idcs
+    .flatMap(({ cells }) => cells.map(({ parts }) => parts))
+    .filter(
+      (set) => isOnLostWritesOfSet(budget, set.name, scenario) || (set.own?.rows[item]?.turns ?? 0) > 0,
+    );
+  return [
+    ...exposedDatabases(result).filter(({ name }) => name !== SET_STORAGE && isOnLostWrites(budget, name)),
+    ...sets.flatMap(({ replicas: { exposedMs } }) => (exposedMs > 0 ? { name: SET_STORAGE, exposedMs } : [])),
+  ];
 }
 
 /** At a coarse scale, and for writes from before the simulated time, a promotion depends on an estimate of the lag, which can be too low. */

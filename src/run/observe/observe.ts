@@ -86,7 +86,7 @@ export function observed(budget: Budget, seen: ObservedRun, span: Span): BudgetM
     case "rto":
     case "rpo":
     case "lostWrites":
-      return observeDatabase(budget, seen.result, span);
+      return observeDatabase(budget, seen, span);
     case "staleReads":
       return observeStaleReads(budget, seen, span);
     case "staleAge":

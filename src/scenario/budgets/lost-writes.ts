@@ -1,6 +1,7 @@
-import type { Budget } from "../scenario.ts";
+import type { Budget, Scenario } from "../scenario.ts";
+import { setsCoveredBy } from "./set-databases.ts";
 
-/** Whether a budget counts the lost writes of all sets and databases together. No other budget limits those of sets. */
+/** Whether a budget counts the lost writes of all sets and databases together. */
 export const countsAllLostWrites = (budget: Budget): boolean =>
   budget.figure === "count" && budget.of === "staleness.lostWrites";
 
@@ -9,3 +10,6 @@ export const isOnLostWrites = (budget: Budget, database?: string): boolean =>
   budget.figure === "rpo" || budget.figure === "lostWrites"
     ? budget.of === (database ?? budget.of)
     : countsAllLostWrites(budget);
+
+export const isOnLostWritesOfSet = (budget: Budget, set: string, scenario: Scenario): boolean =>
+  countsAllLostWrites(budget) || (isOnLostWrites(budget) && setsCoveredBy(budget, scenario).includes(set));

@@ -1,4 +1,5 @@
 import type { z } from "zod";
+import { ALL_SETS } from "../budgets/set-databases.ts";
 import { architectureOf, byKind } from "../by-kind.ts";
 import { type LabScenario, packetsOf } from "../lab/lab-scenario.ts";
 import { faultNames, idcIds, setNames } from "../names.ts";
@@ -148,6 +149,11 @@ const ARCHITECTURE: Readonly<Record<ArchitectureTarget, (scenario: Scenario) => 
     what: "name of a database",
     names: Object.keys(databases),
     uses: [["databases"]],
+  }),
+  "database or set": (scenario) => ({
+    what: "name of a database or a set",
+    names: [...new Set([...Object.keys(scenario.databases ?? {}), ALL_SETS, ...setNames(scenario)])],
+    uses: [["databases"], ["sets", "count"]],
   }),
   item: ({ items = {} }) => ({ what: "name of an item", names: Object.keys(items), uses: [["items"]] }),
   record: (scenario) => ({

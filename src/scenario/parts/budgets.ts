@@ -102,7 +102,12 @@ const inSets = {
   ).prefault("worst"),
 };
 
-const ofDatabase = { of: reference("database", "The database that the budget covers") };
+const ofDatabase = {
+  of: reference(
+    "database or set",
+    "The database that the budget covers: one of `databases`, that of a set such as `set-01`, or `sets` for those of all sets",
+  ),
+};
 
 const ofAnyDatabase = {
   of: reference(

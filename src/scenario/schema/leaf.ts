@@ -64,6 +64,7 @@ export type ArchitectureTarget =
   | "partner"
   | "service"
   | "database"
+  | "database or set"
   | "service or partner"
   | "service or access"
   | "item"

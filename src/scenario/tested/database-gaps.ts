@@ -78,15 +78,16 @@ export const withoutOutageOf = (
     `a fault, such as \`{kind: loseServers, service: ${name}, servers: 1, at: 1min}\``,
   );
 
+export const isOfPlaceOrLine = (fault: Fault): boolean =>
+  fault.kind === "loseRegion" || "idc" in fault || "line" in fault || "between" in fault;
+
 /** Any fault may stop writes by an overload, but only one of the database, a place or a line can lose them. */
 export const withoutLossOf: DatabaseGap = (name, use) =>
   withoutOutageOf(
     name,
     use,
     use.scenario.faults.filter((fault) =>
-      "service" in fault
-        ? fault.service === name
-        : fault.kind === "loseRegion" || "idc" in fault || "line" in fault || "between" in fault,
+      "service" in fault ? fault.service === name : isOfPlaceOrLine(fault),
     ),
   );
 

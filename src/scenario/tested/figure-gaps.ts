@@ -1,12 +1,15 @@
+import { setsCoveredBy } from "../budgets/set-databases.ts";
 import { accessToItem } from "../databases/rereads.ts";
-import { activeFaults } from "../names.ts";
-import { campusesOfReplicas, campusesTakenBy } from "../places/locations.ts";
+import { activeFaults, setNames } from "../names.ts";
+import { faultTarget } from "../parts/faults.ts";
+import { campusesOfReplicas, campusesOfSets, campusesTakenBy } from "../places/locations.ts";
 import type { Budget } from "../scenario.ts";
 import { hasNewOrders, setsHitBy } from "../services/cells.ts";
 import { isInCells } from "../services/shards.ts";
 import { callsOfAccess, partsMet } from "../services/work.ts";
 import {
   inAnyDatabase,
+  isOfPlaceOrLine,
   withoutLossOf,
   withoutOutageOf,
   withoutReplicasOf,
@@ -30,10 +33,13 @@ import { allCrossings, homesInUse } from "./parts-in-use.ts";
 export function gapOfFigure(budget: Budget, use: PartsInUse): Gap | undefined {
   switch (budget.figure) {
     case "rto":
-      return withoutOutageOf(budget.of, use);
     case "rpo":
-    case "lostWrites":
-      return withoutLossOf(budget.of, use);
+    case "lostWrites": {
+      const sets = setsCoveredBy(budget, use.scenario);
+      if (sets.length > 0)
+        return (budget.figure === "rto" ? withoutOutageOfSets : withoutLossOfSets)(sets, use);
+      return (budget.figure === "rto" ? withoutOutageOf : withoutLossOf)(budget.of, use);
+    }
     case "staleReads":
       return withoutStaleReads(use, budget.of, budget.steps);
     case "staleAge":
@@ -114,12 +120,12 @@ const withoutStaleReads = (use: PartsInUse, only?: string, steps?: readonly stri
   inAnyDatabase(use, (name) => withoutRereadsOf(name, use, steps), withoutSharedRow(use), only);
 
 /** Lost writes are counted at the replicas that are left. Without any, the loss depends on backups or on replicas that are only assumed. */
-function withoutSurvivor(use: PartsInUse): Gap | undefined {
+function withoutSurvivor(use: PartsInUse, homes = homesInUse(use)): Gap | undefined {
   const { scenario } = use;
   const taken = activeFaults(scenario).flatMap((fault) =>
     fault.for === undefined || scenario.access.elsewhere < fault.for ? campusesTakenBy(fault, scenario) : [],
   );
-  const home = homesInUse(use).find((home) =>
+  const home = homes.find((home) =>
     campusesOfReplicas(scenario, home).every((campus) => taken.includes(campus)),
   );
   return gapUnless(
@@ -127,6 +133,29 @@ function withoutSurvivor(use: PartsInUse): Gap | undefined {
     `no replica of the sets in ${home} is left to compare with`,
     "a replica in another place, with `sets.storage.placement` and `regions`",
   );
+}
+
+/** The data centres of these sets, if requests use them. */
+function homesOf(sets: readonly string[], use: PartsInUse): string[] {
+  const names = setNames(use.scenario);
+  const homes = campusesOfSets(use.scenario).filter((_, set) => sets.includes(names[set] ?? ""));
+  return homesInUse(use).filter((home) => homes.includes(home));
+}
+
+const withoutOutageOfSets = (sets: readonly string[], use: PartsInUse, faults = use.scenario.faults) =>
+  withoutWrites(use) ??
+  gapUnless(homesOf(sets, use).length > 0, `nothing writes to ${sets[0]}`, "users in its region") ??
+  gapUnless(
+    faults.length > 0,
+    "no fault could take the database of a set down",
+    `a fault, such as \`{kind: crashReplica, set: ${sets[0]}, replica: 0, at: 1min}\``,
+  );
+
+function withoutLossOfSets(sets: readonly string[], use: PartsInUse): Gap | undefined {
+  const faults = use.scenario.faults.filter(
+    (fault) => faultTarget(fault).to === "set" || isOfPlaceOrLine(fault),
+  );
+  return withoutOutageOfSets(sets, use, faults) ?? withoutSurvivor(use, homesOf(sets, use));
 }
 
 const OF_COUNTS: Readonly<Record<string, (use: PartsInUse) => Gap | undefined>> = {

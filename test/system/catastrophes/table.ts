@@ -279,7 +279,21 @@ const PRIMARIES: readonly Spelling[] = [
 const QUICK = { failover: "1s" };
 const USELESS = { errors: gray({ failures: "100%" }), delayed: gray({ delay: "10h" }) };
 
+const MASKED = {
+  requests: { get: { home: "new" } },
+  sets: { count: 2 },
+  actions: [{ set: "sets.masked", to: "set-00", at: "10s" }],
+};
+
 const primaries = [
+  row("primary:set", WRITING, OF_SET, endless("rto", { of: "sets" })),
+  row("primary:set/quorum", pair({ write: 2 }), OF_SET_REPLICA, endless("rto", { of: "sets" })),
+  row(
+    "primary:set/masked",
+    merged(pair({ write: 2 }), MASKED),
+    { dead: OF_SET.dead, noQuorum: OF_SET_REPLICA.dead, ...ofCampus("a") },
+    endless("rto", { of: "set-00" }),
+  ),
   ...PRIMARIES.map((spelling) =>
     row(`primary:${spelling.join("/")}`, system(...spelling), { ...ofPart(...spelling), ...USELESS }, RTO),
   ),
@@ -305,6 +319,11 @@ const primaries = [
 
 const LOST_COUNT = budget("count", { of: "staleness.lostWrites", max: 5 });
 const LOSS = [budget("rpo", { of: "x", max: "5s" }), budget("lostWrites", { of: "x", max: 5 }), LOST_COUNT];
+const SET_LOSS = [
+  budget("rpo", { of: "set-00", max: "5s" }),
+  budget("lostWrites", { of: "sets", max: 5 }),
+  LOST_COUNT,
+];
 /** The replica is cut off from the start, so all writes are lost with the primary. */
 const BEHIND = { ...TWO_REGIONS, faults: [{ ...OF_FAR_REGION.cut, at: "0s" }] };
 const PLACE_LOST = { campusLost: ofCampus("a").campusLost, ...HOME_LOST };
@@ -338,15 +357,19 @@ const losses = [
     budget("lostWrites", { of: "x", max: 0 }),
     { ...LOST_COUNT, max: 0 },
   ]),
-  row("loss:set/exposed", pair({}, PAUSED), OF_LEADER, [{ ...LOST_COUNT, max: 0 }]),
+  row("loss:set/exposed", pair({}, PAUSED), OF_LEADER, [
+    budget("rpo", { of: "sets", max: "0s" }),
+    budget("lostWrites", { of: "set-00", max: 0 }),
+    { ...LOST_COUNT, max: 0 },
+  ]),
   row(
     "loss:item/exposed",
     pair({}, { ...PAUSED, ...does({ write: "i" }), ...ITEMS }),
     { dead: OF_LEADER.dead },
     [budget("wrongRecords", { of: "i", max: 0 })],
   ),
-  row("loss:set", pair(FAR_SET, BEHIND), OF_LEADER, [LOST_COUNT]),
-  row("loss:set/alone", pair({ replicas: 1, failover: null }), OF_LEADER, [LOST_COUNT]),
+  row("loss:set", pair(FAR_SET, BEHIND), OF_LEADER, SET_LOSS),
+  row("loss:set/alone", pair({ replicas: 1, failover: null }), OF_LEADER, SET_LOSS),
 ];
 
 const NO_MASK = { requests: { get: { home: "new" } }, sets: { count: 2, health: { maskedMax: "0%" } } };
@@ -375,6 +398,12 @@ const blasts = [
     }),
     ofServers({ shards: 1 }),
     MASK,
+  ),
+  row(
+    "mask:shared",
+    merged(system("plain", "direct"), does({ call: "x" }, { write: 1 })),
+    ofPart("plain", "direct"),
+    blastOf("sets"),
   ),
   row("mask:sets", merged(WRITING, NO_MASK), OF_SET, MASK),
   row("edge:carriers", EDGE, OF_CARRIER, blastOf("carriers")),

@@ -26,6 +26,7 @@ const HEALTHY_AVAILABILITY = 0.98;
 export async function differencesOf(
   twins: Twins,
   isCompared: (metric: string) => boolean = () => true,
+  isExact = false,
 ): Promise<Difference[]> {
   await assertMeaningful(twins);
   const [first, second] = twins;
@@ -37,9 +38,12 @@ export async function differencesOf(
   if (suspects.length === 0) throw new Error("no metric is compared");
   const meansOf = (metric: string) => [meanOf(firstRuns, metric), meanOf(secondRuns, metric)] as const;
   for (let seed = 2; ; seed++) {
-    suspects = suspects.filter(([metric, { tolerance }]) => !agree(...meansOf(metric), tolerance));
+    suspects = suspects.filter(
+      ([metric, { tolerance }]) => !agree(...meansOf(metric), tolerance, isExact ? 0 : 1),
+    );
     const isNarrow = suspects.every(([metric, { tolerance }]) => agree(...meansOf(metric), tolerance, 2));
-    if (suspects.length === 0 || seed > (isNarrow ? SEEDS_FOR_NARROW_ALARM : SEEDS_FOR_ALARM)) break;
+    if (isExact || suspects.length === 0 || seed > (isNarrow ? SEEDS_FOR_NARROW_ALARM : SEEDS_FOR_ALARM))
+      break;
     firstRuns.push(await measure(first, seed));
     secondRuns.push(await measure(second, seed));
   }

@@ -168,3 +168,7 @@ export function examplesOf(targets: Targets): Event[] {
   );
   return [...faults, ...actions];
 }
+
+/** A file may not partition the replicas of a set in two ways at once. */
+export const canOverlap = (a: Event, b: Event): boolean =>
+  a !== b && [a.kind, b.kind].sort().join() !== "cutCampuses,partitionReplicas";

@@ -38,13 +38,16 @@ const PERIODS = [
 ];
 
 /** Budgets take most measurements, so that the tests see what a verdict would see. Their limits do not matter. */
-export function instrumentsOf({ steps, targets: { queues = [], databases = [], sets = [] } }: System) {
+export function instrumentsOf(
+  { steps, targets: { queues = [], databases = [], sets = [] } }: System,
+  delay = 0,
+) {
   return PERIODS.flatMap(({ period, from, to, share }) => {
     const instrument = (figure: Budget["figure"], subject: string, tolerance: Tolerance, keys: object) => ({
       budget: {
         id: `${period}-${figure}-${subject}`,
         figure,
-        when: { from: `${from}s`, to: `${to}s` },
+        when: { from: `${from + delay}s`, to: `${to + delay}s` },
         ...keys,
       },
       tolerance,
@@ -71,7 +74,7 @@ export function instrumentsOf({ steps, targets: { queues = [], databases = [], s
   });
 }
 
-export function metricsOf(system: System, result: Result): Metrics {
+export function metricsOf(system: System, result: Result, delay = 0): Metrics {
   const { goals = [], books = {}, databases = {}, totals } = result;
   const { services = [], queues = [], cachingServices = [], routes = [], sets = [] } = system.targets;
   const metrics: Record<string, Metric> = {};
@@ -96,7 +99,7 @@ export function metricsOf(system: System, result: Result): Metrics {
   }
   for (const { period, from, to, share } of PERIODS) {
     const meanOf = (family: string, metric: string, component?: string) =>
-      meanOfSeries(result, { family, metric, component, from, to });
+      meanOfSeries(result, { family, metric, component, from: from + delay, to: to + delay });
     // Extra servers and consumers show as a lower utilisation.
     for (const { service } of services)
       add(`${period}-utilisation-${service}`, meanOf("services", "coresUtilisation", service), UTILISATION);

@@ -31,6 +31,8 @@ export interface Property {
   readonly sampleSize: number;
   /** The metrics that must agree; all by default. */
   readonly metrics?: RegExp;
+  /** Whether the twins draw the same random numbers, so that no tolerance applies. */
+  readonly isExact?: boolean;
   /** Differences that are right. */
   readonly exceptions?: readonly (Scope & { readonly why: string })[];
   /** Expected failures, each with the rule that the simulator breaks. Every pair in the scope must differ. */
@@ -60,13 +62,14 @@ export function selectionOf({ pairs, kinds, kindsInCi = kinds, sampleSize }: Pro
 
 /** The differences that nothing explains, and the rules of the known bugs that did not show. Both must be empty. */
 export async function judge(
-  { metrics = /./, exceptions = [], knownBugs = [] }: Property,
+  { metrics = /./, exceptions = [], knownBugs = [], isExact }: Property,
   { title, twins }: Pair,
 ): Promise<{ alarms: Difference[]; fixedBugs: string[] }> {
   const covers = (scope: Scope, metric: string) => scope.pairs.test(title) && scope.metrics.test(metric);
   const differences = await differencesOf(
     twins,
     (metric) => metrics.test(metric) && !exceptions.some((exception) => covers(exception, metric)),
+    isExact,
   );
   return {
     alarms: differences.filter(({ metric }) => !knownBugs.some((bug) => covers(bug, metric))),

@@ -1,7 +1,10 @@
 /** Turns the properties into tests. */
+
 import { describe, expect, test } from "vitest";
+import { order } from "./properties/order.ts";
 import { pool } from "./properties/pool.ts";
 import { recovery } from "./properties/recovery.ts";
+import { repeat } from "./properties/repeat.ts";
 import { scale } from "./properties/scale.ts";
 import { setting } from "./properties/setting.ts";
 import { split } from "./properties/split.ts";
@@ -9,7 +12,7 @@ import { sum } from "./properties/sum.ts";
 import { judge, kindsOf, type Pair, type Property } from "./property.ts";
 import { fileOf, type Twin } from "./twin.ts";
 
-const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale, pool];
+const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale, pool, order, repeat];
 
 export function testProperties(choosePairs: (property: Property) => Pair[]): void {
   for (const property of PROPERTIES)

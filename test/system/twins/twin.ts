@@ -10,24 +10,26 @@ import type { System } from "./systems.ts";
 export interface Twin {
   readonly system: System;
   readonly events: readonly TimedEvent[];
+  /** Seconds by which the events, the measured periods and the end are later. The traffic begins as usual. */
+  readonly delay?: number;
   /** Overrides, as for `--set`. */
   readonly set?: readonly string[];
 }
 
-export function fileOf({ system, events }: Twin): string {
+export function fileOf({ system, events, delay = 0 }: Twin): string {
   const list = (items: readonly object[]) => `[${items.map((item) => `\n  ${JSON.stringify(item)}`)}]`;
   const written = events.map(({ event, at, duration }) => ({
     ...event,
-    at: `${at}s`,
+    at: `${at + delay}s`,
     for: duration === undefined ? undefined : `${duration}s`,
   }));
   return `version: 1
 name: twin
-run: {to: ${RUN_END}s, drain: 30s, scale: 1/1}
+run: {to: ${RUN_END + delay}s, drain: 30s, scale: 1/1}
 ${system.yaml.trim()}
 faults: ${list(written.filter(isFault))}
 actions: ${list(written.filter((event) => !isFault(event)))}
-budgets: ${list(instrumentsOf(system).map(({ budget }) => budget))}
+budgets: ${list(instrumentsOf(system, delay).map(({ budget }) => budget))}
 `;
 }
 
@@ -53,5 +55,5 @@ async function simulate(twin: Twin, seed: number): Promise<Metrics> {
   const { result } = await runObserved(scenarioOf(twin), options);
   if (!result.complete) throw new Error(`the run is incomplete: ${result.incompleteBecause}`);
   if (result.money.violations.length > 0) throw new Error(result.money.violations.join("\n"));
-  return metricsOf(twin.system, result);
+  return metricsOf(twin.system, result, twin.delay);
 }

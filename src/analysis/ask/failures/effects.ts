@@ -113,7 +113,11 @@ export function effectsOf(
     },
     ...(assumed.length > 0 && { assumed }),
     ...assumptionsOfFailure(result.goals ?? [], usual.goals ?? []),
-    rtoMs: max(Object.values(result.databases ?? {}), ({ rtoMs }) => rtoMs ?? undefined) ?? null,
+    rtoMs:
+      max(
+        [...Object.values(result.databases ?? {}), ...Object.values(result.setDatabases ?? {})],
+        ({ rtoMs }) => rtoMs ?? undefined,
+      ) ?? null,
     lostWrites: more(lostWritesOf),
     ...effectsOnGoals(experiment, result),
     missed: goalsThat(isMissed, result.goals ?? [], usual.goals),

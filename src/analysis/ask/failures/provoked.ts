@@ -1,8 +1,14 @@
-import { greatest, sum } from "d3-array";
+import { greatest, max, sum } from "d3-array";
 import type { FailureRow } from "../../../result/ask/failures.ts";
 import type { Result } from "../../../result/result.ts";
-import { exposedDatabases } from "../../../result/schema/exposure.ts";
-import { countsAllLostWrites, isOnLostWrites } from "../../../scenario/budgets/lost-writes.ts";
+import { exposedDatabases, SET_STORAGE } from "../../../result/schema/exposure.ts";
+import {
+  countsAllLostWrites,
+  isOnLostWrites,
+  isOnLostWritesOfSet,
+} from "../../../scenario/budgets/lost-writes.ts";
+import { setsCoveredBy } from "../../../scenario/budgets/set-databases.ts";
+import { activeFaults, periodOfFault } from "../../../scenario/names.ts";
 import type { Budget, Scenario } from "../../../scenario/scenario.ts";
 import type { Verdict } from "../../check/check-report.ts";
 import { marginOf } from "../../check/judge.ts";
@@ -17,19 +23,30 @@ export function effectsOnGoals(
   experiment: FailureExperiment,
   result: Result,
 ): Pick<FailureRow, "limitedWrites" | "exposed" | "exposedWithinLimits" | "provoked"> {
-  const { budgets } = experiment.broken.scenario;
+  const { scenario } = experiment.broken;
+  const { budgets } = scenario;
   const limits = budgets.filter(
     ({ severity, max, min }) => severity === "error" && max !== undefined && min === undefined,
   );
   const limitsOf = (database: string) => limits.filter((budget) => isOnLostWrites(budget, database));
+  // The totals of each database and set, with the limits on its lost writes.
+  const named = Object.entries(result.databases ?? {}).map(([name, totals]) => ({
+    ...totals,
+    own: limitsOf(name),
+  }));
+  const sets = Object.entries(result.setDatabases ?? {}).map(([name, totals]) => ({
+    ...totals,
+    own: limits.filter((budget) => isOnLostWritesOfSet(budget, name, scenario)),
+  }));
   const limitedWrites = limits.some(countsAllLostWrites)
     ? (result.staleness.lostWrites ?? 0)
-    : sum(Object.entries(result.databases ?? {}), ([name, { lostWrites }]) =>
-        limitsOf(name).length > 0 ? lostWrites : 0,
-      );
+    : sum([...named, ...sets], ({ own, lostWrites }) => (own.length > 0 ? lostWrites : 0));
   const isMet = ({ id }: Budget) => result.goals?.some((goal) => goal.id === id && goal.isKept);
+  const allowLoss = (own: readonly Budget[]) => own.length > 0 && own.every(isMet);
   const isLossAllowed = (database: string) =>
-    limitsOf(database).length > 0 && limitsOf(database).every(isMet);
+    database === SET_STORAGE && sets.length > 0
+      ? sets.every(({ exposedMs, own }) => !exposedMs || allowLoss(own))
+      : allowLoss(limitsOf(database));
   const allExposed = exposedDatabases(result).map(({ name }) => name);
   const exposed = allExposed.filter((name) => !isLossAllowed(name));
   const exposedWithinLimits = allExposed.filter(isLossAllowed);
@@ -45,7 +62,7 @@ export function effectsOnGoals(
 function provokedBy(
   { failure, broken: { scenario } }: FailureExperiment,
   budget: Budget,
-  { goals = [], databases }: Result,
+  { goals = [], databases, setDatabases }: Result,
 ): Provoked | undefined {
   const { value = null, isKept = null } = goals.find(({ id }) => id === budget.id) ?? {};
   if (value === null || !budget.id.startsWith(provokedId(""))) return undefined;
@@ -53,9 +70,15 @@ function provokedBy(
   if (budget.figure === "blastRadius") return seen;
   if (budget.figure !== "rto" && budget.figure !== "rpo" && budget.figure !== "lostWrites") return undefined;
   if (databases?.[budget.of]?.failovers) return seen;
-  if (!takesPrimary(failure, budget.of, scenario)) return undefined;
+  const sets = setsCoveredBy(budget, scenario).flatMap((set) => setDatabases?.[set] ?? []);
+  const failedUntilMs = max(sets, (set) => set.failedUntilMs);
+  if (failedUntilMs === undefined && !takesPrimary(failure, budget, scenario)) return undefined;
+  const repairMs = max(activeFaults(scenario), (fault) => periodOfFault(fault).toMs) ?? 0;
+  const hasRecovered = sets.length > 0 && (failedUntilMs ?? 0) < repairMs;
   // Without a failover, only the experiment's repair ends the outage.
-  return budget.figure === "rto" ? { ...seen, isKept: isKept && null, isUntilRepair: true } : seen;
+  return budget.figure === "rto" && !hasRecovered
+    ? { ...seen, isKept: isKept && null, isUntilRepair: true }
+    : seen;
 }
 
 /** The readings of a budget in the runs of a failure. */

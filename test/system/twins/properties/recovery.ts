@@ -8,7 +8,7 @@ import {
   type TimedEvent,
   timed,
 } from "../events.ts";
-import { examplesOf, KINDS, OVERLOAD_CONTROLS } from "../examples.ts";
+import { canOverlap, examplesOf, KINDS, OVERLOAD_CONTROLS } from "../examples.ts";
 import { type Pair, type Property, shuffled, titleOf } from "../property.ts";
 import { NEUTRAL, SYSTEMS, type System, steady } from "../systems.ts";
 
@@ -68,10 +68,6 @@ function overlappingEvents(system: System): Pair[] {
 
 /** One run of seven events tries 21 combinations of two. */
 const GROUP_SIZE = 7;
-
-/** A file may not partition the replicas of a set in two ways at once. */
-const canOverlap = (a: Event, b: Event): boolean =>
-  a !== b && [a.kind, b.kind].sort().join() !== "cutCampuses,partitionReplicas";
 
 /** Groups of events, chosen greedily until any two events have met in a group. */
 function coveringGroups(events: readonly Event[]): Event[][] {

@@ -1,0 +1,29 @@
+import { EVENT_START, isFault, RECOVERED_BY, timed } from "../events.ts";
+import { examplesOf, FAULT_KINDS } from "../examples.ts";
+import { type Property, titleOf } from "../property.ts";
+import { SYSTEMS } from "../systems.ts";
+
+/** The first fault is as long before the second as a system gets to recover. */
+const delay = RECOVERED_BY - EVENT_START;
+
+export const repeat: Property = {
+  name: "repeat",
+  rule: "a second fault after full recovery acts like a first",
+  kinds: FAULT_KINDS,
+  kindsInCi: ["crashReplica", "loseIdc", "loseRegion", "loseServers", "setDatabaseDown", "stopConsumers"],
+  sampleSize: 6,
+  // Counts and RTOs cover the whole run, with the first fault.
+  metrics: /^(event|end)-|^run-(availability|meanLatency|queueAge|lag|masked)-/,
+  pairs: () =>
+    SYSTEMS.flatMap((system) =>
+      examplesOf(system.targets)
+        .filter(isFault)
+        .map((fault) => ({
+          title: titleOf(system, fault),
+          twins: [
+            { system, delay, events: [timed(fault)] },
+            { system, delay, events: [timed(fault, EVENT_START - delay), timed(fault)] },
+          ],
+        })),
+    ),
+};
