@@ -68,6 +68,7 @@ const SLOW = [
   "system/cells/callers",
   "system/cells/cells",
   "system/cells/ladders",
+  "system/cells/sets-in-the-gate",
   "system/cells/verdicts",
   "analysis/check/compare/change-honesty",
   "analysis/check/honesty",

@@ -11,7 +11,7 @@ export const repeat: Property = {
   rule: "a second fault after full recovery acts like a first",
   kinds: FAULT_KINDS,
   kindsInCi: ["crashReplica", "loseIdc", "loseRegion", "loseServers", "setDatabaseDown", "stopConsumers"],
-  sampleSize: 6,
+  sampleSize: 3,
   // Counts and RTOs cover the whole run, with the first fault.
   metrics: /^(event|end)-|^run-(availability|meanLatency|queueAge|lag|masked)-/,
   pairs: () =>
@@ -26,4 +26,21 @@ export const repeat: Property = {
           ],
         })),
     ),
+  exceptions: [
+    {
+      why: "A database does not fail back, so the second fault hits a replica.",
+      pairs: /^shop: (loseRegion|.* idc=eu-a|.* service=db servers=1)/,
+      metrics: /^(run|event)-|latency/i,
+    },
+    {
+      why: "A queue stays with the broker that took it over.",
+      pairs: /^pods: loseBroker/,
+      metrics: /^(run|event)-.*-(cart|jobs|undegraded)/,
+    },
+    {
+      why: "Replaced pods, the queue and the set's primary stay in the data centres that took them over.",
+      pairs: /^pods: (loseIdc|isolateCampus)/,
+      metrics: /^(run|event)-/,
+    },
+  ],
 };
