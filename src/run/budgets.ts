@@ -9,6 +9,7 @@ import {
   type Observation,
   unansweredIn,
 } from "../result/figures/figure.ts";
+import { forLimit, hasCountedErrors, ignoredShare, withoutErrors } from "../result/figures/latency-errors.ts";
 import { metricNotesOf } from "../result/figures/metric-notes.ts";
 import { metricText } from "../result/figures/metric-text.ts";
 import { unsettledIn } from "../result/figures/unsettled.ts";
@@ -44,6 +45,7 @@ export function goalsOf(
       min,
       severity,
       ...(inTime === undefined ? {} : { inTime }),
+      ...errorsOf(budget, figure),
       ...(isClose || (between !== undefined && isWide(between)) ? { between } : {}),
       isKept,
       ...(isClose && { isTooClose: true as const }),
@@ -57,11 +59,22 @@ export function goalsOf(
   });
 }
 
+/** How errors bear on the verdict on a latency. */
+function errorsOf(budget: Budget, figure: Figure): Pick<Goal, "ignoredErrors" | "isMissedByErrors"> {
+  const ignoredErrors = ignoredShare([figure]);
+  const isMissedByErrors =
+    hasCountedErrors([figure]) && isBeyondLimit(figure, budget) && isKeptWell(budget, withoutErrors(figure));
+  return {
+    ...(ignoredErrors !== undefined && { ignoredErrors }),
+    ...(isMissedByErrors && { isMissedByErrors }),
+  };
+}
+
 /** The verdict of a single run on a figure, with its reasons. */
 export function verdictOn(figure: Figure, { max = null, min = null }: Limits) {
   const { better, value, isWithin, inTime } = decisiveSide(figure, max, min);
   const few = isWithin === true ? fewTrials(figure) : undefined;
-  const between = otherSeeds(figure);
+  const between = otherSeeds(forLimit(figure, better));
   const isClose = isNearLimit(between, { max, min });
   const unsettled = unsettledIn([figure])?.why;
   // A figure that would keep growing in a longer run gets no verdict.
@@ -76,15 +89,15 @@ export function verdictOn(figure: Figure, { max = null, min = null }: Limits) {
  * The value that decides whether a figure meets its budget, and whether it does. With a maximum and a minimum, the missed limit decides.
  */
 function decisiveSide(figure: Figure, max: number | null, min: number | null) {
-  const shown = judgeable(valuesBySlice(figure), figure);
   const side = (better: Figure["better"], isKept: (value: number) => boolean) => {
+    const shown = judgeable(valuesBySlice(forLimit(figure, better)), figure);
     const found = decisive(shown, { ...figure, better });
     const value = found?.value ?? null;
     const isWithin = value === null ? null : isKept(value);
     return { better, value, isWithin, inTime: inTimeOf(figure, shown[found?.at ?? -1], max) };
   };
-  const above = side("more", (value) => min === null || value >= min);
-  if (max === null || above.isWithin === false) return above;
+  const above = () => side("more", (value) => min === null || value >= min);
+  if (max === null || (min !== null && above().isWithin === false)) return above();
   return side("less", (value) => value <= max);
 }
 

@@ -22,6 +22,12 @@ export function reportedSteps({ requests = {}, traffic }: Scenario): { name: Ste
   return [...STEPS.map((name) => ({ name, core: core.includes(name) })), ...custom];
 }
 
+/** The request types in the `steps` of a budget. */
+export function namesOf(steps: "core" | "whole" | readonly Step[], scenario: Scenario): readonly Step[] {
+  if (typeof steps !== "string") return steps;
+  return reportedSteps(scenario).flatMap(({ name, core }) => (core || steps === "whole" ? [name] : []));
+}
+
 /** Whether the scenario defines all its requests, and nobody shakes or sends packets. */
 export function hasOnlyCustomRequests({
   requests = {},

@@ -67,7 +67,7 @@ export function binStart(place: number, binsAnOctave: number): number {
 }
 
 /** The bin of a value above zero. */
-function binOf(value: number, binsAnOctave: number): number {
+export function binOf(value: number, binsAnOctave: number): number {
   const octave = Math.floor(Math.log2(value));
   const place =
     (octave - LOWEST_OCTAVE) * binsAnOctave + Math.floor((value / 2 ** octave - 1) * binsAnOctave);

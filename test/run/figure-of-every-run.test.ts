@@ -6,8 +6,8 @@ import { figureOfEveryRun } from "../../src/scenario/budgets/limits-of.ts";
 import { load } from "../scenario/small.ts";
 
 const WHOLE = [
-  "figure: latency, step: shake",
-  "figure: latency, step: grab, quantile: 50%, clock: service",
+  "figure: latency, step: shake, errors: ignore",
+  "figure: latency, step: grab, quantile: 50%, clock: service, errors: ignore",
   "figure: availability",
   "figure: availability, steps: whole",
   "figure: availability, steps: [grab], answers: full",
@@ -30,6 +30,7 @@ const PARTIAL = [
   "figure: availability, slices: {each: 5s}",
   "figure: availability, regions: [sz]",
   "figure: utilisation, of: sets, judge: each",
+  "figure: availability, judge: worst",
   "figure: goodput, steps: [shake]",
 ];
 

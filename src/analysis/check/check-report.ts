@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { FIGURE_UNITS } from "../../result/figures/figure.ts";
+import { measuresSchema } from "../../result/figures/measures.ts";
 import { metricNotesShape } from "../../result/figures/metric-notes.ts";
 import { decidingDefaultsSchema } from "../../result/schema/deciding-defaults.ts";
 import { gateVerdictSchema } from "../../result/schema/gate-verdict.ts";
@@ -24,6 +25,8 @@ const verdictSchema = z.strictObject({
   caseName: z.string().optional(),
   /** Set if the verdict is on a change of the metric, since a baseline or from A to B. */
   change: z.enum(["increase", "decrease"]).optional(),
+  /** Set if a relative increase has no estimate, because the metric rose from 0. */
+  isFromZero: z.literal(true).optional(),
   ...metricNotesShape,
   unit: z.enum(FIGURE_UNITS),
   severity: z.enum(["error", "warn"]),
@@ -81,6 +84,8 @@ const place = z.strictObject({
 
 export const judgedSchema = verdictSchema.extend({
   place,
+  /** What the budget measures. Absent in older checks. */
+  measures: measuresSchema.optional(),
   /** The command that runs the worst seed again. */
   replay: z.string().nullable(),
   /** The verdict's effect on the build: none, a warning, or a failure. */

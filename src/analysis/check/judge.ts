@@ -1,6 +1,13 @@
 import { max as greatest } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import type { Figure, Observation, Replication } from "../../result/figures/figure.ts";
+import {
+  forLimit,
+  hasCountedErrors,
+  ignoredErrorsNote,
+  MISSED_BY_ERRORS,
+  withoutErrors,
+} from "../../result/figures/latency-errors.ts";
 import { metricNotesOf } from "../../result/figures/metric-notes.ts";
 import { metricText } from "../../result/figures/metric-text.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
@@ -46,7 +53,17 @@ export function judge(
   const [figure] = figures as [Figure, ...Figure[]];
   const sides = [
     ...(max === undefined ? [] : [sideOf({ max }, "less", figures, replications, look)]),
-    ...(min === undefined ? [] : [sideOf({ min }, "more", figures, replications, look)]),
+    ...(min === undefined
+      ? []
+      : [
+          sideOf(
+            { min },
+            "more",
+            figures.map((own) => forLimit(own, "more")),
+            replications,
+            look,
+          ),
+        ]),
   ];
   const [{ better, estimate, margin, verdict, why, isDecidedByChance }] = sides.sort(
     (a, b) =>
@@ -65,7 +82,7 @@ export function judge(
     unit: figure.unit,
     severity: budget.severity === "warn" ? "warn" : "error",
     verdict,
-    why: [outages, why].filter(Boolean).join("; ") || null,
+    why: [outages, why, noteOnErrors(verdict, budget, figures)].filter(Boolean).join("; ") || null,
     ...(runsWithOutage > 0 && { runsWithOutage }),
     ...(isDecidedByChance && { isDecidedByChance }),
     estimate: estimate?.value ?? null,
@@ -96,6 +113,15 @@ const outageCount = (figures: readonly Figure[], { max, min }: Limit): number =>
   alignedRunsOf(figures).filter(
     ({ outage }) => outage !== undefined && marginOf(outage, max ?? null, min ?? null) < 0,
   ).length;
+
+/** A pass states the errors that it ignores, and a miss that only errors cause names the key that leaves them out. */
+function noteOnErrors(verdict: VerdictWord, { max }: Limit, figures: readonly Figure[]): string | null {
+  if (max === undefined) return null;
+  if (verdict === "pass") return ignoredErrorsNote(figures);
+  if (verdict !== "fail" || !hasCountedErrors(figures)) return null;
+  const isWithin = (some: readonly Figure[]) => (estimateOf(some, 0.5)?.value ?? Number.NaN) <= max;
+  return !isWithin(figures) && isWithin(figures.map(withoutErrors)) ? MISSED_BY_ERRORS : null;
+}
 
 /** The verdict on one limit, the maximum or the minimum. */
 interface Side {

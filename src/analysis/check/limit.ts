@@ -10,8 +10,6 @@ export interface Limit extends IncreaseLimits {
   severity: "error" | "warn" | "off";
   /** 0.5 to 1. */
   confidence: number;
-  /** The measured figure as a text, which is equal for budgets that differ only in names and limits. */
-  measures?: Readonly<Record<string, unknown>> | undefined;
   /** The id of the standard figure that measures the same, if there is one. */
   inEveryRun?: string | undefined;
 }

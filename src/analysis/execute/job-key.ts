@@ -1,7 +1,8 @@
 import { canonicalJson, type Json } from "../../result/json/canonical-json.ts";
 import { sha256Hex } from "../../result/json/sha-256.ts";
 import { simulationHash } from "../../result/simulation-hash.ts";
-import { measureOf } from "../../scenario/budgets/limits-of.ts";
+import { measuresOf } from "../../scenario/budgets/measures-of.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
 import { remember } from "../../scenario/remember.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Job } from "./finish.ts";
@@ -15,7 +16,7 @@ export const jobOf = (task: Task, version: string): Job => ({ key: jobKey(task, 
 
 /**
  * The key of a run: a hash of everything that affects its figures. Runs with the same key have the same figures, so one of them is enough.
- * Their result.json may still differ in other parts of the scenario, such as a budget's limit.
+ * Their result.json may still differ in other parts of the scenario, such as its prices.
  *
  * @returns SHA-256 in hex
  */
@@ -25,8 +26,9 @@ export function jobKey(
 ): string {
   const inputs = {
     version,
-    simulation: hashes(JSON.stringify(scenario), () => simulationHash(scenario)),
-    measured: measuredIn(scenario),
+    scenario: hashes(JSON.stringify(scenario), () =>
+      sha256Hex(canonicalJson([simulationHash(scenario), measuredIn(scenario)])),
+    ),
     seed,
     k: k ?? null,
     fromMs: fromMs ?? null,
@@ -38,11 +40,11 @@ export function jobKey(
   return sha256Hex(canonicalJson(inputs));
 }
 
-/** The measured figures of all budgets. They include names of budgets, faults and phases, because the figures contain these. */
+/** An architecture's run also depends on the limits: they lengthen its drain, and decide which doubts and assumptions its figures have. */
 function measuredIn(scenario: AnyScenario): Json {
-  const active = scenario.budgets.filter(({ severity }) => severity !== "off");
-  return active.map((budget) => {
-    const { id, fault, phase } = budget as { id: string; fault?: string; phase?: string };
-    return { names: [id, fault ?? null, phase ?? null], ...measureOf(budget, scenario) };
-  }) as Json;
+  const measures = scenario.budgets.flatMap((budget) =>
+    budget.severity === "off" ? [] : { id: budget.id, ...measuresOf(budget, scenario) },
+  );
+  const budgets = architectureOf(scenario)?.budgets.map(({ confidence: _, ...budget }) => budget);
+  return JSON.parse(JSON.stringify({ measures, budgets }));
 }

@@ -1,5 +1,6 @@
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
+import { forLimit } from "../../result/figures/latency-errors.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
 import { decisive, judgeable } from "../../result/figures/worst.ts";
 import type { Verdict } from "../check/check-report.ts";
@@ -91,7 +92,7 @@ function estimateValue(
 ): number | undefined {
   const [figure] = figures;
   if (figure === undefined) return undefined;
-  const mergedSlices = judgeable(mergedSlicesOf(figures.map((one) => ({ ...one, better }))), figure);
+  const mergedSlices = judgeable(mergedSlicesOf(figures.map((own) => forLimit(own, better))), figure);
   return decisive(mergedSlices, { ...figure, better }, (i) => estimateIn(mergedSlices[i] as MergedSlice))
     ?.value;
 }

@@ -1,6 +1,7 @@
 import type { Baseline } from "../../result/compare/baseline.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
+import { listText } from "../../result/text/listed.ts";
 import { type Arguments, textOption } from "../command.ts";
 import type { Runnable } from "../engine.ts";
 import { portablePath } from "../files/paths.ts";
@@ -47,7 +48,7 @@ export function withWindow(file: string, { window = {} }: Baseline, args: Argume
 export function refuseIncomparable(
   source: string,
   { engine, scenario, seeds }: Baseline,
-  { file, sha256, simulation, flags }: Runnable,
+  { file, sha256, simulation, flags, scenario: { budgets } }: Runnable,
 ): void {
   const isSame =
     scenario.simulation === undefined ? scenario.sha256 === sha256 : scenario.simulation === simulation;
@@ -64,8 +65,13 @@ export function refuseIncomparable(
     throw new InputError(
       `${source} is not comparable: hongbao ${engine.version}${build} wrote it, and this is ${version}. To regenerate it:\n${renew}`,
     );
+  const implied = budgets.flatMap((budget) => ("queue" in budget ? `queues.${budget.queue}.allowedLag` : []));
+  const hint =
+    implied.length === 0
+      ? ""
+      : ` A queueAge budget is part of the system, unless you set ${listText([...new Set(implied)])}.`;
   throw new InputError(
-    `${source} is not comparable: ${file} has changed since. To regenerate it:\n${renew}\nTo judge the change itself, use hongbao compare`,
+    `${source} is not comparable: ${file} has changed since.${hint} To regenerate it:\n${renew}\nTo judge the change itself, use hongbao compare`,
   );
 }
 

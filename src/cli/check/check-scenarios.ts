@@ -11,7 +11,7 @@ import {
 } from "../../analysis/check/check-report.ts";
 import { coarseVerdict } from "../../analysis/check/coarse-verdict.ts";
 import { Decision } from "../../analysis/check/decide.ts";
-import { budgetFigures } from "../../analysis/check/figures-of-runs.ts";
+import { budgetFigures, describedIn } from "../../analysis/check/figures-of-runs.ts";
 import { LOOKS, looksFor } from "../../analysis/check/limit.ts";
 import { type ReplicationOutcome, replicate } from "../../analysis/execute/replicate.ts";
 import { warningText } from "../../findings/run/caveat.ts";
@@ -185,6 +185,7 @@ export function checkedScenario(
     ...(architectureOf(scenario)?.plan !== undefined && { hasPlan: true as const }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,
+      measures: describedIn(budgetFigures(replications, verdict.id)).measures,
       place: places[verdict.budget] ?? { file, line: null, column: null },
       replay: verdict.worst === null ? null : replayCommand(file, [`--seed=${verdict.worst.seed}`, ...flags]),
       level: levelOf(verdict, policy),

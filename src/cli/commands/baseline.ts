@@ -102,7 +102,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
     "../../result/compare/baseline.ts"
   );
   const { engineVersion } = await import("../../result/engine-version.ts");
-  const figures = baselineFigures(replications, scenario.limits);
+  const figures = baselineFigures(replications);
   const text = encodeBaseline({
     format: BASELINE_FORMAT,
     version: BASELINE_VERSION,
@@ -152,18 +152,14 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const whole = ran.error === null && !ran.interrupted;
   const { sinceBaseline } = await import("../../analysis/check/baseline/since-baseline.ts");
   const verdicts = whole
-    ? judgeIncreases(
-        scenario.limits,
-        ran.replications,
-        sinceBaseline(baseline, ran.replications, scenario.limits),
-      )
+    ? judgeIncreases(scenario.limits, ran.replications, sinceBaseline(baseline, ran.replications))
     : [];
   const { checkedScenario, reportOf } = await import("../check/check-scenarios.ts");
   const report = reportOf([checkedScenario(scenario, ran, verdicts, policy)], [baseline.seeds.length]);
   await deliverCheck(report, targets, args, context);
   if (whole) {
     const { baselineFigures, differingFigures } = await import("../../analysis/check/baseline/measure.ts");
-    const now = baselineFigures(ran.replications, scenario.limits);
+    const now = baselineFigures(ran.replications);
     const { both, differing } = differingFigures(baseline.figures, now);
     await terminal.stderr.write(`${identityText(differing.length, both, source)}\n`);
   }

@@ -1,57 +1,51 @@
 import { hasIncrease } from "../../analysis/check/baseline/judge-increases.ts";
-import type { CheckReport, Judged, Policy } from "../../analysis/check/check-report.ts";
+import type { CheckReport, Policy, Verdict } from "../../analysis/check/check-report.ts";
 import type { Side } from "../../analysis/check/compare/compare-sides.ts";
-import { type ChangeOptions, judgeChanges } from "../../analysis/check/compare/judge-changes.ts";
-import type { Limit } from "../../analysis/check/limit.ts";
-import { budgetFigure } from "../../result/figures/budget-figures.ts";
-import { type Figure, type Replication, wholeFigure } from "../../result/figures/figure.ts";
+import { judgeChanges } from "../../analysis/check/compare/judge-changes.ts";
+import type { PairedRuns } from "../../analysis/check/compare/metric-pairs.ts";
+import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
+import type { Figure } from "../../result/figures/figure.ts";
 import { simulationHash } from "../../result/simulation-hash.ts";
-import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { separateFigures, withBudgetsOf } from "../../scenario/budgets/with-budgets-of.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
+import { workRangeOf } from "../../scenario/services/work-range.ts";
 import { checkedScenario, reportOf } from "../check/check-scenarios.ts";
 import type { Runnable } from "../engine.ts";
+import { storedLimits } from "./figures-of-result.ts";
 import type { ScenarioSides } from "./scenario-sides.ts";
 
-/**
- * Checks the change from A to B against the budgets of B.
- *
- * @param a runs that measured the budgets of B
- */
-function judgeSides(
+/** The runs of both sides with the budgets of B, and the verdicts on the change; no report if no budget limits one, or nothing was run. */
+interface JudgedPairs {
+  pairs: PairedRuns & { paired: boolean };
+  report: CheckReport | undefined;
+}
+
+function reportOn(
   side: Runnable,
-  a: readonly Replication[],
-  b: readonly Replication[],
+  { b }: PairedRuns,
+  verdicts: readonly Verdict[],
   policy: Policy,
-  options: ChangeOptions,
 ): CheckReport {
-  const verdicts = judgeChanges(side.limits, a, b, options);
   const ran = { replications: [...b], interrupted: false, error: null };
   return reportOf([checkedScenario(side, ran, verdicts, policy)], [b.length]);
 }
 
 const NOT_HELD = "a result does not contain this metric: compare the scenarios instead";
 
-/**
- * Checks the change against the budgets stored in the results of B, as far as results contain their figures. Returns undefined if no
- * budget limits a change.
- */
+/** Checks the change against the budgets stored in the results of B, as far as results contain their figures. */
 export function judgeResults(
   [a, b]: readonly [Side, Side],
-  pairs: { a: readonly Replication[]; b: readonly Replication[]; paired: boolean },
+  runs: JudgedPairs["pairs"],
   policy: Policy,
-): CheckReport | undefined {
+): JudgedPairs {
   const scenario = b.scenario.resolved as AnyScenario;
-  const limits = Array.isArray(scenario.budgets) ? limitsOf(scenario) : [];
-  const changeLimits = limits.filter(hasIncrease);
-  if (changeLimits.length === 0) return undefined;
-  const figureIds = new Set(pairs.b.flatMap(({ figures }) => figures.map(({ id }) => id)));
-  const missing = changeLimits.filter(({ inEveryRun = "" }) => !figureIds.has(inEveryRun));
-  const withBudgetFigures = (runs: readonly Replication[]) =>
-    runs.map((run) => ({
-      ...run,
-      budgets: changeLimits.flatMap((limit) => budgetFigureOf(limit, run, figureIds)),
-    }));
+  const limits = storedLimits(scenario);
+  if (!limits.some(hasIncrease)) return { pairs: runs, report: undefined };
+  const missing = [...runs.a, ...runs.b].flatMap(({ budgets }) =>
+    budgets.filter(({ parts }) => parts.length === 0),
+  );
+  const pairs = { ...runs, misfits: new Map(missing.map(({ id }) => [id, NOT_HELD])) };
   const { file, sha256, k } = b.about;
   const simulation = simulationHash(scenario);
   const side: Runnable = {
@@ -64,71 +58,86 @@ export function judgeResults(
     flags: [],
     window: k === null ? {} : { k },
   };
-  const report = judgeSides(side, withBudgetFigures(pairs.a), withBudgetFigures(pairs.b), policy, {
+  const verdicts = judgeChanges(limits, pairs, {
     isSame:
       pairs.paired && simulation === simulationHash(a.scenario.resolved) && a.about.engine === b.about.engine,
-    misfits: new Map(missing.map(({ id }) => [id, NOT_HELD])),
     ofSeeds: (seeds) => `results of ${seeds} seeds`,
   });
+  const report = reportOn(side, pairs, verdicts, policy);
   // A result does not name the scenario's file, so there is no command to repeat a run.
-  const withoutReplay = (verdict: Judged) => ({ ...verdict, replay: null });
-  return {
-    ...report,
-    scenarios: report.scenarios.map((checked) => ({
-      ...checked,
-      verdicts: checked.verdicts.map(withoutReplay),
-    })),
-  };
+  const scenarios = report.scenarios.map((checked) => ({
+    ...checked,
+    verdicts: checked.verdicts.map((verdict) => ({ ...verdict, replay: null })),
+  }));
+  return { pairs, report: { ...report, scenarios } };
 }
 
-/** The figure that a budget limits, with the budget's id. It has no data if results do not contain it. */
-function budgetFigureOf(
-  { id, inEveryRun, measures }: Limit,
-  { figures }: Replication,
-  figureIds: ReadonlySet<string>,
-): Figure[] {
-  if (inEveryRun !== undefined && figureIds.has(inEveryRun))
-    return figures.filter((figure) => figure.id === inEveryRun).map((figure) => ({ ...figure, id }));
-  const text = String(measures?.figure);
-  // Figures of labs without a unit of their own are times.
-  const { unit, better } = budgetFigure(text) ?? { unit: "ms", better: "less" };
-  const about = { id, text, unit, better };
-  return [wholeFigure(about, { fromMs: 0, toMs: 0 }, [])];
-}
-
-interface JudgedSides {
-  sides: [Side, Side];
-  /** The verdicts on the change; undefined if no budget of B limits a change, or nothing was run. */
-  report: CheckReport | undefined;
-}
+/** Runs scenarios: one for each side, or one for both. Returns undefined if interrupted. */
+type RunSides = (runs: readonly AnyScenario[]) => Promise<[Side, Side] | undefined>;
 
 /**
- * Runs both sides and judges the change. The runs of A also measure the figures that the budgets of B limit.
+ * Runs both sides and judges the change. Each of the returned sides has the figures of its own budgets.
  *
  * @param isSame whether both sides simulate the same: then one run serves both
- * @param run runs these scenarios: one for each side, or one for both
  */
 export async function judgeScenarios(
   { sides: [a, b], flags }: ScenarioSides,
   isSame: boolean,
   policy: Policy,
-  run: (runs: readonly AnyScenario[]) => Promise<[Side, Side] | undefined>,
-): Promise<JudgedSides | undefined> {
-  const changeBudgets = b.limits.flatMap((limit, i) =>
-    hasIncrease(limit) ? (b.scenario.budgets[i] ?? []) : [],
-  );
-  const { scenario, misfits } = withBudgetsOf(a.scenario, changeBudgets as AnyScenario["budgets"]);
-  const ran = await run(isSame ? [b.scenario] : [scenario, b.scenario]);
+  run: RunSides,
+): Promise<(JudgedPairs & { sides: [Side, Side] }) | undefined> {
+  const ran = await runBoth(a.scenario, b.scenario, isSame, run);
   if (ran === undefined) return undefined;
-  const [ranA, ranB] = ran;
-  const { own: runsOfA, also: runsForB } = separateFigures(ranA.replications);
-  const sides: [Side, Side] = [{ ...ranA, replications: runsOfA }, ranB];
-  if (changeBudgets.length === 0 || ranB.replications.length === 0) return { sides, report: undefined };
-  const side = { ...b, flags: [...flags, ...b.flags] };
-  const report = judgeSides(side, isSame ? ranB.replications : runsForB, ranB.replications, policy, {
-    isSame,
-    misfits: new Map([...misfits].map(([id, why]) => [id, `side A cannot measure it: ${why}`])),
-    ofSeeds: (seeds) => `--seeds ${seeds}`,
+  if (!b.limits.some(hasIncrease) || ran.pairs.b.length === 0) return { ...ran, report: undefined };
+  const judge = (pairs: PairedRuns) =>
+    judgeChanges(b.limits, pairs, { isSame, ofSeeds: (seeds) => `--seeds ${seeds}` });
+  let verdicts = judge(ran.pairs);
+  const [rangeOfA, rangeOfB] = [a, b].map(({ scenario }) => {
+    const architecture = architectureOf(scenario);
+    return architecture && workRangeOf(architecture);
   });
-  return { sides, report };
+  const range = rangeOfB ?? rangeOfA;
+  // As in a check, a pass must hold at both ends of the fitted work.
+  if (range !== undefined && !isSame && verdicts.some(({ verdict }) => verdict === "pass"))
+    for (const end of [0, 1]) {
+      const atEnd = await runBoth(
+        rangeOfA?.ends[end] ?? a.scenario,
+        rangeOfB?.ends[end] ?? b.scenario,
+        false,
+        run,
+      );
+      if (atEnd === undefined) return undefined;
+      const others = judge(atEnd.pairs);
+      verdicts = verdicts.map((own, i) =>
+        own.verdict !== "pass" || others[i]?.verdict === "pass"
+          ? own
+          : { ...own, verdict: "undecided", why: range.why },
+      );
+    }
+  return { ...ran, report: reportOn({ ...b, flags: [...flags, ...b.flags] }, ran.pairs, verdicts, policy) };
+}
+
+/** The first scenario that is run measures the budgets of both sides. */
+async function runBoth(a: AnyScenario, b: AnyScenario, isSame: boolean, run: RunSides) {
+  const { scenario, misfits } = isSame ? withBudgetsOf(b, a) : withBudgetsOf(a, b);
+  const ran = await run(isSame ? [scenario] : [scenario, b]);
+  if (ran === undefined) return undefined;
+  const { own, also } = separateFigures(ran[0].replications);
+  const [ofA, ofB, asInB] = isSame ? [also, own, own] : [own, ran[1].replications, also];
+  const isOnlyInA = (figure: Figure) =>
+    b.budgets.every(({ id, severity }) => id !== budgetIdOf(figure) || severity === "off");
+  const sides: [Side, Side] = [
+    { ...ran[0], replications: ofA },
+    { ...ran[1], replications: ofB },
+  ];
+  const pairs = {
+    a: ofA.map((run, i) => ({
+      ...run,
+      budgets: [...(asInB[i]?.budgets ?? []), ...run.budgets.filter(isOnlyInA)],
+    })),
+    b: ofB,
+    paired: true,
+    misfits: new Map(isSame ? [] : [...misfits].map(([id, why]) => [id, `side A cannot measure it: ${why}`])),
+  };
+  return { sides, pairs };
 }

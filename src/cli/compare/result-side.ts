@@ -5,7 +5,7 @@ import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
-import type { Scenario } from "../../scenario/scenario.ts";
+import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
 import { readAnyResult } from "../files/read-result.ts";
 import { readText } from "../files/read-text.ts";
 import { fileProblem, InputError } from "../input-error.ts";
@@ -28,13 +28,14 @@ export async function isResult(path: string): Promise<boolean> {
 /**
  * Results of one scenario with different seeds: a file, the result.json of a folder, or the result.json of each of its subfolders.
  *
+ * @param judge the side whose budgets apply; by default this side
  * @throws InputError if a file cannot be read, or if results differ in more than their seeds
  */
-export async function resultSide(path: string): Promise<Side> {
+export async function resultSide(path: string, judge?: Side): Promise<Side> {
   const files = await resultFiles(path);
   const replications: Replication[] = [];
   let first: AnyResult | undefined;
-  const { figuresOfResult } = await import("./figures-of-result.ts");
+  const { budgetsOfResult, figuresOfResult } = await import("./figures-of-result.ts");
   for (const file of files) {
     const result = await readAnyResult(file);
     first ??= result;
@@ -47,7 +48,8 @@ export async function resultSide(path: string): Promise<Side> {
       throw new InputError(`${file} has the same seed as another result of ${path}: ${result.seed}`);
     const { seed, events, complete, incompleteBecause } = result;
     const figures = figuresOfResult(result);
-    replications.push({ seed, events, complete, incompleteBecause, budgets: [], figures });
+    const budgets = budgetsOfResult(result, figures, (judge ?? first).scenario.resolved as AnyScenario);
+    replications.push({ seed, events, complete, incompleteBecause, budgets, figures });
   }
   if (first === undefined) throw new InputError(`${path} and its subfolders contain no result.json`);
   const { scenario, engine } = first;

@@ -4,6 +4,7 @@ import type { Task, TaskOutcome } from "../../analysis/execute/task.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import type { Result } from "../../result/result.ts";
+import { isOfOtherSide } from "../../scenario/budgets/with-budgets-of.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import type { Checkable, Runnable } from "../engine.ts";
@@ -92,6 +93,7 @@ async function ownResult(text: string, sha256: string, { resolved }: Side["scena
   const result = decodeResult(text);
   return {
     ...result,
+    ...(result.goals && { goals: result.goals.filter((goal) => !isOfOtherSide(goal)) }),
     scenario: { ...result.scenario, sha256, resolved: resolved as Result["scenario"]["resolved"] },
   };
 }

@@ -20,7 +20,12 @@ export async function readChecked(source: string, scenario: Result["scenario"]):
   const found =
     scenarios.find(({ sha256 }) => sha256 === scenario.sha256) ??
     scenarios.find((checked) => isOfScenario(checked, scenario));
-  if (found !== undefined) return { ...found, verdicts: found.verdicts.map(upgradedVerdict) };
+  if (found !== undefined) {
+    const verdicts = found.verdicts.map(upgradedVerdict);
+    if (found.sha256 === scenario.sha256) return { ...found, verdicts };
+    const { unlessOutdated } = await import("../check/outdated-verdict.ts");
+    return { ...found, verdicts: verdicts.map((verdict) => unlessOutdated(verdict, scenario)) };
+  }
   const judged = scenarios.map(({ name }) => `"${name}"`).join(", ");
   throw new InputError(
     `${source} contains verdicts on ${judged || "no scenario"}, expected the scenario of the result, "${scenario.name}", with the same values`,

@@ -1,5 +1,6 @@
 import { min, range, sum } from "d3-array";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { ignoredErrorsText, MISSED_BY_ERRORS } from "../../result/figures/latency-errors.ts";
 import { countsUnanswered, STOPPED_QUEUE } from "../../result/figures/metric-notes.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { type JsonRecord, textMember } from "../../result/resolved.ts";
@@ -18,9 +19,13 @@ const STOPPED_QUEUE_NOTE = `${STOPPED_QUEUE}, so its messages count as too old`;
 /** How a goal counts, where its verdict would otherwise seem to contradict the harm. */
 export function countingNotes(result: Result, goal: Goal): Note[] {
   const rule = hasPackets(result) ? undefined : RULES[figureOfGoal(result, goal)];
-  return present(rule?.(result, goal, budgetOf(result, goal) ?? {}) ?? []).map((text) =>
-    note("counting", text, [goal.id]),
-  );
+  const texts = rule?.(result, goal, budgetOf(result, goal) ?? {}) ?? [];
+  return present([errorsNote(goal), ...texts]).map((text) => note("counting", text, [goal.id]));
+}
+
+function errorsNote(goal: Goal): string | false {
+  if (goal.isMissedByErrors) return MISSED_BY_ERRORS;
+  return goal.isKept === true && goal.ignoredErrors !== undefined && ignoredErrorsText(goal.ignoredErrors);
 }
 
 type Rule = (result: Result, goal: Goal, budget: JsonRecord) => (string | false)[];
@@ -35,8 +40,11 @@ const RULES: Readonly<Record<string, Rule>> = {
     const slow = slowAnswers(result).find(({ id }) => id === budgetIdOf(goal));
     const hasLosses = areManyRequests(result, unansweredRequests(result, step));
     return [
-      isBeyond(goal) && (slow?.isTippedByLosses ?? goal.inTime !== undefined) && "errors count as too slow",
-      !isBeyond(goal) && hasLosses && !countsUnanswered(goal) && ONLY_ANSWERS,
+      isBeyond(goal) &&
+        !errorsNote(goal) &&
+        (slow?.isTippedByLosses ?? goal.inTime !== undefined) &&
+        "errors count as too slow",
+      !isBeyond(goal) && !errorsNote(goal) && hasLosses && !countsUnanswered(goal) && ONLY_ANSWERS,
       slow !== undefined &&
         hasClosedClients(result, step) &&
         "these clients wait for each response before they send again, so real users would see more slow responses",

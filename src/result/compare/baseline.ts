@@ -1,17 +1,13 @@
 import { z } from "zod";
 import { FIGURE_UNITS } from "../figures/figure.ts";
+import { measuresSchema } from "../figures/measures.ts";
 import { brokenPlaces } from "../json/broken-places.ts";
 import { parseJson } from "../json/parse-json.ts";
 
 export const BASELINE_FORMAT = "hongbao-baseline";
 export const BASELINE_VERSION = 1;
 
-const figure = z.strictObject({
-  /** Whether it is the figure of a budget, or a standard figure of every run. Both may have the same id. */
-  of: z.enum(["budgets", "figures"]),
-  id: z.string(),
-  text: z.string(),
-  unit: z.enum(FIGURE_UNITS),
+const values = z.strictObject({
   /** The value over all seeds. */
   value: z.number(),
   /** The value of each seed; null if a seed has none. */
@@ -22,8 +18,21 @@ const figure = z.strictObject({
   samples: z.number(),
   /** For a share, the number of trials of each seed; 0 for other figures. */
   trials: z.array(z.number()),
-  /** The budget without its name and limits. It identifies the figure if the budget was renamed. */
-  measures: z.record(z.string(), z.unknown()).optional(),
+});
+
+const figure = z.strictObject({
+  /** Whether it is the figure of a budget, or a standard figure of every run. Both may have the same id. */
+  of: z.enum(["budgets", "figures"]),
+  id: z.string(),
+  text: z.string(),
+  unit: z.enum(FIGURE_UNITS),
+  ...values.shape,
+  /** What the budget measures. It identifies the figure if the budget was renamed. */
+  measures: measuresSchema.optional(),
+  /** The time with which errors or lost messages count, if there were any [ms]. */
+  lossesCountAsMs: z.number().optional(),
+  /** The values without these losses; null if too few samples remain. */
+  responses: values.nullable().optional(),
 });
 
 /** A scenario's figures for each seed. This file is committed, and later runs are compared with it. */
@@ -83,7 +92,9 @@ export function decodeBaseline(text: string): Baseline {
     );
   const { seeds, figures } = checked.data;
   const short = figures.find((figure) =>
-    [figure.each, figure.without, figure.trials].some(({ length }) => length !== seeds.length),
+    [figure, figure.responses ?? figure]
+      .flatMap(({ each, without, trials }) => [each, without, trials])
+      .some(({ length }) => length !== seeds.length),
   );
   if (short !== undefined)
     throw new BaselineFormatError(`does not have one value for each seed at ${short.id}`);

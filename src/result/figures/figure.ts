@@ -3,6 +3,7 @@ import { needSchema } from "../parts/need.ts";
 import { peopleSchema } from "../schema/people.ts";
 import { assumesSchema } from "../schema/verdict-assumption.ts";
 import type { Span } from "../span.ts";
+import { measuresSchema } from "./measures.ts";
 import { metricNotesShape } from "./metric-notes.ts";
 
 /**
@@ -17,8 +18,11 @@ const observation = z.discriminatedUnion("kind", [
     bins: z.array(z.number()),
     /** Number of values. */
     samples: z.number(),
-    /** Requests among them without an answer, which count as too late. */
+    /** Requests among them without an answer, which count as too late, and their bin. */
     unanswered: z.number().optional(),
+    unansweredBin: z.number().optional(),
+    /** Errors that are not among the values. */
+    ignored: z.number().optional(),
     /** Values above the budget's maximum, if the budget has several slices or parts, and there are any. */
     beyond: z.number().optional(),
   }),
@@ -44,6 +48,8 @@ const observation = z.discriminatedUnion("kind", [
     kind: z.literal("level"),
     /** One number for each run, averaged over replications; null where the run has none. */
     value: z.number().nullable(),
+    /** If the value stands in for lost messages: the age of the others. */
+    withoutLosses: z.number().nullable().optional(),
     /** When the level was reached [ms since clock.start], if that is one moment. */
     atMs: z.number().optional(),
     /** The part with this level, if it is the highest of several parts. */
@@ -75,6 +81,7 @@ export const figureSchema = z.strictObject({
   /** For a budget: its `figure`, and its name as a JUnit case. */
   figure: z.string().optional(),
   caseName: z.string().optional(),
+  measures: measuresSchema.optional(),
   ...metricNotesShape,
   unit: z.enum(FIGURE_UNITS),
   /** The better direction. */

@@ -99,13 +99,14 @@ export function limitText(
 
 /** A budget with a value: "availability of browse requests is 83.2 %; it must be at least 99.9 %". */
 export function budgetText(
-  { text, unit, max, min, isUnrecovered }: NamedLimit,
+  { text, unit, max, min, isUnrecovered, isFromZero }: NamedLimit,
   value: number | null,
   digits = 3,
 ): string {
+  const unknown = isFromZero ? "is infinite, because the metric rose from 0" : "has no data";
   const measured =
     value === null
-      ? "has no data"
+      ? unknown
       : `is ${isUnrecovered ? "over " : ""}${distinctText(digits, value, unit, [max, min])}`;
   return `${text} ${measured}; it must be ${limitText(max, min, unit)}`;
 }
@@ -115,6 +116,7 @@ interface NamedLimit {
   readonly unit: FigureUnit;
   readonly max: number | null;
   readonly min: number | null;
+  readonly isFromZero?: true | undefined;
   readonly isUnrecovered?: true | undefined;
 }
 

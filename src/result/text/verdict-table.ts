@@ -26,6 +26,8 @@ export interface BudgetVerdict extends WithAssumptions, Readonly<MetricNotes> {
   readonly text: string;
   /** Set if the verdict is on a change of the metric. */
   readonly change?: "increase" | "decrease" | undefined;
+  /** Set if a relative increase has no estimate, because the metric rose from 0. */
+  readonly isFromZero?: true | undefined;
   /** Set if some runs meet the budget by far, and others miss it by far. */
   readonly isDecidedByChance?: true | undefined;
   readonly unit: FigureUnit;
@@ -178,6 +180,7 @@ function figureCells(judged: BudgetVerdict): string[] {
   const figure = estimate === null ? "-" : distinctText(digits, estimate, unit, [max, min]);
   const limit = limitText(max, min, unit);
   if (verdict === "fail" && isOfLostMessages(judged)) return ["messages lost", "-", limit, "-"];
+  if (judged.isFromZero) return ["up from 0", "-", limit, "-"];
   if (isOfStoppedQueue(judged)) return ["queue stopped", "-", limit, "-"];
   if (verdict === "fail" && judged.isUnrecovered) return [`over ${figure}`, "-", limit, "-"];
   const margin = estimate === null || judged.margin === null ? "-" : distanceText(estimate, max, min, unit);

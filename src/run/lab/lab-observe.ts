@@ -1,22 +1,30 @@
 import { type Figure, samplesForQuantile } from "../../result/figures/figure.ts";
 import { labFigure } from "../../result/lab/lab-figures.ts";
 import type { LabSettling } from "../../run/settling/settling.ts";
+import { measuresOf } from "../../scenario/budgets/measures-of.ts";
 import type { LabScenario } from "../../scenario/lab/lab-scenario.ts";
 import { type LabTallies, type LabTally, momentOf } from "./lab-tally.ts";
 
 /** The figures of a lab's budgets, without those that are off. */
 export function labBudgets(
-  { budgets }: LabScenario,
+  scenario: LabScenario,
   tallies: ReadonlyMap<string, LabTally>,
   settling: LabSettling,
 ): Figure[] {
-  return budgets.flatMap(({ id, of, figure, at, severity }) => {
+  return scenario.budgets.flatMap((budget) => {
+    const { id, of, figure, at, severity } = budget;
     if (severity === "off") return [];
     const tally = tallies.get(of);
     if (tally === undefined) throw new Error(`budget ${id}: there is no ${of}`);
     const unsettled = settling.of({ of, figure, at });
     const observed = figureOf(id, tally, at === undefined ? figure : momentOf(figure, at));
-    return [{ ...observed, ...(unsettled === undefined ? {} : { unsettled }) }];
+    return [
+      {
+        ...observed,
+        measures: measuresOf(budget, scenario),
+        ...(unsettled === undefined ? {} : { unsettled }),
+      },
+    ];
   });
 }
 

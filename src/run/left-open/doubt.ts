@@ -1,9 +1,9 @@
 import { type Figure, type Observation, sliceSpan } from "../../result/figures/figure.ts";
 import type { Span } from "../../result/span.ts";
+import { BEYOND } from "../../scenario/budgets/loss-rule.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { withMore } from "../../stats/log-bins.ts";
 import type { ObservedRun } from "../observe/observed.ts";
-import { BEYOND } from "../observe/unanswered.ts";
 
 /** Something that a run has left open, and that is not in the value of a figure. */
 export interface Doubt {

@@ -1,5 +1,6 @@
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
-import { type Figure, unansweredIn } from "../../result/figures/figure.ts";
+import type { Figure } from "../../result/figures/figure.ts";
+import { hasCountedErrors } from "../../result/figures/latency-errors.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { STEP_WINDOW_MS } from "../../scenario/windows.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
@@ -31,12 +32,11 @@ export function requestBudgetOf({
     case "latency":
     case "meanLatency": {
       const { slices: _, ...whole } = budget;
-      // If the figure leaves out unanswered requests, its slices must, too. A budget with a minimum counts only answers.
-      const hasUnanswered = figure.parts.some(({ slices }) => slices.some((seen) => unansweredIn(seen) > 0));
       return {
         ...whole,
         ...onlyPart(budget.judge, figure),
-        ...(!hasUnanswered && { min: 0 }),
+        // If the figure leaves out errors, its slices must, too.
+        ...(!hasCountedErrors([figure]) && { errors: "ignore", measures: undefined }),
       } as LatencyBudget;
     }
     default:

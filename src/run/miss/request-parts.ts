@@ -9,8 +9,8 @@ import type { Span } from "../../result/span.ts";
 import { silencesIn } from "../../scenario/flow/silence.ts";
 import type { ServiceWork } from "../../scenario/parts/services.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { namesOf } from "../../scenario/steps.ts";
 import type { ObservedRun } from "../observe/observed.ts";
-import { namesOf } from "../observe/request-outcomes.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
 import { isOfLatency, type ShareBudget } from "./request-budget.ts";
 

@@ -22,11 +22,15 @@ export function caseName(budget: Budget, scenario: Scenario, result: Result, not
   return [
     subjectText(budget, scenario, result),
     timeouts.length === 0 ? "" : ` (timeout ${timeouts.join(", ")})`,
-    olderNotesText(notes),
+    hasNotesInName(budget) ? olderNotesText(notes) : "",
     placeText(budget),
     periodText(budget, scenario, result),
   ].join("");
 }
+
+/** A latency or a queue's age says how it counts losses only if it has a `max` and no `min`. */
+const hasNotesInName = ({ figure, max, min }: Budget): boolean =>
+  !["latency", "meanLatency", "queueAge"].includes(figure) || (max !== undefined && min === undefined);
 
 const GROUPS = {
   core: "core requests",

@@ -22,7 +22,8 @@ import { quantileText } from "../../scenario/budgets/quantile-text.ts";
 import { faultInWords } from "../../scenario/names.ts";
 import { ownTimeout } from "../../scenario/patience.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
-import { namesOf, type Steps } from "./request-outcomes.ts";
+import { namesOf } from "../../scenario/steps.ts";
+import type { Steps } from "./request-outcomes.ts";
 
 /**
  * The name of a budget's metric, with the users and the period that it covers: "availability of browse requests during “line cut”".

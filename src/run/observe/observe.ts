@@ -21,6 +21,7 @@ import {
   isMisfit,
   measuredUntilMs,
 } from "../../scenario/budgets/budget-span.ts";
+import { BEYOND } from "../../scenario/budgets/loss-rule.ts";
 import { faultSpan, isLeftOut, namesOfParts } from "../../scenario/names.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { needsSets } from "../../scenario/services/work.ts";
@@ -31,7 +32,7 @@ import { staleAges } from "../collect/collect-money.ts";
 import { collectDatabases } from "../databases/collect-databases.ts";
 import { observeDatabase } from "../databases/database-budgets.ts";
 import { withFullLastSlice } from "./last-slice.ts";
-import { ageOfLost, neverAgeMs, withLastAge } from "./lost-messages.ts";
+import { ageOfLost, withLastAge, withLossAge } from "./lost-messages.ts";
 import { observeLatency, observeRecovery, observeRequests } from "./observe-requests.ts";
 import { type BudgetMeasurements, figuresOf, type ObservedRun, slicesOf } from "./observed.ts";
 import { stepNumbers } from "./request-outcomes.ts";
@@ -148,7 +149,7 @@ function observeLevels(budget: LevelBudget, { world, result }: ObservedRun, whol
     budget.figure === "queueAge" && scenario.sets.count === 1 ? { ...seen, part: "" } : seen;
   const parts = groups.map((group) => ({
     part: budget.judge === "each" ? (group[0] ?? "") : "",
-    slices: slices.map((slice) => named(lostIn(group, slice) ?? highestIn(group, slice))),
+    slices: slices.map((slice) => named(withLossAge(highestIn(group, slice), lostIn(group, slice)))),
   }));
   const lostMs = lostIn(budgetedParts, span)?.value;
   return { notes: lostMs ? { lostCountAsMs: lostMs } : {}, span, parts };
@@ -301,7 +302,7 @@ function observeBookLag(
   const lags = new Histogram();
   const stopped = stoppedBooks(book, world).map(({ centre }) => centre);
   const runMs = span.toMs - span.fromMs;
-  const neverMs = neverAgeMs(max, runMs);
+  const neverMs = Math.max(BEYOND * max, runMs);
   for (const idc of world.idcs) {
     for (const cell of idc.cells) {
       const centre = cell.books.find(({ name }) => name === book)?.centre;

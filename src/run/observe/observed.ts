@@ -4,6 +4,7 @@ import { type Figure, type Observation, samplesForQuantile } from "../../result/
 import type { MetricNotes } from "../../result/figures/metric-notes.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
+import { measuresOf } from "../../scenario/budgets/measures-of.ts";
 import type { Budget } from "../../scenario/scenario.ts";
 import { caseName } from "./case-name.ts";
 import { metricName } from "./metric-name.ts";
@@ -38,6 +39,7 @@ export function figuresOf(
   const { fromMs, toMs } = span;
   const figure = {
     figure: budget.figure,
+    measures: measuresOf(budget, scenario),
     ...notes,
     unit,
     better,

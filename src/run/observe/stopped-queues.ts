@@ -7,11 +7,12 @@ import { NOWHERE } from "../../model/network/paths.ts";
 import type { Steps } from "../../model/network/step-function.ts";
 import { UP } from "../../model/queues/broker-cluster.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { measuresOf } from "../../scenario/budgets/measures-of.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";
 import { type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import type { Budget } from "../../scenario/scenario.ts";
-import { allowsLost, neverAgeMs } from "./lost-messages.ts";
+import { withLossAge } from "./lost-messages.ts";
 import { type BudgetMeasurements, slicesOf } from "./observed.ts";
 
 /** The books of the sets in which a queue has stopped permanently. Messages that a working consumer has taken may still be finished. */
@@ -73,14 +74,15 @@ export function withStoppedAge(
   budget: Extract<Budget, { figure: "queueAge" }>,
   world: WorldSnapshot,
 ): BudgetMeasurements {
-  const { queue, max, min, when, slices, sets } = budget;
+  const { queue, max = NEVER, when, slices, sets } = budget;
   const { params, nowMs } = world;
   const { ttl = NEVER } = queuesByName(params.scenario.queues).get(queue) ?? {};
   const reachesEnd = when === undefined || ages.span.toMs >= params.toMs;
-  if (max === undefined || min !== undefined || !reachesEnd) return ages;
-  if (ttl <= max && allowsLost(budget, params.scenario)) return ages;
+  const { losses } = measuresOf(budget, params.scenario);
+  if (losses === undefined || !reachesEnd) return ages;
+  if (ttl < NEVER && ttl <= max && !losses.kinds.includes("lost")) return ages;
   const stopped = stoppedBooks(queue, world).filter(({ set }) => sets?.includes(set) ?? true);
-  const value = neverAgeMs(max, params.endMs - params.fromMs);
+  const value = Math.max(losses.asMs, params.endMs - params.fromMs);
   const spans = slicesOf(ages.span, slices?.each);
   const parts = ages.parts.map((measured) => {
     const { part } = measured;
@@ -99,7 +101,7 @@ export function withStoppedAge(
       part,
       slices: measured.slices.map((seen, i) => {
         const { fromMs, toMs } = spans[i] ?? ages.span;
-        return toMs > atMs ? { ...age, atMs: Math.max(fromMs, atMs) } : seen;
+        return toMs > atMs ? withLossAge(seen, { ...age, atMs: Math.max(fromMs, atMs) }) : seen;
       }),
     };
   });

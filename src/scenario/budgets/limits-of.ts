@@ -1,8 +1,6 @@
-import { INCREASE_LIMITS } from "../../result/compare/increase-limits.ts";
 import { isLoaded } from "../../result/figures/part-levels.ts";
 import { byKind } from "../by-kind.ts";
-import { curvesOf } from "../parts/traffic.ts";
-import type { AnyScenario, Budget, Scenario } from "../scenario.ts";
+import type { AnyScenario, Budget } from "../scenario.ts";
 
 /** The budgets of a scenario in the form that checks use. */
 export function limitsOf(scenario: AnyScenario) {
@@ -15,7 +13,6 @@ export function limitsOf(scenario: AnyScenario) {
     ...budget,
     max: limitValue(budget.max),
     min: limitValue(budget.min),
-    measures: measureOf(budget, scenario),
     inEveryRun: inEveryRun[i],
   }));
 }
@@ -28,11 +25,12 @@ function limitValue(limit: number | { value: number } | undefined): number | und
 /** Keys that restrict a budget to a part of the run. */
 const PARTIAL = ["regions", "carriers", "sets", "parts", "except", "when", "slices", "fault"];
 
-/** The id of the standard figure, measured in every run, that equals a budget's figure; undefined if there is none. */
+/** The id of the standard figure, measured in every run, that equals a budget's figure apart from its losses; undefined if there is none. */
 export function figureOfEveryRun(budget: Budget): string | undefined {
   const isPartial = PARTIAL.some((key) => (budget as Record<string, unknown>)[key] !== undefined);
-  if (isPartial || ("judge" in budget && (budget.judge === "each" || budget.judge === "eachStep")))
-    return undefined;
+  // Standard figures take all users together, and the worst of all components.
+  const usualJudge = "step" in budget || "steps" in budget ? "together" : "worst";
+  if (isPartial || ("judge" in budget && budget.judge !== usualJudge)) return undefined;
   switch (budget.figure) {
     case "latency":
       return `${budget.step}.${budget.clock}.p${Number((100 * budget.quantile).toPrecision(12))}`;
@@ -71,47 +69,4 @@ type Steps = Extract<Budget, { figure: "availability" }>["steps"];
 function ofSteps(steps: Steps, figure: string): string | undefined {
   if (typeof steps === "string") return `${steps}.${figure}`;
   return steps.length === 1 ? `${steps[0]}.${figure}` : undefined;
-}
-
-/** Keys that do not change what a budget measures. */
-const JUDGING: readonly string[] = ["id", "max", "min", ...INCREASE_LIMITS, "severity", "confidence"];
-
-/**
- * Describes what a budget measures. Two budgets with the same description have the same figure, whatever their ids and limits. Faults
- * and rounds are identified by their position, not by their name.
- */
-export function measureOf(
-  budget: AnyScenario["budgets"][number],
-  scenario: AnyScenario,
-): Record<string, unknown> {
-  const measure = Object.entries(budget).filter(
-    ([key, value]) => !JUDGING.includes(key) && value !== undefined,
-  );
-  return byKind<AnyScenario, Record<string, unknown>>(scenario, {
-    architecture: (architecture) => withPositions(measure, architecture),
-    lab: () => Object.fromEntries(measure),
-  });
-}
-
-function withPositions(members: readonly [string, unknown][], scenario: Scenario): Record<string, unknown> {
-  const { faults, traffic } = scenario;
-  const positionOf = (key: string, value: unknown): unknown => {
-    switch (key) {
-      case "when":
-        return withPositions(Object.entries(value as object), scenario);
-      case "fault":
-      case "during":
-      case "after":
-        return positions(faults, ({ name, kind }) => (name ?? kind) === value);
-      case "phase":
-        return curvesOf(traffic).map(([, { rounds }]) => positions(rounds, ({ name }) => name === value));
-      default:
-        return value;
-    }
-  };
-  return Object.fromEntries(members.map(([key, value]) => [key, positionOf(key, value)]));
-}
-
-function positions<T>(list: readonly T[], matches: (item: T) => boolean): number[] {
-  return list.flatMap((item, i) => (matches(item) ? [i] : []));
 }

@@ -9,7 +9,7 @@ export const coveredSteps = (budgets: Scenario["budgets"]): string[] =>
     const isOfAnswers = budget.figure === "recovery" || budgetFigure(budget.figure)?.tells === "whether";
     if (countsRequests(budget) && isOfAnswers) return [budget.steps].flat();
     // A request without an answer counts as too slow for a latency's `max`.
-    return "clock" in budget && budget.max !== undefined && budget.min === undefined ? [budget.step] : [];
+    return "clock" in budget && budget.max !== undefined && budget.errors !== "ignore" ? [budget.step] : [];
   });
 
 /** Names the requests that could fail without breaking a budget: requests with `core: false` that no budget lists. */

@@ -1,9 +1,11 @@
-import type { Figure, Replication } from "../../result/figures/figure.ts";
+import type { Replication } from "../../result/figures/figure.ts";
+import { architectureOf } from "../by-kind.ts";
 import type { AnyScenario } from "../scenario.ts";
 import { checkAny } from "../schema/check-tree.ts";
+import { type AnyBudget, measuresOf } from "./measures-of.ts";
 
 /** Prefix for the ids of another scenario's budgets. It cannot occur in a file, where ids have no spaces. */
-const MARK = "of B ";
+const MARK = "of the other side ";
 
 interface ScenarioWithBudgets {
   scenario: AnyScenario;
@@ -11,30 +13,78 @@ interface ScenarioWithBudgets {
   misfits: ReadonlyMap<string, string>;
 }
 
-/** Adds another scenario's budgets to a scenario, so that its runs measure them, too. This does not change the simulation. */
-export function withBudgetsOf(scenario: AnyScenario, budgets: AnyScenario["budgets"]): ScenarioWithBudgets {
-  const marked = budgets.map((budget) => ({ ...budget, id: `${MARK}${budget.id}` }));
-  const extended = (more: readonly object[]) =>
-    ({ ...scenario, budgets: [...scenario.budgets, ...more] }) as AnyScenario;
-  const all = extended(marked);
+export const isOfOtherSide = ({ id }: { readonly id: string }): boolean => id.startsWith(MARK);
+
+/** Adds another scenario's budgets to a scenario, so that its runs measure them, too. Each budget measures what it does in its own file. */
+export function withBudgetsOf(scenario: AnyScenario, other: AnyScenario): ScenarioWithBudgets {
+  const own: readonly AnyBudget[] = scenario.budgets;
+  const wanted = (other.budgets as readonly AnyBudget[]).filter(({ severity }) => severity !== "off");
+  const candidates = wanted.flatMap((budget) =>
+    onClockOf(scenario, budget, other).map((moved) => ({ budget, moved })),
+  );
+  const withBudgets = (budgets: readonly AnyBudget[]) => ({ ...scenario, budgets }) as AnyScenario;
+  const findings = checkAny(
+    withBudgets([...own, ...candidates.map(({ moved }, i) => ({ ...moved, id: `${MARK}${i}` }))]),
+  );
+  const checked = candidates.map((candidate, i) => ({
+    ...candidate,
+    finding: findings.find(({ path }) => path[0] === "budgets" && Number(path[1]) === own.length + i),
+  }));
   const misfits = new Map<string, string>();
-  for (const { path, complaint } of checkAny(all)) {
-    const budget = budgets[Number(path[1]) - scenario.budgets.length];
-    if (path[0] !== "budgets" || budget === undefined || misfits.has(budget.id)) continue;
-    misfits.set(budget.id, `${path.slice(2).join(".")}: expected ${complaint.expected}`);
-  }
-  return { scenario: extended(marked.filter((_, i) => !misfits.has(budgets[i]?.id ?? ""))), misfits };
+  const added = wanted.flatMap((budget): AnyBudget[] => {
+    const readings = checked.filter((candidate) => candidate.budget === budget);
+    const [fitting, second] = readings.filter(({ finding }) => finding === undefined);
+    if (fitting !== undefined && second === undefined)
+      return [{ ...fitting.moved, id: `${MARK}${budget.id}`, measures: measuresOf(budget, other) }];
+    const finding = fitting === undefined ? readings[0]?.finding : undefined;
+    misfits.set(
+      budget.id,
+      finding ? `${finding.path.slice(2).join(".")}: expected ${finding.complaint.expected}` : AMBIGUOUS,
+    );
+    return [];
+  });
+  const resolved = own.map((budget) =>
+    budget.severity === "off" ? budget : { ...budget, measures: measuresOf(budget, scenario) },
+  );
+  return { scenario: withBudgets([...resolved, ...added]), misfits };
+}
+
+const AMBIGUOUS = "when: the runs start at different times, so add this budget to both files";
+const DAY_MS = 86_400_000;
+
+/**
+ * The possible readings of a budget in a scenario that starts at another time. Its period may have been written as durations, with a date, or
+ * as times of day. A budget of the same id in that scenario tells which.
+ */
+function onClockOf(scenario: AnyScenario, budget: AnyBudget, source: AnyScenario): AnyBudget[] {
+  const periodOf = (some?: AnyBudget) => (some && "when" in some ? some.when : undefined) ?? {};
+  const when = periodOf(budget);
+  const ends = (["from", "to"] as const).filter((end) => when[end] !== undefined);
+  if (ends.length === 0) return [budget];
+  const startOf = (some: AnyScenario) => Date.parse(`${architectureOf(some)?.run.from}Z`);
+  const laterMs = startOf(source) - startOf(scenario);
+  const shifts = new Set([0, laterMs, laterMs - DAY_MS * Math.round(laterMs / DAY_MS)]);
+  const readings = [...shifts].map((ms) =>
+    Object.fromEntries(ends.map((end) => [end, (when[end] ?? 0) + ms])),
+  );
+  const twin = periodOf(scenario.budgets.find(({ id }) => id === budget.id));
+  const isTwin = (["from", "to"] as const).every((end) =>
+    readings.some((reading) => reading[end] === twin[end]),
+  );
+  return (isTwin ? [twin] : readings).map((period) => ({ ...budget, when: period }) as AnyBudget);
 }
 
 /** Separates the figures of such runs: for the scenario's own budgets, and for the other scenario's budgets with their original ids. */
 export function separateFigures(replications: readonly Replication[]): Record<"own" | "also", Replication[]> {
-  const isMarked = ({ id }: Figure) => id.startsWith(MARK);
   return {
-    own: replications.map((run) => ({ ...run, budgets: run.budgets.filter((figure) => !isMarked(figure)) })),
+    own: replications.map((run) => ({
+      ...run,
+      budgets: run.budgets.filter((figure) => !isOfOtherSide(figure)),
+    })),
     also: replications.map((run) => ({
       ...run,
       budgets: run.budgets
-        .filter(isMarked)
+        .filter(isOfOtherSide)
         .map((figure) => ({ ...figure, id: figure.id.slice(MARK.length) })),
     })),
   };

@@ -13,6 +13,7 @@ import {
   wholeRun,
 } from "../budgets/budget-span.ts";
 import { countsRequests } from "../budgets/counts-requests.ts";
+import { hasUpperLimit } from "../budgets/loss-rule.ts";
 import { faultSpan, namesOfParts } from "../names.ts";
 import { QUEUES, queuesByName } from "../parts/queues.ts";
 import type { Budget, Scenario } from "../scenario.ts";
@@ -32,6 +33,7 @@ export function checkBudgets(scenario: Scenario): Finding[] {
     const at: KeyPath = ["budgets", i];
     return [
       ...checkLimit(budget, at),
+      ...checkErrors(budget, at),
       ...checkLists(budget, at),
       ...checkReaders(budget, at),
       ...checkParts(budget, at, scenario),
@@ -49,6 +51,12 @@ function checkLimit(budget: Budget, at: KeyPath): Finding[] {
     return limitsIncrease(budget) ? [] : [contradiction(at, "max, min or maxIncrease", [], "none")];
   if (max === undefined || min === undefined || min <= max) return [];
   return [contradiction([...at, "min"], "at most max", [[...at, "max"]])];
+}
+
+function checkErrors(budget: Budget, at: KeyPath): Finding[] {
+  if (!("errors" in budget) || budget.errors !== "slow" || hasUpperLimit(budget)) return [];
+  const expected = "ignore, because errors count only towards max, maxIncrease and maxIncreaseBy";
+  return [contradiction([...at, "errors"], expected, [at])];
 }
 
 function checkLists(budget: Budget, at: KeyPath): Finding[] {

@@ -182,7 +182,11 @@ const ofRequests = {
   ).prefault("together"),
   ...inTime,
 };
-const ofTimes = { step: stepLeaf(), clock: clockLeaf(), ...inRegions, ...inTime };
+const errors = enumLeaf(
+  ["slow", "ignore"],
+  "Whether errors count as too slow (slow) or are left out (ignore). By default they count, unless another budget limits the errors of this request type alone",
+).optional();
+const ofTimes = { step: stepLeaf(), clock: clockLeaf(), errors, ...inRegions, ...inTime };
 
 /** Limits on the figures of a run: which figure, for which requests or parts, in which period, and with which confidence. */
 export const budgetsSchema = z

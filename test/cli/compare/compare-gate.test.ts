@@ -110,10 +110,7 @@ test("compare judges the budgets of side B only, and lists those that only A has
   expect(code).toBe(0);
   expect(verdicts).toMatchObject([{ id: "fast", verdict: "pass", place: { file: b, line: 7 } }]);
   // Apart from the verdicts, the comparison is the same as without --fail-on.
-  expect(leftOut.map(({ id, why }) => `${id}: ${why}`)).toEqual([
-    "fast: A measures “response.p99 of users”, but B measures “response.mean of users”",
-    "mine: only A has this metric",
-  ]);
+  expect(leftOut.map(({ id, why }) => `${id}: ${why}`)).toEqual(["mine: only A has this metric"]);
   expect(changes.map(({ path }) => path)).toContain("budgets.mine.id");
   expect(changes.filter(({ path }) => path.includes("of B"))).toEqual([]);
   const back = await scenarios([b, desk("none.yaml", "1s"), "--fail-on", "error"]);

@@ -25,6 +25,10 @@ test("A message that is given up misses a limit on the age, in the period in whi
   expect(plainText(goalWords(result, 0).value)).toMatch(/ \(\d+ lost messages\)$/);
 });
 
+test("A lost message also misses a maximum that has a minimum beside it.", async () => {
+  expect((await shop(GIVING_UP, `{${FRESH}, min: 0ms}`)).goals).toMatchObject([{ isKept: false }]);
+});
+
 test("A message that a full queue drops misses a limit on the age.", async () => {
   const { goals } = await resultOf(`
 traffic: {order: {background: [{from: 0s, to: 60s, rate: 40/s}]}}

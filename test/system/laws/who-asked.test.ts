@@ -104,9 +104,9 @@ services: {office: {servers: 1, threads: 2, cores: 2, queue: 2, does: [logic: 10
     expect((await verdictsOf(OFFICE, budgets(fast, answered(', severity: "off"')))).fast).toBe("fail");
   });
 
-  test("covers only answered requests if it has a minimum", async () => {
+  test("counts errors towards its maximum even if it has a minimum", async () => {
     const slow = "{id: slow, figure: latency, step: visit, min: 50ms, max: 1s}";
-    expect(await verdictsOf(OFFICE, budgets(slow))).toEqual({ slow: "pass" });
+    expect(await verdictsOf(OFFICE, budgets(slow))).toEqual({ slow: "fail" });
   });
 
   test("is missed in a slice whose requests were all unanswered, and ignores a slice without requests", async () => {

@@ -2,13 +2,23 @@ import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import type { BaselineFigure } from "../../../result/compare/baseline.ts";
 import { limitsIncrease } from "../../../result/compare/increase-limits.ts";
 import type { Figure, Replication } from "../../../result/figures/figure.ts";
+import {
+  hasCountedErrors,
+  IGNORE_ERRORS,
+  ignoredErrorsNote,
+  MISSED_BY_ERRORS,
+  withoutErrors,
+} from "../../../result/figures/latency-errors.ts";
+import { STOPPED_QUEUE } from "../../../result/figures/metric-notes.ts";
 import { metricText } from "../../../result/figures/metric-text.ts";
 import { unsettledIn } from "../../../result/figures/unsettled.ts";
+import { decisive, judgeable } from "../../../result/figures/worst.ts";
 import { inPlainWords } from "../../../result/lab/lab-figures.ts";
 import type { Verdict } from "../check-report.ts";
 import { figuresByKey } from "../figures-of-runs.ts";
 import { decided, finite, inTheLongRun, marginOf, samplesOf, unlessUntested } from "../judge.ts";
 import { alphaOf, type Limit, REPLICATIONS_MIN } from "../limit.ts";
+import { mergedSlicesOf } from "../merged-slice.ts";
 import { openText } from "../settle.ts";
 import { exactIncrease, type Increase, increaseOf } from "./increase.ts";
 
@@ -83,19 +93,76 @@ export function judgeIncreases(
     );
   });
   return limits.map((limit) =>
-    verdictOf(limit, replications, earlier, alphaOf(limit.budget.confidence, 1, limits.length)),
+    verdictOnChange(limit, replications, earlier, alphaOf(limit.budget.confidence, 1, limits.length)),
   );
+}
+
+/**
+ * Errors count with a fixed time, which hides a change of the responses. So if the value includes that time, the responses alone must meet the
+ * limit, too. A decrease, like a minimum, concerns only responses.
+ */
+function verdictOnChange(
+  limit: IncreaseLimit,
+  replications: readonly Replication[],
+  earlier: Earlier,
+  alpha: number,
+): Verdict {
+  const { budget, kind, figures } = limit;
+  const [figure, ...others] = figures;
+  const pair = earlier.pairOf(budget, figure);
+  const whole = verdictOf(limit, pair, replications, earlier, alpha);
+  if (typeof pair !== "object" || pair.isExact) return whole;
+  const hasErrors = pair.before.responses !== undefined || pair.now.responses !== undefined;
+  const ofResponses = { ...limit, figures: [withoutErrors(figure), ...others.map(withoutErrors)] as const };
+  const responses = hasErrors
+    ? verdictOf(ofResponses, responsesOf(pair), replications, earlier, alpha)
+    : whole;
+  if (kind.sign < 0) return responses;
+  if (whole.verdict === "fail")
+    return responses.verdict === "pass" && hasCountedErrors(figures)
+      ? { ...whole, why: whole.why ?? MISSED_BY_ERRORS }
+      : whole;
+  const unknown = whyUnmeasured(figures);
+  const isHidden = hasErrors && (unknown !== undefined || figure.take === "mean");
+  if (isHidden && responses.verdict === "fail") return { ...responses, why: responses.why ?? HIDDEN };
+  if (unknown !== undefined) return verdictOf(limit, unknown, replications, earlier, alpha);
+  return isHidden && responses.verdict === "undecided" ? responses : whole;
+}
+
+const HIDDEN = "this is the increase without errors or lost messages, whose fixed time would hide it";
+
+function responsesOf({ before, now, isExact }: Pair): Pair | undefined {
+  if (before.responses === null || now.responses === null) return undefined;
+  return { before: { ...before, ...before.responses }, now: { ...now, ...now.responses }, isExact };
+}
+
+/** Why a value only stands in for a time that has no end, and so cannot show an increase; undefined if it was measured. */
+function whyUnmeasured(figures: IncreaseLimit["figures"]): string | undefined {
+  const [figure] = figures;
+  const { take, badSlices } = figure;
+  if (figures.some(({ isUnrecovered }) => isUnrecovered))
+    return "a run ended before the recovery, so the increase is unknown";
+  if (figures.some(({ hasStoppedQueue }) => hasStoppedQueue))
+    return `${STOPPED_QUEUE}, so the increase is unknown`;
+  const slices = judgeable(mergedSlicesOf(figures), figure);
+  const { samples = 0, unanswered = 0, value = 0 } = slices[decisive(slices, figure)?.at ?? -1] ?? {};
+  if (figures.some(({ lostCountAsMs: ms }) => ms !== undefined && (badSlices === 0 || value >= ms)))
+    return "lost messages count with a fixed age, so the increase is unknown. Limit them with a budget on lateRecords";
+  const isOfErrors = take === "mean" ? unanswered === samples : unanswered > (1 - take) * samples;
+  return unanswered > 0 && isOfErrors
+    ? `the value is the fixed time of errors, so the increase is unknown. ${IGNORE_ERRORS}`
+    : undefined;
 }
 
 function verdictOf(
   limit: IncreaseLimit,
+  pair: Pair | string | undefined,
   replications: readonly Replication[],
   earlier: Earlier,
   alpha: number,
 ): Verdict {
   const { budget, index, kind, max, figures } = limit;
   const [figure] = figures;
-  const pair = earlier.pairOf(budget, figure);
   const found = typeof pair === "object" ? changeOf(pair, kind, alpha) : undefined;
   const all = [...earlier.replications, ...replications];
   const unsettled = unsettledIn(figures);
@@ -115,6 +182,8 @@ function verdictOf(
     verdict: longRun.verdict,
     why: isOpen && found !== undefined ? reasonForNoVerdict(found, limit, earlier, alpha) : longRun.why,
     ...(typeof pair === "string" && longRun.verdict === "no data" ? { why: pair } : {}),
+    ...(longRun.verdict === "pass" && kind.sign > 0 && { why: ignoredErrorsNote(figures) }),
+    ...(found?.value === Number.POSITIVE_INFINITY && { isFromZero: true as const }),
     estimate: finite(found?.value),
     low: finite(found?.low),
     high: finite(found?.high),

@@ -1,43 +1,47 @@
 import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import type { BaselineFigure } from "../../../result/compare/baseline.ts";
-import type { Replication } from "../../../result/figures/figure.ts";
-import { canonicalJson, type Json } from "../../../result/json/canonical-json.ts";
+import type { Figure, Replication } from "../../../result/figures/figure.ts";
+import { withoutErrors } from "../../../result/figures/latency-errors.ts";
+import { isComparable, isSameScope } from "../../../result/figures/measures.ts";
 import { jackknifed } from "../estimate.ts";
-import { figuresByKey } from "../figures-of-runs.ts";
-import type { Limit } from "../limit.ts";
+import { describedIn, figuresByKey } from "../figures-of-runs.ts";
 
-/**
- * The figures of several runs in the form of a baseline, without figures that have too few samples.
- *
- * @param budgets the budgets whose figures are stored
- */
-export function baselineFigures(
-  replications: readonly Replication[],
-  budgets: readonly Limit[] = [],
-): BaselineFigure[] {
-  const measured = new Map(budgets.map(({ id, measures }) => [id, measures]));
-  return [...figuresByKey(replications)].flatMap(([key, figures]): BaselineFigure[] => {
-    const [figure] = figures;
-    const found = figures.length === replications.length ? jackknifed(figures) : undefined;
-    if (figure === undefined || found === undefined) return [];
-    const { value, without, each, samples, trials } = found;
-    const kind = key.startsWith("budgets/") ? "budgets" : "figures";
-    const measures = kind === "budgets" ? measured.get(budgetIdOf(figure)) : undefined;
-    return [
-      {
-        of: kind,
-        id: figure.id,
-        text: figure.text,
-        unit: figure.unit,
-        value,
-        each: each.map((own) => (Number.isNaN(own) ? null : own)),
-        without: [...without],
-        samples,
-        trials: [...trials],
-        ...(measures === undefined ? {} : { measures: { ...measures } }),
-      },
-    ];
-  });
+/** The figures of several runs in the form of a baseline, without figures that have too few samples. */
+export function baselineFigures(replications: readonly Replication[]): BaselineFigure[] {
+  return [...figuresByKey(replications)].flatMap(([key, figures]) =>
+    figures.length === replications.length
+      ? (baselineFigure(key.startsWith("budgets/") ? "budgets" : "figures", figures) ?? [])
+      : [],
+  );
+}
+
+/** One figure of several runs; undefined if it has too few samples. */
+export function baselineFigure(
+  of: BaselineFigure["of"],
+  figures: readonly Figure[],
+): BaselineFigure | undefined {
+  const [figure] = figures;
+  const values = valuesOf(figures);
+  if (figure === undefined || values === null) return undefined;
+  const { id, text, unit } = figure;
+  const described = describedIn(figures);
+  const responses = described.lossesCountAsMs !== undefined && {
+    responses: valuesOf(figures.map(withoutErrors)),
+  };
+  return { of, id, text, unit, ...values, ...described, ...responses };
+}
+
+function valuesOf(figures: readonly Figure[]) {
+  const found = jackknifed(figures);
+  if (found === undefined) return null;
+  const { value, without, each, samples, trials } = found;
+  return {
+    value,
+    each: each.map((own) => (Number.isNaN(own) ? null : own)),
+    without: [...without],
+    samples,
+    trials: [...trials],
+  };
 }
 
 /** Number of figures in a baseline that exist now, too, and of those that differ in any digit. */
@@ -46,20 +50,23 @@ export function differingFigures(
   now: readonly BaselineFigure[],
 ): { both: number; differing: string[] } {
   const both = then.flatMap((before) => {
-    const after = now.find(
-      ({ of, id, measures }) =>
-        of === before.of && id === before.id && isSameMeasure(before.measures ?? measures, measures),
-    );
+    const after = now.find((figure) => figure.id === before.id && isEarlierValue(before, figure));
     return after === undefined ? [] : [{ before, after }];
   });
   const differing = both.filter(({ before, after }) => !isSameFigure(before, after));
   return { both: both.length, differing: differing.map(({ before: { of, id } }) => `${of}/${id}`) };
 }
 
-/** Whether two budgets measure the same figure, whatever the order of their keys. */
-export function isSameMeasure(a: BaselineFigure["measures"], b: BaselineFigure["measures"]): boolean {
-  return canonicalJson((a ?? null) as Json) === canonicalJson((b ?? null) as Json);
+/** Whether a stored figure measures the same as a present one. Figures without a description are matched by id. */
+export function isEarlierValue(before: BaselineFigure, now: BaselineFigure): boolean {
+  if (before.of !== now.of) return false;
+  if (before.measures === undefined || now.measures === undefined) return before.id === now.id;
+  if (partOf(before.id) !== partOf(now.id)) return false;
+  return isSameFigure(before, now) ? isSameScope(before.measures, now.measures) : isComparable(before, now);
 }
+
+/** The part of an id, if each part is judged: "[sh]" in "fast[sh]". */
+const partOf = (id: string): string => id.slice(budgetIdOf({ id }).length);
 
 export function isSameFigure(a: BaselineFigure, b: BaselineFigure): boolean {
   const values = ({ value, each, without, samples, trials }: BaselineFigure) =>

@@ -2,17 +2,13 @@ import type { ComparedFigure, Comparison } from "../../../result/compare/compari
 import type { Figure, Replication } from "../../../result/figures/figure.ts";
 import { metricNotesOf } from "../../../result/figures/metric-notes.ts";
 import { metricText } from "../../../result/figures/metric-text.ts";
-import { olderNotesText } from "../../../result/json/older-budget-texts.ts";
 import { tBeyond, tQuantile } from "../../../stats/student.ts";
 import { jackknifeError } from "../bounds.ts";
 import { type Jackknifed, jackknifed } from "../estimate.ts";
-import { figuresByKey } from "../figures-of-runs.ts";
+import { type MetricPair, metricPairs, type PairedRuns } from "./metric-pairs.ts";
 
 /** Confidence of the intervals, and of the verdicts "better" and "worse" on all figures together. */
 export const CONFIDENCE = 0.95;
-
-/** A figure in the runs of each side. */
-type Sides = { isBudget: boolean; a: Figure[]; b: Figure[] };
 
 interface Measured {
   figure: Figure;
@@ -36,11 +32,12 @@ export function compareFigures(
   a: readonly Replication[],
   b: readonly Replication[],
   whole: boolean,
+  misfits?: PairedRuns["misfits"],
 ): ComparedFigures {
   const leftOut: Comparison["leftOut"] = [];
   const measured: Measured[] = [];
-  for (const sides of figuresOf(a, b)) {
-    const found = measure(sides);
+  for (const pair of metricPairs({ a, b, misfits })) {
+    const found = measure(pair);
     if ("why" in found) leftOut.push(found);
     else measured.push(found);
   }
@@ -52,50 +49,19 @@ export function compareFigures(
   return { figures: figures.sort((x, y) => rank(x) - rank(y) || size(y) - size(x)), leftOut };
 }
 
-/** The figures of both sides by id, in the order of A, then the figures that only B has. */
-function figuresOf(a: readonly Replication[], b: readonly Replication[]): Sides[] {
-  const ofA = figuresByKey(a);
-  const ofB = figuresByKey(b);
-  return [...new Set([...ofA.keys(), ...ofB.keys()])].map((key) => ({
-    isBudget: key.startsWith("budgets/"),
-    a: ofA.get(key) ?? [],
-    b: ofB.get(key) ?? [],
-  }));
-}
-
-/** A metric's name also depends on the rest of the scenario, such as its other request types. Its case name depends on the budget alone. */
-function isSameMetric(a: Figure, b: Figure): boolean {
-  const subjectOf = (figure: Figure) => figure.caseName?.replace(olderNotesText(figure), "") ?? figure.text;
-  return a.text === b.text || subjectOf(a) === subjectOf(b);
-}
-
-/** Only a side with errors or lost messages says how its metric counts them. If both sides say so, they have to count alike. */
-const countAlike = (a: Figure, b: Figure): boolean =>
-  (["errorsCountAsMs", "lostCountAsMs", "stoppedCountAsMs"] as const).every(
-    (member) => a[member] === undefined || b[member] === undefined || a[member] === b[member],
-  );
-
-function measure({ isBudget, a, b }: Sides): Measured | Comparison["leftOut"][number] {
-  const [ofA] = a;
-  const [ofB] = b;
-  const either = ofB ?? ofA;
-  if (either === undefined) throw new Error("a figure of neither side");
-  const notCompared = (why: string) => ({ id: either.id, text: either.text, why });
-  if (ofA === undefined) return notCompared("only B has this metric");
-  if (ofB === undefined) return notCompared("only A has this metric");
-  if (ofA.unit !== ofB.unit || !isSameMetric(ofA, ofB) || !countAlike(ofA, ofB) || ofA.take !== ofB.take)
-    return notCompared(`A measures “${metricText(ofA)}”, but B measures “${metricText(ofB)}”`);
-  if (a.length !== b.length) return notCompared("some runs do not have this metric");
+function measure({ isBudget, figure, a, b, why }: MetricPair): Measured | Comparison["leftOut"][number] {
+  const notCompared = (why: string) => ({ id: figure.id, text: figure.text, why });
+  if (why !== undefined) return notCompared(why);
   const inA = jackknifed(a);
   const inB = jackknifed(b);
   if (inA === undefined || inB === undefined) {
     const where = inA === undefined ? (inB === undefined ? "both" : "A") : "B";
-    return ofB.samplesMin > 1
-      ? notCompared(`too few samples in ${where}, ${ofB.samplesMin} needed`)
+    return figure.samplesMin > 1
+      ? notCompared(`too few samples in ${where}, ${figure.samplesMin} needed`)
       : { ...notCompared(`no samples in ${where}`), hasNoSamples: true };
   }
   return {
-    figure: { ...metricNotesOf(ofA), ...ofB },
+    figure: { ...metricNotesOf(a[0] ?? {}), ...figure },
     isBudget,
     a: inA,
     b: inB,

@@ -13,6 +13,7 @@ import type { Result } from "../../../result/result.ts";
 import { judgedSchema } from "../check-report.ts";
 import { answeredIn } from "../figures-of-runs.ts";
 import { CONFIDENCE, compareFigures } from "./compare-figures.ts";
+import type { PairedRuns } from "./metric-pairs.ts";
 
 /** A side of a comparison after its runs. */
 export interface Side {
@@ -43,7 +44,7 @@ function unevenRuns(side: "A" | "B", runs: readonly Replication[]): NonNullable<
 export function compareSides(
   a: Side,
   b: Side,
-  pairs: { a: readonly Replication[]; b: readonly Replication[]; paired: boolean },
+  pairs: PairedRuns & { paired: boolean },
   flags: readonly string[],
   version: string,
 ): Comparison {
@@ -60,7 +61,7 @@ export function compareSides(
     flags: [...flags],
     confidence: CONFIDENCE,
     changes: scenarioChanges(a.scenario, b.scenario).map((change) => ({ ...change })),
-    ...compareFigures(pairs.a, pairs.b, complete),
+    ...compareFigures(pairs.a, pairs.b, complete, pairs.misfits),
     ...(complete && uneven.length > 0 && { uneven }),
     complete,
   };

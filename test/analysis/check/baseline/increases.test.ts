@@ -39,7 +39,7 @@ function baselineOf(replications: readonly Replication[]): Baseline {
 }
 
 const check = (budgets: readonly Limit[], baseline: Baseline, now: readonly Replication[]) =>
-  judgeIncreases(budgets, now, sinceBaseline(baseline, now, budgets));
+  judgeIncreases(budgets, now, sinceBaseline(baseline, now));
 
 const limit = (changes: Partial<Limit>): Limit => ({
   id: "b",
@@ -146,21 +146,30 @@ test("Too few samples, then or now, give no data, and an interrupted run decides
   expect(say(enough, cut)?.verdict).toBe("undecided");
 });
 
-/** Two budgets on the same latency. That of "limited" is higher, because a budget with a `max` counts errors as too slow. */
-const TWINS = [limit({ id: "limited", max: 5000 }), limit({ maxIncrease: 0.05 })].map((budget) => ({
-  ...budget,
-  measures: { figure: "latency" },
-}));
+/** Two budgets on the same latency. That of "limited" is higher, because only it counts errors as too slow. */
+const TWINS = [limit({ id: "limited", max: 5000 }), limit({ maxIncrease: 0.05 })];
+const IGNORING = { figure: "latency" };
+const COUNTING = { ...IGNORING, losses: { kinds: ["failed" as const], asMs: 15_000 } };
 
 const twinRuns = (factor: number, errorsMs = 1000): Replication[] =>
-  runs(BEFORE.map((value) => level(value * factor))).map((run, i) => ({
+  runs(
+    BEFORE.map((value) => level(value * factor)),
+    { measures: IGNORING },
+  ).map((run, i) => ({
     ...run,
-    budgets: [figureOf(level((BEFORE[i] ?? 0) * factor + errorsMs), { id: "limited" }), ...run.budgets],
+    budgets: [
+      figureOf(level((BEFORE[i] ?? 0) * factor + errorsMs), {
+        id: "limited",
+        measures: COUNTING,
+        ...(errorsMs > 0 && { errorsCountAsMs: 15_000 }),
+      }),
+      ...run.budgets,
+    ],
   }));
 
 function twinBaseline(ids: readonly string[], errorsMs?: number): Baseline {
   const before = twinRuns(1, errorsMs);
-  const figures = baselineFigures(before, TWINS).filter(({ id }) => ids.includes(id));
+  const figures = baselineFigures(before).filter(({ id }) => ids.includes(id));
   return { ...baselineOf(before), figures };
 }
 
@@ -171,7 +180,7 @@ test.each([
   expect(check(TWINS, twinBaseline(["limited", "b"]), twinRuns(factor))).toMatchObject([{ verdict }]);
 });
 
-test("A new budget uses the earlier value of another budget only if both have the same value now.", () => {
+test("A new budget uses the earlier value of another budget only if both count the same errors.", () => {
   expect(check(TWINS, twinBaseline(["limited"]), twinRuns(1.5))).toMatchObject([{ verdict: "no data" }]);
   expect(check(TWINS, twinBaseline(["limited"], 0), twinRuns(1.5, 0))).toMatchObject([{ verdict: "fail" }]);
 });

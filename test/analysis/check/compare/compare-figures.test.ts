@@ -64,13 +64,13 @@ test("a figure is compared only if both sides have it, with the same meaning and
   const a = side([
     valueOf2("mine"),
     valueOf2("both"),
-    valueOf2("other", { text: "p99 of grab" }),
+    valueOf2("other", { text: "p99 of grab", measures: { step: "grab" } }),
     valueOf2("few"),
   ]);
   const few: Observation = { kind: "level", value: 1, samples: 1 };
   const b = side([
     valueOf2("both"),
-    valueOf2("other", { text: "p99 of open" }),
+    valueOf2("other", { text: "p99 of open", measures: { step: "open" } }),
     valueOf2("few", { samplesMin: 2 }, few),
     valueOf2("its"),
   ]);
@@ -122,10 +122,10 @@ test.each<MetricNotes>([{ isUnrecovered: true }, { ignoresLaterFault: true }])(
 );
 
 test("a budget is compared although another request type has changed the name of its metric", () => {
-  const named = (text: string, caseName: string) =>
-    side(...NOISE.map((noise) => [figureOf(level(100 + noise), { id: "up", text, caseName })]));
-  const before = named("availability of browse requests", "core requests answered");
+  const named = (text: string, steps: string) =>
+    side(...NOISE.map((noise) => [figureOf(level(100 + noise), { id: "up", text, measures: { steps } })]));
+  const before = named("availability of browse requests", "core");
   const idsBeside = (other: typeof before) => compareFigures(before, other, true).figures.map(({ id }) => id);
-  expect(idsBeside(named("availability of all requests", "core requests answered"))).toEqual(["up"]);
-  expect(idsBeside(named("availability of buy requests", "buy requests answered"))).toEqual([]);
+  expect(idsBeside(named("availability of all requests", "core"))).toEqual(["up"]);
+  expect(idsBeside(named("availability of buy requests", "buy"))).toEqual([]);
 });

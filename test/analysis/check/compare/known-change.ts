@@ -81,7 +81,7 @@ export function tallyOfChanges(
 ): { pass: number; fail: number; undecided: number; none: number } {
   const tally = { pass: 0, fail: 0, undecided: 0, none: 0 };
   const limit = { id: "known", severity: "error", confidence: 0.99, maxIncrease: 0.05 } as const;
-  const options = { isSame: false, misfits: new Map<string, string>(), ofSeeds: String };
+  const options = { isSame: false, ofSeeds: String };
   for (let i = 0; i < comparisons; i++) {
     const runs = (figure: KnownFigure, own: string) =>
       Array.from({ length: pairs }, (_, pair) =>
@@ -90,7 +90,7 @@ export function tallyOfChanges(
       );
     const a = runs(of(1), "/a");
     const b = runs(of(growth), "/b");
-    const [verdict] = judgeChanges([limit], a, b, options);
+    const [verdict] = judgeChanges([limit], { a, b }, options);
     if (verdict === undefined || verdict.verdict === "no data") throw new Error("a change without a verdict");
     tally[[...a, ...b].every(sawNothing) ? "none" : verdict.verdict]++;
   }

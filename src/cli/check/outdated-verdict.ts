@@ -1,0 +1,25 @@
+import type { Judged } from "../../analysis/check/check-report.ts";
+import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
+import { canonicalJson, type Json } from "../../result/json/canonical-json.ts";
+import type { Result } from "../../result/result.ts";
+import { measuresOf } from "../../scenario/budgets/measures-of.ts";
+import type { Scenario } from "../../scenario/scenario.ts";
+
+const OUTDATED = "the check judged this budget with another limit or metric than this run. Repeat the check";
+
+/** A stored verdict, or "undecided" if a result defines the budget of that id differently. */
+export function unlessOutdated(judged: Judged, { resolved }: Result["scenario"]): Judged {
+  const scenario = resolved as unknown as Scenario;
+  const budget = scenario.budgets?.find(
+    ({ id, severity }) => id === budgetIdOf(judged) && severity !== "off",
+  );
+  if (budget === undefined || judged.change !== undefined) return judged;
+  const { max = null, min = null } = budget;
+  const { measures } = judged;
+  const isSame =
+    max === judged.max &&
+    min === judged.min &&
+    (measures === undefined ||
+      canonicalJson(measures as Json) === canonicalJson(measuresOf(budget, scenario) as Json));
+  return isSame ? judged : { ...judged, verdict: "undecided", why: OUTDATED };
+}
