@@ -8,7 +8,7 @@ const { newPath, portal } = portalFolder();
 
 /** A system with errors and lost messages. Its queues state their `allowedLag`, so that no budget implies it. */
 const system = (logic = "20ms", threads = 50) => ({
-  run: "{to: 15s, drain: 15s}",
+  run: "{to: 20s, drain: 15s}",
   regions: "[{id: eu, users: 60%, campuses: [e1]}, {id: us, users: 40%, campuses: [u1]}]",
   traffic:
     "{page: {background: [{rate: 15/s}]}, list: {background: [{rate: 3/s}], rounds: [{name: sale, at: 3s, frames: [{after: 0s, rate: 5/s}, {after: 4s, rate: 5/s}]}]}}",
@@ -63,7 +63,7 @@ const EDITS: [id: string, Keys][] = [
   ["soon", { max: "2min" }],
   ["soon", { sets: "[set-00]" }],
   ["booked", { book: "logs" }],
-  ["busy", { of: "access" }],
+  ["busy", { of: "queues" }],
   ["busy", { parts: "[web]" }],
   ["lag", { except: "[db/u1]" }],
   ["radius", { hurt: "50%" }],
