@@ -47,6 +47,19 @@ export class WaitingLines {
     this.lengths[line] = this.lengths[line] + 1;
   }
 
+  /** Puts a member right behind another one, which is in that line. */
+  joinBehind(line: number, member: number, before: number): void {
+    if (member << 1 >= this.links.length) this.links = enlarge(this.links, member << 2);
+    const { ends, links } = this;
+    const behind = links[before << 1];
+    links[member << 1] = behind;
+    links[(member << 1) + 1] = before;
+    links[before << 1] = member;
+    if (behind === -1) ends[(line << 1) + 1] = member;
+    else links[(behind << 1) + 1] = member;
+    this.lengths[line] = this.lengths[line] + 1;
+  }
+
   leave(line: number, member: number): void {
     const { ends, links } = this;
     const behind = links[member << 1];

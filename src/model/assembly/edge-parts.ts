@@ -27,11 +27,11 @@ import type { CallChainParams } from "../requests/call-trips.ts";
 import { IdleConnections } from "../requests/idle-connections.ts";
 import { Population } from "../traffic/population.ts";
 import { eveningSteps } from "./evenings.ts";
-import { timeoutsMs } from "./handsets.ts";
+import { longestTimeoutsMs } from "./handsets.ts";
 
 export function makeEntries(params: WorldParams, region: RegionIndex): CarrierEntry[] {
-  const { carriers, client, network, regions } = params.scenario;
-  const giveUpMs = timeoutsMs(client.timeout);
+  const { carriers, network, regions } = params.scenario;
+  const giveUpMs = longestTimeoutsMs(params);
   const access = ACCESS_TYPES.map((type, i) => {
     const { rtt, loss, bursts, retransmit, radio } = carriers.access[type];
     return new AccessType({

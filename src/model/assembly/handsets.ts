@@ -3,8 +3,10 @@ import { openStream } from "../../kernel/random.ts";
 import { activeActions } from "../../scenario/names.ts";
 import { retriesOf, timeoutOf, triesForMs } from "../../scenario/patience.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import type { RequestSlot } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
+import { FIRST_OWN } from "../base/step.ts";
 import { ACCESS_TYPES, WIFI } from "../carriers/access-type.ts";
 import { accessOf } from "../carriers/air-path.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -14,13 +16,19 @@ import type { Journey } from "../requests/journey.ts";
 import { Client, type ClientPolicy, RetryBudget } from "../traffic/client.ts";
 
 /** How long a handset, or a client in the data centre, waits for the answer to one attempt, by access type [ms]. */
-export function timeoutsMs({ wifi, cellular }: Scenario["client"]["timeout"]): number[] {
+function timeoutsMs({ wifi, cellular }: Scenario["client"]["timeout"]): number[] {
   return [...ACCESS_TYPES.map((_, type) => (type === WIFI ? wifi : cellular)), wifi];
 }
 
 /** Timeouts by step number: own requests may have their own timeouts. */
 export function timeoutsByStep({ scenario, steps }: WorldParams): number[][] {
   return steps.map((step) => timeoutsMs(timeoutOf(scenario, step)));
+}
+
+/** By access type: the longest time that any request waits for an attempt [ms]. */
+export function longestTimeoutsMs(params: WorldParams): number[] {
+  const used = timeoutsByStep(params).slice(hasOnlyCustomRequests(params.scenario) ? FIRST_OWN : 0);
+  return ACCESS_TYPES.map((_, type) => Math.max(...used.map((timeouts) => timeouts[type])));
 }
 
 /** How the handsets of a region handle missing answers, by step. They share a retry budget. */

@@ -19,6 +19,7 @@ import type { Program } from "../requests/custom/program.ts";
 import { NONE, REQUEST_VERB_READ } from "../requests/custom/program.ts";
 import { Rows } from "../requests/custom/rows.ts";
 import type { Database } from "../sets/database.ts";
+import type { Slowdowns } from "../sets/slowdowns.ts";
 import { Arrivals } from "../traffic/arrivals.ts";
 import { curveIn } from "./traffic-curve.ts";
 
@@ -35,6 +36,7 @@ export function makeOwnData(
   { own, seed, k, scenario }: WorldParams,
   { index, name }: PlannedSet,
   database: Database,
+  slowdowns: Slowdowns | undefined,
 ): OwnData | undefined {
   if (own === undefined) return undefined;
   const { program, items } = own;
@@ -45,7 +47,13 @@ export function makeOwnData(
     backupPageMs: new Float64Array(pages),
     rows: items.map(
       (item) =>
-        new Rows(item, rowsIn(item, index), openStream(seed, `${item.name}/${name}`), hotIn(item, index)),
+        new Rows(
+          item,
+          rowsIn(item, index),
+          openStream(seed, `${item.name}/${name}`),
+          hotIn(item, index),
+          slowdowns,
+        ),
     ),
     done: makeIdempotencyStores(scenario, program),
   };

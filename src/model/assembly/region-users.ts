@@ -4,7 +4,7 @@ import { BANK } from "../../scenario/parts/bank.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { hasOnlyCustomRequests } from "../../scenario/steps.ts";
 import type { CallEnding, RequestSlot, StepNumber } from "../base/numbers.ts";
-import { OrderKeys } from "../base/ring.ts";
+import { OrderKeys, ringOf } from "../base/ring.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import { CellCalls } from "../requests/custom/cell-calls.ts";
 import { DirectPublishing } from "../requests/custom/direct-publishing.ts";
@@ -115,7 +115,10 @@ export class RegionUsers {
       ...this.makePublishing(program, draws),
       region,
       ownSets: ownSets.map(({ index }) => index),
-      homes: router.ring,
+      homes: ringOf(
+        ownSets.filter(({ joinsAtMs }) => joinsAtMs === 0).length,
+        scenario.sets.ring.virtualNodes,
+      ),
       setsOfGuests: setsOfGuests(params, region),
       keys: new OrderKeys(() => router.ring, params.k === 1 ? undefined : this.evenly("own ring", GOLDEN)),
       firstUser: region,

@@ -11,6 +11,8 @@ interface RateLimitOptions {
   burstRequests?: number;
   /** When k > 1: the limit's place among similar limits that share their load; default: no shared load. */
   among?: PlaceInLoad | undefined;
+  /** Corrects a wait for the calls of `slow` that will come during it; default: the rate stays. */
+  slowdowns?: { drainMs(nowMs: number, backlogMs: number): number } | undefined;
 }
 
 /**
@@ -29,6 +31,7 @@ export class RateLimit {
   private readonly normalRatePerMs: number;
   private readonly burst: number;
   private readonly among: PlaceInLoad | undefined;
+  private readonly slowdowns: RateLimitOptions["slowdowns"];
   /** Number of operations that used up capacity. At a coarse scale, it is this limit's share of the operations at all similar limits. */
   private charged = 0;
   private backlog = 0;
@@ -44,18 +47,20 @@ export class RateLimit {
     this.normalRatePerMs = this.ratePerMs;
     this.burst = burstRequests * (1 - 1 / k);
     this.among = k === 1 ? undefined : options.among;
+    this.slowdowns = options.slowdowns;
   }
 
   /** Adds an operation that arrives at `atMs`, or now. Returns when it may start [ms]. */
   arrive(nowMs: number, atMs = nowMs): number {
     this.arrived++;
-    const waitMs = this.backlogMs(nowMs);
+    const backlogMs = this.backlogMs(nowMs);
+    const waitMs = this.slowdowns === undefined ? backlogMs : +this.slowdowns.drainMs(nowMs, backlogMs);
     this.addWork(nowMs, this.among?.come(1) ?? 1);
     this.waitedMs += waitMs;
     return atMs + waitMs;
   }
 
-  /** Wait of an operation that would arrive at `nowMs` [ms]. */
+  /** Wait of an operation that would arrive at `nowMs`, at the current rate [ms]. */
   backlogMs(nowMs: number): number {
     const burst = this.among?.isApart === false ? SHARED_BURST : this.burst;
     return backlogWaitedFor(this.backlogAt(nowMs), burst) / this.ratePerMs;

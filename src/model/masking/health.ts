@@ -31,14 +31,20 @@ interface Peers {
    * of those could explain its slowness.
    */
   mayMask(isGray: boolean): boolean;
-  /** Share of failures of the part's peers in the long window, 0..1. */
-  failureShare(nowMs: number): number;
+  /** Share of failures of the part's peers in the long window for such calls, 0..1. */
+  failureShare(nowMs: number, proves: boolean): number;
 }
 
 /** Limits on failures in the short and in the long window. */
 interface Rules {
   short: CallRule;
   long: CallRule;
+}
+
+/** Recent calls of one kind. */
+interface Windows {
+  short: CallWindow;
+  long: CallWindow;
 }
 
 /**
@@ -55,14 +61,13 @@ export class Health {
   masks = 0;
   /** Number of the cell's services whose servers all fail their health checks. Call `followChecks` after a change. */
   servicesOut = 0;
-  readonly long: CallWindow;
 
   private readonly params: HealthParams;
   private readonly peers: Peers;
   private readonly sink: TimelineSink | undefined;
-  private readonly short: CallWindow;
+  private readonly provingCalls: Windows;
   /** Calls that may succeed without what has failed: an answer from a cache does not prove that the database works. */
-  private readonly independentCalls: CallWindow;
+  private readonly independentCalls: Windows;
   private readonly normalRules: Rules;
   private readonly evenRules: Rules;
   private readonly failsEvenly: (nowMs: number) => boolean;
@@ -72,6 +77,8 @@ export class Health {
   /** Whether independent calls failed, too, when the part was masked. Then their success counts as a success of the part. */
   private isSilent = false;
   private probing = false;
+  /** Whether the last probe succeeded without proving anything, so that the next call which does counts instead. */
+  private needsProof = false;
   private succeeded = 0;
   private openMs: number;
   private nextProbeMs = Number.POSITIVE_INFINITY;
@@ -105,9 +112,9 @@ export class Health {
     };
     this.rules = this.normalRules;
     this.failsEvenly = failsEvenly;
-    this.short = windowOf(params, scaleK);
-    this.independentCalls = windowOf(params, scaleK);
-    this.long = windowOf(params.gray, scaleK);
+    const windows = () => ({ short: windowOf(params, scaleK), long: windowOf(params.gray, scaleK) });
+    this.provingCalls = windows();
+    this.independentCalls = windows();
     this.openMs = params.open;
   }
 
@@ -139,35 +146,34 @@ export class Health {
     return true;
   }
 
-  /** Takes the outcome of a call, when the caller learns it. `slow` means that the call took too long. */
-  report(ok: boolean, slow: boolean, nowMs: number): void {
+  windowsOf(proves: boolean): Windows {
+    return proves ? this.provingCalls : this.independentCalls;
+  }
+
+  /**
+   * Takes the outcome of a call, when the caller learns it.
+   *
+   * @param slow whether the call took too long
+   * @param proves whether a success proves that the part works, because the call needed its database
+   * @param isNew whether the call was for a new order. Such calls reach a masked part only as probes
+   */
+  report(ok: boolean, slow: boolean, nowMs: number, proves = true, isNew = true): void {
     if (this.masked) {
-      this.reportMasked(ok && !slow, nowMs);
+      if (isNew || (proves && this.needsProof)) this.judgeProbe(ok && !slow, proves, nowMs);
       return;
     }
-    const { short, long } = this;
+    const { short, long } = this.windowsOf(proves);
     const rules = this.failsEvenly(nowMs) ? this.evenRules : this.normalRules;
     this.rules = rules;
     short.atLeast = rules.short.minCalls;
     long.atLeast = rules.long.minCalls;
     short.add(!ok, nowMs);
-    long.add(!ok || slow, nowMs);
+    if (proves || isNew) long.add(!ok || slow, nowMs);
     if (ok && !slow) return;
-    if (exceeds(short, rules.short)) this.maskFor(short, nowMs, false);
-    else if (exceeds(long, rules.long)) this.judgeGray(nowMs);
-  }
-
-  /** Takes the outcome of a call whose success does not prove that the part works: it may not need what has failed. */
-  reportIndependent(ok: boolean, nowMs: number): void {
-    if (this.masked) {
-      if (this.isSilent || !ok) this.reportMasked(ok, nowMs);
-      return;
-    }
-    const { independentCalls, normalRules, evenRules } = this;
-    this.rules = this.failsEvenly(nowMs) ? evenRules : normalRules;
-    independentCalls.atLeast = this.rules.short.minCalls;
-    independentCalls.add(!ok, nowMs);
-    if (!ok && exceeds(independentCalls, this.rules.short)) this.maskFor(independentCalls, nowMs, true);
+    this.isSilent = !proves;
+    if (exceeds(short, rules.short))
+      this.mask(nowMs, false, `${short.failures} of its last ${short.calls} calls failed`);
+    else if ((proves || isNew) && exceeds(long, rules.long)) this.judgeGray(nowMs, proves);
   }
 
   /** Masks or unmasks a cell by `servicesOut`. A mask that calls have caused ends only with probes. */
@@ -182,16 +188,10 @@ export class Health {
     } else this.holdBack(nowMs, why);
   }
 
-  private maskFor(calls: CallWindow, nowMs: number, isSilent: boolean): void {
-    this.isSilent = isSilent;
-    this.mask(nowMs, false, `${calls.failures} of its last ${calls.calls} calls failed`);
-  }
-
   /** Masks a part that fails now and then, or is slow, if it is worse than its peers. */
-  private judgeGray(nowMs: number): void {
-    const { long, params } = this;
-    if (long.failureShare < params.gray.peers * this.peers.failureShare(nowMs)) return;
-    this.isSilent = false;
+  private judgeGray(nowMs: number, proves: boolean): void {
+    const { long } = this.windowsOf(proves);
+    if (long.failureShare < this.params.gray.peers * this.peers.failureShare(nowMs, proves)) return;
     this.mask(
       nowMs,
       true,
@@ -199,9 +199,11 @@ export class Health {
     );
   }
 
-  private reportMasked(ok: boolean, nowMs: number): void {
+  private judgeProbe(ok: boolean, proves: boolean, nowMs: number): void {
     // Before the first probe, a success may belong to a call made before the failure.
     if (!this.probing) return;
+    this.needsProof = ok && !proves && !this.isSilent;
+    if (this.needsProof) return;
     this.succeeded = ok ? this.succeeded + 1 : 0;
     if (this.succeeded < this.params.successes) return;
     this.unmask(
@@ -217,8 +219,8 @@ export class Health {
     }
     const { open, openMax } = this.params;
     // Callers must not know of a fault in advance: a part is masked only after this caller has seen failures.
-    const evidence = isGray ? this.long : this.isSilent ? this.independentCalls : this.short;
-    if (!exceeds(evidence, isGray ? this.rules.long : this.rules.short))
+    const length = isGray ? "long" : "short";
+    if (!exceeds(this.windowsOf(!this.isSilent)[length], this.rules[length]))
       throw new InvariantError(this.part, "masked without the failures that its rule asks for", {
         timeMs: nowMs,
       });
@@ -232,6 +234,7 @@ export class Health {
     this.masked = true;
     this.masks++;
     this.probing = false;
+    this.needsProof = false;
     this.succeeded = 0;
     this.record(nowMs, "mask", "masked", why);
   }
@@ -251,9 +254,10 @@ export class Health {
     this.isMaskedByChecks = false;
     this.unmaskedMs = nowMs;
     this.rampsFromMs = nowMs;
-    this.short.clear();
-    this.independentCalls.clear();
-    this.long.clear();
+    for (const { short, long } of [this.provingCalls, this.independentCalls]) {
+      short.clear();
+      long.clear();
+    }
     this.record(nowMs, "unmask", "unmasked", why);
   }
 

@@ -53,7 +53,7 @@ export class Router {
     this.health = Array.from({ length: params.sets }, (_, set) => {
       const peers = {
         mayMask: (isGray: boolean) => this.masked < (isGray ? this.maskedMax.gray : this.maskedMax.masked),
-        failureShare: (nowMs: number) => this.failureShareBut(set, nowMs),
+        failureShare: (nowMs: number, proves: boolean) => this.failureShareBut(set, nowMs, proves),
       };
       return new Health(params.partOf(set), params.health, peers, sink, (nowMs) => failsAlike(set, nowMs));
     });
@@ -94,16 +94,12 @@ export class Router {
     return next;
   }
 
-  /**
-   * Reports the outcome of a call to a set. `slow` means that it took too long. A success proves that the set works only if the
-   * call needed its database (`proves`).
-   */
-  report(set: SetIndex, ok: boolean, slow: boolean, nowMs: number, proves = true): void {
+  /** Reports the outcome of a call to a set: see `Health.report`. */
+  report(set: SetIndex, ok: boolean, slow: boolean, nowMs: number, proves = true, isNew = true): void {
     if (this.params.byCalls === false) return;
     const health = this.health[set];
     const was = health.isMasked;
-    if (proves) health.report(ok, slow, nowMs);
-    else health.reportIndependent(ok, nowMs);
+    health.report(ok, slow, nowMs, proves, isNew);
     if (health.isMasked !== was) this.changed(set, nowMs);
   }
 
@@ -160,11 +156,12 @@ export class Router {
   }
 
   /** Share of failed calls over all other sets in use. */
-  private failureShareBut(set: SetIndex, nowMs: number): number {
+  private failureShareBut(set: SetIndex, nowMs: number, proves: boolean): number {
     let calls = 0;
     let failures = 0;
-    this.health.forEach(({ isMasked, long }, other) => {
-      if (other === set || isMasked) return;
+    this.health.forEach((health, other) => {
+      if (other === set || health.isMasked) return;
+      const { long } = health.windowsOf(proves);
       long.slide(nowMs);
       calls += long.calls;
       failures += long.failures;

@@ -64,6 +64,6 @@ export class DatabaseFaults {
     commits.slow(nowMs, slowness);
     reads.slow(nowMs, slowness);
     flush?.slow(slowness);
-    if (workers !== undefined) workers.slowness = slowness;
+    workers?.slow(nowMs, slowness);
   }
 }

@@ -3,6 +3,7 @@ import type { RandomStream } from "../../kernel/random.ts";
 import { Pool } from "../base/pool.ts";
 import type { RateLimit } from "../base/rate-limit.ts";
 import type { ReplicaGroup } from "../replicas/replica-group.ts";
+import type { Slowdowns } from "./slowdowns.ts";
 
 interface DatabaseOptions {
   /** Commits a second. */
@@ -19,7 +20,7 @@ interface DatabaseOptions {
  *
  * Its queues serve calls in their order, and callers compute in advance. So a commit that is known at `nowMs` and arrives at
  * `atMs` uses the queues of `nowMs` and ends correspondingly later. Otherwise all commits that arrive before it would wait for
- * it.
+ * it. The backlogs of the limit and of the workers drain at the same time, so a commit waits for the longer one.
  */
 export class Database {
   readonly commits: RateLimit;
@@ -64,7 +65,9 @@ export class Database {
   commit(nowMs: number, previous: number, atMs = nowMs, item = -1): number {
     const turnMs = this.commits.arrive(nowMs, atMs);
     const workedMs =
-      this.workers === undefined ? turnMs : this.workers.commit(nowMs, turnMs) + this.workers.tookMs;
+      this.workers === undefined
+        ? turnMs
+        : Math.max(turnMs, this.workers.commit(nowMs, atMs)) + this.workers.tookMs;
     const writtenMs = this.flush === undefined ? workedMs : this.flush.arrive(nowMs, workedMs);
     return this.group.write(writtenMs, previous, item);
   }
@@ -78,27 +81,33 @@ interface WorkersOptions {
   readMs: Distribution;
   commitMs: Distribution;
   stream: RandomStream;
+  slowdowns?: Slowdowns | undefined;
 }
 
 /** The cores or threads of a database, shared by reads and commits in the order of arrival. */
 export class Workers {
   readonly pool: Pool;
-  /** Wait and service time of the last operation [ms]. */
-  waitMs = 0;
+  /** Service time of the last operation [ms]. */
   tookMs = 0;
 
-  /** Factor on the time of each new operation. */
-  slowness = 1;
-
+  private slowness = 1;
+  private readonly slowdowns: Slowdowns | undefined;
   private readonly readMs: Distribution;
   private readonly commitMs: Distribution;
   private readonly stream: RandomStream;
 
-  constructor({ count, k, readMs, commitMs, stream }: WorkersOptions) {
+  constructor({ count, k, readMs, commitMs, stream, slowdowns }: WorkersOptions) {
     this.pool = new Pool({ servers: count, k });
     this.readMs = readMs;
     this.commitMs = commitMs;
     this.stream = stream;
+    this.slowdowns = slowdowns;
+  }
+
+  /** From `nowMs` on, each operation takes `factor` times as long as normal, including waiting ones. */
+  slow(nowMs: number, factor: number): void {
+    this.pool.stretch(factor / this.slowness, nowMs);
+    this.slowness = factor;
   }
 
   /** Starts a read that arrives at `atMs`, or now. Returns when a worker begins with it [ms]. */
@@ -113,9 +122,10 @@ export class Workers {
 
   private begin(nowMs: number, atMs: number, normalMs: number): number {
     const serviceMs = normalMs * this.slowness;
-    this.waitMs = this.pool.arrive(nowMs, serviceMs) - nowMs;
-    this.tookMs = serviceMs;
-    return atMs + this.waitMs;
+    const backlogMs = this.pool.arrive(nowMs, serviceMs) - nowMs;
+    const startMs = atMs + (this.slowdowns?.drainMs(nowMs, backlogMs) ?? backlogMs);
+    this.tookMs = this.slowdowns?.durationMs(startMs, normalMs) ?? serviceMs;
+    return startMs;
   }
 }
 

@@ -193,10 +193,10 @@ export class ReadPath {
     if (limit !== undefined && this.group.countReaders(nowMs) !== this.readers)
       this.slow(nowMs, this.slowness);
     const turnMs = limit === undefined ? atMs : limit.arrive(nowMs, atMs);
-    const startMs = workers === undefined ? turnMs : workers.read(nowMs, turnMs) + workers.tookMs;
-    const waitMs = turnMs - atMs + (workers?.waitMs ?? 0);
+    const startMs = workers === undefined ? turnMs : Math.max(turnMs, workers.read(nowMs, atMs));
+    const waitMs = startMs - atMs;
     this.waitedMs += waitMs;
     this.waitMaxMs = Math.max(this.waitMaxMs, waitMs);
-    return startMs;
+    return startMs + (workers?.tookMs ?? 0);
   }
 }

@@ -112,6 +112,7 @@ export interface OwnVisits {
   readonly isAnyFree: boolean;
   /** Whether the requests of a step use cells. `CellCalls` reports their successes, and counts what services do for them. */
   usesCells(step: StepNumber): boolean;
+  choosesSet(step: StepNumber): boolean;
   wasSlow(slot: RequestSlot): void;
   /** @param waitMs time until brokers have confirmed the messages of the visit */
   visited(slot: RequestSlot, nowMs: number, degraded: boolean, order: OrderNumber, waitMs: number): void;
@@ -208,8 +209,7 @@ export class SetCalls {
     const index = requests.isLuckless(slot)
       ? router.chooseAfter([], requests.ringKey(slot))
       : router.choose(requests.ringKey(slot), nowMs);
-    // At scale 1/k only one of the k users that this request represents is the probe. The others go to another set at once.
-    if (this.probesApart && index >= 0 && router.isMasked(index)) {
+    if (index >= 0 && this.probesSeparately(this.ownSets[index])) {
       this.probe(slot, index, nowMs);
       this.createIn(router.chooseAfter([index], requests.ringKey(slot)), slot, nowMs);
     } else this.createIn(index, slot, nowMs);
@@ -497,7 +497,7 @@ export class SetCalls {
 
   /**
    * Reports a call to its set's health, if the set belongs to this region. Grabs do not count, because the cache may answer them.
-   * Own requests that do not write count only if they fail.
+   * Own requests that do not write count apart from those that do.
    */
   private report(slot: RequestSlot, ok: boolean, nowMs: number, flags = 0): void {
     const { requests, own } = this;
@@ -514,13 +514,22 @@ export class SetCalls {
       isSlow,
       nowMs,
       step < FIRST_OWN || (own?.changes[requests.place(slot)] !== 0 && (flags & REPLY_WROTE_NOTHING) === 0),
+      own?.usesCells(step) ? own.choosesSet(step) : this.creates(slot),
     );
   }
 
   /** See `Router.report`. The router knows only the sets where this region creates orders. */
-  tellRouter(set: SetIndex, ok: boolean, isSlow: boolean, nowMs: number, proves: boolean): void {
+  tellRouter(
+    set: SetIndex,
+    ok: boolean,
+    isSlow: boolean,
+    nowMs: number,
+    proves: boolean,
+    isNew: boolean,
+  ): void {
     const index = this.ownIndex[set] ?? -1;
-    if (index >= 0 && this.own?.isAnyFree !== false) this.router.report(index, ok, isSlow, nowMs, proves);
+    if (index >= 0 && this.own?.isAnyFree !== false)
+      this.router.report(index, ok, isSlow, nowMs, proves, isNew);
   }
 
   /** Reports a call to its set's breaker. New orders do not count, because they can use other sets. */
@@ -541,6 +550,16 @@ export class SetCalls {
   /** The set that a new order tries first, perhaps as a probe; undefined if all are masked. */
   firstSet(slot: RequestSlot): number | undefined {
     return this.ownSets[this.router.choose(this.requests.ringKey(slot), this.sim.now)];
+  }
+
+  /** Whether a new order's first set gets a separate probe. At scale 1/k, only one of the k users that a request represents is the probe. */
+  probesSeparately(set: SetIndex): boolean {
+    return this.probesApart && this.router.isMasked(this.ownIndex[set]);
+  }
+
+  /** The set for the other users of a request that sends a separate probe; undefined if all sets are masked. */
+  setBesideProbe(slot: RequestSlot): number | undefined {
+    return this.ownSets[this.router.chooseAfter([], this.requests.ringKey(slot))];
   }
 
   /** The set that a new order tries after a failure; undefined if it has no try or no set left. */

@@ -67,7 +67,7 @@ export class SetCell {
    *
    * @param untilMs when the caller gives up
    * @param logicService service time at a logic server [ms]
-   * @returns `STATUS_OK` if the request is admitted, and `recordResponse` must follow; `STATUS_SET_BUSY` if overload control
+   * @returns `STATUS_OK` if the request is admitted, and `recordResponse` or `dropRequest` must follow; `STATUS_SET_BUSY` if overload control
    * refuses it; `STATUS_TOO_LATE` if its turn would come after `untilMs`
    */
   admitRequest(
@@ -134,6 +134,11 @@ export class SetCell {
   /** Tells overload control that the response to a request, admitted at `enteredMs`, leaves the set at `doneMs`. */
   recordResponse(enteredMs: number, doneMs: number): void {
     this.parts.overload.ended(doneMs - enteredMs, doneMs);
+  }
+
+  /** Tells overload control that an admitted request is lost, and gets no response. */
+  dropRequest(nowMs: number): void {
+    this.parts.overload.gone(nowMs);
   }
 
   // State and metrics

@@ -83,7 +83,7 @@ export function watchSets(world: World, idc: IdcDistrict, book: TraceRecorder, d
     around(door.own, "perform", (go, visit, cell, verb) => {
       const draft = draftOf(visit.from, visit.caller, visit.tag);
       const does = VERBS[verb];
-      if (draft !== undefined && does !== undefined)
+      if (draft !== undefined && does !== undefined && !visit.isQueued)
         addTraceEvent(draft, visit.doneMs, cell.parts.name, does);
       serve(draft, go);
       if (draft !== undefined) draft.atMs = Math.max(draft.atMs, visit.doneMs);

@@ -133,7 +133,7 @@ export const BUDGET_FIGURES = {
   utilisation: figure(
     "share",
     "less",
-    "The highest utilisation of a component in any 10 s. For a service, it is the mean of the running servers that get requests",
+    "The highest utilisation of a component in any 10 s. These windows are fixed, so a burst may be divided between two. For a service, it is the mean of the running servers that get requests",
     BY_MINUTE,
   ),
   timeToMask: figure(

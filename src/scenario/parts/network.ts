@@ -41,7 +41,8 @@ export const breakerTerms = {
 /** Circuit breakers for an access layer's calls about existing orders, to a set or another region that does not answer. */
 const breakersSchema = z.strictObject({
   per: enumLeaf(["region", "set"], {
-    description: "Whether there is a circuit breaker for each other region, or for each set",
+    description:
+      "Whether there is a circuit breaker for each other region, or for each set. They cover calls to the sets themselves, not to services with `shards: sets`",
     assumed: "a cut line affects all calls to a region",
   }).prefault("region"),
   ...breakerTerms,

@@ -21,7 +21,7 @@ function request(custom: CustomNames | undefined) {
   return z.strictObject({
     home: enumLeaf(
       ["user", "new"],
-      "Which set of the user's region serves the request: the set with the user's data (user), or any healthy set, because the request creates new data (new). If `does` names an item, the set with the item's row serves it, in any region",
+      "Which set of the user's region serves the request: the set with the user's data (user), or any healthy set, because the request creates new data (new). The requests in its `then`, and theirs, use the same set. If `does` names an item, the set with the item's row serves it, in any region",
     ).prefault("user"),
     does: z
       .array(
@@ -127,7 +127,7 @@ export function setVerbsOf(custom: CustomNames | undefined) {
     ).optional(),
     hit: quantity(
       share,
-      "Highest cache hit rate for the pages in `read`; by default as in `sets.cache`. With `call`, the hit rate of the caller's cache for this call",
+      "Highest cache hit rate for the pages or the row in `read`; by default as in `sets.cache`. With `call`, the hit rate of the caller's cache for this call",
     ).optional(),
     write: pagesOr(
       custom,
@@ -136,7 +136,7 @@ export function setVerbsOf(custom: CustomNames | undefined) {
     take: item(custom, "The item of which the request reserves one unit, unless it is sold out"),
     keep: item(
       custom,
-      "The item whose reserved unit becomes permanent. The previous request must have taken the unit, and its `hold` must not have expired",
+      "The item whose reserved unit becomes permanent. The previous request must have taken the unit, and its `hold` must not have expired. It does not wait for the row's lock",
     ),
     publish: customName(
       custom?.queues,

@@ -40,12 +40,13 @@ function together(options: {
   for (let i = 0; i < 120_000; i++) {
     nowMs += arrivals.exponential(1 / options.perMs);
     const isRead = arrivals.uniform() < options.reads;
+    const { waitedMs } = workers.pool;
     if (isRead) pages.read(nowMs, -1, Number.NaN);
     const doneMs = isRead ? pages.doneAtMs : database.commit(nowMs, -1);
     if (i < 5000) continue;
     took[isRead ? "read" : "commit"].push(doneMs - nowMs);
     took.n++;
-    if (workers.waitMs > 0) took.waited++;
+    if (workers.pool.waitedMs > waitedMs) took.waited++;
   }
   return took;
 }
@@ -71,7 +72,7 @@ describe("reads and commits that share workers", () => {
     const group = threeCopies(0, "turns");
     const database = new Database({ commits: new RateLimit({ ratePerS: 10, k: 1 }), workers, group });
     const took = Array.from({ length: 20 }, () => database.commit(0, -1));
-    expect(took.at(-1)).toBe(1900 + 20);
+    expect(took.at(-1)).toBe(1900 + 1);
     expect(database.read(50, -1)).toBe(51);
   });
 

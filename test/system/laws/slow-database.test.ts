@@ -33,7 +33,7 @@ function commitsOf(faults: string, fromMs: number, gapMs: number): number[] {
   });
 }
 
-const SLOW = `{kind: slowDatabase, set: set-00, factor: ${SLOWNESS}, at: "20:00:01", for: 20s}`;
+const SLOW = `{kind: slowDatabase, set: set-00, factor: ${SLOWNESS}, at: "20:00:01", for: 24s}`;
 
 test("A database that is f times as slow waits f times as long at 1/f of the load.", () => {
   // Seven commits a millisecond are more than it can do.

@@ -13,7 +13,7 @@ import {
 } from "../../services/link.ts";
 import type { Services } from "../../services/services.ts";
 import { callService, serviceFailed } from "../service-calls.ts";
-import type { Program } from "./program.ts";
+import { choosesSet, type Program } from "./program.ts";
 
 interface CellCallsOptions extends StepParts {
   program: Program;
@@ -63,22 +63,55 @@ export class CellCalls {
 
   /** Makes the call in the request's set. A new order gets its set now, and keeps it once a call has succeeded. */
   call(slot: RequestSlot): void {
-    const { requests, calls } = this.options;
-    const order = requests.order(slot);
-    const set = order >= 0 ? setOfOrder(order) : calls.firstSet(slot);
+    const order = this.options.requests.order(slot);
+    const set = order >= 0 ? setOfOrder(order) : this.firstSet(slot);
     if (set === undefined) serviceFailed(this.options, slot, ENDING_LOST);
     else this.callIn(set, slot);
   }
 
+  private firstSet(slot: RequestSlot): number | undefined {
+    const { calls } = this.options;
+    const set = calls.firstSet(slot);
+    if (set === undefined || !calls.probesSeparately(set)) return set;
+    this.probe(set, slot);
+    return calls.setBesideProbe(slot);
+  }
+
+  /** Makes a copy of a request's call in a masked set. No user waits for it. */
+  private probe(set: SetIndex, slot: RequestSlot): void {
+    const { requests } = this.options;
+    const probe = requests.takeNext(requests.step(slot), slot);
+    requests.setProbe(probe);
+    requests.setPlace(probe, requests.place(slot));
+    requests.setCall(probe, requests.call(slot));
+    requests.setFirstMs(probe, requests.firstMs(slot));
+    requests.attempt(probe, requests.attemptMs(slot));
+    if (!this.send(set, probe)) requests.free(probe);
+  }
+
+  /** Reports the end of a separate probe to its set's health. */
+  endProbe(probe: RequestSlot, ending: CallEnding): void {
+    const { sim, requests, calls, slowMs } = this.options;
+    const isSlow = sim.now - this.calledMs[probe] > slowMs;
+    if (ending !== ENDING_STOPPED)
+      calls.tellRouter(requests.set(probe), ending === ENDING_OK, isSlow, sim.now, true, true);
+    requests.free(probe);
+  }
+
   private callIn(set: SetIndex, slot: RequestSlot): void {
-    const { sim, requests, calls, journey, program, services } = this.options;
+    if (this.send(set, slot)) return;
+    this.options.calls.tried.forget(slot);
+    this.options.journey.responses.abandon(slot);
+  }
+
+  /** False if the user has given up. */
+  private send(set: SetIndex, slot: RequestSlot): boolean {
+    const { sim, requests, program, services } = this.options;
     if (slot >= this.calledMs.length) this.calledMs = enlarge(this.calledMs, 2 * slot);
     this.calledMs[slot] = sim.now;
     requests.setSet(slot, set);
     const about = requests.order(slot) >= 0 ? requests.order(slot) : orderNumber(set, 0);
-    if (callService(this.options, services, program.which[requests.place(slot)], slot, about)) return;
-    calls.tried.forget(slot);
-    journey.responses.abandon(slot);
+    return callService(this.options, services, program.which[requests.place(slot)], slot, about);
   }
 
   /** Counts the end of a call. True if it has failed, and the new order is now tried in another set. */
@@ -114,7 +147,9 @@ export class CellCalls {
 
   private report(slot: RequestSlot, set: SetIndex, isOk: boolean): void {
     const { sim, requests, calls, program } = this.options;
-    const { usesCell, isNew, commits } = program.requests[requests.step(slot) - FIRST_OWN];
-    if (usesCell) calls.tellRouter(set, isOk, this.slow.has(slot), sim.now, isNew || commits);
+    const request = program.requests[requests.step(slot) - FIRST_OWN];
+    const { usesCell, isNew, commits } = request;
+    if (usesCell)
+      calls.tellRouter(set, isOk, this.slow.has(slot), sim.now, isNew || commits, choosesSet(request));
   }
 }

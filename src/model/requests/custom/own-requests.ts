@@ -197,8 +197,8 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
 
   /**
    * Sets where a request begins in the program, and what it is about. That is the row or unit of the user's previous request if
-   * both are for the same item, otherwise a random row. Without an item it is what a set created for the user, or the user's
-   * data.
+   * both are for the same item, otherwise a random row. Without an item it is the order that the journey has created, or the
+   * user's data.
    */
   private address(slot: RequestSlot, number: number, before: number, orderBefore: number): void {
     const { program, requests, options } = this;
@@ -209,7 +209,7 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
     if (request.item !== NONE)
       this.restart(slot, previous?.item === request.item ? orderBefore : this.drawRow(number, request.item));
     else if (request.isNew || options.ownSets.length === 0) this.restart(slot, NO_ORDER);
-    else if (previous?.isNew === true) this.restart(slot, orderBefore);
+    else if (previous?.item === NONE && orderBefore >= 0) this.restart(slot, orderBefore);
     else this.restart(slot, orderNumber(this.homeSet(slot, user), 0));
   }
 
@@ -502,6 +502,10 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   served(slot: RequestSlot, tag: number, ending: CallEnding, degraded: boolean, about: number): void {
     const { requests, options } = this;
     if (requests.generation(slot) !== tag) return;
+    if (requests.isProbe(slot)) {
+      options.cells?.endProbe(slot, ending);
+      return;
+    }
     const isOfPartner = options.services?.isOfPartner(this.program.which[requests.place(slot)]);
     if (options.cells?.takes(slot)) {
       if (options.cells.triesOtherAfter(slot, ending)) return;

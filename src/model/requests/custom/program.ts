@@ -76,3 +76,6 @@ export interface CustomRequest {
    */
   readonly then: readonly { request: number; share: number; after: Distribution; branch: number }[];
 }
+
+/** Whether the ring and the masks choose a request's set. The row of an item is in one set only. */
+export const choosesSet = ({ isNew, item }: CustomRequest): boolean => isNew && item === NONE;

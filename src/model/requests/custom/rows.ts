@@ -1,7 +1,8 @@
 import type { RandomStream } from "../../../kernel/random.ts";
 import { Table } from "../../../kernel/table.ts";
 import { NOBODY, WaitingLines } from "../../../kernel/waiting-lines.ts";
-import { Pool } from "../../base/pool.ts";
+import { BURST_REQUESTS, backlogWaitedFor } from "../../base/pool.ts";
+import type { Slowdowns } from "../../sets/slowdowns.ts";
 import type { ItemPlan } from "./item-plan.ts";
 
 /** State of a unit: held for a while, kept forever, or free again. */
@@ -54,8 +55,14 @@ export class Rows extends UnitTable {
   private readonly free: Float64Array;
   private readonly freeMs: Float64Array;
   private readonly held: WaitingLines;
-  /** Pools of the rows that serve a continuous flow. */
-  private readonly pools: readonly Pool[];
+  /** By row: the visits that wait for its lock. */
+  readonly waiting = new WaitingLines();
+  private readonly isFluid: boolean;
+  /** Only if locks last until the commit, because a slow database does not change `turn`. */
+  private readonly slowdowns: Slowdowns | undefined;
+  /** Number of locks, and their mean length without slowdowns, times the grain [ms]. */
+  private locks = 0;
+  private meanLockMs = -0;
   private units = 0;
   private totalFree: number;
   private readonly stream: RandomStream;
@@ -64,7 +71,7 @@ export class Rows extends UnitTable {
   private watchedMs = 0;
 
   /** @param hot number of rows that are more popular than the others; they come first */
-  constructor(plan: ItemPlan, rows: number, stream: RandomStream, hot = rows) {
+  constructor(plan: ItemPlan, rows: number, stream: RandomStream, hot = rows, slowdowns?: Slowdowns) {
     super(16);
     this.plan = plan;
     this.stream = stream;
@@ -76,55 +83,54 @@ export class Rows extends UnitTable {
     this.freeMs = new Float64Array(rows);
     this.held = new WaitingLines(rows);
     this.totalFree = rows * plan.stock;
-    const isFluid = plan.grain > FLUID_FROM;
-    this.pools = isFluid ? Array.from({ length: rows }, () => new Pool({ servers: 1, k: plan.grain })) : [];
+    this.isFluid = plan.grain > FLUID_FROM;
+    this.slowdowns = plan.turnMs === undefined ? slowdowns : undefined;
   }
 
   private get rows(): number {
     return this.free.length;
   }
 
-  /** When a request that arrives at `nowMs` gets the row [ms]. */
-  turnMs(row: number, nowMs: number): number {
-    const pool = this.pools[row];
-    return pool === undefined ? Math.max(nowMs, this.freeMs[row]) : nowMs + pool.backlogMs(nowMs);
+  /** When a request gets the row, once all requests before it have had their turn [ms]. In a flow, a small backlog is chance: see `Pool`. */
+  turnMs(row: number, arrivedMs: number): number {
+    const freeMs = Math.max(arrivedMs, this.freeMs[row]);
+    if (!this.isFluid) return freeMs;
+    return arrivedMs + backlogWaitedFor(freeMs - arrivedMs, BURST_REQUESTS * this.meanLockMs);
   }
 
   /** Draws how long a request locks the row [ms]; undefined: until its commit is acknowledged. */
   drawTurnMs(): number | undefined {
-    const { turnMs, grain } = this.plan;
-    if (turnMs === undefined) return undefined;
-    // Rounding makes a simulated row represent slightly more or less than one real row.
-    return turnMs.sample(this.stream) * (this.pools.length === 0 ? grain : 1);
+    return this.plan.turnMs?.sample(this.stream);
   }
 
-  /** Locks a row for `lengthMs`, after the requests that arrived before. */
-  occupy(row: number, nowMs: number, lengthMs: number): void {
-    const startMs = this.turnMs(row, nowMs);
-    this.waitedMs += startMs - nowMs;
+  /** Locks a row at a request's turn, for `lengthMs` for each real request that it represents. */
+  occupy(row: number, arrivedMs: number, lengthMs: number): void {
+    const { plan, slowdowns, isFluid } = this;
+    const turnMs = this.turnMs(row, arrivedMs);
+    this.waitedMs += turnMs - arrivedMs;
     this.turns++;
-    const pool = this.pools[row];
-    if (pool === undefined) {
-      this.freeMs[row] = startMs + lengthMs;
-      if (row < this.watched) this.watchedMs += lengthMs;
-    } else pool.arrive(nowMs, lengthMs);
+    const lockMs = plan.grain * (isFluid ? (plan.turnMs?.mean ?? lengthMs) : lengthMs);
+    if (lockMs === 0) return;
+    const normalMs = lockMs / (slowdowns?.at(turnMs) ?? 1);
+    this.meanLockMs += (normalMs - this.meanLockMs) / ++this.locks;
+    const startMs = Math.max(arrivedMs, this.freeMs[row]);
+    const busyMs = isFluid && slowdowns !== undefined ? slowdowns.durationMs(startMs, normalMs) : lockMs;
+    this.freeMs[row] = startMs + busyMs;
+    if (row < this.watched) this.watchedMs += busyMs;
   }
 
   /** Total time for which the measured rows were locked up to `nowMs` [ms]. */
   busyMs(nowMs: number): number {
     let busyMs = this.watchedMs;
-    for (let row = 0; row < this.watched; row++) {
-      const pool = this.pools[row];
-      busyMs +=
-        pool === undefined ? -Math.max(0, this.freeMs[row] - nowMs) : pool.busyMs(nowMs) / pool.capacity;
-    }
+    for (let row = 0; row < this.watched; row++) busyMs -= Math.max(0, this.freeMs[row] - nowMs);
     return busyMs;
   }
 
-  /** Total remaining time until the measured rows are free [ms]. */
+  /** Estimate of the total time until the measured rows are free [ms]. */
   behindMs(nowMs: number): number {
     let behindMs = 0;
-    for (let row = 0; row < this.watched; row++) behindMs += this.turnMs(row, nowMs) - nowMs;
+    for (let row = 0; row < this.watched; row++)
+      behindMs += this.turnMs(row, nowMs) - nowMs + this.waiting.length(row) * this.meanLockMs;
     return behindMs;
   }
 

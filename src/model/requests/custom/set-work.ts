@@ -1,11 +1,13 @@
 import { ConstantDistribution } from "../../../kernel/distribution-kinds.ts";
 import type { RandomStream } from "../../../kernel/random.ts";
 import type { Simulation } from "../../../kernel/simulation.ts";
+import { NOBODY } from "../../../kernel/waiting-lines.ts";
 import {
   STATUS_LATER,
   STATUS_NONE_LEFT,
   STATUS_NOT_THERE,
   STATUS_OK,
+  STATUS_PENDING,
   STATUS_SET_BUSY,
   STATUS_SILENT,
   STATUS_UNAVAILABLE,
@@ -15,6 +17,7 @@ import type { OrderNumber, SetIndex, SetStatus, StepNumber } from "../../base/nu
 import { FIRST_OWN } from "../../base/step.ts";
 import type { Confirmations } from "../../queues/confirmations.ts";
 import type { Outbox } from "../../queues/outbox.ts";
+import { callNumber } from "../../services/scattered.ts";
 import { READ_SOURCE } from "../../sets/read-path.ts";
 import type { SetCell } from "../../sets/set-cell.ts";
 import { aboutMessage, aboutRef, itemOfAbout, refOfAbout } from "./about.ts";
@@ -37,6 +40,8 @@ import { RequestDraws } from "./request-draws.ts";
 import type { Rows } from "./rows.ts";
 
 const NO_TIME = new ConstantDistribution(0);
+/** While a visit waits for a row, its stored result is this value minus its number. */
+const QUEUED = NOT_DONE - 1;
 
 /** A call that a set works on. Its record is reused after the answer. */
 export class Visit {
@@ -52,6 +57,13 @@ export class Visit {
   call = 0;
   /** Current place in the program. */
   place = 0;
+  /** Number of pages or rows that the verb at this place has read or written so far. */
+  repeats = 0;
+  /** Whether that verb is done twice, because a retry was not recognised. */
+  isTwice = false;
+  /** Whether that verb has had to wait for its row's lock, and when it asked for the lock [ms]. */
+  isQueued = false;
+  askedMs = -0;
   /** What the visit is about: see `about.ts`. */
   item = NONE;
   ref = -0;
@@ -67,11 +79,17 @@ export class Visit {
   doneMs = -0;
   /** When brokers have confirmed its messages [ms]; Infinity: never. The caller waits for that after the answer. */
   confirmedMs = -0;
+  readonly number: number;
+
+  constructor(number: number) {
+    this.number = number;
+  }
 }
 
 /**
  * Work that a campus' sets do for the requests that a scenario defines. A visit begins when a call arrives, and goes from verb to
- * verb, each at its own time. It ends with the program, or where the access layer has to call a service.
+ * verb. Each read, commit and turn at a row happens at its own time, with the database's speed and backlog of that time. The visit ends
+ * with the program, or where the access layer has to call a service.
  */
 export class SetWork {
   private readonly sim: Simulation;
@@ -85,10 +103,9 @@ export class SetWork {
   private readonly stream: RandomStream;
   private readonly draws: RequestDraws;
   private readonly handler: number;
+  private readonly turnHandler: number;
   private readonly visits: Visit[] = [];
   private readonly idle: number[] = [];
-  /** Whether the current verb is repeated, because a retry was not recognised. */
-  private isTwice = false;
 
   constructor(options: {
     sim: Simulation;
@@ -118,6 +135,7 @@ export class SetWork {
     this.stream = options.stream;
     this.draws = new RequestDraws(options.program, options.salt);
     this.handler = this.sim.register((number) => this.goOn(number), "own request");
+    this.turnHandler = this.sim.register((number) => this.takeTurn(number), "turn at a row");
   }
 
   /**
@@ -145,7 +163,7 @@ export class SetWork {
   ): void {
     const { program, sim } = this;
     const nowMs = sim.now;
-    const number = this.idle.pop() ?? this.visits.push(new Visit()) - 1;
+    const number = this.idle.pop() ?? this.visits.push(new Visit(this.visits.length)) - 1;
     const visit = this.visits[number];
     visit.from = from;
     visit.caller = caller;
@@ -155,6 +173,7 @@ export class SetWork {
     visit.step = step;
     visit.call = call;
     visit.place = place;
+    visit.repeats = 0;
     visit.item = itemOfAbout(order);
     visit.ref = refOfAbout(order);
     visit.publications = 0;
@@ -209,11 +228,12 @@ export class SetWork {
   private goOn(number: number): void {
     const nowMs = this.sim.now;
     const visit = this.visits[number];
+    const cell = this.cells[visit.set] as SetCell;
     if (this.isLost()) {
-      this.idle.push(number);
+      cell.dropRequest(nowMs);
+      this.end(number, visit, STATUS_SILENT, nowMs);
       return;
     }
-    const cell = this.cells[visit.set] as SetCell;
     visit.status = STATUS_OK;
     visit.doneMs = nowMs;
     let isOver = this.isOver(visit);
@@ -223,6 +243,7 @@ export class SetWork {
       else this.perform(visit, cell, verb, visit.place++);
       isOver = this.isOver(visit);
     }
+    if (visit.status === STATUS_PENDING) return;
     // An answer can be sent ahead of time.
     if (visit.status === STATUS_OK && !isOver) {
       this.sim.post(visit.doneMs, this.handler, number);
@@ -233,6 +254,7 @@ export class SetWork {
   }
 
   private end(number: number, visit: Visit, status: SetStatus, doneMs: number): void {
+    visit.isQueued = false;
     visit.status = status;
     visit.doneMs = doneMs;
     visit.value = status === STATUS_OK ? aboutRef(visit.set, visit.item, visit.ref) : 0;
@@ -244,8 +266,8 @@ export class SetWork {
   perform(visit: Visit, cell: SetCell, verb: number, place: number): void {
     const which = this.program.which[place];
     if (verb === REQUEST_VERB_LOGIC) this.doLogic(visit, cell, place);
-    else if (verb === REQUEST_VERB_READ) this.readPages(visit, cell, which, this.program.share[place]);
-    else if (verb === REQUEST_VERB_READ_ROW) this.readRow(visit, cell, which);
+    else if (verb === REQUEST_VERB_READ) this.readPage(visit, cell, place);
+    else if (verb === REQUEST_VERB_READ_ROW) this.readRow(visit, cell, which, place);
     else if (verb === REQUEST_VERB_PART) this.part(visit, cell, which, place);
     else if (verb === REQUEST_VERB_PUBLISH) this.publish(visit, cell, which, place);
     else this.performWrite(visit, cell, verb, place);
@@ -255,8 +277,8 @@ export class SetWork {
     const which = this.program.which[place];
     visit.hasWritten = true;
     if (cell.databaseFaults.isDown) this.failWithoutDatabase(visit, cell);
-    else if (!cell.admitWrite(visit.doneMs)) visit.status = STATUS_SET_BUSY;
-    else if (verb === REQUEST_VERB_WRITE) this.write(visit, cell, which, place);
+    else if (!visit.isQueued && !cell.admitWrite(visit.doneMs)) visit.status = STATUS_SET_BUSY;
+    else if (verb === REQUEST_VERB_WRITE) this.write(visit, cell, place);
     else if (verb === REQUEST_VERB_KEEP) this.keep(visit, cell, which, place);
     else this.change(visit, cell, which, place);
   }
@@ -267,77 +289,124 @@ export class SetWork {
     visit.doneMs = parts.logic.arrive(visit.doneMs, serviceMs) + serviceMs;
   }
 
-  private readPages(visit: Visit, cell: SetCell, pages: number, hitShare: number): void {
-    const { pageMs, backupPageMs } = dataOf(cell);
-    const { reads } = cell.parts;
-    for (let i = 0; i < pages && visit.status === STATUS_OK; i++) {
-      const page = this.stream.integer(pageMs.length);
-      const mayHit = hitShare === 1 || this.stream.chance(hitShare);
-      const cachedMs = mayHit ? pageMs[page] : Number.NaN;
-      this.read(visit, cell, -1, cachedMs, mayHit ? backupPageMs[page] : Number.NaN);
-      if (!mayHit) continue;
-      pageMs[page] = reads.cachedAtMs;
-      backupPageMs[page] = reads.backupAtMs;
-    }
+  /** Returns to the place of a `read` or `write` until all its pages or rows are done. */
+  private repeat(visit: Visit, place: number): void {
+    if (++visit.repeats < this.program.which[place]) visit.place = place;
+    else visit.repeats = 0;
   }
 
-  private readRow(visit: Visit, cell: SetCell, item: number): void {
+  private readPage(visit: Visit, cell: SetCell, place: number): void {
+    const { pageMs, backupPageMs } = dataOf(cell);
+    this.readEntry(visit, cell, place, -1, pageMs, backupPageMs, this.stream.integer(pageMs.length));
+    this.repeat(visit, place);
+  }
+
+  private readRow(visit: Visit, cell: SetCell, item: number, place: number): void {
     const rows = rowsOf(cell, item);
     const row = rowOf(visit, rows);
-    const { reads } = cell.parts;
-    this.read(visit, cell, rows.version[row], rows.cachedAtMs[row], rows.backupAtMs[row]);
-    rows.cachedAtMs[row] = reads.cachedAtMs;
-    rows.backupAtMs[row] = reads.backupAtMs;
+    this.readEntry(visit, cell, place, rows.version[row], rows.cachedAtMs, rows.backupAtMs, row);
   }
 
-  /** Reads from the caches first, then from the database. If neither can answer, the user must come back later. */
+  /** Reads a page or row, and updates when the caches have it. Only the share `hit` of the reads can use the caches. */
+  private readEntry(
+    visit: Visit,
+    cell: SetCell,
+    place: number,
+    version: number,
+    cachedAtMs: Float64Array,
+    backupAtMs: Float64Array,
+    entry: number,
+  ): void {
+    const hitShare = this.program.share[place];
+    if (hitShare === 1 || this.stream.chance(hitShare)) {
+      this.read(visit, cell, version, cachedAtMs[entry], backupAtMs[entry]);
+      cachedAtMs[entry] = cell.parts.reads.cachedAtMs;
+      backupAtMs[entry] = cell.parts.reads.backupAtMs;
+    } else this.read(visit, cell, version, Number.NaN, Number.NaN);
+  }
+
+  /** Reads from the caches first, then from the database. */
   private read(visit: Visit, cell: SetCell, version: number, cachedMs: number, backupMs: number): void {
     const { reads } = cell.parts;
     const source = cell.databaseFaults.isDown
       ? reads.readCaches(visit.doneMs, cachedMs, backupMs)
       : reads.read(this.sim.now, version, cachedMs, backupMs, visit.doneMs);
-    if (source !== READ_SOURCE.none) {
-      visit.doneMs = reads.doneAtMs;
-      return;
-    }
-    cell.unavailable++;
-    visit.status = cell.databaseFaults.isHanging ? STATUS_SILENT : STATUS_LATER;
+    if (source === READ_SOURCE.none) this.failWithoutDatabase(visit, cell);
+    else visit.doneMs = reads.doneAtMs;
   }
 
-  /** Writes rows without contention, one commit after another. A service writes them for each call. */
-  private write(visit: Visit, cell: SetCell, rows: number, place: number): void {
+  /** Commits a new row, which needs no lock. A service writes it for each call. */
+  private write(visit: Visit, cell: SetCell, place: number): void {
     const isOfService = this.program.request[place] === NONE;
-    if (!isOfService && this.isDone(visit, cell, place)) return;
-    const { database } = dataOf(cell);
-    for (let i = 0; i < rows; i++) {
-      const ackMs = database.commit(this.sim.now, -1, visit.doneMs);
+    if (isOfService || !this.isDone(visit, cell, place)) {
+      const ackMs = dataOf(cell).database.commit(this.sim.now, -1);
       if (ackMs === NEVER) {
         this.failWithoutDatabase(visit, cell);
         return;
       }
       visit.doneMs = ackMs;
+      if (!isOfService) this.note(visit, cell, place, ackMs);
     }
-    if (!isOfService) this.note(visit, cell, place, visit.doneMs);
+    this.repeat(visit, place);
   }
 
-  /** Waits for its turn at a shared row, then changes the row or takes a unit. */
+  /** Changes a shared row or takes a unit. A visit that has to wait for the row comes here again at its turn. */
   private change(visit: Visit, cell: SetCell, item: number, place: number): void {
     const rows = rowsOf(cell, item);
     const row = rowOf(visit, rows);
-    const takes = this.program.verb[place] === REQUEST_VERB_TAKE;
     const nowMs = visit.doneMs;
-    if (!takes && this.isDone(visit, cell, place)) return;
-    const earlierUnit = takes ? this.earlierResult(visit, cell, place) : NOT_DONE;
-    if (earlierUnit !== NOT_DONE) {
-      visit.ref = 2 * earlierUnit + 1;
-      visit.doneMs = Math.max(nowMs, rows.takenMs(earlierUnit));
+    const earlier = this.earlierResult(visit, cell, place);
+    const hasTurn = visit.isQueued;
+    visit.isQueued = false;
+    if (!hasTurn) visit.askedMs = nowMs;
+    if (earlier > NOT_DONE) {
+      const takes = this.program.verb[place] === REQUEST_VERB_TAKE;
+      if (takes) visit.ref = 2 * earlier + 1;
+      visit.doneMs = Math.max(nowMs, takes ? rows.takenMs(earlier) : earlier);
+    } else if (hasTurn || (rows.waiting.length(row) === 0 && rows.turnMs(row, nowMs) === nowMs))
+      this.changeLocked(visit, cell, item, place);
+    else this.enqueue(visit, cell, rows, place, earlier);
+  }
+
+  /** A recognised retry waits right behind its earlier attempt, whose result it gets. */
+  private enqueue(visit: Visit, cell: SetCell, rows: Rows, place: number, earlier: number): void {
+    const row = rowOf(visit, rows);
+    visit.status = STATUS_PENDING;
+    visit.place = place;
+    visit.isQueued = true;
+    if (earlier !== NOT_DONE) {
+      rows.waiting.joinBehind(row, visit.number, QUEUED - earlier);
       return;
     }
-    const turnMs = rows.turnMs(row, nowMs);
+    if (!visit.isTwice) this.note(visit, cell, place, QUEUED - visit.number);
+    rows.waiting.join(row, visit.number);
+    if (rows.waiting.length(row) === 1) this.scheduleTurn(visit, rows, row);
+  }
+
+  private scheduleTurn({ askedMs, number }: Visit, rows: Rows, row: number): void {
+    this.sim.post(Math.max(this.sim.now, rows.turnMs(row, askedMs)), this.turnHandler, number);
+  }
+
+  /** Continues the first visit that waits for a row. Its work decides when the next visit gets the row. */
+  private takeTurn(number: number): void {
+    const visit = this.visits[number];
+    const rows = rowsOf(this.cells[visit.set] as SetCell, this.program.which[visit.place]);
+    const row = rowOf(visit, rows);
+    rows.waiting.take(row);
+    const next = rows.waiting.first(row);
+    this.goOn(number);
+    if (next !== NOBODY) this.scheduleTurn(this.visits[next], rows, row);
+  }
+
+  private changeLocked(visit: Visit, cell: SetCell, item: number, place: number): void {
+    const rows = rowsOf(cell, item);
+    const row = rowOf(visit, rows);
+    const takes = this.program.verb[place] === REQUEST_VERB_TAKE;
+    const turnMs = visit.doneMs;
     const lockMs = rows.drawTurnMs();
     if (takes && !rows.hasFree(row, turnMs)) {
       rows.noneLeft++;
-      rows.occupy(row, nowMs, lockMs ?? 0);
+      rows.occupy(row, visit.askedMs, lockMs ?? 0);
       visit.status = STATUS_NONE_LEFT;
       visit.doneMs = turnMs + (lockMs ?? 0);
       return;
@@ -347,8 +416,8 @@ export class SetWork {
       this.failWithoutDatabase(visit, cell);
       return;
     }
-    rows.occupy(row, nowMs, lockMs ?? ackMs - turnMs);
-    if (this.isTwice) rows.twice++;
+    rows.occupy(row, visit.askedMs, lockMs ?? ackMs - turnMs);
+    if (visit.isTwice) rows.twice++;
     visit.doneMs = ackMs;
     const unit = takes ? rows.take(row, ackMs) : 0;
     if (takes) visit.ref = 2 * unit + 1;
@@ -371,7 +440,7 @@ export class SetWork {
       return;
     }
     rows.keep(unit);
-    if (this.isTwice) rows.twice++;
+    if (visit.isTwice) rows.twice++;
     visit.doneMs = ackMs;
     this.note(visit, cell, place, ackMs);
   }
@@ -403,10 +472,10 @@ export class SetWork {
     if (confirmedMs === NEVER) return;
     for (let i = 0; i < messages; i++) {
       const about = aboutMessage(aboutRef(set, visit.item, visit.ref), i);
-      if (office === undefined) outbox.publish(queue, publisher, doneMs, user, about, this.isTwice);
+      if (office === undefined) outbox.publish(queue, publisher, doneMs, user, about, visit.isTwice);
       else office.publish(queue, doneMs, user, about);
     }
-    if (this.isTwice) office?.publishedAgain(queue, messages);
+    if (visit.isTwice) office?.publishedAgain(queue, messages);
     this.note(visit, cell, place, confirmedMs);
   }
 
@@ -426,14 +495,24 @@ export class SetWork {
     return true;
   }
 
-  /** Earlier result of this place for the user; `NOT_DONE` also if a retry is not recognised. */
+  /** Earlier result of this place for the user; `NOT_DONE` also if a retry is not recognised, which is decided before any wait. */
   private earlierResult(visit: Visit, cell: SetCell, place: number): number {
-    this.isTwice = false;
-    const result = dataOf(cell).done[place].find(resultKey(visit));
-    if (result === NOT_DONE) return NOT_DONE;
-    const { unrecognised } = this.requestOf(visit);
-    this.isTwice = unrecognised > 0 && this.stream.chance(unrecognised);
-    return this.isTwice ? NOT_DONE : result;
+    const result = this.storedResult(visit, cell, place);
+    if (!visit.isQueued) {
+      const unrecognised = result === NOT_DONE ? 0 : this.requestOf(visit).unrecognised;
+      visit.isTwice = unrecognised > 0 && this.stream.chance(unrecognised);
+    }
+    return visit.isTwice ? NOT_DONE : result;
+  }
+
+  private storedResult(visit: Visit, cell: SetCell, place: number): number {
+    const key = resultKey(visit);
+    const result = dataOf(cell).done[place].find(key);
+    if (result > QUEUED) return result;
+    // An attempt that has failed leaves its entry behind, and its record is reused.
+    const other = this.visits[QUEUED - result];
+    const isAtSameRow = other.set === visit.set && other.place === place && other.ref === visit.ref;
+    return other.isQueued && isAtSameRow && resultKey(other) === key ? result : NOT_DONE;
   }
 
   private note(visit: Visit, cell: SetCell, place: number, result: number): void {
@@ -456,7 +535,8 @@ export class SetWork {
 }
 
 /** Key of a visit's results. Most requests have no number of their own, and consecutive users are found faster. */
-function resultKey({ user, step, call }: Visit): number {
+function resultKey({ user, step, call, repeats }: Visit): number {
+  if (repeats > 0) return keyOfCall(user, step, callNumber(call, repeats));
   return call === 0 ? user : keyOfCall(user, step, call);
 }
 

@@ -35,13 +35,6 @@ export const recovery: Property = {
       metrics: /databaseReads/,
     },
   ],
-  knownBugs: [
-    {
-      rule: "Requests that a set drops with its data centre no longer count against its concurrency limit.",
-      pairs: /^set with (concurrencyLimit|adaptiveLimit|gradient):/,
-      metrics: /availability|latency/i,
-    },
-  ],
 };
 
 /** Both twins have the `permanent` events. */
