@@ -69,6 +69,7 @@ const SLOW = [
   "system/cells/cells",
   "system/cells/ladders",
   "system/cells/sets-in-the-gate",
+  "system/cells/scale",
   "system/cells/verdicts",
   "analysis/check/compare/change-honesty",
   "analysis/check/honesty",

@@ -228,11 +228,18 @@ async function runArchitecture(
 
 /** Notes on a run, printed before it starts. */
 function notesOn(
-  { k, finerK, fromMs, notes, overloads, forgotten }: LoadedScenario,
+  { k, finerK, coarser, fromMs, toMs, notes, overloads, forgotten }: LoadedScenario,
   givenOptions: RunOptions,
 ): string[] {
-  const finer = givenOptions.k === undefined && finerK !== undefined ? [finerText(k, finerK)] : [];
-  return [...notes("run"), ...overloads, ...forgotten(givenOptions.fromMs ?? fromMs), ...finer];
+  const beginMs = givenOptions.fromMs ?? fromMs;
+  const ofScale =
+    finerK === undefined ? (coarser?.(beginMs, givenOptions.toMs ?? toMs) ?? []) : [finerText(k, finerK)];
+  return [
+    ...notes("run"),
+    ...overloads,
+    ...forgotten(beginMs),
+    ...(givenOptions.k === undefined ? ofScale : []),
+  ];
 }
 
 /** The command that gives the same result again. */

@@ -1,7 +1,11 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
+import { countText } from "../../result/number-text.ts";
+import type { Span } from "../../result/span.ts";
 import { architectureOf } from "../by-kind.ts";
 import { busyCores, estimateLoad, inPlaces, type LoadEstimate } from "../flow/flow.ts";
+import { begunTogether } from "../flow/rates.ts";
+import { withSteadyTraffic } from "../flow/steady.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget, ofServers } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
@@ -9,13 +13,13 @@ import { serversByCarrier } from "../places/campus-weights.ts";
 import { coarsestScaleOfLinks } from "../places/links.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { AnyScenario, Fault, Scenario } from "../scenario.ts";
-import { hasNewOrders } from "../services/cells.ts";
 import { connectionDemands, exceedsLimit } from "../services/connections.ts";
 import { hasCells } from "../services/shards.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { duration, scale } from "../units/unit.ts";
+import { ofMasks } from "./masks.ts";
 import { ofPartners } from "./partners.ts";
-import { hasSpare, ofPool, placesFor, shortestGoalMs } from "./pools.ts";
+import { hasSpare, ofPool, placesFor, placesForNoLoss, shortestGoalMs } from "./pools.ts";
 import { ofPooledConsumers, ofSingleConsumers } from "./queues.ts";
 import { ofCallingConsumers, ofServices } from "./services.ts";
 
@@ -60,8 +64,8 @@ export function coarsestScale(scenario: Scenario): number {
     ...ofSingleServers(scenario),
     ...ofSingleConsumers(scenario),
     ...ofPooledConsumers(scenario, flow),
-    // The mask of a cell depends on single requests: those in its window, and its probes.
-    ...(hasCells(scenario) && hasNewOrders(scenario) ? [1] : []),
+    ...ofMasks(scenario),
+    ...ofSetAdmission(scenario),
     ...(lacksConnections(scenario, flow) ? [1] : []),
     ...ofWorkers(scenario, flow),
     ...ofConcurrencyLimit(scenario),
@@ -112,6 +116,21 @@ function ofConcurrencyLimit(scenario: Scenario): number[] {
       servers > 0 ? servers / campuses.length / ROUNDED_MIN : [],
     ),
   );
+}
+
+/** Minimum size of a simulated bucket or queue. It refuses 2 % of the requests by chance at full load, and hardly any at 90 %. */
+const BUFFER_MIN = 25;
+/** Assumed load of a set's concurrency limit. */
+const LIMIT_LOAD = 0.7;
+
+/** Limits from a set's overload control, whose places shrink with the scale. The calls of its services arrive at random, not evenly. */
+function ofSetAdmission(scenario: Scenario): number[] {
+  const { overload } = scenario.sets.logic;
+  if (!hasCells(scenario)) return [];
+  if (overload.kind === "tokenBucket") return [overload.burst / BUFFER_MIN];
+  if (overload.kind === "boundedQueue") return [overload.length / BUFFER_MIN];
+  if (overload.kind === "concurrencyLimit") return [overload.limit / placesForNoLoss(LIMIT_LOAD)];
+  return overload.kind === "adaptiveLimit" || overload.kind === "gradient" ? [1] : [];
 }
 
 /** Limits from faults that hit only some servers of a service, because a simulated server stands for k of them. */
@@ -175,6 +194,20 @@ export const SLOWDOWN_MAX = 4;
 export function finerScale(scenario: Scenario, k: number = scenario.run.scale): number | undefined {
   const coarsest = coarsestScale(scenario);
   return k > coarsest && k <= SLOWDOWN_MAX * coarsest ? coarsest : undefined;
+}
+
+/** Number of simulated requests from which a run takes minutes. */
+const MANY_REQUESTS = 10_000_000;
+
+/** A note if a run at 1/1 takes long, although a much coarser scale is valid. Any other scale in a file is its author's choice. */
+export function coarserScaleNotes(scenario: Scenario, span: Span): string[] {
+  if (scenario.run.scale !== 1) return [];
+  const requests = (begunTogether(withSteadyTraffic(scenario, span)) * (span.toMs - span.fromMs)) / 1000;
+  const coarsest = requests >= MANY_REQUESTS ? coarsestScale(scenario) : 1;
+  if (coarsest < SLOWDOWN_MAX) return [];
+  return [
+    `simulating about ${countText(Number(requests.toPrecision(2)))} requests takes long; --scale ${scale.print(coarsest)} is faster, and fine enough for a verdict`,
+  ];
 }
 
 /** A note if the scale is too coarse for a verdict. */

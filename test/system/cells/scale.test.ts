@@ -1,0 +1,79 @@
+import { expect, test } from "vitest";
+import { coarserScaleNotes, coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { eventsOf, expectWithin, lostIn, runOf, system, TWO_REGIONS } from "./systems.ts";
+
+const scaleOf = (...set: string[]) => coarsestScale(system("busy-sets", ...set));
+const fault = (what: string) => `faults=[{name: it, at: 10s, for: 10s, kind: ${what}}]`;
+const QUEUE = [
+  "queues={credits: {consumers: 100, serviceTime: {constant: 100ms}}}",
+  "services.gift.does=[logic: 40ms, write: 1, publish: credits]",
+  "budgets.1={id: age, figure: queueAge, queue: credits, max: 5s}",
+];
+const SHARED = [
+  "services.login={servers: 1000, threads: 100, does: [logic: 1ms]}",
+  "services.gift.does=[call: login, write: 1]",
+  "budgets=[]",
+];
+const MILLION = [
+  "run.to=1min",
+  "traffic.give.background=[{rate: 1M/s}]",
+  "access.servers=600",
+  "sets={count: 20, createTries: 1, storage: {commits: 100k/s}}",
+  "services.gift={shards: sets, servers: 1000, cores: 8, threads: 200, does: [logic: 4ms, write: 1]}",
+  "faults.0.for=30s",
+];
+
+test.each([
+  ["a database that is down", []],
+  ["a database that hangs", ["faults.0.hangs=true"]],
+  ["an overload of the other sets", ["sets.storage.commits=1100/s"]],
+  ["sets that shed load", ["sets.logic.overload={kind: tokenBucket, rate: 1150/s, burst: 625}"]],
+  ["a queue with a backlog", QUEUE],
+  ["two regions", TWO_REGIONS],
+])("the coarsest valid scale agrees with 1/1 for %s", async (_, set) => {
+  const k = scaleOf(...set);
+  expect(k).toBeGreaterThanOrEqual(10);
+  const fine = await runOf("busy-sets", ...set);
+  // A mask comes after 20 simulated errors, so one run varies by a fifth, and the mean of eight by 8 %.
+  let errors = 0;
+  let timeMs = 0;
+  for (let seed = 0; seed < 8; seed++) {
+    const coarse = await runOf("busy-sets", ...set, `run.scale=1/${k}`, `run.seed=s${seed}`);
+    errors += lostIn(coarse) / 8;
+    timeMs += (coarse.goals?.[1]?.value ?? 0) / 8;
+  }
+  expectWithin(errors / lostIn(fine), 0.75, 1.25);
+  expectWithin(timeMs / (fine.goals?.[1]?.value ?? 0), 0.75, 1.25);
+});
+
+test.each([
+  ["a service that fails some calls", [fault("grayService, service: gift, cell: set-01, failures: 20%")], 1],
+  ["a service that fails all calls", [fault("grayService, service: gift, cell: set-01, failures: 100%")], 25],
+  ["a slow set", [fault("graySet, set: set-01, delay: 1s")], 1],
+  [
+    "a shared service that fails some calls",
+    [...SHARED, fault("grayService, service: login, failures: 40%")],
+    1,
+  ],
+  ["a slow shared service", [...SHARED, fault("grayService, service: login, slower: 2")], 25],
+  ["a small token bucket", ["sets.logic.overload={kind: tokenBucket, rate: 1150/s, burst: 100}"], 4],
+  ["two steps in the set", ["requests.give.does=[call: gift, write: 1]"], 1],
+  ["a step outside the set", [...SHARED, "requests.give.does=[call: login, call: gift]"], 25],
+  ["a fault before the long window has filled", ["faults.0.at=1s"], 5],
+  ["a fault at a fifth of the peak", ["traffic.give.background=[{rate: 800/s}, {to: 9s, rate: 3200/s}]"], 5],
+])("sets with services limit the scale for %s", (_, set, k) => {
+  expect(scaleOf(...set)).toBe(k);
+});
+
+test("a million requests a second get a verdict at 1/120, which a note names", async () => {
+  const notesUntil = (toMs: number) =>
+    coarserScaleNotes(system("busy-sets", ...MILLION), { fromMs: 0, toMs });
+  const k = scaleOf(...MILLION);
+  expect(k).toBeGreaterThanOrEqual(120);
+  expect(notesUntil(60_000)).toEqual([expect.stringContaining(`--scale 1/${k}`)]);
+  expect(notesUntil(1000)).toEqual([]);
+  const result = await runOf("busy-sets", ...MILLION, "run={to: 26s, scale: 1/120}", "faults.0.for=12s");
+  // 50,000 requests a second fail for half a second.
+  expectWithin(lostIn(result), 21_000, 27_000);
+  expectWithin(eventsOf(result, "unmask")[0]?.atMs, 24_000, 25_200);
+});
