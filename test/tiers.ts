@@ -43,6 +43,7 @@ const SEARCHES = [
 
 /** Other files that take long. A file of the quick tier should need under 3 s of processor time. */
 const SLOW = [
+  "scenario/measurements/large-files",
   "findings/true-facts",
   "analysis/ask/alerts/known",
   "analysis/ask/confirmed-limits",

@@ -8,6 +8,7 @@ import { FilesRead } from "./read/files-read.ts";
 import type { SourceNode } from "./read/located.ts";
 import { withOverrides } from "./read/overrides.ts";
 import { withReplaceHints } from "./read/replace.ts";
+import type { FileUse } from "./read/traffic-file.ts";
 import type { AnyScenario, Scenario } from "./scenario.ts";
 import { checkTree, clockOf, findingProblem, schemaOf } from "./schema/check-tree.ts";
 
@@ -32,6 +33,8 @@ export interface ScenarioSource {
   tree: SourceNode;
   /** Notes on skipped and changed parts of measured files. */
   notes: string[];
+  /** How each request type uses its file of traffic. */
+  uses?: readonly FileUse[];
   /** Whether the zone of measured traffic is known, by file. */
   zones: ReadonlyMap<string, "known" | "unknown">;
 }
@@ -71,7 +74,14 @@ export function loadAny(input: ScenarioInput, options: LoadOptions = {}): Loaded
   return {
     ok: true,
     scenario,
-    source: { files: [...files, ...data.files], galleryFiles, tree, notes: data.notes, zones: data.zones },
+    source: {
+      files: [...files, ...data.files],
+      galleryFiles,
+      tree,
+      notes: data.notes,
+      zones: data.zones,
+      uses: data.uses,
+    },
   };
 }
 

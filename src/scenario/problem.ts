@@ -68,7 +68,7 @@ export function sortProblems(problems: readonly Problem[], files: readonly strin
 }
 
 /** Maximum number of reported problems of a kind, and in total, because a mistake in a table occurs in each of its rows. */
-const ALIKE_MAX = 5;
+export const ALIKE_MAX = 5;
 const REPORTED_MAX = 100;
 
 /** The first few problems of each kind. The last one says how many were left out. */

@@ -114,6 +114,10 @@ const scenario = z.strictObject({
   k: z.number().nullable(),
   seeds: z.array(z.string()),
   events: z.number(),
+  /** The peak of the traffic [1/s], its closed-loop clients, and warnings on its files. Absent for labs, and in older checks. */
+  load: z
+    .strictObject({ peakRps: z.number(), clients: z.number(), warnings: z.array(z.string()) })
+    .optional(),
   /** The user stopped the check before everything was decided. */
   interrupted: z.boolean(),
   /**

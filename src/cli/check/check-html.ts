@@ -3,6 +3,7 @@ import {
   confidenceText,
   errorText,
   leftOutText,
+  loadTexts,
   planText,
   runText,
 } from "../../analysis/check/output/facts.ts";
@@ -20,6 +21,7 @@ export function checkHtml(report: CheckReport, runs: SeenRuns = new Map()): stri
         ...scenario,
         results,
         about: runText(scenario),
+        loadTexts: loadTexts(scenario),
         confidence: confidenceText(scenario),
         errorText: errorText(scenario),
       };

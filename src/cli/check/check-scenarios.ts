@@ -24,6 +24,7 @@ import { seedsOf } from "../../result/seeds.ts";
 import { msg, plainText } from "../../result/text/message.ts";
 import { runAmongText } from "../../result/text/seed-text.ts";
 import { architectureOf } from "../../scenario/by-kind.ts";
+import { offeredLoad } from "../../scenario/checks/traffic.ts";
 import type { AnyScenario } from "../../scenario/scenario.ts";
 import { workRangeOf } from "../../scenario/services/work-range.ts";
 import type { Checkable, Runnable } from "../engine.ts";
@@ -146,7 +147,18 @@ async function atDecidingScale(
  * @param decisive verdicts of a run at the deciding scale, if that of the others is too coarse
  */
 export function checkedScenario(
-  { file, scenario, sha256, simulation, places, defaultsAt, window, flags, tooCoarse }: Runnable,
+  {
+    file,
+    scenario,
+    sha256,
+    simulation,
+    places,
+    defaultsAt,
+    window,
+    flags,
+    tooCoarse,
+    dataWarnings = [],
+  }: Runnable,
   { replications, interrupted, error, blame }: ReplicationOutcome,
   judged: readonly Verdict[],
   policy: Policy,
@@ -165,16 +177,21 @@ export function checkedScenario(
   const has = (word: Verdict["verdict"]) => verdicts.some(({ verdict }) => verdict === word);
   const caveat = has("pass") && !has("fail") ? caveatOf(replications) : undefined;
   const set = flags.filter((_, i) => flags[i - 1] === "--set");
+  const architecture = architectureOf(scenario);
+  const load =
+    architecture &&
+    offeredLoad(architecture, window.fromMs ?? architecture.run.begin, window.toMs ?? architecture.run.to);
   return {
     file,
     name: scenario.name,
     ...(set.length === 0 ? {} : { set }),
     sha256,
     simulation,
-    start: architectureOf(scenario)?.run.from ?? null,
+    start: architecture?.run.from ?? null,
     k: scaleOf(scenario, window),
     seeds: replications.map(({ seed }) => seed),
     events: replications.reduce((sum, { events }) => sum + events, 0),
+    ...(load && { load: { ...load, warnings: [...dataWarnings] } }),
     interrupted,
     error,
     ...(blame === undefined ? {} : { blame }),
@@ -182,7 +199,7 @@ export function checkedScenario(
       ? {}
       : { onlyIf: { text: onlyIf, place: defaultsAt ?? { file, line: null, column: null } } }),
     ...(caveat && { caveat }),
-    ...(architectureOf(scenario)?.plan !== undefined && { hasPlan: true as const }),
+    ...(architecture?.plan !== undefined && { hasPlan: true as const }),
     verdicts: verdicts.map((verdict) => ({
       ...verdict,
       measures: describedIn(budgetFigures(replications, verdict.id)).measures,

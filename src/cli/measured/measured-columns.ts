@@ -3,7 +3,8 @@ import type { MeasuredColumn, Reading } from "../../result/measured/beside-measu
 import { isFigureWord } from "../../result/measured/simulated-figure.ts";
 import { findColumn, splitUnit, type TableColumn, tableColumns } from "../../scenario/measurements/column.ts";
 import { figureIn, labelsOf } from "../../scenario/measurements/figure.ts";
-import { arePartsOfRequest, containsWord, isGenericName } from "../../scenario/measurements/requests.ts";
+import { bestMatch, containsWord } from "../../scenario/measurements/request-names.ts";
+import { arePartsOfRequest, isGenericName } from "../../scenario/measurements/requests.ts";
 import { seriesInRows, withoutReplicas } from "../../scenario/measurements/row-series.ts";
 import { type SeriesOver, seriesOver } from "../../scenario/measurements/series.ts";
 import { combineSeries, type PeriodValue, rowPeriods } from "../../scenario/measurements/spans.ts";
@@ -44,7 +45,7 @@ export function measuredColumns(
     table.rows[0]?.cells[column.index] !== "" &&
     (moments.length < table.rows.length || OWN_KEYS.includes(column.name));
   const keys = columns.filter(isKey);
-  const stepIn = (text: string) => singleOrUndefined(steps.filter((step) => containsWord(text, step)));
+  const stepIn = (text: string) => bestMatch([text], steps).owners[0];
   const namesSteps = ({ index }: TableColumn) =>
     table.rows.some(({ cells }) => stepIn(cells[index] ?? "") !== undefined);
   const words = keys.find(namesSteps) ?? keys[0];

@@ -1,4 +1,4 @@
-import { bisectLeft, bisectRight, greatestIndex, min, sum } from "d3-array";
+import { bisectLeft, bisectRight, greatestIndex, max, min, sum } from "d3-array";
 import { power } from "../../kernel/power.ts";
 import { countText, rateText } from "../../result/number-text.ts";
 import { timeOfDay } from "../../result/text/clock-text.ts";
@@ -93,8 +93,33 @@ export function peakRps(curve: TrafficCurve, answerMs = ANSWER_MS): number {
   );
 }
 
+/** The peak of all traffic in a period [1/s], and the number of closed-loop clients, whose rate depends on the responses. */
+export function offeredLoad(
+  { traffic }: Scenario,
+  fromMs: number,
+  toMs: number,
+): { peakRps: number; clients: number } {
+  const curves = curvesOf(traffic).map(([, curve]) => curve);
+  const { corners, rateAt } = outlineOf({
+    background: curves.flatMap(({ background }) => background),
+    rounds: curves.flatMap(({ rounds }) => rounds),
+    measured: curves.flatMap(({ measured = [] }) => measured),
+  });
+  // At a jump, `rateAt` gives the higher side, which may be outside the period.
+  const moments = [fromMs + 1e-6, ...corners.filter((ms) => fromMs < ms && ms < toMs), toMs - 1e-6];
+  const load = traffic.load ?? 1;
+  return {
+    peakRps: Number((load * (max(moments, (ms) => rateAt(ms)) ?? 0)).toFixed(6)),
+    clients: Math.round(load * sum(curves, ({ closed }) => closed?.clients)),
+  };
+}
+
 /** The times at which a curve bends or jumps, and its rate; at a jump the higher one. Between two corners the rate is never higher than at both. */
-export function outlineOf({ background, rounds, measured = [] }: TrafficCurve): {
+export function outlineOf({
+  background,
+  rounds,
+  measured = [],
+}: Pick<TrafficCurve, "background" | "rounds" | "measured">): {
   corners: number[];
   rateAt(atMs: number): number;
 } {

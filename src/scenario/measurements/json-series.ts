@@ -162,9 +162,11 @@ function wordsIn(node: Json, before = ""): Words {
   return Object.assign({}, ...all) as Words;
 }
 
-/** Strings of an object outside its lists, which hold the names of columns. */
+/** Strings of an object outside its lists, which hold the names of columns. A unit may be a list, too. */
 function wordsBeside(node: JsonObject): Words {
-  return Object.fromEntries(Object.entries(wordsIn(node)).filter(([name]) => !/\.\d+(?:\.|$)/.test(name)));
+  return Object.fromEntries(
+    Object.entries(wordsIn(node)).filter(([name]) => name.startsWith("unit.") || !/\.\d+(?:\.|$)/.test(name)),
+  );
 }
 
 /** Columns of equal length, one of them with times: lists below their names, or a list of lists next to a list of names. */
@@ -222,7 +224,21 @@ function wordsOfHead(head: Json | undefined): Words {
 /** Names of figures that count everything in a period. */
 const SUMS = /(?:^|[._ ])(?:sum|total)$|count_?$/i;
 /** Labels that may name the metric, if all series share their value. */
-const TITLE = /(?:^|\.)(?:label|metric|metric_?name|display_?name|target|title|name|localizedvalue)$/i;
+const TITLE =
+  /(?<!unit\.\d)(?:^|\.)(?:label|metric|metric_?name|display_?name|target|title|name|localizedvalue)$/i;
+
+/** Datadog states a unit at the end of its query, or as a list: [{"name": "hit"}, {"name": "second"}]. */
+function datadogUnit({
+  expression = "",
+  "unit.0.name": counted = "hit",
+  "unit.1.name": per,
+}: Words): string | undefined {
+  // A formula may have any unit.
+  const [, modifier] = /^\w+:[^()]+\.as_(rate|count)\(\)$/.exec(expression) ?? [];
+  if (!/^(?:hit|request|response|event|operation|query|message|error)$/.test(counted)) return undefined;
+  if (modifier !== undefined) return modifier === "rate" ? "/s" : "requests";
+  return per === undefined || expression.includes("as_count") ? undefined : unitWord(`/${per}`)?.unit;
+}
 
 /** Names the series by the labels that differ between them, after a common name, and adds the units in the labels. */
 function nameSeries(all: readonly PrometheusSeries[]): PrometheusSeries[] {
@@ -255,7 +271,10 @@ function nameSeries(all: readonly PrometheusSeries[]): PrometheusSeries[] {
         title === undefined ? seriesLabels : [["__name__", metric[title] ?? ""], ...seriesLabels],
       ),
       values,
-      unit: isCount ? (SUMS.test(metric.figure ?? "") ? "requests" : undefined) : unit,
+      unit:
+        datadogUnit(metric) ?? (isCount ? (SUMS.test(metric.figure ?? "") ? "requests" : undefined) : unit),
+      statistic:
+        unit === "each" ? /^(?:average|minimum|maximum)$/i.exec(metric.figure ?? "")?.[0] : undefined,
     };
   });
 }

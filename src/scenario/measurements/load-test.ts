@@ -195,12 +195,14 @@ const K6_TIMES = /duration|blocked|connecting|handshaking|sending|waiting|receiv
  * duration of the whole request. Other tables stay unchanged.
  *
  * @param isPart whether other parts of the file may have the metric
+ * @param ofFirstPart the metric that was selected in the first part of the file
  * @returns also `word`, unless it names a metric
  */
 export function selectMetric(
   table: DataTable,
   word: string | undefined,
   isPart: boolean,
+  ofFirstPart?: string,
 ): { table: DataTable; word: string | undefined } {
   const { header, rows, file, notes = [] } = table;
   const names = header?.cells ?? [];
@@ -208,11 +210,12 @@ export function selectMetric(
   const metricIndex = names.indexOf("metric_name");
   const rowsOf = (name: string | undefined) => rows.filter(({ cells }) => cells[metricIndex] === name);
   const isNamed = word === "http_reqs" || rowsOf(word).length > 0;
-  const defaults = ["http_req_duration", "http_reqs", "grpc_req_duration"];
+  const defaults = ofFirstPart ? [ofFirstPart] : ["http_req_duration", "http_reqs", "grpc_req_duration"];
   const wanted = word === "http_reqs" ? defaults : [word, ...defaults];
   const hasOneMetric = !isPart && new Set(rows.map(({ cells }) => cells[metricIndex])).size === 1;
   const chosen = wanted.map(rowsOf).find((matching) => matching.length > 0) ?? (hasOneMetric ? rows : []);
-  const isTime = K6_TIMES.test(chosen[0]?.cells[metricIndex] ?? "");
+  const metric = chosen[0]?.cells[metricIndex];
+  const isTime = K6_TIMES.test(metric ?? "");
   const cells = names.map((name) => (isTime && name === "metric_value" ? `${name} [ms]` : name));
   const valueIndex = names.indexOf("metric_value");
   const users = rowsOf("vus").reduce((most, row) => Math.max(most, Number(row.cells[valueIndex])), 0);
@@ -226,6 +229,7 @@ export function selectMetric(
     table: {
       ...table,
       rows: chosen,
+      metric,
       header: { ...header, cells },
       // Only an executor with a rate of its own drops iterations.
       users: isDropping ? undefined : users || undefined,

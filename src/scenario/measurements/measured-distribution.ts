@@ -7,7 +7,9 @@ import { hdrHistogram } from "./hdr-histogram.ts";
 import { loadTest } from "./load-test.ts";
 import { readQuantities } from "./quantities.ts";
 import { type ExportedTable, readExport } from "./read-export.ts";
-import { type DataText, namedParts } from "./read-requests.ts";
+import { type DataText, namedParts, shiftLines } from "./read-requests.ts";
+import { failureReader } from "./request-fields.ts";
+import { isMissing } from "./series.ts";
 import {
   cellPlace,
   type DataTable,
@@ -26,7 +28,7 @@ interface MeasuredDistribution {
 
 /** A measured distribution with notes on its file, or the problem with the file. */
 export type ReadDistribution =
-  | (MeasuredDistribution & { readonly notes: readonly string[] })
+  | (MeasuredDistribution & { readonly notes: readonly string[]; readonly doubts?: readonly string[] })
   | TableError
   | WrongMember;
 
@@ -36,11 +38,39 @@ interface Selection {
   readonly rows: string | undefined;
 }
 
-/** Reads the measured distribution in a file. */
+/** Removes rows from a table, or from each part of a long file. */
+type RowFilter = (table: ExportedTable) => ExportedTable;
+
+/** Reads the measured distribution in a file. Failed requests are left out, because a refusal or a timeout does not show the work. */
 export function readDistribution(
   source: DataText,
   unit: Unit<number>,
   selection: Selection,
+): ReadDistribution {
+  let failed = 0;
+  let served = 0;
+  const read = readValues(source, unit, selection, (table) => {
+    if (table.from !== "log" && table.from !== "load test") return table;
+    const hasFailed = failureReader(table);
+    const rows = table.rows.filter(({ cells }) => !hasFailed(cells));
+    served += rows.length;
+    failed += table.rows.length - rows.length;
+    return { ...table, rows };
+  });
+  if (failed === 0 || !("items" in read)) return read;
+  const note = `${source.file}: left out the values of failed requests, ${failed} of ${failed + served}`;
+  if (read.items.length > 0) return { ...read, notes: [...read.notes, note] };
+  const all = readValues(source, unit, selection, (table) => table);
+  const isStatusChosen = /^(?:-?\d+|false)$/i.test(selection.rows ?? "");
+  const doubt = 'all its measured requests failed: measure again, or set "rows" to their status to use them';
+  return "items" in all && !isStatusChosen ? { ...all, doubts: [doubt] } : all;
+}
+
+function readValues(
+  source: DataText,
+  unit: Unit<number>,
+  selection: Selection,
+  filter: RowFilter,
 ): ReadDistribution {
   const { column, rows } = selection;
   const buckets = source.isWhole ? hdrHistogram(source.first, column) : undefined;
@@ -55,12 +85,12 @@ export function readDistribution(
     ? undefined
     : readExport(source.first, source.file, { word: rows, isPart: true });
   if (first !== undefined && "from" in first && first.from !== "table" && first.from !== "Prometheus")
-    return loadTestDistribution(source, first, unit, selection);
+    return loadTestDistribution(source, first, unit, selection, filter);
   const text = source.isWhole ? source.first : source.whole();
   if (typeof text !== "string") return text;
   const table = readExport(text, source.file, { word: rows });
   if (!("from" in table)) return table;
-  const distribution = distributionIn(table, unit, column);
+  const distribution = distributionIn(filter(table), unit, column);
   return "items" in distribution ? { ...distribution, notes: table.notes ?? [] } : distribution;
 }
 
@@ -79,15 +109,15 @@ function loadTestDistribution(
   first: ExportedTable,
   unit: Unit<number>,
   { column, rows }: Selection,
+  filter: RowFilter,
 ): ReadDistribution {
   const { file } = source;
   const values: number[] = [];
   for (const part of namedParts(source, first)) {
     if ("problems" in part) return part;
-    const table = readExport(part.text, file, { word: rows, isPart: true });
-    if (!("from" in table)) return table;
-    const distribution = distributionIn(table, unit, column);
-    if (!("items" in distribution)) return distribution;
+    const table = readExport(part.text, file, { word: rows, isPart: true, metric: first.metric });
+    const distribution = "from" in table ? distributionIn(filter(table), unit, column) : table;
+    if (!("items" in distribution)) return shiftLines(distribution, part.linesBefore);
     for (const item of distribution.items) {
       const value = item.kind === "scalar" ? unit.parse(String(item.value)) : { why: "" };
       // The schema reports what is wrong with it.
@@ -129,7 +159,8 @@ function distributionIn(
     const expected = `"le" instead of ${quoted(name)} as the name of the buckets' upper ends, or "column" next to "file" to read single values`;
     return refused(table, quoted(counts.name), expected, counts.index);
   }
-  const read = withoutUnit(table, unit, chosen) ?? quantitiesIn(table, chosen);
+  const rows = table.rows.filter(({ cells }) => !isMissing(cells[chosen.index] ?? ""));
+  const read = withoutUnit(table, unit, chosen) ?? quantitiesIn({ ...table, rows }, chosen);
   return "problems" in read ? read : { name: "empirical", items: [...read.byRow.values()] };
 }
 
@@ -168,7 +199,7 @@ function columnOf(
 function holds(table: DataTable, unit: Unit<number>, column: TableColumn): boolean {
   const named = column.unit === "ns" ? "us" : column.unit;
   if (named !== undefined && isQuantity(unit.parse(`1${named}`))) return true;
-  const row = table.rows.find(({ cells }) => cells[column.index] !== "");
+  const row = table.rows.find(({ cells }) => !isMissing(cells[column.index] ?? ""));
   const read = quantitiesIn({ ...table, rows: row === undefined ? [] : [row] }, column);
   // A number that can be read in two ways is still a number.
   return (
@@ -179,7 +210,9 @@ function holds(table: DataTable, unit: Unit<number>, column: TableColumn): boole
 /** Reports bare numbers below a name without a unit once, not in each row. */
 function withoutUnit(table: DataTable, unit: Unit<number>, column: TableColumn): TableError | undefined {
   const { header } = table;
-  const [cell = ""] = table.rows.map(({ cells }) => cells[column.index]).filter((text) => text !== "");
+  const [cell = ""] = table.rows
+    .map(({ cells }) => cells[column.index])
+    .filter((text = "") => !isMissing(text));
   if (header === undefined || !/^[\d.,]+$/.test(cell) || holds(table, unit, column)) return undefined;
   return refused(table, quoted(column.name), namedWithUnit(unit), column.index);
 }

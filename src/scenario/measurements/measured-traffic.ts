@@ -1,14 +1,13 @@
 import { max, median, pairs, sum } from "d3-array";
 import { durationText } from "../../result/number-text.ts";
-import { nearest } from "../../result/text/nearest.ts";
-import { listedNames } from "../checks/finding.ts";
 import { quoted } from "../read/located.ts";
 import type { Clock } from "../units/clock.ts";
-import { columnsNamed, findColumn, type TableColumn, tableColumns } from "./column.ts";
+import { columnsNamed, type TableColumn, tableColumns } from "./column.ts";
 import { figureIn } from "./figure.ts";
 import type { RequestLog } from "./read-requests.ts";
 import { durationMsReader, failureReader, userReader } from "./request-fields.ts";
-import { arePartsOfRequest, type Counting, containsWord, isGenericName, rowsOfRequest } from "./requests.ts";
+import { containsWord } from "./request-names.ts";
+import type { Counting, RequestTypes } from "./requests.ts";
 import { seriesInRows, withoutReplicas } from "./row-series.ts";
 import { type ColumnValues, isMissing, type SeriesOver, seriesOver } from "./series.ts";
 import { combineSeries, type Period, type PeriodValue, rowPeriods } from "./spans.ts";
@@ -20,8 +19,10 @@ import {
   wrongCell,
   wrongFile,
 } from "./table.ts";
+import { rowsOfRequest, totalsOrParts } from "./table-rows.ts";
 import { noTimesError, type TimedTable } from "./timed-table.ts";
-import { isTime } from "./times.ts";
+import { type ColumnSelection, columnsToRead, isOfRequests, USER_COUNT } from "./traffic-columns.ts";
+import { statisticDoubts, unitDoubts, unnamedDoubt } from "./traffic-doubts.ts";
 import { unitMeasure } from "./unit-word.ts";
 
 /** The unit of traffic in a file: a rate, a number of requests in each row, or each row as a request. */
@@ -32,18 +33,8 @@ export interface MeasuredRate extends Period {
   readonly rate: number;
 }
 
-interface TrafficSelection {
-  /** Name of the column in the scenario; undefined to choose it by the table. */
-  readonly column: string | undefined;
-  /** Name of the requests, by which their column is found. */
-  readonly name: string;
-  /** Names of the scenario's other requests. Columns with these names are not this traffic. */
-  readonly others: readonly string[];
-  /** Whether the scenario reads other requests from the same file, too, without naming their part of it. */
-  readonly isShared: boolean;
+interface TrafficSelection extends ColumnSelection, Pick<RequestTypes, "takenRows"> {
   readonly unit: TrafficUnit | undefined;
-  /** Whether the scenario selects rows. */
-  readonly isChosen: boolean;
 }
 
 interface Traffic {
@@ -52,6 +43,10 @@ interface Traffic {
   readonly allOf?: string | undefined;
   /** Notes on guesses, and on rows without a value. */
   readonly notes: readonly string[];
+  /** Reasons why the rates may be wrong. */
+  readonly doubts: readonly string[];
+  /** Share of the selected rows that the traffic accounts for; by default all. */
+  readonly rowShare?: number;
 }
 
 /** Traffic in a table: the mean rate over the time that each row covers. */
@@ -59,14 +54,24 @@ export function trafficIn(
   whole: TimedTable,
   selection: TrafficSelection,
 ): Traffic | TableError | WrongMember {
-  // If each time has several rows, for several kinds of request, only those with the name of this request count.
-  const named =
-    selection.isChosen || duplicateTime(whole) === undefined ? whole : rowsOfRequest(whole, selection.name);
-  const hasNamedRows = named !== whole && named.rows.length > 0;
-  if (!hasNamedRows) return seriesOf(whole, selection);
-  const traffic = seriesOf(named, { ...selection, isShared: false, isChosen: true });
+  const { name, others, isChosen, takenRows = [] } = selection;
+  if (duplicateTime(whole) === undefined) return seriesOf(whole, selection);
+  if (isChosen) return seriesOf(totalsOrParts(whole), selection);
+  const { table, isNamed, hasOthers } = rowsOfRequest(whole, name, { words: [name, ...others], takenRows });
+  // If columns tell the request types apart, the rows are their servers or places.
+  if (!isNamed && tableColumns(whole).some((column) => containsWord(column.name, name)))
+    return seriesOf(totalsOrParts(whole), selection);
+  if (table !== whole && new Set(table.atMs).size < 2 && (!isNamed || hasOthers))
+    return { rates: [], notes: [], doubts: [unnamedDoubt("rows")], rowShare: 0 };
+  const traffic = seriesOf(
+    totalsOrParts(table),
+    isNamed ? { ...selection, isShared: false, isChosen: true } : selection,
+  );
   if (!("rates" in traffic)) return traffic;
-  return { ...traffic, allOf: undefined, notes: [...traffic.notes, ...locustNotes(named, selection.name)] };
+  const rowShare = table.rows.length / whole.rows.length;
+  return isNamed
+    ? { ...traffic, rowShare, allOf: undefined, notes: [...traffic.notes, ...locustNotes(table, name)] }
+    : { ...traffic, rowShare, doubts: [...traffic.doubts, ...(hasOthers ? [unnamedDoubt("rows")] : [])] };
 }
 
 function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | TableError | WrongMember {
@@ -78,9 +83,12 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
   )
     return noTimesError("no column has times");
   const columns = tableColumns(table).filter(({ index }) => index !== timeColumn.index);
-  const { chosen, isGuess } = columnsToRead(selection, columns, table);
+  const { chosen, isGuess, isDoubtful, isOfLocust } = columnsToRead(selection, columns, table);
   if ("member" in chosen) return chosen;
   const [column] = chosen;
+  const doubts = isDoubtful ? [unnamedDoubt("column")] : [];
+  if (column === undefined) return { rates: [], notes: [], doubts };
+  const unit = isOfLocust ? undefined : selection.unit;
   if (atMs.length === 1) return wrongFile("at least two rows: a row covers the time until the next");
   const { file } = table;
   const name = quoted(column.name);
@@ -103,12 +111,14 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
     const duplicate = duplicateTime(rows);
     if (duplicate !== undefined) return duplicate;
     for (const part of chosen) {
-      const read = seriesOver(rows, inUnit(part, selection.unit));
+      const read = seriesOver(rows, inUnit(part, unit));
       if ("problems" in read) return read;
       // Queries for traffic return rates.
       const measure = read.measure ?? (table.from === "Prometheus" ? "1/s" : undefined);
       const wrong = notTraffic(table, part, { ...read, measure });
       if (wrong !== undefined) return wrong;
+      if (doubts.length === 0)
+        doubts.push(...unitDoubts(part, unit, read), ...statisticDoubts(table, part, read));
       isCount = measure === "each";
       isAssumed ||= read.measure === undefined && selection.unit === undefined;
       series.push({ name: part.name, over: isCount ? perSecond(read.over) : read.over });
@@ -127,6 +137,7 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
   }));
   return {
     rates,
+    doubts,
     ...(isNamedAlike ? {} : { allOf: name }),
     notes: [
       ...(distinct.length === 1
@@ -151,7 +162,9 @@ function seriesOf(table: TimedTable, selection: TrafficSelection): Traffic | Tab
         ? [`${file}: Locust's workers report every 3 s, so each increase is spread over that time`]
         : []),
       ...(mayBeTotal
-        ? [`${file}: ${name} never falls: if it is a running total, add "total" to its name in the file`]
+        ? [
+            `${file}: ${name} never falls: if it is a running total, add "total" to its name in the file, and give it no unit of a rate`,
+          ]
         : []),
       ...peaksHiddenIn(table),
       ...rushNotes(table, rates),
@@ -257,10 +270,6 @@ export function isLog(
   return unit === "row" || (unit === undefined && column === undefined && isOfRequests);
 }
 
-function isOfRequests(measure: string): boolean {
-  return measure === "1/s" || measure === "each";
-}
-
 /** The scenario's unit overrides that in the column's name, unless the name measures something else. */
 function inUnit(column: TableColumn, unit: TrafficUnit | undefined): TableColumn {
   const measure = unitMeasure(column.unit ?? "each").measure;
@@ -300,16 +309,19 @@ export function countedTraffic({ lengthMs }: Pick<Clock, "lengthMs">): Counting<
   };
 }
 
-/** Traffic from the requests of a log that have its name, or from all requests if the log does not tell kinds apart. */
+/** Traffic from the requests of a log that have its name, or else from those that belong to no other request type. */
 export function trafficInLog(
   log: RequestLog<CountedTraffic>,
   { name, others, isShared, isChosen }: TrafficSelection,
 ): Traffic | WrongMember {
   const { requests, file } = log;
   const named = isChosen ? undefined : requests.called(name);
-  if (named !== undefined) return { rates: secondsOf(named), notes: notesOnRequests(log, named, name) };
+  const rowShare = isChosen ? 1 : requests.rowShare(name);
+  if (named !== undefined)
+    return { rates: secondsOf(named), notes: notesOnRequests(log, named, name), doubts: [], rowShare };
   const other = isChosen ? undefined : others.find((word) => requests.called(word) !== undefined);
-  if (isChosen || (other === undefined && !isShared)) {
+  const isClear = isChosen || (other === undefined && !isShared);
+  if (isClear || requests.mentioned.has(name)) {
     const { transactions, parents } = requests.leftOut;
     const skipped = (count: number, kind: string, summed: string) =>
       count === 0
@@ -317,13 +329,14 @@ export function trafficInLog(
         : [
             `${file}: skipped ${count} ${kind} ${count === 1 ? "row, which sums" : "rows, which sum"} up ${summed}`,
           ];
-    const all = requests.called();
+    const all = isChosen ? requests.called() : requests.rest;
+    const doubts = isClear && all !== undefined ? [] : [unnamedDoubt("rows")];
     const notes = [
       ...skipped(transactions, "transaction", "other rows"),
       ...skipped(parents, "parent", "sub-results such as redirects"),
       ...(all === undefined ? [] : notesOnRequests(log, all, name)),
     ];
-    return { rates: all === undefined ? [] : secondsOf(all), notes, allOf: "rows" };
+    return { rates: all === undefined ? [] : secondsOf(all), notes, doubts, rowShare, allOf: "rows" };
   }
   const why =
     other === undefined ? `no row is called ${name}` : `it has rows for ${other}, but none for ${name}`;
@@ -381,99 +394,6 @@ function closedNote({ file, name, users, clients, spanMs, count, meanMs }: Close
 
 /** A shorter pause, as a share of the duration of requests, is what the load generator itself needs. */
 const THINK_MIN = 0.1;
-
-/** Names of columns that differ only in the outcome of requests: "2xx", "503". */
-const STATUS = /^(?:http[ _-]?)?[1-5](?:xx|\d\d)$/i;
-
-/** Number of rows that show whether a column has numbers. */
-const SEEN = 1000;
-
-/** The column that the scenario names; else the column or columns with the name of the traffic, or the only column with numbers. */
-function columnsToRead(
-  { column, name, others, isShared, isChosen }: TrafficSelection,
-  columns: readonly TableColumn[],
-  table: TimedTable,
-): { chosen: readonly [TableColumn, ...TableColumn[]] | WrongMember; isGuess?: boolean } {
-  if (column !== undefined) {
-    const found = findColumn(column, columns);
-    if ("index" in found) return { chosen: [found] };
-    // The name may stand in rows, if each time has several rows, for several kinds of request.
-    const isRow = table.rows.some(({ cells }) => cells.includes(column));
-    const suggestion = isRow ? { suggestion: `rows: ${column}` } : {};
-    return { chosen: { ...found, problem: { ...found.problem, ...suggestion } } };
-  }
-  const exact = columnsNamed(name, columns);
-  const matching =
-    exact.length > 0 ? exact : columns.filter((candidate) => containsWord(candidate.name, name));
-  const isCounting = ({ unit }: TableColumn) => unit !== undefined && isOfRequests(unitMeasure(unit).measure);
-  const mayCount = (candidate: TableColumn) =>
-    figureIn(candidate.name, [name, ...others]).kind === "requests" &&
-    (candidate.unit === undefined || isCounting(candidate));
-  const ofRequests = (list: readonly TableColumn[]) => ifAny(list.filter(mayCount), list);
-  const [first, ...more] = ofRequests(ifAny(matching.filter(isCounting), matching));
-  const names = (list: readonly TableColumn[]) => list.map((candidate) => candidate.name);
-  if (first !== undefined && (more.length === 0 || arePartsOfRequest(names([first, ...more]), name)))
-    return { chosen: [first, ...more] };
-  const all = columns.filter((candidate) => {
-    const cells = table.rows.slice(0, SEEN).map((row) => row.cells[candidate.index] ?? "");
-    const filled = cells.filter((cell) => !isMissing(cell));
-    // Some cells may be errors of a spreadsheet, which are reported at their place.
-    return 2 * filled.filter((cell) => /^[\d.,]/.test(cell) && !isTime(cell)).length > filled.length;
-  });
-  const [status, ...statuses] = all.filter((candidate) => STATUS.test(candidate.plainName));
-  if (status !== undefined && statuses.length > 0 && statuses.length === all.length - 1)
-    return { chosen: [status, ...statuses] };
-  const total = locustTotal(columns, table);
-  if (total !== undefined) return { chosen: [total] };
-  const numbers = ofRequests(all);
-  const values = numbers.filter((candidate) => candidate.name !== "" && isGenericName(candidate.plainName));
-  const rates = values.filter(({ unit }) => unit !== undefined && unitMeasure(unit).measure === "1/s");
-  // If the scenario selects rows, a generic column is that of the request. Load generators write one rate next to counts and latencies.
-  const [only, other] = [isChosen ? values : [], rates].find((list) => list.length === 1) ?? numbers;
-  const isGeneric =
-    only !== undefined &&
-    !others.some((word) => containsWord(only.name, word)) &&
-    (!isShared || isGenericName(only.plainName));
-  if (only !== undefined && other === undefined && isGeneric)
-    return { chosen: [only], isGuess: all.length > 1 || !isGenericName(only.plainName) };
-  const refuse = (problem: WrongMember["problem"]) => ({ chosen: { member: "file" as const, problem } });
-  if (only !== undefined && other === undefined)
-    return refuse({
-      expected: `a table with all requests, or "column" next to "file" (${table.from === "Prometheus" ? PROMETHEUS_HINT : GRAFANA_HINT})`,
-      why: `no column is called ${name}, and the only column is ${quoted(only.name)}`,
-    });
-  // Columns with numbers come first, because a long list is cut.
-  const allNames = names([...new Set([...numbers, ...all, ...columns])]).filter(
-    (candidate) => candidate !== "",
-  );
-  if (allNames.length === 0)
-    return refuse({ expected: "a header line with column names", why: "no column has a name" });
-  const suggestion = nearest(name, allNames);
-  return refuse({
-    expected: `"column" next to "file", one of ${listedNames(allNames)}`,
-    why: `no column is called ${name}`,
-    ...(suggestion === undefined ? {} : { suggestion: `column: ${suggestion}` }),
-  });
-}
-
-/** Number of rows that show increases well. */
-const TOTALS_MIN = 20;
-
-/** The running total of Locust's history. Its rates are those of the ten seconds before. */
-function locustTotal(columns: readonly TableColumn[], { rows }: TimedTable): TableColumn | undefined {
-  const isOfLocust = columns.some(({ name }) => USER_COUNT.test(name)) && rows.length >= TOTALS_MIN;
-  return isOfLocust ? columns.find(({ name }) => /^total request count$/i.test(name)) : undefined;
-}
-
-const USER_COUNT = /^user count$/i;
-
-function ifAny<T>(some: readonly T[], others: readonly T[]): readonly T[] {
-  return some.length > 0 ? some : others;
-}
-
-/** How to save all kinds of request, if a file holds only one. */
-const GRAFANA_HINT = 'Grafana saves all series if "Series joined by time" is on';
-const PROMETHEUS_HINT = "Prometheus leaves out series without samples";
 
 /** Why a column cannot be traffic; undefined where it can. */
 function notTraffic(

@@ -8,6 +8,8 @@ import { type DataTable, type TableError, type TableRow, tableError } from "./ta
 export interface PrometheusSeries {
   /** Unit of the values, if the answer has one. */
   readonly unit?: string | undefined;
+  /** "Average", "Minimum" or "Maximum", if the values are this statistic of counts. */
+  readonly statistic?: string | undefined;
   readonly metric?: Readonly<Record<string, string>>;
   readonly values?: readonly Sample[];
   readonly value?: Sample;
@@ -229,7 +231,16 @@ export function seriesTable(series: readonly PrometheusSeries[], file: string): 
     .map(
       (at): TableRow => ({ line: 1, cells: [String(at), ...found.map((values) => values.get(at) ?? "")] }),
     );
-  return { file, header: { line: 1, cells: ["time", ...names] }, rows, separator: undefined };
+  const described = new Map(
+    series.map(({ metric, statistic }, i) => [i + 1, { name: seriesText(metric), statistic }]),
+  );
+  return {
+    file,
+    header: { line: 1, cells: ["time", ...names] },
+    rows,
+    separator: undefined,
+    series: described,
+  };
 }
 
 /**

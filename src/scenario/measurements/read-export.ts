@@ -15,6 +15,8 @@ export interface ExportedTable extends DataTable {
   readonly from: "table" | "Prometheus" | "log" | "load test";
   /** Whether it answers an instant query of Prometheus. */
   readonly isMoment?: boolean;
+  /** Number of rows that `rows` has not selected. */
+  readonly unselected?: number;
 }
 
 /**
@@ -25,6 +27,7 @@ export interface ExportedTable extends DataTable {
  * @param quantile to compute from histograms over time; undefined for the number of requests
  * @param unit unit of the values, if the user names it
  * @param isPart whether the text is a part of a log. Other parts may have the word, and fewer skipped lines
+ * @param metric the metric of k6 in the first part
  */
 export function readExport(
   text: string,
@@ -34,31 +37,37 @@ export function readExport(
     quantile,
     unit,
     isPart = false,
+    metric,
   }: {
     word?: string | undefined;
     quantile?: number | undefined;
     unit?: string | undefined;
     isPart?: boolean;
+    metric?: string | undefined;
   } = {},
 ): ExportedTable | TableError | WrongMember {
   const source = sourceOf(text, file, { quantile, hasUnit: unit !== undefined });
   const read = isPart || "problems" in source ? source : withoutForeign(source);
   if ("problems" in read) return read;
-  const { table, word: rowWord } = selectMetric(read, word, isPart);
+  const { table, word: rowWord } = selectMetric(read, word, isPart, metric);
   if (rowWord === undefined) return { ...read, ...table };
-  const [, method, path] = /^([A-Z]+) (\/.*)$/.exec(rowWord) ?? [];
-  // "rows: 503" selects a status, not a duration.
-  const took = read.from === "log" ? LOG_HEADER.indexOf("took") : undefined;
-  const has = (cells: readonly string[], wanted: string) =>
-    cells.slice(0, took).some((cell) => isCalled(cell, wanted));
-  const rows = table.rows.filter(
-    ({ cells }) =>
-      has(cells, rowWord) || (method !== undefined && cells.includes(method) && has(cells, path ?? "")),
-  );
-  if (isPart || rows.length > 0 || table.rows.length === 0) return { ...read, ...table, rows };
+  const isSelected = rowSelector(read, rowWord);
+  const rows = table.rows.filter(({ cells }) => isSelected(cells));
+  if (isPart || rows.length > 0 || table.rows.length === 0)
+    return { ...read, ...table, rows, unselected: table.rows.length - rows.length };
   const words = new Set(table.rows.flatMap(({ cells }) => cells));
   const suggestion = nearest(rowWord, [...words].slice(0, WORDS_MAX));
   return { member: "rows", problem: { expected: "the text of a cell", suggestion } };
+}
+
+/** Returns the test whether a value of `rows` selects a row. */
+export function rowSelector({ from }: ExportedTable, word: string): (cells: readonly string[]) => boolean {
+  const [, method, path = ""] = /^([A-Z]+) (\/.*)$/.exec(word) ?? [];
+  // "rows: 503" selects a status, not a duration.
+  const took = from === "log" ? LOG_HEADER.indexOf("took") : undefined;
+  const has = (cells: readonly string[], wanted: string) =>
+    cells.slice(0, took).some((cell) => isCalled(cell, wanted));
+  return (cells) => has(cells, word) || (method !== undefined && cells.includes(method) && has(cells, path));
 }
 
 /** Maximum number of words that are compared with a misspelled word. */
@@ -137,7 +146,8 @@ function isCalled(cell: string, word: string): boolean {
   if (cell === word) return true;
   if (!word.startsWith("/")) return false;
   const path = pathIn(cell);
-  if (!word.includes("*")) return path === word || path.startsWith(`${word}/`);
+  // "/" alone is the home page, not the whole site.
+  if (!word.includes("*")) return path === word || path.startsWith(/.\/$/.test(word) ? word : `${word}/`);
   const parts = path.split("/");
   const wanted = word.split("/");
   return parts.length === wanted.length && wanted.every((part, i) => part === "*" || part === parts[i]);

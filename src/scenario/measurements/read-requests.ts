@@ -1,11 +1,13 @@
-import { bisectLeft, bisectRight } from "d3-array";
+import { bisectLeft, bisectRight, min } from "d3-array";
 import type { TextPart } from "../read/read-parts.ts";
 import type { Clock } from "../units/clock.ts";
+import { parseZone } from "../units/zone.ts";
 import { loadTest } from "./load-test.ts";
 import type { ExportedTable } from "./read-export.ts";
-import { CountedRequests, type Counting } from "./requests.ts";
+import { CountedRequests, type Counting, type RequestTypes } from "./requests.ts";
 import { mergeSkipped, skippedLineNotes } from "./skipped-lines.ts";
-import type { SkippedLines, TableError, TableRow, WrongMember } from "./table.ts";
+import { rowPeriods } from "./spans.ts";
+import { type SkippedLines, type TableError, type TableRow, type WrongMember, wrongFile } from "./table.ts";
 import { readTimed, type TableOptions, type TimedTable } from "./timed-table.ts";
 import { PLAIN_NUMBER } from "./times.ts";
 
@@ -24,7 +26,8 @@ export interface DataText {
 }
 
 /** The counts of a log's requests, and its period. */
-export interface RequestLog<Counts> extends Pick<TimedTable, "file" | "from" | "zone"> {
+export interface RequestLog<Counts>
+  extends Pick<TimedTable, "file" | "from" | "zone" | "selectedShare" | "doubts"> {
   readonly requests: CountedRequests<Counts>;
   /** Whether the load generator that wrote it sends a request only after the answer to the last. */
   readonly isClosed: boolean;
@@ -35,14 +38,14 @@ export interface RequestLog<Counts> extends Pick<TimedTable, "file" | "from" | "
   readonly notes: readonly string[];
 }
 
-interface ReadSettings {
+interface ReadSettings extends RequestTypes {
   readonly clock: Clock;
   /** Whether only the rows of the run are kept. */
   readonly isOfRun?: boolean;
   readonly options: TableOptions;
-  /** Names by which requests may be looked up. */
-  readonly words: readonly string[];
 }
+
+type Measured<Counts> = TimedTable | RequestLog<Counts> | TableError | WrongMember;
 
 /**
  * Reads measured figures over time from any supported source: a table with a row for each time, or a log, whose requests are counted.
@@ -54,7 +57,58 @@ export function readMeasured<Counts>(
   settings: ReadSettings,
   isLog: (table: TimedTable) => boolean,
   counting: Counting<Counts>,
-): TimedTable | RequestLog<Counts> | TableError | WrongMember {
+): Measured<Counts> {
+  const { clock, options } = settings;
+  const read = (changed: Partial<ReadSettings>) =>
+    readOnClock(source, { ...settings, ...changed }, isLog, counting);
+  if (options.at !== undefined)
+    return read({ options: { ...options, firstMs: firstMsOf(source, settings) } });
+  const aheadMs = options.zone === undefined ? 0 : parseZone(options.zone);
+  if (clock.aheadMs !== undefined || aheadMs === 0) return read({});
+  // The file has a zone, but the run has none: its clock may be that of the file, or UTC.
+  const local = read({ clock: { ...clock, aheadMs } });
+  if (!("zone" in local) || local.zone === "none") return local;
+  const inUtc = read({});
+  if (!overlapsRun(inUtc, clock)) return local;
+  if (!overlapsRun(local, clock)) return inUtc;
+  const doubt = `the run has no time zone, so that of the file was assumed: set "run.zone" to "${options.zone}" or UTC`;
+  return { ...local, doubts: [...(local.doubts ?? []), doubt] };
+}
+
+function overlapsRun<Counts>(read: Measured<Counts>, { lengthMs }: Clock): boolean {
+  if (!("zone" in read)) return false;
+  if ("requests" in read) return read.toMs >= 0 && read.fromMs < lengthMs;
+  const periods = rowPeriods([...new Set(read.atMs)], read.isBefore);
+  return (periods.at(-1)?.to ?? 0) > 0 && (periods[0]?.from ?? 0) < lengthMs;
+}
+
+/** The time of a file's earliest row, so that `at` moves all parts and all selections alike; undefined if a single read finds it. */
+function firstMsOf(source: DataText, settings: ReadSettings): number | undefined {
+  const { clock, options } = settings;
+  if (source.isWhole && options.rows === undefined) return undefined;
+  const earliest = (rows: string | undefined) => {
+    const chosen = { ...options, rows };
+    const first = readTimed(source.first, source.file, clock, { ...chosen, isPart: true });
+    const firstOf = (table: typeof first) => ("atMs" in table ? table.writtenFirstMs : undefined);
+    if (source.isWhole) return firstOf(first);
+    const isByParts =
+      "atMs" in first && !isOneJson(source.first) && (first.from !== "table" || isSure(first));
+    const ofWhole = isByParts ? undefined : firstOf(readWhole(source, { ...settings, options: chosen }));
+    return (
+      ofWhole ??
+      ("atMs" in first ? min(tablesOf(source, first, clock, chosen), ([table]) => firstOf(table)) : undefined)
+    );
+  };
+  // Rows that are not selected need not have valid times.
+  return earliest(undefined) ?? earliest(options.rows);
+}
+
+function readOnClock<Counts>(
+  source: DataText,
+  settings: ReadSettings,
+  isLog: (table: TimedTable) => boolean,
+  counting: Counting<Counts>,
+): Measured<Counts> {
   const { file, first, isWhole } = source;
   const { clock, options } = settings;
   const table = readTimed(first, file, clock, { ...options, isPart: !isWhole });
@@ -67,8 +121,11 @@ export function readMeasured<Counts>(
       : ofRun(whole);
   }
   if ("atMs" in table && isLog(table)) return readRequests(source, table, settings, counting);
-  const streamed = "atMs" in table && isOfRun ? rowsOfRun(source, table, settings) : undefined;
-  return streamed ?? ofRun(readWhole(source, settings));
+  const streamed = "atMs" in table ? (isOfRun ? rowsOfRun(source, table, settings) : undefined) : table;
+  if (streamed !== undefined && overlapsRun(streamed, clock)) return streamed;
+  // The whole table may explain what a part cannot, such as the order of day and month.
+  const text = source.whole();
+  return typeof text === "string" ? ofRun(readTimed(text, file, clock, options)) : (streamed ?? text);
 }
 
 function readWhole(
@@ -82,55 +139,90 @@ function readWhole(
 /** Whether a text begins with a single JSON value, not with one in each line. */
 function isOneJson(text: string): boolean {
   const [first = ""] = text.trimStart().split("\n", 1);
-  return /^[{[]/.test(first) && !/^\{.*\}\s*$/.test(first);
+  return /^(?:\{|\[\s*(?:["{[]|$))/.test(first) && !/^\{.*\}\s*$/.test(first);
 }
 
-/** Number of rows that are kept before and after the run. They show how long its first and last row last. */
-const MARGIN_ROWS = 10;
+/** Number of times whose rows are kept before and after the run. They show how long its first and last row last. */
+const MARGIN_TIMES = 10;
 /** A table with fewer rows is kept whole. */
 const LONG_TABLE_ROWS = 50_000;
 /** Maximum number of rows that are read of one run. */
 const ROWS_MAX = 2_000_000;
 
-/** Cuts a long table to the rows of the run, unless it has hardly any. */
-function cutToRun(table: TimedTable, { lengthMs }: Clock): TimedTable {
+/** The range of sorted times that are in the run or in its margins. A time has a row for each series. */
+function aroundRun(atMs: readonly number[], { lengthMs }: Clock): [from: number, to: number] {
+  let from = bisectLeft(atMs, 0);
+  let to = bisectRight(atMs, lengthMs);
+  for (let i = 0; i < MARGIN_TIMES; i++) {
+    if (from > 0) from = bisectLeft(atMs, atMs[from - 1] as number);
+    if (to < atMs.length) to = bisectRight(atMs, atMs[to] as number);
+  }
+  return [from, to];
+}
+
+/** Cuts a long table to the rows of the run, unless it has none. */
+function cutToRun(table: TimedTable, clock: Clock): TimedTable {
   const { atMs, rows } = table;
-  const from = Math.max(0, bisectLeft(atMs, 0) - MARGIN_ROWS);
-  const to = bisectRight(atMs, lengthMs) + MARGIN_ROWS;
-  if (rows.length < LONG_TABLE_ROWS || to - from < 3 * MARGIN_ROWS) return table;
-  return { ...table, rows: rows.slice(from, to), atMs: atMs.slice(from, to) };
+  if (rows.length < LONG_TABLE_ROWS) return table;
+  const range = aroundRun(atMs, clock);
+  const cut = { ...table, rows: rows.slice(...range), atMs: atMs.slice(...range) };
+  return overlapsRun(cut, clock) ? cut : table;
 }
 
 /**
  * Reads the rows of the run from a table of any length, part by part.
  *
- * @returns undefined if only the whole table shows what its times mean, or if it has too few rows of the run
+ * @returns undefined if only the whole table shows what its times mean
  */
 function rowsOfRun(
   source: DataText,
   first: TimedTable,
   { clock, options }: ReadSettings,
-): TimedTable | undefined {
-  const kept: { row: TableRow; at: number }[] = [];
+): TimedTable | TableError | WrongMember | undefined {
+  // Cells are kept as one text. That takes less memory, and unlike a substring does not keep the whole part alive.
+  const within: { line: number; cells: string; at: number }[] = [];
+  let margins: typeof within = [];
+  let selected = 0;
+  let unselected = 0;
   const notes = new Set<string>();
   for (const [table, linesBefore] of tablesOf(source, first, clock, options)) {
-    if (!("atMs" in table) || !isSure(table) || table.timeColumn.index !== first.timeColumn.index)
-      return undefined;
+    if (!("atMs" in table)) return table;
+    if (!isSure(table) || table.timeColumn.index !== first.timeColumn.index) return undefined;
     const { atMs, rows } = table;
-    const to = bisectRight(atMs, clock.lengthMs) + MARGIN_ROWS;
-    for (let i = Math.max(0, bisectLeft(atMs, 0) - MARGIN_ROWS); i < Math.min(to, rows.length); i++) {
-      const row = rows[i] as TableRow;
-      // A substring keeps the whole text in memory, so each cell is copied.
-      const cells = row.cells.map((cell) => Buffer.from(cell).toString());
-      kept.push({ row: { line: row.line + linesBefore, cells }, at: atMs[i] as number });
+    const [from, to] = aroundRun(atMs, clock);
+    for (let i = from; i < to; i++) {
+      const { line, cells } = rows[i] as TableRow;
+      const at = atMs[i] as number;
+      (at < 0 || at > clock.lengthMs ? margins : within).push({
+        line: line + linesBefore,
+        cells: cells.join("\0"),
+        at,
+      });
     }
+    margins.sort((a, b) => a.at - b.at);
+    margins = margins.slice(
+      ...aroundRun(
+        margins.map(({ at }) => at),
+        clock,
+      ),
+    );
+    selected += rows.length;
+    unselected += table.unselected ?? 0;
     for (const note of table.notes ?? []) notes.add(note);
-    if (kept.length > ROWS_MAX) return undefined;
+    if (within.length > ROWS_MAX || margins.length > ROWS_MAX)
+      return wrongFile(
+        `at most ${ROWS_MAX / 1e6} million rows in the run: use longer intervals, or fewer series`,
+        "it has more",
+      );
   }
-  if (kept.length < 3 * MARGIN_ROWS) return undefined;
-  kept.sort((a, b) => a.at - b.at);
-  const merged = { rows: kept.map(({ row }) => row), atMs: kept.map(({ at }) => at), notes: [...notes] };
-  return cutToRun({ ...first, ...merged }, clock);
+  const kept = within.concat(margins).sort((a, b) => a.at - b.at);
+  return {
+    ...first,
+    rows: kept.map(({ line, cells }) => ({ line, cells: cells.split("\0") })),
+    atMs: kept.map(({ at }) => at),
+    notes: [...notes],
+    selectedShare: selected / (selected + unselected),
+  };
 }
 
 /** Whether the time of each row is clear without other rows: it is a number, or a date that begins with its year. */
@@ -149,12 +241,13 @@ function isSure({ rows, timeColumn }: TimedTable): boolean {
 function readRequests<Counts>(
   source: DataText,
   first: TimedTable,
-  { clock, options, words }: ReadSettings,
+  { clock, options, ...types }: ReadSettings,
   counting: Counting<Counts>,
 ): RequestLog<Counts> | TableError | WrongMember {
-  const { file, from, zone } = first;
-  const requests = new CountedRequests(words, counting);
+  const { file, from, zone, doubts } = first;
+  const requests = new CountedRequests(types, counting);
   let count = 0;
+  let unselected = 0;
   let fromMs = Number.POSITIVE_INFINITY;
   let toMs = Number.NEGATIVE_INFINITY;
   let skipped: SkippedLines | undefined;
@@ -163,16 +256,30 @@ function readRequests<Counts>(
     if (!("atMs" in table)) return table;
     requests.add(table);
     count += table.rows.length;
+    unselected += table.unselected ?? 0;
     fromMs = Math.min(fromMs, table.atMs[0] ?? fromMs);
     toMs = Math.max(toMs, table.atMs.at(-1) ?? toMs);
     skipped = mergeSkipped(skipped, table.skipped, linesBefore);
   }
   const isClosed = loadTest(first.header?.cells ?? [])?.isClosed === true;
-  const log = { file, from, zone, requests, isClosed, count, fromMs, toMs };
+  const log = {
+    file,
+    from,
+    zone,
+    requests,
+    isClosed,
+    count,
+    fromMs,
+    toMs,
+    doubts,
+    selectedShare: count / (count + unselected),
+  };
   if (source.isWhole) return { ...log, notes: first.notes ?? [] };
   // If no row matches, only the first part is read again, for a message with its words.
   const outcome =
-    count === 0 ? readTimed(source.first, file, clock, options) : skippedLineNotes(skipped, file, count);
+    count === 0
+      ? readTimed(source.first, file, clock, options)
+      : skippedLineNotes(skipped, file, count + unselected);
   if (!Array.isArray(outcome)) return "atMs" in outcome ? { ...log, notes: [] } : outcome;
   return { ...log, notes: [...(first.notes ?? []), ...outcome] };
 }
@@ -181,21 +288,14 @@ type Parts = Generator<readonly [table: TimedTable | TableError | WrongMember, l
 
 /** The tables of all parts, each with the number of lines of the file before it. */
 function* tablesOf(source: DataText, first: TimedTable, clock: Clock, options: TableOptions): Parts {
-  const { zone, aheadMs } = first;
+  const { zone, aheadMs, metric } = first;
   // All times are converted to the zone of the first part.
   const commonClock = { ...clock, aheadMs: clock.aheadMs ?? (zone === "known" ? aheadMs : undefined) };
-  const read = function* (more: TableOptions): Parts {
-    for (const part of namedParts(source, first)) {
-      if ("problems" in part) return yield [part, 0];
-      const table = readTimed(part.text, source.file, commonClock, { ...options, ...more, isPart: true });
-      yield [shiftLines(table, part.linesBefore), part.linesBefore];
-    }
-  };
-  if (options.at === undefined) return yield* read({});
-  let firstMs = Number.POSITIVE_INFINITY;
-  for (const [table] of read({ at: 0, firstMs: 0 }))
-    if ("atMs" in table) firstMs = Math.min(firstMs, table.atMs[0] ?? firstMs);
-  yield* read({ firstMs });
+  for (const part of namedParts(source, first)) {
+    if ("problems" in part) return yield [part, 0];
+    const table = readTimed(part.text, source.file, commonClock, { ...options, isPart: true, metric });
+    yield [shiftLines(table, part.linesBefore), part.linesBefore];
+  }
 }
 
 /** All parts of a text, each below the column names of the first part. */
@@ -217,7 +317,7 @@ export function* namedParts(
 const HEAD_MAX = 100;
 
 /** Shifts the lines of problems, so that they count in the whole file. */
-function shiftLines(table: TimedTable | TableError | WrongMember, lines: number): typeof table {
+export function shiftLines<Read extends object>(table: Read | TableError, lines: number): Read | TableError {
   if (!("problems" in table)) return table;
   return { problems: table.problems.map((problem) => ({ ...problem, line: (problem.line ?? 1) + lines })) };
 }

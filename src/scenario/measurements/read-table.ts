@@ -1,5 +1,5 @@
 import { CsvError, parse } from "csv-parse/sync";
-import type { Problem } from "../problem.ts";
+import { ALIKE_MAX, type Problem } from "../problem.ts";
 import { quoted } from "../read/located.ts";
 import { isValue, tableFromRows } from "./header.ts";
 import { withoutPreamble } from "./preamble.ts";
@@ -32,7 +32,8 @@ export function readTable(written: string, file: string): DataTable | TableError
     });
   if (only !== undefined) return tableFromRows(only.rows, { file, separator: only.sign, text }, remark);
   const broken = readings.flatMap(({ rows }) => ("problems" in rows ? [rows] : []));
-  return broken.reduce((least, other) => (other.problems.length < least.problems.length ? other : least));
+  const countOf = ({ problems }: TableError) => problems.length + (problems.at(-1)?.more ?? 0);
+  return broken.reduce((least, other) => (countOf(other) < countOf(least) ? other : least));
 }
 
 /** Lines that databases and Markdown draw in a table, and the number of rows that databases print below it. */
@@ -155,7 +156,7 @@ function isRemark([first = "", ...others]: readonly string[]): boolean {
   return !isValue(first) && others.every((cell) => cell === "");
 }
 
-/** The rows that are not empty, or a problem for each row that has not as many cells as the header. */
+/** The rows that are not empty, or problems for the first rows that have not as many cells as the header. */
 function checkWidth(
   all: readonly TableRow[],
   { file, separator, hasGroups }: Source,
@@ -164,6 +165,7 @@ function checkWidth(
   // A row that groups columns may be shorter than the names below it.
   const width = Math.max(...rows.slice(0, hasGroups ? 2 : 1).map(({ cells }) => cells.length), 0);
   const problems: Problem[] = [];
+  let wrong = 0;
   const last = rows.findLastIndex(({ cells }) => !isRemark(cells));
   const cut = rows.map((row, i) => {
     const { line, cells } = row;
@@ -172,6 +174,7 @@ function checkWidth(
       return { line, cells: [...cells, ...Array<string>(width).fill("")].slice(0, width) };
     const isWider = cells.slice(width).some((cell) => cell !== "");
     if (isWider || cells.length < width) {
+      if (++wrong > ALIKE_MAX) return row;
       const hint = isWider && separator === "," ? "; put a cell that contains a comma in quotes" : "";
       problems.push({
         kind: "bad-value",
@@ -186,5 +189,11 @@ function checkWidth(
     }
     return { line, cells: cells.slice(0, width) };
   });
-  return problems.length > 0 ? { problems } : cut;
+  if (wrong === 0) return cut;
+  const more = wrong - ALIKE_MAX;
+  return {
+    problems: problems.map((problem, i) =>
+      more > 0 && i === ALIKE_MAX - 1 ? { ...problem, more } : problem,
+    ),
+  };
 }

@@ -1,18 +1,8 @@
-import { min } from "d3-array";
 import { FIGURE_LABELS, INSTANCE_LABELS, labelsOf } from "./figure.ts";
 import { isTransaction, loadTest, SubResults } from "./load-test.ts";
+import { rowSelector } from "./read-export.ts";
+import { bestMatch, containsWord, isNarrower, type NameMatch } from "./request-names.ts";
 import type { TimedTable } from "./timed-table.ts";
-import { pathIn } from "./web-log.ts";
-
-/** Whether a name or a path contains a word: "GET /browse/7" and "Browse page" contain "browse". */
-export function containsWord(text: string, word: string): boolean {
-  const separateWords = (phrase: string) =>
-    ` ${phrase
-      .toLowerCase()
-      .replace(/[^\p{L}\p{N}]+/gu, " ")
-      .trim()} `;
-  return separateWords(text).includes(separateWords(word));
-}
 
 /** Whether series are parts of one kind of request: they share its name in a label, and differ only in servers or outcomes. */
 export function arePartsOfRequest(names: readonly string[], word: string): boolean {
@@ -40,38 +30,28 @@ const GENERIC_WORDS = new Set(
   ),
 );
 
-/** A word without its capitals, full-width letters and the punctuation behind it, which people change when they type it. */
-export function plainWord(text: string): string {
-  return text
-    .normalize("NFKC")
-    .toLowerCase()
-    .replace(/[.,;:\s]+$/, "");
+/** The request types among which the rows of a file are divided. */
+export interface RequestTypes {
+  readonly words: readonly string[];
+  /** The values of `rows` that other request types have for the same file. */
+  readonly takenRows?: readonly string[];
 }
 
-/** The words of a path, without the numbers and keys in it: "/orders/17/pay" has orders and pay. */
-function wordsOfPath(cell: string): string[] {
-  const path = pathIn(cell);
-  return path.startsWith("/") ? path.split("/").filter((part) => /^[\p{L}._~-]+$/u.test(part)) : [];
+interface RowMatch extends NameMatch {
+  /** All names that occur in the row, even if it belongs to another. */
+  readonly mentioned: readonly string[];
+  /** Whether the row belongs to no request type, by name or by `rows`. */
+  readonly isFree: boolean;
 }
 
-/**
- * How a cell may match a request's name, best match first: it is the name; its path ends in the name; it contains the name. So
- * "/restaurants/12/menu" belongs to `menu`, not to `restaurants`.
- */
-const MATCHES: readonly ((cell: string, word: string) => boolean)[] = [
-  (cell, word) => plainWord(cell) === plainWord(word),
-  (cell, word) => wordsOfPath(cell).at(-1)?.toLowerCase() === word.toLowerCase(),
-  containsWord,
-];
-
-/** Ranks a row's match with each of some words: 0 is the best, `MATCHES.length` is none. */
-type RankMatches = (cells: readonly string[]) => readonly number[];
-
-/** Maximum number of texts whose ranks are cached: a log has few paths and many rows, or a key in each path. */
+/** Maximum number of texts whose matches are cached: a log has few paths and many rows, or a key in each path. */
 const KINDS_MAX = 10_000;
 
-/** Returns the function that ranks the rows of a table, by the columns that name requests. */
-function rankMatchesIn(table: TimedTable, words: readonly string[]): RankMatches {
+/** Returns the function that finds the request type of a row, by the columns that name requests. No other row has a say in it. */
+export function rowMatcher(
+  table: TimedTable,
+  { words, takenRows = [] }: RequestTypes,
+): (cells: readonly string[]) => RowMatch {
   const names = (table.header?.cells ?? []).map((name) => name.toLowerCase());
   const labels = table.from === "log" ? ["path"] : (loadTest(names)?.labels ?? names);
   const labelColumns = names.flatMap((name, i) =>
@@ -79,8 +59,8 @@ function rankMatchesIn(table: TimedTable, words: readonly string[]): RankMatches
   );
   // "/orders/17" and "/orders/18" name the same words, unless one has a digit.
   const hasDigit = words.some((word) => /\d/.test(word));
-  const cache = new Map<string, readonly number[]>();
-  return (cells) => {
+  const cache = new Map<string, RowMatch>();
+  const byName = (cells: readonly string[]): RowMatch => {
     const label =
       labelColumns.length === 1
         ? (cells[labelColumns[0] ?? 0] ?? "")
@@ -89,22 +69,24 @@ function rankMatchesIn(table: TimedTable, words: readonly string[]): RankMatches
     const cached = cache.get(kind);
     if (cached !== undefined) return cached;
     if (cache.size >= KINDS_MAX) cache.clear();
-    const ranks = words.map((word) => {
-      const rank = MATCHES.findIndex((isNamed) => labelColumns.some((i) => isNamed(cells[i] ?? "", word)));
-      return rank < 0 ? MATCHES.length : rank;
-    });
-    cache.set(kind, ranks);
-    return ranks;
+    const texts = labelColumns.map((i) => cells[i] ?? "");
+    const best = bestMatch(texts, words);
+    const mentioned = words.filter((word) => texts.some((text) => containsWord(text, word)));
+    const match = { ...best, mentioned, isFree: best.owners.length === 0 };
+    cache.set(kind, match);
+    return match;
   };
-}
-
-/** In a table with several kinds of request at each time, the rows that match a word best. */
-export function rowsOfRequest(table: TimedTable, word: string): TimedTable {
-  const rankMatches = rankMatchesIn(table, [word]);
-  const ranks = table.rows.map(({ cells }) => rankMatches(cells)[0]);
-  const surest = Math.min(min(ranks as number[]) ?? 0, MATCHES.length - 1);
-  const isMeant = (_: unknown, i: number) => ranks[i] === surest;
-  return { ...table, rows: table.rows.filter(isMeant), atMs: table.atMs.filter(isMeant) };
+  const selections = takenRows.map((rows) => ({
+    isSelected: rowSelector(table, rows),
+    narrowed: words.filter((word) => isNarrower(rows, word)),
+  }));
+  return (cells) => {
+    let match = byName(cells);
+    for (const { isSelected, narrowed } of selections)
+      if (isSelected(cells))
+        match = { ...match, isFree: false, owners: match.owners.filter((word) => !narrowed.includes(word)) };
+    return match;
+  };
 }
 
 /** How to count requests, one by one. */
@@ -115,62 +97,101 @@ export interface Counting<Counts> {
   readonly adding: (table: TimedTable) => (to: Counts, atMs: number, cells: readonly string[]) => void;
 }
 
+/** The counts of some rows, and the best rank among them. */
+interface Tally<Counts> {
+  rank: number;
+  counts: Counts;
+}
+
+/** The rows of a request type. Secondary rows repeat the requests of other rows. */
+interface Tallies<Counts> {
+  rows: number;
+  readonly primary: Tally<Counts>;
+  readonly secondary: Tally<Counts>;
+}
+
 /**
- * Counts single requests while their log is read: all requests, and for each word those that match it best. JMeter's transactions sum up
- * other requests. They count only if nothing else matches. A sample with sub-results is one request for a word that matches it; among all
- * requests, its sub-results count instead, because a server gets each of them.
+ * Counts single requests while their log is read, each for the request type that it matches best. JMeter's transactions sum up other
+ * requests, and count only if they match better. A sample with sub-results is one request for a name that matches it; among the rows
+ * without a name, its sub-results count instead, because a server gets each of them.
  */
 export class CountedRequests<Counts> {
-  private readonly words: readonly string[];
+  private readonly types: RequestTypes;
   private readonly counting: Counting<Counts>;
-  /** The counts for each word, and last those of all requests. */
-  private readonly found: { rank: number; counts: Counts }[];
+  private readonly named: ReadonlyMap<string, Tallies<Counts>>;
+  private readonly free: Tallies<Counts>;
+  private readonly whole: Tallies<Counts>;
   private readonly subResults = new SubResults();
   private transactions = 0;
   private parents = 0;
+  /** The names that occur in any row. */
+  readonly mentioned = new Set<string>();
 
-  /** @param words that may be looked up */
-  constructor(words: readonly string[], counting: Counting<Counts>) {
-    this.words = words;
+  constructor(types: RequestTypes, counting: Counting<Counts>) {
+    this.types = types;
     this.counting = counting;
-    this.found = [...words, "all"].map(() => ({ rank: NONE, counts: counting.none() }));
+    const tally = () => ({ rank: NONE, counts: counting.none() });
+    const tallies = () => ({ rows: 0, primary: tally(), secondary: tally() });
+    this.named = new Map(types.words.map((word) => [word, tallies()]));
+    this.free = tallies();
+    this.whole = tallies();
   }
 
   add(table: TimedTable): void {
     const add = this.counting.adding(table);
     const isSum = isTransaction(table.header?.cells ?? []);
     const { isParent, isSubResult } = this.subResults.in(table);
-    const rankMatches = rankMatchesIn(table, this.words);
+    const matchOf = rowMatcher(table, this.types);
+    const count = (to: Tallies<Counts>, row: number, rank: number, isSecondary: boolean) => {
+      to.rows++;
+      const tally = isSecondary ? to.secondary : to.primary;
+      // Secondary rows may repeat each other, too, so only the best count.
+      if (isSecondary && rank > tally.rank) return;
+      if (isSecondary && rank < tally.rank) tally.counts = this.counting.none();
+      tally.rank = Math.min(tally.rank, rank);
+      add(tally.counts, table.atMs[row] ?? 0, table.rows[row]?.cells ?? []);
+    };
     for (const [row, { cells }] of table.rows.entries()) {
       const isOfTransaction = isSum(cells);
       const isOfParent = !isOfTransaction && isParent(cells);
       if (isOfTransaction) this.transactions++;
       if (isOfParent) this.parents++;
-      const isSecondForWord = isOfTransaction || isSubResult(cells);
-      const ranks = rankMatches(cells);
-      for (const [i, match] of this.found.entries()) {
-        const wordRank = ranks[i] ?? 0;
-        const isSecond = i < this.words.length ? isSecondForWord : isOfTransaction || isOfParent;
-        const rank = 2 * wordRank + Number(isSecond);
-        if (wordRank === MATCHES.length || rank > match.rank) continue;
-        if (rank < match.rank) [match.rank, match.counts] = [rank, this.counting.none()];
-        add(match.counts, table.atMs[row] ?? 0, cells);
-      }
+      const { owners, rank, mentioned, isFree } = matchOf(cells);
+      for (const word of mentioned) this.mentioned.add(word);
+      for (const word of owners)
+        count(this.named.get(word) as Tallies<Counts>, row, rank, isOfTransaction || isSubResult(cells));
+      if (isFree) count(this.free, row, 0, isOfTransaction || isOfParent);
+      count(this.whole, row, 0, isOfTransaction || isOfParent);
     }
   }
 
   /** Numbers of the rows that the count of all requests excludes, because they sum up others. */
   get leftOut(): { transactions: number; parents: number } {
     const { transactions, parents } = this;
-    return { transactions: this.found.at(-1)?.rank === 0 ? transactions : 0, parents };
+    return { transactions: this.whole.primary.rank === NONE ? 0 : transactions, parents };
   }
 
-  /** Counts of the requests that match a word, or of all requests without one; undefined if there are none. */
+  /** Counts of the requests that belong to a name, or of all requests without one; undefined if there are none. */
   called(word?: string): Counts | undefined {
-    const found = word === undefined ? this.found.at(-1) : this.found[this.words.indexOf(word)];
-    return found?.rank === NONE ? undefined : found?.counts;
+    const tallies = word === undefined ? this.whole : this.named.get(word);
+    return tallies && countsOf(tallies);
+  }
+
+  /** Counts of the requests that belong to no request type. */
+  get rest(): Counts | undefined {
+    return countsOf(this.free);
+  }
+
+  /** Share of the rows that belong to a name, or else to no request type. */
+  rowShare(word: string): number {
+    return (this.named.get(word)?.rows || this.free.rows) / this.whole.rows;
   }
 }
 
-/** Rank of a word that no request has matched. */
+function countsOf<Counts>({ rows, primary, secondary }: Tallies<Counts>): Counts | undefined {
+  if (rows === 0) return undefined;
+  return secondary.rank < primary.rank ? secondary.counts : primary.counts;
+}
+
+/** Rank of a tally without rows. */
 const NONE = Number.POSITIVE_INFINITY;

@@ -3,7 +3,7 @@ import type { TableColumn } from "./column.ts";
 import { tableColumns } from "./column.ts";
 import { withoutReplica } from "./figure.ts";
 import { isValue } from "./header.ts";
-import { plainWord } from "./requests.ts";
+import { plainWord } from "./request-names.ts";
 import { combineSeries, type PeriodValue } from "./spans.ts";
 import type { TimedTable } from "./timed-table.ts";
 
@@ -11,7 +11,7 @@ import type { TimedTable } from "./timed-table.ts";
 const NUMBERED_LABELS =
   /^(?:(?:http[._-]?)?(?:status|code)(?:[._-]?code)?|cpu|shard|instance|host|pod|partition|id)$/i;
 /** Labels that name a figure. Its values are not parts of a sum. */
-const FIGURES = /^(?:metric|figure|quantile|stat(?:istic)?|le)$/i;
+export const FIGURES = /^(?:metric|figure|quantile|stat(?:istic)?|le)$/i;
 
 /**
  * Splits a table with several rows for each time into its series, by the words beside the values: each server may have a row of its own.

@@ -1,6 +1,6 @@
 import { pairs } from "d3-array";
 import { quoted } from "../read/located.ts";
-import type { TableColumn } from "./column.ts";
+import { splitUnit, type TableColumn } from "./column.ts";
 import { kindOfSeries } from "./counter.ts";
 import { readQuantities } from "./quantities.ts";
 import { type PeriodValue, rowPeriods } from "./spans.ts";
@@ -51,7 +51,7 @@ export function seriesOver(
   const isOwn = (_: unknown, i: number) => isPresent(_, i) || isGap(table.rows[i], table.timeColumn.index);
   const isAny = own.atMs.length < 2 || isSparse(read);
   const moments = withoutRepeated(isAny ? (table.allAtMs ?? table.atMs) : table.atMs.filter(isOwn));
-  const periods = moments.length < 2 ? [] : rowPeriods(moments, table.isBefore);
+  const periods = moments.length < 2 ? [] : rowPeriods(moments, table.isBefore, read.measure === "each");
   const byMoment =
     moments.length === own.atMs.length
       ? undefined
@@ -113,7 +113,9 @@ function seriesIn(table: DataTable, column: TableColumn): ColumnValues | TableEr
     numbers.set(row, (value * cellMeasure.times) / cellMeasure.per);
   }
   const values = table.rows.map((row) => numbers.get(row));
-  return isRunningTotal(column.name, [...numbers.values()])
+  const isRate = measure === "1/s";
+  const hasRateInCells = isRate && /\D$/.test(first?.text ?? "");
+  return !hasRateInCells && isRunningTotal(column.name, [...numbers.values()], isRate)
     ? { measure: "each", values: increasesOf(table, values), isOfTotal: true }
     : { measure, values };
 }
@@ -124,10 +126,13 @@ const ROWS_MIN = 5;
 /**
  * Whether a column is a running total: its name says so, and it never falls except at restarts. The names of Prometheus counters are
  * reliable, so three rows are enough.
+ *
+ * @param isRate whether the column is stated to be a rate. Then "total" alone means the sum of several rates
  */
-function isRunningTotal(name: string, values: readonly number[]): boolean {
+function isRunningTotal(name: string, values: readonly number[], isRate: boolean): boolean {
   const isCounter = /^[\w:]+_(?:total|sum|bucket|seconds_count)(?:\{.*\})?$/.test(name);
   const isTotal =
+    (!isRate || splitUnit(name).unit === "each") &&
     /(?:^|[^a-z])(?:total|cumulative|cumulated|running|since start|kumuliert|gesamt|cumulé|acumulad[oa])(?![a-z])/i.test(
       name,
     );

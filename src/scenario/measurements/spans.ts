@@ -1,4 +1,4 @@
-import { pairs } from "d3-array";
+import { min, mode, pairs } from "d3-array";
 
 /** A period [ms from the start]. */
 export interface Period {
@@ -22,21 +22,30 @@ const NEIGHBOURS = 3;
  *
  * @param atMs ascending, each moment once
  * @param isBefore whether a row covers the time before it
+ * @param isCount whether the rows are counts, which have no row for an interval without requests
  */
-export function rowPeriods(atMs: readonly number[], isBefore: boolean): Period[] {
+export function rowPeriods(atMs: readonly number[], isBefore: boolean, isCount = false): Period[] {
   if (isBefore)
-    return rowPeriods(atMs.map((at) => -at).reverse(), false)
+    return rowPeriods(atMs.map((at) => -at).reverse(), false, isCount)
       .map(({ from, to }) => ({ from: 0 - to, to: 0 - from }))
       .reverse();
   const steps = pairs(atMs, (a, b) => b - a);
+  const gridMs = isCount ? gridOf(steps) : undefined;
   return atMs.map((from, i) => {
     const next = atMs[i + 1];
-    const usual = intervalAt(steps, i);
+    const usual = intervalAt(steps, i) ?? gridMs;
     const isGap = next !== undefined && usual !== undefined && next - from > (1 + 2 * JITTER) * usual;
     // No sum, because a period has to end exactly where the next begins.
     if (next !== undefined && !isGap) return { from, to: next };
     return { from, to: from + (usual ?? steps.at(-1) ?? 0) };
   });
+}
+
+/** The interval of a table with missing rows: its most common step, if that repeats and all others are multiples of it. */
+function gridOf(steps: readonly number[]): number | undefined {
+  const shortest = min(steps) ?? 0;
+  const isUsual = mode(steps) === shortest && steps.filter((step) => step === shortest).length >= NEIGHBOURS;
+  return isUsual && steps.every((step) => step % shortest === 0) ? shortest : undefined;
 }
 
 /** The longest interval of the steps next to a row; undefined if they are irregular. */

@@ -16,6 +16,10 @@ export interface DataTable {
   readonly text?: string;
   /** Number of users of a load test, each of whom waits for an answer before the next request; undefined if unknown. */
   readonly users?: number | undefined;
+  /** The metric of k6 whose rows these are. */
+  readonly metric?: string | undefined;
+  /** What a JSON export says about each column, by index: its name with all labels, and its statistic unless that is a sum. */
+  readonly series?: ReadonlyMap<number, { readonly name: string; readonly statistic?: string | undefined }>;
   /** Lines of a log that are not requests. */
   readonly skipped?: SkippedLines;
   /** Notes on skipped and changed parts of the file, each with its place. */

@@ -30,6 +30,12 @@ export interface TimedTable extends ExportedTable {
   readonly aheadMs?: number | undefined;
   /** Whether a row covers the time before it, and not the time until the next row. */
   readonly isBefore: boolean;
+  /** The time that the file gives the earliest of these rows, before `at` moves it [ms from the start]. */
+  readonly writtenFirstMs?: number | undefined;
+  /** Share of the file's rows that `rows` selects. */
+  readonly selectedShare?: number;
+  /** Reasons why the times may have been misread. */
+  readonly doubts?: readonly string[] | undefined;
 }
 
 /** How to read a file of measurements, from the keys next to `file` in a scenario or from an option. */
@@ -50,8 +56,11 @@ export interface TableOptions {
   readonly at?: number | undefined;
   /** Quantile to compute from histograms; undefined for the number of requests. */
   readonly quantile?: number | undefined;
-  /** Whether the text is a part of a log. The earliest request of the whole log is at `firstMs`. */
+  /** The metric of k6 that the first part of the file has. */
+  readonly metric?: string | undefined;
+  /** Whether the text is a part of a file. */
   readonly isPart?: boolean;
+  /** The time that `at` replaces: that of the earliest row of the whole file, selected or not. */
   readonly firstMs?: number | undefined;
 }
 
@@ -71,11 +80,16 @@ export function readTimed(
     });
   const table = withoutRowNumbers(withDays(read));
   const columns = tableColumns(table);
+  if (columns.length === 0) return noTimesError("it has only comments");
   const timeColumn =
     options.time === undefined ? timesIn(table, columns) : findColumn(options.time, columns, "time");
   if (!("index" in timeColumn)) return timeColumn;
-  const { index, unit } = timeColumn;
-  const rows = table.rows.filter(({ cells }) => cells[index] !== "");
+  const { index, name, unit = /^mins?$/i.test(name) ? "min" : undefined } = timeColumn;
+  const rows = withoutPeriodEnds(
+    table.rows.filter(({ cells }) => cells[index] !== ""),
+    index,
+  );
+  const isBefore = (options.covers ?? (hasEnds(table) ? "before" : "after")) === "before";
   const times = readTimes(
     rows.map(({ cells }) => cells[index] ?? ""),
     clock,
@@ -83,6 +97,8 @@ export function readTimed(
       unit,
       aheadMs: options.zone === undefined ? undefined : parseZone(options.zone),
       isShifted: options.at !== undefined,
+      firstMs: options.firstMs,
+      isBefore,
     },
   );
   if ("found" in times) {
@@ -100,9 +116,33 @@ export function readTimed(
     timeColumn,
     zone: shiftMs === 0 ? times.zone : "none",
     aheadMs: times.aheadMs,
-    isBefore: (options.covers ?? (hasEnds(table) ? "before" : "after")) === "before",
+    isBefore,
+    writtenFirstMs: inOrder.atMs[0],
+    selectedShare: rows.length / (rows.length + (table.unselected ?? 0)),
+    doubts: times.doubts,
     notes: [...(table.notes ?? []), ...withoutTime(table, index), ...startNotes(table, options)],
   };
+}
+
+const PERIOD = /(\d{1,2}:\d\d(?::\d\d)?)[-\u2013](\d{1,2}:\d\d(?::\d\d)?)$/;
+
+/** Keeps the starts of periods such as "10:00-10:01". Their ends look like time zones, but change with every start. */
+function withoutPeriodEnds(rows: readonly TableRow[], index: number): readonly TableRow[] {
+  const starts = new Set<string>();
+  const ends = new Set<string>();
+  for (const { cells } of rows) {
+    const [, start, end] = PERIOD.exec(cells[index] ?? "") ?? [];
+    if (start === undefined || end === undefined) return rows;
+    starts.add(start);
+    ends.add(end);
+  }
+  // Summer time gives a file two zones.
+  const arePeriods = ends.size > 2 || (ends.size === 2 && [...ends].some((end) => starts.has(end)));
+  if (!arePeriods || ends.size < starts.size) return rows;
+  return rows.map((row) => ({
+    ...row,
+    cells: row.cells.map((cell, i) => (i === index ? cell.replace(PERIOD, "$1") : cell)),
+  }));
 }
 
 /** Whether rows have the time at which they end, as in answers of Prometheus and in the output of sadf. */

@@ -1,4 +1,4 @@
-import { pairs, sum } from "d3-array";
+import { extent, median, pairs, sum } from "d3-array";
 import { quoted } from "../read/located.ts";
 import { type Clock, parseMoment } from "../units/clock.ts";
 import { duration, isQuantity } from "../units/unit.ts";
@@ -19,6 +19,7 @@ interface Times {
   readonly zone: "known" | "unknown" | "none";
   /** How far the zone of the first date is ahead of UTC, if it names one. */
   readonly aheadMs?: number | undefined;
+  readonly doubts?: readonly string[];
 }
 
 interface TimeOptions {
@@ -28,6 +29,10 @@ interface TimeOptions {
   readonly aheadMs: number | undefined;
   /** Whether only the time from row to row counts, because the scenario sets the time of the first row. */
   readonly isShifted: boolean;
+  /** Time of the file's first row, if these are only some of its rows [ms from the start]. */
+  readonly firstMs?: number | undefined;
+  /** Whether a row covers the time before it. */
+  readonly isBefore?: boolean;
 }
 
 const DAY_MS = 86_400_000;
@@ -48,8 +53,8 @@ export function readTimes(cells: readonly string[], clock: Clock, options: TimeO
   const [first] = cells;
   if (first === undefined) return { atMs: [], zone: "none" };
   if (PLAIN_NUMBER.test(first) && !isCompactDate(first, clock)) return numbers(cells, clock, options);
-  const atMs =
-    parseTime(first) === undefined ? dates(cells, clock, options) : timesOfDay(cells, clock, options);
+  if (parseTime(first) !== undefined) return timesOfDay(cells, clock, options);
+  const atMs = dates(cells, clock, options);
   if ("found" in atMs) return atMs;
   const { aheadMs } = parseDate(first, "dmy") ?? {};
   return { atMs, zone: (options.aheadMs ?? aheadMs) === undefined ? "unknown" : "known", aheadMs };
@@ -74,8 +79,8 @@ function noTime(text: string, why?: string): NoTime {
 function timesOfDay(
   cells: readonly string[],
   clock: Clock,
-  { aheadMs }: TimeOptions,
-): readonly number[] | NoTime {
+  { aheadMs, isShifted, firstMs, isBefore = false }: TimeOptions,
+): Times | NoTime {
   const sinceMidnight = cells.map((text) => parseTime(text));
   const wrong = cells[sinceMidnight.indexOf(undefined)];
   if (wrong !== undefined) return noTime(wrong, "the first row has a time of day");
@@ -83,7 +88,31 @@ function timesOfDay(
   let atMs =
     firstMoment(sinceMidnight[0] as number, clock) +
     (aheadMs === undefined ? 0 : (clock.aheadMs ?? 0) - aheadMs);
-  return [atMs, ...steps.map((step) => (atMs += step))];
+  if (firstMs !== undefined && atMs < firstMs) atMs += DAY_MS;
+  const times = [atMs, ...steps.map((step) => (atMs += step))];
+  const zone = aheadMs === undefined ? "unknown" : "known";
+  return { zone, ...(isShifted ? { atMs: times } : onBestDay(times, clock, isBefore)) };
+}
+
+/** The share of a run that may lack data without a doubt, such as the last of 24 hours. */
+const UNCOVERED_MAX = 0.05;
+
+/** Moves times of day to the day on which they cover most of the run. */
+function onBestDay(
+  atMs: readonly number[],
+  { lengthMs }: Clock,
+  isBefore: boolean,
+): Pick<Times, "atMs" | "doubts"> {
+  const [first = 0, last = 0] = extent(atMs);
+  const rowMs = median(pairs(atMs, (a, b) => Math.abs(b - a)).filter((step) => step > 0)) ?? 0;
+  const [from, to] = isBefore ? [first - rowMs, last] : [first, last + rowMs];
+  const coveredMs = (shiftMs: number) =>
+    Math.max(0, Math.min(to + shiftMs, lengthMs) - Math.max(from + shiftMs, 0));
+  const [best = 0, second = 0] = [0, -DAY_MS, DAY_MS].sort((a, b) => coveredMs(b) - coveredMs(a));
+  const lostMs = Math.min(coveredMs(second), Math.min(lengthMs, DAY_MS) - coveredMs(best));
+  const doubt =
+    "the file's times have no date, and fit the run on two days, but only one is read: add dates to the times";
+  return { atMs: atMs.map((at) => at + best), doubts: lostMs > UNCOVERED_MAX * lengthMs ? [doubt] : [] };
 }
 
 function firstMoment(ofDay: number, clock: Clock): number {
@@ -190,11 +219,15 @@ function dates(cells: readonly string[], clock: Clock, options: TimeOptions): re
   if (others.length === 0 || (options.isShifted && others.every((other) => isShiftOf(other, times))))
     return onClock(times, clock, options);
   // 09/12 may be in September or in December. The date of the run decides.
-  const near = [times, ...others].filter(
-    ([first]) => Math.abs((first?.atMs ?? 0) - clock.originMs) < 2 * DAY_MS,
-  );
-  const [sure] = near;
-  if (sure !== undefined && near.length === 1) return onClock(sure, clock, options);
+  const isNear = (row: Dated | undefined, days: number) =>
+    Math.abs((row?.atMs ?? 0) - clock.originMs) < days * DAY_MS;
+  const all = [times, ...others];
+  const [sure] =
+    [
+      all.filter(([first]) => isNear(first, 2)),
+      all.filter((rows) => rows.some((row) => isNear(row, 1))),
+    ].find((near) => near.length === 1) ?? [];
+  if (sure !== undefined) return onClock(sure, clock, options);
   return noTime(cells[0] as string, "day and month may be swapped");
 }
 

@@ -21,6 +21,7 @@ import {
   notesOnThreadsAsConnections,
   notesOnUpdates,
 } from "./notes-on-connections.ts";
+import { notesOnData } from "./notes-on-data.ts";
 import { notesOnDatabases } from "./notes-on-databases.ts";
 import { notesOnFailover } from "./notes-on-failover.ts";
 import { notesOnNetworks } from "./notes-on-networks.ts";
@@ -76,6 +77,7 @@ const RULES: readonly Rule[] = [
   { notes: ownKinds(({ doubts = [] }) => doubts), alsoIn: ["run", "check"] },
   { notes: ownKinds((_scenario, _flow, source) => [...new Set(source?.notes)]), alsoIn: ["run"] },
   { notes: ownKinds(notesOnTraffic), alsoIn: ["run"] },
+  { notes: ownKinds((scenario, _flow, source) => notesOnData(scenario, source?.uses)), alsoIn: ["run"] },
   { notes: notesOnSize, alsoIn: ["run"] },
   { notes: (scenario, _flow, source) => notesOnTraps(scenario, source?.tree), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnWorkers), alsoIn: ["run", "check"] },

@@ -62,7 +62,7 @@ export function measuredMembers() {
       max: 1000,
     }).optional(),
     at: momentLeaf(
-      "Time of the file's first row in the run; by default, its times are used unchanged",
+      "Time of the file's first row in the run, even if `rows` does not select that row; by default, its times are used unchanged",
     ).optional(),
     zone: zone("Time zone of the file's times, if they name none; by default `run.zone`").optional(),
     covers: enumLeaf(

@@ -1,4 +1,4 @@
-import { dirname, isAbsolute, join } from "node:path";
+import { dirname, isAbsolute, join, resolve } from "node:path";
 import type { z } from "zod";
 import { nearest } from "../../result/text/nearest.ts";
 import { regionIds } from "../defaults/defaults.ts";
@@ -10,13 +10,14 @@ import {
 } from "../measurements/measured-distribution.ts";
 import type { DataText } from "../measurements/read-requests.ts";
 import type { TableError } from "../measurements/table.ts";
-import type { Problem } from "../problem.ts";
+import { ALIKE_MAX, type Problem } from "../problem.ts";
 import { customNamesOf } from "../schema/custom-names.ts";
 import { schemaAt } from "../schema/issues.ts";
 import { leafOf, membersOf } from "../schema/schema-walk.ts";
 import type { Clock } from "../units/clock.ts";
 import { isQuantity, type Unit, unitOfDistribution } from "../units/unit.ts";
 import { CODE_PAGES, isEncoding } from "./decode-text.ts";
+import { withDoubts } from "./doubts.ts";
 import { nearestFile } from "./extend.ts";
 import type { FilesRead } from "./files-read.ts";
 import {
@@ -29,7 +30,7 @@ import {
   type SourceNode,
 } from "./located.ts";
 import { openData } from "./read-source.ts";
-import { TRAFFIC_EXPECTED, type TrafficContext, withTraffic } from "./traffic-file.ts";
+import { type FileUse, TRAFFIC_EXPECTED, type TrafficContext, withTraffic } from "./traffic-file.ts";
 
 /** Maximum size of a table, except for logs and load tests [characters]. */
 const TABLE_SIZE_MAX = 20_000_000;
@@ -44,6 +45,7 @@ interface TreeWithData {
   unread: PropertyKey[][];
   /** Notes on skipped and changed parts of files. */
   notes: string[];
+  uses: FileUse[];
   /** Whether the zone of measured traffic is known, for each file with times of a clock. */
   zones: Map<string, "known" | "unknown">;
 }
@@ -68,11 +70,11 @@ export function withDataFiles(
     notes.push(
       `${withZone} has times in UTC, but ${withoutZone} names no time zone: if its times are not in UTC, set "run.zone"`,
     );
-  return { node, ...reader.found };
+  return { node: withDoubts(node, reader.doubts), ...reader.found };
 }
 
 /** Keys for the file of a distribution. */
-const DISTRIBUTION_KEYS = ["file", "column", "rows"];
+const DISTRIBUTION_KEYS = ["file", "column", "rows", "encoding"];
 
 const textOf = (node: SourceNode | undefined) => (node?.kind === "scalar" ? node.text : undefined);
 
@@ -85,8 +87,10 @@ class DataReader {
     files: [],
     unread: [],
     notes: [],
+    uses: [],
     zones: new Map(),
   };
+  readonly doubts: string[] = [];
   /** The request that uses each total. */
   private readonly totals = new Map<string, string>();
   private readonly tree: SourceNode;
@@ -135,19 +139,14 @@ class DataReader {
   private traffic(node: LocatedMap, path: readonly PropertyKey[]): SourceNode {
     const name = node.members.get("file")?.value;
     if (name?.kind !== "scalar" || typeof name.value !== "string") return node;
-    const encoding = node.members.get("encoding")?.value;
-    const page = textOf(encoding);
-    if (encoding !== undefined && (page === undefined || !isEncoding(page))) {
-      const expected = "a code page such as windows-1251 or shift_jis";
-      this.found.problems.push(...badValue(encoding, { expected }).problems);
-      return node;
-    }
-    const source = this.textAt(name.value, name.at, page);
+    const source = this.textAt(name.value, name.at, childOf(node, "encoding"));
     const step = String(path.at(-1));
-    const read = "first" in source ? this.trafficIn(source, node, step, name.value) : source;
+    const read = "first" in source ? this.trafficIn(source, node, step) : source;
     if (read === undefined) return node;
     if ("node" in read) {
       this.found.notes.push(...read.notes, ...this.notesOnSharedTotal(source, read, step));
+      this.found.uses.push(read.use);
+      this.addDoubts(path, read.doubts);
       if (read.zone !== "none") this.found.zones.set(name.value, read.zone);
       return read.node;
     }
@@ -161,6 +160,10 @@ class DataReader {
       this.found.problems.push(...badValue(wrong, unclear ?? read.problem).problems);
     }
     return node;
+  }
+
+  private addDoubts(path: readonly PropertyKey[], doubts: readonly string[] = []): void {
+    this.doubts.push(...doubts.map((doubt) => `${path.join(".")}: ${doubt}`));
   }
 
   /** A note if several kinds of requests each use the same total. */
@@ -179,19 +182,26 @@ class DataReader {
     ];
   }
 
-  private trafficIn(source: DataText, node: LocatedMap, step: string, name: string) {
-    const context = this.contextOf(step, name);
+  private trafficIn(source: DataText, node: LocatedMap, step: string) {
+    const context = this.contextOf(step, node, source.file);
     const dependsOn = JSON.stringify([source.file, step, node.at, plainValue(node), context]);
     return this.filesRead.traffic(dependsOn, () => withTraffic(node, source, step, context));
   }
 
-  private contextOf(step: string, file: string): TrafficContext {
+  private contextOf(step: string, node: LocatedMap, file: string): TrafficContext {
     const traffic = childOf(this.tree, "traffic");
     const curves = traffic?.kind === "map" ? [...traffic.members] : [];
     const others = curves.filter(([name]) => name !== step);
-    const isShared = others.some(([, { value }]) => {
-      const [from, ...chosen] = ["file", "column", "rows"].map((key) => childOf(value, key));
-      return from?.kind === "scalar" && from.value === file && chosen.every((key) => key === undefined);
+    const keysOf = (curve: SourceNode) => {
+      const [column, rows, times] = ["column", "rows", "times"].map((key) => childOf(curve, key));
+      return { column, rows, times };
+    };
+    const own = keysOf(node);
+    const sharing = others.flatMap(([, { value }]) => {
+      const name = childOf(value, "file");
+      return name?.kind === "scalar" && resolve(pathOf(name.text, name.at)) === resolve(file)
+        ? keysOf(value)
+        : [];
     });
     // Without duplicates, all requests have the same names, so that a log is read once for all of them.
     const names = new Set([...others.map(([name]) => name), ...customNamesOf(this.tree).requests]);
@@ -199,7 +209,14 @@ class DataReader {
       clock: this.clock,
       regions: regionIds(this.tree),
       others: [...names].filter((name) => name !== step && name !== "load"),
-      isShared,
+      isShared: sharing.some(({ column, rows }) => column === undefined && rows === undefined),
+      takenRows: sharing.flatMap(({ column, rows }) =>
+        column && own.column && textOf(column) !== textOf(own.column) ? [] : (textOf(rows) ?? []),
+      ),
+      // With `rows` or `times`, a request type takes only a part of its column.
+      takenColumns: sharing.flatMap(({ column, rows, times }) =>
+        rows || times || own.times ? [] : (textOf(column) ?? []),
+      ),
     };
   }
 
@@ -210,6 +227,7 @@ class DataReader {
       this.found.unread.push(path);
       return node;
     }
+    this.addDoubts(path, read.doubts);
     const { at } = node;
     const list: SourceNode = { kind: "list", items: read.items, at };
     return { kind: "map", members: new Map([[read.name, { keyAt: at, value: list }]]), at };
@@ -218,7 +236,7 @@ class DataReader {
   private read(node: LocatedMap, unit: Unit<number>) {
     const unknown = [...node.members].filter(([key]) => !DISTRIBUTION_KEYS.includes(key));
     if (unknown.length > 0) return { problems: unknown.map(([key, { keyAt }]) => unknownKey(key, keyAt)) };
-    const [name, column, rows] = DISTRIBUTION_KEYS.map((key) => node.members.get(key)?.value);
+    const [name, column, rows, encoding] = DISTRIBUTION_KEYS.map((key) => node.members.get(key)?.value);
     const expected = "a file with a measured value on each line";
     if (name?.kind !== "scalar" || typeof name.value !== "string")
       return badValue(name ?? node, { expected });
@@ -228,11 +246,11 @@ class DataReader {
     ] as const)
       if (key !== undefined && (key.kind !== "scalar" || key.value === null))
         return badValue(key, { expected: what });
-    const source = this.textAt(name.value, name.at);
+    const source = this.textAt(name.value, name.at, encoding);
     if ("why" in source) return badValue(name, { expected, ...source });
     if ("problems" in source) return source;
     const selection = { column: textOf(column), rows: textOf(rows) };
-    const dependsOn = JSON.stringify([source.file, unit.name, selection]);
+    const dependsOn = JSON.stringify([source.file, unit.name, selection, textOf(encoding)]);
     const distribution = this.filesRead.distributions(dependsOn, () =>
       limitValues(readDistribution(source, unit, selection), unit),
     );
@@ -263,10 +281,16 @@ class DataReader {
     };
   }
 
-  private textAt(name: string, at: Place, encoding?: string): DataText | TableError | WholeFile {
-    // A flag has no line, and is in no folder.
-    const file = isAbsolute(name) || at.line === undefined ? name : join(dirname(at.file), name);
-    const source = openData(file, TABLE_SIZE_MAX, this.filesRead, encoding);
+  private textAt(
+    name: string,
+    at: Place,
+    encoding: SourceNode | undefined,
+  ): DataText | TableError | WholeFile {
+    const page = textOf(encoding);
+    if (encoding !== undefined && (page === undefined || !isEncoding(page)))
+      return badValue(encoding, { expected: "a code page such as windows-1251 or shift_jis" });
+    const file = pathOf(name, at);
+    const source = openData(file, TABLE_SIZE_MAX, this.filesRead, page);
     if ("problem" in source) {
       const { problem } = source;
       if (problem.line !== undefined) return { problems: [problem] };
@@ -277,6 +301,10 @@ class DataReader {
     return source;
   }
 }
+
+/** The path of a file that a scenario names. A flag has no line, and is in no folder. */
+const pathOf = (name: string, at: Place): string =>
+  isAbsolute(name) || at.line === undefined ? name : join(dirname(at.file), name);
 
 /** The part of a table that has the names of its columns [characters]. */
 const HEADER_MAX = 10_000;
@@ -297,13 +325,13 @@ function unknownKey(key: string, at: Place): Problem {
     ...at,
     path: "",
     found: quoted(key),
-    expected: "file, column and rows",
+    expected: "file, column, rows and encoding",
     suggestion,
   };
 }
 
 /**
- * At most 10,000 values that represent all, at even ranks of the sorted list. If some are no quantities, only these are returned, so that
+ * At most 10,000 values that represent all, at even ranks of the sorted list. If some are no quantities, the first few are returned, so that
  * the schema reports them.
  */
 function limitValues(distribution: ReadDistribution, unit: Unit<number>): ReadDistribution {
@@ -318,7 +346,7 @@ function limitValues(distribution: ReadDistribution, unit: Unit<number>): ReadDi
     value: item.kind === "scalar" ? unit.parse(String(item.value)) : { why: "" },
   }));
   const wrong = read.filter(({ value }) => !isQuantity(value));
-  if (wrong.length > 0) return { ...distribution, items: wrong.map(({ item }) => item) };
+  if (wrong.length > 0) return { ...distribution, items: wrong.slice(0, ALIKE_MAX).map(({ item }) => item) };
   const sorted = read.sort((a, b) => Number(a.value) - Number(b.value));
   return { ...distribution, items: sampleEvenly(sorted).map(({ item }) => item) };
 }

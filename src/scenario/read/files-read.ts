@@ -5,6 +5,7 @@ import type { Problem } from "../problem.ts";
 import { remember } from "../remember.ts";
 import { DISK, type Disk, type FileBytes } from "./disk.ts";
 import type { ParsedYaml } from "./parse-yaml.ts";
+import { PART_BYTES } from "./read-parts.ts";
 import type { ReadTraffic } from "./traffic-file.ts";
 
 /**
@@ -13,6 +14,8 @@ import type { ReadTraffic } from "./traffic-file.ts";
  */
 export class FilesRead {
   readonly disk: Disk;
+  /** About the size of the parts in which long files of measurements are read. */
+  readonly partBytes: number;
   private readonly bytes = remember<FileBytes>();
   /** Files of measurements. */
   readonly data = remember<DataText | { problem: Problem }>();
@@ -21,7 +24,8 @@ export class FilesRead {
   readonly traffic = remember<ReadTraffic | undefined>(32);
   readonly distributions = remember<ReadDistribution>(32);
 
-  constructor(disk = DISK) {
+  constructor(disk = DISK, partBytes = PART_BYTES) {
+    this.partBytes = partBytes;
     this.disk = disk;
   }
 

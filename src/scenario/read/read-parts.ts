@@ -1,4 +1,4 @@
-import { Gunzip } from "fflate";
+import { Gunzip, gzipSync } from "fflate";
 import type { Problem } from "../problem.ts";
 import { decodeTable, type decodeText } from "./decode-text.ts";
 
@@ -11,19 +11,26 @@ export interface TextPart {
   readonly isLegacy?: boolean;
 }
 
-/** Size of a read, and about the size of a part [bytes]. */
-const CHUNK = 1_000_000;
+/** About the size of a part [bytes]. */
+export const PART_BYTES = 1_000_000;
+/** Number of lines that a part needs to show its format. */
+const LINES_MIN = 10;
 /** Longest line. A file with a longer line is not a text file [bytes]. */
 const LINE_MAX = 100_000_000;
 
-/** Texts up to this length are not split [bytes]. */
-const SHORT = 4_000_000;
+/** Texts of up to this number of parts are not split. */
+const SHORT_PARTS = 4;
 
 /** Splits bytes in memory into chunks. */
-export function* piecesOf(bytes: Buffer): Generator<Buffer> {
-  if (bytes.length <= SHORT) yield bytes;
-  else for (let at = 0; at < bytes.length; at += CHUNK) yield bytes.subarray(at, at + CHUNK);
+export function* piecesOf(bytes: Buffer, partBytes: number): Generator<Buffer> {
+  if (bytes.length <= SHORT_PARTS * partBytes) yield bytes;
+  else for (let at = 0; at < bytes.length; at += partBytes) yield bytes.subarray(at, at + partBytes);
 }
+
+const LONG_LINE = {
+  why: `has a line of more than ${LINE_MAX / 1e6} MB`,
+  expected: "a shorter export, or a log with a request in each line",
+};
 
 /**
  * Splits a text into parts, and unpacks it if it is compressed with gzip. No part ends within quotes, because a table's cells may have
@@ -34,23 +41,32 @@ export function* piecesOf(bytes: Buffer): Generator<Buffer> {
  */
 export function* textParts(
   chunks: Iterable<Buffer>,
+  partBytes: number,
   encoding?: string,
 ): Generator<TextPart, Pick<Problem, "why" | "expected" | "line" | "column"> | undefined> {
   let left = "";
   let linesBefore = 0;
+  /** Whole rows that are too few for a part. */
+  let rows = "";
+  let lines = 0;
   // The last part includes the rest, so that a short text is a single part.
   let ready: TextPart | undefined;
   let decode: ((bytes: Buffer) => ReturnType<typeof decodeText>) | undefined;
   let isLegacy = false;
   try {
-    for (const bytes of wholeLines(unpacked(chunks))) {
+    for (const bytes of wholeLines(unpacked(chunks, partBytes), partBytes)) {
+      if (bytes === "too long" || left.length > LINE_MAX) return LONG_LINE;
       decode ??=
-        bytes.length >= CHUNK && isWide(bytes)
+        bytes.length >= partBytes && isWide(bytes)
           ? wideDecoder(bytes)
           : (table: Buffer) => decodeTable(table, encoding);
       const decoded = decode(bytes);
       isLegacy ||= "isLegacy" in decoded && decoded.isLegacy === true;
       if ("why" in decoded) return { ...decoded, line: decoded.line + linesBefore };
+      if (!/[\r\n\0]/.test(decoded.text)) {
+        left += decoded.text;
+        continue;
+      }
       const raw = left + decoded.text;
       // The next chunk may begin with the line feed of this carriage return.
       const cut = raw.endsWith("\r") ? "\r" : "";
@@ -59,22 +75,24 @@ export function* textParts(
         return { why: "is not text: it contains a NUL byte", expected: "a table, or a log" };
       const end = endOfRows(text);
       left = text.slice(end) + cut;
-      if (end === 0) continue;
+      rows += text.slice(0, end);
+      for (let at = text.indexOf("\n"); at >= 0 && at < end; at = text.indexOf("\n", at + 1)) lines++;
+      if (lines < LINES_MIN && rows.length < PART_BYTES) continue;
       if (ready !== undefined) yield ready;
-      ready = { text: text.slice(0, end), linesBefore, isLegacy };
-      for (let at = text.indexOf("\n"); at >= 0 && at < end; at = text.indexOf("\n", at + 1)) linesBefore++;
+      ready = { text: rows, linesBefore, isLegacy };
+      [rows, lines, linesBefore] = ["", 0, linesBefore + lines];
     }
   } catch (error) {
     if (!(error instanceof Error && "code" in error)) throw error;
     // Errors of the gzip library have a number as code, errors of the disk a word.
     return typeof error.code === "number"
-      ? { why: `cannot be unpacked: ${error.message}`, expected: "a whole file, compressed by gzip" }
+      ? { why: "cannot be unpacked: it is cut off or damaged", expected: "a whole file, compressed by gzip" }
       : {
           why: `cannot be read to its end (${error.code})`,
           expected: "a file that does not change while it is read",
         };
   }
-  const text = `${ready?.text ?? ""}${asLines(left)}`;
+  const text = `${ready?.text ?? ""}${rows}${asLines(left)}`;
   if (text !== "") yield { text, linesBefore: ready?.linesBefore ?? 0, isLegacy };
   return undefined;
 }
@@ -84,15 +102,19 @@ export function asLines(text: string): string {
   return text.replace(/\r\n?/g, "\n");
 }
 
-function* unpacked(chunks: Iterable<Buffer>): Generator<Buffer> {
+function* unpacked(chunks: Iterable<Buffer>, partBytes: number): Generator<Buffer> {
   let gunzip: Gunzip | undefined;
   const ready: Uint8Array[] = [];
   const taken = () =>
-    ready.splice(0).map(({ buffer, byteOffset, length }) => Buffer.from(buffer, byteOffset, length));
-  let isFirst = true;
+    ready
+      .splice(0)
+      .flatMap(({ buffer, byteOffset, length }) => [
+        ...piecesOf(Buffer.from(buffer, byteOffset, length), partBytes),
+      ]);
+  let size = 0;
   for (const chunk of chunks) {
-    if (isFirst && chunk[0] === 0x1f && chunk[1] === 0x8b) gunzip = new Gunzip((data) => ready.push(data));
-    isFirst = false;
+    if (size === 0 && chunk[0] === 0x1f && chunk[1] === 0x8b) gunzip = new Gunzip((data) => ready.push(data));
+    size += chunk.length;
     if (gunzip === undefined) yield chunk;
     // Small steps, because text may be a thousand times as long as its compressed form.
     else
@@ -101,29 +123,38 @@ function* unpacked(chunks: Iterable<Buffer>): Generator<Buffer> {
         yield* taken();
       }
   }
-  gunzip?.push(new Uint8Array(0), true);
+  if (gunzip === undefined) return;
+  // The library does not check the trailer. It finds an appended member at the end of the file only if the file is whole.
+  let lastMemberAt = 0;
+  gunzip.onmember = (offset) => {
+    lastMemberAt = offset;
+  };
+  gunzip.push(gzipSync(new Uint8Array(0), { mtime: 0 }), true);
+  if (lastMemberAt !== size) throw Object.assign(new Error("unexpected EOF"), { code: 0 });
   yield* taken();
 }
 
 const PACKED_CHUNK = 64_000;
 
 /** Regroups chunks so that each ends with a whole line. */
-function* wholeLines(chunks: Iterable<Buffer>): Generator<Buffer> {
+function* wholeLines(chunks: Iterable<Buffer>, partBytes: number): Generator<Buffer | "too long"> {
   let held: Buffer[] = [];
   let length = 0;
   let isUtf16: boolean | undefined;
   for (const chunk of chunks) {
     held.push(chunk);
     length += chunk.length;
-    if (length < CHUNK) continue;
-    const all = held.length === 1 ? chunk : Buffer.concat(held);
-    isUtf16 ??= isWide(all);
+    if (length < partBytes) continue;
+    isUtf16 ??= isWide(Buffer.concat(held, 2));
     // UTF-16 is only cut between its units of two bytes. Its decoder accepts incomplete lines.
-    const end = isUtf16 ? all.length & ~1 : all.lastIndexOf(0x0a) + 1;
-    if (end === 0 && length > LINE_MAX) break;
-    if (end > 0) yield all.subarray(0, end);
-    held = end < all.length ? [all.subarray(end)] : [];
-    length = all.length - end;
+    const end = isUtf16
+      ? chunk.length - (length % 2)
+      : chunk.lastIndexOf(0x0a) + 1 || chunk.lastIndexOf(0x0d) + 1;
+    if (end <= 0 && length > LINE_MAX) return yield "too long";
+    if (end <= 0) continue;
+    yield Buffer.concat(held, length - chunk.length + end);
+    held = [chunk.subarray(end)];
+    length = chunk.length - end;
   }
   if (length > 0) yield Buffer.concat(held);
 }

@@ -45,12 +45,13 @@ function openFile(
     return bytesOf(file, HELD_MAX, filesRead) as { problem: Problem };
   let chunks: () => Iterable<Buffer>;
   try {
-    chunks = "bytes" in read ? () => piecesOf(read.bytes) : filesRead.disk.chunksOf(file);
+    chunks =
+      "bytes" in read ? () => piecesOf(read.bytes, filesRead.partBytes) : filesRead.disk.chunksOf(file);
   } catch (error) {
     return { problem: fileProblem(file, whyUnreadable(error)) };
   }
   const parts = function* (): Generator<TextPart | { problem: Problem }> {
-    const problem = yield* textParts(chunks(), encoding);
+    const problem = yield* textParts(chunks(), filesRead.partBytes, encoding);
     if (problem !== undefined) yield { problem: { ...fileProblem(file, ""), ...problem } };
   };
   const [first, second] = firstTwo(parts());

@@ -11,7 +11,10 @@ import {
 } from "../measurements/measured-traffic.ts";
 import { mergeRates } from "../measurements/merge-rates.ts";
 import { type DataText, type RequestLog, readMeasured } from "../measurements/read-requests.ts";
+import type { RequestTypes } from "../measurements/requests.ts";
+import type { Period } from "../measurements/spans.ts";
 import type { TableError, WrongMember } from "../measurements/table.ts";
+import { isTotalLabel } from "../measurements/table-rows.ts";
 import type { TableOptions, TimedTable } from "../measurements/timed-table.ts";
 import type { TextContext } from "../parts/moment.ts";
 import { measuredMembers } from "../parts/traffic.ts";
@@ -20,10 +23,21 @@ import { type Clock, printDateTime } from "../units/clock.ts";
 import { plainDecimal } from "../units/decimal.ts";
 import { type LocatedMap, locatedAt, type Place, plainValue, quoted, type SourceNode } from "./located.ts";
 
+/** How much of a file a request type reads, and the period for which the file has its data. */
+export interface FileUse extends Period {
+  readonly file: string;
+  readonly name: string;
+  /** The value of `rows`. */
+  readonly rows: string | undefined;
+  readonly rowShare: number;
+}
+
 export type ReadTraffic =
   | ({
       readonly node: SourceNode;
       readonly notes: readonly string[];
+      readonly doubts: readonly string[];
+      readonly use: FileUse;
       /** The traffic that other requests could read from the same file, too; undefined if the scenario selects a part. */
       readonly allOf?: string | undefined;
     } & Pick<TimedTable, "zone">)
@@ -43,6 +57,9 @@ export interface TrafficContext {
   readonly others: readonly string[];
   /** Whether another request is read from the same file without selecting a part. */
   readonly isShared: boolean;
+  /** The rows and columns of the same file that other request types select. */
+  readonly takenRows: readonly string[];
+  readonly takenColumns: readonly string[];
 }
 
 /**
@@ -57,10 +74,10 @@ export function withTraffic(
   name: string,
   context: TrafficContext,
 ): ReadTraffic | undefined {
-  const { clock, regions, others, isShared } = context;
+  const { clock, regions, others, isShared, takenRows, takenColumns } = context;
   const options = optionsOf(node, clock);
   if (options === undefined) return undefined;
-  const table = measuredIn(source, options, clock, [name, ...others]);
+  const table = measuredIn(source, options, clock, { words: [name, ...others].sort(), takenRows });
   if (!("zone" in table)) return table;
   if (("rows" in table ? table.rows.length : table.count) === 0) return { member: "file", problem: NO_VALUE };
   const columns = columnsOf(node, options.column);
@@ -72,25 +89,47 @@ export function withTraffic(
   const items: SourceNode[] = [];
   const notes = [...(table.notes ?? [])];
   const taken: string[] = [];
+  const doubts = [...(table.doubts ?? [])];
+  const period =
+    "requests" in table ? { from: table.fromMs, to: table.toMs + 1000 } : { from: clock.lengthMs, to: 0 };
+  let rowShare = 1;
   for (const { region, column, at } of columns) {
     // With `times`, the scenario takes a share of the traffic, so other requests can use the rest.
     const isOwn = !isShared || options.times !== undefined;
-    const wanted = { column, name, unit, others, isShared: !isOwn, isChosen: rows !== undefined };
+    const wanted = {
+      column,
+      name,
+      unit,
+      others,
+      isShared: !isOwn,
+      isChosen: rows !== undefined,
+      takenRows,
+      takenColumns,
+    };
     const traffic = "requests" in table ? trafficInLog(table, wanted) : trafficIn(table, wanted);
     if (!("rates" in traffic)) return traffic;
     const { rates } = traffic;
     notes.push(...traffic.notes);
     if (traffic.allOf !== undefined && options.times === undefined) taken.push(traffic.allOf);
-    if (rates.length === 0 && "requests" in table)
-      return { member: "file", problem: outsideRun(table.fromMs, table.toMs, clock) };
-    if (rates.length === 0)
-      return { member: options.column === undefined ? "file" : "column", problem: NO_VALUE };
+    doubts.push(...traffic.doubts);
+    if (!isTotalLabel(rows ?? "")) rowShare = (table.selectedShare ?? 1) * (traffic.rowShare ?? 1);
+    period.from = Math.min(period.from, rates[0]?.from ?? period.from);
+    period.to = Math.max(period.to, rates.at(-1)?.to ?? period.to);
     const within = withinRun(rates, clock);
-    if (within.length === 0) {
-      const from = rates[0]?.from ?? 0;
-      const to = rates.at(-1)?.to ?? 0;
-      return { member: "file", problem: outsideRun(from, to, clock) };
+    if (within.length === 0 && traffic.doubts.length === 0) {
+      if (rates.length === 0 && !("requests" in table))
+        return { member: options.column === undefined ? "file" : "column", problem: NO_VALUE };
+      const [from = 0, to = 0] =
+        "requests" in table ? [table.fromMs, table.toMs] : [rates[0]?.from, rates.at(-1)?.to];
+      const isFileInRun =
+        (options.at !== undefined && rows !== undefined) ||
+        ("requests" in table && rowShare < 1 && from < clock.lengthMs && to >= 0);
+      if (!isFileInRun) return { member: "file", problem: outsideRun(from, to, clock) };
+      doubts.push(
+        'none of its rows is within the run: change "rows", or "at", which is the time of the first row of the whole file',
+      );
     }
+    if (within.length === 0) within.push({ from: 0, to: clock.lengthMs, rate: 0 });
     for (const { from, to, rate } of mergeRates(within)) {
       const stretch = {
         from: `${plainDecimal(from)}ms`,
@@ -102,7 +141,14 @@ export function withTraffic(
   }
   const measured: SourceNode = { kind: "list", items, at: node.at };
   const allOf = taken.length === 0 ? undefined : [rows, ...taken].join(" ").trim();
-  return { node: replaced(node, measured), notes, zone: table.zone, allOf };
+  return {
+    node: replaced(node, measured),
+    notes,
+    zone: table.zone,
+    allOf,
+    doubts,
+    use: { file: source.file, name, rows, rowShare, ...period },
+  };
 }
 
 type FileTraffic = TimedTable | RequestLog<CountedTraffic> | TableError | WrongMember;
@@ -114,9 +160,9 @@ function measuredIn(
   source: DataText,
   options: TrafficOptions,
   clock: Clock,
-  words: readonly string[],
+  types: RequestTypes,
 ): FileTraffic {
-  const how = { clock, options, words: [...words].sort(), isOfRun: true };
+  const how = { clock, options, ...types, isOfRun: true };
   const key = JSON.stringify(how);
   const ofFile = cache.get(source) ?? new Map<string, FileTraffic>();
   const isLogOf = (table: TimedTable) => isLog(table, options);

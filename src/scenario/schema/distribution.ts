@@ -7,7 +7,7 @@ import {
 import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { nearest } from "../../result/text/nearest.ts";
-import { addProblem, type Complaint } from "../problem.ts";
+import { ALIKE_MAX, addProblem, type Complaint } from "../problem.ts";
 import { factor, isQuantity, quantityOfMany, share, type Unit } from "../units/unit.ts";
 import { acceptsBareNumber, leaf, type Meta, quantityJsonSchema, read } from "./leaf.ts";
 
@@ -196,9 +196,12 @@ class Reader<T extends number> {
       this.complain(list, path, { kind: "bad-value", expected });
       return undefined;
     }
-    const buckets = list.map((bucket: unknown, i) => this.bucket(bucket, [...path, i], expected));
-    const whole = buckets.filter((bucket) => bucket !== undefined);
-    if (whole.length < buckets.length) return undefined;
+    const whole: Bucket[] = [];
+    for (let i = 0; i < list.length && i - whole.length < ALIKE_MAX; i++) {
+      const bucket = this.bucket(list[i], [...path, i], expected);
+      if (bucket !== undefined) whole.push(bucket);
+    }
+    if (whole.length < list.length) return undefined;
     const points = quantilesOf(whole);
     if (!("bucket" in points)) return { kind: "quantiles", points };
     const { bucket, key, ...complaint } = points;
@@ -326,10 +329,16 @@ function quantilesOf(buckets: readonly Bucket[]): readonly Point[] | WrongBucket
       expected: "the buckets of one histogram",
       why: "two buckets end there",
     };
-  const isCumulative = sorted.every(({ count }, i) => count >= (sorted[i - 1]?.count ?? 0));
+  // increase() leaves rounding errors in equal counts.
+  const isNoise = (count: number, before: number) => Math.abs(count - before) < 1e-12 * before;
+  const isCumulative = sorted.every(({ count }, i) => {
+    const before = sorted[i - 1]?.count ?? 0;
+    return count >= before || isNoise(count, before);
+  });
   let sum = 0;
   const cumulative = sorted.map((bucket) => {
-    sum = isCumulative ? bucket.count : sum + bucket.count;
+    if (!isCumulative) sum += bucket.count;
+    else if (!isNoise(bucket.count, sum)) sum = bucket.count;
     return { bucket, sum };
   });
   const [last, before] = [...cumulative].reverse();
@@ -391,7 +400,10 @@ export function distributionJsonSchema<T extends number>(unit: Unit<T>): Schema 
       object({ mixture: { type: "array", minItems: 1, items: part } }),
       object({ empirical: { type: "array", minItems: 1, items: quantity } }),
       object({ histogram: { type: "array", minItems: 1, items: object({ le: bound, count }) } }),
-      object({ file: { type: "string" } }, { column: { type: "string" }, rows: { type: "string" } }),
+      object(
+        { file: { type: "string" } },
+        { column: { type: "string" }, rows: { type: "string" }, encoding: { type: "string" } },
+      ),
     ],
   };
 }

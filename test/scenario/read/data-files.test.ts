@@ -40,9 +40,9 @@ test("a file of over 10,000 values is reduced to 10,000, and a value that is no 
   expect(values).toHaveLength(10_000);
   expect(compileDistribution(law ?? { kind: "constant", value: 0 }).mean).toBeCloseTo(15, 2);
   expect([values[0], values.at(-1)]).toEqual([0.001, 29.998]);
-  lines[20_000] = "NaN";
+  lines[20_000] = "slow";
   expect(loaded(`latency_us\n${lines.join("\n")}\n`).messages).toEqual([
-    expect.stringMatching(/^latencies\.csv:20002:1: .*found "NaN"/),
+    expect.stringMatching(/^latencies\.csv:20002:1: .*found "slow"/),
   ]);
 });
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import { measuredSize, notesOnTraffic } from "../../../src/scenario/checks/traffic.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
-import { rowsOfRequest } from "../../../src/scenario/measurements/requests.ts";
+import { rowsOfRequest } from "../../../src/scenario/measurements/table-rows.ts";
 import type { TimedTable } from "../../../src/scenario/measurements/timed-table.ts";
 import { assumptionsOf } from "../../../src/scenario/parameters/assumptions.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
@@ -95,7 +95,7 @@ test.each([
   ["counts above a thousand", 'time,shake count\n20:00,"3,600"\n20:01,"7,200"\n', ""],
   ["rates with units of their own", "time,shake\n20:00,3.6K req/min\n20:01,7.2K req/min\n", "unit: /s"],
   ["rows that tell of the time before", "time,shake\n20:01,60\n20:02,120\n", "unit: /s, covers: before"],
-  ["times in a zone", "time,shake\n21:00,60\n21:01,120\n", 'unit: /s, zone: "+01:00"'],
+  ["times in a zone", "time,shake\n19:00,60\n19:01,120\n", 'unit: /s, zone: "-01:00"'],
   ["the only series of a dashboard", "Time,Value\n20:00,60 req/s\n20:01,120 req/s\n", ""],
   ["a series called by its path", "Time,GET /shake\n20:00,60 req/s\n20:01,120 req/s\n", ""],
   [
@@ -263,13 +263,15 @@ test("a request gets the rows with its name, not other requests whose path conta
       rows: cells.map((cell) => ({ line: 1, cells: ["0", cell] })),
       atMs: cells.map(() => 0),
     };
-    return rowsOfRequest(table, word).rows.map(({ cells: [, cell] }) => cell);
+    return rowsOfRequest(table, word, { words: ["shops", "menu", "orders", "order"] }).table.rows.map(
+      ({ cells: [, cell] }) => cell,
+    );
   };
   const paths = ["/shops", "/shops/12", "/shops/12/menu", "/orders/7/track"];
   expect(called("shops", ...paths)).toEqual(["/shops", "/shops/12"]);
   expect(called("menu", ...paths)).toEqual(["/shops/12/menu"]);
   expect(called("orders", ...paths)).toEqual(["/orders/7/track"]);
-  expect(called("order", "order", "::order", "order cart")).toEqual(["order"]);
+  expect(called("order", "order", "::order", "order errors")).toEqual(["order", "::order"]);
   expect(called("order", "::order", "cart")).toEqual(["::order"]);
 });
 

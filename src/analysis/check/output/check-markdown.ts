@@ -15,6 +15,7 @@ import {
   detailsOf,
   errorText,
   leftOutText,
+  loadTexts,
   notesOf,
   observedText,
   runText,
@@ -48,7 +49,7 @@ function scenarioLines(scenario: CheckedScenario, hasGood: boolean): string[] {
   return [
     `## ${headingOf(scenario)} in ${markdownCode(file)}`,
     "",
-    ...paragraphs([`${name} (${runText(scenario)})`]),
+    ...paragraphs([`${name} (${runText(scenario)})`, ...loadTexts(scenario)]),
     ...verdicts.flatMap((judged) => (judged.verdict === "pass" ? [] : budgetLines(judged, scenario))),
     ...metLines(
       verdicts.filter(({ verdict }) => verdict === "pass"),

@@ -18,6 +18,7 @@ import {
   detailsOf,
   errorText,
   leftOutText,
+  loadTexts,
   notesOf,
   observedText,
   runText,
@@ -66,10 +67,11 @@ function scenarioBlocks(scenario: CheckedScenario, paint: Paint, told: readonly 
     `  ${plainLine(command)}`,
   ]);
   const title = plainLine(`${file}: ${name}`);
+  const load = loadTexts(scenario).flatMap((text) => indentedLines(text, 0));
   const runs = `(${runText(scenario)})`;
   return isGateFirst(verdicts, failures) && error === undefined && !scenario.interrupted
-    ? [[title], ...gate, [`${WITHOUT_FAILURES.toUpperCase()} ${runs}`], ...budgets, commands]
-    : [[`${title} ${runs}`], ...budgets, ...gate, commands];
+    ? [[title, ...load], ...gate, [`${WITHOUT_FAILURES.toUpperCase()} ${runs}`], ...budgets, commands]
+    : [[`${title} ${runs}`, ...load], ...budgets, ...gate, commands];
 }
 
 /** A verdict's word in its colour, followed by spaces up to `width`. */

@@ -1,4 +1,4 @@
-import { percentText, wholeText } from "../../../result/number-text.ts";
+import { percentText, rateText, wholeText } from "../../../result/number-text.ts";
 import { MISS_LABELS, type MissRow, rowsKey, rowText } from "../../../result/schema/miss.ts";
 import { figureText } from "../../../result/text/figure-text.ts";
 import { withoutRepeatedRows } from "../../../result/text/repeated-rows.ts";
@@ -45,6 +45,17 @@ export function runText(scenario: CheckedScenario): string {
   const scale = k === null || k === 1 ? "" : `, simulating 1 in ${wholeText(k)} requests`;
   const ended = error !== null ? ", ended by an ERROR" : interrupted ? ", INTERRUPTED" : "";
   return `${runs}${scale}${ended}`;
+}
+
+/** "Load: requests peak at 230/s.", and the warnings on files of traffic. */
+export function loadTexts({ load }: CheckedScenario): string[] {
+  if (load === undefined) return [];
+  const { peakRps, clients, warnings } = load;
+  const parts = [
+    ...(peakRps > 0 || clients === 0 ? [`requests peak at ${rateText(peakRps)}`] : []),
+    ...(clients > 0 ? [countWithNoun(clients, "closed-loop client")] : []),
+  ];
+  return [`Load: ${parts.join(", plus ")}.`, ...warnings.map((warning) => `Warning: ${warning}.`)];
 }
 
 /** How sure the verdicts on budgets are. Undefined if no budget is met: the others show their confidence intervals. */

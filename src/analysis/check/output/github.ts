@@ -11,7 +11,7 @@ import {
   type Judged,
   type JudgedFailure,
 } from "../check-report.ts";
-import { seenLines, troubles, worstTexts } from "./facts.ts";
+import { loadTexts, seenLines, troubles, worstTexts } from "./facts.ts";
 
 /** In each step, GitHub shows the first ten annotations of a level and silently drops the rest. */
 const SHOWN_MAX = 10;
@@ -27,7 +27,7 @@ interface AnnotationOptions {
  * Workflow commands with which GitHub shows verdicts at the lines of their budgets, the worst first. If there are more than GitHub
  * shows, the last one counts the rest.
  *
- * @returns a line for each verdict; "" if all budgets pass without a condition
+ * @returns a line for each verdict that is no plain pass, and one for the loads
  */
 export function checkAnnotations(
   report: CheckReport,
@@ -52,7 +52,7 @@ export function checkAnnotations(
 const stateOf = (judged: Judged | JudgedFailure): string =>
   judged.verdict !== "fail" ? judged.verdict : "rule" in judged ? "failed" : "missed";
 
-/** A notice for each pass with assumptions, and for the conditions of a whole scenario, each at its line. */
+/** A notice for each pass with assumptions, and for the conditions of a whole scenario, each at its line; and one for all loads. */
 function notices({ scenarios }: CheckReport, repositoryPath: (file: string) => string | undefined): string[] {
   const all = scenarios.flatMap((scenario) => {
     const { name, onlyIf } = scenario;
@@ -74,6 +74,11 @@ function notices({ scenarios }: CheckReport, repositoryPath: (file: string) => s
         : []),
     ];
   });
+  const loads = scenarios.flatMap((scenario) =>
+    loadTexts(scenario).map((text) => `${scenario.name}: ${text}`),
+  );
+  if (loads.length > 0)
+    all.unshift({ place: { file: "", line: null, column: null }, title: "checked load", lines: loads });
   const more = all.length - SHOWN_MAX;
   return all.slice(0, SHOWN_MAX).map(({ place, title, lines }, i) => {
     const path = place.line === null ? undefined : repositoryPath(place.file);

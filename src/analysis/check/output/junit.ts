@@ -14,7 +14,7 @@ import {
   type Judged,
   type JudgedFailure,
 } from "../check-report.ts";
-import { scopeTexts, seenLines, worstTexts } from "./facts.ts";
+import { loadTexts, scopeTexts, seenLines, worstTexts } from "./facts.ts";
 
 /** The time is left out: readers show NaN for a missing one, but a real one would give the same check other bytes. */
 const TIME = 'time="0"';
@@ -92,7 +92,12 @@ function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): strin
   const { file, line, column } = judged.place;
   const place = line === null ? file : `${file}:${line}:${column}`;
   if ("rule" in judged)
-    return [...gateMessageLines(judged), ...(scenario.failures?.notes ?? []), place].join("\n");
+    return [
+      ...gateMessageLines(judged),
+      ...(scenario.failures?.notes ?? []),
+      ...loadTexts(scenario),
+      place,
+    ].join("\n");
   return [
     `Budget “${judged.id}”: ${inPlainWords(judged.text)}`,
     summaryOf(judged),
@@ -104,6 +109,7 @@ function story(judged: Judged | JudgedFailure, scenario: CheckedScenario): strin
     ...worstTexts(judged, scenario, junitFigure),
     ...seenLines(judged, scenario),
     ...defaultLines(judged),
+    ...loadTexts(scenario),
     ...(judged.replay === null ? [] : [judged.replay]),
     place,
   ].join("\n");

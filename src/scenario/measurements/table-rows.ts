@@ -1,0 +1,57 @@
+import { max, min, range } from "d3-array";
+import { figureIn } from "./figure.ts";
+import { containsWord, WEAKEST_RANK } from "./request-names.ts";
+import { type RequestTypes, rowMatcher } from "./requests.ts";
+import { FIGURES } from "./row-series.ts";
+import type { TimedTable } from "./timed-table.ts";
+
+/** The label of rows that sum up the other rows of their time. Locust writes "Aggregated". */
+export const isTotalLabel = (cell: string): boolean => /^(?:aggregated|(?:grand )?totals?)$/i.test(cell);
+
+function rowsWhere(table: TimedTable, isKept: (row: number) => boolean): TimedTable {
+  const { rows, atMs } = table;
+  return { ...table, rows: rows.filter((_, i) => isKept(i)), atMs: atMs.filter((_, i) => isKept(i)) };
+}
+
+/** The rows that a request type reads in a table with several rows for each time. */
+interface RowsOfRequest {
+  readonly table: TimedTable;
+  /** Whether the rows have its name. Otherwise they are the rows that belong to no other request type. */
+  readonly isNamed: boolean;
+  /** Whether the table names other request types. */
+  readonly hasOthers: boolean;
+}
+
+export function rowsOfRequest(table: TimedTable, word: string, types: RequestTypes): RowsOfRequest {
+  const { rows, header } = table;
+  const matchOf = rowMatcher(table, types);
+  const matches = rows.map(({ cells }) => matchOf(cells));
+  const hasOthers = matches.some(({ owners }) => owners.some((owner) => owner !== word));
+  const ranks = matches.map(({ owners, rank }) => (owners.includes(word) ? rank : undefined));
+  const best = min(ranks, (rank) => rank);
+  if (best === undefined) {
+    const isWhole = matches.every(({ isFree }) => isFree);
+    const isLeft = (i: number) => matches[i]?.isFree === true && !rows[i]?.cells.some(isTotalLabel);
+    return { table: isWhole ? table : rowsWhere(table, isLeft), isNamed: false, hasOthers };
+  }
+  // Beside "browse", the rows "browse p99" and "browse errors" are no further requests.
+  const isOtherMetric = (cell: string, column: number) =>
+    containsWord(cell, word) &&
+    (FIGURES.test(header?.cells[column] ?? "") || figureIn(cell, types.words).kind !== "requests");
+  const isOwn = (i: number) =>
+    ranks[i] === WEAKEST_RANK && best < WEAKEST_RANK
+      ? !rows[i]?.cells.some(isOtherMetric)
+      : ranks[i] !== undefined;
+  return { table: rowsWhere(table, isOwn), isNamed: true, hasOthers };
+}
+
+/** Keeps either the rows of totals, if most times have one, or their parts. */
+export function totalsOrParts(table: TimedTable): TimedTable {
+  const { rows, atMs } = table;
+  const levels = rows.map(({ cells }) => cells.filter(isTotalLabel).length);
+  const [lowest, highest] = [min(levels), max(levels)];
+  if (lowest === highest) return table;
+  const summed = new Set(range(rows.length).flatMap((i) => (levels[i] === highest ? [atMs[i]] : [])));
+  const level = 2 * summed.size > new Set(atMs).size ? highest : lowest;
+  return rowsWhere(table, (i) => levels[i] === level);
+}
