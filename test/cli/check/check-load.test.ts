@@ -21,7 +21,7 @@ name: load
 defaults: neutral
 run: {from: 2026-09-12 10:00, to: 10s}
 client: {retries: 0}
-traffic: {load: 2, get: {file: a.log, times: 10}, put: {background: [{rate: 7/s}]}}
+traffic: {load: 2, get: {file: recorded.log, times: 10}, put: {background: [{rate: 7/s}]}}
 requests: {get: {does: [call: web]}, put: {does: [call: web]}}
 services: {web: {servers: 1, threads: 20, does: [wait: 1ms]}}
 budgets: [{id: up, figure: availability, min: 80%}]
@@ -34,7 +34,7 @@ test.each([
 ])(
   "a check shows the peak of all traffic, and its warnings, in every format: %s",
   async (_, paths, count) => {
-    writeFileSync(join(folder, "a.log"), logOf(...paths));
+    writeFileSync(join(folder, "recorded.log"), logOf(...paths));
     writeFileSync(join(folder, "s.yaml"), TEXT);
     const terminal = fakeTerminal();
     await main(["check", join(folder, "s.yaml"), "--workers", "1", "--json"], terminal, lazyEngine);
@@ -43,7 +43,7 @@ test.each([
     const formats = [checkMarkdown, checkAnnotations, checkJunit, checkHtml].map((write) => write(report));
     for (const text of [checkText(report, { colour: false }), ...formats]) {
       expect(text).toContain("34/s");
-      expect(text.includes("a.log")).toBe(count > 0);
+      expect(text.includes("recorded")).toBe(count > 0);
     }
   },
 );
