@@ -85,9 +85,19 @@ function readValues(
     ? undefined
     : readExport(source.first, source.file, { word: rows, isPart: true });
   if (first !== undefined && "from" in first && first.from !== "table" && first.from !== "Prometheus")
-    return loadTestDistribution(source, first, unit, selection, filter);
+    return valuesByParts(source, first, unit, selection, filter);
   const text = source.isWhole ? source.first : source.whole();
   if (typeof text !== "string") return text;
+  if (
+    first !== undefined &&
+    "from" in first &&
+    first.text !== undefined &&
+    !tableColumns(first).some(isUpperEnd)
+  ) {
+    const values = valuesByParts(source, first, unit, selection, filter);
+    // Otherwise the whole table may explain what a part cannot, such as its decimal mark.
+    if ("items" in values && values.items.length > 0) return values;
+  }
   const table = readExport(text, source.file, { word: rows });
   if (!("from" in table)) return table;
   const distribution = distributionIn(filter(table), unit, column);
@@ -103,8 +113,8 @@ export function sampleEvenly<T>(sorted: ArrayLike<T>): T[] {
   return Array.from({ length }, (_, i) => sorted[Math.floor(((i + 0.5) * sorted.length) / length)] as T);
 }
 
-/** Durations of the requests of a load test. The file may have any length, as it is read in parts, of which only the numbers are kept. */
-function loadTestDistribution(
+/** The single values of a long file. It is read in parts, of which only the numbers are kept. */
+function valuesByParts(
   source: DataText,
   first: ExportedTable,
   unit: Unit<number>,
@@ -121,7 +131,10 @@ function loadTestDistribution(
     for (const item of distribution.items) {
       const value = item.kind === "scalar" ? unit.parse(String(item.value)) : { why: "" };
       // The schema reports what is wrong with it.
-      if (!isQuantity(value)) return { name: "empirical", items: [item], notes: [] };
+      if (!isQuantity(value)) {
+        const at = { ...item.at, line: (item.at.line ?? 1) + part.linesBefore };
+        return { name: "empirical", items: [{ ...item, at }], notes: [] };
+      }
       values.push(value);
     }
   }
@@ -149,7 +162,7 @@ function distributionIn(
       "the response to an instant query (/api/v1/query), such as sum by (le) (increase(http_request_duration_seconds_bucket[1h]))",
     );
   const columns = tableColumns(table);
-  const ends = columns.find(({ plainName }) => plainName.toLowerCase() === "le");
+  const ends = columns.find(isUpperEnd);
   if (ends !== undefined) return histogram(table, unit, columns, ends, columnName);
   const chosen = columnName === undefined ? columnOf(table, unit, columns) : findColumn(columnName, columns);
   if (!("index" in chosen)) return chosen;
@@ -230,6 +243,8 @@ function refused(table: DataTable, found: string, expected: string, index = 0): 
 function namesOf(columns: readonly TableColumn[]): string {
   return listedNames(columns.map(({ name }) => quoted(name)));
 }
+
+const isUpperEnd = ({ plainName }: TableColumn): boolean => plainName.toLowerCase() === "le";
 
 function isCount({ name }: TableColumn): boolean {
   return /^(?:cumulative[ _]?)?(?:counts?|frequency)$/i.test(name);

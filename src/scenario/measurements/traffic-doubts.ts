@@ -20,7 +20,7 @@ export function unitDoubts(column: TableColumn, unit: string | undefined, read: 
   const rowMs = median(read.over, ({ from, to }) => to - from);
   const periodMs = (of: string) => (of === "each" ? rowMs : 1000 * unitMeasure(of).per);
   if (rowMs === undefined || (periodMs(unit) === periodMs(column.unit) && column.exponent === 0)) return [];
-  const factor = column.exponent === 0 ? "" : 10 ** column.exponent;
+  const factor = column.exponent === 0 ? "" : `1${"0".repeat(column.exponent)}`;
   return doubt(column.unit === "each" ? "has counts" : `is in ${factor}${column.unit}`);
 }
 

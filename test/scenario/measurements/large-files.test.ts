@@ -46,6 +46,13 @@ test.each([
   expect(() => withData(data, setup)).toThrow(/^data:\d+:.{1,1500}$/s);
 });
 
+test("a table of latencies has the same values and errors in tiny parts", () => {
+  const table = tableOf("latency_ms", 100, (i) => `${i}.5`);
+  const setup = { wait: "", partBytes: 50 };
+  expect(withData(table, setup).work).toEqual(withData(table, { wait: "" }).work);
+  expect(() => withData(table.replace("70.5", "slow"), setup)).toThrow(/^data:72:/);
+});
+
 /** Why some chunks cannot be read to their end. */
 function problemOf(chunks: Iterable<Buffer>) {
   const parts = textParts(chunks, 1e6);
