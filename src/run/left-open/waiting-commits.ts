@@ -11,7 +11,7 @@ import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { outcomesIn } from "../observe/request-outcomes.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
-import { type BudgetOn, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
+import { type BudgetOn, reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
 import { requestsBehind } from "./requests-behind.ts";
 
 /** Stalls of less than this share of a period do not move a metric that counts no requests. */
@@ -40,6 +40,10 @@ export const overdueCommits: Source = (budget, figure, run) => {
   const spans = mergedSpans(stalls);
   const stalledMs = sum(spans, (span) => overlapMs(span, figure));
   const longestMs = max(spans, ({ fromMs, toMs }) => toMs - fromMs) ?? 0;
+  const { toMs: trafficEndMs } = run.world.params;
+  const isUnended =
+    reachesEnd(budget, figure, run) &&
+    spans.some(({ fromMs, toMs }) => trafficEndMs < toMs + STEP_WINDOW_MS && toMs - fromMs > STEP_WINDOW_MS);
   const doubt = doubtAbout(`would have queued during ${durationText(stalledMs, 2)}`);
   const errorsIn = (slice: Span) =>
     Math.ceil(
@@ -59,12 +63,12 @@ export const overdueCommits: Source = (budget, figure, run) => {
     case "recovery": {
       const noticed = spans.filter(({ fromMs, toMs }) => toMs - fromMs > (1 - budget.good) * STEP_WINDOW_MS);
       const endMs = max(noticed, ({ toMs }) => toMs) ?? 0;
-      if (endMs >= figure.toMs && longestMs >= STEP_WINDOW_MS) return doubt;
+      if (isUnended) return doubt;
       return { ...doubt, worst: withLevel(figure, (ms) => Math.max(ms, endMs - figure.fromMs)) };
     }
     case "rto":
     case "lag":
-      return { ...doubt, worst: withLevel(figure, (ms) => ms + longestMs) };
+      return isUnended ? doubt : { ...doubt, worst: withLevel(figure, (ms) => ms + longestMs) };
     // A commit that still waits is not acknowledged, so it cannot be lost.
     case "rpo":
     case "lostWrites":

@@ -59,6 +59,7 @@ describe("behind a line that carries a quarter of the writes", () => {
       "figure: latency, step: give, quantile: 95%, max: 2s",
       "figure: meanLatency, step: give, max: 1s",
       "figure: goodput, min: 85/s",
+      "figure: rto, of: sets, max: 2min",
       "figure: recovery, fault: down, max: 10s",
     ];
     const verdicts = async (...overrides: string[]) => {

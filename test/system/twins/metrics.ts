@@ -39,7 +39,7 @@ const PERIODS = [
 
 /** Budgets take most measurements, so that the tests see what a verdict would see. Their limits do not matter. */
 export function instrumentsOf(
-  { steps, targets: { queues = [], databases = [], sets = [] } }: System,
+  { steps, storage, targets: { queues = [], databases = [], sets = [] } }: System,
   delay = 0,
 ) {
   return PERIODS.flatMap(({ period, from, to, share }) => {
@@ -66,6 +66,12 @@ export function instrumentsOf(
       ),
       ...queues.map(({ queue }) => instrument("queueAge", queue, AGE_MS, { queue, max: "10s" })),
       ...(databases.length + sets.length > 0 ? [instrument("lag", "replicas", AGE_MS, { max: "1min" })] : []),
+      ...(period === "run" && storage ? [storage] : []).flatMap(({ of, except }) => [
+        instrument("lag", "storage", AGE_MS, { except, max: "1min" }),
+        instrument("rto", "storage", AGE_MS, { of, max: "1min", when: undefined }),
+        instrument("rpo", "storage", AGE_MS, { of, max: "1min", when: undefined }),
+        instrument("lostWrites", "storage", COUNT, { of, max: 1000, when: undefined }),
+      ]),
       ...(period === "run" ? databases : []).flatMap((of) => [
         instrument("rto", of, AGE_MS, { of, max: "1min", when: undefined }),
         instrument("rpo", of, AGE_MS, { of, max: "1min", when: undefined }),

@@ -8,11 +8,12 @@ import { repeat } from "./properties/repeat.ts";
 import { scale } from "./properties/scale.ts";
 import { setting } from "./properties/setting.ts";
 import { split } from "./properties/split.ts";
+import { storage } from "./properties/storage.ts";
 import { sum } from "./properties/sum.ts";
 import { judge, kindsOf, type Pair, type Property } from "./property.ts";
 import { fileOf, type Twin } from "./twin.ts";
 
-const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale, pool, order, repeat];
+const PROPERTIES: readonly Property[] = [recovery, split, sum, setting, scale, pool, order, repeat, storage];
 
 export function testProperties(choosePairs: (property: Property) => Pair[]): void {
   for (const property of PROPERTIES)

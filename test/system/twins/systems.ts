@@ -10,6 +10,8 @@ export interface System {
   readonly steps: readonly string[];
   /** The services, queues, databases and sets among the targets are measured, too. */
   readonly targets: Targets;
+  /** A set or database that is measured under the name "storage", and its replicas whose lag does not count. */
+  readonly storage?: { readonly of: string; readonly except: readonly string[] };
 }
 
 export const steady = (rps: number): string =>
