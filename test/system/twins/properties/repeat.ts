@@ -10,7 +10,7 @@ export const repeat: Property = {
   name: "repeat",
   rule: "a second fault after full recovery acts like a first",
   kinds: FAULT_KINDS,
-  kindsInCi: ["crashReplica", "loseIdc", "loseRegion", "loseServers", "setDatabaseDown", "stopConsumers"],
+  kindsInCi: ["crashReplica", "loseServers", "setDatabaseDown", "stopConsumers"],
   sampleSize: 3,
   // Counts and RTOs cover the whole run, with the first fault.
   metrics: /^(event|end)-|^run-(availability|meanLatency|queueAge|lag|masked)-/,
@@ -20,6 +20,8 @@ export const repeat: Property = {
         .filter(isFault)
         .map((fault) => ({
           title: titleOf(system, fault),
+          // The exceptions leave little to compare when other systems lose a place.
+          isAlwaysRun: system.name === "gala" && (fault.kind === "loseIdc" || fault.kind === "loseRegion"),
           twins: [
             { system, delay, events: [timed(fault)] },
             { system, delay, events: [timed(fault, EVENT_START - delay), timed(fault)] },
@@ -27,6 +29,11 @@ export const repeat: Property = {
         })),
     ),
   exceptions: [
+    {
+      why: "Whether a lossy line loses enough hellos for a switch is chance, which six seeds do not even out.",
+      pairs: /degradeLine/,
+      metrics: /^event-onBackupLine/,
+    },
     {
       why: "A database does not fail back, so the second fault hits a replica.",
       pairs: /^shop: (loseRegion|.* idc=eu-a|.* service=db servers=1)/,

@@ -2,8 +2,8 @@
 import { max, sum } from "d3-array";
 import { type CountedWindows, WindowedCounts } from "../../stats/time-series.ts";
 import type { RegionIndex } from "../base/numbers.ts";
-import type { Showings } from "../red-packets/showings.ts";
-import type { BlastCounts } from "./blast-counts.ts";
+import type { BlastCounts } from "../measure/blast-counts.ts";
+import type { Showings } from "./showings.ts";
 
 interface EdgeLosses {
   /** Members whose packets this edge has lost or given up, with a column for each region. */
