@@ -259,7 +259,7 @@ budgets:
 
 test.each([
   [["FILE", "--b", "stations.desk.servers=2", "--fail-on", "error"], "--fail-on: no budget of "],
-  [["FILE", "--b", "stations.desk.servers=2", "--junit", "x.xml"], "--junit: no budget of "],
+  [["FILE", "--b", "stations.desk.servers=2", "--junit", "XML"], "--junit: no budget of "],
   [
     ["FILE", "--b", "stations.desk.servers=2", "--on-undecided", "warn"],
     "--on-undecided: it needs --fail-on",
@@ -270,7 +270,8 @@ test.each([
   ],
 ])("%j is an input error", async (words, message) => {
   const file = desk("none.yaml", "1s", `{id: fast, ${MEAN}, max: 9s}`);
-  const { code, stdout, stderr } = await compare(words.map((word) => (word === "FILE" ? file : word)));
+  const paths: Record<string, string> = { FILE: file, XML: join(folder, "error.xml") };
+  const { code, stdout, stderr } = await compare(words.map((word) => paths[word] ?? word));
   expect({ code, stdout }).toEqual({ code: 2, stdout: "" });
   expect(stderr).toContain(message);
 });
