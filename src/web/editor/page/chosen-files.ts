@@ -1,5 +1,5 @@
-import { basename } from "node:path";
 import { group } from "d3-array";
+import { basename } from "pathe";
 import { childOf } from "../../../scenario/read/located.ts";
 import { wordAt } from "../../../scenario/read/merge.ts";
 import { parseYaml } from "../../../scenario/read/parse-yaml.ts";

@@ -1,4 +1,4 @@
-import { dirname, isAbsolute, join } from "node:path";
+import { dirname, isAbsolute, join } from "pathe";
 import { EditedText } from "../../../../scenario/edit/edited-text.ts";
 import { valueOfTree } from "../../../../scenario/edit/file-values.ts";
 import { readExtended } from "../../../../scenario/read/extend.ts";
@@ -42,4 +42,4 @@ export const measuredFilesIn = (tree: SourceNode | undefined): [LocatedScalar, r
 
 /** The path of the file that another file names. */
 export const pathFrom = (file: string, name: string): string =>
-  isAbsolute(name) ? name : join(dirname(file), name).replaceAll("\\", "/");
+  isAbsolute(name) ? name : join(dirname(file), name);
