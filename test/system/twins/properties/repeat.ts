@@ -30,6 +30,11 @@ export const repeat: Property = {
     ),
   exceptions: [
     {
+      why: "Few packets are sent while the bank is silent, so single slow grabs dominate the mean.",
+      pairs: /partner=bank silent/,
+      metrics: /^event-meanLatency-grab/,
+    },
+    {
       why: "Whether a lossy line loses enough hellos for a switch is chance, which six seeds do not even out.",
       pairs: /degradeLine/,
       metrics: /^event-onBackupLine/,
