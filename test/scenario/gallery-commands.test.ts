@@ -9,10 +9,10 @@ const examplesIn = (folder: string): string[] =>
 const FILES = examplesIn("scenarios");
 const PAGE = readFileSync("scenarios/README.md", "utf8");
 
-/** The examples that the rows of the page name, such as "night" or "start/chat". */
-const LISTED = Array.from(PAGE.matchAll(/^\| `([a-z0-9/-]+)` \|/gm), ([, name = ""]) => name);
+/** The examples that the rows of the page link to, such as "night" or "start/chat". */
+const LISTED = Array.from(PAGE.matchAll(/^\| \[`([a-z0-9/-]+)`\]\(\1\.yaml\) \|/gm), ([, name = ""]) => name);
 
-test("the page of examples names every example, and no other", () => {
+test("the page of examples links to every example, and no other", () => {
   const inFolders = ["start", "classics", "rehearsals"].flatMap((folder) =>
     examplesIn(`scenarios/${folder}`).map((name) => `${folder}/${name}`),
   );
