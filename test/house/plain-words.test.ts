@@ -78,8 +78,8 @@ test("the comments and descriptions of the examples use no word that the glossar
   expect(offending([...examples.flatMap(matches(/(?:^| )# (.*)/gm)), ...descriptions])).toEqual([]);
 });
 
-/** Pages that translate the older words. */
-const WITH_OLDER_WORDS = /\/(?:glossary|upgrading)\.md$/;
+/** The page that translates the older words. */
+const WITH_OLDER_WORDS = /\/glossary\.md$/;
 
 test.each(PAGES.filter((page) => !WITH_OLDER_WORDS.test(page)))(
   "%s uses no word that the glossary replaces",
