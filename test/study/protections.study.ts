@@ -116,9 +116,9 @@ test("the night meets its own goals without the protections that it hardly needs
     ];
   });
   const whole = lostRequests(resultOf(runArguments({ file: "night.yaml" }), seed));
-  const head = ["turned off", "`--set`", "requests without a response", "stricter budget missed"];
+  const head = ["turned off", "`--set`", "impact in the first seed", "stricter budget missed"];
   putTable(
-    "docs/explanation/accuracy-scale.md",
+    PAGE,
     "Protections that the night does not need",
     table(head, [["nothing", "", countText(whole, 2), "none"], ...rows]).join(""),
   );

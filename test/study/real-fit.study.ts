@@ -46,7 +46,7 @@ test("fit learns three real systems at their light load, and predicts their heav
       "| --- | --- | --- | --- | --- | --- | --- |",
       ...rows,
       "",
-      "Pairs are `predicted / measured`.",
+      "Pairs are `simulated / measured`.",
     ].join("\n"),
   );
 });
