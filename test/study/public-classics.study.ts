@@ -62,7 +62,7 @@ const percent = (share: number): string => (100 * share).toFixed(0);
 const sharesOf = (runs: readonly (readonly Ended[])[]): string =>
   PARTS.map((i) =>
     percent(sum(runs, (run) => run[i]?.[0] ?? 0) / (sum(runs, (run) => run[i]?.[1] ?? 0) || 1)),
-  ).join("/");
+  ).join(", ");
 
 interface Service {
   servers?: number;

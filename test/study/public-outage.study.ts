@@ -91,7 +91,7 @@ const formula = ({ places = Number.POSITIVE_INFINITY, hedgeMs }: Composition): n
     return period === 2 ? 0 : Math.min(100, (100 * places) / ((RATE_RPS * heldMs) / 1000));
   });
 
-const textOf = (shares: readonly number[]) => shares.map((share) => `${+share.toFixed(1)}`).join("/");
+const textOf = (shares: readonly number[]) => shares.map((share) => `${+share.toFixed(1)}`).join(", ");
 
 test("An outage with retries, breakers and limits in Kevlar", async () => {
   const rows = csvRows("kevlar.csv");
