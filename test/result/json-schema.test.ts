@@ -52,6 +52,7 @@ test("the published schema describes every member of a result and allows no othe
         "runsWithoutCure",
         "changesTried",
         "search",
+        "setDatabases",
         "missedByChance",
       ].includes(name),
   );

@@ -182,7 +182,7 @@ const CASES: [string, string, string][] = [
   [
     "__proto__ as a key",
     "__proto__: {servers: 1}",
-    'f.yaml:6:1: unknown key "__proto__", expected one of version, kind, name, description, published, defaults, run, regions, population, traffic, plan, reserve, requests, items, partners, services, databases, packets, bank, client, carriers, bytes, lines, routes, access, network, chain, priorities, sets, queues, ladder, faults, actions, switches, budgets, failures, costs, words, metrics, doubts',
+    'f.yaml:6:1: unknown key "__proto__", expected one of version, kind, name, description, published, defaults, run, regions, population, traffic, plan, reserve, requests, items, partners, services, databases, cluster, packets, bank, client, carriers, bytes, lines, routes, access, network, chain, priorities, sets, queues, ladder, faults, actions, switches, budgets, failures, costs, words, metrics, doubts',
   ],
   [
     "constructor as a key deep inside",

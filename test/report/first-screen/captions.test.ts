@@ -33,7 +33,7 @@ budgets: [{id: p99, figure: latency, step: quote, clock: service, max: 520ms}]`,
   expect(pageOf(result)).toContain("ms (other runs may differ widely)");
 });
 
-const lostCampus = `regions: [{id: eu, users: 100%, campuses: [eu-a, eu-b]}]
+const lostCampus = `regions: [{id: eu, users: 100%, campuses: [eu-a, eu-b, eu-c]}]
 sets: {elsewhere: 40s}
 traffic: {feed: ${steady(20, 3)}}
 requests: {feed: {does: [read: 1]}}
