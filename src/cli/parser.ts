@@ -24,7 +24,8 @@ export async function parse(
   commands: readonly Command[],
   { version, columns }: { version: string; columns: number },
 ): Promise<Request> {
-  const words = typed[0] === "help" ? [...typed.slice(1).filter((word) => word !== "help"), "--help"] : typed;
+  const isHelp = typed[0] === "help" || (typed.length === 2 && typed[1] === "help");
+  const words = isHelp ? [...typed.filter((word) => word !== "help"), "--help"] : typed;
   const options = words.slice(0, words.includes("--") ? words.indexOf("--") : undefined);
   refuseSingleDashes(options, commands);
   const parser = yargs()
@@ -79,9 +80,9 @@ export async function parse(
   return { kind: "text", text: `${options.includes("--version") ? text : help}\n` };
 }
 
-/** @throws InputError for a long option with one dash, such as `-html` */
+/** @throws InputError for a long option with one dash, such as `-html` or `-h=page.html` */
 function refuseSingleDashes(words: readonly string[], commands: readonly Command[]): void {
-  const [option] = words.flatMap((word) => /^-[a-z][^=]+/i.exec(word) ?? []);
+  const [option] = words.flatMap((word) => /^-(?:h=.*|[a-z][^=]+)/i.exec(word) ?? []);
   if (option === undefined) return;
   const command = commandIn(words, commands);
   const valid = (command === undefined ? COMMON : optionsOf(command)).map((name) => `--${name}`);

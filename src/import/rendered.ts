@@ -3,6 +3,7 @@ import { dirname, join, relative, resolve } from "node:path";
 import { parse } from "yaml";
 import { commandText } from "../result/text/command-text.ts";
 import { InputError } from "../scenario/input-error.ts";
+import { portablePath } from "../scenario/read/portable-path.ts";
 
 const KUSTOMIZATION = /(?:^|[\\/])kustomization(?:\.ya?ml)?$/i;
 const CHART = /(?:^|[\\/])Chart\.ya?ml$/;
@@ -19,7 +20,7 @@ export function checkRendered(files: readonly string[], textOf: (file: string) =
   const chart = files.find((file) => CHART.test(file));
   if (chart !== undefined)
     throw new InputError(
-      `${dirname(chart)} is a Helm chart. Save its manifests, with the name and the values of your release: helm template NAME ${commandText([dirname(chart)])} -f VALUES.yaml > k8s.yaml`,
+      `${dirname(chart)} is a Helm chart. Save its manifests, with the name and the values of your release: helm template NAME ${commandText([portablePath(dirname(chart))])} -f VALUES.yaml > k8s.yaml`,
     );
   const all = files
     .filter((file) => KUSTOMIZATION.test(file))
@@ -28,7 +29,9 @@ export function checkRendered(files: readonly string[], textOf: (file: string) =
     all.some((other) => other.parts.included.some((path) => resolve(other.folder, path) === resolve(folder)));
   const first = all.filter(({ folder }) => !isIncluded(folder));
   if (first.every(({ folder, parts }) => isPlain(folder, parts))) return;
-  const commands = first.map(({ folder }) => `kubectl kustomize ${commandText([folder])} > k8s.yaml`);
+  const commands = first.map(
+    ({ folder }) => `kubectl kustomize ${commandText([portablePath(folder)])} > k8s.yaml`,
+  );
   throw new InputError(
     `kustomize changes the manifests in ${first.map(({ folder }) => folder).join(", ")}. Save the result: ${commands.join(", or ")}`,
   );

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import type { CheckReport } from "../../src/analysis/check/check-report.ts";
 import { main } from "../../src/cli/main.ts";
+import { capacityAnswer } from "../../src/findings/capacity/capacity-answer.ts";
 import type { CapacityResult } from "../../src/result/capacity/capacity-result.ts";
 import type { MixResult } from "../../src/result/capacity/mix-result.ts";
 import { acceptLines } from "../../src/result/text/accept-entry.ts";
@@ -56,6 +57,21 @@ test("No size is proven if a request type is too slow at the end with the least 
   expect(found).toMatchObject({ exitCode: 3, json: { status: "found", proven: null } });
 });
 
+test.each([
+  ["1s", 3, "warn"],
+  ["1ms", 1, "bad"],
+])("Without a size for the most work, a search ends like a check: max %s", async (max, code, tone) => {
+  const text = fitted(FAST.replace("1s", max));
+  const { exitCode, json } = await run<CapacityResult>(
+    "capacity",
+    text,
+    "--vary",
+    "services.web.servers=1..2",
+  );
+  expect(await exitOfCheck(text, "services.web.servers=2")).toBe(code);
+  expect([exitCode, capacityAnswer(json).tone]).toEqual([code, tone]);
+});
+
 test("A mix passes a check, even if two callers together open too many connections in larger mixes.", async () => {
   const service = `{servers: 2, cores: 1, threads: 20, does: [logic: 60ms, call: db/get], calls: {db: {pool: 20, whenFull: wait}}}`;
   const text = `${PAGES}
@@ -103,4 +119,10 @@ failures:
   expect(exitCode).toBe(1);
   const [line] = json.scenarios[0]?.failures?.verdicts.flatMap(acceptLines) ?? [];
   expect(await exitOfCheck(`${text}\n  accept:\n    ${line}`)).toBe(0);
+});
+
+test("A limit without the faults is proven without them in the whole fitted range.", async () => {
+  const text = `${fitted(FAST)}\nfaults: [{kind: grayService, service: web, silent: 100%, at: 10s, for: 10s}]`;
+  const { json } = await run<CapacityResult>("capacity", text, "--vary", "traffic.load=0.5..2:0.5");
+  expect(json).toMatchObject({ system: { withoutFaults: ["fast"] }, proven: { at: { number: 1 } } });
 });

@@ -12,6 +12,7 @@ test.each([
   ["check shop.yaml -github", "--github"],
   ["check shop.yaml -junit=x", "--junit"],
   ["check shop.yaml -h x", "-h"],
+  ["check shop.yaml -h=x", "-h"],
   ["check shop.yaml --h x", "--h"],
   ["check shop.yaml -1h", "1h"],
   ["check shop.yaml help", "help"],
@@ -24,7 +25,14 @@ test.each([
 });
 
 test("requests for help, options of one letter, and values with a dash are accepted", async () => {
-  for (const line of ["check a -h", "check -h a", "help check", "--version", "check --version"])
+  for (const line of [
+    "check a -h",
+    "check -h a",
+    "help check",
+    "baseline help",
+    "--version",
+    "check --version",
+  ])
     expect(await parsed(line)).toMatchObject({ kind: "text" });
   expect(await parsed("compare f -a x=1 -b=x=2 --seed help --from -1h")).toMatchObject({
     args: { a: ["x=1"], b: ["x=2"], seed: "help", from: "-1h" },

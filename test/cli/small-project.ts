@@ -15,6 +15,15 @@ services: {web: {servers: 1, cores: 4, threads: 50, does: [logic: 20ms]}}
 budgets: [{id: fast, figure: latency, step: page, quantile: 50%, max: 1s, maxIncrease: 50%}]
 `;
 
+export const MEASURED = `time,page rate [/s]\n${[10, 20, 30].map((s) => `${1767258000 + s},10\n`).join("")}`;
+export const LAB = `version: 1
+kind: lab
+name: desk
+run: {requests: 100, replications: 2}
+sources: [{id: users, arrivals: {poisson: 8/s}, path: [desk]}]
+stations: [{id: desk, servers: 10, service: 10ms}]
+`;
+
 /** Runs each test in a new working folder that contains shop.yaml. */
 export function inSmallProject(): void {
   beforeEach(() => {

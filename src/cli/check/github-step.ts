@@ -1,5 +1,6 @@
 import { isAbsolute, relative, sep } from "node:path";
-import { isSameFile, portablePath, realPath } from "../files/paths.ts";
+import { portablePath } from "../../scenario/read/portable-path.ts";
+import { isSameFile, realPath } from "../files/paths.ts";
 import type { Terminal } from "../terminal/terminal.ts";
 
 /**

@@ -1,6 +1,6 @@
 import { isAbsolute } from "node:path";
 import { commandText } from "../../result/text/command-text.ts";
-import { portablePath } from "../files/paths.ts";
+import { portablePath } from "../../scenario/read/portable-path.ts";
 import { InputError } from "../input-error.ts";
 
 /** Path of the workflow file, in the folder that GitHub requires. */

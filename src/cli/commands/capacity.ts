@@ -241,11 +241,9 @@ async function find(
     const searched = await findMix(mixes, hardest);
     const answer = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
     const found = answer
-      ? await inWholeWorkRange(
-          unlessTooCoarse(searched, scenarioAt(answer.values), k),
-          searching,
+      ? await inWholeWorkRange(unlessTooCoarse(searched, scenarioAt(answer.values), k), searching, [
           overridesAt(ranges, answer.values),
-        )
+        ])
       : searched;
     const notes = [...found.notes, ...notesOnScale(scenarioAt(ranges.map(({ ends: [low] }) => low)), k)];
     return {
@@ -264,8 +262,12 @@ async function find(
   const searched = await (path === LOAD
     ? findLoad(isOpen ? undefined : within, hardest)
     : findLimit(path, within, hardest));
-  const answer = overridesAt(ranges, [(searched.proven?.at ?? searched.to).text]);
-  const limit = await inWholeWorkRange(searched, searching, answer);
+  const best = searched.proven === null ? [searched.to, searched.from] : [searched.proven.at];
+  const limit = await inWholeWorkRange(
+    searched,
+    searching,
+    best.map(({ text }) => overridesAt(ranges, [text])),
+  );
   const found = path === LOAD ? await withOrder(limit, searching) : limit;
   const notes = [...found.notes, ...notesOnScale(scenarioAt([found.limit?.at.text ?? ends[0]]), k)];
   const { runAtLimit } = await import("../../analysis/capacity/run-at-limit.ts");
@@ -376,9 +378,9 @@ function exitOf({
   proven,
   system,
   isLeast,
-}:
-  | Pick<CapacityResult, "status" | "proven" | "system" | "isLeast">
-  | (Pick<MixResult, "status" | "proven"> & { system?: undefined; isLeast?: undefined })): ExitCode {
-  if (status === "none holds" || system?.withoutFaults !== undefined) return EXIT.budgetFailed;
+  workRangeDoubt,
+}: CapacityResult | (MixResult & { system?: undefined; isLeast?: undefined })): ExitCode {
+  if ((status === "none holds" && workRangeDoubt === undefined) || system?.withoutFaults !== undefined)
+    return EXIT.budgetFailed;
   return (status === "found" || isLeast === true) && proven !== null ? EXIT.ok : EXIT.undecided;
 }

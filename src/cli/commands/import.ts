@@ -1,9 +1,9 @@
 import { existsSync, statSync } from "node:fs";
 import { basename } from "node:path";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
+import { portablePath } from "../../scenario/read/portable-path.ts";
 import { type Arguments, type Command, type Context, flag, listOption, positional } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { portablePath } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";

@@ -1,6 +1,7 @@
 import { existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, join, relative } from "node:path";
 import { hongbao } from "../../result/text/command-text.ts";
+import { portablePath } from "../../scenario/read/portable-path.ts";
 import {
   type Arguments,
   type Command,
@@ -12,7 +13,6 @@ import {
   wordOption,
 } from "../command.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
-import { portablePath } from "../files/paths.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, readsYaml, writeUserFiles } from "../files/user-files.ts";
 import { InputError } from "../input-error.ts";

@@ -76,12 +76,13 @@ async function execute(args: Arguments, { terminal, engine, files }: Context): P
   await files.prepare({ files: [target, ...beside] });
   const measured = await measuredOf(report, args);
   const page = await render(report, measured, args, engine);
-  await writeFiles(dirname(target), [{ name: basename(target), text: () => page }]);
+  const { deliverMeasured, measuredFile } = await import("../measured/deliver-measured.ts");
+  await writeFiles(dirname(target), [
+    { name: basename(target), text: () => page },
+    ...(measured === undefined ? [] : [measuredFile(() => measured)]),
+  ]);
   await terminal.stderr.write(`Wrote ${target}\n`);
-  if (measured !== undefined) {
-    const { deliverMeasured } = await import("../measured/deliver-measured.ts");
-    await deliverMeasured(measured, dirname(target), terminal.stdout);
-  }
+  if (measured !== undefined) await deliverMeasured(measured, terminal.stdout);
   if (!flag(args, "open")) return EXIT.ok;
   const problem = await terminal.open(target);
   if (problem !== undefined) await terminal.stderr.write(`The browser could not be opened: ${problem}\n`);

@@ -7,6 +7,7 @@ import { ATTEMPT_LIMITS_MS } from "../../result/schema/attempt-limits.ts";
 import { hongbao } from "../../result/text/command-text.ts";
 import type { RunOptions } from "../../run/run-options.ts";
 import { byKind } from "../../scenario/by-kind.ts";
+import { portablePath } from "../../scenario/read/portable-path.ts";
 import {
   type Arguments,
   type Command,
@@ -23,7 +24,6 @@ import {
 import type { Engine, Loaded, LoadedScenario } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { staleFiles, staleFilesText } from "../files/output-folder.ts";
-import { portablePath } from "../files/paths.ts";
 import { runFolder } from "../files/run-folder.ts";
 import type { WrittenResult } from "../files/write-result.ts";
 import type { Targets } from "../files/written-outputs.ts";
@@ -208,6 +208,7 @@ async function runArchitecture(
     if (probes && !shouldStop()) {
       const { probeRecovery } = await import("../probe-recovery.ts");
       const lines = await probeRecovery(scenario, stoppable, result, folder, progress);
+      if (!shouldStop()) files.push("recovery.json");
       progress?.end();
       await output.write(`${lines.join("\n")}\n`);
     }
@@ -257,7 +258,7 @@ function commandOf(file: string, scenario: LoadedScenario, options: RunOptions, 
   });
 }
 
-/** Writes and prints the comparison of a result with measurements. */
+/** Prints the comparison of a result with measurements. */
 async function compare(
   result: Result,
   measurement: Measurement,
@@ -266,7 +267,7 @@ async function compare(
 ): Promise<void> {
   const { deliverMeasured, measuredBeside } = await import("../measured/deliver-measured.ts");
   const hint = `; ${hongbao("report", portablePath(join(folder, "result.json")), "--measured")} compares without another run`;
-  await deliverMeasured(measuredBeside(result, measurement), folder, output, hint);
+  await deliverMeasured(measuredBeside(result, measurement), output, hint);
 }
 
 /** Simulates the scenario and, with `--beside`, another one at the same time. The progress line covers both. */
@@ -384,9 +385,9 @@ async function write(
 ): Promise<WrittenResult> {
   const { writeResult } = await import("../files/write-result.ts");
   const extras = { whatIf: !flag(args, "no-what-if") };
-  if (flag(args, "no-report") || signal.aborted) return writeResult(result, folder, undefined);
+  if (flag(args, "no-report") || signal.aborted) return writeResult(result, folder, measurement, undefined);
   if (threads === 1 || measurement !== undefined)
-    return writeResult(result, folder, async (_, read) => {
+    return writeResult(result, folder, measurement, async (_, read) => {
       const shouldStop = () => signal.aborted;
       if (measurement === undefined) return engine.renderReport(read(), extras, shouldStop);
       const { measuredBeside } = await import("../measured/deliver-measured.ts");
@@ -400,7 +401,9 @@ async function write(
   });
   stopped.catch(() => {});
   try {
-    return await writeResult(result, folder, (text) => Promise.race([reporter.draw(text, extras), stopped]));
+    return await writeResult(result, folder, measurement, (text) =>
+      Promise.race([reporter.draw(text, extras), stopped]),
+    );
   } finally {
     await reporter.end();
   }

@@ -20,8 +20,8 @@ export interface OutputFile {
 const HERE = `${hostname()}${processSpace()}`.replace(/\W/g, "_");
 const TEMPORARY = new RegExp(`^\\.hongbao-${HERE}-(\\d+)-.*\\.tmp$`);
 
-/** Names that tables and the report may have. Which tables a run writes is known only at its end. */
-const TABLE_OR_PAGE = /^(?:report\.html|.*\.csv)$/;
+/** Names of the files that only some runs write. Which tables a run writes is known only at its end. */
+const OPTIONAL_FILE = /^(?:report\.html|(?:measured|recovery)\.json|.*\.csv)$/;
 
 /**
  * Prepares the folder before a long run. It creates the folder, and removes temporary files of killed runs. It also writes and deletes a
@@ -65,12 +65,13 @@ export async function prepareFile(path: string): Promise<void> {
  * allows it.
  *
  * @param make whether to create the folder again if it has vanished since it was prepared
+ * @param complete further files, which already exist under their temporary names
  * @throws InputError naming the folder or file, and what is wrong with it
  */
 export async function writeFiles(
   folder: string,
   files: readonly OutputFile[],
-  { make = true }: { make?: boolean } = {},
+  { make = true, complete = [] }: { make?: boolean; complete?: readonly Replacement[] } = {},
 ): Promise<void> {
   const written: Replacement[] = [];
   // Flushing many files together takes a disk no longer than flushing one.
@@ -88,7 +89,7 @@ export async function writeFiles(
         flushed.push((await startWriting(temporary, content, final)).flushed);
       }
       await Promise.all(flushed);
-      await replaceFiles(written);
+      await replaceFiles([...written, ...complete]);
       await flushFolder(folder);
     } catch (error) {
       await Promise.allSettled(flushed);
@@ -101,21 +102,25 @@ export async function writeFiles(
 /**
  * Writes the files of a run, of which the first is the result. If a bug prevents the creation of another file, it writes only the result.
  */
-export async function writeRun(folder: string, files: readonly OutputFile[]): Promise<void> {
+export async function writeRun(
+  folder: string,
+  files: readonly OutputFile[],
+  complete: readonly Replacement[] = [],
+): Promise<void> {
   try {
-    await writeFiles(folder, files);
+    await writeFiles(folder, files, { complete });
   } catch (error) {
     if (!(error instanceof InputError)) await writeFiles(folder, files.slice(0, 1));
     throw error;
   }
 }
 
-/** Tables and reports of an earlier run that this run did not replace. They are reported, never deleted. */
+/** Files of an earlier run that this run did not replace. They are reported, never deleted. */
 export async function staleFiles(folder: string, written: readonly string[]): Promise<string[]> {
   // The working folder may contain tables that hongbao did not write.
   if (resolve(folder) === process.cwd()) return [];
   const names = await readdir(folder);
-  return names.filter((name) => TABLE_OR_PAGE.test(name) && !written.includes(name)).sort();
+  return names.filter((name) => OPTIONAL_FILE.test(name) && !written.includes(name)).sort();
 }
 
 export const staleFilesText = (names: readonly string[]): string =>

@@ -1,8 +1,5 @@
 import { realpathSync, statSync } from "node:fs";
-import { basename, dirname, resolve, sep } from "node:path";
-
-/** A path with forward slashes. Windows accepts them, too, and no shell needs quotes around them. */
-export const portablePath = (path: string): string => path.replaceAll(sep, "/");
+import { basename, dirname, resolve } from "node:path";
 
 /** The file to which a path leads through symbolic links; the path itself if there is no file yet. */
 export function realPath(path: string): string {

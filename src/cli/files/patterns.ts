@@ -1,5 +1,6 @@
 import { type Dirent, existsSync, readdirSync } from "node:fs";
-import { isFolder, portablePath } from "./paths.ts";
+import { portablePath } from "../../scenario/read/portable-path.ts";
+import { isFolder } from "./paths.ts";
 
 const WILDCARD = /[*?]/;
 

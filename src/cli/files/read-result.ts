@@ -3,8 +3,9 @@ import { join } from "node:path";
 import type { LabResult } from "../../result/lab/lab-result.ts";
 import type { Result } from "../../result/result.ts";
 import { hongbao } from "../../result/text/command-text.ts";
+import { portablePath } from "../../scenario/read/portable-path.ts";
 import { fileProblem, InputError } from "../input-error.ts";
-import { isFolder, portablePath } from "./paths.ts";
+import { isFolder } from "./paths.ts";
 import { readText } from "./read-text.ts";
 
 /** Length of the longest string in V8, so no result is larger [bytes]. */

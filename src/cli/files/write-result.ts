@@ -6,6 +6,8 @@ import { encodeResult } from "../../result/encode.ts";
 import type { Result } from "../../result/result.ts";
 import { isInterrupted } from "../../run/interrupted.ts";
 import { InputError } from "../input-error.ts";
+import { measuredBeside, measuredFile } from "../measured/deliver-measured.ts";
+import type { Measurement } from "../measured/read-measured.ts";
 import { type OutputFile, writeRun } from "./output-folder.ts";
 
 export interface WrittenResult {
@@ -22,13 +24,15 @@ export interface WrittenResult {
 }
 
 /**
- * Writes result.json, the tables and, if there is a renderer, report.html into a folder. The renderer gets the text of result.json and a
- * function that decodes it. A renderer on another thread runs while the tables are created. If the renderer is interrupted, the other
- * files are still written.
+ * Writes result.json, the tables, measured.json if there are measurements, and report.html if there is a renderer.
+ *
+ * The renderer gets the text of result.json and a function that decodes it. A renderer on another thread runs while the tables are
+ * created. If the renderer is interrupted, the other files are still written.
  */
 export async function writeResult(
   simulated: Result,
   folder: string,
+  measurement: Measurement | undefined,
   renderReport: ((text: string, read: () => Result) => Promise<string>) | undefined,
 ): Promise<WrittenResult> {
   const text = encodeResult({ ...simulated, findings: findingRecords(simulated) });
@@ -47,6 +51,7 @@ export async function writeResult(
   const files: OutputFile[] = [
     { name: "result.json", text: () => text },
     ...tables(result).map((table) => ({ name: table.file, text: () => csvText(table) })),
+    ...(measurement === undefined ? [] : [measuredFile(() => measuredBeside(result, measurement))]),
     ...(page === undefined ? [] : [{ name: "report.html", text: () => page }]),
   ];
   try {

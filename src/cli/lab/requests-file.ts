@@ -1,24 +1,25 @@
 import { writeFileSync } from "node:fs";
-import { type FileHandle, open, rename, rm } from "node:fs/promises";
+import { type FileHandle, open, rm } from "node:fs/promises";
 import { basename, dirname, join } from "node:path";
 import { fileProblem, InputError } from "../../cli/input-error.ts";
 import { type Cell, csvLines } from "../../result/csv/table.ts";
 import { LAB_REQUEST_COLUMNS, type LabRequest, labRequestRow } from "../../result/lab/lab-requests.ts";
 import { flush, keepAccess, temporaryName } from "../files/output-folder.ts";
+import type { Replacement } from "../files/replace-files.ts";
 
 /** Rows buffered before they are written, so that a run of any length needs no more memory. */
 const BATCH_ROWS = 500;
 
 /**
  * A table with a row for each request of a lab. It is written while the lab runs, under a temporary name until it is
- * complete. A full disk does not stop the run: `finish` reports it after the result is written.
+ * complete. A full disk does not stop the run: `finish` reports it.
  */
 export class RequestsFile {
   readonly path: string;
+  rows = 0;
   private readonly temporary: string;
   private readonly file: FileHandle;
   private batch: Cell[][] = [];
-  private rows = 0;
   private failure: unknown;
   private isOpen = true;
 
@@ -31,7 +32,7 @@ export class RequestsFile {
 
   /** @throws InputError naming the file and what is wrong with it */
   static async open(path: string): Promise<RequestsFile> {
-    const temporary = join(dirname(path), temporaryName(basename(path)));
+    const temporary = temporaryBeside(path);
     try {
       const file = await open(temporary, "w");
       await keepAccess(file, path);
@@ -48,24 +49,23 @@ export class RequestsFile {
   }
 
   /**
-   * Renames the finished file and returns the number of requests in it.
+   * Completes the file, which gets its final name together with the results.
    *
    * @throws InputError naming the file and what went wrong, now or before
    */
-  async finish(): Promise<number> {
+  async finish(): Promise<Replacement> {
     this.writeBatch();
     try {
       if (this.failure !== undefined) throw this.failure;
       await flush(this.file);
       await this.close();
-      await rename(this.temporary, this.path);
-      return this.rows;
+      return { temporary: this.temporary, final: this.path, backup: temporaryBeside(this.path) };
     } catch (error) {
       throw writeError(this.path, error);
     }
   }
 
-  /** Removes the temporary file if it was never finished. */
+  /** Removes the temporary file if it was never renamed. */
   async discard(): Promise<void> {
     await this.close();
     await rm(this.temporary, { force: true });
@@ -91,6 +91,8 @@ export class RequestsFile {
     }
   }
 }
+
+const temporaryBeside = (path: string): string => join(dirname(path), temporaryName(basename(path)));
 
 function writeError(path: string, error: unknown): unknown {
   const problem = fileProblem(error);

@@ -74,17 +74,18 @@ async function deliver(
   ];
   // If the folder cannot be written, the result is still printed.
   let failure: unknown;
-  await writeRun(folder, files).catch((error: unknown) => {
+  const table = await requests?.finish().catch((error: unknown): undefined => {
     failure = error;
   });
   const names = files.map(({ name }) => name);
-  const footer = failure === undefined ? [`Wrote ${names.join(", ")} to ${folder}`] : [];
-  await requests?.finish().then(
-    (rows) => footer.push(`Wrote ${rows} requests to ${requests.path}`),
-    (error: unknown) => {
-      failure ??= error;
-    },
-  );
+  const footer: string[] = [];
+  try {
+    await writeRun(folder, files, table && [table]);
+    footer.push(`Wrote ${names.join(", ")} to ${folder}`);
+    if (requests && table) footer.push(`Wrote ${requests.rows} requests to ${requests.path}`);
+  } catch (error) {
+    failure = error;
+  }
   if (flag(args, "json")) {
     await stdout.write(text, "data");
     if (footer.length > 0) await stderr.write(`${footer.join("\n")}\n`);

@@ -4,7 +4,7 @@ import { measuredLines } from "../../result/measured/measured-lines.ts";
 import type { MeasuredRun } from "../../result/measured/measured-run.ts";
 import { VOCABULARY } from "../../result/measured/simulated-figure.ts";
 import type { Result } from "../../result/result.ts";
-import { writeFiles } from "../files/output-folder.ts";
+import type { OutputFile } from "../files/output-folder.ts";
 import { InputError } from "../input-error.ts";
 import type { Output } from "../terminal/terminal.ts";
 import type { Measurement } from "./read-measured.ts";
@@ -14,19 +14,18 @@ export function measuredBeside(result: Result, { file, columns, notes }: Measure
   return compareWithMeasured(result, columns, file, notes);
 }
 
+export const measuredFile = (comparison: () => MeasuredRun): OutputFile => ({
+  name: "measured.json",
+  text: () => documentText(comparison()),
+});
+
 /**
- * Writes measured.json into a folder and prints the differences between the model and the measurements.
+ * Prints the differences between the model and the measurements.
  *
  * @param hint added to the error: how to compare again without another run
- * @throws InputError if no column could be compared, after all files are written
+ * @throws InputError if no column could be compared
  */
-export async function deliverMeasured(
-  comparison: MeasuredRun,
-  folder: string,
-  output: Output,
-  hint = "",
-): Promise<void> {
-  await writeFiles(folder, [{ name: "measured.json", text: () => documentText(comparison) }]);
+export async function deliverMeasured(comparison: MeasuredRun, output: Output, hint = ""): Promise<void> {
   await output.write(`\n${measuredLines(comparison).join("\n")}\n`);
   if (comparison.figures.length > 0) return;
   throw new InputError(

@@ -16,6 +16,7 @@ import {
   sureText,
   valueTexts,
   withUntestedSurvival,
+  withWorkRangeDoubt,
 } from "./search-words.ts";
 import { valueAnswer } from "./value-words.ts";
 
@@ -28,7 +29,10 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
     result,
     withFailures(
       result,
-      axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result),
+      withWorkRangeDoubt(
+        result,
+        axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result),
+      ),
     ),
   );
   const answer: SearchAnswer =

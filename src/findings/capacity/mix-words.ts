@@ -11,6 +11,7 @@ import {
   missAt,
   type SearchAnswer,
   withUntestedSurvival,
+  withWorkRangeDoubt,
 } from "./search-words.ts";
 import { nounAt, partText } from "./size-words.ts";
 
@@ -45,7 +46,7 @@ const NEARLY = 0.989;
 
 export function mixAnswer(result: MixResult): SearchAnswer {
   if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "capacity plan");
-  return withUntestedSurvival(result, cheapestAnswer(result));
+  return withUntestedSurvival(result, withWorkRangeDoubt(result, cheapestAnswer(result)));
 }
 
 function cheapestAnswer(result: MixResult): SearchAnswer {

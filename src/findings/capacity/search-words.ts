@@ -191,3 +191,18 @@ const APART = 0.02;
 /** "97 %", "saturated" */
 export const busyText = (busy: number | null): string =>
   busy === null ? "-" : busy >= 1 ? "saturated" : percentText(busy, 2);
+
+/** Limits an answer to the end of `workRange` that was searched, if the verdict differs elsewhere in the range. */
+export function withWorkRangeDoubt(
+  { workRangeDoubt }: Pick<CapacityResult, "workRangeDoubt">,
+  answer: SearchAnswer,
+): SearchAnswer {
+  if (workRangeDoubt === undefined) return answer;
+  return {
+    tone: "warn",
+    figure: "",
+    headline: "It is undecided whether the budgets are met",
+    details: [`${capitalised(workRangeDoubt)}.`, `With the most CPU time: ${answer.headline}.`],
+    more: [],
+  };
+}

@@ -50,6 +50,8 @@ export const capacityResultSchema = z.strictObject({
   /** The smallest load above the proven one that has missed a goal. */
   missed: place.optional(),
   tooCoarse: tooCoarseSchema.optional(),
+  /** Why the answer is undecided, if the verdict differs within `workRange`. */
+  workRangeDoubt: z.string().optional(),
   /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
   isSurvivalUntested: z.literal(true).optional(),
   /** The limit of the load after each failure that must be survived, or else after a usual one. Absent with a plan. */

@@ -29,6 +29,8 @@ export const mixResultSchema = z.strictObject({
   /** The cheapest mix at which all budgets pass a check with their confidence. */
   proven: z.strictObject({ mix, seeds: z.number() }).nullable(),
   tooCoarse: tooCoarseSchema.optional(),
+  /** Why the answer is undecided, if the verdict differs within `workRange`. */
+  workRangeDoubt: z.string().optional(),
   /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
   isSurvivalUntested: z.literal(true).optional(),
   /** For each axis, the cheapest mix with one step less. The budgets that it misses show why less is not enough. */

@@ -1,20 +1,14 @@
 import { linkSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { expect, test } from "vitest";
+import { main } from "../../../src/cli/main.ts";
 import { IS_UNIX } from "../../platform.ts";
-import { hongbao, inSmallProject, SHOP, save, textOf } from "../small-project.ts";
+import { fakeTerminal } from "../fake-terminal.ts";
+import { hongbao, inSmallProject, LAB, MEASURED, SHOP, save, textOf } from "../small-project.ts";
 
 inSmallProject();
 
 const RUN = "--no-why --no-what-if";
 const TARGETS = "--junit out/j --html out/h --markdown out/m";
-const MEASURED = `time,page rate [/s]\n${[10, 20, 30].map((s) => `${1767258000 + s},10\n`).join("")}`;
-const LAB = `version: 1
-kind: lab
-name: desk
-run: {requests: 100, replications: 2}
-sources: [{id: users, arrivals: {poisson: 8/s}, path: [desk]}]
-stations: [{id: desk, servers: 10, service: 10ms}]
-`;
 
 /** Words that begin with @ are inputs. The outputs are found by running the command, unless it needs more than these small files. */
 const COMMANDS: [line: string, outputs?: string[]][] = [
@@ -137,4 +131,22 @@ test("an error is appended to a step's summary, and replaces no results, baselin
   }
   await hongbao("check absent --markdown notes.md", { GITHUB_STEP_SUMMARY: "notes.md" });
   expect(textOf("notes.md")).toMatch(/^# Notes\n.*absent/s);
+});
+
+test("an interrupted comparison leaves no earlier pass", async () => {
+  const line = "compare shop.yaml shop.yaml --workers 1 --junit j";
+  await hongbao(line);
+  const onInterrupt = (stop: () => void) => {
+    stop();
+    return () => {};
+  };
+  expect(await main(line.split(" "), { ...fakeTerminal(), onInterrupt })).toBe(130);
+  expect(textOf("j")).toContain("<error");
+});
+
+test("a run names the measurements and the recovery of an earlier run", async () => {
+  for (const name of ["measured", "recovery"]) save(`out/${name}.json`, "{}");
+  expect((await hongbao("run shop.yaml --no-why --no-report --out out")).stderr).toContain(
+    "measured.json, recovery.json",
+  );
 });

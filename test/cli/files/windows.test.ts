@@ -4,7 +4,8 @@ import path from "node:path";
 import { expect, onTestFinished, test } from "vitest";
 import { writeFiles } from "../../../src/cli/files/output-folder.ts";
 import { fileWord } from "../../../src/cli/repeat-command.ts";
-import { hongbao, inSmallProject, save, textOf } from "../small-project.ts";
+import { checkRendered } from "../../../src/import/rendered.ts";
+import { hongbao, inSmallProject, LAB, MEASURED, save, textOf } from "../small-project.ts";
 
 inSmallProject();
 
@@ -18,14 +19,19 @@ function replace<Module, Key extends keyof Module>(module: Module, key: Key, val
   set(value);
 }
 
-/** Writes four files, of which three exist. The first attempts to replace c.csv fail, as on Windows while it is open. */
-function writeWhileLocked(failures: number): Promise<void> {
+/** The first attempts to replace a file fail, as on Windows while it is open. */
+function lock(name: string, failures = Number.POSITIVE_INFINITY): void {
   const { rename } = fs;
   let attempts = 0;
   const error = Object.assign(new Error("EPERM"), { code: "EPERM", syscall: "rename" });
   replace(fs, "rename", (from, to) =>
-    `${to}`.endsWith("c.csv") && attempts++ < failures ? Promise.reject(error) : rename(from, to),
+    `${to}`.endsWith(name) && attempts++ < failures ? Promise.reject(error) : rename(from, to),
   );
+}
+
+/** Writes four files, of which three exist. */
+function writeWhileLocked(failures: number): Promise<void> {
+  lock("c.csv", failures);
   for (const name of ["a", "c.csv", "d"]) save(`out/${name}`, "old");
   return writeFiles(
     "out",
@@ -40,6 +46,22 @@ test("if a file stays locked, the error names it, and all old files stay", async
   expect(await texts()).toEqual(["old", "old", "old"]);
 });
 
+test.each([
+  ["measured.json", "run shop.yaml --no-why --measured m.csv"],
+  ["requests.csv", "run lab.yaml --requests out/requests.csv"],
+  ["result.json", "run lab.yaml --requests out/requests.csv"],
+])("if %s is locked, no file is new: %s", async (name, line) => {
+  save("m.csv", MEASURED);
+  save("lab.yaml", LAB);
+  save(`out/${name}`, "old");
+  lock(name);
+  expect(await hongbao(`${line} --no-report --out out`)).toMatchObject({
+    code: 2,
+    stderr: expect.stringContaining(name),
+  });
+  expect(await fs.readdir("out")).toEqual([name]);
+});
+
 test("a file that is locked for a moment is replaced", async () => {
   await writeWhileLocked(1);
   expect(await texts()).toEqual(["new", "new", "new", "new"]);
@@ -48,6 +70,8 @@ test("a file that is locked for a moment is replaced", async () => {
 test("workflows and printed commands have forward slashes on Windows, too", async () => {
   replace(path, "sep", "\\");
   expect(fileWord("capacity\\sale.yaml")).toBe("capacity/sale.yaml");
+  for (const name of ["Chart.yaml", "kustomization.yaml"])
+    expect(() => checkRendered([`k8s\\shop/${name}`], () => "namePrefix: a")).toThrow(" k8s/shop ");
   await hongbao("init .\\shop.yaml --ci github");
   expect(textOf(".github/workflows/hongbao.yml")).toContain("check ./shop.yaml ");
 });
