@@ -20,7 +20,7 @@ import type { WriteLoss } from "./lost-writes.ts";
 import { nthSmallest } from "./nth-smallest.ts";
 import { type CopyLines, RemoteCopies } from "./remote-copies.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
-import { Replicas } from "./replicas.ts";
+import { type GroupSlowdowns, Replicas } from "./replicas.ts";
 import { type Recorder, Staleness } from "./staleness.ts";
 import { WriteReplication } from "./write-replication.ts";
 
@@ -70,6 +70,8 @@ export interface ReplicaGroupOptions {
   versionsMax?: number;
   /** The simulated time, if reads and writes are computed ahead of it. */
   clock?: { readonly now: number };
+  /** Corrects a leg for the calls of `slowReplica` that will come for all replicas during it. Needs `clock`. */
+  slowdowns?: GroupSlowdowns | undefined;
 }
 
 const DEFAULT_VERSIONS_MAX = 2 ** 20;
@@ -139,6 +141,7 @@ export class ReplicaGroup {
     this.clock = options.clock ?? { now: NEVER };
     this.state = new Replicas({
       clock: this.clock,
+      slowdowns: options.slowdowns,
       count: replicas,
       write,
       ordered: this.isOrdered,
@@ -263,11 +266,18 @@ export class ReplicaGroup {
     const readMs = legsMs.read.sample(stream);
     const replyMs = legsMs.reply.sample(stream);
     if (replica < 0) return NEVER;
-    const slowness = state.slowness[replica];
     const networkMs = this.delays.directMs[replica];
     const departureMs = Math.max(nowMs, this.delays.blockedUntilMs[replica]);
-    this.seenVersion = state.newestSeen(version, replica, departureMs + readMs * slowness + networkMs);
-    return departureMs + (readMs + replyMs) * slowness + (networkMs + this.delays.directBackMs[replica]);
+    this.seenVersion = state.newestSeen(
+      version,
+      replica,
+      departureMs + state.legMs(replica, departureMs, readMs) + networkMs,
+    );
+    return (
+      departureMs +
+      state.legMs(replica, departureMs, readMs + replyMs) +
+      (networkMs + this.delays.directBackMs[replica])
+    );
   }
 
   /** Asks all replicas, and takes the newest version among the R fastest responses. */
@@ -275,9 +285,10 @@ export class ReplicaGroup {
     const { stream, legsMs, readArrivalMs, responseMs, sortedMs, state } = this;
     for (let i = 0; i < this.replicas; i++) {
       const networkMs = this.delays.directMs[i];
-      const readMs = legsMs.read.sample(stream) * state.slowness[i] + networkMs;
-      const replyMs = legsMs.reply.sample(stream) * state.slowness[i] + this.delays.directBackMs[i];
-      readArrivalMs[i] = Math.max(nowMs, this.delays.blockedUntilMs[i]) + readMs;
+      const departureMs = Math.max(nowMs, this.delays.blockedUntilMs[i]);
+      readArrivalMs[i] = departureMs + (state.legMs(i, departureMs, legsMs.read.sample(stream)) + networkMs);
+      const replyMs =
+        state.legMs(i, readArrivalMs[i], legsMs.reply.sample(stream)) + this.delays.directBackMs[i];
       responseMs[i] = state.servesTo(i, this.callerSide, nowMs) ? readArrivalMs[i] + replyMs : NEVER;
       sortedMs[i] = responseMs[i];
     }

@@ -5,12 +5,19 @@ import { type FailoverDelays, Leader } from "./leader.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
 import { APART, MISSED } from "./write-log.ts";
 
+/** The factor by which all replicas are slow at any time, and how long work therefore takes. */
+export interface GroupSlowdowns {
+  at(atMs: number): number;
+  durationMs(startMs: number, normalMs: number): number;
+}
+
 interface ReplicasOptions extends ReplicaLogsOptions {
   /** Number of answers before a write is acknowledged (W). */
   write: number;
   /** Time until another primary serves; default: none. */
   failover: FailoverDelays | undefined;
   clock: { readonly now: number };
+  slowdowns?: GroupSlowdowns | undefined;
 }
 
 /**
@@ -34,6 +41,7 @@ export class Replicas extends ReplicaLogs {
 
   private readonly write: number;
   private readonly needsMajority: boolean;
+  private readonly slowdowns: GroupSlowdowns | undefined;
   private readonly clock: ReplicasOptions["clock"];
   /** By replica: later arrivals do not count during a failover, because the primary had stopped sending [ms]. */
   private readonly receivesUntilMs: Float64Array;
@@ -43,10 +51,20 @@ export class Replicas extends ReplicaLogs {
     this.write = options.write;
     this.leader = new Leader(options.failover);
     this.needsMajority = options.failover?.isDecidedOutside !== true;
+    this.slowdowns = options.slowdowns;
     this.clock = options.clock;
     this.receivesUntilMs = new Float64Array(options.count).fill(NEVER);
     this.sides = new Sides(options.count);
     this.slowness = new Float64Array(options.count).fill(1);
+  }
+
+  /** How long a leg takes from `startMs` on [ms]. The replica's `slowness` includes the current factor of the group's slowdowns. */
+  legMs(replica: number, startMs: number, normalMs: number): number {
+    const { slowdowns } = this;
+    const slowMs = normalMs * this.slowness[replica];
+    return slowdowns === undefined
+      ? slowMs
+      : +slowdowns.durationMs(startMs, slowMs / slowdowns.at(this.clock.now));
   }
 
   /** Whether a replica answers callers on this side of a divided group. */

@@ -88,10 +88,10 @@ export class WriteReplication {
         sortedMs[i] = responseMs[i] = NEVER;
         continue;
       }
-      const slowness = state.slowness[i];
       const departureMs = this.earliestDepartureMs(i, nowMs, Math.max(nowMs, blockedUntilMs[i]));
-      arrivalMs[i] = departureMs + writeLegMs[i] * slowness + directMs[i];
-      sortedMs[i] = responseMs[i] = arrivalMs[i] + ackLegMs[i] * slowness + directBackMs[i];
+      arrivalMs[i] = departureMs + state.legMs(i, departureMs, writeLegMs[i]) + directMs[i];
+      sortedMs[i] = responseMs[i] =
+        arrivalMs[i] + state.legMs(i, arrivalMs[i], ackLegMs[i]) + directBackMs[i];
     }
     return nthSmallest(sortedMs, this.writeQuorum);
   }
@@ -109,9 +109,9 @@ export class WriteReplication {
     const roundTripMs = delays.roundTripThrough(primary);
     const blockedUntilMs = delays.blockedUntilThrough(primary);
     for (let i = 0; i < this.replicas; i++) {
-      const legsMs = (writeLegMs[i] + ackLegMs[i]) * state.slowness[i];
       const pathOpenMs = Math.max(nowMs, blockedUntilMs[i]);
       departureMs[i] = i === primary ? pathOpenMs : this.earliestDepartureMs(i, nowMs, pathOpenMs);
+      const legsMs = state.legMs(i, departureMs[i], writeLegMs[i] + ackLegMs[i]);
       responseMs[i] = state.inStep(i, nowMs) ? departureMs[i] + legsMs + roundTripMs[i] : NEVER;
       sortedMs[i] = responseMs[i];
     }
@@ -129,10 +129,9 @@ export class WriteReplication {
       }
       const isInTime =
         i === primary || responseMs[i] < waitEndMs || (responseMs[i] === waitEndMs && tiesLeft-- > 0);
-      const slowness = state.slowness[i];
-      const legMs = writeLegMs[i] * slowness;
+      const legMs = state.legMs(i, departureMs[i], writeLegMs[i]);
       const tookMs =
-        isInTime || asyncLags === undefined ? legMs : asyncLags.delayMs(i, nowMs, legMs, slowness);
+        isInTime || asyncLags === undefined ? legMs : asyncLags.delayMs(i, nowMs, legMs, state.slowness[i]);
       arrivalMs[i] = departureMs[i] + tookMs + networkMs[i];
       state.lastArrivalMs[i] = arrivalMs[i];
     }

@@ -59,11 +59,10 @@ export class DatabaseFaults {
   }
 
   private applySlowness(nowMs: number): void {
-    const { commits, workers, flush, reads } = this.parts;
+    const { commits, workers, reads } = this.parts;
     const { slowness } = this;
     commits.slow(nowMs, slowness);
     reads.slow(nowMs, slowness);
-    flush?.slow(slowness);
     workers?.slow(nowMs, slowness);
   }
 }

@@ -134,6 +134,7 @@ interface LogFlushOptions {
   flushMs: number;
   /** One simulated commit stands for k. */
   k: number;
+  slowdowns?: Slowdowns | undefined;
 }
 
 /** At k > 1, number of commits over which their rate is averaged. */
@@ -153,33 +154,31 @@ export class LogFlush {
   commits = 0;
   tookMs = 0;
 
-  private readonly normalFlushMs: number;
-  private flushMs: number;
+  private readonly flushMs: number;
+  private readonly slowdowns: Slowdowns | undefined;
   private readonly k: number;
-  /** When the flush under way began and ends [ms]. */
+  /** When the flush under way began and ends, by `Slowdowns.clockMs` [ms]. */
   private endsMs = Number.NEGATIVE_INFINITY;
   private startsMs = Number.NEGATIVE_INFINITY;
   private lastMs = 0;
   private gapMs = 0;
 
-  constructor({ flushMs, k }: LogFlushOptions) {
+  constructor({ flushMs, k, slowdowns }: LogFlushOptions) {
     if (!(flushMs > 0) || !(k >= 1)) throw new RangeError(`a flush of ${flushMs} ms at scale 1/${k}`);
-    this.normalFlushMs = flushMs;
+    this.slowdowns = slowdowns;
     this.flushMs = flushMs;
     this.k = k;
   }
 
   /** A commit arrives at atMs, or now. Returns when it is on the disk [ms]. */
   arrive(nowMs: number, atMs = nowMs): number {
-    const tookMs = this.k === 1 ? this.joinNext(nowMs) - nowMs : this.meanMs(nowMs);
+    const { slowdowns } = this;
+    const clockMs = slowdowns === undefined ? nowMs : +slowdowns.clockMs(nowMs);
+    const normalMs = this.k === 1 ? this.joinNext(clockMs) - clockMs : this.meanMs(clockMs);
+    const tookMs = slowdowns === undefined ? normalMs : +slowdowns.durationMs(atMs, normalMs);
     this.commits++;
     this.tookMs += tookMs;
     return atMs + tookMs;
-  }
-
-  /** From the next one on, a flush takes `factor` times as long as normal. */
-  slow(factor: number): void {
-    this.flushMs = this.normalFlushMs * factor;
   }
 
   private joinNext(nowMs: number): number {

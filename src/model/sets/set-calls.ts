@@ -113,6 +113,7 @@ export interface OwnVisits {
   /** Whether the requests of a step use cells. `CellCalls` reports their successes, and counts what services do for them. */
   usesCells(step: StepNumber): boolean;
   choosesSet(step: StepNumber): boolean;
+  placeOfProbe(place: number): number;
   wasSlow(slot: RequestSlot): void;
   /** @param waitMs time until brokers have confirmed the messages of the visit */
   visited(slot: RequestSlot, nowMs: number, degraded: boolean, order: OrderNumber, waitMs: number): void;
@@ -139,8 +140,8 @@ export class SetCalls {
   /** By set, for those that take the orders of this region: calls that got a reply, and calls that timed out. */
   readonly replied: Float64Array;
   readonly timedOut: Float64Array;
-  /** By set: calls of its users to shared services that succeeded, and that failed. */
-  readonly sharedOk: Float64Array;
+  /** By set: attempts of its users, and those that failed in a shared service. The gala's attempts count only if they call a service. */
+  readonly attempts: Float64Array;
   readonly sharedFailed: Float64Array;
   readonly writes: readonly WriteCalls[] | undefined;
 
@@ -181,7 +182,7 @@ export class SetCalls {
     this.replied = new Float64Array(this.ownIndex.length);
     this.timedOut = new Float64Array(this.ownIndex.length);
     this.writes = options.writes;
-    this.sharedOk = new Float64Array(options.sets);
+    this.attempts = new Float64Array(options.sets);
     this.sharedFailed = new Float64Array(options.sets);
     this.setsAreHere = options.setsAreHere;
     this.probesApart = options.probesApart;
@@ -221,7 +222,7 @@ export class SetCalls {
     const probe = requests.takeNext(requests.step(slot), slot);
     requests.setProbe(probe);
     if (requests.step(slot) < FIRST_OWN) requests.setNewPacket(probe, 0, 1);
-    else requests.setPlace(probe, requests.place(slot));
+    else requests.setPlace(probe, (this.own as OwnVisits).placeOfProbe(requests.place(slot)));
     requests.setSet(probe, this.ownSets[index]);
     this.make(probe, nowMs);
   }
@@ -482,10 +483,13 @@ export class SetCalls {
     for (const blast of this.blasts) blast.count(home, how, nowMs);
   }
 
-  /** Counts a call to a shared service for the set of its user, who is affected by a failure even if the set gets no call. */
+  countAttempt(slot: RequestSlot, ringKey: number): void {
+    this.attempts[this.homeOf(slot, ringKey)]++;
+  }
+
+  /** Counts a failed call to a shared service for the set of its user, who is affected even if the set gets no call. */
   countSharedCall(slot: RequestSlot, ending: CallEnding, ringKey: number): void {
-    if (ending === ENDING_OK) this.sharedOk[this.homeOf(slot, ringKey)]++;
-    else if (ending !== ENDING_STOPPED) this.sharedFailed[this.homeOf(slot, ringKey)]++;
+    if (ending !== ENDING_OK && ending !== ENDING_STOPPED) this.sharedFailed[this.homeOf(slot, ringKey)]++;
   }
 
   /** The set of a request's order. A new order belongs to the set at its place on the ring, even if it is created elsewhere. */

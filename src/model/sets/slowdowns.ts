@@ -25,6 +25,16 @@ export class Slowdowns extends Steps {
     return atMs - startMs + leftMs * values[i];
   }
 
+  /** The time on a clock that slows down with the database [ms]. */
+  clockMs(atMs: number): number {
+    const { fromMs, values } = this;
+    const last = this.indexAt(atMs);
+    if (last === 0) return atMs;
+    let clockMs = fromMs[1];
+    for (let i = 1; i < last; i++) clockMs += (fromMs[i + 1] - fromMs[i]) / values[i];
+    return clockMs + (atMs - fromMs[last]) / values[last];
+  }
+
   /** How long a backlog lasts that would take `backlogMs` at the speed of `nowMs` [ms]. */
   drainMs(nowMs: number, backlogMs: number): number {
     return this.durationMs(nowMs, backlogMs / this.at(nowMs));

@@ -72,6 +72,7 @@ function hasSeveralSteps(work: readonly WorkStep[], scenario: Scenario): boolean
  * simulated calls. If a shared component fails some calls, chance masks sets.
  */
 function isGray(fault: Fault, scenario: Scenario): boolean {
+  if (fault.kind === "slowDatabase") return true;
   if (fault.kind === "graySet") return fault.failures !== 1;
   if (fault.kind !== "grayService" && fault.kind !== "grayPartner") return false;
   const { failures = 0, silent = 0 } = fault;

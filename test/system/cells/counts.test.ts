@@ -81,9 +81,11 @@ describe("the blast radius", () => {
     ["login", "{does: [call: login, call: web]}"],
     ["login", "{home: new, does: [call: login, write: 1]}"],
     ["api", "{does: [call: api]}"],
+    ["api", "{does: [call: login, call: api]}"],
+    ["login", "{does: [write: 1, call: login]}"],
   ])("has every set while the shared service %s of %s is down", async (service, request) => {
     const system = [SERVICES, `requests.get=${request}`, RADIUS];
-    expect(await valuesOf(OWN, ...system, down(service))).toEqual([1]);
+    expect(await valuesOf(OWN, ...system, down(service), "budgets.0.hurt=90%")).toEqual([1]);
     expect(await valuesOf(OWN, ...system)).toEqual([0]);
   });
 
@@ -95,10 +97,13 @@ describe("the blast radius", () => {
     expect(await valuesOf(PACKETS, ...system, RADIUS, down("login"))).toEqual([1]);
   });
 
-  test("has one set if a shared service only passes on that set's errors", async () => {
-    const system = [SERVICES, "requests.get={home: new, does: [call: api]}", "sets.createTries=1"];
-    expect(await valuesOf(OWN, ...system, RADIUS, SET_DOWN)).toEqual([0.25]);
-  });
+  test.each([1, 4])(
+    "has one set at scale 1/%i if a shared service only passes on that set's errors",
+    async (k) => {
+      const system = [SERVICES, "requests.get={home: new, does: [call: api]}", "sets.createTries=1"];
+      expect(await valuesOf(OWN, ...system, RADIUS, SET_DOWN, `run.scale=1/${k}`)).toEqual([0.25]);
+    },
+  );
 
   test("has no set if the bank uses up the deadlines of calls", async () => {
     const result = await runOf(

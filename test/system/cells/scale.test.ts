@@ -49,6 +49,7 @@ test.each([
 test.each([
   ["a service that fails some calls", [fault("grayService, service: gift, cell: set-01, failures: 20%")], 1],
   ["a service that fails all calls", [fault("grayService, service: gift, cell: set-01, failures: 100%")], 25],
+  ["a slow database", [fault("slowDatabase, set: set-01, factor: 5")], 1],
   ["a slow set", [fault("graySet, set: set-01, delay: 1s")], 1],
   [
     "a shared service that fails some calls",

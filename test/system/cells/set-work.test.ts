@@ -62,6 +62,18 @@ describe("a set's database", () => {
     expectWithin(latencyMs, 700, 1400);
   });
 
+  test.each([
+    ["a flush", ["sets.storage.flush=10ms"]],
+    ["a flush at 1/2", ["sets.storage.flush=10ms", "run.scale=1/2"]],
+    ["the commit of a row", [...ROW, COMMIT_2MS]],
+    ["a read", [does("read: 1"), "sets.storage.legs={read: 1ms, reply: 1ms}"]],
+  ])("finishes %s when a stall ends", async (_, work) => {
+    const availabilityWith = (stall: string) =>
+      metricOf(...work, `faults=[{kind: slowDatabase, set: set-00, factor: 1000, at: 5s, for: ${stall}}]`);
+    expect(await availabilityWith("500ms")).toBe(1);
+    expect(await availabilityWith("5s")).toBeLessThan(0.95);
+  });
+
   test("gets the reads of a row that `hit` keeps from the cache", async () => {
     const readsAt = (hit: string) =>
       metricOf(
@@ -180,6 +192,18 @@ describe("masking", () => {
     );
     expectWithin(eventsOf(result, "mask")[0]?.atMs, 10_600, 13_000);
     expectWithin(eventsOf(result, "unmask")[0]?.atMs, 32_000, 34_000);
+  });
+
+  test.each([1, 2])("ends at scale 1/%i if new requests write only after a call", async (k) => {
+    const result = await runOf(
+      ...NEW,
+      `run.scale=1/${k}`,
+      rate("rate: 200/s"),
+      does("logic: 1ms, call: p, write: 1"),
+      "partners.p={serviceTime: 1ms}",
+      "faults=[{kind: setDatabaseDown, set: set-00, at: 1s, for: 12s}]",
+    );
+    expectWithin(eventsOf(result, "unmask")[0]?.atMs, 15_000, 17_000);
   });
 
   test.each(["write: 1", "logic: 1ms", "call: cell"])(

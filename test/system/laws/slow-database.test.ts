@@ -33,7 +33,8 @@ function commitsOf(faults: string, fromMs: number, gapMs: number): number[] {
   });
 }
 
-const SLOW = `{kind: slowDatabase, set: set-00, factor: ${SLOWNESS}, at: "20:00:01", for: 24s}`;
+/** The faults' times keep the slowed clock free of rounding, which would decide whether a commit still joins a flush. */
+const SLOW = `{kind: slowDatabase, set: set-00, factor: ${SLOWNESS}, at: "20:00:00", for: 25s}`;
 
 test("A database that is f times as slow waits f times as long at 1/f of the load.", () => {
   // Seven commits a millisecond are more than it can do.
@@ -47,7 +48,7 @@ test("A database that is f times as slow waits f times as long at 1/f of the loa
 });
 
 test("A database has its normal speed again once all faults that slowed it are over.", () => {
-  const twice = `${SLOW}, {kind: slowDatabase, set: set-00, factor: 3, at: "20:00:05", for: 10s}`;
+  const twice = `${SLOW}, {kind: slowDatabase, set: set-00, factor: 3, at: "20:00:05", for: 12s}`;
   const normal = commitsOf("", 30_000, 1);
   expect(commitsOf(twice, 30_000, 1)).toEqual(normal);
   expect(commitsOf(twice, 10_000, 100)[0]).toBeCloseTo(3 * SLOWNESS * (normal[0] as number), 6);

@@ -2,7 +2,7 @@ import { activeFaults } from "../../../scenario/names.ts";
 import { BANK } from "../../../scenario/parts/bank.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { coresOf } from "../../../scenario/places/campus-weights.ts";
-import { isBuiltInBank } from "../../../scenario/steps.ts";
+import { hasOnlyCustomRequests, isBuiltInBank } from "../../../scenario/steps.ts";
 import type { AccessCluster } from "../../access/access-layer.ts";
 import type { AccessServer } from "../../access/access-server.ts";
 import type { BlockingWorkers } from "../../access/blocking-workers.ts";
@@ -123,23 +123,23 @@ function watchSetTimeouts(series: PartSeries, { calls, region }: RegionEdge, { p
     ]);
 }
 
-/** Records the share of the calls of each set's users that fail in a shared service. */
+/** Records the share of the attempts of each set's users that fail in a shared service. */
 function watchSharedCalls(
   series: PartSeries,
-  { calls, users }: RegionEdge,
+  { calls }: RegionEdge,
   { plan, own, scenario }: WorldParams,
 ): void {
   if (scenario.chain.calls === undefined && !own?.program.requests.some(({ belongsToSet }) => belongsToSet))
     return;
+  const hasPackets = !hasOnlyCustomRequests(scenario);
   for (const { name, index } of plan.sets) {
     const failedCalls = counterIncrease(() => calls.sharedFailed[index]);
-    // One request can be in each of these counts, so their sum would dilute the share.
-    const otherCalls = [calls.sharedOk, calls.replied, users.cells?.ended].map((counts) =>
-      counterIncrease(() => counts?.[index] ?? 0),
-    );
+    const attempts = counterIncrease(() => calls.attempts[index]);
+    // Replies stand for the gala's attempts that call no service.
+    const replies = counterIncrease(() => (hasPackets ? (calls.replied[index] ?? 0) : 0));
     series.watch("sets", name, "sharedFailShare", () => {
       const failed = failedCalls();
-      const all = failed + Math.max(...otherCalls.map((count) => count()));
+      const all = Math.max(attempts(), failed + replies());
       return all > 0 ? failed / all : null;
     });
   }

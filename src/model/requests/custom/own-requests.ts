@@ -273,6 +273,9 @@ export class OwnRequests implements StepWorkflow, RequestOwner {
   }
 
   entered(slot: RequestSlot, _server: AccessServer, nowMs: number, doneMs: number): void {
+    const { requests, program, options } = this;
+    if (options.services !== undefined && program.requests[requests.step(slot) - FIRST_OWN].belongsToSet)
+      options.calls.countAttempt(slot, requests.ringKey(slot));
     this.goOn(slot, nowMs, doneMs);
   }
 

@@ -79,3 +79,9 @@ export interface CustomRequest {
 
 /** Whether the ring and the masks choose a request's set. The row of an item is in one set only. */
 export const choosesSet = ({ isNew, item }: CustomRequest): boolean => isNew && item === NONE;
+
+/** A separate probe makes only one visit. Only a write proves that a database works, so it is the next visit that writes, if there is one. */
+export function placeOfProbe({ verb, changes }: Program, first: number): number {
+  for (let place = first; verb[place] !== REQUEST_VERB_END; place++) if (changes[place] === 1) return place;
+  return first;
+}

@@ -1,10 +1,22 @@
-import { EVENT_START, isFault, RECOVERED_BY, timed } from "../events.ts";
+import type { Twins } from "../compare.ts";
+import { EVENT_START, type Event, isFault, RECOVERED_BY, timed } from "../events.ts";
 import { examplesOf, FAULT_KINDS } from "../examples.ts";
 import { type Property, titleOf } from "../property.ts";
-import { SYSTEMS } from "../systems.ts";
+import { SYSTEMS, type System } from "../systems.ts";
 
 /** The first fault is as long before the second as a system gets to recover. */
 const delay = RECOVERED_BY - EVENT_START;
+
+const PRIMARY_IN_EU_B = ["databases.db.primary=eu-b", "databases.db.replicas.0.in=eu-a"];
+const PRIMARY_IN_US = [
+  "databases.db.primary=us-a",
+  "databases.db.replicas=[{in: eu-b, sync: true}, {in: eu-a}]",
+];
+const NOTHING_MOVES = [
+  "queues.jobs.in=[b, c]",
+  "services.front.scaling.replaceAfter=10min",
+  "sets.elsewhere=10min",
+];
 
 export const repeat: Property = {
   name: "repeat",
@@ -20,12 +32,8 @@ export const repeat: Property = {
         .filter(isFault)
         .map((fault) => ({
           title: titleOf(system, fault),
-          // The exceptions leave little to compare when other systems lose a place.
           isAlwaysRun: system.name === "gala" && (fault.kind === "loseIdc" || fault.kind === "loseRegion"),
-          twins: [
-            { system, delay, events: [timed(fault)] },
-            { system, delay, events: [timed(fault, EVENT_START - delay), timed(fault)] },
-          ],
+          twins: twinsOf(system, fault),
         })),
     ),
   exceptions: [
@@ -39,20 +47,27 @@ export const repeat: Property = {
       pairs: /degradeLine/,
       metrics: /^event-onBackupLine/,
     },
-    {
-      why: "A database does not fail back, so the second fault hits a replica.",
-      pairs: /^shop: (loseRegion|.* idc=eu-a|.* service=db servers=1)/,
-      metrics: /^(run|event)-|latency/i,
-    },
-    {
-      why: "A queue stays with the broker that took it over.",
-      pairs: /^pods: loseBroker/,
-      metrics: /^(run|event)-.*-(cart|jobs|undegraded)/,
-    },
-    {
-      why: "Replaced pods, the queue and the set's primary stay in the data centres that took them over.",
-      pairs: /^pods: (loseIdc|isolateCampus)/,
-      metrics: /^(run|event)-/,
-    },
   ],
 };
+
+/** Primaries, queues and replaced pods do not fail back. So the twins are arranged for the measured fault to find the same system in both. */
+function twinsOf(system: System, fault: Event): Twins {
+  const title = titleOf(system, fault);
+  const earlier = timed(fault, EVENT_START - delay);
+  const once = { system, delay, events: [timed(fault)] };
+  const twice = { system, delay, events: [earlier, timed(fault)] };
+  if (/^shop: loseRegion/.test(title)) return [{ ...once, set: PRIMARY_IN_US }, twice];
+  if (/^shop: .* idc=eu-a/.test(title)) return [{ ...once, set: PRIMARY_IN_EU_B }, twice];
+  if (/^shop: .* service=db servers=1/.test(title))
+    return [
+      { ...once, set: PRIMARY_IN_EU_B, events: [timed({ ...fault, servers: undefined, replica: 1 })] },
+      twice,
+    ];
+  if (/^pods: loseBroker/.test(title))
+    return [once, { ...twice, events: [earlier, timed({ ...fault, broker: 1 })] }];
+  const set = /^pods: (loseIdc|isolateCampus)/.test(title) ? NOTHING_MOVES : [];
+  return [
+    { ...once, set },
+    { ...twice, set },
+  ];
+}
