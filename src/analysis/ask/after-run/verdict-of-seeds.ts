@@ -15,10 +15,7 @@ export async function withVerdictOfSeeds(own: Result, asked: SearchSetup): Promi
   const seeds = seedsForChance(own);
   const open = (own.goals ?? []).filter(({ isKept, unsettled }) => isKept !== false && !unsettled);
   if (seeds < 2 || open.length === 0 || judgementOf(own).doubt !== undefined) return own;
-  const isClose = open.some(({ isKept, between }) => isKept === null && between);
-  // A run that misses a required budget is no lucky pass. Its fixes get their own seeds.
-  const hasFailed = own.goals?.some(({ isKept, severity }) => isKept === false && severity === "error");
-  if (!isClose && (hasFailed || !mayBeLuckyRun(own))) return own;
+  if (!open.some(({ isKept, between }) => isKept === null && between) && !mayBeLuckyRun(own)) return own;
   const trials = trialsOf(own, asked, {}, seedsFrom(own, asked, 1 + seeds).slice(1));
   const others = await trials.runIfAffordable({ overrides: [], k: own.scale.k, seeds });
   if (others === undefined) return own;
