@@ -88,6 +88,7 @@ const SLOW = [
   "cli/check/after-check",
   "cli/check/check-defaults",
   "cli/check/check-gate",
+  "cli/check/check-seeds",
   "cli/compare/*",
   "cli/files/command-files",
   "cli/free-text",

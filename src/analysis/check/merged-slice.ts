@@ -39,8 +39,9 @@ const alignments = new WeakMap<
 /** The observations of each replication, in the order in which `mergedSlicesOf` merges them. */
 export function alignedRunsOf(figures: readonly Figure[]): readonly AlignedRun[] {
   const [first] = figures;
+  if (first === undefined || figures.length < 2) return figures;
   // At scale 1/k, a random burst is k times too large for its servers, and would be mistaken for an outage.
-  if (!first?.hasFullScaleSlices || figures.length < 2) return figures;
+  if (!first.hasFullScaleSlices) return withEqualEnds(figures, first);
   const inputs = [
     first.better,
     first.take,
@@ -51,9 +52,29 @@ export function alignedRunsOf(figures: readonly Figure[]): readonly AlignedRun[]
   const last = alignments.get(first.parts);
   if (last?.inputs.length === inputs.length && last.inputs.every((input, i) => input === inputs[i]))
     return last.runs;
-  const runs = alignOutages(figures, mergeRuns(figures, first));
+  const whole = withEqualEnds(figures, first);
+  const runs = alignOutages(whole, mergeRuns(whole, first));
   alignments.set(first.parts, { inputs, runs });
   return runs;
+}
+
+/**
+ * A run ends once its backlog is gone, so its age or lag is 0 while other runs continue. Left unknown, it would hide their last and often highest
+ * values from an upper limit.
+ */
+function withEqualEnds(figures: readonly Figure[], { unit, better, parts }: Figure): readonly Figure[] {
+  if (unit !== "ms" || better !== "less" || parts[0]?.slices[1]?.kind !== "level") return figures;
+  const endOf = (slices: readonly Observation[] = []) =>
+    1 + slices.findLastIndex((seen) => seen.kind === "level" && seen.value !== null);
+  const lastEnds = parts.map((_, p) => Math.max(...figures.map((run) => endOf(run.parts[p]?.slices))));
+  const idle: Observation = { kind: "level", value: 0, samples: 0 };
+  return figures.map((figure) => ({
+    ...figure,
+    parts: figure.parts.map(({ part, slices }, p) => {
+      const end = endOf(slices);
+      return { part, slices: end === 0 ? slices : [...slices].fill(idle, end, lastEnds[p]) };
+    }),
+  }));
 }
 
 function mergeRuns(runs: readonly AlignedRun[], first: Figure): MergedSlice[] {

@@ -74,13 +74,13 @@ test("A met budget counts the runs with an outage beyond its limit, unless it al
 });
 
 test.each([
-  ["bad-outage", "up"],
-  ["bad-stall", "mean"],
-  ["bad-queue", "age"],
-])("The estimate for %s is near the mean of each run's worst slice.", async (name, id) => {
+  ["bad-outage", "up", 0.2],
+  ["bad-stall", "mean", 0.2],
+  ["bad-queue", "age", 1e-9],
+])("The estimate for %s is near the mean of each run's worst slice.", async (name, id, tolerance) => {
   const figures = budgetFigures(await runsOf(slicedSystem(name), 3), id);
   const mean = figures.reduce((sum, figure) => sum + (valueIn([figure]) ?? 0) / figures.length, 0);
-  expect(Math.abs((valueIn(figures) ?? 0) / mean - 1)).toBeLessThan(0.2);
+  expect(Math.abs((valueIn(figures) ?? 0) / mean - 1)).toBeLessThan(tolerance);
 });
 
 test.each(["ok-quiet", "ok-scaled"])("The slices of %s stay merged by the clock.", async (name) => {
@@ -91,3 +91,14 @@ test.each(["ok-quiet", "ok-scaled"])("The slices of %s stay merged by the clock.
       estimateOf(budgetFigures(runs.map(byClock), id), 0.01),
     );
 });
+
+test.each([true, undefined] as const)(
+  "An age counts although another run has ended by then (at 1/1: %s).",
+  (hasFullScaleSlices) => {
+    const seen: Seen = (run, slice) => level(slice < 20 ? 1 : slice === 20 && run > 0 ? 100 : null);
+    const figures = figuresOf(seen, { unit: "ms", hasFullScaleSlices });
+    expect(valueIn(figures)).toBeCloseTo(90, 0);
+    expect([10, 200].map((max) => verdictOn(max, figures).verdict)).toEqual(["fail", "pass"]);
+    expect(valueIn(figures.map((figure) => ({ ...figure, better: "more" })))).toBe(1);
+  },
+);

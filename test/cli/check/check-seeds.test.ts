@@ -1,6 +1,8 @@
+import { fileURLToPath } from "node:url";
 import { expect, test } from "vitest";
 import type { CheckReport } from "../../../src/analysis/check/check-report.ts";
 import { main } from "../../../src/cli/main.ts";
+import { verdictsOf } from "../compare/portal.ts";
 import { fakeTerminal } from "../fake-terminal.ts";
 
 const SHOP = `version: 1
@@ -43,4 +45,13 @@ budgets:
   - {id: two, figure: goodput, slices: {each: 2s, bad: 2}, min: 5/s}
   - {id: four, figure: goodput, slices: {each: 2s, bad: 4}, min: 5/s}`;
   expect((await checked(text, "--seeds", "5")).verdicts).toEqual(["fail", "pass"]);
+});
+
+test.each([
+  ["bad-quiet", ["fail"]],
+  ["ok-fixed-fault", ["pass", "fail"]],
+])("The budgets with slices of %s get their verdicts.", async (name, expected) => {
+  const file = fileURLToPath(new URL(`../../analysis/check/slices/${name}.yaml`, import.meta.url));
+  const verdicts = await verdictsOf("check", file, "--no-why");
+  expect(verdicts.map(({ verdict }) => verdict)).toEqual(expected);
 });
