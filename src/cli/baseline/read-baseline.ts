@@ -2,6 +2,8 @@ import type { Baseline } from "../../result/compare/baseline.ts";
 import { engineVersion } from "../../result/engine-version.ts";
 import { commandText, hongbao } from "../../result/text/command-text.ts";
 import { listText } from "../../result/text/listed.ts";
+import { architectureOf } from "../../scenario/by-kind.ts";
+import { drainMs } from "../../scenario/patience.ts";
 import { portablePath } from "../../scenario/read/portable-path.ts";
 import { type Arguments, textOption } from "../command.ts";
 import type { Runnable } from "../engine.ts";
@@ -48,24 +50,24 @@ export function withWindow(file: string, { window = {} }: Baseline, args: Argume
 export function refuseIncomparable(
   source: string,
   { engine, scenario, seeds }: Baseline,
-  { file, sha256, simulation, flags, scenario: { budgets } }: Runnable,
+  runnable: Runnable,
 ): void {
+  const { file, sha256, simulation } = runnable;
   const isSame =
     scenario.simulation === undefined ? scenario.sha256 === sha256 : scenario.simulation === simulation;
   const version = engineVersion();
   const isSameEngine = minorVersion(engine.version) === minorVersion(version);
   if (isSameEngine && isSame) return;
-  const where = ["--out", portablePath(source), "--seeds", String(seeds.length)];
-  const command = `${hongbao("baseline", "write")} ${fileWord(file)} ${commandText([...where, ...flags])}`;
-  // The command is split over two lines, because programs look for a line that begins with "hongbao".
-  const renew = command.replace(" hongbao ", " \\\nhongbao ");
+  const renew = renewalOf(source, seeds, runnable);
   // A baseline without a simulation hash comes from an earlier build, which may have had other defaults.
   const build = engine.version === version ? ", an earlier build" : "";
   if (!isSameEngine || scenario.simulation === undefined)
     throw new InputError(
       `${source} is not comparable: hongbao ${engine.version}${build} wrote it, and this is ${version}. To regenerate it:\n${renew}`,
     );
-  const implied = budgets.flatMap((budget) => ("queue" in budget ? `queues.${budget.queue}.allowedLag` : []));
+  const implied = runnable.scenario.budgets.flatMap((budget) =>
+    "queue" in budget ? `queues.${budget.queue}.allowedLag` : [],
+  );
   const hint =
     implied.length === 0
       ? ""
@@ -73,6 +75,31 @@ export function refuseIncomparable(
   throw new InputError(
     `${source} is not comparable: ${file} has changed since.${hint} To regenerate it:\n${renew}\nTo judge the change itself, use hongbao compare`,
   );
+}
+
+export function drainOf({ scenario }: Runnable): Pick<Baseline["scenario"], "drainMs"> {
+  const architecture = architectureOf(scenario);
+  return architecture === undefined ? {} : { drainMs: drainMs(architecture) };
+}
+
+/**
+ * For runs whose metrics differ from the baseline. Most runs end before their drain does, so another drain alone is no reason to refuse.
+ *
+ * @throws InputError if an edited budget has changed the drain
+ */
+export function refuseOtherDrain(source: string, { scenario, seeds }: Baseline, runnable: Runnable): void {
+  if (scenario.drainMs === undefined || scenario.drainMs === drainOf(runnable).drainMs) return;
+  throw new InputError(
+    `${source} is not comparable: a limit on an age has changed the default of run.drain. To regenerate it:\n${renewalOf(source, seeds, runnable)}`,
+  );
+}
+
+/** The command that writes a baseline again. */
+function renewalOf(source: string, seeds: Baseline["seeds"], { file, flags }: Runnable): string {
+  const where = ["--out", portablePath(source), "--seeds", String(seeds.length)];
+  const command = `${hongbao("baseline", "write")} ${fileWord(file)} ${commandText([...where, ...flags])}`;
+  // The command is split over two lines, because programs look for a line that begins with "hongbao".
+  return command.replace(" hongbao ", " \\\nhongbao ");
 }
 
 /** "0.50" of "0.50.3". It rises when simulated figures change; all other changes raise the patch version. */

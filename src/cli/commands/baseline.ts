@@ -102,6 +102,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
     "../../result/compare/baseline.ts"
   );
   const { engineVersion } = await import("../../result/engine-version.ts");
+  const { drainOf } = await import("../baseline/read-baseline.ts");
   const figures = baselineFigures(replications);
   const text = encodeBaseline({
     format: BASELINE_FORMAT,
@@ -111,6 +112,7 @@ async function write(args: Arguments, context: Context): Promise<ExitCode> {
       name: scenario.scenario.name,
       sha256: scenario.sha256,
       simulation: scenario.simulation,
+      ...drainOf(scenario),
     },
     ...writtenWindow(args),
     seeds: names,
@@ -137,7 +139,9 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   context.files.addInputs([source]);
   const policy = policyOf(args);
   const targets = targetsOf(args, CHECK_FORMATS);
-  const { readBaseline, refuseIncomparable, withWindow } = await import("../baseline/read-baseline.ts");
+  const { readBaseline, refuseIncomparable, refuseOtherDrain, withWindow } = await import(
+    "../baseline/read-baseline.ts"
+  );
   const baseline = await readBaseline(source);
   const scenario = await loadRunnable(file, withWindow(source, baseline, args), context, true);
   refuseIncomparable(source, baseline, scenario);
@@ -150,6 +154,12 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const ran = await runSeeds(scenario, baseline.seeds, args, context);
   // Each seed is compared with its own figures in the baseline, so a verdict needs all of them.
   const whole = ran.error === null && !ran.interrupted;
+  const { baselineFigures, differingFigures } = await import("../../analysis/check/baseline/measure.ts");
+  const { both, differing } = differingFigures(
+    baseline.figures,
+    whole ? baselineFigures(ran.replications) : [],
+  );
+  if (differing.length > 0) refuseOtherDrain(source, baseline, scenario);
   const { sinceBaseline } = await import("../../analysis/check/baseline/since-baseline.ts");
   const verdicts = whole
     ? judgeIncreases(scenario.limits, ran.replications, sinceBaseline(baseline, ran.replications))
@@ -157,12 +167,7 @@ async function check(args: Arguments, context: Context): Promise<ExitCode> {
   const { checkedScenario, reportOf } = await import("../check/check-scenarios.ts");
   const report = reportOf([checkedScenario(scenario, ran, verdicts, policy)], [baseline.seeds.length]);
   await deliverCheck(report, targets, args, context);
-  if (whole) {
-    const { baselineFigures, differingFigures } = await import("../../analysis/check/baseline/measure.ts");
-    const now = baselineFigures(ran.replications);
-    const { both, differing } = differingFigures(baseline.figures, now);
-    await terminal.stderr.write(`${identityText(differing.length, both, source)}\n`);
-  }
+  if (whole) await terminal.stderr.write(`${identityText(differing.length, both, source)}\n`);
   return exitOfCheck(report, policy, ran.interrupted);
 }
 

@@ -117,13 +117,14 @@ export async function judgeScenarios(
   return { ...ran, report: reportOn({ ...b, flags: [...flags, ...b.flags] }, ran.pairs, verdicts, policy) };
 }
 
-/** The first scenario that is run measures the budgets of both sides. */
+/** Each run has the budgets of both sides, so that a limit that lengthens the drain does so for both. */
 async function runBoth(a: AnyScenario, b: AnyScenario, isSame: boolean, run: RunSides) {
-  const { scenario, misfits } = isSame ? withBudgetsOf(b, a) : withBudgetsOf(a, b);
-  const ran = await run(isSame ? [scenario] : [scenario, b]);
+  const { scenario, misfits } = withBudgetsOf(a, b);
+  const ran = await run([...(isSame ? [] : [scenario]), withBudgetsOf(b, a).scenario]);
   if (ran === undefined) return undefined;
   const { own, also } = separateFigures(ran[0].replications);
-  const [ofA, ofB, asInB] = isSame ? [also, own, own] : [own, ran[1].replications, also];
+  const [ofA, asInB] = isSame ? [also, own] : [own, also];
+  const ofB = separateFigures(ran[1].replications).own;
   const isOnlyInA = (figure: Figure) =>
     b.budgets.every(({ id, severity }) => id !== budgetIdOf(figure) || severity === "off");
   const sides: [Side, Side] = [

@@ -45,6 +45,8 @@ export const baselineSchema = z.strictObject({
     sha256: z.string(),
     /** SHA-256 of the simulated values. It does not depend on names, texts and budgets. */
     simulation: z.string().optional(),
+    /** The longest drain of an architecture, which a limit on an age can lengthen [ms]. */
+    drainMs: z.number().optional(),
   }),
   /** The scale and the part of the scenario, in the form of `--scale`, `--from` and `--to`. */
   window: z

@@ -19,30 +19,20 @@ export const isOfOtherSide = ({ id }: { readonly id: string }): boolean => id.st
 export function withBudgetsOf(scenario: AnyScenario, other: AnyScenario): ScenarioWithBudgets {
   const own: readonly AnyBudget[] = scenario.budgets;
   const wanted = (other.budgets as readonly AnyBudget[]).filter(({ severity }) => severity !== "off");
-  const candidates = wanted.flatMap((budget) =>
-    onClockOf(scenario, budget, other).map((moved) => ({ budget, moved })),
-  );
-  const withBudgets = (budgets: readonly AnyBudget[]) => ({ ...scenario, budgets }) as AnyScenario;
-  const findings = checkAny(
-    withBudgets([...own, ...candidates.map(({ moved }, i) => ({ ...moved, id: `${MARK}${i}` }))]),
-  );
-  const checked = candidates.map((candidate, i) => ({
-    ...candidate,
-    finding: findings.find(({ path }) => path[0] === "budgets" && Number(path[1]) === own.length + i),
-  }));
   const misfits = new Map<string, string>();
-  const added = wanted.flatMap((budget): AnyBudget[] => {
-    const readings = checked.filter((candidate) => candidate.budget === budget);
-    const [fitting, second] = readings.filter(({ finding }) => finding === undefined);
-    if (fitting !== undefined && second === undefined)
-      return [{ ...fitting.moved, id: `${MARK}${budget.id}`, measures: measuresOf(budget, other) }];
-    const finding = fitting === undefined ? readings[0]?.finding : undefined;
-    misfits.set(
-      budget.id,
-      finding ? `${finding.path.slice(2).join(".")}: expected ${finding.complaint.expected}` : AMBIGUOUS,
-    );
-    return [];
+  const moved = wanted.flatMap((budget) => {
+    const onClock = onClockOf(scenario, budget, other);
+    if (onClock === undefined) misfits.set(budget.id, AMBIGUOUS);
+    return onClock ? [{ ...onClock, measures: measuresOf(budget, other) }] : [];
   });
+  const withBudgets = (budgets: readonly AnyBudget[]) => ({ ...scenario, budgets }) as AnyScenario;
+  const marked = (budget: AnyBudget): AnyBudget => ({ ...budget, id: `${MARK}${budget.id}` });
+  for (const { path, complaint } of checkAny(withBudgets([...own, ...moved.map(marked)]))) {
+    const budget = moved[Number(path[1]) - own.length];
+    if (path[0] === "budgets" && budget !== undefined && !misfits.has(budget.id))
+      misfits.set(budget.id, `${path.slice(2).join(".")}: expected ${complaint.expected}`);
+  }
+  const added = moved.filter(({ id }) => !misfits.has(id)).map(marked);
   const resolved = own.map((budget) =>
     budget.severity === "off" ? budget : { ...budget, measures: measuresOf(budget, scenario) },
   );
@@ -53,25 +43,25 @@ const AMBIGUOUS = "when: the runs start at different times, so add this budget t
 const DAY_MS = 86_400_000;
 
 /**
- * The possible readings of a budget in a scenario that starts at another time. Its period may have been written as durations, with a date, or
- * as times of day. A budget of the same id in that scenario tells which.
+ * A budget in a scenario that starts at another time; undefined if its period is ambiguous there. The period may have been written as durations,
+ * with a date, or as times of day. A budget of the same id in that scenario tells which. Runs that do not overlap leave only durations.
  */
-function onClockOf(scenario: AnyScenario, budget: AnyBudget, source: AnyScenario): AnyBudget[] {
+function onClockOf(scenario: AnyScenario, budget: AnyBudget, source: AnyScenario): AnyBudget | undefined {
   const periodOf = (some?: AnyBudget) => (some && "when" in some ? some.when : undefined) ?? {};
   const when = periodOf(budget);
   const ends = (["from", "to"] as const).filter((end) => when[end] !== undefined);
-  if (ends.length === 0) return [budget];
+  if (ends.length === 0) return budget;
   const startOf = (some: AnyScenario) => Date.parse(`${architectureOf(some)?.run.from}Z`);
   const laterMs = startOf(source) - startOf(scenario);
-  const shifts = new Set([0, laterMs, laterMs - DAY_MS * Math.round(laterMs / DAY_MS)]);
-  const readings = [...shifts].map((ms) =>
-    Object.fromEntries(ends.map((end) => [end, (when[end] ?? 0) + ms])),
-  );
+  const shifts = [0, laterMs, laterMs - DAY_MS * Math.round(laterMs / DAY_MS)];
+  const readings = shifts.map((ms) => Object.fromEntries(ends.map((end) => [end, (when[end] ?? 0) + ms])));
   const twin = periodOf(scenario.budgets.find(({ id }) => id === budget.id));
   const isTwin = (["from", "to"] as const).every((end) =>
     readings.some((reading) => reading[end] === twin[end]),
   );
-  return (isTwin ? [twin] : readings).map((period) => ({ ...budget, when: period }) as AnyBudget);
+  if (isTwin) return { ...budget, when: twin } as AnyBudget;
+  const longestMs = Math.max(...[scenario, source].map((some) => architectureOf(some)?.run.to ?? 0));
+  return shifts.every((ms) => ms === 0 || Math.abs(ms) >= longestMs) ? budget : undefined;
 }
 
 /** Separates the figures of such runs: for the scenario's own budgets, and for the other scenario's budgets with their original ids. */

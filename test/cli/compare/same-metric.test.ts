@@ -202,3 +202,43 @@ test("a change must pass at both ends of workRange", async () => {
   expect((await compared(shop(8), shop(3))).verdicts).toMatchObject([{ verdict: "undecided" }]);
   expect((await compared(shop(8), shop(7))).verdicts).toMatchObject([{ verdict: "pass" }]);
 });
+
+test("a new period is not moved to another time of an overlapping run, but to another day", async () => {
+  const budget = `id: a, ${MEAN}, when: {from: "09:00:00", to: "09:00:10"}, maxIncrease: 10%`;
+  const from = (time: string) => ({ run: `{from: "${time}", to: "09:00:20"}` });
+  const b = portal([budget], { ...from("2026-01-02 09:00:00"), ...SLOWER });
+  const verdictFrom = async (time: string) =>
+    (await compared(portal([], from(time)), b)).verdicts?.[0]?.verdict;
+  expect(await verdictFrom("2026-01-02 09:00:10")).toBe("no data");
+  expect(await verdictFrom("2026-01-01 09:00:00")).toBe("fail");
+});
+
+/** With 30 s for each message, the backlog outlasts the default drain. */
+const backlog = (max: string | undefined, serviceTime = "30s", servers = "3") =>
+  portal([`id: soon, figure: queueAge, queue: mails, maxIncrease: 10%${max ? `, max: ${max}` : ""}`], {
+    traffic: "{page: {background: [{from: 0s, to: 2s, rate: 20/s}]}}",
+    services: web("publish: mails", servers),
+    queues: `{allowedLag: 5s, mails: {consumers: 1, failure: 0%, serviceTime: ${serviceTime}}}`,
+  });
+
+test("a backlog that outlasts the drain hides no increase", async () => {
+  const verdictOn = async (a: string, b: string) =>
+    (await compared(backlog(undefined, a), backlog(undefined, b))).verdicts?.[0]?.verdict;
+  expect([await verdictOn("30s", "90s"), await verdictOn("2s", "1s")]).toEqual(["undecided", "pass"]);
+});
+
+test("an age limit that lengthens the drain does so on both sides", async () => {
+  const { figures } = await compared(backlog("30min"), backlog("10s", "30s", "4"));
+  expect(byId(figures).soon?.relative).toBeCloseTo(0);
+});
+
+test.each([
+  ["30s", 2],
+  ["10ms", 0],
+])("a baseline with another drain is refused only if that matters (%s per message)", async (time, code) => {
+  const baseline = newPath(".json");
+  await hongbao("baseline", "write", backlog("30min", time), "--out", baseline, ...QUIETLY);
+  expect(
+    await hongbao("baseline", "check", backlog("10s", time), "--baseline", baseline, ...QUIETLY),
+  ).toMatchObject({ code });
+});
