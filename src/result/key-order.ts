@@ -1,5 +1,7 @@
 import { intersection, sort } from "d3-array";
 import { isJsonRecord, type JsonRecord } from "./resolved.ts";
+import type { Result } from "./result.ts";
+import { withWrittenServices } from "./service-key.ts";
 
 /** The keys of maps in the order of the scenario's file, by the path of the map. Results and hashes sort keys, but not lists. */
 export type KeyOrder = Readonly<Record<string, readonly string[]>>;
@@ -44,6 +46,20 @@ export function keyOrderOf(scenario: unknown): KeyOrder {
 /** Empty for the results of versions that did not store the order. */
 const storedOrder = (resolved: unknown): KeyOrder =>
   (resolved as { keyOrder?: KeyOrder } | null)?.keyOrder ?? {};
+
+/** A result's scenario with its order. Older results have the order only in their list of assumptions. */
+export function withStoredOrder({ resolved, assumptions }: Result["scenario"]): JsonRecord {
+  if (!isJsonRecord(resolved) || resolved.keyOrder !== undefined) return resolved as JsonRecord;
+  const orders = Object.entries(keyOrderOf(withWrittenServices(resolved))).map(([map, keys]) => {
+    const listed = assumptions.flatMap(({ path, value }) => {
+      // Servers by place are a single value: "west: 2, east: 4".
+      if (path === map) return value.split(", ").map((place) => place.split(":")[0]);
+      return path.startsWith(`${map}.`) ? path.slice(map.length + 1).split(".", 1) : [];
+    });
+    return [map, [...intersection([...listed, ...sort(keys)], keys)]] as const;
+  });
+  return { ...resolved, keyOrder: Object.fromEntries(orders) };
+}
 
 /** A stored scenario whose maps have the order of its file again. */
 export function inKeyOrder<Resolved>(resolved: Resolved): Resolved {

@@ -10,7 +10,7 @@ import type { Result } from "../../result/result.ts";
 import { withErrors } from "../../run/observe/with-errors.ts";
 import { limitsOf } from "../../scenario/budgets/limits-of.ts";
 import { type AnyBudget, measuresOf } from "../../scenario/budgets/measures-of.ts";
-import type { AnyScenario, Budget } from "../../scenario/scenario.ts";
+import type { AnyScenario, Budget, Scenario } from "../../scenario/scenario.ts";
 
 /** The figures by which a result can be compared with others of its kind. */
 export function figuresOfResult(result: Result | LabResult): Figure[] {
@@ -56,8 +56,10 @@ function asBudget(
   { losses }: Measures,
   result: Result,
 ): Figure | undefined {
+  const why = (result.scenario.resolved as Pick<Scenario, "doubts">).doubts?.[0] ?? budget.doubt;
   const figure = {
     ...standard,
+    ...(why !== undefined && { unsettled: { why, endless: false } }),
     figure: budget.figure,
     samplesMin: Math.max(standard.samplesMin, budget.samples ?? 0),
   };

@@ -1,3 +1,4 @@
+import { withStoredOrder } from "../../result/key-order.ts";
 import type { Result } from "../../result/result.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import { aboutFile, commandText } from "../../result/text/command-text.ts";
@@ -25,7 +26,8 @@ export function whatIf(view: View, { script, packed, version, hashes }: WhatIfAs
   const { result } = view;
   const data = {
     base: {
-      resolved: result.scenario.resolved,
+      resolved:
+        result.engine.version === version ? result.scenario.resolved : withStoredOrder(result.scenario),
       version,
       // Reruns cover the whole run. They say nothing about a part of it.
       ...(result.reruns === undefined || window.why !== "" ? {} : { reruns: result.reruns }),

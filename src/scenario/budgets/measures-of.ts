@@ -16,6 +16,7 @@ const JUDGING: readonly string[] = [
   ...INCREASE_LIMITS,
   "severity",
   "confidence",
+  "doubt",
   "errors",
 ];
 

@@ -1,5 +1,7 @@
-import { withDoubts } from "../read/doubts.ts";
-import { childOf, locatedAt, nodeAt, type SourceNode, withValue } from "../read/located.ts";
+import { INCREASE_LIMITS } from "../../result/compare/increase-limits.ts";
+import { samplesForQuantile } from "../../result/figures/figure.ts";
+import { childOf, keysOf, locatedAt, nodeAt, type SourceNode, withValue } from "../read/located.ts";
+import { count, isQuantity, share } from "../units/unit.ts";
 
 /** Figures of a single step. All others cover a list of steps. */
 const OF_ONE_STEP = ["latency", "meanLatency", "lapsed"];
@@ -11,22 +13,53 @@ const MAXIMUM = /^(?:p100+|1(?:\.0+)?)$/i;
 export function withUsualSpellings(tree: SourceNode): SourceNode {
   const budgets = nodeAt(tree, ["budgets"]);
   if (tree.kind !== "map" || budgets?.kind !== "list") return tree;
-  const keyAt = tree.members.get("budgets")?.keyAt ?? tree.at;
-  const value = { ...budgets, items: budgets.items.map(withUsualKeys) };
-  const members = new Map([...tree.members, ["budgets", { keyAt, value }]]);
-  return withDoubts({ ...tree, members }, budgets.items.flatMap(doubtsOnQuantile));
+  const items = budgets.items.map((written) => {
+    const [budget, doubt] = [withUsualKeys(written), doubtOnQuantile(written)];
+    return doubt === undefined
+      ? budget
+      : withValue(withEnoughSamples(budget), ["doubt"], locatedAt(doubt, budget.at));
+  });
+  return withValue(tree, ["budgets"], { ...budgets, items });
+}
+
+/**
+ * A whole budget on a latency replaces an inherited one with another figure, such as p95. Undefined if `over` is no such budget.
+ *
+ * @returns the settings of `base` that get lost
+ */
+export function lostByReplacing(base: SourceNode, over: SourceNode): SourceNode | undefined {
+  const hasAny = (...keys: string[]) => keys.some((key) => childOf(over, key) !== undefined);
+  const isWhole = hasAny("step", "steps") && hasAny("max", "min", ...INCREASE_LIMITS);
+  if (!isWhole || ![base, over].every(isOnLatency) || textAt(base, "figure") === textAt(over, "figure"))
+    return undefined;
+  return without(base, [...keysOf(over), "step", "steps", "quantile", "doubt"]);
+}
+
+const isOnLatency = (budget: SourceNode): boolean =>
+  quantileFigure(budget) !== undefined || textAt(budget, "figure") === "latency";
+
+const without = (budget: SourceNode, keys: readonly string[]): SourceNode =>
+  keys.reduce((rest, key) => withValue(rest, [key], undefined), budget);
+
+/** Removes a number of samples that was written for a lower quantile. The default is then higher. */
+function withEnoughSamples(budget: SourceNode): SourceNode {
+  const quantile = share.parse(textAt(withUsualKeys(budget), "quantile") ?? "");
+  const samples = count.parse(textAt(budget, "samples") ?? "");
+  const isTooLow = isQuantity(quantile) && isQuantity(samples) && samples < samplesForQuantile(quantile);
+  return isTooLow ? without(budget, ["samples"]) : budget;
 }
 
 /** Prepares a budget for the keys of `over`, so that each of them also overrides its other spelling. */
 export function spelledLike(budget: SourceNode, over: SourceNode): SourceNode {
   const has = (key: string) => childOf(over, key) !== undefined;
   let base = budget;
-  if (has("step")) base = withValue(base, ["steps"], undefined);
-  if (has("steps")) base = withValue(base, ["step"], undefined);
+  if (has("step")) base = without(base, ["steps"]);
+  if (has("steps")) base = without(base, ["step"]);
+  if (has("quantile")) base = without(base, ["doubt"]);
   const figure = quantileFigure(base);
   const newFigure = quantileFigure(over);
-  if (newFigure !== undefined && (figure !== undefined || textAt(base, "figure") === "latency"))
-    return withValue(withValue(base, ["quantile"], undefined), ["figure"], newFigure);
+  if (newFigure !== undefined && isOnLatency(base))
+    return withEnoughSamples(withValue(without(base, ["quantile", "doubt"]), ["figure"], newFigure));
   if (figure === undefined || !(has("quantile") || textAt(over, "figure") === "latency")) return base;
   const latency = withValue(base, ["figure"], locatedAt("latency", figure.at));
   return withValue(latency, ["quantile"], childOf(base, "quantile") ?? figure);
@@ -43,31 +76,21 @@ function quantileFigure(budget: SourceNode): SourceNode | undefined {
   return figure && percentOf(figure, /^p/i) && figure;
 }
 
-const isOnMaximum = (budget: SourceNode): boolean =>
-  MAXIMUM.test(textAt(budget, "quantile") ?? textAt(budget, "figure") ?? "");
-
-function doubtsOnQuantile(budget: SourceNode): string[] {
-  if (textAt(budget, "severity") === "off") return [];
-  const path = `budgets.${textAt(budget, "id")}`;
-  if (isOnMaximum(budget))
-    return [
-      `${path}: runs cannot show that a maximum is met, so its p99 is judged, and only for a miss. Write a quantile below 100 %, such as "quantile: 99.9%"`,
-    ];
-  if (quantileFigure(budget) === undefined) return [];
-  const [judged = "", named = ""] = [budget, withValue(budget, ["quantile"], undefined)].map((each) =>
+function doubtOnQuantile(budget: SourceNode): string | undefined {
+  const [figure = "", quantile] = [textAt(budget, "figure"), textAt(budget, "quantile")];
+  if (MAXIMUM.test(quantile ?? figure))
+    return `runs cannot show that a maximum is met, so its p99 is judged, and only for a miss. Write a quantile below 100 %, such as "${quantile === undefined ? "figure: p99.9" : "quantile: 99.9%"}"`;
+  if (quantileFigure(budget) === undefined) return undefined;
+  const [judged = "", named = ""] = [budget, without(budget, ["quantile"])].map((each) =>
     textAt(withUsualKeys(each), "quantile"),
   );
-  if (Number.parseFloat(judged) === Number.parseFloat(named)) return [];
-  return [
-    `${path}: "figure: ${textAt(budget, "figure")}" contradicts "quantile: ${judged}", which is judged. Remove the quantile, or write "figure: latency"`,
-  ];
+  if (!MAXIMUM.test(figure) && Number.parseFloat(judged) === Number.parseFloat(named)) return undefined;
+  return `"figure: ${figure}" contradicts "quantile: ${judged}", which is judged. Remove the quantile, or write "figure: latency"`;
 }
 
 function withUsualKeys(budget: SourceNode): SourceNode {
   if (budget.kind !== "map") return budget;
   const members = new Map(budget.members);
-  // The written number may be too low for the quantile that replaces the maximum.
-  if (isOnMaximum(budget)) members.delete("samples");
   const figure = members.get("figure");
   const asFigure = figure && percentOf(figure.value, /^p/i);
   if (figure !== undefined && asFigure !== undefined) {

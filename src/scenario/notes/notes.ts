@@ -1,4 +1,5 @@
 import type { Result } from "../../result/result.ts";
+import { doubtsOnBudgets } from "../budgets/doubts-on-budgets.ts";
 import { notesOnUncoveredRequests } from "../budgets/uncovered-requests.ts";
 import { architectureOf } from "../by-kind.ts";
 import { notesOnTraffic } from "../checks/traffic.ts";
@@ -50,7 +51,7 @@ import {
   notesOnQueues,
   notesOnSlowMessages,
 } from "./queue-notes.ts";
-import { notesOnReplacedServers } from "./replaced-servers.ts";
+import { notesOnReplacedBudgets, notesOnReplacedServers } from "./replaced-values.ts";
 
 /** Where a note appears, in addition to `validate`: before a run, in its summary as a warning or as a default, or with the verdicts of `check`. */
 type NotePlace = "run" | "summary" | "defaults" | "check";
@@ -74,7 +75,10 @@ const ownKinds =
 
 /** All notes on a scenario, in the order in which `validate` prints them. Add new notes here. */
 const RULES: readonly Rule[] = [
-  { notes: ownKinds(({ doubts = [] }) => doubts), alsoIn: ["run", "check"] },
+  {
+    notes: ownKinds(({ doubts = [], budgets }) => [...doubts, ...doubtsOnBudgets(budgets)]),
+    alsoIn: ["run", "check"],
+  },
   { notes: ownKinds((_scenario, _flow, source) => [...new Set(source?.notes)]), alsoIn: ["run"] },
   { notes: ownKinds(notesOnTraffic), alsoIn: ["run"] },
   { notes: ownKinds((scenario, _flow, source) => notesOnData(scenario, source?.uses)), alsoIn: ["run"] },
@@ -119,6 +123,10 @@ const RULES: readonly Rule[] = [
   { notes: (scenario, _flow, source) => notesOnPlaces(scenario, source), alsoIn: ["summary", "check"] },
   {
     notes: oneKind((_scenario, _flow, source) => notesOnReplacedServers(source?.tree)),
+    alsoIn: ["summary", "check"],
+  },
+  {
+    notes: oneKind((_scenario, _flow, source) => notesOnReplacedBudgets(source?.tree)),
     alsoIn: ["summary", "check"],
   },
   { notes: oneKind(notesOnAssumedCache), alsoIn: ["summary", "check"] },

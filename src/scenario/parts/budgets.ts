@@ -70,6 +70,9 @@ function budget<const Figure extends BudgetFigureName, const Own extends z.ZodRa
       count,
       "Minimum number of simulated samples for a verdict, in all runs together; by default enough for ten samples beyond the quantile: 1,000 for a p99",
     ).optional(),
+    doubt: text(
+      "Why the budget's quantile may have been misread. hongbao adds this key when it loads a scenario. While it is set, the budget does not pass",
+    ).optional(),
   });
 }
 

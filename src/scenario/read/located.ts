@@ -23,7 +23,7 @@ export interface LocatedMap {
   /** A Map, not an object, so that keys such as __proto__ are only keys. */
   readonly members: ReadonlyMap<string, LocatedMember>;
   readonly at: Place;
-  /** For servers by place: the earlier value, if this map has replaced it instead of being merged with it. */
+  /** For servers by place, and budgets: the earlier value, if this map has replaced it instead of being merged with it. */
   readonly replaces?: SourceNode;
 }
 

@@ -1,5 +1,5 @@
 import type { z } from "zod";
-import { spelledLike } from "../budgets/with-usual-spellings.ts";
+import { lostByReplacing, spelledLike } from "../budgets/with-usual-spellings.ts";
 import {
   discriminatorOf,
   elementOf,
@@ -24,6 +24,8 @@ type Schema = z.core.$ZodType;
  * completely, as is a map whose `kind` changes. Every value keeps its position.
  */
 export function mergeNodes(earlier: SourceNode, over: SourceNode, schema: Schema | undefined): SourceNode {
+  const lost = isBudget(schema) ? lostByReplacing(earlier, over) : undefined;
+  if (lost !== undefined && over.kind === "map") return { ...over, replaces: lost };
   const base = readyFor(earlier, over, schema);
   if (base.kind === "map" && over.kind === "map" && leafOf(schema)?.unit === "servers")
     return { ...over, replaces: base };
@@ -36,7 +38,10 @@ export function mergeNodes(earlier: SourceNode, over: SourceNode, schema: Schema
 
 /** Prepares a value for the keys of `over`. Only budgets have several spellings of a key. */
 export const readyFor = (base: SourceNode, over: SourceNode, schema: Schema | undefined): SourceNode =>
-  schema !== undefined && discriminatorOf(schema) === "figure" ? spelledLike(base, over) : base;
+  isBudget(schema) ? spelledLike(base, over) : base;
+
+const isBudget = (schema: Schema | undefined): boolean =>
+  schema !== undefined && discriminatorOf(schema) === "figure";
 
 /** Removes each `key: null` that had nothing to remove in a merge. Unknown keys and empty values stay, so that they are reported. */
 export function withoutNulls(node: SourceNode, schema: Schema | undefined): SourceNode {

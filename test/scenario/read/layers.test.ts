@@ -1,9 +1,13 @@
 import { describe, expect, test } from "vitest";
+import { budgetsOfResult, figuresOfResult } from "../../../src/cli/compare/figures-of-result.ts";
+import { simulate } from "../../../src/run/simulate.ts";
+import { doubtsOnBudgets } from "../../../src/scenario/budgets/doubts-on-budgets.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { notesOn } from "../../../src/scenario/notes/notes.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 import { FilesRead } from "../../../src/scenario/read/files-read.ts";
 import { givenFiles } from "../../../src/web/editor/given-files.ts";
+import { changedScenario } from "../../../src/web/what-if/question.ts";
 import { load, SMALL } from "../small.ts";
 
 const BASE = `version: 1
@@ -18,12 +22,14 @@ partners: {provider: {serviceTime: 10ms}}
 queues: {mails: {}}
 budgets:
   - {id: long, figure: latency, quantile: 50%, step: get, clock: service, max: 1s}
-  - {id: short, figure: p95, steps: [get], clock: service, max: 1s}
+  - {id: short, figure: p95, steps: [get], clock: service, max: 1s, samples: 200}
 `;
 
 /** Loads a file that extends BASE. */
-function variant(lines: string, ...set: string[]) {
-  const filesRead = new FilesRead(givenFiles({ "base.yaml": BASE, "t.csv": "a [ms],b [ms]\n1,7\n2,8\n" }));
+const variant = (lines: string, ...set: string[]) => variantOf(BASE, lines, set);
+
+function variantOf(base: string, lines: string, set: string[]) {
+  const filesRead = new FilesRead(givenFiles({ "base.yaml": base, "t.csv": "a [ms],b [ms]\n1,7\n2,8\n" }));
   const loaded = loadScenario(
     { text: `version: 1\nextends: base.yaml\n${lines}`, name: "f.yaml", filesRead },
     { set },
@@ -66,12 +72,12 @@ test.each([
 ])(
   "a key of a budget overrides its other spelling, and nothing else: %s.%s=%s",
   (id, key, value, quantile) => {
-    for (const { budgets, doubts } of [
+    for (const { budgets } of [
       variant("", `budgets.${id}.${key}=${value}`),
       variant(`budgets: [{id: ${id}, ${key}: ${value}}]`),
     ]) {
       expect(budgets.find((budget) => budget.id === id)).toMatchObject({ quantile, clock: "service" });
-      expect(doubts).toBeUndefined();
+      expect(doubtsOnBudgets(budgets)).toEqual([]);
     }
   },
 );
@@ -81,12 +87,50 @@ test.each([
   ["figure: latency, quantile: 1, samples: 20", 0.99, 1],
   ["figure: p99, quantile: 50%", 0.5, 1],
   ["figure: p99, quantile: 0.99", 0.99, 0],
+  ["figure: p100, quantile: 99%", 0.99, 1],
   ["figure: p10", 0.1, 0],
   ['figure: p100, severity: "off"', 0.99, 0],
 ])("a maximum, or two different quantiles, withhold a pass: %s", (keys, quantile, doubtCount) => {
-  const { budgets, doubts = [] } = variant(`budgets: [{id: new, ${keys}, step: get, max: 1s}]`);
-  expect([budgets[2], doubts.length]).toMatchObject([{ quantile }, doubtCount]);
+  const { budgets } = variant(`budgets: [{id: new, ${keys}, step: get, max: 1s}]`);
+  expect([budgets[2], doubtsOnBudgets(budgets).length]).toMatchObject([{ quantile }, doubtCount]);
 });
+
+test.each(["max: 9s", "maxIncrease: 10%"])(
+  "a maximum withholds only its own pass, until its quantile is set: %s",
+  async (limit) => {
+    const scenario = load(`${BASE}  - {id: top, figure: p100, step: get, ${limit}}`);
+    const { budgets, result } = await simulate(
+      scenario,
+      { seed: "1", k: 1, fromMs: 0, toMs: 60_000 },
+      { version: "0" },
+    );
+    expect(budgets.filter(({ unsettled }) => unsettled).map(({ id }) => id)).toEqual(["top"]);
+    for (const stored of budgetsOfResult(result, figuresOfResult(result), scenario))
+      expect(stored.unsettled).toBeDefined();
+    expect(changedScenario(scenario, [])).toEqual({ scenario });
+    expect(changedScenario(scenario, ["budgets.top.quantile=99%"])).toEqual({
+      scenario: load(`${BASE}  - {id: top, figure: p99, step: get, ${limit}}`),
+    });
+  },
+);
+
+test.each([
+  ["samples: 200", "figure: p99", 1],
+  ['severity: "off"', "figure: p99", 1],
+  ["min: 3s", "figure: p50", 1],
+  ["when: {during: gone}", "figure: p99", 1],
+  ["when: {during: gone}", "figure: p99, when: {from: 5s}", 0],
+  ["clock: service", "figure: latency, clock: null", 0],
+])(
+  "a whole budget with another figure inherits nothing, and a note names what it loses: %s, %s",
+  (inherited, own, noteCount) => {
+    const base = `${BASE}  - {id: new, figure: p95, step: get, max: 9s, ${inherited}}`;
+    const lines = `budgets: [{id: new, step: get, max: 2s, ${own}}]`;
+    const { budgets, notes } = variantOf(base, lines, []);
+    expect(budgets).toEqual(variant(lines.replace(", clock: null", "")).budgets);
+    expect(notes.filter((note) => /^budgets\.new: .*inherit/.test(note))).toHaveLength(noteCount);
+  },
+);
 
 test.each([
   [["partners.providr.serviceTime=3s"], ["partners.provider"]],

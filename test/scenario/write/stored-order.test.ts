@@ -3,9 +3,12 @@ import { expect, test } from "vitest";
 import { openStream } from "../../../src/kernel/random.ts";
 import { scenarioChanges } from "../../../src/result/compare/scenario-changes.ts";
 import { encodeResult } from "../../../src/result/encode.ts";
+import { withStoredOrder } from "../../../src/result/key-order.ts";
 import { isJsonRecord } from "../../../src/result/resolved.ts";
 import { simulationHash } from "../../../src/result/simulation-hash.ts";
 import { simulate } from "../../../src/run/simulate.ts";
+import { loadScenario } from "../../../src/scenario/load.ts";
+import { withOrigins } from "../../../src/scenario/parameters/assumptions.ts";
 import type { Scenario } from "../../../src/scenario/scenario.ts";
 import { shortestFile } from "../../../src/scenario/write/shortest.ts";
 import { changedScenario } from "../../../src/web/what-if/question.ts";
@@ -52,6 +55,30 @@ test("the scenario in the text of a result gives that result again, in any order
     expect(changedScenario(resolved, [])).toEqual({ scenario });
   }
   expect(await resultText(load(shortestFile(JSON.parse(text, shuffled).scenario.resolved)))).toBe(text);
+});
+
+test("a result that stores no order gets it from its assumptions", async () => {
+  const loaded = loadScenario({ text: textWith(WEB + AUTH), name: "f.yaml" });
+  const { scenario, source } = loaded.ok ? loaded : expect.fail();
+  const result = withOrigins(JSON.parse(await resultText(scenario)), scenario, source.tree);
+  const older = JSON.parse(encodeResult(result), (key, value) => (key === "keyOrder" ? undefined : value));
+  const totalsOf = async (resolved: Record<string, unknown>) => {
+    const changed = changedScenario(resolved, []);
+    return JSON.parse(await resultText("scenario" in changed ? changed.scenario : expect.fail())).totals;
+  };
+  expect(await totalsOf(older.scenario.resolved)).not.toEqual(older.totals);
+  expect(await totalsOf(withStoredOrder(older.scenario))).toEqual(older.totals);
+  // Kinds of work that only make calls have no assumptions.
+  const { "services.web.does": _, ...listed } = scenario.keyOrder ?? {};
+  expect(changedScenario(withStoredOrder(older.scenario), [])).toMatchObject({
+    scenario: { keyOrder: listed },
+  });
+});
+
+test("a stored order does not override a later change", () => {
+  const set = ["services.web.servers={main-2: 2, main-3: 1}"];
+  const text = textWith(WEB + AUTH);
+  expect(changedScenario(load(text), set)).toEqual({ scenario: load(text, set) });
 });
 
 const changesOf = (before: unknown, after: unknown) =>

@@ -2,6 +2,7 @@ import { budgetIdOf } from "../../../findings/first-screen/budget-words.ts";
 import { type FailureRow, type FailureSurvey, judgedGoals } from "../../../result/ask/failures.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { hongbao } from "../../../result/text/command-text.ts";
+import { doubtsOnBudgets } from "../../../scenario/budgets/doubts-on-budgets.ts";
 import { flowText } from "../../../scenario/edit/flow-text.ts";
 import { allFailures, type Failure, surveyedFailures } from "../../../scenario/failures/catalogue.ts";
 import { reachOfSteps } from "../../../scenario/failures/reach.ts";
@@ -96,10 +97,14 @@ export async function repairedSurvey(trials: Trials, options: SurveyOptions): Pr
   const { findings, baselines, loaded } = await perform(trials, experimentsOf(plans), options);
   const asked = plans.filter(({ failure }) => wanted.has(failure.id));
   await testRecoveries(trials, experimentsOf(asked), findings, options);
+  const [doubt] = [
+    ...(scenario.doubts ?? []),
+    ...doubtsOnBudgets(scenario.budgets.filter(({ severity }) => severity === "error")),
+  ];
   const rows = asked.map(({ failure, tooEarly, experiments }) => {
     const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
     const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
-    const untested = scenario.doubts?.[0] ?? tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
+    const untested = doubt ?? tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
     return "why" in row || row.unused !== undefined || untested === undefined ? row : { ...row, untested };
   });
   const goals = baselines.flatMap(({ result }) => result.goals ?? []);

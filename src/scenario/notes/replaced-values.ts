@@ -1,5 +1,15 @@
 import { listText } from "../../result/text/listed.ts";
 import { childOf, keysOf, nodesIn, type SourceNode } from "../read/located.ts";
+import { wordAt } from "../read/merge.ts";
+
+/** Notes on the keys that a budget does not inherit, because it has another figure. */
+export function notesOnReplacedBudgets(tree: SourceNode | undefined): string[] {
+  return [...nodesIn(childOf(tree, "budgets"))].flatMap(([node]) => {
+    const lost = node.kind === "map" ? keysOf(node.replaces).filter((key) => !node.members.has(key)) : [];
+    if (lost.length === 0) return [];
+    return `budgets.${wordAt(node, "id")}: it has another figure than in the extended file, so it does not inherit ${listText(lost, 8)}. Repeat each key, or set it to null`;
+  });
+}
 
 /** Notes on servers that `extends` or `--set` has removed, although it only names other places. */
 export function notesOnReplacedServers(tree: SourceNode | undefined): string[] {
