@@ -69,14 +69,17 @@ function watchLags(world: World, idc: IdcDistrict): { part: string; take: () => 
   }, "look at lags");
   // Samples are taken in the middle of a second, because faults begin on whole seconds and have an effect only afterwards.
   if (fromMs + SAMPLE_MS / 2 <= endMs) idc.sim.at(fromMs + SAMPLE_MS / 2, handler);
-  return replicas.map(({ name, i }, at) => ({
+  return replicas.map(({ name, group, i }, at) => ({
     part: `${name}/${i}`,
     take: () => {
       const seen = samples[at] as number;
       const lag =
         seen === 0
           ? { meanMs: null, maxMs: null }
-          : { meanMs: (sumMs[at] as number) / seen, maxMs: maxMs[at] as number };
+          : {
+              meanMs: (sumMs[at] as number) / seen,
+              maxMs: Math.max(maxMs[at] as number, group.takePeakLagMs(i)),
+            };
       sumMs[at] = 0;
       maxMs[at] = 0;
       samples[at] = 0;

@@ -53,8 +53,9 @@ export class ReplicaFaults {
   }
 
   /** Follows a change of the places and paths. */
-  follow({ atMs, lost, unreachable, survivors, places }: ReplicaReach): void {
+  follow({ atMs, lost, unreachable, paused, survivors, places }: ReplicaReach): void {
     this.group.reroutePaths(places);
+    this.group.pauseReplicas(paused, atMs);
     if (survivors.length > 0 && survivors.length < this.survivors)
       this.group.keepOnlyReplicas(survivors, atMs);
     this.survivors = survivors.length;

@@ -13,6 +13,8 @@ export interface ReplicaReach {
   /** Replicas in lost campuses, and running replicas that the set's callers cannot reach. */
   readonly lost: readonly number[];
   readonly unreachable: readonly number[];
+  /** Replicas that are down while the set only pauses. */
+  readonly paused: readonly number[];
   /** Replicas whose campuses are present, or will be again. */
   readonly survivors: readonly number[];
   readonly places: CopyPlaces;
@@ -60,7 +62,8 @@ export function reachOfReplicas(params: Params, home: number): ReplicaReach[] {
       lost = where((at) => !paths.isUp(at, atMs));
     }
     const survivors = where((at) => paths.gone[at].periodsOf(0).some(({ toMs }) => toMs > atMs));
-    return { atMs, lost, unreachable, survivors, places: placesAt(params, callers, replicas, atMs) };
+    const paused = where((at) => isPaused && !paths.isUp(at, atMs));
+    return { atMs, lost, unreachable, paused, survivors, places: placesAt(params, callers, replicas, atMs) };
   });
 }
 

@@ -1,7 +1,7 @@
 import { range } from "d3-array";
 
-/** Number of writes before a failure that show how long a write is exposed. */
-const LAST_WRITES = 20;
+/** Number of writes before a failure that show how long a write is on its way. */
+export const LAST_WRITES = 20;
 
 /**
  * The longest time for which one of the last writes was acknowledged, but on no replica that survives a failure [ms]. The failure would have

@@ -20,8 +20,9 @@ import type { WriteLoss } from "./lost-writes.ts";
 import { nthSmallest } from "./nth-smallest.ts";
 import { type CopyLines, RemoteCopies } from "./remote-copies.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
-import { type GroupSlowdowns, Replicas } from "./replicas.ts";
+import { type Clock, type GroupSlowdowns, Replicas } from "./replicas.ts";
 import { type Recorder, Staleness } from "./staleness.ts";
+import type { UnsampledCopies } from "./unsampled-copies.ts";
 import { WriteReplication } from "./write-replication.ts";
 
 /** Distributions of the *legs*: the one-way times of a write, its acknowledgement, a read, and its reply. */
@@ -69,9 +70,11 @@ export interface ReplicaGroupOptions {
   /** Maximum number of stored writes; default 2^20. */
   versionsMax?: number;
   /** The simulated time, if reads and writes are computed ahead of it. */
-  clock?: { readonly now: number };
+  clock?: Clock;
   /** Corrects a leg for the calls of `slowReplica` that will come for all replicas during it. Needs `clock`. */
   slowdowns?: GroupSlowdowns | undefined;
+  /** Absent at scale 1/1. */
+  unsampled?: UnsampledCopies | undefined;
 }
 
 const DEFAULT_VERSIONS_MAX = 2 ** 20;
@@ -79,7 +82,7 @@ const DEFAULT_VERSIONS_MAX = 2 ** 20;
 const BACKLOG_MS = 1000;
 
 /**
- * Schedules no events: `write` and `read` return at once with the time of their response, or `NEVER` if too few replicas can be
+ * `write` and `read` schedule no events. They return at once with the time of their response, or `NEVER` if too few replicas can be
  * reached. The group stores no values. Each write gets a rising number, its *version*, and callers keep the newest version of
  * each key.
  */
@@ -101,7 +104,7 @@ export class ReplicaGroup {
   private readonly state: Replicas;
   private readonly replication: WriteReplication;
   private remoteCopies: RemoteCopies | undefined = undefined;
-  private readonly clock: { readonly now: number };
+  private readonly clock: Clock;
   private readonly readQuorum: number;
   /** Whether a primary orders the writes (discipline `log`). */
   private readonly isOrdered: boolean;
@@ -138,10 +141,11 @@ export class ReplicaGroup {
     this.stream = options.stream;
     this.sidesStream = options.sidesStream ?? options.stream;
     this.staleness = new Staleness(options.stalenessMs);
-    this.clock = options.clock ?? { now: NEVER };
+    this.clock = options.clock ?? { now: NEVER, callAt: () => undefined };
     this.state = new Replicas({
       clock: this.clock,
       slowdowns: options.slowdowns,
+      unsampled: options.unsampled,
       count: replicas,
       write,
       ordered: this.isOrdered,
@@ -320,6 +324,11 @@ export class ReplicaGroup {
     if (!this.state.isUp(replica)) this.state.restart(replica, nowMs);
   }
 
+  /** See `Replicas.pause`. */
+  pauseReplicas(replicas: readonly number[], nowMs: number): void {
+    this.state.pause(replicas, nowMs);
+  }
+
   /** Removes all other replicas permanently, with the writes that only they have. */
   keepOnlyReplicas(survivors: readonly number[], nowMs: number): void {
     this.state.keepOnly(survivors, nowMs);
@@ -405,6 +414,11 @@ export class ReplicaGroup {
   /** How far a replica is behind at `nowMs` [ms]: the age of the oldest acknowledged write that its reads miss. */
   lagOfMs(replica: number, nowMs: number): number {
     return this.state.lagMs(replica, nowMs);
+  }
+
+  /** The longest lag since the last call that samples can miss: only the end of a failure shows which writes were late, not lost [ms]. */
+  takePeakLagMs(replica: number): number {
+    return this.state.takePeakLagMs(replica);
   }
 
   /** The replicas whose writes wait in the backlog of a line. */

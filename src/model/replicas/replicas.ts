@@ -3,6 +3,7 @@ import { NEVER } from "../base/never.ts";
 import { exposureMs } from "./exposure.ts";
 import { type FailoverDelays, Leader } from "./leader.ts";
 import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
+import type { UnsampledCopies } from "./unsampled-copies.ts";
 import { APART, MISSED } from "./write-log.ts";
 
 /** The factor by which all replicas are slow at any time, and how long work therefore takes. */
@@ -11,13 +12,19 @@ export interface GroupSlowdowns {
   durationMs(startMs: number, normalMs: number): number;
 }
 
+export interface Clock {
+  readonly now: number;
+  callAt(atMs: number, call: () => void): void;
+}
+
 interface ReplicasOptions extends ReplicaLogsOptions {
   /** Number of answers before a write is acknowledged (W). */
   write: number;
   /** Time until another primary serves; default: none. */
   failover: FailoverDelays | undefined;
-  clock: { readonly now: number };
   slowdowns?: GroupSlowdowns | undefined;
+  clock: Clock;
+  unsampled: UnsampledCopies | undefined;
 }
 
 /**
@@ -26,7 +33,7 @@ interface ReplicasOptions extends ReplicaLogsOptions {
  * A replica that lost its disk does not answer until it is rebuilt from N - W + 1 others with intact disks. At least one of these has each
  * acknowledged write. With W = 1, all others are enough.
  *
- * The end of a detection needs no event. The voters change only with faults, so the first call after that time begins the election as of then.
+ * An election that no fault begins has an event, so that its time does not depend on who asks for the primary.
  */
 export class Replicas extends ReplicaLogs {
   /** By replica: the factor on its legs. */
@@ -42,7 +49,13 @@ export class Replicas extends ReplicaLogs {
   private readonly write: number;
   private readonly needsMajority: boolean;
   private readonly slowdowns: GroupSlowdowns | undefined;
-  private readonly clock: ReplicasOptions["clock"];
+  private readonly clock: Clock;
+  private readonly unsampled: UnsampledCopies | undefined;
+  /** The replicas that are down while their set only pauses, and the start of the pause [ms]. */
+  private paused: readonly number[] = [];
+  private pausedMs = NEVER;
+  /** By replica: its longest lag at the end of a pause or at the choice of a primary, since `takePeakLagMs` [ms]. */
+  private readonly peakLagMs: Float64Array;
   /** By replica: later arrivals do not count during a failover, because the primary had stopped sending [ms]. */
   private readonly receivesUntilMs: Float64Array;
 
@@ -53,6 +66,8 @@ export class Replicas extends ReplicaLogs {
     this.needsMajority = options.failover?.isDecidedOutside !== true;
     this.slowdowns = options.slowdowns;
     this.clock = options.clock;
+    this.unsampled = options.unsampled;
+    this.peakLagMs = new Float64Array(options.count);
     this.receivesUntilMs = new Float64Array(options.count).fill(NEVER);
     this.sides = new Sides(options.count);
     this.slowness = new Float64Array(options.count).fill(1);
@@ -165,20 +180,64 @@ export class Replicas extends ReplicaLogs {
     return leader.servesAt(nowMs) && this.sides.sideOf[leader.replica] === side ? leader.replica : -1;
   }
 
-  /** While no primary serves, a replica does not get the writes that were on their way to it. */
+  /** These replicas neither send nor receive, but nobody suspects them. An empty list ends the pause. */
+  pause(replicas: readonly number[], nowMs: number): void {
+    if (this.paused.length > 0) this.notePeakLags(this.keepers, nowMs);
+    else if (replicas.length > 0) {
+      this.pausedMs = nowMs;
+      this.unsampled?.draw();
+    }
+    this.paused = replicas;
+  }
+
   override lagMs(replica: number, nowMs: number): number {
-    const { log, leader } = this;
-    if (leader.replica < 0) this.electIfDue(nowMs);
-    if (leader.servesAt(nowMs)) return super.lagMs(replica, nowMs);
+    if (this.leader.replica < 0) this.electIfDue(nowMs);
+    return this.stoppedMs(replica, nowMs) === NEVER
+      ? super.lagMs(replica, nowMs)
+      : this.stalledLagMs(replica, this.keepers, nowMs);
+  }
+
+  takePeakLagMs(replica: number): number {
+    const peakMs = this.peakLagMs[replica];
+    this.peakLagMs[replica] = 0;
+    return peakMs;
+  }
+
+  private notePeakLags(keepers: readonly number[], nowMs: number): void {
+    for (let i = 0; i < this.count; i++)
+      if (this.stoppedMs(i, nowMs) < NEVER)
+        this.peakLagMs[i] = Math.max(this.peakLagMs[i], this.stalledLagMs(i, keepers, nowMs));
+  }
+
+  /** Since when a failover or a pause has held the writes that were on their way to a replica [ms]; `NEVER` if they flow. */
+  private stoppedMs(replica: number, nowMs: number): number {
+    const { leader, paused } = this;
+    if (!leader.servesAt(nowMs)) return leader.failedMs;
+    return paused.includes(replica) || (this.ordered && paused.includes(leader.replica))
+      ? this.pausedMs
+      : NEVER;
+  }
+
+  /** The replicas whose writes are expected to survive. */
+  private get keepers(): number[] {
+    if (!this.ordered) return range(this.count);
+    return this.leader.replica < 0 ? this.successors : [this.leader.replica];
+  }
+
+  /** The lag of a replica whose writes are held. A write that none of `keepers` has is about to be lost, and stops ageing. */
+  private stalledLagMs(replica: number, keepers: readonly number[], nowMs: number): number {
+    const { log } = this;
+    const stoppedMs = this.stoppedMs(replica, nowMs);
+    const untilMs = this.leader.servesAt(nowMs) ? stoppedMs : Math.min(nowMs, this.receivesUntilMs[replica]);
+    const unsampledMs = nowMs - (this.unsampled?.oldestMs(this, replica, keepers, stoppedMs) ?? NEVER);
     for (let version = log.tail; version < log.head; version++) {
       const acknowledgedMs = log.acknowledgedMs[log.at(version)];
-      if (acknowledgedMs > leader.failedMs) continue;
-      if (this.hasReceived(version, replica, nowMs) && this.isVisible(version, replica, nowMs)) continue;
-      // A write that is about to be lost stops ageing.
-      const isKept = this.successors.some((i) => this.hasReceived(version, i, nowMs));
-      return (isKept ? nowMs : leader.failedMs) - acknowledgedMs;
+      if (acknowledgedMs > stoppedMs) continue;
+      if (this.arrivalMs(version, replica) <= untilMs && this.isVisible(version, replica, nowMs)) continue;
+      const isKept = keepers.some((i) => this.hasReceived(version, i, nowMs));
+      return Math.max(unsampledMs, (isKept ? nowMs : stoppedMs) - acknowledgedMs);
     }
-    return 0;
+    return Math.max(unsampledMs, 0);
   }
 
   /** Ends the run. A primary that is still away counts as gone, with the writes that only it has. */
@@ -207,6 +266,10 @@ export class Replicas extends ReplicaLogs {
     if (leader.replica < 0) this.elect(nowMs);
   }
 
+  private scheduleElection(atMs: number): void {
+    this.clock.callAt(Math.max(atMs, this.clock.now), () => this.electIfDue(atMs));
+  }
+
   private endDetection(): void {
     this.leader.endDetection();
     this.elect(this.leader.detectedMs);
@@ -216,9 +279,14 @@ export class Replicas extends ReplicaLogs {
   private reviewLeader(nowMs: number): void {
     const { leader } = this;
     if (!this.ordered) return;
-    if (leader.isSuspected && this.mayLead(leader.previous, nowMs)) leader.resume(nowMs);
+    if (leader.isSuspected && this.mayLead(leader.previous, nowMs)) {
+      this.notePeakLags([leader.previous], nowMs);
+      leader.resume(nowMs);
+    }
     if (leader.replica >= 0 && !this.mayLead(leader.replica, nowMs)) {
       leader.lose(nowMs);
+      this.scheduleElection(leader.detectedMs);
+      this.unsampled?.draw();
       // An empty disk is rebuilt from several replicas.
       for (let i = 0; i < this.count; i++) this.receivesUntilMs[i] = this.isEmpty(i, nowMs) ? NEVER : nowMs;
     }
@@ -258,6 +326,7 @@ export class Replicas extends ReplicaLogs {
       best = i;
     }
     this.loseUnlessOn([best], nowMs);
+    this.notePeakLags([best], nowMs);
     this.markInStep(best, nowMs);
     // At another moment, another voter would have had the longest log.
     this.noteExposure(voters);
@@ -279,7 +348,16 @@ export class Replicas extends ReplicaLogs {
     return length;
   }
 
+  /** Whether the first replica is the failed primary, and has a write that is not simulated, which the second lacks. */
+  private hasUnsampledLead(replica: number, over: number): boolean {
+    const { unsampled, leader } = this;
+    if (unsampled === undefined || replica !== leader.previous || this.wiped[replica] === 1) return false;
+    return unsampled.oldestMs(this, over, [replica], leader.failedMs) < NEVER;
+  }
+
   private isBetter(replica: number, than: number, nowMs: number): boolean {
+    if (this.hasUnsampledLead(replica, than)) return true;
+    if (this.hasUnsampledLead(than, replica)) return false;
     const inStep = this.inStep(replica, nowMs);
     if (inStep !== this.inStep(than, nowMs)) return inStep;
     return this.lastArrivalMs[replica] < this.lastArrivalMs[than];
@@ -320,8 +398,9 @@ export class Replicas extends ReplicaLogs {
   private rebuild(replica: number, nowMs: number): void {
     const { count, write } = this;
     const sourcesMin = Math.max(1, Math.min(count - write + 1, count - 1));
-    if (!this.sides.isApart(replica) && this.countReachable(nowMs) >= sourcesMin)
-      this.catchUp(replica, nowMs);
+    if (this.sides.isApart(replica) || this.countReachable(nowMs) < sourcesMin) return;
+    this.catchUp(replica, nowMs);
+    this.scheduleElection(this.inStepMs[replica]);
   }
 
   /**

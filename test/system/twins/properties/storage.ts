@@ -110,11 +110,6 @@ export const storage: Property = {
       pairs: /crashReplica set=set-00 replica=2/,
       metrics: /lag/,
     },
-    {
-      why: "If a set only pauses, the writes that are on their way still arrive. Those of a database wait for its return.",
-      pairs: /loseIdc idc=a, 8 s/,
-      metrics: /lag/,
-    },
   ],
   pairs: () => [
     ...FAULTS.flatMap((event) => [pairOf(timed(event)), pairOf(timed(event, EVENT_START, 8))]),
