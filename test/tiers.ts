@@ -60,6 +60,7 @@ const SLOW = [
   "system/assumed/*",
   "bench/benches",
   "cli/advice-passes-check",
+  "cli/withheld-passes",
   "system/brokers/*",
   "analysis/capacity/order/cluster",
   "analysis/capacity/order/order",

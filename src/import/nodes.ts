@@ -4,6 +4,15 @@ import { type Manifest, partAt, partsIn } from "./manifests.ts";
 
 const CONTROL_PLANE = "node-role.kubernetes.io/control-plane";
 
+/** Taints of nodes that are down, or reserved for the cluster itself. Services may tolerate other taints. */
+const CLOSING_TAINTS = [
+  CONTROL_PLANE,
+  "node-role.kubernetes.io/master",
+  "CriticalAddonsOnly",
+  "node.kubernetes.io/not-ready",
+  "node.kubernetes.io/unreachable",
+];
+
 const nodesIn = (manifests: readonly Manifest[]) => manifests.filter(({ kind }) => kind === "Node");
 
 const coresOf = ({ status }: Manifest): number | undefined =>
@@ -19,6 +28,7 @@ export function coresOfNode(manifests: readonly Manifest[]): number | undefined 
 /** The cores of all nodes that accept pods; undefined if the files have none. In small clusters, the control plane accepts them, too. */
 export function coresOfAllNodes(manifests: readonly Manifest[]): number | undefined {
   const acceptsPods = ({ spec }: Manifest) =>
-    spec.unschedulable !== true && partsIn(spec.taints).every(({ key }) => key !== CONTROL_PLANE);
+    spec.unschedulable !== true &&
+    partsIn(spec.taints).every(({ key }) => !CLOSING_TAINTS.includes(String(key)));
   return sum(nodesIn(manifests).filter(acceptsPods), coresOf) || undefined;
 }

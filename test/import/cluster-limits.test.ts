@@ -78,3 +78,9 @@ test("a CPU limit is at least 10m, which the kubelet grants", async () => {
   const { text } = await importedShop({ pods: 1, resources: "limits: {cpu: 2m}", used: 0.003 });
   expect(scenarioOf(text, []).services?.web?.cores).toBe(0.01);
 });
+
+test("a node counts once, and not while it is down", async () => {
+  const down = `{kind: Node, metadata: {name: c}, spec: {taints: [{key: node.kubernetes.io/unreachable}]}, status: {allocatable: {cpu: 9}}}\n`;
+  const { text } = await importedShop({ resources: ONE_CORE, rest: NODES + NODES + down });
+  expect(scenarioOf(text, []).cluster?.cores).toBe(4);
+});

@@ -107,6 +107,8 @@ export async function findLimit(
   const broken = found.bracket === undefined ? [] : brokenBefore(tested, found.bracket);
   const first = found.bracket && firstSeen(tested, table, found.bracket);
   const isGrowing = found.bracket !== undefined && isMissedOnlyLater(tested, table, found.bracket);
+  // No budget is missed then, and the answer already says what the cluster lacks.
+  const isOfCluster = isGrowing && system?.clusterShortage !== undefined;
   const budgets = budgetsOf(tested, found, broken, first);
   const isDownwards = found.bracket !== undefined && found.bracket.bad < found.bracket.good;
   const next = budgets.find(({ id, breaks }) => breaks !== null && id !== first && !broken.includes(id));
@@ -133,15 +135,16 @@ export async function findLimit(
     ...(inside !== undefined && { inside: placeOf(span, inside) }),
     proven: proven === undefined ? null : { at: placeOf(span, proven.x), seeds: proven.seeds },
     ...(missed !== undefined && { missed: placeOf(span, missed) }),
-    first: first ?? null,
-    ...(isGrowing && { isGrowing }),
+    first: isOfCluster ? null : (first ?? null),
+    ...(isGrowing && !isOfCluster && { isGrowing }),
     next: next?.id ?? null,
     budgets,
     runs: tested.runs,
     notes: [
-      ...[...notes, ...overloads(tested, isDownwards ? tested.values.reverse() : tested.values)].map((note) =>
-        withUnit(note, axis, system),
-      ),
+      ...[
+        ...notes,
+        ...(isOfCluster ? [] : overloads(tested, isDownwards ? tested.values.reverse() : tested.values)),
+      ].map((note) => withUnit(note, axis, system)),
       ...(broken.length > 0
         ? [`the search ignores budgets that only warn. Missed before the limit: ${goalsText(broken)}`]
         : []),

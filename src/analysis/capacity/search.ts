@@ -3,6 +3,7 @@ import { type Bracket, bracketOf } from "../ask/limit/bracket.ts";
 import { LIMIT_SEEDS, type NoLimit, searchLimit } from "../ask/limit/search.ts";
 import type { SearchRuns } from "../ask/limit/tested.ts";
 import { SEEDS_MAX } from "../ask/trials/base-run.ts";
+import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { crossing, hasFigure } from "../experiment/excess.ts";
 import type { Guess } from "./guess-limit.ts";
 import { checkAt, PROOF_SEEDS, prove, TRIES } from "./proof.ts";
@@ -71,7 +72,7 @@ export async function search(
     // Beyond a gap, a value that passes promises nothing for those before it.
     ...(gap !== undefined ? { gap } : proven === undefined ? {} : { proven }),
     notes: [
-      ...(collapse
+      ...(collapse && !clusterShortageIn(tested.replications(collapse.x)).clusterShortage
         ? [
             {
               at: tested.span.text(collapse.x),

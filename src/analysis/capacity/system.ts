@@ -14,7 +14,7 @@ import type { SearchRuns } from "../ask/limit/tested.ts";
 import { overridesOf } from "../ask/trials/overrides.ts";
 import { answeredIn } from "../check/figures-of-runs.ts";
 import type { Window } from "../execute/task.ts";
-import { clusterShortageIn } from "./cluster-shortage.ts";
+import { clusterShortageIn } from "../experiment/cluster-shortage.ts";
 import { demandOf } from "./demand.ts";
 import { lostCampus } from "./failure-limits.ts";
 import { caveatAt, findingsOf } from "./findings.ts";
@@ -92,6 +92,7 @@ export async function systemOf(searching: SearchContext, limit: Limit): Promise<
   const atPeak = limit.peak ? { ...searching, trials: trialsIn(trials, limit.peak) } : searching;
   return {
     ...shortage,
+    ...(night?.doubts?.[0] !== undefined && { doubt: night.doubts[0] }),
     own,
     plan: planned,
     goals,

@@ -1,5 +1,7 @@
+import { group } from "d3-array";
 import type { Figure, Replication } from "../../result/figures/figure.ts";
 import { metricText } from "../../result/figures/metric-text.ts";
+import { unsettledIn } from "../../result/figures/unsettled.ts";
 import type { FinishedOutcome } from "../../result/sweep/finished-run.ts";
 import {
   SWEEP_FORMAT,
@@ -27,7 +29,12 @@ export async function tabulate(
   read: (job: string) => Promise<FinishedOutcome | undefined>,
 ): Promise<SweepResult> {
   const figures = new Map<string, SweepFigure>();
-  const points: { of: Map<string, PointFigure>; runs: SweepRun[]; own: ReadonlyMap<string, number>[] }[] = [];
+  const points: {
+    of: Map<string, PointFigure>;
+    unsettled: string | undefined;
+    runs: SweepRun[];
+    own: ReadonlyMap<string, number>[];
+  }[] = [];
   for (const point of plan.points) {
     const outcomes: (FinishedOutcome | undefined)[] = [];
     for (const job of point.jobs) outcomes.push(await read(job));
@@ -37,6 +44,7 @@ export async function tabulate(
     for (const replication of whole) addFigures(figures, replication);
     points.push({
       of: estimates(whole),
+      unsettled: whyUnsettled(whole),
       runs: outcomes.map((outcome, i) => runOf(plan.seeds[i] ?? "", point.jobs[i] ?? "", outcome)),
       own: outcomes.map((outcome) => ownValues(outcome)),
     });
@@ -49,8 +57,9 @@ export async function tabulate(
     complete: points.every(({ runs }) => runs.every(({ status }) => status === "done")),
     figures: all,
     points: points.map(
-      ({ of, runs, own }): SweepPoint => ({
+      ({ of, unsettled, runs, own }): SweepPoint => ({
         figures: all.map(({ id }) => of.get(id) ?? null),
+        ...(unsettled !== undefined && { unsettled }),
         runs: runs.map((run, i) => ({ ...run, figures: all.map(({ id }) => own[i]?.get(id) ?? null) })),
       }),
     ),
@@ -69,6 +78,11 @@ function addFigures(known: Map<string, SweepFigure>, { budgets, figures }: Repli
       const { id, unit, better } = figure;
       if (!known.has(id)) known.set(id, { id, text: metricText(figure), unit, better, budgeted });
     }
+}
+
+function whyUnsettled(replications: readonly Replication[]): string | undefined {
+  const figures = replications.flatMap(({ budgets }) => budgets);
+  return [...group(figures, ({ id }) => id).values()].flatMap((same) => unsettledIn(same)?.why ?? [])[0];
 }
 
 function allOf({ budgets, figures }: Replication): Map<string, Figure> {

@@ -30,9 +30,16 @@ export function measuredColumns(
   mappings: readonly string[],
   steps: readonly string[],
 ): MeasuredColumn[] {
+  const stepIn = (text: string) => bestMatch([text], steps).owners[0];
+  // A series is named by the label that differs. If that is a zone, its other labels have the request type.
+  const isUnnamed = !table.header?.cells.some(stepIn);
+  const withLabels = (column: TableColumn): TableColumn => {
+    const name = table.series?.get(column.index)?.name ?? "";
+    return isUnnamed && stepIn(name) !== undefined ? { ...column, name, plainName: name } : column;
+  };
   const columns = tableColumns(table)
     .filter(({ index, plainName }) => index !== table.timeColumn.index && plainName !== ALSO_TIME)
-    .map((column) => ({ ...column, ...figureNamed(column, steps) }));
+    .map((column) => ({ ...column, ...figureNamed(withLabels(column), steps) }));
   const isEmpty = ({ index }: TableColumn) => table.rows.every(({ cells }) => cells[index] === "");
   const holdsWords = (column: TableColumn) =>
     !isEmpty(column) &&
@@ -45,7 +52,6 @@ export function measuredColumns(
     table.rows[0]?.cells[column.index] !== "" &&
     (moments.length < table.rows.length || OWN_KEYS.includes(column.name));
   const keys = columns.filter(isKey);
-  const stepIn = (text: string) => bestMatch([text], steps).owners[0];
   const namesSteps = ({ index }: TableColumn) =>
     table.rows.some(({ cells }) => stepIn(cells[index] ?? "") !== undefined);
   const words = keys.find(namesSteps) ?? keys[0];
@@ -61,7 +67,7 @@ export function measuredColumns(
     return `${step} ${figureIn(figure, steps).word || (isGenericName(figure) ? "" : figure)}`.trim();
   };
   return inParts(
-    figures.map((column) => ({ column, named: nameOf(column) })),
+    figures.map((column) => ({ column: withLabels(column), named: nameOf(column) })),
     steps,
   ).flatMap((parts) =>
     [...bySubject].flatMap(([subject, rows]) => {

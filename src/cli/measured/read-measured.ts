@@ -95,7 +95,13 @@ export async function readMeasurement(
   const table = "requests" in read ? byPeriod(read, { ...run, steps }) : read;
   const { measuredColumns } = await import("./measured-columns.ts");
   const names = mappings.filter((text) => text.includes("=") || isForAllColumns(text));
-  return { file, columns: measuredColumns(table, names, steps), notes: table.notes ?? [], read };
+  const doubts = (read.doubts ?? []).map((doubt) => `${file}: ${doubt}`);
+  return {
+    file,
+    columns: measuredColumns(table, names, steps),
+    notes: [...(table.notes ?? []), ...doubts],
+    read,
+  };
 }
 
 /** The unit of a log's latencies in `--measured-as 'took [s]'`. */

@@ -65,6 +65,8 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       `It is undecided whether the budgets are met at ${figure} requests/s`,
       `${capitalised(plainText(needsSentence(rare, "would")))}.`,
     );
+  if (status === "none holds" && system.doubt !== undefined)
+    return answer("warn", "The limit is not known, because the input is ambiguous");
   if (status === "none holds")
     return answer(
       "bad",

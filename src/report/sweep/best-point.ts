@@ -99,16 +99,22 @@ export function bestOfSweep(result: SweepResult): Answer {
     );
   const budgets = figures.filter(({ budgeted }) => budgeted).length;
   const points = plan.points.length;
-  const keep = all.filter(({ broken }) => broken.length === 0).length;
+  const within = all.filter(({ broken }) => broken.length === 0);
+  const reasons = within.flatMap(({ at }) => result.points[at]?.unsettled ?? []);
+  const keep = within.length - reasons.length;
   const kept =
-    budgets === 0
+    budgets === 0 || (keep === 0 && reasons.length > 0)
       ? []
       : keep === 0
         ? [`No point meets all budgets; the best misses ${best.broken.length} of ${budgets}.`]
         : keep === points
           ? ["Every point meets all budgets."]
           : [`${keep} of ${points} points ${keep === 1 ? "meets" : "meet"} all budgets.`];
-  const isBad = budgets > 0 && keep === 0;
+  if (reasons[0] !== undefined)
+    kept.push(
+      `Budgets are undecided at ${reasons.length} of ${points} points: ${escapeControls(reasons[0])}.`,
+    );
+  const isBad = budgets > 0 && within.length === 0;
   const tone = isBad ? "bad" : "plain";
   if (best === worst)
     return { tone, headline: `Only one point has data: ${values(best.at)}.`, details: kept };
@@ -117,7 +123,7 @@ export function bestOfSweep(result: SweepResult): Answer {
   const against = `${nameText(first.text)}: ${figureText(first.b, first.unit, first.a)}, compared with ${figureText(first.a, first.unit, first.b)} at the worst point (${values(worst.at)}).`;
   const sure = isSure(result, all);
   return {
-    tone: isBad ? "bad" : sure ? "good" : "warn",
+    tone: isBad ? "bad" : sure && result.points[best.at]?.unsettled === undefined ? "good" : "warn",
     headline: `${sure ? "Best" : "Perhaps best"} for users: ${values(best.at)}.`,
     details: [...kept, against, ...(sure ? [] : [MORE_SEEDS])],
   };

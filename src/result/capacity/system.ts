@@ -65,6 +65,8 @@ export const systemSchema = z.strictObject({
   unlimited: z.array(z.strictObject({ name: z.string(), limits: z.array(z.string()) })).optional(),
   /** Harm that the met goals hide, as a clause that fits after "but". */
   caveat: z.string().optional(),
+  /** Why the input may have been misread, so that no load passes. */
+  doubt: z.string().optional(),
   /** What the nodes or a quota lack just beyond the limit, as a clause. */
   clusterShortage: z.string().optional(),
   /** The kinds of parts, in the order in which they are full. */

@@ -17,8 +17,8 @@ const STEPS_MIN = 8;
 export function unsettledIn(figures: readonly Figure[]): Figure["unsettled"] {
   const reasons = figures.flatMap(({ unsettled }) => unsettled ?? []);
   if (2 * reasons.length > figures.length) return reasons[0];
-  const forGood = reasons.find(({ isForGood }) => isForGood);
-  if (forGood !== undefined) return forGood;
+  const decisive = reasons.find(({ isForGood, isOfCluster }) => isForGood || isOfCluster);
+  if (decisive !== undefined) return decisive;
   const names = new Set(figures.flatMap(({ waits = [] }) => waits.map(({ of }) => of)));
   for (const name of names) {
     const waits = figures.flatMap(({ waits = [] }) => waits.filter(({ of }) => of === name));

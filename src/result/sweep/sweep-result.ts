@@ -73,6 +73,8 @@ export const sweepResultSchema = z.strictObject({
     z.strictObject({
       /** The values in the order of `figures` above; null if a point has none. Bounds are a 95 % interval, and null with one seed. */
       figures: z.array(z.strictObject({ estimate: z.number(), low: bound, high: bound }).nullable()),
+      /** Why a budget cannot pass at this point, however good its figure is. */
+      unsettled: z.string().optional(),
       runs: z.array(
         z.strictObject({
           seed: z.string(),

@@ -188,10 +188,14 @@ const TOTAL = new RegExp(
  */
 function withoutTotals(table: DataTable, above: readonly TableRow[]): DataTable {
   const { rows, file } = table;
+  const time = rows[0]?.cells.findIndex(isTime) ?? -1;
   const last = rows.findLastIndex(({ cells }) => {
     const [first = "", ...others] = cells.filter((cell) => cell !== "");
     const isRemark = cells.length > 1 && others.length === 0 && first === cells[0] && !isValue(first);
-    return !isRemark && !TOTAL.test(first);
+    if (isRemark || TOTAL.test(cells[time] ?? "")) return false;
+    // A total that several times have is a series.
+    const isOfOtherTime = (row: TableRow) => row.cells.includes(first) && row.cells[time] !== cells[time];
+    return !TOTAL.test(first) || (isTime(cells[time] ?? "") && rows.some(isOfOtherTime));
   });
   const leftOut = [...above, ...(last < 0 ? [] : rows.slice(last + 1))];
   if (leftOut.length === 0) return table;

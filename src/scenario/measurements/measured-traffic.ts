@@ -22,7 +22,7 @@ import {
 import { rowsOfRequest, totalsOrParts } from "./table-rows.ts";
 import { noTimesError, type TimedTable } from "./timed-table.ts";
 import { type ColumnSelection, columnsToRead, isOfRequests, USER_COUNT } from "./traffic-columns.ts";
-import { statisticDoubts, unitDoubts, unnamedDoubt } from "./traffic-doubts.ts";
+import { soleTypeDoubts, statisticDoubts, unitDoubts, unnamedDoubt } from "./traffic-doubts.ts";
 import { unitMeasure } from "./unit-word.ts";
 
 /** The unit of traffic in a file: a rate, a number of requests in each row, or each row as a request. */
@@ -317,8 +317,10 @@ export function trafficInLog(
   const { requests, file } = log;
   const named = isChosen ? undefined : requests.called(name);
   const rowShare = isChosen ? 1 : requests.rowShare(name);
-  if (named !== undefined)
-    return { rates: secondsOf(named), notes: notesOnRequests(log, named, name), doubts: [], rowShare };
+  if (named !== undefined) {
+    const doubts = others.length > 0 || requests.hasLabel(name) ? [] : soleTypeDoubts(rowShare);
+    return { rates: secondsOf(named), notes: notesOnRequests(log, named, name), doubts, rowShare };
+  }
   const other = isChosen ? undefined : others.find((word) => requests.called(word) !== undefined);
   const isClear = isChosen || (other === undefined && !isShared);
   if (isClear || requests.mentioned.has(name)) {

@@ -75,7 +75,7 @@ export function readMeasured<Counts>(
   return { ...local, doubts: [...(local.doubts ?? []), doubt] };
 }
 
-function overlapsRun<Counts>(read: Measured<Counts>, { lengthMs }: Clock): boolean {
+export function overlapsRun<Counts>(read: Measured<Counts>, { lengthMs }: Clock): boolean {
   if (!("zone" in read)) return false;
   if ("requests" in read) return read.toMs >= 0 && read.fromMs < lengthMs;
   const periods = rowPeriods([...new Set(read.atMs)], read.isBefore);

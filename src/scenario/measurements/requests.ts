@@ -177,6 +177,12 @@ export class CountedRequests<Counts> {
     return tallies && countsOf(tallies);
   }
 
+  /** Whether a label is just this name, and not a path or a text that contains it. */
+  hasLabel(word: string): boolean {
+    const tallies = this.named.get(word);
+    return tallies?.primary.rank === 0 || tallies?.secondary.rank === 0;
+  }
+
   /** Counts of the requests that belong to no request type. */
   get rest(): Counts | undefined {
     return countsOf(this.free);

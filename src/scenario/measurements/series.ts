@@ -132,7 +132,7 @@ const ROWS_MIN = 5;
 function isRunningTotal(name: string, values: readonly number[], isRate: boolean): boolean {
   const isCounter = /^[\w:]+_(?:total|sum|bucket|seconds_count)(?:\{.*\})?$/.test(name);
   const isTotal =
-    (!isRate || splitUnit(name).unit === "each") &&
+    (!isRate || splitUnit(name).unit === "each" || /[ck]umul|running total|since start/i.test(name)) &&
     /(?:^|[^a-z])(?:total|cumulative|cumulated|running|since start|kumuliert|gesamt|cumulé|acumulad[oa])(?![a-z])/i.test(
       name,
     );

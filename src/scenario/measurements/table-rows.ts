@@ -45,13 +45,14 @@ export function rowsOfRequest(table: TimedTable, word: string, types: RequestTyp
   return { table: rowsWhere(table, isOwn), isNamed: true, hasOthers };
 }
 
-/** Keeps either the rows of totals, if most times have one, or their parts. */
+/** Keeps either the rows of totals, if the first, the last and most other times have one, or their parts. */
 export function totalsOrParts(table: TimedTable): TimedTable {
   const { rows, atMs } = table;
   const levels = rows.map(({ cells }) => cells.filter(isTotalLabel).length);
   const [lowest, highest] = [min(levels), max(levels)];
   if (lowest === highest) return table;
   const summed = new Set(range(rows.length).flatMap((i) => (levels[i] === highest ? [atMs[i]] : [])));
-  const level = 2 * summed.size > new Set(atMs).size ? highest : lowest;
+  const level =
+    summed.has(atMs[0]) && summed.has(atMs.at(-1)) && 2 * summed.size > new Set(atMs).size ? highest : lowest;
   return rowsWhere(table, (i) => levels[i] === level);
 }

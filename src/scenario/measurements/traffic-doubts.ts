@@ -1,4 +1,5 @@
 import { median } from "d3-array";
+import { percentText } from "../../result/number-text.ts";
 import { quoted } from "../read/located.ts";
 import type { TableColumn } from "./column.ts";
 import type { SeriesOver } from "./series.ts";
@@ -7,6 +8,17 @@ import { unitMeasure } from "./unit-word.ts";
 
 export const unnamedDoubt = (key: "rows" | "column"): string =>
   `the file has no ${key} of its own for this request type: set "${key}" next to "file"`;
+
+/** A name may occur in less than this share of the paths by accident. */
+const STRAY_SHARE = 0.1;
+
+/** A doubt if the only request type names few rows of a log: `page` may stand for all of them, although one is "/blog/page/2". */
+export function soleTypeDoubts(rowShare: number): string[] {
+  if (rowShare >= STRAY_SHARE) return [];
+  return [
+    `the only request type reads just the ${percentText(rowShare)} of the rows that contain its name: set "rows" next to "file" to confirm that, or rename the type to read all rows`,
+  ];
+}
 
 /** A doubt if the scenario's unit gives other rates than the unit that the file states. */
 export function unitDoubts(column: TableColumn, unit: string | undefined, read: SeriesOver): string[] {

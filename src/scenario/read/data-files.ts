@@ -203,8 +203,11 @@ class DataReader {
         ? keysOf(value)
         : [];
     });
+    const { requests } = customNamesOf(this.tree);
+    // The defaults add the gala's `shake` and `send`, which must not take "/mail/send" from another system's `mail`.
+    const rivals = others.filter(([, { value }]) => !requests.includes(step) || childOf(value, "file"));
     // Without duplicates, all requests have the same names, so that a log is read once for all of them.
-    const names = new Set([...others.map(([name]) => name), ...customNamesOf(this.tree).requests]);
+    const names = new Set([...rivals.map(([name]) => name), ...requests]);
     return {
       clock: this.clock,
       regions: regionIds(this.tree),

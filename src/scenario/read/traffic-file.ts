@@ -10,7 +10,7 @@ import {
   trafficInLog,
 } from "../measurements/measured-traffic.ts";
 import { mergeRates } from "../measurements/merge-rates.ts";
-import { type DataText, type RequestLog, readMeasured } from "../measurements/read-requests.ts";
+import { type DataText, overlapsRun, type RequestLog, readMeasured } from "../measurements/read-requests.ts";
 import type { RequestTypes } from "../measurements/requests.ts";
 import type { Period } from "../measurements/spans.ts";
 import type { TableError, WrongMember } from "../measurements/table.ts";
@@ -122,8 +122,7 @@ export function withTraffic(
       const [from = 0, to = 0] =
         "requests" in table ? [table.fromMs, table.toMs] : [rates[0]?.from, rates.at(-1)?.to];
       const isFileInRun =
-        (options.at !== undefined && rows !== undefined) ||
-        ("requests" in table && rowShare < 1 && from < clock.lengthMs && to >= 0);
+        (options.at !== undefined && rows !== undefined) || (rowShare < 1 && overlapsRun(table, clock));
       if (!isFileInRun) return { member: "file", problem: outsideRun(from, to, clock) };
       doubts.push(
         'none of its rows is within the run: change "rows", or "at", which is the time of the first row of the whole file',

@@ -7,6 +7,7 @@ import { flowText } from "../../../scenario/edit/flow-text.ts";
 import { allFailures, type Failure, surveyedFailures } from "../../../scenario/failures/catalogue.ts";
 import { reachOfSteps } from "../../../scenario/failures/reach.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
 import { type FailureExperiment, repairedExperiment, setWithGoals } from "../../experiment/failure.ts";
 import { LastingPlanner } from "../../experiment/lasting.ts";
 import { Peaks, tooEarlyText } from "../../experiment/peaks.ts";
@@ -94,7 +95,7 @@ export async function repairedSurvey(trials: Trials, options: SurveyOptions): Pr
     };
   });
   const experimentsOf = (some: typeof plans) => some.flatMap(({ experiments }) => experiments);
-  const { findings, baselines, loaded } = await perform(trials, experimentsOf(plans), options);
+  const { findings, baselines, loaded, shortages } = await perform(trials, experimentsOf(plans), options);
   const asked = plans.filter(({ failure }) => wanted.has(failure.id));
   await testRecoveries(trials, experimentsOf(asked), findings, options);
   const [doubt] = [
@@ -104,7 +105,8 @@ export async function repairedSurvey(trials: Trials, options: SurveyOptions): Pr
   const rows = asked.map(({ failure, tooEarly, experiments }) => {
     const found = experiments.map((experiment) => rowOf(trials, experiment, findings, options));
     const row = found.find((one) => "why" in one) ?? worstRow(found.filter((one) => "verdict" in one));
-    const untested = doubt ?? tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
+    const untested =
+      doubt ?? shortages.get(failure.id) ?? tooEarly ?? (loaded.has(failure.id) ? undefined : TOO_FEW);
     return "why" in row || row.unused !== undefined || untested === undefined ? row : { ...row, untested };
   });
   const goals = baselines.flatMap(({ result }) => result.goals ?? []);
@@ -144,6 +146,7 @@ async function perform(
   const baselines = new Map<string, FinishedRun | string>();
   const findings: Findings = new Map();
   const loaded = new Set<string>();
+  const shortages = new Map<string, string>();
   const find = async (experiment: FailureExperiment) => {
     const { timing, baseline, broken, unused } = experiment;
     const key = JSON.stringify([timing, baseline.k]);
@@ -153,12 +156,20 @@ async function perform(
     if (stepsWithTraffic(usual.result).length === 0) return "no request arrives at that time";
     if (hasRequests(experiment, usual, reach)) loaded.add(experiment.failure.id);
     const run = unused ? usual : await completeRun(trials, broken);
-    return typeof run === "string" ? run : effectsOf(experiment, run, usual, reach);
+    if (typeof run === "string") return run;
+    const { clusterShortage } = clusterShortageIn([usual.replication, run.replication]);
+    if (clusterShortage !== undefined) shortages.set(experiment.failure.id, clusterShortage);
+    return effectsOf(experiment, run, usual, reach);
   };
   // One after another, because the results of a large system do not fit into memory together.
   for (const experiment of experiments)
     findings.set(keyOf(experiment), experiment.tooLarge ?? (await find(experiment)));
-  return { findings, loaded, baselines: [...baselines.values()].filter((run) => typeof run !== "string") };
+  return {
+    findings,
+    loaded,
+    shortages,
+    baselines: [...baselines.values()].filter((run) => typeof run !== "string"),
+  };
 }
 
 /** A long backlog looks like a system that stays down, so a longer run follows each such failure. */

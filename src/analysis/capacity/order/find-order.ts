@@ -15,7 +15,7 @@ import { curvesOf } from "../../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import type { Trials } from "../../ask/trials/trials.ts";
 import type { Window } from "../../execute/task.ts";
-import { clusterShortageIn } from "../cluster-shortage.ts";
+import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
 import { demandOf } from "../demand.ts";
 import { goalsOf } from "../findings.ts";
 import { partName } from "../parts-full.ts";

@@ -1,7 +1,7 @@
 import { min } from "d3-array";
 import type { Purpose } from "../../../result/capacity/order.ts";
 import { InputError } from "../../../scenario/input-error.ts";
-import { clusterShortageIn } from "../cluster-shortage.ts";
+import { clusterShortageIn } from "../../experiment/cluster-shortage.ts";
 import { type Case, type CaseSimulator, type Outcome, PLANNED } from "./cases.ts";
 import { takenRungs, withFullAnswers } from "./full-answers.ts";
 import { countIn, type Layout, type Layouts, withCounts } from "./layout.ts";

@@ -1,0 +1,78 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { afterAll, describe, expect, test } from "vitest";
+import { lazyEngine } from "../../src/cli/lazy-engine.ts";
+import { main } from "../../src/cli/main.ts";
+import type { Figure } from "../../src/result/figures/figure.ts";
+import { unsettledIn } from "../../src/result/figures/unsettled.ts";
+import { fakeTerminal } from "./fake-terminal.ts";
+
+const folder = mkdtempSync(join(tmpdir(), "hongbao-withheld-"));
+afterAll(() => rmSync(folder, { recursive: true }));
+
+/** It keeps two cores busy. */
+const SHOP = `version: 1
+name: shop
+defaults: neutral
+run: {to: 30s}
+client: {retries: 0}
+traffic: {get: {background: [{rate: 20/s}]}}
+requests: {get: {does: [call: web]}}
+services: {web: {servers: 4, cores: 2, threads: 20, does: [logic: 100ms]}}`;
+const UP = "budgets: [{id: up, figure: availability, min: 70%}]";
+
+async function hongbao(command: string, lines: readonly string[], ...flags: string[]) {
+  const file = join(folder, "shop.yaml");
+  writeFileSync(file, [SHOP, ...lines].join("\n"));
+  const terminal = fakeTerminal();
+  const code = await main([...command.split(" "), file, "--workers", "1", ...flags], terminal, lazyEngine);
+  return { code, stdout: terminal.printed.stdout };
+}
+
+describe.each([
+  ["cluster: {cores: 8}", 0],
+  ["cluster: {cores: 1}", 3],
+  ["doubts: [unclear]", 3],
+])("%s", (line, code) => {
+  test("the failure gate passes only on clear input that fits its cluster", async () => {
+    expect(await hongbao("check", [line, "failures: {contain: [server/web/down]}"])).toMatchObject({ code });
+  });
+
+  test("so does a limit on an increase", async () => {
+    const lines = [line, "budgets: [{id: fast, figure: meanLatency, step: get, maxIncrease: 50%}]"];
+    const baseline = join(mkdtempSync(join(folder, "baseline-")), "baseline.json");
+    await hongbao("baseline write", lines, "--out", baseline);
+    expect(await hongbao("baseline check", lines, "--baseline", baseline)).toMatchObject({ code });
+  });
+
+  test("so do the points of a sweep", async () => {
+    const flags = [
+      "--vary",
+      "services.web.servers=4,5",
+      "--seeds",
+      "1",
+      "--out",
+      mkdtempSync(join(folder, "sweep-")),
+    ];
+    const { stdout } = await hongbao("sweep", [line, UP], ...flags);
+    expect([/meets? all/.test(stdout), /unclear|cluster\.cores/.test(stdout)]).toEqual([
+      code === 0,
+      code !== 0,
+    ]);
+  });
+});
+
+test("one run that exceeds its cluster withholds the pass of all seeds", () => {
+  const unsettled = { why: "full", endless: false, isOfCluster: true };
+  expect(unsettledIn([{}, {}, { unsettled }] as Figure[])).toEqual(unsettled);
+});
+
+test("capacity stops at the cores of the nodes, says so once, and blames no budget", async () => {
+  const out = join(folder, "capacity");
+  const { stdout } = await hongbao("capacity", ["cluster: {cores: 4}", UP], "--out", out);
+  const { proven, first, isGrowing } = JSON.parse(readFileSync(join(out, "capacity.json"), "utf8"));
+  expect(proven.at.number).toBeGreaterThan(1.6);
+  expect(proven.at.number).toBeLessThan(2);
+  expect([first, isGrowing, stdout.match(/cluster\.cores/g)?.length]).toEqual([null, undefined, 1]);
+});
