@@ -30,6 +30,9 @@ import { parseYaml } from "./parse-yaml.ts";
 
 type Schema = z.core.$ZodType;
 
+/** Begins the place of each value that an override wrote. */
+const FLAG = "--set";
+
 /** Applies each `path=value` to the tree, in the order given. Giving a path twice is an error. */
 export function withOverrides(
   root: SourceNode,
@@ -40,7 +43,7 @@ export function withOverrides(
   const seen = new Set<string>();
   let node = root;
   for (const override of overrides) {
-    const at: Place = { file: `--set ${shortened(override)}` };
+    const at: Place = { file: `${FLAG} ${shortened(override)}` };
     const equals = override.indexOf("=");
     const path = override.slice(0, Math.max(0, equals));
     if (path === "") problems.push(bad(at, "", `"${override}"`, "path=value"));
@@ -183,14 +186,18 @@ function serversBeside(place: string, servers: SourceNode, root: SourceNode): Lo
   const contains = (id: string, campus: string): boolean => {
     const region =
       regions.kind === "list" ? regions.items.find((item) => wordAt(item, "id") === id) : undefined;
-    return [...nodesIn(childOf(region, "campuses"))].some(
-      ([node]) => node.kind === "scalar" && node.text === campus,
-    );
+    return hasWord(childOf(region, "campuses"), campus);
   };
   const overlaps = (other: string) => other !== place && (contains(other, place) || contains(place, other));
-  const members = new Map([...servers.members].filter(([other]) => !overlaps(other)));
+  // An earlier override may have replaced the regions, and with them the places that the file names.
+  const isGone = (other: string) =>
+    regions.at.file.startsWith(FLAG) && !regions.at.byDefault && !hasWord(regions, other);
+  const members = new Map([...servers.members].filter(([other]) => !overlaps(other) && !isGone(other)));
   return members.size === servers.members.size ? servers : { ...servers, members, replaces: servers };
 }
+
+const hasWord = (tree: SourceNode | undefined, word: string): boolean =>
+  [...nodesIn(tree)].some(([node]) => node.kind === "scalar" && node.text === word);
 
 /** The part of a value that stays when one of its keys is set: nothing of a single value, or of a distribution of another kind. */
 function keptBeside(key: string, node: SourceNode, schema: Schema | undefined): LocatedMap {
