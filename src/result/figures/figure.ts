@@ -108,6 +108,8 @@ export const figureSchema = z.strictObject({
   hasStoppedQueue: z.literal(true).optional(),
   /** Why a good value proves nothing: a fault in this period acts on no part, or the figure cannot move in this scenario. */
   untested: z.string().optional(),
+  /** Set if a backlog outlasts the run, so that its age is only a lower bound. */
+  isCutByDrain: z.literal(true).optional(),
   /** The kind of request that misses the limit by far, although all kinds together meet it, and its value. */
   alone: z.strictObject({ step: z.string(), value: z.number() }).optional(),
   /** If this run meets the budget: the assumptions on which that depends. */

@@ -221,11 +221,14 @@ const backlog = (max: string | undefined, serviceTime = "30s", servers = "3") =>
     queues: `{allowedLag: 5s, mails: {consumers: 1, failure: 0%, serviceTime: ${serviceTime}}}`,
   });
 
-test("a backlog that outlasts the drain hides no increase", async () => {
-  const verdictOn = async (a: string, b: string) =>
-    (await compared(backlog(undefined, a), backlog(undefined, b))).verdicts?.[0]?.verdict;
-  expect([await verdictOn("30s", "90s"), await verdictOn("2s", "1s")]).toEqual(["undecided", "pass"]);
-});
+test.each([undefined, "10s"])(
+  "a backlog that outlasts the drain hides no increase, with the maximum %s",
+  async (max) => {
+    const verdictOn = async (a: string, b: string) =>
+      (await compared(backlog(max, a), backlog(max, b))).verdicts?.find(({ change }) => change)?.verdict;
+    expect([await verdictOn("30s", "90s"), await verdictOn("2s", "1s")]).toEqual(["no data", "pass"]);
+  },
+);
 
 test("an age limit that lengthens the drain does so on both sides", async () => {
   const { figures } = await compared(backlog("30min"), backlog("10s", "30s", "4"));

@@ -144,6 +144,8 @@ function whyUnmeasured(figures: IncreaseLimit["figures"]): string | undefined {
     return "a run ended before the recovery, so the increase is unknown";
   if (figures.some(({ hasStoppedQueue }) => hasStoppedQueue))
     return `${STOPPED_QUEUE}, so the increase is unknown`;
+  if (figures.some(({ isCutByDrain }) => isCutByDrain))
+    return "a backlog outlasts the run, so the increase is unknown. Lengthen run.drain";
   const slices = judgeable(mergedSlicesOf(figures), figure);
   const { samples = 0, unanswered = 0, value = 0 } = slices[decisive(slices, figure)?.at ?? -1] ?? {};
   if (figures.some(({ lostCountAsMs: ms }) => ms !== undefined && (badSlices === 0 || value >= ms)))
