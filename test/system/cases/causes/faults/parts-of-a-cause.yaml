@@ -15,7 +15,7 @@ traffic:
   reserve:
     background: [{from: "08:00", to: "08:04", rate: 2/s}]
     rounds: [{name: drop, at: "08:00:30", frames: [{after: 0s, rate: 60/s}, {after: 60s, rate: 5/s}]}]
-items: {seats: {count: 2, stock: 400, hold: 40s}}
+items: {seats: {count: 2, stock: 400, hold: 20s}}
 partners: {psp: {serviceTime: 800ms, connections: 10, timeout: 4s}}
 services:
   shop: {servers: 2, threads: 30, cores: 2, does: {reserve: [logic: 10ms, take: seats], pay: [logic: 10ms, call: psp, keep: seats]}}
