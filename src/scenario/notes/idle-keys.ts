@@ -209,7 +209,9 @@ function notesOnCallTimeout(scenario: Scenario, tree: SourceNode): string[] {
   ];
 }
 
-function notesOnReadFallback({ sets: { storage } }: Scenario, tree: SourceNode): string[] {
+function notesOnReadFallback({ defaults, sets: { storage } }: Scenario, tree: SourceNode): string[] {
+  // The gala's file spells out this default, and other files inherit it.
+  if (defaults !== "neutral" && storage.readFallback === "primary") return [];
   const key = "sets.storage.readFallback";
   if ((storage.mode === "leader" && storage.read > 1) || !isWritten(nodeAt(tree, key.split(".")))) return [];
   return [
