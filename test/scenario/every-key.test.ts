@@ -269,6 +269,7 @@ const OTHERWISE: Readonly<Record<string, { when: string; text?: string }>> = {
   "services.front.health.restart": { when: "a running server fails its checks" },
   "services.store.health.restart": { when: "a running server fails its checks", text: FROZEN },
   "services.store.scaling.replaceAfter": { when: "a server stays lost", text: REPLACED },
+  "sets.health.ramp": { when: "a set is unmasked while orders are created", text: MASKED },
   "sets.health.rampFrom": { when: "a set is unmasked while orders are created" },
   "services.store.overload.threshold": { when: "a flood" },
   "services.store.overload.window": { when: "a flood" },

@@ -4,7 +4,7 @@ import type { DataText } from "../measurements/read-requests.ts";
 import type { Problem } from "../problem.ts";
 import { remember } from "../remember.ts";
 import { DISK, type Disk, type FileBytes } from "./disk.ts";
-import type { ParsedYaml } from "./parse-yaml.ts";
+import type { ParsedYaml } from "./parsed-yaml.ts";
 import { PART_BYTES } from "./read-parts.ts";
 import type { ReadTraffic } from "./traffic-file.ts";
 

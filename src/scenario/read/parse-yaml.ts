@@ -19,6 +19,7 @@ import type { Problem, ProblemKind } from "../problem.ts";
 import { unitOfBoth } from "../units/unit.ts";
 import { type LocatedMember, type LocatedScalar, type Place, quoted, type SourceNode } from "./located.ts";
 import { oddSign, TAB_INDENT, trimBlanks, withPlainBlanks, withPlainSigns } from "./odd-text.ts";
+import type { ParsedYaml } from "./parsed-yaml.ts";
 import { depthOf } from "./yaml-depth.ts";
 import { slipAt } from "./yaml-slips.ts";
 
@@ -28,12 +29,6 @@ const DEPTH_MAX = 60;
 /** Limit for the recursive parser. At some thousands of levels, Node.js runs out of stack and exits without an error. */
 const PARSED_DEPTH_MAX = 1000;
 const TOO_DEEP = `it is nested more than ${DEPTH_MAX} deep`;
-
-/** The tree of a file, if it could be read, and its YAML errors. */
-export interface ParsedYaml {
-  node?: SourceNode;
-  problems: Problem[];
-}
 
 /**
  * Reads YAML 1.2 or JSON into a tree that keeps all positions. Merge keys (<<) are resolved. Keys that start with x- are
