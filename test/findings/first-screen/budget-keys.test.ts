@@ -8,7 +8,7 @@ import { budgetsSchema } from "../../../src/scenario/parts/budgets.ts";
 import { smallNight } from "../../system/laws/small-night.ts";
 
 /** Keys that say how strictly a figure is judged, not what it measures. How errors count is said only if a run has errors. */
-const OF_JUDGING = /^(id|figure|max.*|min|severity|confidence|samples|errors)$/;
+const OF_JUDGING = /^(id|figure|max.*|min|severity|confidence|samples|doubt|errors)$/;
 
 /** Figures of a scenario's own queues and items, whose only key of their own is their name. */
 const OF_OWN_PARTS = ["lateRecords", "allRight", "wrongRecords", "soldOut", "lapsed"];
