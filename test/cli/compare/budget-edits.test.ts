@@ -48,6 +48,7 @@ const EDITS: [id: string, Keys][] = [
   ["fast", { slices: "{each: 10s}" }],
   ["fast", { samples: "1000" }],
   ["fast", { confidence: "90%" }],
+  ["fast", { doubt: "unclear" }],
   ["mean", { max: "1min" }],
   ["mean", { min: "1ms" }],
   ["mean", { max: undefined, maxIncrease: "5%" }],
