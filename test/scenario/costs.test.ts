@@ -71,3 +71,31 @@ costs: {serviceServer: 80 €/month}`;
     billOf(load(`version: 1\nname: scaled\ndefaults: neutral\nrun: {to: 10s}\n${services}`))?.total,
   ).toBe(12 * 80);
 });
+
+test("Carrier bandwidth is billed in both directions, for each carrier in each region.", () => {
+  const carriers = `carriers:
+  uplink: {bandwidth: 1Gbps}
+  downlink: {bandwidth: 2Gbps}
+  entries: [{id: x, wifi: 50%, cellular: 50%}, {id: y, wifi: 50%, cellular: 50%, downlink: {bandwidth: 5Gbps}}]
+costs: {carrierBandwidth: 100 €/Gbps/month}`;
+  expect(billOf(load(small(`${LAYOUT}${carriers}`)))?.total).toBe(2 * (1 + 2 + 1 + 5) * 100);
+});
+
+test.each([
+  ["consumers: 5", 15],
+  ["consumers: 5, partitions: 2", 15],
+  ["consumers: {all: 5}", 5],
+  ["consumers: none", 0],
+  ["consumers: none, partitions: 2", 0],
+])("A queue of three sets with {%s} is billed for %i consumers.", (queue, count) => {
+  const scenario = load(`version: 1
+name: queue
+defaults: neutral
+run: {to: 10s}
+sets: {count: 3}
+traffic: {page: {background: [{rate: 1/s}]}}
+requests: {page: {does: [write: 1, publish: jobs]}}
+queues: {jobs: {${queue}}}
+costs: {consumer: 10 €/month}`);
+  expect(billOf(scenario)?.total ?? 0).toBe(10 * count);
+});

@@ -5,15 +5,22 @@ import { withWrittenServices } from "../../result/service-key.ts";
 import { byKind } from "../by-kind.ts";
 import { setCount } from "../names.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
+import { queuesByName } from "../parts/queues.ts";
 import type { AnyScenario, Scenario } from "../scenario.ts";
 import { serverCount } from "../services/work.ts";
 import type { Price } from "../units/price.ts";
+import { NO_LIMIT } from "../units/unit.ts";
 import { placesAt } from "./places-at.ts";
 
 /** The cost of a scenario's parts; undefined if it has no prices. */
 export function billOf(scenario: AnyScenario): Bill | undefined {
   const parts = byKind<AnyScenario, Part[]>(scenario, {
-    architecture: (architecture) => [...partsOf(architecture), ...instancesIn(architecture)],
+    architecture: (architecture) => [
+      ...partsOf(architecture),
+      ...instancesIn(architecture),
+      ...carrierLinksIn(architecture),
+      ...consumersIn(architecture),
+    ],
     lab: ({ stations }) =>
       stations.map(({ id, servers, copies, price }) => ({
         of: `servers of ${id}`,
@@ -62,4 +69,28 @@ function partsOf(scenario: Scenario): Part[] {
 function instancesIn({ databases = {}, costs }: Scenario): Part[] {
   const count = sum(Object.values(databases), ({ replicas }) => 1 + replicas.length);
   return count === 0 ? [] : [{ of: "instances of databases", count, price: costs?.databaseInstance }];
+}
+
+function carrierLinksIn(scenario: Scenario): Part[] {
+  const { carriers, regions, costs } = scenario;
+  if (!effectsIn(scenario)("carriers")) return [];
+  const inRegion = sum(
+    carriers.entries,
+    ({ uplink = carriers.uplink, downlink = carriers.downlink }) => uplink.bandwidth + downlink.bandwidth,
+  );
+  return [
+    { of: "Gbps of carriers", count: (regions.length * inRegion) / 1e9, price: costs?.carrierBandwidth },
+  ];
+}
+
+/** Consumers that stand by for lack of partitions cost money, too. */
+function consumersIn(scenario: Scenario): Part[] {
+  const hasEffect = effectsIn(scenario);
+  const count = sum(queuesByName(scenario.queues), ([name, { consumers, spareConsumers = 0, isShared }]) => {
+    const written = consumers + spareConsumers;
+    return written < NO_LIMIT && hasEffect(`queues.${name}`)
+      ? written * (isShared ? 1 : setCount(scenario))
+      : 0;
+  });
+  return count === 0 ? [] : [{ of: "consumers", count, price: scenario.costs?.consumer }];
 }

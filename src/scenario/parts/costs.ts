@@ -28,5 +28,10 @@ export const costsSchema = z
       "Price of a set without its logic servers: its database replicas, caches and queues",
     ).optional(),
     bandwidth: priceOf("Price of the bandwidth of lines between regions", bandwidthPrice).optional(),
+    carrierBandwidth: priceOf(
+      "Price of carrier bandwidth. The uplink and the downlink of each carrier are paid for in each region",
+      bandwidthPrice,
+    ).optional(),
+    consumer: priceOf("Price of a consumer of any queue. `consumers: none` costs nothing").optional(),
   })
   .optional();

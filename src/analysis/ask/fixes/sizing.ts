@@ -202,7 +202,9 @@ export class Sizing {
   costOf({ levers, factor }: Pick<ResizeFix, "levers" | "factor">): number | undefined {
     const { services = {} } = this.scenario;
     if (levers.some(({ name = "" }) => services[name]?.scaling !== undefined)) return undefined;
-    const paid = levers.filter(({ size }) => size.price !== undefined);
+    const paid = levers.filter(
+      (lever) => lever.size.price !== undefined || extraCost(this.scenario, lever, 2 * lever.count),
+    );
     if (paid.length === 0) return undefined;
     const costs = paid.map((lever) => extraCost(this.scenario, lever, advisedAmount(lever, factor)));
     return costs.reduce<number | undefined>(
