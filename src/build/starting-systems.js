@@ -11,7 +11,11 @@ const FEATURED = ["night", "start/sale"];
 
 /** Folders with further examples, their headings, and the files that come first. */
 const GROUPS = [
-  { folder: "start", group: "More systems", first: ["web-shop", "ticket-sale", "chat", "card-payments"] },
+  {
+    folder: "start",
+    group: "More systems",
+    first: ["festival", "web-shop", "ticket-sale", "chat", "card-payments"],
+  },
   { folder: "classics", group: "Classic failures" },
 ];
 

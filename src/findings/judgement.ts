@@ -29,6 +29,8 @@ interface Doubt {
   readonly why: Sentence;
   /** Whether it only leaves a goal undecided. */
   readonly isOfGoal?: boolean;
+  /** The scale 1/k to use, if the doubt is that the run's scale is too coarse. */
+  readonly neededK?: number;
 }
 
 /** Other harm: degraded or slow answers, or late messages, of which a goal allows fewer. */
@@ -43,12 +45,13 @@ export function judgementOf(result: Result): Judgement {
 
   const nothing = missingVerdict(result);
   if (nothing !== undefined) return without(nothing);
-  const decides = decidingScale(result);
-  if (decides !== undefined) {
+  const neededK = decidingScale(result);
+  if (neededK !== undefined) {
     if (hasCollapsed(result)) return { ...found, tone: "bad" };
     return without({
       tone: "warn",
-      why: msg`scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse; use ${{ name: `--scale ${decides}` }}`,
+      why: msg`scale ${withText(sumAt(result, "scale", "k"), (k) => `1/${k}`)} is too coarse; use ${{ name: `--scale 1/${neededK}` }}`,
+      neededK,
     });
   }
   const tone = toneOf(result, found);
@@ -59,6 +62,9 @@ export function judgementOf(result: Result): Judgement {
   const isOwed = tone === "good" && (undeliveredText(result) !== undefined || hasLateWithoutGoal(result));
   return { ...found, tone: isOwed ? "warn" : tone };
 }
+
+/** Whether the errors and delays of a run may only come from its scale. They are then not described as events. */
+export const isTooCoarse = (result: Result): boolean => judgementOf(result).doubt?.neededK !== undefined;
 
 /** Whether the loss is large enough to report as a share instead of a count. */
 const isMuch = ({ harm, who }: Pick<Judgement, "harm" | "who">): boolean =>
@@ -95,9 +101,9 @@ function openIn(result: Result, tone: Tone): Sentence | undefined {
     : undefined;
 }
 
-/** The coarsest scale that allows a verdict, "1/1060", if the result's own is too coarse. */
-function decidingScale({ scale: { k, decisive } }: Result): string | undefined {
-  return decisive !== undefined && k > decisive ? `1/${decisive}` : undefined;
+/** The coarsest scale 1/k that allows a verdict, if the result's own is too coarse. */
+function decidingScale({ scale: { k, decisive } }: Result): number | undefined {
+  return decisive !== undefined && k > decisive ? decisive : undefined;
 }
 
 /** Shares of losses, late and missing messages from which on a failure cannot be chance. */

@@ -23,7 +23,7 @@ import {
 } from "./form/tables.ts";
 import { ENTRIES_MAX } from "./form/timeline.ts";
 import { withoutNeedlessIds } from "./form/without-ids.ts";
-import { judgementOf } from "./judgement.ts";
+import { isTooCoarse, judgementOf } from "./judgement.ts";
 
 export interface SummaryOptions {
   /** Whether to mark the verdict with terminal colours. */
@@ -72,13 +72,14 @@ export function details(
   const allNotes = [...fittedTable(notesTable(form)), ...notes.flatMap((text) => wrapped(text))];
   // Notes explain any other verdict, so they follow it closely.
   const areNotesLast = form.verdict === "met";
+  const isCoarse = isTooCoarse(result);
   const all = blocks([
     answerLines(form.lines.filter(({ question }) => question !== "what")),
     [...whatIfLines(form), ...furtherChanges(whole)],
     areNotesLast ? [] : allNotes,
-    timelineLines(result, whole, form),
+    isCoarse ? [] : timelineLines(result, whole, form),
     fittedTable(requestsTable(result), "figures"),
-    fittedTable(goalsTable(result, GOALS_MAX, stated)),
+    isCoarse ? [] : fittedTable(goalsTable(result, GOALS_MAX, stated)),
     areNotesLast ? allNotes : [],
     [...footer, ...commandsTable(form).rows.map((row) => plainLine(row.map(cellText).join(": ")))],
   ]);

@@ -262,7 +262,7 @@ test("If the simulated money does not add up, run reports a bug, and still write
 test("if the scenario's scale is a little too coarse for a verdict, run uses a finer one and says so, but never changes --scale", async () => {
   const asked: (number | undefined)[] = [];
   const engine = fakeEngine({
-    finerK: 80,
+    finerK: () => 80,
     run: async ({ k }) => {
       asked.push(k);
       return sampleResult();

@@ -69,7 +69,7 @@ test("trace simulates at the scale that run would choose, unless --scale is give
     asked.push(options.k);
     return trace.run(wanted, options);
   };
-  const engine = fakeEngine({ finerK: 80, trace: { ...trace, run } });
+  const engine = fakeEngine({ finerK: () => 80, trace: { ...trace, run } });
   for (const words of [[], ["--scale", "1/106"]])
     await main(["trace", "a.yaml", "--quiet", ...words], fakeTerminal(), engine);
   expect(asked).toEqual([80, 106]);

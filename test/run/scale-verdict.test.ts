@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { formOf } from "../../src/findings/form/form.ts";
 import { judgementOf } from "../../src/findings/judgement.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
@@ -29,4 +30,19 @@ test.each([
   const { doubt } = judgementOf(await run(scenarioOf(text), { k }));
   expect(plainText(doubt?.why ?? [])).toBe(`scale 1/${k} is too coarse; use --scale 1/1`);
   expect(judgementOf(await run(scenarioOf(text))).doubt).toBeUndefined();
+});
+
+test("a run that is too coarse gives the command to use, and describes no impact", async () => {
+  const scenario = scenarioOf(`${SMALL_POOLS}faults: [{kind: graySet, set: set-01, failures: 100%, at: 5s}]`);
+  const formAt = async (k: number) =>
+    formOf({ ...(await run(scenario, { k })), command: `hongbao run a.yaml --scale 1/${k} --to 20s` });
+  const coarse = await formAt(10);
+  expect(coarse).toMatchObject({
+    lines: [{ kind: "noVerdict" }],
+    timeline: [],
+    commands: [{ command: "npx --no-install hongbao run a.yaml --scale 1/1 --to 20s" }],
+  });
+  const fine = await formAt(1);
+  expect(fine.lines.map(({ kind }) => kind)).toContain("unanswered");
+  expect(fine.timeline).not.toEqual([]);
 });

@@ -12,6 +12,7 @@ import {
   textOption,
   wordOption,
 } from "../command.ts";
+import type { Template } from "../engine.ts";
 import { EXIT, type ExitCode } from "../exit-code.ts";
 import { readText } from "../files/read-text.ts";
 import { readsScenario, readsYaml, writeUserFiles } from "../files/user-files.ts";
@@ -29,6 +30,10 @@ export const initCommand: Command = {
       .option("own", {
         type: "boolean",
         describe: "Write a scenario of a small system to adapt, instead of the gala",
+      })
+      .option("festival", {
+        type: "boolean",
+        describe: "Write the Red Packet architecture with your own services to adapt, instead of the gala",
       })
       .option("force", { type: "boolean", describe: "Overwrite the file if it exists" })
       .option(
@@ -49,6 +54,7 @@ export const initCommand: Command = {
       .example("$0 init", "writes scenario.yaml")
       .example("$0 init gala.yaml", "under another name")
       .example("$0 init shop.yaml --own", "a small system to adapt")
+      .example("$0 init festival.yaml --festival", "carriers, lines, sets, replicas and a queue to adapt")
       .example("$0 init shop.yaml --ci github", "also a workflow that checks every push"),
   execute,
 };
@@ -56,12 +62,13 @@ export const initCommand: Command = {
 async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const file = portablePath(positional(args, "file"));
   const force = flag(args, "force");
+  const template = templateOption(args);
   const source = textOption(args, "package");
   if (textOption(args, "ci") === undefined) {
     if (source !== undefined) throw new InputError("--package: it needs --ci github");
     if (flag(args, "weekly")) throw new InputError("--weekly: it needs --ci github");
     refuseOverwriting(file, force);
-    await writeScenario(file, flag(args, "own"), context);
+    await writeScenario(file, template, context);
     return EXIT.ok;
   }
   wordOption(args, "ci", CI_SERVERS);
@@ -89,7 +96,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   }
   context.files.refuseCollisions([file, ...workflows.map(({ path }) => path)]);
   for (const { path } of workflows) refuseOverwriting(path, force);
-  if (!existsSync(file)) await writeScenario(file, flag(args, "own"), context);
+  if (!existsSync(file)) await writeScenario(file, template, context);
   for (const { path, text, what } of workflows) {
     await writeUserFiles([{ path, text }], readsYaml);
     await context.terminal.stderr.write(`Wrote ${path}: it ${what} the budgets of ${file}\n`);
@@ -99,6 +106,12 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       "The workflow needs hongbao in this folder's package.json: npm install --save-dev ADDRESS (or repeat this with --package ADDRESS)\n",
     );
   return EXIT.ok;
+}
+
+function templateOption(args: Arguments): Template {
+  const chosen = (["own", "festival"] as const).filter((name) => flag(args, name));
+  if (chosen.length > 1) throw new InputError("--own and --festival: use only one of the two");
+  return chosen[0] ?? "gala";
 }
 
 /** The text that `hongbao import` wrote beside a scenario. */
@@ -138,12 +151,8 @@ function refuseOverwriting(file: string, force: boolean): void {
     throw new InputError(`${file} already exists: choose another name, or overwrite it with --force`);
 }
 
-async function writeScenario(
-  file: string,
-  isOwnSystem: boolean,
-  { terminal, engine }: Context,
-): Promise<void> {
-  const template = await engine.scenarioTemplate(isOwnSystem);
-  await writeUserFiles([{ path: file, text: template }], readsScenario(file));
+async function writeScenario(file: string, template: Template, { terminal, engine }: Context): Promise<void> {
+  const text = await engine.scenarioTemplate(template);
+  await writeUserFiles([{ path: file, text }], readsScenario(file));
   await terminal.stderr.write(`Wrote ${file}. Next: ${hongbao("run")} ${fileWord(file)}\n`);
 }

@@ -163,7 +163,8 @@ async function runArchitecture(
     ...(probes ? ["recovery.json"] : []),
   ];
   await context.files.prepare({ folder: { path: folder, names, hasTables: true }, targets });
-  for (const why of notesOn(scenario, givenOptions)) await terminal.stderr.write(`${file}: ${why}\n`);
+  for (const why of notesOn(scenario, options, givenOptions.k !== undefined))
+    await terminal.stderr.write(`${file}: ${why}\n`);
 
   // With --json, stdout carries nothing but the result.
   const output = flag(args, "json") ? terminal.stderr : terminal.stdout;
@@ -229,18 +230,14 @@ async function runArchitecture(
 
 /** Notes on a run, printed before it starts. */
 function notesOn(
-  { k, finerK, coarser, fromMs, toMs, notes, overloads, forgotten }: LoadedScenario,
-  givenOptions: RunOptions,
+  { k, coarser, fromMs, toMs, notes, overloads, forgotten }: LoadedScenario,
+  options: RunOptions,
+  isScaleGiven: boolean,
 ): string[] {
-  const beginMs = givenOptions.fromMs ?? fromMs;
+  const beginMs = options.fromMs ?? fromMs;
   const ofScale =
-    finerK === undefined ? (coarser?.(beginMs, givenOptions.toMs ?? toMs) ?? []) : [finerText(k, finerK)];
-  return [
-    ...notes("run"),
-    ...overloads,
-    ...forgotten(beginMs),
-    ...(givenOptions.k === undefined ? ofScale : []),
-  ];
+    options.k === undefined ? (coarser?.(beginMs, options.toMs ?? toMs) ?? []) : [finerText(k, options.k)];
+  return [...notes("run"), ...overloads, ...forgotten(beginMs), ...(isScaleGiven ? [] : ofScale)];
 }
 
 /** The command that gives the same result again. */

@@ -5,9 +5,7 @@ import type { PlannedSweep } from "../../analysis/sweep/make-plan.ts";
 import { documentText } from "../../result/json/canonical-json.ts";
 import { seedsOf } from "../../result/seeds.ts";
 import type { SweepRun } from "../../result/sweep/sweep-result.ts";
-import { architectureOf } from "../../scenario/by-kind.ts";
 import type { ScenarioInput } from "../../scenario/load.ts";
-import type { AnyScenario } from "../../scenario/scenario.ts";
 import {
   type Arguments,
   type Command,
@@ -28,7 +26,7 @@ import { FolderStore } from "../files/run-store.ts";
 import { nameOf } from "../files/standard-input.ts";
 import { InputError } from "../input-error.ts";
 import { WHERE_OPTIONS, whereOption } from "../options/open-executor.ts";
-import { refuseSetByOption, WINDOW_OPTIONS, windowOptions } from "../options/window-options.ts";
+import { refuseSetByOption, WINDOW_OPTIONS } from "../options/window-options.ts";
 import { type RunsContext, withRuns } from "../with-runs.ts";
 
 const SEEDS = "5";
@@ -141,7 +139,13 @@ async function plan(
   );
   const [first] = points;
   if (first === undefined) throw new InputError("--vary: there are no values to try");
-  const { window, flags } = windowOptions(args, first.scenario);
+  const { sweptWindow } = await import("../sweep/swept-window.ts");
+  const { window, flags, coarse } = sweptWindow(
+    args,
+    first.scenario,
+    points.map(({ scenario }) => scenario),
+    axes,
+  );
   const planned = makePlan({
     version: buildVersion(),
     seeds: seedsOf(textOption(args, "seed") ?? first.scenario.run.seed, seeds),
@@ -151,25 +155,7 @@ async function plan(
     window,
     withResult: flag(args, "results"),
   });
-  const scenarios = points.map(({ scenario }) => scenario);
-  return {
-    ...planned,
-    coarse: await coarseNote(scenarios, window.k),
-  };
-}
-
-/** The note of the point that needs the finest scale; undefined if the scale suits all points. */
-async function coarseNote(
-  scenarios: readonly AnyScenario[],
-  k: number | undefined,
-): Promise<string | undefined> {
-  const { coarsestScale, scaleNotes } = await import("../../scenario/scale/scale-notes.ts");
-  const notes = scenarios.flatMap((scenario) => {
-    const architecture = architectureOf(scenario);
-    if (architecture === undefined) return [];
-    return scaleNotes(architecture, k).map((note) => ({ note, decisive: coarsestScale(architecture) }));
-  });
-  return notes.sort((a, b) => a.decisive - b.decisive)[0]?.note;
+  return { ...planned, coarse };
 }
 
 function refuseFixed(axes: readonly { path: string }[], args: Arguments): void {

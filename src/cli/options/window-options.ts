@@ -129,8 +129,9 @@ export function singleRunOptions(
   args: Arguments,
   scenario: LoadedScenario,
 ): RunOptions {
-  const { finerK: k } = scenario;
-  return { ...(k === undefined ? {} : { k }), ...givenOptions, ...spanOptions(args, scenario) };
+  const span = spanOptions(args, scenario);
+  const k = scenario.finerK?.(span);
+  return { ...(k === undefined ? {} : { k }), ...givenOptions, ...span };
 }
 
 /** @throws InputError if --from is not before --to */

@@ -48,7 +48,9 @@ export function searchedWindow(
   const isFree = requested.window.k === undefined && (coarsest < fileScale || coarsest >= FASTER * fileScale);
   const wanted = isFree ? coarsest : given;
   const k =
-    wanted <= SLOWDOWN_MAX * finest ? Math.min(wanted, finest) : (finerScale(architecture, wanted) ?? wanted);
+    wanted <= SLOWDOWN_MAX * finest
+      ? Math.min(wanted, finest)
+      : (finerScale(architecture, { k: wanted, fromMs, toMs }) ?? wanted);
   const window = k === given ? requested : windowOptions({ ...args, scale: scale.print(k) }, scenario);
   if (k > finest) return { ...window, finer: tooCoarseText(k) };
   return k < given ? { ...window, finer: `${file}: ${finerText(given, k)}` } : window;

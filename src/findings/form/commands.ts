@@ -1,7 +1,8 @@
 import type { Result } from "../../result/result.ts";
 import type { Column, Explanation } from "../../result/schema/form.ts";
-import { changedCommand } from "../../result/text/command-text.ts";
+import { changedCommand, withScale } from "../../result/text/command-text.ts";
 import { commandOn, nextQuestion } from "../first-screen/next-question.ts";
+import { judgementOf } from "../judgement.ts";
 import { present } from "./cells.ts";
 
 export interface NextCommand {
@@ -14,8 +15,18 @@ export interface NextCommand {
 
 const LABELS = { why: "Find causes", cure: "Find fixes", room: "Find the headroom" } as const;
 
+/** The command that repeats a run at a scale that allows a verdict, if its own scale is too coarse. */
+export function finerCommand(result: Result): NextCommand | undefined {
+  const k = judgementOf(result).doubt?.neededK;
+  return k === undefined
+    ? undefined
+    : { label: "Get a verdict", command: withScale(commandOn(result, "run"), k) };
+}
+
 /** The commands that try the changes, and those that find out more. */
 export function commandsOf(result: Result, { columns, lines }: Explanation): NextCommand[] {
+  const finer = finerCommand(result);
+  if (finer !== undefined) return [finer];
   const changes = columns.filter(({ kind }) => kind === "remedy" || kind === "rejected");
   const isEnough = ({ id, kind }: Column) =>
     kind === "remedy" && !lines.some((line) => line.column === id && line.goals !== undefined);

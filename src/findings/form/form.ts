@@ -1,6 +1,6 @@
 import type { Result } from "../../result/result.ts";
 import type { Explanation, Note, Row } from "../../result/schema/form.ts";
-import { judgementOf } from "../judgement.ts";
+import { isTooCoarse, judgementOf } from "../judgement.ts";
 import { findingsOf, firstOf } from "../run/findings.ts";
 import { commandsOf, type NextCommand } from "./commands.ts";
 import { besideLines, harmLines } from "./impact.ts";
@@ -37,7 +37,8 @@ export interface Form extends Explanation {
 
 export function formOf(result: Result): Form {
   const explanation = explanationOf(result);
-  return { ...explanation, timeline: timelineOf(result), commands: commandsOf(result, explanation) };
+  const timeline = isTooCoarse(result) ? [] : timelineOf(result);
+  return { ...explanation, timeline, commands: commandsOf(result, explanation) };
 }
 
 /**
@@ -57,16 +58,16 @@ export function explanationOf(
   const trials = all.filter(({ kind }) => kind !== "rejected" || questions.includes("help"));
   const linesOf = (kind: Trial["kind"]) =>
     trials.flatMap((trial) => (trial.kind === kind ? trialLines(result, trial) : []));
+  const isCoarse = isTooCoarse(result);
   const ofRun = [...runNotes(result), ...notes];
   return {
     verdict: verdictOf(result),
     tone: judgementOf(result).tone,
     lines: [
       verdictLine(result, ofRun.filter(({ level }) => level === "warning").length),
-      ...harmLines(result),
-      ...untoldOutages(result),
+      ...(isCoarse ? [] : [...harmLines(result), ...untoldOutages(result)]),
       ...besideLines(result),
-      ...missLines(result),
+      ...(isCoarse ? [] : missLines(result)),
       ...incompleteLines(result),
       ...(questions.includes("why")
         ? [...decidingDefaultLines(result), ...causeSearchLines(result, findings), ...linesOf("rerun")]

@@ -17,7 +17,7 @@ import { msg } from "../../result/text/message.ts";
 import { seedName } from "../../result/text/seed-text.ts";
 import { aloneMetricText } from "../first-screen/alone-text.ts";
 import { figureOfGoal, isClaim } from "../first-screen/budget-words.ts";
-import { judgementOf } from "../judgement.ts";
+import { isTooCoarse, judgementOf } from "../judgement.ts";
 import { caveatsOf } from "../run/caveat.ts";
 import { growingQueueText } from "../run/saturated-at-end.ts";
 import { undeliveredText } from "../undelivered.ts";
@@ -28,14 +28,19 @@ import { verdictOf } from "./verdict.ts";
 import { goalFigure, needsText } from "./what-if.ts";
 
 /** The notes on the run itself. None depends on the search for causes and fixes. */
-export const runNotes = (result: Result): Note[] =>
-  mergedNotes([
+export function runNotes(result: Result): Note[] {
+  const notes = [
     ...present([result.missedByChance && chanceNote(result.missedByChance)]),
     ...(result.goals ?? []).flatMap((goal) => [...goalNotes(result, goal), ...countingNotes(result, goal)]),
     ...(result.untested ?? []).map(({ text }) => note("untested", text)),
     ...caveatNotes(result),
     ...assumptionNotes(result),
-  ]);
+  ];
+  return mergedNotes(isTooCoarse(result) ? notes.filter(({ code }) => AT_ANY_SCALE.includes(code)) : notes);
+}
+
+/** Notes on the scenario and its scale, which do not depend on what happened in the run. */
+const AT_ANY_SCALE: readonly Note["code"][] = ["coarse", "untested", "model", "default"];
 
 export function chanceNote({ goals, runs, of, seed, open }: NonNullable<Result["missedByChance"]>): Note {
   const without = open === undefined ? "" : `; ${open.runs} of these runs had no verdict`;

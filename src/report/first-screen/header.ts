@@ -1,5 +1,6 @@
 import { aboutOf } from "../../findings/first-screen/about.ts";
 import { countIn, quotedList } from "../../findings/form/cells.ts";
+import { finerCommand } from "../../findings/form/commands.ts";
 import { namesPart } from "../../findings/form/miss-rows.ts";
 import { titleOf } from "../../findings/form/title.ts";
 import { peakText, verdictOf } from "../../findings/form/verdict.ts";
@@ -61,13 +62,17 @@ export function header(view: View, form: Explanation): Markup {
   const { result, clock, seeds } = view;
   const title = titleOf(result);
   const { length: warnings } = form.notes.filter((note) => note.level === "warning" && isOnRun(note));
+  const finer = finerCommand(result);
+  const lead = finer
+    ? html`The errors and delays below may only come from the scale. ${finer.label}: <code>${finer.command}</code>`
+    : sentence(leadOf(result));
   // The headline has the number of goals already.
   const lines = form.lines.map((line) =>
     line.kind === "goals" ? { ...line, text: quotedList(line.goals ?? []) } : line,
   );
   return html`<header class="top"><p class="kicker"><b>A simulation: ${scenarioName(view)},</b> ${clock.date()}. <bdi>${shorten(aboutOf(result), TEXT_MAX)}</bdi></p>
 <h1 class="headline ${form.tone}${plainText(title).length > HEADLINE_MAX ? " long" : ""}">${stressed(title, form)}</h1>
-<p class="stand">${sentence(leadOf(result))}${seeds.length > 0 && html` ${sentence(judge(view), TEXT_MAX)}.`}${warnings > 0 && html` <a href="#impact"><bdi>${counted(warnings, "warning")}</bdi></a>`}</p>
+<p class="stand">${lead}${seeds.length > 0 && html` ${sentence(judge(view), TEXT_MAX)}.`}${warnings > 0 && html` <a href="#impact"><bdi>${counted(warnings, "warning")}</bdi></a>`}</p>
 ${linesMarkup({ ...form, lines }, (line) => html`${scopeOf(form, line)}${tryLink(form, line)}`)}${notesMarkup({ ...form, notes: form.notes.filter((note) => isWarningOn(lines, note)) })}${published(view)}</header>`;
 }
 

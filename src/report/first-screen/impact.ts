@@ -2,6 +2,7 @@ import { approximateCountIn, countIn, percent } from "../../findings/form/cells.
 import { brief } from "../../findings/form/form.ts";
 import { type Harm, harmCount, harmsOf, isFew } from "../../findings/form/impact.ts";
 import { isMissRow } from "../../findings/form/miss-rows.ts";
+import { isTooCoarse } from "../../findings/judgement.ts";
 import type { Result } from "../../result/result.ts";
 import type { Explanation, Line } from "../../result/schema/form.ts";
 import { hasPackets } from "../../result/steps.ts";
@@ -43,7 +44,7 @@ function styleOf(result: Result, { kind, about }: Harm): Style {
 export function impact(result: Result, form: Explanation): Markup {
   const notes = form.notes.filter(isOnRun);
   const hasWarnings = notes.some(({ level }) => level === "warning");
-  const numbers = harmsOf(result).map((harm) => numberMarkup(result, harm));
+  const numbers = isTooCoarse(result) ? [] : harmsOf(result).map((harm) => numberMarkup(result, harm));
   return html`<section id="impact" aria-labelledby="impact-title"><h2 id="impact-title">Impact on users${hasWarnings && ", and warnings"}</h2>
 ${numbers.length > 0 && html`<dl class="numbers-of-run">${numbers}</dl>`}${linesMarkup({ ...form, lines: brief(form).lines.filter(isShownAsText) })}${notesMarkup({ ...form, notes })}</section>`;
 }

@@ -47,6 +47,11 @@ export function changedCommand(command: string, overrides: readonly string[]): s
   return `${others}${overrides.map((set) => ` ${commandText(["--set", set])}`).join("")}`;
 }
 
+const SCALE = / --scale 1\/[\d.]+|$/;
+
+/** A run's command at the scale 1/k. */
+export const withScale = (run: string, k: number): string => run.replace(SCALE, ` --scale 1/${k}`);
+
 /** The options of a command that have these names, each with its value and its quotes. */
 export const optionsOf = (command: string, names: readonly string[]): string[] =>
   [...command.matchAll(new RegExp(`--([a-z-]+)[ =](?!--)(?:${WORD})|${WORD}`, "g"))].flatMap(

@@ -147,7 +147,7 @@ function largestOfUsers({ scenario, hasPackets }: PartsInUse) {
   return { up: max(all, ({ up }) => up) ?? 0, down: max(all, ({ down }) => down) ?? 0 };
 }
 
-function linksOfCarriers(use: PartsInUse): LinkInUse[] {
+export function linksOfCarriers(use: PartsInUse): LinkInUse[] {
   const { scenario, entered } = use;
   const { carriers } = scenario;
   const largest = largestOfUsers(use);

@@ -73,7 +73,7 @@ function readExtendedFile(text: string, name: string, chain: string[], reading: 
   const base = readBase(node, name, chain, reading);
   const all = { problems: [...problems, ...base.problems], files: [...files, ...base.files] };
   if (base.node === undefined) return all;
-  const merged = extendedBy(base.node, node, schemaOf);
+  const merged = extendedBy(node.members.has("name") ? noDescription(base.node) : base.node, node, schemaOf);
   if (merged.problems.length > 0) return { ...all, problems: [...all.problems, ...merged.problems] };
   return { ...all, galleryFiles: base.galleryFiles, node: merged.node };
 }
@@ -95,6 +95,12 @@ export function extendedBy(
   const hasNulls = [...nodesIn(merged)].some(([value]) => isWrittenNull(value));
   // The schema of the base does not know a misspelt name, such as that in `services: {wbe: null}`.
   return { node: hasNulls ? withoutNulls(merged, schemaOf(base)) : merged, kept, problems };
+}
+
+/** Removes the description of an extended file, which belongs to that file's name. */
+function noDescription(node: SourceNode): SourceNode {
+  if (node.kind !== "map") return node;
+  return { ...node, members: new Map([...node.members].filter(([key]) => key !== "description")) };
 }
 
 /** Removes `study` from an extended file, because its variants are usually short. */

@@ -190,10 +190,33 @@ function ofOwnRequests(
 /** A run uses a finer scale by itself if it takes at most this many times as long. */
 export const SLOWDOWN_MAX = 4;
 
-/** The scale to use instead of the scenario's, if that is slightly too coarse for a verdict; otherwise undefined. */
-export function finerScale(scenario: Scenario, k: number = scenario.run.scale): number | undefined {
+/** A run with this many simulated requests takes seconds, so it gets whatever scale it needs. */
+const AFFORDABLE_REQUESTS = 1_000_000;
+
+/** The scale 1/k and the period of a run, where they differ from the file's. */
+type RunWindow = Partial<Span> & { readonly k?: number };
+
+/** Estimated number of real requests in a period of the run. */
+function requestsIn(scenario: Scenario, window: Partial<Span>): number {
+  const { fromMs = scenario.run.begin, toMs = scenario.run.to } = window;
+  return (begunTogether(withSteadyTraffic(scenario, { fromMs, toMs })) * (toMs - fromMs)) / 1000;
+}
+
+/** Whether a run is quick enough at the scale 1/finer to use that scale without being asked to. */
+export function affordsScale(scenario: Scenario, finer: number, window: RunWindow): boolean {
+  const { k = scenario.run.scale } = window;
+  return k <= SLOWDOWN_MAX * finer || requestsIn(scenario, window) / finer <= AFFORDABLE_REQUESTS;
+}
+
+/** The coarsest valid scale, if the run's scale is too coarse for a verdict and the run can afford the change; otherwise undefined. */
+export function finerScale(scenario: Scenario, window: RunWindow = {}): number | undefined {
+  const { k = scenario.run.scale } = window;
   const coarsest = coarsestScale(scenario);
-  return k > coarsest && k <= SLOWDOWN_MAX * coarsest ? coarsest : undefined;
+  if (k <= coarsest) return undefined;
+  // A scale other than the file's was chosen for its speed, so it changes only a little.
+  const isAffordable =
+    k === scenario.run.scale ? affordsScale(scenario, coarsest, window) : k <= SLOWDOWN_MAX * coarsest;
+  return isAffordable ? coarsest : undefined;
 }
 
 /** Number of simulated requests from which a run takes minutes. */
@@ -202,7 +225,7 @@ const MANY_REQUESTS = 10_000_000;
 /** A note if a run at 1/1 takes long, although a much coarser scale is valid. Any other scale in a file is its author's choice. */
 export function coarserScaleNotes(scenario: Scenario, span: Span): string[] {
   if (scenario.run.scale !== 1) return [];
-  const requests = (begunTogether(withSteadyTraffic(scenario, span)) * (span.toMs - span.fromMs)) / 1000;
+  const requests = requestsIn(scenario, span);
   const coarsest = requests >= MANY_REQUESTS ? coarsestScale(scenario) : 1;
   if (coarsest < SLOWDOWN_MAX) return [];
   return [

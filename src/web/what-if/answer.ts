@@ -6,6 +6,7 @@ import { encodeResult } from "../../result/encode.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { standardFigures } from "../../result/figures/standard-figures.ts";
 import type { Result } from "../../result/result.ts";
+import { withScale } from "../../result/text/command-text.ts";
 import { simulate } from "../../run/simulate.ts";
 import { finerScale } from "../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -46,7 +47,7 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
       const { seed, sets } = asked;
       // Without changes, the scale of the original run is kept.
       const window = sets.length === 0 ? asked.window : decidingWindow(changed.scenario, asked.window);
-      const command = asked.command.replace(/ --scale 1\/[\d.]+/, ` --scale 1/${window.k}`);
+      const command = withScale(asked.command, window.k);
       const progress = {
         progressEveryMs: 1000,
         onProgress: (progress: { share: number }) => onShare(progress.share),
@@ -65,9 +66,9 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
   }
 }
 
-/** Like `hongbao run`, this uses a finer scale if the given one is a little too coarse for a verdict. */
+/** Like `hongbao run`, this uses a finer scale if the given one is too coarse for a verdict. */
 function decidingWindow(scenario: Scenario, window: Window): Window {
-  return { ...window, k: finerScale(scenario, window.k) ?? window.k };
+  return { ...window, k: finerScale(scenario, window) ?? window.k };
 }
 
 /** A complete scenario file, which gives the same run without options. */

@@ -146,7 +146,15 @@ describe("If a scale is too coarse for a verdict,", () => {
     expect(stdout).toContain("--scale 1/530 --from 20:00:10 --to 20:00:20\n");
   });
 
-  test("sweep, which gives no verdicts, keeps it and says once which scale would be fine enough.", async () => {
+  test("sweep replaces the scenario's own with one that is fine enough for all points.", async () => {
+    const vary = ["--vary", "access.servers=320,640", "--seeds", "1", "--set", "run.scale=1/5000", ...PART];
+    const out = join(folder, "finer-sweep");
+    const { stderr } = await hongbao("sweep", night, ...vary, "--out", out, ...QUIET);
+    expect(stderr).toContain(said("1/530"));
+    expect(readFileSync(join(out, "plan.json"), "utf8")).toContain('"1/530"');
+  });
+
+  test("sweep keeps --scale, and says once which scale would be fine enough.", async () => {
     const vary = ["--vary", "access.servers=320,640", "--seeds", "1", "--scale", "1/5000", ...PART];
     const out = join(folder, "sweep");
     const { stderr } = await hongbao("sweep", night, ...vary, "--out", out, ...QUIET);

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { customStep } from "../../../src/result/steps.ts";
 import { run } from "../../../src/run/run.ts";
 import { notesOnNetworks } from "../../../src/scenario/notes/notes-on-networks.ts";
+import { untestedIn } from "../../../src/scenario/tested/untested.ts";
 import { networkMeanMs, networkQuantileMs } from "../../../src/scenario/users-networks.ts";
 import { load } from "../small.ts";
 
@@ -38,6 +39,23 @@ test("Only the networks of the users that a budget covers count.", () => {
   const notes = (carrier: string) =>
     notesOnNetworks(load(SHOP, ["carriers.access.wifi.loss=0%", `budgets.fast.carriers=[${carrier}]`]));
   expect([notes("fixed").length, notes("mobile").length]).toEqual([0, 1]);
+});
+
+const CONGESTED = `${SHOP}faults: [{kind: congestCarrier, region: main, carrier: mobile, capacity: 1%, at: 5s, for: 10s}]`;
+
+test("A congestion that leaves far more of the default bandwidth than users need tests nothing.", () => {
+  expect(untestedIn(load(CONGESTED)).map(({ path }) => path)).toEqual(["faults.0"]);
+});
+
+test.each([
+  "carriers.downlink.bandwidth=90Gbps",
+  "carriers.entries=[{id: mobile, wifi: 100%, cellular: 100%, uplink: {bandwidth: 90Gbps}}]",
+  "faults.0.capacity=0.001%",
+  "faults.0.loss=1%",
+  "faults.0.extraRtt=50ms",
+  "bytes.other.down=1MB",
+])("With %s, a congestion counts as tested.", (override) => {
+  expect(untestedIn(load(CONGESTED, [override]))).toEqual([]);
 });
 
 test("The calculated times of the networks are close to those of a run with idle servers.", async () => {

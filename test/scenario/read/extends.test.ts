@@ -39,6 +39,15 @@ function failures(base: string, own: string): string[] {
     : loaded.problems.map((problem) => formatProblem(problem).replaceAll(`${folder}/`, ""));
 }
 
+test("a description is inherited only together with its name", () => {
+  const descriptionWith = (own: string) => extending("description: The gala.", own).description;
+  expect(descriptionWith("")).toBe("The gala.");
+  expect(descriptionWith("name: Mine")).toBe("");
+  expect(descriptionWith("name: Mine\ndescription: null")).toBe("");
+  expect(descriptionWith("name: Mine\nreplace: [description]")).toBe("");
+  expect(descriptionWith("name: Mine\ndescription: My festival.")).toBe("My festival.");
+});
+
 test("maps are merged key by key, and the extending file has priority", () => {
   const { access, name } = extending("access: {servers: 700, workers: 2}", "access: {servers: 500}");
   expect([name, access.servers, access.workers]).toEqual(["small", 500, 2]);

@@ -27,8 +27,21 @@ test("a note on a coarse scale proposes a finer scale", () => {
 });
 
 test("a run uses the finer scale by itself, if it is at most four times as fine", () => {
-  const taken = (k: number) => finerScale(load(SMALL, [`run.scale=1/${k}`]));
+  const taken = (k: number) => finerScale(load(SMALL, [`run.scale=1/${k}`, "traffic.load=100"]));
   expect([1060, 1061, 4240, 4241].map(taken)).toEqual([undefined, 1060, 1060, undefined]);
+});
+
+test("a run uses a much finer scale than its file's, if that simulates at most a million requests", () => {
+  const shop = load(`version: 1
+name: Shop
+defaults: neutral
+run: {to: 2000s, scale: 1/1000}
+traffic: {buy: {background: [{rate: 1k/s}]}}
+requests: {buy: {does: [call: shop]}}
+services: {shop: {servers: 2, threads: 1, does: [logic: 1ms]}}
+`);
+  const windows = [{}, { toMs: 1_001_000 }, { toMs: 999_000 }, { toMs: 999_000, k: 500 }];
+  expect(windows.map((window) => finerScale(shop, window))).toEqual([undefined, undefined, 1, undefined]);
 });
 
 test("a note warns if a simulated message stands for more messages than consumers may prefetch", () => {

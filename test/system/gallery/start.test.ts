@@ -7,7 +7,10 @@ import { loadScenario } from "../../../src/scenario/load.ts";
 import { ROOT } from "../../house/sources.ts";
 import { verdictsOf } from "./judged.ts";
 
-const FILES = readdirSync(join(ROOT, "scenarios/start")).map((file) => `start/${file}`);
+/** The festival's faults are active, so it has a test of its own. */
+const FILES = readdirSync(join(ROOT, "scenarios/start"))
+  .filter((file) => file !== "festival.yaml")
+  .map((file) => `start/${file}`);
 /** The time around the fault, which begins after two minutes [ms]. */
 const AROUND = { fromMs: 100_000, toMs: 165_000 };
 

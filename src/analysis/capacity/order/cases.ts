@@ -8,8 +8,7 @@ import { aboutFile, commandText } from "../../../result/text/command-text.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
 import { flowText } from "../../../scenario/edit/flow-text.ts";
 import { requiredFailures } from "../../../scenario/failures/required.ts";
-import { begunTogether } from "../../../scenario/flow/rates.ts";
-import { coarsestScale, SLOWDOWN_MAX } from "../../../scenario/scale/scale-notes.ts";
+import { affordsScale, coarsestScale } from "../../../scenario/scale/scale-notes.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
 import { scale } from "../../../scenario/units/unit.ts";
 import { windowOf } from "../../ask/trials/base-run.ts";
@@ -54,8 +53,6 @@ export class TooCoarse extends Error {
   }
 }
 
-/** A run with fewer simulated requests takes seconds, so it gets whatever scale it needs. */
-const AFFORDABLE_REQUESTS = 1e6;
 const BEST_FIRST: readonly CaseResult["verdict"][] = ["met", "undecided", "overloaded", "missed"];
 
 /** Simulates and judges sizes in the cases of an order. */
@@ -213,10 +210,7 @@ export class CaseSimulator {
   }
 
   private affords(scenario: Scenario, { k, fromMs, toMs }: Required<Window>): boolean {
-    const requests = (begunTogether(scenario) * (toMs - fromMs)) / 1000 / k;
-    return (
-      requests <= AFFORDABLE_REQUESTS || windowOf(scenario, this.trials.setup.window).k <= SLOWDOWN_MAX * k
-    );
+    return affordsScale(scenario, k, { ...this.trials.setup.window, fromMs, toMs });
   }
 
   private taskOf(overrides: Overrides): ScenarioTask {
