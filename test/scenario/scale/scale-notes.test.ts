@@ -27,7 +27,7 @@ test("a note on a coarse scale proposes a finer scale", () => {
 });
 
 test("a run uses the finer scale by itself, if it is at most four times as fine", () => {
-  const taken = (k: number) => finerScale(load(SMALL, [`run.scale=1/${k}`, "traffic.load=100"]));
+  const taken = (k: number) => finerScale(load(SMALL, [`run.scale=1/${k}`, "traffic.load=10000"]));
   expect([1060, 1061, 4240, 4241].map(taken)).toEqual([undefined, 1060, 1060, undefined]);
 });
 
