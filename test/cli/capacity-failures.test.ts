@@ -125,7 +125,7 @@ test("An order does not draw today's limit above a plan that overloads a queue w
   );
   expect(found.limit?.low.number).toBeGreaterThan(2);
   expect(found.order?.choices[0]?.cells[0]?.verdict).toBe("overloaded");
-  expect(page).not.toMatch(/system ((probably )?handles|met the budgets)|\(no change\): \d/);
+  expect(page).toMatch(/Today’s limit<\/dt><dd><b>\D+<\/b>/);
 });
 
 test("A plan between the proven load and the missed one is checked, too.", async () => {

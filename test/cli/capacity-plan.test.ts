@@ -3,6 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { main } from "../../src/cli/main.ts";
+import { optionCapacity } from "../../src/findings/capacity/option-capacity.ts";
 import { capacityResultSchema } from "../../src/result/capacity/capacity-result.ts";
 import { decodeResult } from "../../src/result/decode.ts";
 import { plannedLoad } from "../../src/scenario/parts/plan.ts";
@@ -69,6 +70,12 @@ test("If the system cannot handle the planned load, the answer names a size that
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
+  expect(stdout).toMatch(/Today’s limit +\d+ to \d+ requests/);
+  // Each server has 4 threads for requests of 250 ms, in today's system as in every other option.
+  for (const choice of order?.choices ?? []) {
+    const rate = order && optionCapacity(order, choice)?.perSecond;
+    expect(Math.abs(Number(rate) / (16 * (choice.items[0]?.to ?? 10)) - 1)).toBeLessThan(0.1);
+  }
 
   const overrides = [...sizes, "traffic.load=2"].flatMap((set) => ["--set", set]);
   const out = join(folder, "larger");

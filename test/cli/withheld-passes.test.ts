@@ -76,3 +76,19 @@ test("capacity stops at the cores of the nodes, says so once, and blames no budg
   expect(proven.at.number).toBeLessThan(2);
   expect([first, isGrowing, stdout.match(/cluster\.cores/g)?.length]).toEqual([null, undefined, 1]);
 });
+
+test.each([
+  ["the load", []],
+  ["a plan", ["--plan", "1.5"]],
+  ["a size", ["--vary", "services.web.servers=3..4"]],
+])("a search for %s is undecided on ambiguous input", async (_, flags) => {
+  const out = ["--out", join(folder, "ambiguous")];
+  expect(await hongbao("capacity", ["doubts: [unclear]", UP], ...flags, ...out)).toMatchObject({ code: 3 });
+});
+
+test("a search fails on ambiguous input if a metric is beyond its limit, as a check does", async () => {
+  const lines = ["doubts: [unclear]", "budgets: [{id: fast, figure: meanLatency, step: get, max: 10ms}]"];
+  const flags = ["--vary", "services.web.servers=3..4", "--out", join(folder, "ambiguous")];
+  expect(await hongbao("capacity", lines, ...flags)).toMatchObject({ code: 1 });
+  expect(await hongbao("check", lines)).toMatchObject({ code: 1 });
+});

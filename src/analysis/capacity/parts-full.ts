@@ -7,6 +7,7 @@ import { type Headroom, hasNoHeadroom, headroomByPart } from "../../result/parts
 import { pairText } from "../../result/parts/kinds.ts";
 import type { PartLoad } from "../../result/parts/part-loads.ts";
 import { wholeIn } from "../../result/parts/whole.ts";
+import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
 
@@ -20,6 +21,9 @@ interface Fullest {
 
 /** From this utilisation on, random arrivals already wait, so that callers of the part can become full. */
 const NEARLY = 0.9;
+
+/** Utilisations that differ by a larger factor have a cause other than chance, such as a cold cache, scaling or degradation. */
+export const CHANCE_FACTOR_MAX = 1.2;
 
 /**
  * The utilisation of each kind of part in a run, by its name in texts. A part that is full only because it waits for another full part is
@@ -89,7 +93,8 @@ export function partName(result: Result, { load }: Pick<Headroom, "load">): stri
   if (kind.metric === "logicUtilisation" && !hasPackets(result)) return kind.what ?? kind.one;
   const name = pairText(load.name);
   const own = partLabel(result, name);
-  return familyWord(result, kind.family) ?? (own === name ? `${kind.one} ${name}` : own);
+  const noun = kind.family === "services" && scenarioValue(result, "databases", name) ? "database" : kind.one;
+  return familyWord(result, kind.family) ?? (own === name ? `${noun} ${name}` : own);
 }
 
 /** A tested load, and the utilisation of parts. */
@@ -116,7 +121,11 @@ export function fullAt(name: string, tried: readonly TestedLoad[], limit: number
   const seen = undisturbed.length > 0 ? undisturbed : good;
   const sum = (figureOf: (figureOf: TestedLoad) => number) =>
     seen.reduce((all, other) => all + figureOf(other), 0);
-  const reached = sum(({ load }) => load ** 2) / sum((testedLoad) => testedLoad.load * busyAt(testedLoad));
+  const fitted = sum(({ load }) => load ** 2) / sum((testedLoad) => testedLoad.load * busyAt(testedLoad));
+  // Degradation and scaling relieve a part as the load grows, so the highest load may refute the line through the lower loads.
+  const last = good.at(-1);
+  const fromLast = last === undefined ? 0 : last.load / busyAt(last);
+  const reached = fromLast > CHANCE_FACTOR_MAX * fitted ? fromLast : fitted;
   if (full === undefined && seen.length === 0) return null;
   const load = Math.min(full?.load ?? Number.POSITIVE_INFINITY, seen.length === 0 ? limit : reached);
   const wasFullBefore = full !== undefined && full.load <= limit;

@@ -6,6 +6,7 @@ import type { PricedMixes } from "../../analysis/capacity/mix/find-mix.ts";
 import type { SearchContext } from "../../analysis/capacity/trying.ts";
 import { buildVersion } from "../../analysis/execute/build-version.ts";
 import type { Window } from "../../analysis/execute/task.ts";
+import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
@@ -228,17 +229,19 @@ async function find(
   const { notesOnScale } = await import("../../scenario/scale/scale-notes.ts");
   const { deliverCapacity, deliverMix } = await import("../sweep/deliver-search.ts");
   const { atMostWork, inWholeWorkRange } = await import("../../analysis/capacity/most-work.ts");
+  const { inputDoubt } = await import("../../analysis/capacity/input-doubt.ts");
   const hardest = atMostWork(searching);
   const { trials } = searching;
   const { k } = trials.setup.window;
   const scenarioAt = (values: readonly string[]) => trials.scenarioAt(overridesAt(ranges, values));
   const { failures } = architectureOf(trials.scenarioAt([])) ?? {};
+  const doubt = inputDoubt(trials.scenarioAt([]));
   const untested =
     ranges[0].path !== LOAD && failures?.survive.length ? { isSurvivalUntested: true as const } : {};
   if (mixes !== undefined) {
     const { findMix } = await import("../../analysis/capacity/mix/find-mix.ts");
     const { unlessTooCoarse } = await import("../../analysis/capacity/too-coarse.ts");
-    const searched = await findMix(mixes, hardest);
+    const searched = { ...(await findMix(mixes, hardest)), ...doubt };
     const answer = searched.mixes.at(searched.proven?.mix ?? searched.cheapest ?? -1);
     const found = answer
       ? await inWholeWorkRange(unlessTooCoarse(searched, scenarioAt(answer.values), k), searching, [
@@ -264,7 +267,7 @@ async function find(
     : findLimit(path, within, hardest));
   const best = searched.proven === null ? [searched.to, searched.from] : [searched.proven.at];
   const limit = await inWholeWorkRange(
-    searched,
+    { ...searched, ...doubt },
     searching,
     best.map(({ text }) => overridesAt(ranges, [text])),
   );
@@ -372,14 +375,10 @@ async function pricedMixes(
   return { grid, costs, unit };
 }
 
-/** The search is undecided if the range contains no limit, or if no run near the limit gave a proof. */
-function exitOf({
-  status,
-  proven,
-  system,
-  isLeast,
-  workRangeDoubt,
-}: CapacityResult | (MixResult & { system?: undefined; isLeast?: undefined })): ExitCode {
+/** The search is undecided if its input is ambiguous, if the range contains no limit, or if no run near the limit gave a proof. */
+function exitOf(found: CapacityResult | (MixResult & { system?: undefined; isLeast?: undefined })): ExitCode {
+  const { status, proven, system, isLeast, workRangeDoubt } = found;
+  if (ambiguityOf(found) !== undefined) return EXIT.undecided;
   if ((status === "none holds" && workRangeDoubt === undefined) || system?.withoutFaults !== undefined)
     return EXIT.budgetFailed;
   return (status === "found" || isLeast === true) && proven !== null ? EXIT.ok : EXIT.undecided;

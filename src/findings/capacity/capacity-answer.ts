@@ -15,8 +15,8 @@ import {
   type SearchAnswer,
   sureText,
   valueTexts,
+  withSearchDoubts,
   withUntestedSurvival,
-  withWorkRangeDoubt,
 } from "./search-words.ts";
 import { valueAnswer } from "./value-words.ts";
 
@@ -29,7 +29,7 @@ export function capacityAnswer(result: CapacityResult): SearchAnswer {
     result,
     withFailures(
       result,
-      withWorkRangeDoubt(
+      withSearchDoubts(
         result,
         axis === LOAD && system !== undefined ? loadAnswer(result, system) : valueAnswer(result),
       ),

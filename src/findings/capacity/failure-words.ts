@@ -30,25 +30,41 @@ export function limitsTable(result: CapacityResult): ReportTable | undefined {
     verdict: verdictOn(afterFailures[0].today, (limit ?? to).number, result.limit?.high.number),
     avoided: "",
   };
+  const limitText = ({ met, missed, unknown }: FailureLimit) => {
+    if (met) return loadText(met.load);
+    if (missed) return `missed even at ${loadText(missed.load)}`;
+    return unknown === "not possible in this run" ? "not tested" : (unknown ?? "");
+  };
   const rows = afterFailures.map((after) => {
-    const { label, met, missed, unknown = "" } = after;
+    const { label, met } = after;
     const ms = met?.avoidedAfterMs ?? null;
     return {
       name: capitalised(label),
-      limit: met ? loadText(met.load) : missed ? `under ${loadText(missed.load)}` : unknown,
+      limit: limitText(after),
       verdict: verdictAfter(after),
-      avoided: ms === null ? "" : `after ${durationText(ms, 2)}`,
+      avoided: ms === null ? "" : durationText(ms, 2),
     };
   });
   const within = new Set(extent(afterFailures, ({ withinMs }) => withinMs).map((ms = 0) => durationText(ms)));
   const unjudged = [...new Set(afterFailures.flatMap((after) => after.unjudged))];
+  const hasRemoval = rows.some(({ avoided }) => avoided !== "");
   return {
     caption: "Case",
-    columns: ["Case", system === undefined ? "Max. load" : "Max. requests/s", "Budgets today", "Out of use"],
-    rows: [whole, ...rows].map(({ name, limit, verdict, avoided }) => [name, limit, verdict, avoided]),
+    columns: [
+      "Case",
+      system === undefined ? "Max. load" : "Max. requests/s",
+      "Budgets today",
+      ...(hasRemoval ? ["Removed after"] : []),
+    ],
+    rows: [whole, ...rows].map(({ name, limit, verdict, avoided }) => [
+      name,
+      limit,
+      verdict,
+      ...(hasRemoval ? [avoided] : []),
+    ]),
     marks: [whole, ...rows].map(({ verdict }) => ({ tone: TONES[verdict] })),
     notes: [
-      `Each failure is tested at peak traffic. Requests may fail until the failed component is out of use, so budgets do not count the first ${[...within].join(" to ")}.`,
+      `Each failure is tested at peak traffic. Requests may fail until the failed component is removed, so budgets do not count the first ${[...within].join(" to ")}.`,
       ...afterFailures.flatMap(({ label, why }) => (why === undefined ? [] : `${label}: ${why}.`)),
       ...(unjudged.length === 0 ? [] : [`Not evaluated after a failure: ${goalsText(unjudged)}.`]),
     ],

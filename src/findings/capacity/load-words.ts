@@ -1,4 +1,5 @@
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
+import { endsDuringPeak } from "../../result/capacity/demand.ts";
 import { BUSY_MIN, type Larger, type System, type SystemPart } from "../../result/capacity/system.ts";
 import { theLimit } from "../../result/capacity/the-limit.ts";
 import { countText, percentText } from "../../result/number-text.ts";
@@ -65,8 +66,6 @@ function answerOf(result: CapacityResult, system: System): SearchAnswer {
       `It is undecided whether the budgets are met at ${figure} requests/s`,
       `${capitalised(plainText(needsSentence(rare, "would")))}.`,
     );
-  if (status === "none holds" && system.doubt !== undefined)
-    return answer("warn", "The limit is not known, because the input is ambiguous");
   if (status === "none holds")
     return answer(
       "bad",
@@ -114,13 +113,25 @@ export function bottleneckText(result: CapacityResult, system: System): string[]
   const next = system.parts.slice(1).find(({ full }) => full !== null && full.load > limit);
   return [
     ...stepText(system, limit),
+    ...cutBacklogText(system),
     ...(next?.full && next.full.load < DISTANT * limit
       ? [
-          `Next bottleneck: ${partIs(next)} saturated at about ${perSecondText(system, next.full.load)} requests/s.`,
+          `Next bottleneck: ${partIs(next)} ${isQueuePart(next) ? "lagging" : "saturated"} at about ${perSecondText(system, next.full.load)} requests/s.`,
         ]
       : []),
   ];
 }
+
+/** The utilisation of a queue allows for the time for which messages may wait, so it is not how busy consumers are. */
+export const isQueuePart = ({ size }: SystemPart): boolean => size?.key.startsWith("queues.") === true;
+
+/** A queue takes a higher peak if the peak is shorter. */
+const cutBacklogText = ({ parts: [first], demand }: System): string[] =>
+  first && isQueuePart(first) && demand && endsDuringPeak(demand)
+    ? [
+        "Warning: the runs end during the peak, so the backlog may keep growing, and the real limit may be lower.",
+      ]
+    : [];
 
 /** A part that is full only at this multiple of the limit does not matter. */
 export const DISTANT = 5;
@@ -149,12 +160,10 @@ function stepText({ parts, larger, bill, ...system }: System, limit: number): st
   const is = (part: SystemPart) => capitalised(partIs(part));
   const { busy, when } = first.full;
   const used = `${percentText(busy, 2)} busy${when === undefined ? " near the limit" : when === "calm" ? " outside the faults" : " at its peak"}`;
-  // The figure of a queue includes the time for which messages may wait, so it is not how busy consumers are.
-  const isQueue = first.size?.key.startsWith("queues.");
   const state =
     busy >= NEARLY
       ? "saturated first"
-      : `the ${busy < BUSY_MIN ? "busiest component" : "bottleneck"}${isQueue ? "" : `, ${used}`}`;
+      : `the ${busy < BUSY_MIN ? "busiest component" : "bottleneck"}${isQueuePart(first) ? "" : `, ${used}`}`;
   // A part that is full long before any goal is missed may have nothing to do with the limit.
   const full =
     first.full.load < EARLY * limit && next?.full != null && EARLY * next.full.load < limit
@@ -194,7 +203,8 @@ const NEARLY = 0.95;
 
 /** Whether a name is a plural. Names that the scenario gives to single parts may also end with "s". */
 const isMany = (name: string): boolean =>
-  !PART_KINDS.some(({ one }) => name.startsWith(`${one} `)) && /s$/.test(name.replace(/ between .*/, ""));
+  ![...PART_KINDS, { one: "database" }].some(({ one }) => name.startsWith(`${one} `)) &&
+  /s$/.test(name.replace(/ between .*/, ""));
 
 /** That the limit is the one with the scenario's faults, or the reason for leaving them out. */
 export function faultsText({ withoutFaults, lowestWithFaults, hasFaults, parts, own }: System): string[] {

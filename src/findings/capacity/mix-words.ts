@@ -10,8 +10,8 @@ import {
   fullestText,
   missAt,
   type SearchAnswer,
+  withSearchDoubts,
   withUntestedSurvival,
-  withWorkRangeDoubt,
 } from "./search-words.ts";
 import { nounAt, partText } from "./size-words.ts";
 
@@ -46,7 +46,7 @@ const NEARLY = 0.989;
 
 export function mixAnswer(result: MixResult): SearchAnswer {
   if (result.tooCoarse !== undefined) return coarseAnswer(result.tooCoarse, "capacity plan");
-  return withUntestedSurvival(result, withWorkRangeDoubt(result, cheapestAnswer(result)));
+  return withUntestedSurvival(result, withSearchDoubts(result, cheapestAnswer(result)));
 }
 
 function cheapestAnswer(result: MixResult): SearchAnswer {

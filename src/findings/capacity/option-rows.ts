@@ -1,4 +1,4 @@
-import { sum } from "d3-array";
+import { extent, sum } from "d3-array";
 import {
   CASES,
   type CaseResult,
@@ -121,16 +121,24 @@ function costRow({ bill, choices }: Order): OptionRow[] {
   const cells = choices.map((choice) => ({
     text: `${isPartlyPriced(choice) ? "≥ " : ""}${amountText(bill.total + (costOf(choice) ?? 0))}`,
   }));
-  return [{ kind: "cost", name: `Total cost, ${bill.unit}`, cells }];
+  const remarks = choices.some(isPartlyPriced) ? ["≥: an addition has no price"] : [];
+  return [{ kind: "cost", name: `Total cost, ${bill.unit}`, remarks, cells }];
 }
 
 function utilisationRow({ choices }: Order): OptionRow {
   const isOneComponent = new Set(choices.map(({ busiest }) => busiest)).size === 1;
   const component = isOneComponent ? choices[0]?.busiest : undefined;
+  const lengths = extent(choices, ({ busy, busyMs }) => (busy < 1 ? busyMs : undefined));
+  const period = [...new Set(lengths.flatMap((ms) => (ms === undefined ? [] : durationText(ms))))].join(
+    " to ",
+  );
   return {
     kind: "utilisation",
     name: component === undefined ? "Peak utilisation" : `Peak utilisation of ${component}`,
-    remarks: component === undefined ? ["busiest resource"] : [],
+    remarks: [
+      ...(component === undefined ? ["busiest resource"] : []),
+      ...(period ? [`mean over ${period}`] : []),
+    ],
     cells: choices.map(({ busy, busiest }) => ({
       text: busyText(busy),
       busy,

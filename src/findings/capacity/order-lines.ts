@@ -13,6 +13,7 @@ import {
   type PlanNote,
   unmetText,
 } from "./plan-notes.ts";
+import { planNumbers } from "./plan-numbers.ts";
 
 /** A capacity plan for a terminal. @param footer lines above the commands */
 export function orderLines(result: CapacityResult, order: Order, footer: readonly string[]): string[] {
@@ -24,7 +25,14 @@ export function orderLines(result: CapacityResult, order: Order, footer: readonl
   const notes = choice ? [...optionNotes(order, choice), ...assumptionNotes(order)] : [];
   const verification = (order.gate ?? caseResultOf(choice, "planned"))?.command;
   const blocks = [
-    inLines(`${headline}.`, details, caveat, but),
+    inLines(`${headline}.`),
+    noteLines(
+      planNumbers(result, order).map(({ label, value, unit, remarks }) => ({
+        label,
+        texts: [[unit ? `${value} ${unit}` : value, ...remarks].join(", ")],
+      })),
+    ),
+    inLines(details, caveat, but),
     fittedTable(optionsTable(order), "figures"),
     inLines(order.unmet.map((unmet) => unmetText(order, unmet))),
     choice && hasMoreDetail(choice) ? additionLines(order, choice) : [],

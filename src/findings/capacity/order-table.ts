@@ -97,9 +97,17 @@ function itemName({ what, label = what, region, campus }: OrderItem): string {
   return `${capitalised(label)}${place === undefined ? "" : ` in ${place}`}`;
 }
 
+/** The components that each get a value, by the section of its key. */
+const COPY_NOUNS: Readonly<Record<string, string>> = {
+  carriers: "links",
+  sets: "sets",
+  queues: "sets",
+  databases: "instances",
+};
+
 /** The row of a value. If several components get the value, a second row has their number, their total and the cost. */
 function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
-  const { from, to, copies, texts, addedText, cost } = item;
+  const { key, from, to, copies, texts, addedText, cost } = item;
   const added = (copies ?? 1) * (to - from);
   const row = [
     itemName(item),
@@ -112,7 +120,7 @@ function itemRows(item: OrderItem, hasPrices: boolean): string[][] {
   return [
     [...row, ...prices.map(() => "")],
     [
-      `\u00a0\u00a0for all ${amountText(copies)}`,
+      `\u00a0\u00a0for all ${amountText(copies)} ${COPY_NOUNS[key.split(".")[0] ?? ""] ?? "servers"}`,
       "",
       addedText ? `+${addedText}` : signedText(added),
       ...prices,
@@ -135,11 +143,11 @@ export function itemsTable(order: Order, choice: Choice): ReportTable {
       ? [
           ...rows,
           [
-            "Total",
+            isPartlyPriced(choice) && costOf(choice) ? "Total of the known prices" : "Total",
             "",
             "",
             "",
-            `${isPartlyPriced(choice) && costOf(choice) ? "≥ " : ""}${extraCostText(choice)}`,
+            extraCostText(choice),
           ],
         ]
       : rows,

@@ -14,24 +14,9 @@ import { percentText } from "../../result/number-text.ts";
 import { amountText, costText } from "../../result/schema/bill.ts";
 import { listText } from "../../result/text/listed.ts";
 import { goalsText } from "../run/verdict-text.ts";
-import {
-  addedBy,
-  grownItems,
-  growthText,
-  isPartlyPriced,
-  letterOf,
-  planCaseText,
-  recommendedOf,
-  visibleShareText,
-} from "./order-table.ts";
+import { addedBy, grownItems, growthText, letterOf, recommendedOf, visibleShareText } from "./order-table.ts";
 import { limitToday, UNMET, untestedTexts } from "./plan-notes.ts";
-import {
-  comparisonText,
-  perSecondText,
-  requestsText,
-  type SearchAnswer,
-  valueTexts,
-} from "./search-words.ts";
+import type { SearchAnswer } from "./search-words.ts";
 import { unitsText } from "./size-words.ts";
 
 /** The headline of a capacity plan, and its lead. */
@@ -42,15 +27,8 @@ export function orderAnswer(result: CapacityResult, order: Order): SearchAnswer 
   return {
     ...headlineOf(order),
     tone: choice === undefined || missesGate(order) ? "bad" : but ? "warn" : "good",
-    details: [
-      ...(choice && choice !== order.choices[0]
-        ? [...headroomText(order, choice), optionText(order, choice)]
-        : []),
-      ...(choice && isDegraded(caseResultOf(choice, "planned")) ? [degradationText(order, choice)] : []),
-      planText(result, order),
-      ...todayText(result, order),
-    ],
-    caveat: caveat && `But ${caveat}.`,
+    details: choice && isDegraded(caseResultOf(choice, "planned")) ? [degradationText(order, choice)] : [],
+    caveat: caveat && `At today’s limit, the budgets were met, but ${caveat}.`,
     more: [],
     but,
   };
@@ -110,53 +88,11 @@ const isForHeadroom = (order: Order, choice: Choice): boolean =>
 
 function purposeText(order: Order, choice: Choice): string {
   if (isForSurvival(order, choice)) return "to survive a failure";
-  return isForHeadroom(order, choice)
-    ? `for ${percentText(order.reserve)} headroom`
-    : "for the planned traffic";
-}
-
-/** What the headroom of the headline means. */
-const headroomText = (order: Order, choice: Choice): string[] =>
-  isForHeadroom(order, choice)
-    ? [`With this headroom, the budgets are still met ${planCaseText(order, "moreWork")}.`]
-    : [];
-
-/** The letter of the option that the headline is about, and its price. */
-function optionText(order: Order, choice: Choice): string {
-  const { bill } = order;
-  const cost = costOf(choice);
-  const name = `option ${letterOf(order, choice)}`;
-  const opening = missesGate(order) ? `For the planned traffic, the best is ${name}` : `This is ${name}`;
-  return bill && cost
-    ? `${opening}, which costs ${isPartlyPriced(choice) ? "at least " : ""}${costText(cost, bill.unit)} more than today.`
-    : `${opening}.`;
-}
-
-function planText({ system }: CapacityResult, { load, growth }: Order): string {
-  if (system === undefined) return `You plan for ${comparisonText(growth)} today’s traffic.`;
-  const today = growth === 1 ? "peak" : requestsText(perSecondText(system, system.own.load));
-  return `You plan for a peak of ${requestsText(perSecondText(system, load))}, ${comparisonText(growth)} today’s ${today}.`;
-}
-
-/** A search proves a load some way below the real limit, so the system may handle more. */
-function todayText(result: CapacityResult, order: Order): string[] {
-  const { proven, system } = result;
-  const limit = limitToday(result, order);
-  if (limit === undefined) return [];
-  const short = system && limit.number < system.own.load ? ", which is less than today’s peak" : "";
-  const handles = system?.caveat
-    ? "met the budgets in a simulation at up to"
-    : `${proven ? "" : "probably "}handles at least`;
-  const choice = recommendedOf(order);
-  const lacks = choice && isForSurvival(order, choice) ? "to survive a failure" : "for that headroom";
-  const isEnough =
-    limit.number >= order.load &&
-    choice !== undefined &&
-    choice !== order.choices[0] &&
-    (isForSurvival(order, choice) || isForHeadroom(order, choice));
-  return [
-    `Today’s system ${handles} ${valueTexts(result, limit)[1]}${system?.withoutFaults ? " without its faults" : ""}${short}${isEnough ? `: enough for the plan, but not ${lacks}` : ""}.`,
-  ];
+  if (!isForHeadroom(order, choice)) return "for the planned traffic";
+  const margin = percentText(order.reserve);
+  return order.assumption
+    ? `for the plan, even if processing takes ${margin} longer`
+    : `for ${margin} more traffic than planned`;
 }
 
 /** How many responses an option degrades, and the price of avoiding that. */

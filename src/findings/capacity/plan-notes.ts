@@ -290,6 +290,6 @@ function nextBottleneckText({ next }: Order): string[] {
 
 /** What could make the recommended option too small. */
 export const assumptionNotes = (order: Order): PlanNote[] => [
-  ...note("Key assumption", keyAssumptionText(order)),
   ...note("Next bottleneck", nextBottleneckText(order)),
+  ...note("Key assumption", keyAssumptionText(order)),
 ];

@@ -1,3 +1,4 @@
+import { ambiguityOf } from "../../result/capacity/ambiguity.ts";
 import { LOAD } from "../../result/capacity/axis.ts";
 import type { CapacityResult, Place } from "../../result/capacity/capacity-result.ts";
 import type { MixResult } from "../../result/capacity/mix-result.ts";
@@ -13,6 +14,14 @@ import { goalsText } from "../run/verdict-text.ts";
 import { brokenThroughout } from "./budget-used.ts";
 import { groupedText, nounAt, partText } from "./size-words.ts";
 
+/** A labelled number below a headline. */
+export interface LeadNumber {
+  readonly label: string;
+  readonly value: string;
+  readonly unit?: string;
+  readonly remarks: readonly string[];
+}
+
 /** The answer of a search. Its page and the terminal begin with it. */
 export interface SearchAnswer extends Answer {
   /** The figure that the headline is about. */
@@ -21,7 +30,7 @@ export interface SearchAnswer extends Answer {
   readonly more: readonly string[];
   /** Sentences with options or commands. The page folds them away. */
   readonly hints?: readonly string[];
-  /** A warning on the last of the details. */
+  /** A warning after the details. */
   readonly caveat?: string | undefined;
   /** A warning in red: a failure that today's traffic does not survive. */
   readonly but?: string | undefined;
@@ -58,11 +67,13 @@ export function withUntestedSurvival(
   };
 }
 
-/** "163,000", "8.4": requests in the busiest second at a load. With two digits, the loads on both sides of a limit would look alike. */
-export function perSecondText({ own }: Pick<System, "own">, load: number): string {
-  const perSecond = (own.perSecond * load) / own.load;
-  return perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
-}
+/** "163,000", "8.4". With two digits, the rates on both sides of a limit would look alike. */
+export const rateText = (perSecond: number): string =>
+  perSecond < 100 ? countText(perSecond) : countWithDigits(perSecond, 3);
+
+/** The requests in the busiest second at a load. */
+export const perSecondText = ({ own }: Pick<System, "own">, load: number): string =>
+  rateText((own.perSecond * load) / own.load);
 
 /** "160,000 requests/s" */
 export const requestsText = (figure: string): string => `${figure} requests/s`;
@@ -192,11 +203,18 @@ const APART = 0.02;
 export const busyText = (busy: number | null): string =>
   busy === null ? "-" : busy >= 1 ? "saturated" : percentText(busy, 2);
 
-/** Limits an answer to the end of `workRange` that was searched, if the verdict differs elsewhere in the range. */
-export function withWorkRangeDoubt(
-  { workRangeDoubt }: Pick<CapacityResult, "workRangeDoubt">,
-  answer: SearchAnswer,
-): SearchAnswer {
+/** Withholds the answer for ambiguous input. If the verdict differs within `workRange`, limits the answer to the end that was searched. */
+export function withSearchDoubts(found: CapacityResult | MixResult, answer: SearchAnswer): SearchAnswer {
+  const { workRangeDoubt } = found;
+  const ambiguity = ambiguityOf(found);
+  if (ambiguity !== undefined)
+    return {
+      tone: "warn",
+      figure: "",
+      headline: "The limit is not known, because the input is ambiguous",
+      details: [`${ambiguity}.`],
+      more: [],
+    };
   if (workRangeDoubt === undefined) return answer;
   return {
     tone: "warn",

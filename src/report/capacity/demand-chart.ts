@@ -24,8 +24,6 @@ export interface CapacityLine {
 
 const STYLES = {
   today: { color: "var(--ink)", strokeWidth: 1 },
-  other: { color: "var(--ink)", strokeWidth: 1 },
-  chosen: { color: "var(--accent)", strokeWidth: 2.5 },
   next: { color: "var(--muted)", strokeWidth: 1 },
 };
 const ESTIMATE = { strokeDash: [5, 4] };
@@ -63,6 +61,11 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
   const layer = [
     axes(top, [wide, phone].flatMap(timesIn)),
     ...areas(curve, limit),
+    ...unsimulatedSpans(demand).map((span) => ({
+      data: { values: span.map((x) => ({ x, y: top })) },
+      mark: { type: "area", aria: false, color: "var(--page)", opacity: 0.7, orient: "vertical" },
+      encoding: { x: X, y: Y },
+    })),
     ...placed(lines, top).flatMap(({ line, yPx }) => [
       {
         data: { values: line.perSecond > top ? [] : [{ y: line.perSecond }] },
@@ -77,7 +80,6 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
           dx: 7,
           y: yPx,
           color: STYLES[line.style].color,
-          fontWeight: line.style === "chosen" ? "bold" : "normal",
         },
       ),
     ]),
@@ -95,6 +97,30 @@ export function demandChart(demand: Demand, lines: readonly CapacityLine[]): Mar
 
 /** The period that the chart shows, if that is not the whole scenario. */
 export const chartPeriodText = ({ rush }: Demand): string => (rush ? " during its largest spike" : "");
+
+/** The periods of the chart that no run covers, as shares of its width. */
+export function unsimulatedSpans({
+  rush,
+  whole,
+  simulated,
+}: Demand): (readonly [from: number, to: number])[] {
+  const { fromMs, toMs } = rush ?? whole;
+  const xOf = (ms: number) => Math.max(0, Math.min(1, (ms - fromMs) / (toMs - fromMs)));
+  return (
+    [
+      [0, xOf(simulated.fromMs)],
+      [xOf(simulated.toMs), 1],
+    ] as const
+  ).filter(([from, to]) => from < to);
+}
+
+/** The end of the chart's legend, if it has a pale part. */
+export function unsimulatedText(demand: Demand): string {
+  if (unsimulatedSpans(demand).length === 0) return "";
+  const clock = new Clock(demand.start);
+  const { fromMs, toMs } = demand.simulated;
+  return ` Only ${clock.second(fromMs)} to ${clock.second(toMs)} was simulated; the rest is pale.`;
+}
 
 /** Least distance between two times on the axis [px]. */
 const TICK_PX = 56;

@@ -1,7 +1,7 @@
 import { sort } from "d3-array";
 import { firstText } from "../../findings/capacity/capacity-answer.ts";
 import { limitsTable } from "../../findings/capacity/failure-words.ts";
-import { assumedText, bottleneckText, DISTANT } from "../../findings/capacity/load-words.ts";
+import { assumedText, bottleneckText, DISTANT, isQueuePart } from "../../findings/capacity/load-words.ts";
 import { busyText, numbersOf, sureText } from "../../findings/capacity/search-words.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import type { System } from "../../result/capacity/system.ts";
@@ -11,7 +11,7 @@ import { Clock } from "../clock.ts";
 import { html, type Markup } from "../markup.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { withNbsp } from "../words.ts";
-import { type CapacityLine, chartPeriodText, demandChart } from "./demand-chart.ts";
+import { type CapacityLine, chartPeriodText, demandChart, unsimulatedText } from "./demand-chart.ts";
 import { withKeys } from "./search-page.ts";
 
 /** Maximum number of failures with a line in the chart. */
@@ -80,7 +80,7 @@ function demandSection(result: CapacityResult, { demand, own }: System): Markup 
         ]),
     ...sort(failures, ({ perSecond }) => perSecond).slice(0, LINES_MAX),
   ];
-  return html`<section><h2>Traffic and capacity</h2><p class="note">Area: today’s traffic${chartPeriodText(demand)}. Lines: the most that the system handles. Both in requests/s.</p>${demandChart(demand, lines)}</section>`;
+  return html`<section><h2>Traffic and capacity</h2><p class="note">Area: today’s traffic${chartPeriodText(demand)}. Lines: the highest loads that met the budgets. Both in requests/s.${unsimulatedText(demand)}</p>${demandChart(demand, lines)}</section>`;
 }
 
 /** The utilisation of the parts that are full first: today, if that load was tested, and at the limit. */
@@ -91,16 +91,21 @@ function partsTable(result: CapacityResult, { parts, loads, own }: System): Mark
     { name: "Utilisation today", run: loads[numbers.indexOf(own.load)] },
     { name: "At the limit", run: loads[numbers.findLastIndex((load) => load <= limit)] },
   ].filter(({ run }) => run !== undefined);
-  const rows = parts.flatMap(({ name, full }, part) =>
-    full !== null && full.load < DISTANT * limit
-      ? [[capitalised(name), ...columns.map(({ run }) => busyText(run?.busy[part] ?? null))]]
-      : [],
-  );
+  const shown = parts.filter(({ full }) => full !== null && full.load < DISTANT * limit).slice(0, PARTS_MAX);
+  const rows = shown.map((part) => [
+    capitalised(part.name),
+    ...columns.map(({ run }) => busyText(run?.busy[parts.indexOf(part)] ?? null)),
+  ]);
   if (rows.length === 0) return null;
   return tableMarkup({
     caption: "",
     columns: ["Component", ...columns.map(({ name }) => name)],
-    rows: rows.slice(0, PARTS_MAX),
+    rows,
+    notes: shown.some(isQueuePart)
+      ? [
+          "A queue reaches 100 % when its messages become late. Its consumers may be busy all the time before that.",
+        ]
+      : [],
     style: "list numbers",
   });
 }

@@ -15,7 +15,6 @@ import { orderAnswer } from "../../findings/capacity/order-words.ts";
 import {
   assumptionNotes,
   commonChoice,
-  limitToday,
   methodNotes,
   NEXT_STEPS,
   optionNotes,
@@ -26,6 +25,7 @@ import {
   workCases,
   workText,
 } from "../../findings/capacity/plan-notes.ts";
+import { planNumbers } from "../../findings/capacity/plan-numbers.ts";
 import type { CapacityResult } from "../../result/capacity/capacity-result.ts";
 import { type Demand, peakOf } from "../../result/capacity/demand.ts";
 import type { Choice, Order } from "../../result/capacity/order.ts";
@@ -34,8 +34,8 @@ import { bar, html, type Markup } from "../markup.ts";
 import { escapeControls } from "../safe-text.ts";
 import { tableMarkup } from "../table-markup.ts";
 import { counted, withNbsp } from "../words.ts";
-import { capacityLines } from "./capacity-lines.ts";
-import { chartPeriodText, demandChart } from "./demand-chart.ts";
+import { capacityBars } from "./capacity-bars.ts";
+import { chartPeriodText, demandChart, unsimulatedText } from "./demand-chart.ts";
 import { searchPage, withKeys } from "./search-page.ts";
 
 /**
@@ -47,11 +47,12 @@ export function orderPage(result: CapacityResult, order: Order, tried: Markup): 
   const hasRecommendation = order.recommended !== null;
   return searchPage(result.tested, orderAnswer(result, order), {
     about: counted(result.runs + order.runs, "run"),
-    picture: html`${optionsTable(order)}
+    numbers: planNumbers(result, order),
+    picture: html`${order.demand && html`<div class="plan-charts">${capacityBars(order, order.demand)}${demandSection(order.demand)}</div>`}
+${optionsTable(order)}
 ${order.unmet.map((unmet) => html`<p class="unmet">${text(unmetText(order, unmet))}</p>`)}
 ${hasRecommendation && order.choices.map((choice) => optionSection(order, choice))}
-<div class="two">${order.demand && demandSection(result, order, order.demand)}${hasRecommendation && assumptionSection(order)}</div>
-<section class="method"><h2>What was tested</h2>${notesMarkup(methodNotes(order))}</section>`,
+<div class="two"><section class="method"><h2>What was tested</h2>${notesMarkup(methodNotes(order))}</section>${hasRecommendation && assumptionSection(order)}</div>`,
     below: [],
     all: "the command for each result",
     table: html`${commands(order)}<h3>The limit of today’s system</h3>${tried}`,
@@ -102,31 +103,25 @@ function optionLabel(order: Order, choice: Choice): Markup {
   return html`<label><input type="radio" name="choice" value="${letter}"${isRecommended && html` checked`}><b>${letter}:</b> <span>${PURPOSE_NAMES[purposeOf(choice)]}</span>${isRecommended && html` <small><b class="${mark.tone}">${mark.text}</b></small>`}</label>`;
 }
 
-function demandSection(result: CapacityResult, order: Order, demand: Demand): Markup {
-  const limit = limitToday(result, order);
-  const lines = capacityLines(
-    order,
-    limit && { perSecond: (peakOf(demand) * limit.number) / order.load, isProven: Boolean(result.proven) },
-  );
-  const legend = [
-    `Area: the planned traffic${chartPeriodText(demand)}, in requests/s.`,
-    ...(lines.some(({ style, perSecond }) => style === "today" && perSecond < peakOf(demand))
-      ? ["Red: more than today’s system is known to handle."]
-      : []),
-    ...(lines.some(({ isProven }) => isProven) ? ["Solid line: capacity confirmed by simulation."] : []),
-    ...(lines.some(({ isProven }) => !isProven)
-      ? ["Dashed lines: capacity estimated from utilisation."]
-      : []),
-  ];
-  return html`<section><h2>Traffic and capacity</h2>
-<p class="note">${legend.join(" ")}</p>${demandChart(demand, lines)}</section>`;
+/** Constant traffic needs no chart. */
+function demandSection(demand: Demand): Markup | null {
+  if (new Set(demand.whole.perSecond).size === 1) return null;
+  const peak = {
+    label: "Peak",
+    short: "Peak",
+    perSecond: peakOf(demand),
+    isProven: true,
+    style: "next",
+  } as const;
+  return html`<section><h2>Planned traffic</h2>
+<p class="note">Requests/s${chartPeriodText(demand)}.${unsimulatedText(demand)}</p>${demandChart(demand, [peak])}</section>`;
 }
 
 function assumptionSection(order: Order): Markup | null {
   const notes = assumptionNotes(order);
   const table = sensitivityTable(order);
   if (table === null && notes.length === 0) return null;
-  return html`<section><h2>Assumptions and limits</h2>${notesMarkup(notes)}${table}</section>`;
+  return html`<section><h2>Assumptions and limits</h2>${notesMarkup(notes)}${table && html`<dl class="plan-notes"><dt>If the ${order.assumption ? "key assumption" : "planned traffic"} is wrong</dt><dd>${table}</dd></dl>`}</section>`;
 }
 
 /** The smallest option for each value of the key assumption; null if the table of options says the same. */

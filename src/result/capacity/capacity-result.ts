@@ -52,6 +52,8 @@ export const capacityResultSchema = z.strictObject({
   tooCoarse: tooCoarseSchema.optional(),
   /** Why the answer is undecided, if the verdict differs within `workRange`. */
   workRangeDoubt: z.string().optional(),
+  /** Why the input may have been misread, so that no value passes. */
+  doubt: z.string().optional(),
   /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
   isSurvivalUntested: z.literal(true).optional(),
   /** The limit of the load after each failure that must be survived, or else after a usual one. Absent with a plan. */

@@ -21,3 +21,9 @@ export type Demand = z.infer<typeof demandSchema>;
 export type DemandCurve = z.infer<typeof curve>;
 
 export const peakOf = ({ whole }: Demand): number => Math.max(...whole.perSecond);
+
+/** Whether the traffic after the simulated period is still as high as at any time in it. */
+export function endsDuringPeak({ whole: { fromMs, toMs, perSecond }, simulated }: Demand): boolean {
+  const next = Math.ceil((perSecond.length * (simulated.toMs - fromMs)) / (toMs - fromMs));
+  return (perSecond[next] ?? 0) >= simulated.peakPerSecond;
+}

@@ -31,6 +31,8 @@ export const mixResultSchema = z.strictObject({
   tooCoarse: tooCoarseSchema.optional(),
   /** Why the answer is undecided, if the verdict differs within `workRange`. */
   workRangeDoubt: z.string().optional(),
+  /** Why the input may have been misread, so that no value passes. */
+  doubt: z.string().optional(),
   /** Set if the scenario has `failures.survive`, which only a search for the load tests. */
   isSurvivalUntested: z.literal(true).optional(),
   /** For each axis, the cheapest mix with one step less. The budgets that it misses show why less is not enough. */

@@ -50,7 +50,7 @@ const item = z.strictObject({
   key: z.string(),
   /** The words of its size, which values that grow together share: "sets". */
   what: z.string(),
-  /** Words for this value alone, if they differ: "uplink of each carrier entry". */
+  /** Words for this value alone, if they differ: "uplink of each carrier per region". */
   label: z.string().optional(),
   region: z.string().optional(),
   campus: z.string().optional(),
@@ -82,7 +82,11 @@ const choice = z.strictObject({
   busy: amount,
   /** The name of that component. Older plans lack it. */
   busiest: z.string().optional(),
-  /** The rate at which that part would be full; null if its utilisation does not tell. */
+  /** The time over which `busy` is the mean [ms]. Older plans lack it. */
+  busyMs: amount.optional(),
+  /** If today's system is saturated at the planned peak: its busiest component at today's limit, and the rate that would saturate it. */
+  saturation: z.strictObject({ component: z.string(), perSecond: amount }).optional(),
+  /** The rate at which `busiest` would be full; null if its utilisation does not tell. */
   fullAtPerSecond: amount.nullable(),
   /** The busiest of the other parts, which may be full sooner. */
   next: busyPart.nullable().optional(),

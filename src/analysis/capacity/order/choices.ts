@@ -8,6 +8,7 @@ import { wholeIn } from "../../../result/parts/whole.ts";
 import { scenarioList } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { roundFigure } from "../../../result/text/round-figure.ts";
+import type { Scenario } from "../../../scenario/scenario.ts";
 import { connectionsAssumed } from "../connections-assumed.ts";
 import { caveatAt } from "../findings.ts";
 import { partName } from "../parts-full.ts";
@@ -16,6 +17,7 @@ import { takenRungs } from "./full-answers.ts";
 import { areEqual, covers, type Layout, TODAY } from "./layout.ts";
 import type { Purchase, Purchases } from "./purchases.ts";
 import type { Size } from "./sizes.ts";
+import { peakUtilisations } from "./utilisations.ts";
 
 /** A row of the table. Its first outcome is that of the plan. */
 export interface Row {
@@ -99,7 +101,7 @@ export function choiceOf(
   const scenario = simulator.read(overrides);
   const busyOf = (room: Headroom) =>
     Math.min(1, hasNoHeadroom(room) && !planned.isEnough ? 1 : room.full.value);
-  const parts = calmParts(planned).filter(
+  const parts = peakUtilisations(scenario, planned.result).filter(
     ({ load }) => bought.length === 0 || bought.some((size) => size.relieves(load)),
   );
   const busiest = greatest(parts, busyOf);
@@ -114,12 +116,15 @@ export function choiceOf(
     items: layouts.itemsOf(layout),
     sets: [...overrides],
     busy: roundFigure(busy, "share"),
-    ...(busiest && { busiest: partName(planned.result, busiest) }),
+    ...(busiest && {
+      busiest: partName(planned.result, busiest),
+      busyMs: (busiest.span[1] - busiest.span[0]) * planned.result.series.partWindowMs,
+    }),
     fullAtPerSecond:
       demand && busy > 0 && busy < 1 && !isRegulated
         ? roundFigure(demand.simulated.peakPerSecond / busy, "rate")
         : null,
-    next: bought.length > 0 ? nextBottleneck(planned, bought) : null,
+    next: bought.length > 0 ? nextBottleneck(scenario, planned, bought) : null,
     ...(rungs.length > 0 && { rungs }),
     cells: outcomes.map(({ caseResult }) => caseResult),
     needs: conditionsOf(planned.result.needs ?? []),
@@ -132,8 +137,10 @@ export function choiceOf(
 const NEXT_MIN = 0.02;
 
 /** The busiest part that none of these sizes relieves. */
-export function nextBottleneck(planned: Outcome, grown: readonly Size[]): Order["next"] {
-  const next = calmParts(planned).find(({ load }) => !grown.some((size) => size.relieves(load)));
+export function nextBottleneck(scenario: Scenario, planned: Outcome, grown: readonly Size[]): Order["next"] {
+  const next = peakUtilisations(scenario, planned.result).find(
+    ({ load }) => !grown.some((size) => size.relieves(load)),
+  );
   return next && next.full.value >= NEXT_MIN
     ? { part: placedName(planned.result, next), busy: roundFigure(next.full.value, "share") }
     : null;

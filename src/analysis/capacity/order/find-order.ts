@@ -112,7 +112,10 @@ export async function findOrder(trials: Trials<Window>, growth: number, command:
     unmet: tried
       .filter(({ outcome }) => !outcome.isEnough)
       .map((purchase) => unmetOf(purchases, purchase, recommended?.layout ?? TODAY)),
-    next: recommended && asPlanned ? nextBottleneck(asPlanned, grownIn(layouts, recommended.layout)) : null,
+    next:
+      recommended && asPlanned
+        ? nextBottleneck(scenario, asPlanned, grownIn(layouts, recommended.layout))
+        : null,
     ...(withoutFaults && { withoutFaults }),
     runs: trials.runs - runsBefore,
   };

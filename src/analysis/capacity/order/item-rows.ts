@@ -75,13 +75,13 @@ function scopeOf(key: string, size: Size, scenario: Scenario): { copies: number;
   switch (section) {
     case "carriers": {
       if (name === "entries")
-        return { copies: scenario.regions.length, label: `${direction} of each entry of ${member}` };
+        return { copies: scenario.regions.length, label: `${direction} of carrier ${member} per region` };
       const { entries } = scenario.carriers;
       const sharing = entries.filter((entry) => entry[name as "uplink" | "downlink"] === undefined);
       const which = sharing.length < entries.length ? " without its own" : "";
       return {
         copies: scenario.regions.length * sharing.length,
-        label: `${name} of each carrier entry${which}`,
+        label: `${name} of each carrier${which} per region`,
       };
     }
     case "lines":
