@@ -58,7 +58,7 @@ export function smallestHeadroom(result: Result): RoomLeft {
     (part) => (tolerated.has(part.load.kind) && whole.find(({ load }) => isSame(load, part.load))) || part,
   );
   const least = limits.reduce((a, b) => (headroomFactor(b) < headroomFactor(a) ? b : a));
-  const why = [msg`busiest component: ${partText(least)}, ${busyText(result, least)}`];
+  const why = [msg`limited by ${partText(least)}, ${busyText(result, least)}`];
   const [first] = whole;
   // Between faults, a queue has more headroom merely because the time is shorter.
   const isOfQueue =

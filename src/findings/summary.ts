@@ -43,7 +43,7 @@ const LABEL_COLUMNS = 11;
 const DESCRIPTION_MAX = 240;
 
 /** Goals that are met are listed up to this number. */
-const GOALS_MAX = 3;
+const GOALS_MAX = 5;
 
 /** The form of a result for a terminal. */
 export function summary(stored: Result, options: SummaryOptions): string {

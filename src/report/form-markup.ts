@@ -1,5 +1,5 @@
 import { asSentence } from "../findings/form/cells.ts";
-import { noteText } from "../findings/form/note-codes.ts";
+import { noteLabel, noteText } from "../findings/form/note-codes.ts";
 import { isFact, linesTable, whatIfTable } from "../findings/form/tables.ts";
 import type { Column, Explanation, Line } from "../result/schema/form.ts";
 import type { ReportCell } from "../result/text/report-table.ts";
@@ -70,7 +70,7 @@ const NOTE_LABELS = {
 export function notesMarkup({ notes, columns }: Pick<Explanation, "notes" | "columns">): Markup | null {
   const items = notes.map(
     (one) =>
-      html`${NOTE_LABELS[one.level]}<dd data-note="${one.code}">${text(noteText(one, columns))} <code class="note-code" title="The code under which the manual explains this ${one.level}">${one.code}</code></dd>`,
+      html`${NOTE_LABELS[one.level]}<dd data-note="${one.code}">${text(noteText(one, columns))} <small class="note-code">In the manual: <code>${noteLabel(one)}</code></small></dd>`,
   );
   return notes.length === 0 ? null : html`<dl class="form-lines form-notes">${items}</dl>`;
 }

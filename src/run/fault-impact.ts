@@ -28,6 +28,8 @@ interface FaultCounts {
   readonly missed: number;
   /** By queue and part window: messages that the fault made late. */
   readonly late: readonly { readonly queue: string; readonly counts: Counts }[];
+  /** The request types that the fault can reach. */
+  readonly steps: readonly string[];
   /** Of all answered requests. */
   readonly latencies: Latencies;
 }
@@ -45,7 +47,7 @@ const MAIN_SHARE_MIN = 0.9;
  * The harm of a fault: the largest of its effects on users; slow answers only if it had no other effect. Unanswered requests are kept beside a
  * larger effect.
  *
- * The gala counts the requests that met a broken set or line. For other faults, all requests count that went unanswered until ten seconds
+ * The gala counts the requests that met a broken set or line. For other faults, all requests in their reach count that went unanswered until ten seconds
  * after the end of the fault, if they were more than usual. Two such faults at the same time count the same requests, unless the system
  * had recovered from the first one.
  */
@@ -53,7 +55,7 @@ export function harmOfFault(
   { params, nowMs, incidents }: WorldSnapshot,
   { atMs, untilMs = nowMs, counts }: IncidentSnapshot,
   series: Series,
-  { rows, missed, late, latencies }: FaultCounts,
+  { rows, missed, late, steps, latencies }: FaultCounts,
 ): { harm: FaultHarm } & Pick<Incident, "unanswered"> {
   const span: Span = [Math.max(atMs, series.fromMs), Math.min(untilMs + AFTERMATH_MS, nowMs)];
   const real = (counts: Counts): Counts => counts.map((count) => params.k * count);
@@ -86,7 +88,7 @@ export function harmOfFault(
         windowMs: BLAST_WINDOW_MS,
         counts: real(met),
       }
-    : unanswered(run, ownSpan, isFaulty, hasGrown);
+    : unanswered(run, steps, ownSpan, isFaulty, hasGrown);
   // An attempt that found no server may have been the last one of its request.
   const again = params.k * missed > 2 * sum(lost.counts) ? missed : 0;
   const all: Harm[] = [
@@ -103,10 +105,11 @@ export function harmOfFault(
   ];
   const worst = all.reduce((most, harm) => (sum(harm.counts) > sum(most.counts) ? harm : most));
   if (sum(worst.counts) > 0) {
-    const beside = withTotal(isMet ? lost : unanswered(run, ownSpan, isFaulty, isOutage));
+    const beside = withTotal(isMet ? lost : unanswered(run, steps, ownSpan, isFaulty, isOutage));
     return { harm: withTotal(worst), ...(worst !== lost && beside.count > 0 && { unanswered: beside }) };
   }
-  const slow = params.steps.map((step, at) => {
+  const slow = params.steps.flatMap((step, at) => {
+    if (!steps.includes(step)) return [];
     const windows = inPartWindows(latencies.clientWindows[at] as LatencyWindows);
     return { step, windows, counts: real(slowAnswers(windows, series, ownSpan)) };
   });
@@ -192,6 +195,7 @@ function hasRecovered(series: Series, sinceMs: number, byMs: number): boolean {
  */
 function unanswered(
   result: Pick<Result, "series" | "clock">,
+  steps: readonly string[],
   [fromMs, toMs]: Span,
   isFaulty: (ms: number) => boolean,
   isLarger: (share: number, usual: number) => boolean,
@@ -199,6 +203,7 @@ function unanswered(
   const { series, clock } = result;
   const { stepWindowMs: windowMs } = series;
   const hurt = Object.entries(series.steps).flatMap(([step, { full, degraded }]) => {
+    if (!steps.includes(step)) return [];
     const lost = unansweredForChart(result, step as Step);
     const share = (from: number, to: number) => {
       const windows = windowsIn(series, windowMs, [from, to]);

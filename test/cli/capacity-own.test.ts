@@ -54,7 +54,7 @@ budgets: [{id: fast, figure: latency, step: read, quantile: 90%, max: 700ms}]`,
   [
     "queue mails",
     100,
-    "more consumers of mails in each database",
+    "more consumers of mails in each set",
     `
 sets: {count: 2}
 traffic: {order: {background: [{from: 0s, to: 30s, rate: 60/s}]}}

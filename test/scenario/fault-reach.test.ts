@@ -61,3 +61,23 @@ test.each([
     .flatMap((budget) => scenario.faults.filter(canReach(budget, scenario)));
   expect(reaching.map(({ name }) => name).join(" ")).toBe(faults);
 });
+
+const NETWORKS = [
+  "regions=[{id: eu, users: 50%, campuses: [a, b]}, {id: us, users: 50%, campuses: [c, d]}]",
+  "lines=[{id: sea, between: [eu, us], bandwidth: 1Gbps, delay: 40ms}]",
+  "carriers.entries=[{id: red, wifi: 100%, cellular: 100%}]",
+  "faults=[{kind: cutLine, line: sea, at: 9s}, {kind: loseEntry, region: eu, carrier: red, at: 9s}]",
+];
+
+test.each([
+  ["pay", [], ["cutLine", "loseEntry"]],
+  ["lag", [], ["cutLine"]],
+  ["age", [], ["cutLine"]],
+  ["age", ["queues.mails.in=null"], []],
+])("A network's fault reaches the budget %s only if its data may use that network: %j", (id, set, kinds) => {
+  const scenario = load(APART, [...NETWORKS, ...set]);
+  const reaching = scenario.budgets
+    .filter((budget) => budget.id === id)
+    .flatMap((budget) => scenario.faults.filter(canReach(budget, scenario, true)));
+  expect(reaching.map(({ kind }) => kind)).toEqual(kinds);
+});

@@ -23,7 +23,7 @@ const WORDS = {
 
   mayLackCall: (callers: string, to: string) => `${callers} may respond without ${to} (or with stale data)`,
   mayLackShard: (callers: string) =>
-    `${callers} may respond without the data of that shard (or with stale data)`,
+    `${callers} may respond without the unavailable data (or with stale data)`,
   mayLackPart: (service: string, part: string) => `${service} may respond without “${part}”`,
   hasOlderAnswer: (callers: string, to: string) =>
     `calls to ${to} only read, and ${callers} always has an earlier response to reuse`,

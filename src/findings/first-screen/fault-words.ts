@@ -6,7 +6,7 @@ import { hasPackets } from "../../result/steps.ts";
 import type { FaultKeys } from "../../result/text/fault-size.ts";
 import { capitalised } from "../../result/text/message.ts";
 import { conjugated, FAULT_CLAUSES, type Tense, unstatedSize } from "./fault-clauses.ts";
-import { carrierLabel, partLabel, regionName } from "./words.ts";
+import { carrierLabel, partLabel, regionName, regionOfOnlySet, shardWord } from "./words.ts";
 
 const older = (kind: string): FaultWords | undefined =>
   Object.hasOwn(OLDER, kind) ? OLDER[kind as keyof typeof OLDER] : undefined;
@@ -43,7 +43,7 @@ function consumerWords(keys: FaultKeys): FaultWords {
 export function faultWords(
   { kind: id, text, words: own }: Pick<Incident, "kind" | "text" | "words">,
   keys: FaultKeys = {},
-  unit?: "server" | "shard",
+  unit?: "server" | "shard" | "set",
 ): FaultWords {
   const words = older(id) ?? own ?? kind(text, text, `*: ${text}`);
   if (keys.kind === "lockTable" && keys.work === undefined)
@@ -110,7 +110,7 @@ function labelOf(result: Result, incident: Incident): string {
 function serversHit(
   result: Result,
   incident: Incident,
-): { hit: number; of?: number; unit: "server" | "shard" } | undefined {
+): { hit: number; of?: number; unit: "server" | "shard" | "set" } | undefined {
   // The text of a loss has its number of servers, but not of shards.
   const isOfShards = incident.kind === "loseServers" && !keysOf(result, incident).servers;
   const faults = incident.kind === "grayService" || isOfShards ? faultsOf(result, incident) : [];
@@ -120,7 +120,7 @@ function serversHit(
     const named = new Set(faults.map(({ shard, cell }) => shard ?? cell));
     const hit = named.has(undefined) ? Math.max(...faults.map(({ shards }) => Number(shards))) : named.size;
     const of = shardsIn(result, incident.part);
-    return hit > 0 && hit < of ? { hit, of, unit: "shard" } : undefined;
+    return hit > 0 && hit < of ? { hit, of, unit: shardWord(result, incident.part) } : undefined;
   }
   const { count: of, places, isDefault, scaling } = serversOf(result, incident.part);
   const regions = places.length > 0 ? places : scenarioList(result, "regions");
@@ -189,16 +189,14 @@ function entryOf(result: Result, incident: Incident): JsonRecord {
 function clauseFor(result: Result, incident: Incident): string {
   const { kind, part, text } = incident;
   const keys = entryOf(result, incident);
+  const owner = partLabel(result, part.split("/")[0] ?? "");
   if (isOfPrimary(result, incident))
-    return `the primary of the ${partLabel(result, part.split("/")[0] ?? "")} {crashes}`;
+    return `the primary of ${owner === "database" ? "the database" : owner} {crashes}`;
   const clause = Object.hasOwn(FAULT_CLAUSES, kind) ? FAULT_CLAUSES[kind]?.(keys) : undefined;
   if (clause === undefined) return `*: ${text}`;
   if (kind === "loseServers" && keys.servers !== undefined && isInEachRegion(result, incident))
     return `${clause} in each of its regions`;
-  // Outside the gala, a set is called "database set-01".
-  return /^database\b/.test(partLabel(result, part))
-    ? clause.replace("the database of *", partLabel(result, part) === "database" ? "the *" : "*")
-    : clause;
+  return owner === "database" ? clause.replace("the database of *", "the *") : clause;
 }
 
 function filledClause(result: Result, incident: Incident, tense: Tense, subject: string): string {
@@ -261,6 +259,8 @@ function oneOfMany(result: Result, incident: Incident): string {
   const { part } = incident;
   const sets = Object.keys(result.series.parts.sets ?? {});
   const name = labelOf(result, incident);
+  const region = regionOfOnlySet(result, part);
+  if (region !== undefined) return `${name} (the only set in ${region})`;
   if (sets.length > 1 && sets.includes(part)) return `${name} (1 of ${sets.length} sets)`;
   return serversHitText(result, incident) ?? name;
 }

@@ -27,22 +27,37 @@ export function requestNoun(result: Result, step: Step): Sentence {
 const FAMILIES: Readonly<Record<string, readonly [string, string]>> = {
   clusters: ["access servers", "access servers"],
   carriers: ["carrier networks", "users' network"],
-  sets: ["sets", "database"],
+  sets: ["sets", "sets"],
   lines: ["lines between regions", "lines between regions"],
   bank: ["bank", "bank"],
 };
 
-export const familyWord = (result: Result, family: string): string | undefined =>
-  FAMILIES[family]?.[hasPackets(result) ? 0 : 1];
+/** A system with a single set is not divided into sets. Its users know only the database that `read` and `write` use. */
+const isUndivided = (result: Result): boolean =>
+  !hasPackets(result) && scenarioValue(result, "sets", "count") === 1;
 
-/** Replaces the gala's "set-00" by "database". Several keep their ids, by which the file names them. */
+export const familyWord = (result: Result, family: string): string | undefined =>
+  family === "sets" && isUndivided(result) ? "database" : FAMILIES[family]?.[hasPackets(result) ? 0 : 1];
+
+/** "replica 1 of set-00" for "set-00/1". A system that is not divided into sets has "database" instead of "set-00". */
 export function databaseWords(result: Result, name: string): string {
   if (hasPackets(result)) return name;
-  const isOne = scenarioValue(result, "sets", "count") === 1;
-  return name
-    .replace(/^set-\d+\/(?=\D)/, isOne ? "" : "$&")
-    .replace(/\b(set-\d+)\/(\d+)\b/g, "replica $2 of $1")
-    .replace(/(?<!database )\bset-\d+\b/g, (set) => (isOne ? "database" : `database ${set}`));
+  const text = name.replace(/\b(set-\d+)\/(\d+)\b/g, "replica $2 of $1");
+  return isUndivided(result) ? text.replace(/^set-\d+\//, "").replace(/\bset-\d+\b/g, "database") : text;
+}
+
+/** The word for a group of a service's servers that has its own data. */
+export const shardWord = (result: Result, service: string): "set" | "shard" =>
+  scenarioValue(result, "services", service, "shards") === "sets" ? "set" : "shard";
+
+/** The name of a set's region, if all other sets are in other regions. Undefined for other components, and for a system's only set. */
+export function regionOfOnlySet(result: Result, set: string): string | undefined {
+  const sets = Object.keys(result.series.parts.sets ?? {});
+  if (sets.length < 2 || !sets.includes(set)) return undefined;
+  const placeOf = (part: string) => result.topology.nodes.find(({ id }) => id === part)?.in ?? "";
+  const region = placeOf(placeOf(set));
+  const isAlone = sets.every((other) => other === set || placeOf(placeOf(other)) !== region);
+  return isAlone ? regionName(result, region) : undefined;
 }
 
 /** A region's name, or else its id. */
@@ -78,7 +93,8 @@ export function partLabel(result: Result, part: string): string {
   if (word !== "") return word;
   const carrier = carrierLabel(result, part);
   if (carrier !== undefined) return carrier;
-  const ends = part.split(" > ");
+  // The region in the name of a call is the caller's.
+  const ends = part.replace(/^([^:]+) > ([^:]+)(:.+)$/, "$1$3 > $2").split(" > ");
   if (ends.length > 1) return ends.map((end) => partLabel(result, end)).join(" to ");
   const nameOf = (id: string) => regionName(result, id);
   const [, line, from, to] = /^(.+):([^:>]+)>([^:>]+)$/.exec(part) ?? [];

@@ -1,10 +1,13 @@
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
+import { isJsonRecord, scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { constant, maxAt, msg, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
+import { constant, maxAt, msg, plus, type Sentence, sumAt, withTimeText } from "../../result/text/message.ts";
 import { failoverText, isUnusedSet } from "../first-screen/failover-text.ts";
 import type { FaultGroup } from "../first-screen/fault-groups.ts";
+import { regionOfOnlySet } from "../first-screen/words.ts";
+import { newWorkText } from "../moments/events.ts";
 import { count, inNumber } from "../run/count-text.ts";
 import { harmAtTimeOf } from "../run/impact-at-time.ts";
 import { countIn, lasting } from "./cells.ts";
@@ -48,18 +51,45 @@ function routes(result: Result, fault: FaultGroup): Effect[] {
   const text =
     found.to === null
       ? ["none: the route has no working line left"]
-      : msg`traffic moves to the path ${{ name: found.to }} after ${found.after}`;
+      : msg`traffic moves to the path ${{ name: found.to }} after ${found.after}${holdDownText(result, fault)}`;
   return [{ event: "route", text }];
 }
 
+/** Explains why a repaired line stays unused. */
+function holdDownText(result: Result, { places: [place = 0], untilMs }: FaultGroup): Sentence {
+  const { part = "", atMs = 0, returnedAfterMs = null } = result.incidents?.[place] ?? {};
+  const route = scenarioList(result, "routes").find(
+    ({ lines }) => Array.isArray(lines) && lines.includes(part),
+  );
+  const backMs = returnedAfterMs === null ? result.clock.endedMs : atMs + returnedAfterMs;
+  if (untilMs === null || untilMs >= backMs || route?.holdDown === 0) return [];
+  const time = (member: string) => sumAt(result, "incidents", place, member);
+  const back =
+    returnedAfterMs === null
+      ? []
+      : msg`, and returns at ${withTimeText(result, plus(time("atMs"), time("returnedAfterMs")))}`;
+  return msg`${back}; a repaired line first waits for the route's ${{ name: "`holdDown`" }}`;
+}
+
+/** Whether masking can move the requests of some type. */
+function hasMovableRequests(result: Result): boolean {
+  const requests = scenarioValue(result, "requests");
+  const own = isJsonRecord(requests) ? Object.values(requests) : [];
+  return hasPackets(result) || own.some((request) => isJsonRecord(request) && request.home === "new");
+}
+
 function maskedSets(result: Result, fault: FaultGroup): Effect[] {
+  const sets = incidentsOf(result, fault).flatMap(({ part, maskedSets }) => maskedSets ?? part);
+  if (hasMovableRequests(result) && sets.every((set) => regionOfOnlySet(result, set) !== undefined))
+    return [
+      { event: "masking", text: ["none: masking stays within a region, and this region has no other set"] },
+    ];
   const found = maskingOf(result, fault);
-  const rerouted = hasPackets(result) ? "new packets go" : "new data goes";
   return found
     ? [
         {
           event: "masking",
-          text: msg`the set (cell) is masked after ${found.after}: ${rerouted} to other sets until ${found.until ?? "the end of the run"}`,
+          text: msg`the set is masked after ${found.after}, until ${found.until ?? "the end of the run"}: ${newWorkText(result)}`,
         },
       ]
     : [];

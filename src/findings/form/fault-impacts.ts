@@ -14,7 +14,6 @@ import {
 import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
 import { windowAt } from "../moments/moment.ts";
 import { oncePerResult } from "../once.ts";
-import { inNumber } from "../run/count-text.ts";
 import {
   type HarmAtTime,
   harmAtTimeOf,
@@ -101,7 +100,7 @@ function isSameHarm(result: Result, earlier: Counted, next: Counted): boolean {
   );
 }
 
-function union(result: Result, { others: _, ...earlier }: Counted, next: Counted): Counted {
+function union(result: Result, earlier: Counted, next: Counted): Counted {
   const both = {
     ...earlier,
     faults: sort([...earlier.faults, ...next.faults], ({ atMs }) => atMs),
@@ -126,12 +125,9 @@ function union(result: Result, { others: _, ...earlier }: Counted, next: Counted
 }
 
 function withWords(result: Result, counted: Counted): HarmOfFaults[] {
-  const { faults, harm, toMs, others } = counted;
+  const { faults, harm, toMs } = counted;
   const { of, fromMs, mostOverMs } = harm;
   const most = mostOverMs === undefined ? [] : msg`, most of them over ${lasting(constant(mostOverMs))}`;
-  const beside = others
-    ? msg`, and ${countIn(result, others)} ${inNumber(others, ["errors"])} in other request types`
-    : [];
   return labelledCounts(result, counted).map(({ kind, count, what }) => ({
     faults,
     kind,
@@ -140,6 +136,6 @@ function withWords(result: Result, counted: Counted): HarmOfFaults[] {
     toMs,
     medianMs: medianMsOf(harm),
     count: countIn(result, count),
-    what: msg`${what}${most}${beside}`,
+    what: msg`${what}${most}`,
   }));
 }

@@ -29,6 +29,7 @@ import {
   placeName,
   regionName,
   requestNoun,
+  shardWord,
 } from "../first-screen/words.ts";
 import { LOST_AT } from "../moments/lost-at.ts";
 import { kinds } from "../run/count-text.ts";
@@ -159,7 +160,8 @@ function refusedText(family: string, share: number): string {
 
 /** What the separately measured units of a service are called. Those of a database are its primary and its replicas. */
 function unitsOfService(result: Result, [part = ""]: readonly string[]): string {
-  return scenarioValue(result, "databases", part.split(":")[0] ?? "") === undefined ? "shards" : "instances";
+  const [name = ""] = part.split(":");
+  return scenarioValue(result, "databases", name) === undefined ? `${shardWord(result, name)}s` : "instances";
 }
 
 /** @param isPeak whether the figure is the highest one, and no mean */
@@ -210,10 +212,13 @@ function behindRow(result: Result, { family, part, maxMs }: NonNullable<MissPeri
     ? `replica of ${partLabel(result, owner)} in ${placeName(result, name)}`
     : `replica ${name} of ${databaseWords(result, owner)}`;
   const queue = `queue ${partLabel(result, name)}${isOnlySet ? "" : ` in ${owner}`}`;
+  const isOfSet = family !== "queues" && result.databases?.[owner] === undefined;
+  const rate = isOfSet && scenarioValue(result, "sets", "storage", "applyRate");
+  const limit = typeof rate === "number" ? `; its \`applyRate\` is ${countText(rate)} writes/s` : "";
   return {
     kind: "behind",
     what: family === "queues" ? queue : replica,
-    detail: `lag of up to ${durationText(maxMs)}`,
+    detail: `lag of up to ${durationText(maxMs)}${limit}`,
   };
 }
 

@@ -1,3 +1,5 @@
+import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { unansweredRequests } from "../../result/derived/unanswered.ts";
 import type { Result } from "../../result/result.ts";
 import { DEFAULT_LABEL, defaultTexts } from "../../result/schema/deciding-defaults.ts";
 import type { Line } from "../../result/schema/form.ts";
@@ -44,7 +46,15 @@ export function incompleteLines({ search }: Result): Line[] {
 function withoutFind(result: Result, question: "why" | "help", end: SearchEnd | undefined): Line[] {
   if (result.search?.isRunning || (end === undefined && verdictOf(result) !== "missed")) return [];
   const [kind, text] = ENDS[end ?? "none"];
-  return [{ question, kind, label: question === "why" ? "Cause" : "Fix", text }];
+  const subject = kind === "notFound" ? searchSubject(result) : "";
+  return [{ question, kind, label: question === "why" ? "Cause" : "Fix", text: `${subject}${text}` }];
+}
+
+/** Without a missed budget, nothing else says what a search was about. */
+function searchSubject(result: Result): string {
+  if (verdictOf(result) === "missed") return "";
+  const hasErrors = unansweredRequests(result).value >= REPORTED_MIN * result.scale.k;
+  return `for the ${hasErrors ? "errors" : "impact on users"}: `;
 }
 
 export const decidingDefaultLines = ({ goals = [] }: Result): Line[] =>

@@ -1,6 +1,7 @@
-import { greatest, sort } from "d3-array";
+import { greatest, sort, sum } from "d3-array";
 import { REPORTED_MIN, WINDOW_MS } from "../../result/derived/loss-windows.ts";
-import type { Result } from "../../result/result.ts";
+import { unansweredForChart } from "../../result/derived/unanswered.ts";
+import type { Result, Step } from "../../result/result.ts";
 import { listText } from "../../result/text/listed.ts";
 import {
   type FormattedNumber,
@@ -11,10 +12,12 @@ import {
   withTimeText,
 } from "../../result/text/message.ts";
 import { type FaultGroup, faultGroupsOf } from "../first-screen/fault-groups.ts";
+import { windowAt } from "../moments/moment.ts";
 import { kinds, SHARE_MIN } from "../run/count-text.ts";
 import type { FindingOf, Moment } from "../run/finding.ts";
 import { momentsOf } from "../run/findings.ts";
 import { lossesOf } from "../run/outage.ts";
+import { GAP_MS, offeredIn } from "../run/outage-times.ts";
 import { countIn, percent, present } from "./cells.ts";
 import { databaseEntries } from "./database-entries.ts";
 import { effectsOf } from "./fault-effects.ts";
@@ -149,6 +152,15 @@ function recoveredFrom(result: Result, all: readonly FaultGroup[], atMs: number)
   return msg`from fault${numbers.length === 1 ? "" : "s"} ${{ name: listText(numbers) }}: `;
 }
 
+/** An outage that begins only some seconds after a time, with the next fault, does not "continue". */
+function hasErrorsAround(result: Result, steps: readonly Step[], ms: number): boolean {
+  const windows: [number, number] = [Math.max(0, windowAt(result, ms - GAP_MS)), windowAt(result, ms) + 1];
+  const errors = sum(steps, (step) =>
+    sum((result.series.unanswered?.[step] ?? unansweredForChart(result, step)).slice(...windows)),
+  );
+  return errors >= SHARE_MIN * offeredIn(result, steps, windows);
+}
+
 /** The ends of faults and rushes that an outage outlasts, and the phases of that outage. */
 function outageEntries(result: Result, lost: FindingOf<"unanswered">, moments: readonly Moment[]): Entry[] {
   const { spells, steps, waitingSinceMs, earlier, later, peak } = lost;
@@ -163,6 +175,7 @@ function outageEntries(result: Result, lost: FindingOf<"unanswered">, moments: r
     isDetail,
   });
   const isOutlasted = ({ value }: SourcedNumber) =>
+    hasErrorsAround(result, steps, value) &&
     spells.some(({ fromMs, toMs }) => fromMs.value < value + WINDOW_MS && value + WINDOW_MS < toMs.value);
   const stalledUntil = lost.isStandstill ? first?.toMs : lost.stalledUntilMs;
   const which = kinds(result, steps);

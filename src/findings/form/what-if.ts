@@ -7,6 +7,7 @@ import type { GoalEvidence } from "../../result/schema/trials.ts";
 import { hasPackets, stepsOf, usedSteps } from "../../result/steps.ts";
 import { figureText, limitText } from "../../result/text/figure-text.ts";
 import { constant, minus, msg, plainText, type SourcedNumber, sumAt } from "../../result/text/message.ts";
+import { cellText } from "../../result/text/report-table.ts";
 import { typeName } from "../../result/text/type-name.ts";
 import { isMetByDefinition } from "../causes/tried.ts";
 import { budgetOf } from "../first-screen/budget-words.ts";
@@ -16,22 +17,26 @@ import { slowLabel, WAITED_LABEL } from "./impact.ts";
 import type { Trial } from "./trials.ts";
 import { type GoalState, STATE_WORDS, stateOf } from "./verdict.ts";
 
-/** In a terminal, a longer table keeps only the goals that change, the totals, and the counts that rise. */
+/** A terminal shows the rows that differ. If they are more, it keeps only the goals that change, the totals, and the counts that rise. */
 const ROWS_MAX = 14;
 
 /** Every goal and every count of every run, so that no rule has to choose one. A row of zeros is left out. */
 export function rowsOf(result: Result, trials: readonly Trial[]): Row[] {
   if (trials.length === 0) return [];
   const rows = [...goalRows(result, trials), ...countRows(result, trials), ...seedRows(result, trials)];
-  const isShort = rows.filter((row) => !isRunsRow(row)).length <= ROWS_MAX;
+  const shownCells = ({ cells }: Row) => cells.filter((_, i) => !trials[i - 1]?.column.isDetail);
+  const differs = (row: Row) =>
+    !isRunsRow(row) && new Set(shownCells(row).map(({ text }) => cellText(text))).size > 1;
+  // An indented row needs the row above it.
+  const headOf = (row: Row) => rows.slice(0, rows.indexOf(row) + 1).findLast((other) => !isSubRow(other));
+  const different = new Set(rows.filter(differs).flatMap((row) => [row, headOf(row)]));
+  const isShort = different.size <= ROWS_MAX;
   const isNews = (row: Row): boolean => {
-    const { kind, about, cells } = row;
-    const shown = cells.filter((_, i) => !trials[i - 1]?.column.isDetail);
-    if (isRunsRow(row))
-      return rows.some((goal) => goal.kind === "goal" && goal.about === about && isNews(goal));
-    if (kind === "goal") return isShort || new Set(shown.map(({ state }) => state)).size > 1;
-    if (kind !== "figure" && shown.every(({ value }) => !value)) return false;
-    return isShort || about === undefined || shown.some(({ isMore }) => isMore);
+    const head = headOf(row);
+    if (head !== row && head?.kind === "goal") return isNews(head);
+    if (!different.has(row)) return false;
+    if (row.kind === "goal") return isShort || differs(row);
+    return isShort || row.about === undefined || shownCells(row).some(({ isMore }) => isMore);
   };
   return rows.map((row) => ({ ...row, isDetail: !isNews(row) }));
 }
@@ -57,7 +62,9 @@ function metricLabel(result: Result, goal: Goal): string {
   const { figure, quantile, answers } = budgetOf(result, goal) ?? {};
   if (figure === "latency" && typeof quantile === "number")
     return `p${Number((100 * quantile).toFixed(6))} latency`;
-  if (figure !== "availability") return "metric";
+  if (figure === "queueAge") return "queue lag";
+  if (figure === "lag") return "replica lag";
+  if (figure !== "availability") return "result";
   return answers === "full" ? "complete responses" : figure;
 }
 
@@ -73,7 +80,7 @@ const goalRows = (result: Result, trials: readonly Trial[]): Row[] =>
       cells.some(({ seeds }) => seeds) && {
         kind: "seeds",
         about,
-        label: "in runs (different seeds)",
+        label: "runs with this verdict",
         cells: cells.map((cell) => ({ text: runsText(cell) ?? "-" })),
       },
       values.some((value) => value !== null) && {

@@ -201,6 +201,9 @@ export function givenUp(result: Result): Moment[] {
   });
 }
 
+export const newWorkText = (result: Result): string =>
+  `new ${hasPackets(result) ? "packets go" : "data goes"} only to unmasked sets of the same region`;
+
 /** Masked sets without a fault. */
 export function masks(result: Result): Moment[] {
   const { timeline, series, incidents = [] } = result;
@@ -217,16 +220,7 @@ export function masks(result: Result): Moment[] {
     masked.value < 2
       ? msg`${{ name: part }} is masked`
       : msg`${withText(masked, countText)} sets are masked, ${{ name: part }} first`;
-  return [
-    moment(
-      result,
-      eventAt(result, first),
-      "masking",
-      text,
-      [`new ${hasPackets(result) ? "packets go" : "data goes"} to other sets`],
-      part,
-    ),
-  ];
+  return [moment(result, eventAt(result, first), "masking", text, [newWorkText(result)], part)];
 }
 
 /** Late credits without a fault of their queue. */

@@ -33,7 +33,7 @@ import {
   sumAt,
   withText,
 } from "../../result/text/message.ts";
-import { databaseWords, partLabel } from "../first-screen/words.ts";
+import { databaseWords, partLabel, shardWord } from "../first-screen/words.ts";
 import type { Moment } from "../run/finding.ts";
 import { timesText } from "../sizes-text.ts";
 import { endsOf, moment, requests, sinceFault, startOf } from "./moment.ts";
@@ -280,7 +280,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
         ? msg`requests queue for its busiest rows`
         : metric === load.metric
           ? msg`${withText(value, what === undefined ? percentText : lossShareText)} ${what === undefined ? "busy" : `of its ${isRate ? `limit on ${what} is in use` : `${what} ${what.endsWith("s") ? "are" : "is"} ${used}`}`}${growth(result, load, window)}`
-          : msg`${withText(mostRejected, atMost)} of ${metric === "crowdedOutShare" ? "the calls to it fail" : shards === undefined ? "its incoming work" : "the calls to those shards"}${growth(result, load, window)}`;
+          : msg`${withText(mostRejected, atMost)} of ${metric === "crowdedOutShare" ? "the calls to it fail" : shards === undefined ? "its incoming work" : `the calls to those ${shardWord(result, load.name)}s`}${growth(result, load, window)}`;
   // All access clusters call the same services, so a common reason is enough.
   const waits =
     isAlone || family === "clusters"
@@ -289,7 +289,7 @@ function momentOf(result: Result, saturated: SaturatedPart, isOnly: boolean): Mo
   const describe = (ofOne: string): Sentence => {
     const called = databaseWords(result, name.name);
     if (isAlone && shards !== undefined)
-      return msg`${{ name: `${shards.full} of ${shards.of} shards` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${ofOne}`;
+      return msg`${{ name: `${shards.full} of ${shards.of} ${shardWord(result, load.name)}s` }} of ${name} ${shards.full === 1 ? "is" : "are"} ${ofOne}`;
     if (isAlone)
       return msg`${part === one || called === "database" ? "the " : part.startsWith(one) || UNIQUE_NAMES.has(family) ? "" : `the ${one} `}${{ name: called }} is ${ofOne}`;
     const how = ofOne.replace(/its (\w+ limit)/, "their $1s");

@@ -37,8 +37,6 @@ export interface HarmAtTime {
   readonly place: number;
   /** What became of the requests, if the count is of those that met the broken part. Other counts are taken from the totals of the run. */
   readonly parts?: readonly OutcomeCount[];
-  /** Requests that went unanswered at the same time, of kinds that `count` leaves out; absent if they are few. */
-  readonly others?: SourcedNumber;
 }
 
 /** When the fault at this index ended, or a rolling update had replaced all servers; undefined if that was not within the run. */
@@ -83,7 +81,6 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
     harm: worst.harm,
     place: worst.place,
     ...(isOwn && { parts: summed(some.flatMap(({ place }) => outcomeCounts(result, place, "harm"))) }),
-    ...(others !== undefined && others.value > NOTABLE * count.value && { others }),
   };
 }
 

@@ -5,7 +5,7 @@ import { UTILISATION_BUSY } from "../../result/parts/part-loads.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";
-import { partLabel } from "../first-screen/words.ts";
+import { partLabel, shardWord } from "../first-screen/words.ts";
 
 /** Whether a queue has more consumers than partitions, so that further consumers would have nothing to read. */
 function hasIdleConsumers(result: Result, queue: string): boolean {
@@ -55,7 +55,8 @@ export function shortageText(result: Result, override: string): string | undefin
   );
   const shards = bottleneck && fullShards(result, bottleneck.load);
   if (shards !== undefined) {
-    const full = shards.full === 1 ? "a saturated shard" : `${shards.full} saturated shards`;
+    const unit = shardWord(result, name);
+    const full = shards.full === 1 ? `a saturated ${unit}` : `${shards.full} saturated ${unit}s`;
     return `${full} of ${partLabel(result, name)}`;
   }
   // A part that rejects a burst may be idle on average. More cores are no use without more threads.

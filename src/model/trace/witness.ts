@@ -360,5 +360,5 @@ const SEEN: Readonly<Record<NonNullable<Draft["ending"]>, (because: string) => s
   full: (said) => `reads the response: ${said}`,
   degraded: (said) => `reads the response, which lacks some features: ${said}`,
   refused: (by) => (by === "later" ? "is asked to come back later" : `shows an error: refused by ${by}`),
-  failed: (why) => `shows an error: ${why}`,
+  failed: (why) => `shows an error (reason: ${why})`,
 };

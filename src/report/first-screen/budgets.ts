@@ -148,7 +148,7 @@ function shortfallNote(result: Result, goal: Goal): Markup | null {
     withText(minus(constant(1), sumAt(result, "goals", place, member)), (gap) =>
       percentText(gap, gap < 0.1 ? 2 : 3),
     );
-  return html`<small>${sentence(msg`The bar shows the other ${gapOf("value")}; up to ${gapOf("min")} is allowed.`)}</small>`;
+  return html`<small>${sentence(msg`Error budget: ${gapOf("value")} used, ${gapOf("min")} allowed.`)}</small>`;
 }
 
 const assumptions = ({ isKept, assumes = [] }: Goal): Markup[] =>

@@ -22,7 +22,7 @@ interface Style {
 
 function styleOf(result: Result, { kind, about }: Harm): Style {
   // Only postponed requests are a degradation of one request type.
-  if (kind === "reduced" && about !== undefined) return { label: "Postponed, then successful", tone: "late" };
+  if (kind === "reduced" && about !== undefined) return { label: "Succeeded on a later try", tone: "late" };
   const messages = hasPackets(result) ? "payments" : "messages";
   const styles: Partial<Record<Harm["kind"], Style>> = {
     answered: { label: "Errors", tone: "served" },

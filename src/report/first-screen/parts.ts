@@ -1,6 +1,6 @@
 import { maxIndex } from "d3-array";
 import { commandOn, nextQuestion } from "../../findings/first-screen/next-question.ts";
-import { familyWord, partLabel, placeName } from "../../findings/first-screen/words.ts";
+import { familyWord, partLabel, placeName, shardWord } from "../../findings/first-screen/words.ts";
 import { queueLagOf } from "../../findings/form/reactions.ts";
 import { lateQueues } from "../../result/derived/late-messages.ts";
 import { durationText, percentText } from "../../result/number-text.ts";
@@ -146,7 +146,7 @@ const isDatabase = (result: Result, name: string): boolean => result.databases?.
 function sectionOf(result: Result, { load: { kind, part, name } }: Headroom): string | undefined {
   if (kind.family !== "services" || part === name) return undefined;
   if (isDatabase(result, name)) return "busiest instance";
-  return shardsIn(result, name) > 1 ? "busiest shard" : "busiest region";
+  return shardsIn(result, name) > 1 ? `busiest ${shardWord(result, name)}` : "busiest region";
 }
 
 const isLate = (result: Result, name: string): boolean =>
@@ -208,7 +208,7 @@ function busy(result: Result, room: Headroom): Sentence {
   // A part that is full for half of a window rejects requests in it.
   const { length: saturated } = load.full.filter((_, window) => wasSaturated(load, window));
   if (isFull && saturated > windows && load.late === undefined)
-    return msg`saturated for ${timeOf(windows)} to ${timeOf(saturated)}`;
+    return msg`saturated for up to ${timeOf(saturated)}`;
   const lasts = timeOf(windows);
   return msg`${share} ${usedText(load.kind)}${isFull ? (load.isPartial || windows <= FEW_WINDOWS ? " for at least" : " for") : ", averaged over"} ${lasts}${ofAll}`;
 }
@@ -219,10 +219,10 @@ function usedText({ family, metric, how }: PartKind): string {
   return how === "full" ? "full" : "busy";
 }
 
-/** "could not keep up: messages waited up to 30 s" */
+/** "fell behind: messages waited up to 30 s" */
 function laggingText(result: Result, { full, load }: Headroom): Sentence {
   const lag = queueLagOf(result, load.name);
-  const text = withText(full, () => "could not keep up");
+  const text = withText(full, () => "fell behind");
   return lag.value > 0 ? msg`${text}: messages waited up to ${lag}` : [text];
 }
 

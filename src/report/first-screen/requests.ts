@@ -11,6 +11,7 @@ import {
   capitaliseSentence,
   constant,
   dividedBy,
+  minus,
   msg,
   plus,
   type Sentence,
@@ -48,10 +49,12 @@ ${tableMarkup({ caption: "", columns: COLUMNS, rows, style: "answers" })}${steps
 function worstShare(result: Result, step: Step): Sentence {
   const shares = windowsOf(result, [step]).flatMap(({ atMs, span }) => {
     const count = (name: string) => sumAt(result, "series", "steps", step, name, span);
-    const answered = plus(count("full"), count("degraded"));
-    const ended = plus(answered, lostIn(result, step, span));
-    return atMs < result.clock.toMs && ended.value >= REPORTED_MIN * result.scale.k
-      ? dividedBy(answered, ended)
+    // As in budgets, requests count when they began. Older results know only when they ended.
+    const isByStart = result.series.unanswered?.[step] !== undefined;
+    const errors = isByStart ? sumAt(result, "series", "unanswered", step, span) : lostIn(result, step, span);
+    const all = isByStart ? count("offered") : plus(plus(count("full"), count("degraded")), errors);
+    return atMs < result.clock.toMs && all.value >= REPORTED_MIN * result.scale.k
+      ? dividedBy(minus(all, errors), all)
       : [];
   });
   const worst = least(shares, ({ value }) => value);
@@ -62,6 +65,6 @@ function worstShare(result: Result, step: Step): Sentence {
 function took(result: Result, step: Step): Markup | null {
   const half = timesOf(result, step, "p50");
   if (half === undefined) return null;
-  const text = msg`${requestNoun(result, step)}: median latency ${timeText(half.user)}, service latency ${timeText(half.servers)}`;
+  const text = msg`${requestNoun(result, step)}: median latency ${timeText(half.user)} for users, ${timeText(half.servers)} server-side`;
   return html`<p class="note">${sentence(capitaliseSentence(text))}</p>`;
 }

@@ -93,7 +93,7 @@ function laneOf(
   const figure = worst && roughFigureText(worst.value, unit, limit);
   const name = CURVE_NAMES[standIn ?? metric];
   const extreme = `${better === "less" ? "up" : "down"} to ${figure}`;
-  const inWorstSlice = `in the worst ${sliceText(windowMs)}`;
+  const inWorstSlice = `(worst ${sliceText(windowMs)} window)`;
   const texts = (
     name === undefined
       ? [`${extreme} ${inWorstSlice}`, extreme]

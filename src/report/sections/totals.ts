@@ -30,7 +30,7 @@ export function money(view: View): Markup | null {
   const amount = (name: string) => figure(name, moneyText);
   const count = (name: string) => countIn(result, sumAt(result, "money", name), countText);
   const refunded = result.money.refundedFen > 0 ? msg` + ${amount("refundedFen")} refunded` : "";
-  const ledger = msg`${amount("createdFen")} put in = ${amount("openedFen")} opened${refunded} + ${amount("remainingFen")} still in packets.`;
+  const ledger = msg`In rounded amounts: ${amount("createdFen")} put in ≈ ${amount("openedFen")} opened${refunded} + ${amount("remainingFen")} still in packets.`;
   const payments = msg`${count("credits")} payments reached wallets: ${count("lateCredits")} later than ${figure("allowedLagMs", durationText)}, ${count("repaired")} through reconciliation. Missing at the end: ${count("missingCredits")}.`;
   const audit =
     violations.length === 0

@@ -112,10 +112,7 @@ const OLDER_NAMES: readonly (readonly [RegExp, string])[] = [
   [/^(\S+) of the lag of credits/, "$1 lag of payments"],
   [/^what the books are off by/, LEDGER_METRIC],
   [/^stale reads(?=$|,(?! which )| of | by )/, STALE_READS_METRIC],
-  [
-    /^(\w+) hurt at once, each by more than ([\d.]+)%/,
-    "share of $1 that are over $2 % affected at the same time",
-  ],
+  [/^(\w+) hurt at once, each by more than ([\d.]+)%/, "share of $1 with over $2 % errors at the same time"],
   [/^records of (\S+) missing, or made twice/, "number of missing or duplicate records of $1"],
 ];
 

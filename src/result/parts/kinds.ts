@@ -117,7 +117,7 @@ const SET = {
   lost: { ...REJECTING, count: "rejectedCount", except: "queueFullShare" },
 };
 const CARRIER = {
-  ...named("carriers", "carrier entry", "carrier entries"),
+  ...named("carriers", "carrier link", "carrier links"),
   lost: { metric: "dropShare", how: "losing messages" },
 };
 const PARTNER = { ...named("partners", "external service"), lost: CROWDED_OUT };
@@ -291,17 +291,12 @@ export function withName(text: string, name = "*", called = (part: string) => pa
 }
 
 /**
- * Words for a system other than the gala: "databases" instead of "sets".
+ * Words for a system other than the gala, which need not be divided into sets.
  *
- * @param isOne whether there is only one database
+ * @param isOne whether there is only one set
  */
 export const inOwnWords = (what: string, isOne: boolean): string =>
-  isOne
-    ? what
-        .replace(/^sets$/, "databases")
-        .replace(/ in each set$/, "")
-        .replace(/each (set|database)$/, "the database")
-    : what.replace(/^sets$/, "databases").replace(/each set$/, "each database");
+  isOne ? what.replace(/ in each set$/, "").replace(/each (set|database)$/, "the database") : what;
 
 /** "from shop to provider" for "shop > provider". Other names stay as they are. */
 export const pairText = (name: string): string => name.replace(/^(.+) > (.+)$/, "from $1 to $2");

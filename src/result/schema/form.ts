@@ -20,6 +20,8 @@ const lineSchema = z.strictObject({
     ...(["cause", "tooSmall", "harmless", "remedy", "rejected"] as const),
     // Facts about such a run
     ...(["change", "role", "ended", "condition", "misses", "undecided", "drawback"] as const),
+    // What a cause or a fix is about
+    ...(["explains", "meets", "reduces"] as const),
     // A default without which a missed goal is met
     "default",
     // Searches

@@ -15,6 +15,5 @@ export const seedName = (seed: string): string => (NUMBERED.test(seed) ? seedTex
 
 /** Explains a seed such as "1/4"; undefined for a seed without the number of a run. */
 export function seedOptionText(seed: string): string | undefined {
-  const [, base] = NUMBERED.exec(seed) ?? [];
-  return base === undefined ? undefined : `its seed ${seed} derives from seed ${base}`;
+  return NUMBERED.test(seed) ? `--seed=${seed} means ${seedText(seed)}` : undefined;
 }

@@ -20,6 +20,7 @@ import { queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import { harmOfFault, isOutage } from "../fault-impact.ts";
+import { reachTestOf } from "../fault-reach.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
 
 type Incidents = NonNullable<Result["incidents"]>;
@@ -31,13 +32,12 @@ const CALM_WINDOWS = 10;
 /**
  * The effect of each fault: when it was detected and avoided, when users had recovered, the affected requests, and which parts took over.
  */
-export function collectIncidents(
-  world: WorldSnapshot,
-  series: Result["series"],
-  latencies: Latencies,
-): Incidents {
+export function collectIncidents(world: WorldSnapshot, result: Result, latencies: Latencies): Incidents {
   const { scenario, startMs, fromMs, k } = world.params;
+  if (world.incidents.length === 0) return [];
+  const { series } = result;
   const { parts } = series;
+  const reaches = reachTestOf(scenario, result);
   return world.incidents
     .filter(
       ({ atMs, untilMs }) =>
@@ -51,7 +51,7 @@ export function collectIncidents(
       const sinceMs = findableFromMs(world, incident);
       const moments = momentsOf(world, incident, sinceMs, parts);
       const { avoidedAfterMs } = moments;
-      const late = lateMessages(world, incident);
+      const late = lateMessages(world, incident).filter(({ queue }) => reaches(incident, { queue }));
       const missed = withoutAccess(world, incident);
       const update = updateDuration(world, incident);
       // A rolling update has no end of its own. Its last server may still be slow for a while.
@@ -67,6 +67,7 @@ export function collectIncidents(
           rows: windows.slice(0, own),
           missed,
           late,
+          steps: world.params.steps.filter((step) => reaches(incident, { step })),
           latencies,
         },
       );

@@ -83,7 +83,7 @@ export function collect(
     latency: collectLatencySeries(latencies, params, world.nowMs),
     parts,
   };
-  return withoutPackets({
+  const result: Result = {
     format: RESULT_FORMAT,
     version: RESULT_VERSION,
     engine: { name: "hongbao", version },
@@ -122,7 +122,6 @@ export function collect(
     staleness: collectStaleness(world, databases),
     caches: collectCaches(world),
     ...(changes.length > 0 ? { failovers: changes } : {}),
-    incidents: collectIncidents(world, series, latencies),
     ...collectLater(world, counts),
     ...collectBreakers(world),
     ...collectJoins(world, parts),
@@ -130,7 +129,8 @@ export function collect(
     ...collectNeeds(world, { ...ownParts, ...ofDatabases, parts }),
     ...(costs === undefined ? {} : { costs }),
     topology: collectTopology(world),
-  });
+  };
+  return withoutPackets({ ...result, incidents: collectIncidents(world, result, latencies) });
 }
 
 /** The counts and latencies of all edges. */

@@ -1,13 +1,11 @@
 import { range } from "d3-array";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
 import type { Figure } from "../../result/figures/figure.ts";
-import { partLoads, wasSaturated } from "../../result/parts/part-loads.ts";
-import type { Goal, Result } from "../../result/result.ts";
+import type { Goal, Incident, Result } from "../../result/result.ts";
 import type { Miss, MissCurve, MissPeriod } from "../../result/schema/miss.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
-import { canReach } from "../../scenario/failures/fault-reach.ts";
-import { faultTarget } from "../../scenario/parts/faults.ts";
 import type { Budget } from "../../scenario/scenario.ts";
+import { reachTestOf } from "../fault-reach.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { badRequestsOf } from "./bad-requests.ts";
 import { curveOf, type MissedLimit } from "./curve.ts";
@@ -16,8 +14,6 @@ import { worstPartOf } from "./levels.ts";
 /** A fault that ended this shortly before a period belongs to it [ms]. */
 const JUST_MS = 10_000;
 const PERIODS_MAX = 2;
-/** Kinds of components that all requests share. Once one is saturated, a fault of any request can affect the others. */
-const SHARED_FAMILIES = ["carriers", "clusters", "lines"];
 
 /**
  * What a run shows about a goal whose figure is worse than its limit; undefined for other goals, and if there is nothing to show. A goal that
@@ -29,9 +25,10 @@ export function missOf(budget: Budget, figure: Figure, goal: Goal, run: Observed
   const missed: MissedLimit = { budget, figure, limit };
   const curve = curveOf(missed, run);
   const found = badRequestsOf(missed, run) ?? periodsOfCurve(missed, curve, run);
-  const isInReach = reachTest(budget, run);
+  const reaches = reachTestOf(run.world.params.scenario, run.result);
+  const isInReach = (incident: Incident) => reaches(incident, budget);
   const periods = found
-    .map((period) => ({ ...period, faults: faultsIn(run.result, period.when ?? figure).filter(isInReach) }))
+    .map((period) => ({ ...period, faults: faultsIn(run.result, period.when ?? figure, isInReach) }))
     .filter(({ when, faults }) => when !== undefined || faults.length > 0);
   return curve === undefined && periods.length === 0 ? undefined : { ...(curve && { curve }), periods };
 }
@@ -70,25 +67,13 @@ function spansBeyond({ values, better, limit, fromMs, windowMs }: MissCurve): Sp
   );
 }
 
-function faultsIn(result: Result, { fromMs, toMs }: Span): number[] {
+function faultsIn(
+  result: Result,
+  { fromMs, toMs }: Span,
+  isInReach: (incident: Incident) => boolean,
+): number[] {
   return (result.incidents ?? []).flatMap((incident, place) => {
     const endMs = endMsOf(result, incident) ?? Number.POSITIVE_INFINITY;
-    return incident.atMs < toMs && endMs >= fromMs - JUST_MS ? place : [];
+    return incident.atMs < toMs && endMs >= fromMs - JUST_MS && isInReach(incident) ? place : [];
   });
-}
-
-/** Returns whether the fault at an index of `incidents` can reach a budget. */
-function reachTest(budget: Budget, { result, world }: ObservedRun): (place: number) => boolean {
-  const { scenario } = world.params;
-  const isSharedSaturated = partLoads(result).some(
-    (load) => SHARED_FAMILIES.includes(load.kind.family) && load.full.some((_, w) => wasSaturated(load, w)),
-  );
-  if (isSharedSaturated) return () => true;
-  const reaches = canReach(budget, scenario);
-  return (place) => {
-    const { kind, part } = result.incidents?.[place] ?? {};
-    return scenario.faults.some(
-      (fault) => fault.kind === kind && faultTarget(fault).part === part && reaches(fault),
-    );
-  };
 }

@@ -82,9 +82,9 @@ function subjectText(budget: Budget, scenario: Scenario, result: Result): string
     case "queueAge":
       return queueAgeMetric(budget.queue);
     case "timeToMask":
-      return `time${after(budget.fault)} until failing sets were masked or the traffic ended`;
+      return `time${after(budget.fault)} for which failing sets stayed unmasked`;
     case "blastRadius":
-      return `share of ${familyText(budget.of)} that are over ${percentText(budget.hurt)} affected at the same time`;
+      return `share of ${familyText(budget.of)} with over ${percentText(budget.hurt)} errors at the same time`;
     case "rto":
       return `longest write outage (RTO) of ${budget.of}`;
     case "rpo":

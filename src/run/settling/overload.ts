@@ -16,6 +16,7 @@ import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
+import { shardNoun } from "../../scenario/services/shards.ts";
 import {
   callsOfAccess,
   callsOfService,
@@ -211,7 +212,7 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
             sharedBy([load], (inRegions.get(load.kind)?.[region] ?? 0) * (shares[shard] ?? 0)),
           );
 
-          const label = `${shares.length > 1 ? "a shard of " : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
+          const label = `${shares.length > 1 ? `a ${shardNoun(service)} of ` : ""}${id}${scenario.regions.length > 1 ? ` in ${regionId}` : ""}`;
           return labelled(here, servers, label);
         }),
     );

@@ -23,18 +23,22 @@ function storyText(story: RequestTrace, start: string, place: string): string {
       ? ""
       : `, ${order.packet === undefined ? "data in" : `packet ${order.packet} of`} ${order.set}`;
   const tries = attempts === 1 ? "one attempt" : `${attempts} attempts`;
-  const head = `${step} request ${place}: ${ENDINGS[ending] ?? ending} (${because}) after ${durationText(endedMs - beganMs)} and ${tries}`;
+  const head = `${step} request ${place}: ${ENDINGS[ending] ?? ending} (${ending === "failed" ? "reason: " : ""}${because}) after ${durationText(endedMs - beganMs)} and ${tries}`;
   const userText =
     access === "direct"
       ? `a client in the data centre of ${region}${about}`
       : `a user in region ${region}, over ${access} of carrier ${carrier.slice(region.length + 1)}${about}`;
-  const width = Math.max(...story.hops.map(({ where }) => where.length));
+  const width = Math.max(...story.hops.map((hop) => placeText(hop).length));
   const lines = inOrder(story.hops).map(
     (hop) =>
-      `  ${timeText(start, hop.fromMs)}  ${lengthText(hop).padStart(11)}  ${hop.where.padEnd(width)}  ${hop.what}\n`,
+      `  ${timeText(start, hop.fromMs)}  ${lengthText(hop).padStart(11)}  ${placeText(hop).padEnd(width)}  ${hop.what}\n`,
   );
   return `${head}\n${userText}\n${lines.join("")}`;
 }
+
+/** "s2/access/147" is server 147 of the access servers in data centre s2. */
+const placeText = ({ where }: Hop): string =>
+  where === "air" ? "user's network" : where.replace(/^(.+)\/access\/(\d+)$/, "access server $2 in $1");
 
 /** Sorts hops by time, because some are recorded before earlier ones. */
 function inOrder(hops: readonly Hop[]): Hop[] {

@@ -13,22 +13,61 @@ const requestName = (step: string): string => `.requests.${step}`;
 /** The consumers of a queue are a component of their own, because no publisher waits for them. */
 const consumersName = (queue: string): string => `.consumers.${queue}`;
 
+/** A budget's metric, the requests of one type, or the lag of a queue. */
+export type Measured = Budget | { readonly step: string } | { readonly queue: string };
+
 /**
- * Returns whether a fault can change the metric of a budget: directly, or through any chain of shared components. Requests that wait for a
+ * Returns whether a fault can change a metric: directly, or through any chain of shared components. Requests that wait for a
  * slow provider, for example, take the threads of a service that other requests need. If the scenario leaves a doubt, the fault can.
+ *
+ * @param isAllCoupled whether a saturated component that all requests share links all components
  */
-export function canReach(budget: Budget, scenario: Scenario): (fault: Fault) => boolean {
-  const measured = componentsOfBudget(budget, scenario);
-  if (measured === undefined) return () => true;
-  const { met } = traverseCalls(measured, influencesIn(scenario));
+export function canReach(
+  measured: Measured,
+  scenario: Scenario,
+  isAllCoupled = false,
+): (fault: Fault) => boolean {
+  const components = componentsOf(measured, scenario);
+  const unused = unusedNetworks(measured, components, scenario);
+  const linked =
+    components === undefined || isAllCoupled
+      ? undefined
+      : traverseCalls(components, influencesIn(scenario)).met;
   return (fault) => {
     const component = componentOfFault(fault);
-    return component === undefined || met.has(component);
+    return component === undefined ? !unused.includes(networkOf(fault)) : (linked?.has(component) ?? true);
   };
 }
 
+type Network = "carrier" | "line" | "other";
+
+const networkOf = (fault: Fault): Network =>
+  "carrier" in fault ? "carrier" : faultTarget(fault).to === "line" ? "line" : "other";
+
+/** Any request may use any network. Replication and messages never use a carrier, and the messages of some queues use no line. */
+function unusedNetworks(
+  measured: Measured,
+  components: readonly string[] | undefined,
+  scenario: Scenario,
+): Network[] {
+  const queue = [...queuesByName(scenario.queues).keys()].find((name) =>
+    components?.includes(consumersName(name)),
+  );
+  if (queue !== undefined) return staysInSet(queue, scenario) ? ["carrier", "line"] : ["carrier"];
+  return "figure" in measured && measured.figure === "lag" ? ["carrier"] : [];
+}
+
+/** Whether each message of a queue is published and processed in one set. */
+function staysInSet(name: string, { queues, services = {} }: Scenario): boolean {
+  const queue = queuesByName(queues).get(name);
+  const publishers = Object.values(services).filter((service) =>
+    listsOf(service).some((work) => operationsOf(work).some(({ operation }) => operation.publish === name)),
+  );
+  return queue?.in === undefined && queue?.calls === undefined && publishers.every(isInCells);
+}
+
 /** Undefined for a budget that is not about particular requests, a queue or a database. */
-function componentsOfBudget(budget: Budget, scenario: Scenario): string[] | undefined {
+function componentsOf(budget: Measured, scenario: Scenario): string[] | undefined {
   if ("step" in budget) return [requestName(budget.step)];
   if ("queue" in budget) return [consumersName(budget.queue)];
   if ("book" in budget) return [consumersName(budget.book)];
@@ -47,7 +86,7 @@ function componentsOfBudget(budget: Budget, scenario: Scenario): string[] | unde
   return queuesByName(scenario.queues).has(of) ? [consumersName(of)] : undefined;
 }
 
-/** Undefined for a fault of a place or a network, which any request may use. */
+/** Undefined for a fault of a place or a network. */
 function componentOfFault(fault: Fault): string | undefined {
   if (fault.kind === "degradeCalls") return serviceOf(fault.to);
   if (fault.kind === "loseBroker") return queueName(fault.queue);

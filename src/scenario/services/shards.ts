@@ -6,6 +6,9 @@ type Sharded = { readonly shards: number | "sets" } | undefined;
 /** Whether each set has its own servers of a service. A set with these servers is a *cell*. */
 export const isInCells = (service: Sharded): boolean => service?.shards === "sets";
 
+/** The word for a group of a service's servers that has its own data. */
+export const shardNoun = (service: Sharded): "set" | "shard" => (isInCells(service) ? "set" : "shard");
+
 export const hasCells = ({ services = {} }: Scenario): boolean => Object.values(services).some(isInCells);
 
 /** Number of shards of a service; 1 for a partner. Cells have the numbers of their sets, across all regions. */

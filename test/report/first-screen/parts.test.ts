@@ -19,7 +19,7 @@ services:
   web: {threads: 10, queue: 5, does: [call: db]}
   db: {threads: none, does: [wait: 5ms]}
 faults: [{kind: grayService, service: db, frozen: true, at: 12s, for: 26s}]`);
-  expect(page).toMatch(/web threads of the service saturated for 10 s to 30 s/);
+  expect(page).toMatch(/web threads of the service saturated for up to 30 s/);
 });
 
 test("A queue with lost messages shows how busy its consumers were at most, and no headroom.", async () => {

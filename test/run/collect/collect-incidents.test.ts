@@ -17,10 +17,10 @@ function worldWith(faults: string, { fromMs = 0, warmUpMs = 0, set = [] as strin
 
 /** What the result says about each fault at 20:01. */
 function incidentsOf(world: World, parts: Result["series"]["parts"] = {}) {
-  const { series } = fixtureResult();
+  const result = fixtureResult();
   return collectIncidents(
     { ...world.snapshot, nowMs: 60_000 },
-    { ...series, parts },
+    { ...result, series: { ...result.series, parts } },
     world.snapshot.edges[0]?.latencies[0] as Latencies,
   );
 }

@@ -30,10 +30,10 @@ test("the text of a traced request has a headline, a line about the user, and a 
     [
       "grab request 1 of 1: complete response (granted) after 38.5 ms and one attempt",
       "a user in region sz, over 4g of carrier mobile, packet 59 of set-03",
-      "  22:30:05.012               client         sends attempt 1",
-      "  22:30:05.012       +25 ms  air            4g",
-      "  22:30:05.037     +13.5 ms  set-03 packet  grab: granted",
-      "  22:30:05.051               client         reads the response: granted",
+      "  22:30:05.012               client          sends attempt 1",
+      "  22:30:05.012       +25 ms  user's network  4g",
+      "  22:30:05.037     +13.5 ms  set-03 packet   grab: granted",
+      "  22:30:05.051               client          reads the response: granted",
       "",
     ].join("\n"),
   );

@@ -34,13 +34,13 @@ test("a scenario has a size parameter for each number that enlarges a part, unle
   );
   expect(sizes).toMatchObject({
     "access.servers": [10, "access servers"],
-    "sets.count": [4, "databases"],
+    "sets.count": [4, "sets"],
     "lines.ab.bandwidth": [1e10, "bandwidth of ab"],
     "items.stock.count": [2, "rows of stock"],
     "partners.provider.connections": [90, "connections to provider"],
     "partners.stamps.limit": [5, "rate limit of stamps"],
     "services.web.calls.db.pool": [7, "connections from each server of web to db"],
-    "queues.mails.consumers": [3, "consumers of mails in each database"],
+    "queues.mails.consumers": [3, "consumers of mails in each set"],
   });
   expect(sizes).not.toHaveProperty("partners.provider.limit");
   expect(sizes).not.toHaveProperty("partners.stamps.connections");

@@ -83,7 +83,7 @@ export function faultNoun(fault: Fault): FaultPhrases {
   const hit = fault.kind === "grayService" ? (fault.servers ?? shardsHit(fault)) : undefined;
   if (fault.kind !== "grayService" || hit === undefined)
     return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
-  const unit = fault.servers === undefined ? "shard" : "server";
+  const unit = fault.servers !== undefined ? "server" : fault.cell === undefined ? "shard" : "set";
   const { one, many } = faultWords(incident, fault, unit);
   return hit === 1
     ? { one: `the ${one} of ${part}`, ...grayPhrases(fault, `a ${unit} of ${part}`) }

@@ -63,7 +63,7 @@ export class RunView {
           </div>
         </div>
         </header>
-        <div class="fault-row" ?hidden=${this.isTall || !timeline?.bars.length}><b>Faults</b><div class="track">${this.bars.element}</div></div>
+        <div class="fault-row" ?hidden=${this.isTall || !timeline?.bars.length}><b>Events</b><div class="track">${this.bars.element}</div></div>
         <div id="strips" aria-busy=${areStripsOld} @click=${(event: Event) => this.seekFault(event)}>${fromReport(raw(strips))}</div>`,
       byId("run"),
     );

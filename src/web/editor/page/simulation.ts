@@ -20,7 +20,7 @@ import { SurveyView } from "./survey-view.ts";
 import { drawVerdict, type Headline } from "./verdict-view.ts";
 
 const TYPING_MS = 250;
-const SEARCHING = "Looking for causes and fixes …";
+const SEARCHING = "Analysing the result …";
 
 /** The newest run, and what is known about it. */
 interface Run extends Answer {

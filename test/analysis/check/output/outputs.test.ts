@@ -122,7 +122,7 @@ describe("text", () => {
 
       The risk that random variation made any budget’s verdict wrong is at most 1 %.
 
-      Reproduce run 3 of 5, with a full report (its seed gala/3 derives from seed
+      Reproduce run 3 of 5, with a full report (--seed=gala/3 means run 3 of seed
       gala):
         hongbao run scenarios/night.yaml --seed=gala/3
       "

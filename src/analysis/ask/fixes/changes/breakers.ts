@@ -1,6 +1,7 @@
 import { durationText, percentText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
+import { shardNoun } from "../../../../scenario/services/shards.ts";
 import type { ServiceSpec } from "../../../../scenario/services/work.ts";
 import { duration, share } from "../../../../scenario/units/unit.ts";
 import { onlyIf } from "../../condition.ts";
@@ -31,19 +32,21 @@ export function breakerChanges({ services = {} }: Scenario, { timeline }: Result
   );
   const opened = all.filter(({ from, to }) => timeline.some(({ part }) => part === `${from} > ${to}`));
   return [
-    ...opened.flatMap((breaker) => ((services[breaker.to]?.shards ?? 1) !== 1 ? perShard(breaker) : [])),
+    ...opened.flatMap((breaker) =>
+      (services[breaker.to]?.shards ?? 1) !== 1 ? perShard(breaker, shardNoun(services[breaker.to])) : [],
+    ),
     ...all.flatMap((breaker) => lessSensitive(breaker, USUAL_BREAKER.failures)),
     ...opened.flatMap(shorterPauses),
     ...opened.flatMap((breaker) => lessSensitive(breaker, FAILURES_MAX)),
   ];
 }
 
-const perShard = ({ from, to, key, terms }: Breaker): SettingChange[] =>
+const perShard = ({ from, to, key, terms }: Breaker, unit: string): SettingChange[] =>
   terms.per === "shard"
     ? []
     : [
         {
-          what: `a separate circuit breaker from ${from} to each shard of ${to}`,
+          what: `a separate circuit breaker from ${from} to each ${unit} of ${to}`,
           overrides: [`${key}.per=shard`],
         },
       ];

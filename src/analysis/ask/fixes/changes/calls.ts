@@ -7,6 +7,7 @@ import { listText } from "../../../../result/text/listed.ts";
 import { generousTimeoutMs, hasTimeout } from "../../../../scenario/patience.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
 import { lentThreads } from "../../../../scenario/services/lent-threads.ts";
+import { shardNoun } from "../../../../scenario/services/shards.ts";
 import { callsOfService, type ServiceSpec } from "../../../../scenario/services/work.ts";
 import { duration, share } from "../../../../scenario/units/unit.ts";
 import { changeText, type Edit, timeoutEdit } from "../../change.ts";
@@ -122,7 +123,7 @@ function limitOf(scenario: Scenario, call: BlockingCalls): CallerChange | undefi
     return {
       what: (from) =>
         within(
-          `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) !== 1 ? "each shard of " : ""}${to}`,
+          `a limit of ${places} concurrent calls from each server of ${from} to ${(scenario.services?.[to]?.shards ?? 1) !== 1 ? `each ${shardNoun(scenario.services?.[to])} of ` : ""}${to}`,
         ),
       overrides: [`${key}.pool=${places}`, `${key}.whenFull=fail`, ...limits],
     };

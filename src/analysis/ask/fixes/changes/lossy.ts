@@ -8,7 +8,7 @@ import { countsRequests } from "../../../../scenario/budgets/counts-requests.ts"
 import { isActiveFault } from "../../../../scenario/names.ts";
 import { isOfClosedClients } from "../../../../scenario/parts/traffic.ts";
 import type { Action, Scenario } from "../../../../scenario/scenario.ts";
-import { shardsHit } from "../../../../scenario/services/shards.ts";
+import { shardNoun, shardsHit } from "../../../../scenario/services/shards.ts";
 import { serviceOf } from "../../../../scenario/services/work.ts";
 import { hasOnlyCustomRequests } from "../../../../scenario/steps.ts";
 import { jobsIn } from "../../causes/traffic-suspects.ts";
@@ -59,7 +59,8 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
     const limits = some.map((call) => timeoutFor(scenario, call));
     const callers = listText(some.flatMap(({ from, isOptional }) => (isOptional ? [] : [from])));
     // The other shards still answer.
-    const failing = areShardsHit(scenario, to) ? `a shard of ${to}` : to;
+    const unit = shardNoun(scenario.services?.[to]);
+    const failing = areShardsHit(scenario, to) ? `a ${unit} of ${to}` : to;
     const isOlder = some.some(({ need }) => need === "someAnswer");
     // Health checks make their calls on the same terms.
     const isChecked = some.some(
@@ -77,7 +78,7 @@ function withoutAnswers(scenario: Scenario, result: Result): SettingChange[] {
       what: whenFailing(
         limits,
         (fails) =>
-          `${how} when ${failing === to ? "it" : "that shard"} ${fails}${shared.length > 0 ? " (with a separate circuit breaker for each shard)" : ""}`,
+          `${how} when ${failing === to ? "it" : `that ${unit}`} ${fails}${shared.length > 0 ? ` (with a separate circuit breaker for each ${unit})` : ""}`,
       ),
       overrides: some.flatMap(({ from }, i) => [
         ...(limits[i]?.overrides ?? []),

@@ -5,7 +5,7 @@ x-expect:
     verdict: missed
     causes:
       keys: services.db.maxConnections
-      facts: {only: {kind: role, text: "*recovery*"}}
+      facts: {has: {kind: role, text: "*recovery*"}, none: {kind: ended}}
 
 version: 1
 name: small

@@ -1,0 +1,95 @@
+import { expect, test } from "vitest";
+import { partLabel } from "../../src/findings/first-screen/words.ts";
+import { brief, formOf } from "../../src/findings/form/form.ts";
+import { plainText } from "../../src/result/text/message.ts";
+import { run } from "../../src/run/run.ts";
+import { load } from "../scenario/small.ts";
+import { stored } from "./stored.ts";
+
+/** The consumers cannot keep up with the spike. Only the south's calls of `account` use the lines. */
+const FESTIVAL = `version: 1
+name: festival
+defaults: neutral
+run: {to: 70s}
+client: {retries: 0}
+regions: [{id: north, users: 50%, campuses: [n1, n2]}, {id: south, users: 50%, campuses: [s1, s2]}]
+lines:
+  - {id: main, between: [north, south], bandwidth: 100Mbps, delay: 15ms}
+  - {id: backup, between: [north, south], bandwidth: 10Mbps, delay: 40ms}
+routes: [{id: both, between: [north, south], lines: [main, backup], hello: {every: 100ms, dead: 3}, switchTime: 200ms}]
+sets: {count: 2}
+services:
+  gift: {shards: sets, servers: 4, threads: 50, does: [call: account, write: 1, publish: credits], calls: {account: {timeout: 300ms}}}
+  account: {servers: {north: 2}, threads: 50, does: [logic: 2ms]}
+partners: {maps: {serviceTime: 10ms}}
+queues: {credits: {consumers: 1, serviceTime: 60ms, allowedLag: 2s}}
+requests: {give: {home: new, does: [call: gift]}, find: {does: [call: maps]}}
+traffic:
+  find: {background: [{rate: 10/s}]}
+  give:
+    background: [{rate: 10/s}]
+    rounds: [{name: spike, at: 10s, frames: [{after: 0s, rate: 50/s}, {after: 20s, rate: 50/s}]}]
+`;
+const CUT = "{kind: cutLine, line: main, at: 15s, for: 15s}";
+const DOWN = "{kind: setDatabaseDown, set: set-00, at: 35s, for: 20s}";
+
+const runWith = (faults: string[], ...set: string[]) => run(load(FESTIVAL, [`faults=[${faults}]`, ...set]));
+
+async function entries(event: string, faults: string[], ...set: string[]): Promise<string[]> {
+  const { timeline } = formOf(await runWith(faults, ...set));
+  return timeline.flatMap((entry) => (entry.event === event ? plainText(entry.text) : []));
+}
+
+test("Late messages are the impact of stopped consumers, but not of a line that they do not use.", async () => {
+  const cut = await runWith([CUT]);
+  expect(cut.books?.credits?.late).toBeGreaterThan(100);
+  expect(cut.incidents?.[0]?.harm).toMatchObject({ kind: "unanswered", of: "give" });
+  const stopped = await runWith(["{kind: stopConsumers, queue: credits, at: 15s, for: 5s}"]);
+  expect(stopped.incidents?.[0]?.harm?.kind).toBe("late");
+});
+
+test("Each of two overlapping faults gets only the errors of the requests that it can reach.", async () => {
+  const { incidents } = await runWith([
+    DOWN,
+    "{kind: grayPartner, partner: maps, failures: 50%, at: 36s, for: 20s}",
+  ]);
+  expect(incidents?.map(({ harm }) => harm?.of)).toEqual(["give", "find"]);
+});
+
+test("An outage continues after a fault only if it had begun by then.", async () => {
+  expect(await entries("over", [CUT, DOWN])).toEqual([]);
+  expect(await entries("over", [CUT, DOWN.replace("35s", "25s")])).not.toEqual([]);
+});
+
+test("The timeline names holdDown if a repaired line waits for it.", async () => {
+  expect((await entries("route", [CUT])).join()).toContain("holdDown");
+  expect((await entries("route", [CUT], "routes.both.holdDown=0s")).join()).not.toContain("holdDown");
+});
+
+test("The only set of a region has no mitigation.", async () => {
+  expect(await entries("masking", [DOWN])).toEqual([expect.stringMatching(/^none/)]);
+  expect((await entries("masking", [DOWN], "sets.count=4")).join()).not.toMatch(/^none/);
+});
+
+test("A set keeps its name, and a call has the region of its caller.", async () => {
+  const result = await runWith([]);
+  expect(partLabel(result, "set-01")).toBe("set-01");
+  expect(partLabel(result, "gift > account:south")).toBe("gift in south to account");
+});
+
+test("A cause and a fix name the missed budgets that their runs meet.", () => {
+  const result = stored("small-pool");
+  const missed = result.goals?.flatMap(({ id, isKept }) => (isKept === false ? id : []));
+  for (const kind of ["explains", "meets"])
+    expect(formOf(result).lines.find((line) => line.kind === kind)?.goals).toEqual(missed);
+});
+
+test("A terminal leaves out a count that is equal in all runs.", () => {
+  const result = stored("small-pool");
+  const { reruns = [] } = result;
+  const unchanged = reruns.find(({ set }) => set.length === 0);
+  const same = reruns.map((rerun) => ({ ...rerun, unanswered: unchanged?.unanswered ?? {} }));
+  const form = formOf({ ...result, cures: [], reruns: same });
+  expect(form.rows.map(({ kind }) => kind)).toContain("unanswered");
+  expect(brief(form).rows.map(({ kind }) => kind)).not.toContain("unanswered");
+});
