@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { partLabel } from "../../src/findings/first-screen/words.ts";
+import { faultHarmsOf } from "../../src/findings/form/fault-impacts.ts";
 import { brief, formOf } from "../../src/findings/form/form.ts";
 import { plainText } from "../../src/result/text/message.ts";
 import { run } from "../../src/run/run.ts";
@@ -46,6 +47,23 @@ test("Late messages are the impact of stopped consumers, but not of a line that 
   expect(cut.incidents?.[0]?.harm).toMatchObject({ kind: "unanswered", of: "give" });
   const stopped = await runWith(["{kind: stopConsumers, queue: credits, at: 15s, for: 5s}"]);
   expect(stopped.incidents?.[0]?.harm?.kind).toBe("late");
+});
+
+test("Late messages are no impact of a fault if a run without it has as many.", async () => {
+  const result = await runWith(["{kind: setDatabaseDown, set: set-00, at: 12s, for: 5s}"]);
+  const kindsWith = (credits = 0) => {
+    const rerun = {
+      set: ["faults.0.off=true"],
+      without: [0],
+      k: 1,
+      unanswered: {},
+      missed: [],
+      late: { credits },
+    };
+    return faultHarmsOf({ ...result, reruns: [rerun] }).map(({ kind }) => kind);
+  };
+  expect(kindsWith(0)).toContain("late");
+  expect(kindsWith(result.books?.credits?.late)).toEqual(["unanswered"]);
 });
 
 test("Each of two overlapping faults gets only the errors of the requests that it can reach.", async () => {

@@ -67,7 +67,11 @@ test.each<[Partial<GoalEvidence>, string, string[], string[]]>([
   const { rows, lines, notes } = formOf(result);
   const [verdict, runs] = rows.map(({ cells }) => cellText(cells.at(-1)?.text ?? ""));
   expect(`${verdict} in ${runs} runs`).toBe(text);
-  expect(lines.flatMap(({ column, kind }) => (column === "fix 1" ? kind : []))).toEqual(["remedy", ...facts]);
+  const withoutGains = lines.filter(({ kind }) => kind !== "meets" && kind !== "reduces");
+  expect(withoutGains.flatMap(({ column, kind }) => (column === "fix 1" ? kind : []))).toEqual([
+    "remedy",
+    ...facts,
+  ]);
   expect(notes.flatMap(({ columns, code }) => (columns.includes("fix 1") ? code : []))).toEqual(codes);
 });
 

@@ -39,8 +39,6 @@ export interface HarmOfFaults extends Pick<FaultHarm, "of" | "fromMs"> {
 
 interface Counted extends HarmAtTime {
   readonly faults: readonly FaultGroup[];
-  /** The member of the incident that holds the harm. */
-  readonly member: "harm" | "unanswered";
   readonly toMs: number;
 }
 
@@ -74,9 +72,9 @@ const medianMsOf = ({ fromMs, windowMs, counts }: FaultHarm): number =>
 function countedFor(result: Result, fault: FaultGroup): Counted[] {
   const found = harmAtTimeOf(result, fault);
   if (found === undefined) return [];
-  const main: Counted = { ...found, faults: [fault], member: "harm", toMs: endMsOf(found.harm) };
+  const main: Counted = { ...found, faults: [fault], toMs: endMsOf(found.harm) };
   const harm = result.incidents?.[found.place]?.unanswered;
-  if (harm === undefined || harm.count < REPORTED_MIN * result.scale.k) return [main];
+  if (harm === undefined || harm === found.harm || harm.count < REPORTED_MIN * result.scale.k) return [main];
   const count = sumAt(result, "incidents", found.place, "unanswered", "count");
   const own = isOfBrokenPart(result, found.place, harm) && {
     parts: outcomeCounts(result, found.place, "unanswered"),

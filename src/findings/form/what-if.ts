@@ -35,7 +35,7 @@ export function rowsOf(result: Result, trials: readonly Trial[]): Row[] {
     const head = headOf(row);
     if (head !== row && head?.kind === "goal") return isNews(head);
     if (!different.has(row)) return false;
-    if (row.kind === "goal") return isShort || differs(row);
+    if (row.kind === "goal") return differs(row) || (isShort && row.cells[0]?.state !== "met");
     return isShort || row.about === undefined || shownCells(row).some(({ isMore }) => isMore);
   };
   return rows.map((row) => ({ ...row, isDetail: !isNews(row) }));

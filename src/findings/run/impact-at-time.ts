@@ -35,6 +35,8 @@ export interface HarmAtTime {
   readonly harm: FaultHarm;
   /** The index of the incident with `harm`. */
   readonly place: number;
+  /** The member of the incident that holds the harm. */
+  readonly member: "harm" | "unanswered";
   /** What became of the requests, if the count is of those that met the broken part. Other counts are taken from the totals of the run. */
   readonly parts?: readonly OutcomeCount[];
 }
@@ -53,10 +55,11 @@ const NOTABLE = 0.1;
 /** Undefined if nobody suffered, and in results of earlier versions. */
 export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): HarmAtTime | undefined {
   const all = places.flatMap((place) => {
-    const { harm, part } = result.incidents?.[place] ?? {};
+    const member: HarmAtTime["member"] = isLateAnyway(result, place) ? "unanswered" : "harm";
+    const { [member]: harm, part } = result.incidents?.[place] ?? {};
     // Nobody waits for the messages of a queue, so slow answers at the time of its fault have another cause.
     const isApart = harm?.kind === "slow" && result.books?.[part ?? ""] !== undefined;
-    return harm === undefined || harm.count === 0 || isApart ? [] : [{ place, part, harm }];
+    return harm === undefined || harm.count === 0 || isApart ? [] : [{ place, member, part, harm }];
   });
   const [worst] = all.toSorted((a, b) => b.harm.count - a.harm.count);
   if (worst === undefined || isOfLaterFault(result, atMs, worst.harm)) return undefined;
@@ -67,7 +70,9 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
     .filter(({ part }, i, others) => others.findIndex((other) => other.part === part) === i);
   const isOwn = isOfBrokenPart(result, worst.place, worst.harm);
   const some = isOwn ? own : [worst];
-  const count = some.map(({ place }) => sumAt(result, "incidents", place, "harm", "count")).reduce(plus);
+  const count = some
+    .map(({ place, member }) => sumAt(result, "incidents", place, member, "count"))
+    .reduce(plus);
   // At a coarse scale, a few simulated requests may be chance, and so may a few slow answers.
   const isFew = (result.scale.k > 1 || kind === "slow") && count.value < REPORTED_MIN * result.scale.k;
   if (isFew) return undefined;
@@ -80,8 +85,24 @@ export function harmAtTimeOf(result: Result, { places, atMs }: FaultGroup): Harm
     count,
     harm: worst.harm,
     place: worst.place,
-    ...(isOwn && { parts: summed(some.flatMap(({ place }) => outcomeCounts(result, place, "harm"))) }),
+    member: worst.member,
+    ...(isOwn && {
+      parts: summed(some.flatMap(({ place, member }) => outcomeCounts(result, place, member))),
+    }),
   };
+}
+
+/** Whether a fault's late messages are nearly as many in a run without all the faults that count them. */
+function isLateAnyway({ incidents = [], reruns = [], books }: Result, place: number): boolean {
+  const { kind, of: queue = "", count = 0 } = incidents[place]?.harm ?? {};
+  if (kind !== "late") return false;
+  const { late = 0, missing = 0 } = books?.[queue] ?? {};
+  const blamed = incidents.flatMap(({ harm }, i) => (harm?.kind === kind && harm.of === queue ? i : []));
+  return reruns.some(
+    (rerun) =>
+      blamed.every((i) => rerun.without.includes(i)) &&
+      late + missing - (rerun.late[queue] ?? 0) <= NOTABLE * count,
+  );
 }
 
 /** Whether a harm counts the requests that met a broken set or line. The gala does so if other requests show what is usual. */

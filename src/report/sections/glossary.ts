@@ -8,6 +8,7 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
   ["shake", "a user shakes the phone to win a packet; most shakes win nothing"],
   ["send", "a user pays for a packet and sends it"],
   ["share", "a packet is shown to a group"],
+  ["packet requests", "winning shakes, and the requests send, share and open"],
   ["grab", "a member of the group tries to get a share of the packet"],
   ["open", "a member with a share learns its amount, and is paid"],
   ["set", "a self-contained group of servers, caches, database replicas and queues; also called a cell"],
@@ -32,7 +33,7 @@ const WORDS: readonly (readonly [word: string, meaning: string])[] = [
 export function glossary({ result }: View): Markup {
   const hasSets = Object.keys(result.series.parts.sets ?? {}).length > 0;
   const others: readonly string[] = [
-    ...(hasPackets(result) ? [] : [...STEPS, "credit", "postponed"]),
+    ...(hasPackets(result) ? [] : [...STEPS, "packet requests", "credit", "postponed"]),
     ...(hasSets ? [] : ["set", "masked", "degradation rule"]),
   ];
   return html`<dl class="glossary">${WORDS.filter(([word]) => !others.includes(word)).map(([word, meaning]) => html`<div><dt>${word}</dt><dd>${meaning}</dd></div>\n`)}</dl>`;
