@@ -1,4 +1,6 @@
 import { expect, test } from "vitest";
+import { explain } from "../../src/analysis/ask/after-run/explain.ts";
+import { inProcess } from "../../src/analysis/execute/in-process.ts";
 import { formOf } from "../../src/findings/form/form.ts";
 import { judgementOf } from "../../src/findings/judgement.ts";
 import { plainText } from "../../src/result/text/message.ts";
@@ -32,8 +34,10 @@ test.each([
   expect(judgementOf(await run(scenarioOf(text))).doubt).toBeUndefined();
 });
 
+const FAILING_SET = `${SMALL_POOLS}faults: [{kind: graySet, set: set-01, failures: 100%, at: 5s}]`;
+
 test("a run that is too coarse gives the command to use, and describes no impact", async () => {
-  const scenario = scenarioOf(`${SMALL_POOLS}faults: [{kind: graySet, set: set-01, failures: 100%, at: 5s}]`);
+  const scenario = scenarioOf(FAILING_SET);
   const formAt = async (k: number) =>
     formOf({ ...(await run(scenario, { k })), command: `hongbao run a.yaml --scale 1/${k} --to 20s` });
   const coarse = await formAt(10);
@@ -45,4 +49,15 @@ test("a run that is too coarse gives the command to use, and describes no impact
   const fine = await formAt(1);
   expect(fine.lines.map(({ kind }) => kind)).toContain("unanswered");
   expect(fine.timeline).not.toEqual([]);
+});
+
+test("no fix is searched for after a run that is too coarse", async () => {
+  const read = (set: readonly string[]) => scenarioOf(FAILING_SET, [...set, "budgets.core.min=99.99%"]);
+  const window = { k: 10 };
+  const setup = { read, window, executor: inProcess() };
+  const { search, cures } = await explain(await run(read([]), window), setup, {
+    hasCauses: false,
+    fixes: "some",
+  });
+  expect([search, cures]).toEqual([undefined, undefined]);
 });

@@ -50,7 +50,7 @@ export function searchedWindow(
   const k =
     wanted <= SLOWDOWN_MAX * finest
       ? Math.min(wanted, finest)
-      : (finerScale(architecture, { k: wanted, fromMs, toMs }) ?? wanted);
+      : (finerScale(architecture, { k: wanted }) ?? wanted);
   const window = k === given ? requested : windowOptions({ ...args, scale: scale.print(k) }, scenario);
   if (k > finest) return { ...window, finer: tooCoarseText(k) };
   return k < given ? { ...window, finer: `${file}: ${finerText(given, k)}` } : window;

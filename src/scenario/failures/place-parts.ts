@@ -1,5 +1,6 @@
 import { isOfDatabase } from "../../result/service-key.ts";
 import { NEUTRAL } from "../defaults/defaults.ts";
+import { hasNeutralBandwidth } from "../defaults/neutral-bandwidth.ts";
 import { meanMs } from "../flow/times.ts";
 import { idcIds } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
@@ -9,7 +10,7 @@ import { campusesOfQueue, campusesOfSets, regionOfCampus } from "../places/locat
 import { namedCampuses, serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import type { ServiceSpec } from "../services/work.ts";
-import { bandwidth, NO_LIMIT } from "../units/unit.ts";
+import { NO_LIMIT } from "../units/unit.ts";
 import { MODES } from "./modes.ts";
 import type { Part } from "./part.ts";
 
@@ -158,11 +159,7 @@ function carrierParts(scenario: Scenario): Part[] {
   if (!usesCarriers(scenario)) return [];
   const { regions, carriers, access } = scenario;
   const namesOf = ({ entries }: { entries: readonly { id: string }[] }) => entries.map(({ id }) => id).join();
-  const isAssumed =
-    namesOf(carriers) === namesOf(NEUTRAL.carriers) &&
-    (["uplink", "downlink"] as const).every(
-      (link) => carriers[link].bandwidth === bandwidth.parse(NEUTRAL.carriers[link].bandwidth),
-    );
+  const isAssumed = namesOf(carriers) === namesOf(NEUTRAL.carriers) && hasNeutralBandwidth(carriers);
   return regions.flatMap(({ id: region, users }, number) =>
     carriers.entries.map(({ id: carrier }) => ({
       group: "carrier",

@@ -213,9 +213,9 @@ export function finerScale(scenario: Scenario, window: RunWindow = {}): number |
   const { k = scenario.run.scale } = window;
   const coarsest = coarsestScale(scenario);
   if (k <= coarsest) return undefined;
-  // A scale other than the file's was chosen for its speed, so it changes only a little.
+  // A given scale was chosen for its speed, or is that of a run to compare with, so it changes only a little.
   const isAffordable =
-    k === scenario.run.scale ? affordsScale(scenario, coarsest, window) : k <= SLOWDOWN_MAX * coarsest;
+    window.k === undefined ? affordsScale(scenario, coarsest, window) : k <= SLOWDOWN_MAX * coarsest;
   return isAffordable ? coarsest : undefined;
 }
 

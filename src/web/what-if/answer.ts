@@ -66,7 +66,7 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
   }
 }
 
-/** Like `hongbao run`, this uses a finer scale if the given one is too coarse for a verdict. */
+/** Like `hongbao run`, this uses a finer scale if the given one is a little too coarse for a verdict. */
 function decidingWindow(scenario: Scenario, window: Window): Window {
   return { ...window, k: finerScale(scenario, window) ?? window.k };
 }

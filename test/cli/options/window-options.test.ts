@@ -149,7 +149,7 @@ describe("If a scale is too coarse for a verdict,", () => {
   test("sweep replaces the scenario's own with one that is fine enough for all points.", async () => {
     const vary = ["--vary", "access.servers=320,640", "--seeds", "1", "--set", "run.scale=1/5000", ...PART];
     const out = join(folder, "finer-sweep");
-    const { stderr } = await hongbao("sweep", night, ...vary, "--out", out, ...QUIET);
+    const { stderr } = await hongbao("sweep", night, ...vary, ...NO_LATENCY, "--out", out, ...QUIET);
     expect(stderr).toContain(said("1/530"));
     expect(readFileSync(join(out, "plan.json"), "utf8")).toContain('"1/530"');
   });

@@ -27,7 +27,8 @@ test("a note on a coarse scale proposes a finer scale", () => {
 });
 
 test("a run uses the finer scale by itself, if it is at most four times as fine", () => {
-  const taken = (k: number) => finerScale(load(SMALL, [`run.scale=1/${k}`, "traffic.load=10000"]));
+  const taken = (k: number) =>
+    finerScale(load(SMALL, [`run.scale=1/${k}`, "traffic.shake.background.0.rate=1M/s"]));
   expect([1060, 1061, 4240, 4241].map(taken)).toEqual([undefined, 1060, 1060, undefined]);
 });
 
@@ -40,7 +41,7 @@ traffic: {buy: {background: [{rate: 1k/s}]}}
 requests: {buy: {does: [call: shop]}}
 services: {shop: {servers: 2, threads: 1, does: [logic: 1ms]}}
 `);
-  const windows = [{}, { toMs: 1_001_000 }, { toMs: 999_000 }, { toMs: 999_000, k: 500 }];
+  const windows = [{}, { toMs: 1_001_000 }, { toMs: 999_000 }, { toMs: 999_000, k: 1000 }];
   expect(windows.map((window) => finerScale(shop, window))).toEqual([undefined, undefined, 1, undefined]);
 });
 

@@ -1,3 +1,4 @@
+import { isTooCoarse } from "../../../findings/judgement.ts";
 import type { Result } from "../../../result/result.ts";
 import type { Search } from "../../../result/schema/trials.ts";
 import { causesOfRun } from "../causes/causes-of-run.ts";
@@ -43,7 +44,9 @@ export async function explain(simulated: Result, setup: SearchSetup, wanted: Wan
     const found = reruns.length === 0 ? known : { ...known, reruns: [...reruns, ...beside] };
     return withSearch(found, end && { causes: end });
   });
-  await step("fixes", fixes !== "none", async () => {
+  // A fix for errors that only come from the scale would be a needless purchase.
+  const hasFixes = fixes === "all" || (fixes === "some" && !isTooCoarse(simulated));
+  await step("fixes", hasFixes, async () => {
     const isThorough = fixes === "all";
     const { members, tries, search } = await curesOfRun(judged, { ...shared, isThorough });
     return withSearch({ ...known, ...members, ...(isThorough && { advice: { tries } }) }, search);
