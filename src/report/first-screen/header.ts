@@ -64,7 +64,7 @@ export function header(view: View, form: Explanation): Markup {
   const { length: warnings } = form.notes.filter((note) => note.level === "warning" && isOnRun(note));
   const finer = finerCommand(result);
   const lead = finer
-    ? html`The errors and delays below may only come from the scale. ${finer.label}: <code>${finer.command}</code>`
+    ? html`The errors and delays below may only come from the scale. ${finer.label}: <code><bdi>${finer.command}</bdi></code>`
     : sentence(leadOf(result));
   // The headline has the number of goals already.
   const lines = form.lines.map((line) =>
