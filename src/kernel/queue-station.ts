@@ -112,12 +112,13 @@ export class QueueStation {
     if (!(serviceMs >= 0)) this.refuse(`cannot serve for ${serviceMs} ms`);
     this.integrate();
     this.arrived++;
-    if (this.busy < this.open) {
+    // A server can be free while customers wait only during a callback.
+    if (this.busy < this.open && this.waiting === 0) {
       if (this.mayStart !== undefined && !this.starts(this.mayStart, customer, this.sim.now)) return false;
       this.begin(this.admit(customer, serviceMs));
       return true;
     }
-    if (this.waiting >= this.waitingMax) {
+    if (this.waiting >= this.waitingMax + Math.max(0, this.open - this.busy)) {
       this.refused++;
       return false;
     }

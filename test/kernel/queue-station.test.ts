@@ -209,3 +209,18 @@ describe("QueueStation", () => {
     expect(() => station.arrive(1, -5)).toThrow("cannot serve for -5 ms");
   });
 });
+
+test("A customer that arrives during onStart does not overtake waiting customers.", () => {
+  const started: number[] = [];
+  const station: QueueStation = new QueueStation(new Simulation(), {
+    servers: 2,
+    onStart: (customer) => {
+      started.push(customer);
+      if (customer === 0) station.arrive(2, 1);
+    },
+  });
+  station.pause();
+  for (const customer of [0, 1]) station.arrive(customer, 1);
+  station.resume();
+  expect(started).toEqual([0, 1]);
+});

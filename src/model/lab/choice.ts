@@ -19,6 +19,8 @@ interface ChoiceOptions {
   stream: RandomStream;
   /** Points of each station on the ring. */
   points?: number | undefined;
+  /** Rings with different salts place users independently; default 0. */
+  salt?: number;
 }
 
 /** Default number of points of each station on a ring. */
@@ -32,11 +34,11 @@ export class LabBalancer {
   private readonly ring: Ring | undefined;
   private turns = 0;
 
-  constructor({ how, among, stream, points = RING_POINTS }: ChoiceOptions) {
+  constructor({ how, among, stream, points = RING_POINTS, salt = 0 }: ChoiceOptions) {
     this.how = how;
     this.among = among;
     this.stream = stream;
-    this.ring = how === "ring" ? new Ring({ nodes: among.length, virtualNodes: points }) : undefined;
+    this.ring = how === "ring" ? new Ring({ nodes: among.length, virtualNodes: points, salt }) : undefined;
   }
 
   /** The place chosen for a request of this user; `NO_NODE` when all are masked. */

@@ -22,6 +22,8 @@ interface LabStationOptions {
   requests: RequestSlots;
   /** Whether any client of the lab withdraws requests. */
   mayWithdraw: boolean;
+  /** Whether a ring of a path chooses this station. An equal ring among its copies would give one copy all of these users. */
+  isOnRing: boolean;
   onDone: (request: number) => void;
   onAbandoned: (request: number) => void;
   /** Overload control dropped a request that had waited. */
@@ -93,7 +95,7 @@ export class LabStation {
     this.presentAt = plan.presentAt.map((atMs) => ({ atMs, present: Number.NaN }));
     const countPresent = clock.last.register((moment) => this.countPresent(moment), `${plan.id} looked at`);
     plan.presentAt.forEach((atMs, moment) => void clock.last.at(atMs, countPresent, moment));
-    this.choice = plan.copies > 1 ? choiceAmong(this.copies, plan, seed) : undefined;
+    this.choice = plan.copies > 1 ? choiceAmong(this.copies, options) : undefined;
     scheduleSpells(clock.spells, plan.outages, `${plan.id} outages`, (_, on) => this.turn(on));
     scheduleSpells(clock.speeds, plan.speed, `${plan.id} speed`, ({ factor }, on) => this.hurry(factor, on));
     scheduleSpells(clock.spells, plan.masked, `${plan.id} masked`, (_, on) => {
@@ -246,8 +248,7 @@ function copyOf(
 
 function choiceAmong(
   copies: readonly Copy[],
-  { id, choose, points }: LabStationPlan,
-  seed: string,
+  { plan: { id, choose, points }, seed, isOnRing }: LabStationOptions,
 ): LabBalancer {
   const among = {
     length: copies.length,
@@ -255,7 +256,8 @@ function choiceAmong(
     isMasked: () => false,
     presentAt: (place: number) => presentAt(copies[place]),
   };
-  return new LabBalancer({ how: choose, among, stream: openStream(seed, `choice/${id}`), points });
+  const stream = openStream(seed, `choice/${id}`);
+  return new LabBalancer({ how: choose, among, stream, points, salt: isOnRing ? 1 : 0 });
 }
 
 function presentAt({ server }: Copy): number {

@@ -107,9 +107,11 @@ export class LabWorld {
         onRefused: (request: number) => this.way.sendAway(request, stop, "refused"),
       };
     };
-    const stations = scenario.stations.map(
-      (plan) => new LabStation({ clock, plan, classes, seed, requests, mayWithdraw, ...nextStop() }),
-    );
+    const onRings = stationsOnRings(scenario.sources);
+    const stations = scenario.stations.map((plan) => {
+      const isOnRing = onRings.includes(plan.id);
+      return new LabStation({ clock, plan, classes, seed, requests, mayWithdraw, isOnRing, ...nextStop() });
+    });
     const replicaGroups = scenario.replicaGroups.map(
       (plan) => new LabReplicaGroup({ clock, plan, seed, requests, ...nextStop() }),
     );
@@ -275,9 +277,15 @@ const STUCK_SPARE = 100_000;
 function asksForUsers({ stations, sources }: LabScenario): boolean {
   return (
     stations.some(({ overload, choose }) => overload !== undefined || choose === "ring") ||
-    sources.some(({ path }) => everyStep(path).some(({ choose }) => choose === "ring"))
+    stationsOnRings(sources).length > 0
   );
 }
+
+/** The ids of the stations that paths choose by a ring. */
+const stationsOnRings = (sources: LabScenario["sources"]): string[] =>
+  sources
+    .flatMap(({ path }) => everyStep(path))
+    .flatMap(({ choose, of = [] }) => (choose === "ring" ? of : []));
 
 function choosable(stations: readonly LabStation[]): ChoosableStations {
   return {

@@ -198,10 +198,7 @@ export class LabRouter {
       return way;
     });
     // All ways exist before the first begins, because it may be refused at once.
-    ways.forEach((way, i) => {
-      if (fork.isOver) this.discard(way);
-      else this.go(way, source, to[i], true);
-    });
+    for (const [i, way] of ways.entries()) this.go(way, source, to[i], true);
   }
 
   private arriveAtEnd(request: number, source: LabSource): void {
@@ -224,15 +221,17 @@ export class LabRouter {
     if (isWanted) this.onOver(ending);
   }
 
-  /** One way of a fork is done. The wait of the last one needed becomes the wait of the request. */
+  /** One way of a fork is done. */
   private join(way: number, fork: Fork, source: LabSource): void {
-    const { slots } = this;
-    const waitedMs = slots.waitedMs[way];
     this.discard(way);
-    if (fork.isOver || --fork.need > 0) return;
-    const request = this.wakeFor(fork);
-    slots.waitedMs[request] = slots.waitedMs[request] + waitedMs;
-    this.go(request, source, fork.next);
+    if (fork.isOver) return;
+    if (--fork.need === 0) this.go(this.wakeFor(fork, way), source, fork.next);
+    else this.waitForRest(fork, way);
+  }
+
+  /** Lets an undecided fork wait after the end of `way`. If only silent ways remain, its request falls silent, too. */
+  private waitForRest(fork: Fork, way: number): void {
+    if (fork.out.size === 0) this.fallSilent(this.wakeFor(fork, way));
   }
 
   /** A request ends unserved, and the client knows. */
@@ -241,7 +240,9 @@ export class LabRouter {
     const fork = this.partOf.get(request);
     if (fork !== undefined || slots.isGone[request] === 1) {
       this.discard(request);
-      if (fork !== undefined && !fork.isOver && fork.isHopeless) this.refuse(this.wakeFor(fork), why, at);
+      if (fork === undefined || fork.isOver) return;
+      if (fork.isHopeless) this.refuse(this.wakeFor(fork, request), why, at);
+      else this.waitForRest(fork, request);
       return;
     }
     const { client } = this.sourceOf(request);
@@ -261,7 +262,8 @@ export class LabRouter {
       return;
     }
     this.discard(request);
-    if (!fork.isOver && fork.isHopeless) this.fallSilent(this.wakeFor(fork));
+    fork.silent++;
+    if (!fork.isOver) this.waitForRest(fork, request);
   }
 
   private endingOf(request: number, source: LabSource, outcome: Fate, at: string): PassageEnd {
@@ -277,8 +279,10 @@ export class LabRouter {
     return ending;
   }
 
-  private wakeFor(fork: Fork): number {
+  /** Returns the request of a fork that `way` has just decided. The wait of that way becomes the wait of the request. */
+  private wakeFor(fork: Fork, way: number): number {
     const request = fork.release();
+    this.slots.waitedMs[request] += this.slots.waitedMs[way];
     this.waitsFor.delete(request);
     return request;
   }
@@ -303,6 +307,8 @@ class Fork {
   readonly next: number;
   /** The ways that are not done. */
   readonly out = new Set<number>();
+  /** Number of ways that ended silently, for which the client still waits. */
+  silent = 0;
   /** The request that waits; NONE once it has continued or ended. */
   private waits: number;
 
@@ -317,9 +323,9 @@ class Fork {
     return this.waits === NONE;
   }
 
-  /** Whether too few ways are left to succeed. */
+  /** Whether the client knows that too few ways are left to succeed. */
   get isHopeless(): boolean {
-    return this.out.size < this.need;
+    return this.out.size + this.silent < this.need;
   }
 
   /** Ends the waiting, and returns the request that waited. */

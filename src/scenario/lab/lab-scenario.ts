@@ -201,7 +201,10 @@ const labStationsSchema = z
       masked: z
         .array(
           z.strictObject({
-            from: quantity(duration, "Time at which new requests begin to avoid the station"),
+            from: quantity(
+              duration,
+              "Time at which steps with `choose` begin to avoid the station. A `call` still reaches it",
+            ),
             to: quantity(duration, "Time at which requests begin to choose the station again"),
           }),
         )
