@@ -145,15 +145,27 @@ export class AccessLayer {
   /** The first time from `fromMs` on at which the server of a request is down [ms]; Infinity if never. */
   crashMs(slot: RequestSlot, fromMs: number): number {
     if (slot >= this.clusterOf.length) return Number.POSITIVE_INFINITY;
-    const { down } = this.outages[this.clusterOf[slot]];
+    return this.crashOfClusterMs(this.clusterOf[slot], fromMs);
+  }
+
+  private crashOfClusterMs(cluster: number, fromMs: number): number {
+    const { down } = this.outages[cluster];
     return down.at(fromMs) === 1 ? fromMs : down.untilMs(fromMs);
   }
 
   /** Whether a response cannot leave at `leaveMs`, because its server has crashed since `enteredMs`, or is isolated. */
   losesResponse(slot: RequestSlot, enteredMs: number, leaveMs: number): boolean {
-    if (slot >= this.clusterOf.length) return false;
-    const { unreachable } = this.outages[this.clusterOf[slot]];
-    return this.crashMs(slot, enteredMs) <= leaveMs || unreachable.at(leaveMs) === 1;
+    return slot < this.clusterOf.length && this.losesResponseOf(this.clusterOf[slot], enteredMs, leaveMs);
+  }
+
+  /** `losesResponse` for a request without a record, which went to the server of the last `pick`. */
+  losesPickedResponse(entry: number, enteredMs: number, leaveMs: number): boolean {
+    return this.losesResponseOf(this.choices[entry][this.picked], enteredMs, leaveMs);
+  }
+
+  private losesResponseOf(cluster: number, enteredMs: number, leaveMs: number): boolean {
+    const { unreachable } = this.outages[cluster];
+    return this.crashOfClusterMs(cluster, enteredMs) <= leaveMs || unreachable.at(leaveMs) === 1;
   }
 
   /** Resets each simulated server whose real servers are all down at `nowMs`. */

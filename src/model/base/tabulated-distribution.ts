@@ -7,6 +7,8 @@ import type { RandomStream } from "../../kernel/random.ts";
  */
 const BINS = 1024;
 const EXACT_BINS = 8;
+/** A bin whose ends differ by more than this factor is exact, too. It may span the gap between the parts of a mixture. */
+const RISE_MAX = 1.25;
 
 /**
  * A distribution drawn from a table of its quantiles, for the legs of a database, which are drawn 10^8 times in a run.
@@ -37,7 +39,8 @@ export class TabulatedDistribution implements Distribution {
     const bin = Math.floor(x);
     if (bin < EXACT_BINS || bin >= BINS - EXACT_BINS) return +this.exact.quantile(p);
     const below = this.quantiles[bin];
-    return below + (x - bin) * (this.quantiles[bin + 1] - below);
+    const above = this.quantiles[bin + 1];
+    return above > RISE_MAX * below ? +this.exact.quantile(p) : below + (x - bin) * (above - below);
   }
 
   cdf(x: number): number {

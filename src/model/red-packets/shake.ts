@@ -10,6 +10,7 @@ import {
   COLUMN_DEGRADED,
   COLUMN_FULL,
   COLUMN_OFFERED,
+  FAILED_ACCESS,
   OUTCOME_NO_LUCK,
   OUTCOME_WON,
 } from "../measure/step-counts.ts";
@@ -250,6 +251,10 @@ export class Shake extends PacketStep implements Feed {
         this.won(slot, server, nowMs, leaveMs);
         return;
       }
+    }
+    if (this.access.hasOutages && this.access.losesPickedResponse(entry, enteredMs + waitedMs, leaveMs)) {
+      this.journey.attempts.unanswered(this.record(row), FAILED_ACCESS);
+      return;
     }
     const readMs = carrier.sendDrawnResponse(backMs, nowMs, this.downBytes, leaveMs - nowMs);
     if (readMs < Number.POSITIVE_INFINITY)

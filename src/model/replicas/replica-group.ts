@@ -20,7 +20,7 @@ import type { WriteLoss } from "./lost-writes.ts";
 import { nthSmallest } from "./nth-smallest.ts";
 import { type CopyLines, RemoteCopies } from "./remote-copies.ts";
 import { type CopyPlaces, ReplicaDelays } from "./replica-delays.ts";
-import { type Clock, type GroupSlowdowns, Replicas } from "./replicas.ts";
+import { type Clock, type ReplicaSlowdowns, Replicas } from "./replicas.ts";
 import { type Recorder, Staleness } from "./staleness.ts";
 import type { UnsampledCopies } from "./unsampled-copies.ts";
 import { WriteReplication } from "./write-replication.ts";
@@ -71,8 +71,8 @@ export interface ReplicaGroupOptions {
   versionsMax?: number;
   /** The simulated time, if reads and writes are computed ahead of it. */
   clock?: Clock;
-  /** Corrects a leg for the calls of `slowReplica` that will come for all replicas during it. Needs `clock`. */
-  slowdowns?: GroupSlowdowns | undefined;
+  /** By replica: the factors of all calls of `slowReplica`, known in advance, so that a leg follows a change during it. */
+  slowdowns?: readonly (ReplicaSlowdowns | undefined)[] | undefined;
   /** Absent at scale 1/1. */
   unsampled?: UnsampledCopies | undefined;
 }

@@ -6,9 +6,8 @@ import { ReplicaLogs, type ReplicaLogsOptions } from "./replica-logs.ts";
 import type { UnsampledCopies } from "./unsampled-copies.ts";
 import { APART, MISSED } from "./write-log.ts";
 
-/** The factor by which all replicas are slow at any time, and how long work therefore takes. */
-export interface GroupSlowdowns {
-  at(atMs: number): number;
+/** How long a replica's work takes, given all faults that slow the replica during the run. */
+export interface ReplicaSlowdowns {
   durationMs(startMs: number, normalMs: number): number;
 }
 
@@ -22,7 +21,7 @@ interface ReplicasOptions extends ReplicaLogsOptions {
   write: number;
   /** Time until another primary serves; default: none. */
   failover: FailoverDelays | undefined;
-  slowdowns?: GroupSlowdowns | undefined;
+  slowdowns?: readonly (ReplicaSlowdowns | undefined)[] | undefined;
   clock: Clock;
   unsampled: UnsampledCopies | undefined;
 }
@@ -48,7 +47,7 @@ export class Replicas extends ReplicaLogs {
 
   private readonly write: number;
   private readonly needsMajority: boolean;
-  private readonly slowdowns: GroupSlowdowns | undefined;
+  private readonly slowdowns: ReplicasOptions["slowdowns"];
   private readonly clock: Clock;
   private readonly unsampled: UnsampledCopies | undefined;
   /** The replicas that are down while their set only pauses, and the start of the pause [ms]. */
@@ -73,13 +72,12 @@ export class Replicas extends ReplicaLogs {
     this.slowness = new Float64Array(options.count).fill(1);
   }
 
-  /** How long a leg takes from `startMs` on [ms]. The replica's `slowness` includes the current factor of the group's slowdowns. */
+  /** How long a leg takes from `startMs` on [ms]. A slowdown may begin or end during the leg. */
   legMs(replica: number, startMs: number, normalMs: number): number {
-    const { slowdowns } = this;
-    const slowMs = normalMs * this.slowness[replica];
+    const slowdowns = this.slowdowns?.[replica];
     return slowdowns === undefined
-      ? slowMs
-      : +slowdowns.durationMs(startMs, slowMs / slowdowns.at(this.clock.now));
+      ? normalMs * this.slowness[replica]
+      : +slowdowns.durationMs(startMs, normalMs);
   }
 
   /** Whether a replica answers callers on this side of a divided group. */

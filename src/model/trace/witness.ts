@@ -83,7 +83,8 @@ class EdgeWitness {
       const step = requests.step(slot);
       const returned = requests.isBack(slot) ? this.drafts.get(slot) : undefined;
       if (returned !== undefined) addTraceSpan(returned, ms, "client", "waits until its user comes back");
-      const loose = step === SHAKE ? this.turn.draft : returned;
+      // A user who shakes again does so during the turn of the shake that failed, but begins a new story.
+      const loose = step === SHAKE && this.turn.draft?.beganMs === ms ? this.turn.draft : returned;
       const draft = loose ?? (this.book.follows(step, ms) ? this.begin(step, slot, ms) : undefined);
       if (draft !== undefined) this.drafts.set(slot, draft);
     });
@@ -192,8 +193,7 @@ class EdgeWitness {
     });
     around(journey, "endWithoutServer", (go, slot, enteredMs) => {
       const draft = draftAt(slot);
-      if (draft !== undefined)
-        addTraceSpan(draft, enteredMs, "city network", "finds no access server: its data centre is down");
+      if (draft !== undefined) addTraceSpan(draft, enteredMs, "city network", "reaches no access server");
       this.turn.of(draft, go);
     });
     around(journey, "turnAway", (go, slot) => this.turn.of(draftAt(slot), go));
@@ -347,10 +347,10 @@ class EdgeWitness {
 /** How an attempt of a call between services ends, by number. */
 const FAILS: readonly string[] = [
   "responds",
-  "refuses the request: its queue is full",
+  "refuses the request",
   "does not respond in time",
   "is not called: no connection is free",
-  "is not called: the circuit breaker is open",
+  "is stopped by its caller: the circuit breaker is open, or the call is no longer needed",
   "is not reached: the server is down",
   "responds with an error",
 ];

@@ -151,7 +151,10 @@ function group() {
       ).prefault(500),
       taking: quantity(
         share,
-        assumed("Share of the members who try to grab", "about three grabs for each open"),
+        assumed(
+          "Share of the members who try to grab. Even in a small group, a packet gets a grab for each of its shares",
+          "about three grabs for each open",
+        ),
       ).prefault("48%"),
       elsewhere: quantity(
         share,

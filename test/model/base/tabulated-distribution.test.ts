@@ -39,3 +39,9 @@ test("A distribution with a jump is exact except in the cell of the jump.", () =
   expect(tabulated.quantile(0.6)).toBe(3);
   expect(tabulated.mean).toBe(2);
 });
+
+test("A table has no values in the gap between the parts of a mixture.", () => {
+  const part = (weight: number, value: number) => ({ weight, of: { kind: "constant", value } as const });
+  const exact = compileDistribution({ kind: "mixture", parts: [part(0.9902, 1), part(0.0098, 1000)] });
+  expect(new TabulatedDistribution(exact).quantile(0.99)).toBeCloseTo(1);
+});
