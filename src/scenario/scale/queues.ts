@@ -35,6 +35,7 @@ export const ofPooledConsumers = (scenario: Scenario, flow: LoadEstimate): numbe
         ofCalls,
         ofDeadLetters,
         ofDepthLimit,
+        ofGrowingBatches,
         ofPrefetch,
         ofLongHolds,
         ofOrder,
@@ -263,6 +264,32 @@ function ofLongHolds({
   const heldMs = batch.size * (max(slowdowns, ({ messageMs }) => messageMs) ?? usualMs);
   const limitMs = batch.size > 1 ? Math.min(allowedLagMs, visibilityTimeout) : visibilityTimeout;
   return heldMs > HELD_SHARE_MAX * limitMs ? [1] : [];
+}
+
+/** Number of simulated messages over which a `Pool` averages their work. */
+const AVERAGED = 64;
+
+/**
+ * With `batch.serviceTime`, busy consumers keep up because their batches grow. A pool's batches grow only once two simulated messages wait
+ * in a partition, and its mean work follows later still. That backlog must fit into the queue, and be short beside the allowed lag.
+ */
+function ofGrowingBatches({
+  spec,
+  sizes,
+  slowdowns,
+  ratePerMs,
+  usualMs,
+  allowedLagMs,
+}: PooledQueue): number[] {
+  const { batch, partitions, depthMax = Number.POSITIVE_INFINITY } = spec;
+  if (batch.serviceTime === undefined) return [];
+  const usualBatch = 1 + (ratePerMs * batch.wait) / partitions;
+  const consumers = Math.min(spec.consumers, ...sizes.filter((size) => size > 0));
+  const slower = max(slowdowns, ({ messageMs }) => messageMs / usualMs) ?? 1;
+  const load = (slower * ratePerMs * meanMs(batch.serviceTime)) / usualBatch / consumers;
+  if (usualBatch >= batch.size || load < BUSY_MIN) return [];
+  const backlog = 2 * partitions + COARSE_BURST + AVERAGED * Math.max(0, load - 1);
+  return [Math.min(depthMax, HELD_SHARE_MAX * allowedLagMs * ratePerMs) / backlog];
 }
 
 /** Share of the messages in the first partition and in others, which make `count` partitions together. */

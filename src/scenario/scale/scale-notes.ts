@@ -18,6 +18,7 @@ import { hasCells } from "../services/shards.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { duration, scale } from "../units/unit.ts";
 import { ofMasks } from "./masks.ts";
+import { ofTransactions, ofWinLimit } from "./packets.ts";
 import { ofPartners } from "./partners.ts";
 import { hasSpare, ofPool, placesFor, placesForNoLoss, shortestGoalMs } from "./pools.ts";
 import { ofPooledConsumers, ofSingleConsumers } from "./queues.ts";
@@ -56,7 +57,9 @@ export function coarsestScale(scenario: Scenario): number {
     sum(servers) / servers.length / SERVER_MIN,
     Math.min(commits, COMMITS_USUAL) / COMMITS_MIN,
     applyRate / APPLIED_MIN,
-    ...(hasOnlyCustomRequests(scenario) ? [] : ofPackets(scenario)),
+    ...(hasOnlyCustomRequests(scenario)
+      ? []
+      : [ofPackets, ofTransactions, ofWinLimit].flatMap((of) => of(scenario))),
     ...ofOwnRequests(scenario, flow),
     ...ofServices(scenario, flow),
     ...ofCallingConsumers(scenario),

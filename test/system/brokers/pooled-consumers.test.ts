@@ -225,3 +225,10 @@ test.each<[string, string, string[], string[]]>([
   expect(scaleOf([...queue, key], faults, traffic(100))).toBe(1);
   expect(scaleOf(queue, faults, traffic(100))).toBeGreaterThan(1);
 });
+
+test("A queue whose batches grow after a scale-down does not fill up at the coarsest scale.", () => {
+  const batch = "batch={size: 50, wait: 5ms, serviceTime: {constant: 50ms}}";
+  const queue = ["consumers=40", batch, "depthMax=1000", "whenFull=stop"];
+  const set = [traffic(500), "actions=[{at: 10s, set: queues.jobs.consumers, to: 2}]"];
+  expect(jobs(queue, [], ...set, `run.scale=1/${scaleOf(queue, [], ...set)}`).ageS).toBeLessThan(5);
+});
