@@ -16,6 +16,7 @@ import { totalOf } from "../parts/access.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
 import { generousTimeoutsIn, hasTimeout, triesOfUser } from "../patience.ts";
 import { accessServers, serversByCarrier } from "../places/campus-weights.ts";
+import { withoutPartsGivenUp } from "../rungs.ts";
 import type { Scenario } from "../scenario.ts";
 import { PERIOD_MS, timeWithLimit } from "../services/cpu-limit.ts";
 import { notesOnGivenUp } from "../services/given-up.ts";
@@ -78,9 +79,16 @@ interface Context {
   readonly needs: CallGraph;
 }
 
+/** The load that is left after all degradation rules. Only this load calls for more workers, threads or cores. */
+function degradedLoad(scenario: Scenario, flow: LoadEstimate): LoadEstimate {
+  const lighter = withoutPartsGivenUp(scenario);
+  return lighter === scenario ? flow : admittedLoad(lighter);
+}
+
 /** A warning if access servers have too few workers for the peak, even when all services respond normally. */
-export function notesOnWorkers(scenario: Scenario, { access } = admittedLoad(scenario)): string[] {
+export function notesOnWorkers(scenario: Scenario, flow = admittedLoad(scenario)): string[] {
   if (!scenario.access.blocking) return [];
+  const { access } = degradedLoad(scenario, flow);
   const byCarrier = serversByCarrier(scenario);
   const regions = scenario.regions.map(({ id, users }, region) => ({
     region: id,
@@ -282,10 +290,11 @@ function ofServices(services: ServiceSpecs, context: Context): KindOfNote[] {
       to === name ? undefined : blocksAllThreads({ name, service, to, loads, context }),
     ),
   );
+  const degraded = { ...context, flow: degradedLoad(scenario, flow) };
   const kinds = [
-    all.flatMap(({ name, service }) => fewThreads(name, service, context)),
+    all.flatMap(({ name, service }) => fewThreads(name, service, degraded)),
     all.flatMap(({ name, service, loads }) => threadsOfAllServers(name, service, loads, scenario)),
-    all.flatMap(({ name, service }) => fewCores(name, service, context)),
+    all.flatMap(({ name, service }) => fewCores(name, service, degraded)),
     all.flatMap(({ name, service, loads }) => lowCpuLimit(name, service, loads)),
     blocked,
     allCalls.flatMap(({ name, to, terms }) => lateCalls(name, to, terms, services, callers)),

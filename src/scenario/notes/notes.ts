@@ -25,6 +25,7 @@ import {
 import { notesOnData } from "./notes-on-data.ts";
 import { notesOnDatabases } from "./notes-on-databases.ts";
 import { notesOnFailover } from "./notes-on-failover.ts";
+import { notesOnMasking } from "./notes-on-masking.ts";
 import { notesOnNetworks } from "./notes-on-networks.ts";
 import { notesOnQuotas } from "./notes-on-partners.ts";
 import { notesOnPlaces } from "./notes-on-places.ts";
@@ -111,6 +112,7 @@ const RULES: readonly Rule[] = [
   },
   { notes: oneKind(notesOnSharedBreakers), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnRungs), alsoIn: ["summary", "check"] },
+  { notes: oneKind(notesOnMasking), alsoIn: ["check"] },
   { notes: oneKind(notesOnUploads), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnSecondConnections), alsoIn: ["summary", "check"] },
   { notes: oneKind(notesOnSingleConnections) },
