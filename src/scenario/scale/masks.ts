@@ -1,4 +1,5 @@
-/** The coarsest scales at which sets with services are masked as at 1/1. `test/system/cells/scale.test.ts` compares the two. */
+/** The coarsest scales at which the scenario's requests and services get sets masked as at 1/1. `test/system/cells/scale.test.ts` compares the two. */
+
 import { sum } from "d3-array";
 import type { Span } from "../../result/span.ts";
 import { traverseCalls } from "../flow/call-graph.ts";
@@ -13,9 +14,8 @@ import { hasNewOrders, reachOf, setsHitBy } from "../services/cells.ts";
 import { hasCells } from "../services/shards.ts";
 import { callsOfKinds, serviceOf } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
+import { WINDOW_SPARE } from "./pools.ts";
 
-/** A window of a set's health has to hold this many times its `minCalls`, so that chance rarely leaves it with fewer. */
-const WINDOW_SPARE = 2;
 /** A set that hangs leaves its window empty, so its mask waits for `minCalls` timeouts. They may take this share of a window. */
 const REFILL_SHARE = 0.2;
 
@@ -23,9 +23,10 @@ const REFILL_SHARE = 0.2;
 export function ofMasks(scenario: Scenario): number[] {
   const { sets, run, requests = {} } = scenario;
   const { health } = sets;
-  if (!hasCells(scenario) || !hasNewOrders(scenario) || health.maskedMax === 0 || health.byCalls === false)
-    return [];
+  if (!hasNewOrders(scenario) || health.maskedMax === 0 || health.byCalls === false) return [];
   const faults = activeFaults(scenario).filter(({ at }) => at < run.to);
+  const hits = faults.filter((fault) => setsHitBy(fault, scenario).length > 0);
+  if (!hasCells(scenario) && (hits.length === 0 || !hasOnlyCustomRequests(scenario))) return [];
   const hasPartialProbes = Object.values(requests).some(
     ({ home, does }) => home === "new" && hasSeveralSteps(does, scenario),
   );
@@ -34,7 +35,6 @@ export function ofMasks(scenario: Scenario): number[] {
   const share = smallestShare(scenario);
   const callsIn = (period: Span): number =>
     (share * newOrdersRps(withSteadyTraffic(scenario, period)) * (period.toMs - period.fromMs)) / 1000;
-  const hits = faults.filter((fault) => setsHitBy(fault, scenario).length > 0);
   const ofProbes = { window: 1000 / health.probes, minCalls: 1 };
   const ofTimeouts = hits
     .filter(mayHang)

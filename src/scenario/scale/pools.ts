@@ -32,7 +32,9 @@ const USUAL_MS = 1000;
 export const shortestGoalMs = (budgets: Scenario["budgets"]): number =>
   Math.min(
     USUAL_MS,
-    ...budgets.flatMap(({ figure, max }) => (/latency/i.test(figure) && max !== undefined ? [max] : [])),
+    ...budgets.flatMap(({ figure, max = 0, severity }) =>
+      /latency/i.test(figure) && max > 0 && severity !== "off" ? [max] : [],
+    ),
   );
 
 /** Smallest pool whose p99 of waits is too short to notice beside a goal (M/M/c, as if all requests had to wait). */
@@ -60,3 +62,12 @@ export function ofPool(places: number, heldMs: number, load: number, goalMs: num
   const hasWaits = load < 1 && places < Math.min(placesFor(load), placesForShortWaits(heldMs, load, goalMs));
   return [hasWaits ? 1 : (places * 1000) / heldMs / CAPACITY_MIN];
 }
+
+/** Minimum number of simulated servers for a number of real ones, so that rounding changes it by a tenth at most. */
+export const ROUNDED_MIN = 5;
+
+/** A coarser scale leaves out whole servers, consumers and clients. With this many, rounding changes their number by a twentieth at most. */
+export const WHOLE_MIN = 10;
+
+/** The window of a set's health or of a breaker has to hold this many times its `minCalls`, so that chance rarely leaves it with fewer. */
+export const WINDOW_SPARE = 2;

@@ -2,6 +2,7 @@
  * The coarsest scales that the consumers of queues allow. Only at scale 1/1 does each of them hold messages of its own. At a coarser
  * scale they are a pool, unless they call a service. `test/system/twins/properties/pool.ts` compares the two.
  */
+
 import { max, sum } from "d3-array";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
@@ -18,6 +19,7 @@ import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { COARSE_BURST, callMsDuring } from "./partners.ts";
 import { BUSY_MIN, NOTICED, ofPool } from "./pools.ts";
+import { valuesByHand } from "./services.ts";
 
 export const ofSingleConsumers = (scenario: Scenario): number[] =>
   activeFaults(scenario).flatMap((fault) => ("consumers" in fault && fault.consumers !== undefined ? 1 : []));
@@ -109,7 +111,7 @@ function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec:
     slowdowns: faults
       .map((fault) => ({ messageMs: messageMsDuring(fault), at: fault.at, forMs: fault.forMs }))
       .filter(({ messageMs }) => messageMs > usualMs),
-    sizes: activeActions(scenario).flatMap(({ set, to }) => (set === settingOfQueue(name) ? Number(to) : [])),
+    sizes: valuesByHand(scenario, settingOfQueue(name)),
     mayHaveBacklog: (ratePerMs * usualMs) / spec.consumers >= BUSY_MIN || faults.length > 0 || hasAction,
   };
 }

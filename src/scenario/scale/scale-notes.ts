@@ -9,6 +9,7 @@ import { withSteadyTraffic } from "../flow/steady.ts";
 import { activeFaults } from "../names.ts";
 import { faultTarget, ofServers } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
+import { curvesOf } from "../parts/traffic.ts";
 import { serversByCarrier } from "../places/campus-weights.ts";
 import { coarsestScaleOfLinks } from "../places/links.ts";
 import { serversIn } from "../places/service-places.ts";
@@ -16,13 +17,24 @@ import type { AnyScenario, Fault, Scenario } from "../scenario.ts";
 import { connectionDemands, exceedsLimit } from "../services/connections.ts";
 import { hasCells } from "../services/shards.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
+import { partsInUse } from "../tested/parts-in-use.ts";
 import { duration, scale } from "../units/unit.ts";
+import { withDormantWork } from "./dormant-work.ts";
 import { ofMasks } from "./masks.ts";
 import { ofTransactions, ofWinLimit } from "./packets.ts";
 import { ofPartners } from "./partners.ts";
-import { hasSpare, ofPool, placesFor, placesForNoLoss, shortestGoalMs } from "./pools.ts";
+import {
+  hasSpare,
+  ofPool,
+  placesFor,
+  placesForNoLoss,
+  ROUNDED_MIN,
+  shortestGoalMs,
+  WHOLE_MIN,
+} from "./pools.ts";
 import { ofPooledConsumers, ofSingleConsumers } from "./queues.ts";
 import { ofCallingConsumers, ofServices } from "./services.ts";
+import { ofSetData, QUERIES_MIN } from "./set-data.ts";
 
 /** Notes on parts of a scenario for which the scale is too coarse; none for a lab, which has no scale. */
 export function notesOnScale(scenario: AnyScenario, k?: number): string[] {
@@ -36,9 +48,9 @@ export function notesOnScale(scenario: AnyScenario, k?: number): string[] {
 
 /** Minimum mean size of simulated access servers, each of which stands for all servers of a carrier in a region [servers]. */
 const SERVER_MIN = 0.1;
-/** Minimum capacity of a simulated set, in commits and requests per second. `COMMITS_USUAL` is assumed for a set without a limit. */
-const COMMITS_MIN = 10;
+/** Assumed capacity of a set without a limit [commits/s]. */
 const COMMITS_USUAL = 12_000;
+/** Minimum capacity of a simulated set [requests/s]. */
 const REQUESTS_MIN = 30;
 /** Minimum `applyRate` of a simulated replica [1/s]. A backlog of twelve simulated writes counts as chance, and then lasts 120 ms at most. */
 const APPLIED_MIN = 100;
@@ -52,31 +64,40 @@ export function coarsestScale(scenario: Scenario): number {
   const servers = serversByCarrier(scenario)
     .filter((region) => sum(region) > 0)
     .flat();
-  const flow = estimateLoad(scenario);
   const coarsest = Math.min(
     sum(servers) / servers.length / SERVER_MIN,
-    Math.min(commits, COMMITS_USUAL) / COMMITS_MIN,
+    Math.min(commits, COMMITS_USUAL) / QUERIES_MIN,
     applyRate / APPLIED_MIN,
     ...(hasOnlyCustomRequests(scenario)
       ? []
       : [ofPackets, ofTransactions, ofWinLimit].flatMap((of) => of(scenario))),
-    ...ofOwnRequests(scenario, flow),
-    ...ofServices(scenario, flow),
+    ...[...new Set([scenario, withDormantWork(scenario)])].flatMap(ofLoads),
     ...ofCallingConsumers(scenario),
-    ...ofPartners(scenario, flow),
+    ...ofClosedClients(scenario),
     ...ofSingleServers(scenario),
     ...ofSingleConsumers(scenario),
-    ...ofPooledConsumers(scenario, flow),
     ...ofMasks(scenario),
     ...ofSetAdmission(scenario),
-    ...(lacksConnections(scenario, flow) ? [1] : []),
-    ...ofWorkers(scenario, flow),
-    ...ofConcurrencyLimit(scenario),
+    ...ofAccessAdmission(scenario),
     coarsestScaleOfLinks(scenario),
   );
   // A round number is easier to type.
   return Math.max(1, coarsest > 100 ? 10 * Math.floor(coarsest / 10) : Math.floor(coarsest));
 }
+
+/** Limits that depend on how busy components are. */
+function ofLoads(scenario: Scenario): number[] {
+  const flow = estimateLoad(scenario);
+  if (lacksConnections(scenario, flow)) return [1];
+  return [ofOwnRequests, ofServices, ofPartners, ofPooledConsumers, ofWorkers].flatMap((of) =>
+    of(scenario, flow),
+  );
+}
+
+const ofClosedClients = ({ traffic }: Scenario): number[] =>
+  curvesOf(traffic).flatMap(([, { closed }]) =>
+    closed === undefined ? [] : ((traffic.load ?? 1) * closed.clients) / WHOLE_MIN,
+  );
 
 /** Maximum time that a simulated set may need for the simultaneous grabs of an average group [ms]. */
 const GROUP_MS = 400;
@@ -103,20 +124,25 @@ function ofWorkers({ access: { workers }, regions }: Scenario, { access }: LoadE
   return [access.places / regions.length / placesFor(load)];
 }
 
-/** Minimum number of simulated servers for a number of real ones, so that rounding changes it by a tenth at most. */
-const ROUNDED_MIN = 5;
+/** Overload controls that count requests, which includes those that wait for calls if workers block. */
+const COUNTING_CONTROLS = ["concurrencyLimit", "adaptiveLimit", "gradient", "boundedQueue"];
+
+/** A token bucket that fills within this time hides no overload [ms]. */
+const REFILL_MS = 200;
 
 /**
- * Limits from the concurrency limit of blocking access servers. A simulated server has the whole limit whatever its size, so each
+ * Limits from the overload control of access servers. Its places and its burst do not follow the size of a simulated server, so each
  * cluster needs servers of about the real size.
  */
-function ofConcurrencyLimit(scenario: Scenario): number[] {
-  const { access, regions } = scenario;
-  if (!access.blocking || access.overload.kind !== "concurrencyLimit") return [];
+function ofAccessAdmission(scenario: Scenario): number[] {
+  const { blocking, overload } = scenario.access;
+  const isBucket = overload.kind === "tokenBucket";
+  if (!isBucket && !(blocking && COUNTING_CONTROLS.includes(overload.kind))) return [];
+  const refills = isBucket ? (overload.rate * REFILL_MS) / 1000 / overload.burst : 0;
   const byRegion = serversByCarrier(scenario);
-  return regions.flatMap(({ campuses }, region) =>
+  return scenario.regions.flatMap(({ campuses }, region) =>
     (byRegion[region] ?? []).flatMap((servers) =>
-      servers > 0 ? servers / campuses.length / ROUNDED_MIN : [],
+      servers > 0 ? Math.max(servers / campuses.length / ROUNDED_MIN, servers * refills) : [],
     ),
   );
 }
@@ -126,10 +152,10 @@ const BUFFER_MIN = 25;
 /** Assumed load of a set's concurrency limit. */
 const LIMIT_LOAD = 0.7;
 
-/** Limits from a set's overload control, whose places shrink with the scale. The calls of its services arrive at random, not evenly. */
+/** Limits from a set's overload control, whose places shrink with the scale. Only the gala's requests arrive evenly enough for that. */
 function ofSetAdmission(scenario: Scenario): number[] {
   const { overload } = scenario.sets.logic;
-  if (!hasCells(scenario)) return [];
+  if (!hasCells(scenario) && !(hasOnlyCustomRequests(scenario) && partsInUse(scenario).visitsSets)) return [];
   if (overload.kind === "tokenBucket") return [overload.burst / BUFFER_MIN];
   if (overload.kind === "boundedQueue") return [overload.length / BUFFER_MIN];
   if (overload.kind === "concurrencyLimit") return [overload.limit / placesForNoLoss(LIMIT_LOAD)];
@@ -165,14 +191,9 @@ function serversHit(fault: Fault, service: string, servers: number, campuses: re
 export const lacksConnections = (scenario: Scenario, flow = estimateLoad(scenario)): boolean =>
   connectionDemands(scenario, flow).some(exceedsLimit);
 
-/** Minimum number of simulated hot rows of an item. */
-const HOT_MIN = 6;
-
-/** Limits from the parts that the scenario's requests share: logic servers, queues and hot rows. */
-function ofOwnRequests(
-  { requests = {}, items = {}, sets, budgets, queues }: Scenario,
-  flow: LoadEstimate,
-): number[] {
+/** Limits from the parts that the scenario's requests share: logic servers, queues and the databases of sets. */
+function ofOwnRequests(scenario: Scenario, flow: LoadEstimate): number[] {
+  const { requests = {}, sets, budgets, queues } = scenario;
   if (Object.keys(requests).length === 0) return [];
   const { logic } = flow;
   const longestMs = Math.max(...logic.loads.map(({ workMs }) => workMs));
@@ -186,7 +207,7 @@ function ofOwnRequests(
         queuesByName(queues).get(name)?.allowedLag ?? shortestGoalMs(budgets),
       ),
     ),
-    ...Object.values(items).flatMap(({ hot }) => (hot === undefined ? [] : [hot.count / HOT_MIN])),
+    ...ofSetData(scenario, flow),
   ];
 }
 

@@ -1,11 +1,20 @@
 /** The coarsest scales that services, named databases and the consumers that call them allow. */
-import { max, min } from "d3-array";
-import { busyCores, busyPlaces, inPlaces, type LoadEstimate, type PartLoad } from "../flow/flow.ts";
+
+import { max, min, sum } from "d3-array";
+import {
+  busyCores,
+  busyPlaces,
+  inPlaces,
+  type LoadEstimate,
+  type PartLoad,
+  type WorkLoad,
+} from "../flow/flow.ts";
+import { callsOf } from "../flow/operations.ts";
 import { activeActions, activeFaults } from "../names.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { serversIn } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
-import { groupCount } from "../services/shards.ts";
+import { groupCount, shardCount } from "../services/shards.ts";
 import { type ServiceSpec, serverCount, serviceOf } from "../services/work.ts";
 import {
   freeShare,
@@ -15,11 +24,11 @@ import {
   placesForNoLoss,
   placesForShortWaits,
   placesWithSpare,
+  ROUNDED_MIN,
   shortestGoalMs,
+  WHOLE_MIN,
+  WINDOW_SPARE,
 } from "./pools.ts";
-
-/** A coarser scale leaves out whole servers and consumers. With this many, rounding changes their number by a twentieth at most. */
-const WHOLE_MIN = 10;
 
 export function ofServices(scenario: Scenario, flow: LoadEstimate): number[] {
   const goalMs = shortestGoalMs(scenario.budgets);
@@ -33,24 +42,64 @@ export function ofServices(scenario: Scenario, flow: LoadEstimate): number[] {
     const { maxConnections } = service;
     return [
       ...(maxConnections === undefined ? [] : [ofRejecting(servers * maxConnections, busy)]),
+      ...ofScalingSteps(service),
+      ...ofSharedBreakers(scenario, service, part),
       ...(isDatabase
         ? ofDatabase(service, part, goalMs)
-        : ofServers(service, smallestGroup(scenario, service), part, goalMs / slowdownOf(scenario, name))),
+        : ofServers(
+            service,
+            smallestGroup(scenario, name, service),
+            part,
+            goalMs / slowdownOf(scenario, name),
+          )),
     ];
   });
 }
 
 const ofRejecting = (places: number, busy: number): number => places / placesForNoLoss(busy / places);
 
-/** Servers of the smallest shard in any region that has users. */
-const smallestGroup = (scenario: Scenario, service: ServiceSpec): number =>
-  min(
-    scenario.regions
-      .flatMap(({ users }, region) =>
-        users > 0 || typeof service.servers === "object" ? serversIn(scenario, region, service) : [],
-      )
-      .filter((servers) => servers > 0),
-  ) ?? 1;
+/** The values to which actions change a setting. */
+export const valuesByHand = (scenario: Scenario, setting: string): number[] =>
+  activeActions(scenario).flatMap(({ set, to }) => (set === setting ? Number(to) : []));
+
+/** The fewest servers that a shard has in any region with users: at first, after an action, or by its autoscaler. */
+function smallestGroup(scenario: Scenario, name: string, service: ServiceSpec): number {
+  const sizes = [
+    service.servers,
+    service.scaling?.min,
+    ...valuesByHand(scenario, `services.${name}.servers`),
+  ];
+  const groups = scenario.regions.flatMap(({ users }, region) =>
+    users > 0 || typeof service.servers === "object"
+      ? sizes.flatMap((size) => serversIn(scenario, region, service, size))
+      : [],
+  );
+  return min(groups.filter((servers) => servers > 0)) ?? 1;
+}
+
+/** An autoscaler that adds a fixed number of servers adds whole simulated servers. */
+const ofScalingSteps = ({ scaling }: ServiceSpec): number[] =>
+  [scaling?.add, ...(scaling?.up?.policies ?? []).map(({ servers }) => servers)].flatMap((servers) =>
+    servers === undefined ? [] : servers / ROUNDED_MIN,
+  );
+
+/** A breaker that all servers of a region share gets a k-th of the calls, but waits for all its `minCalls`. */
+function ofSharedBreakers(
+  scenario: Scenario,
+  { calls }: ServiceSpec,
+  { loads }: PartLoad<WorkLoad>,
+): number[] {
+  return Object.entries(calls).flatMap(([name, { breaker } = {}]) => {
+    if (breaker === undefined || breaker.location === "server") return [];
+    const { per, window, minCalls, inARow = minCalls } = breaker;
+    const callsRps = sum(loads, ({ rateRps, work }) =>
+      sum(callsOf(work), ({ to, times }) => (serviceOf(to) === name ? rateRps * times : 0)),
+    );
+    const breakers =
+      scenario.regions.length * (per === "shard" ? shardCount(scenario.services?.[name], scenario) : 1);
+    return callsRps > 0 ? (callsRps * window) / 1000 / breakers / (WINDOW_SPARE * inARow) : [];
+  });
+}
 
 /** The largest factor by which a fault slows the work of a service. */
 const slowdownOf = (scenario: Scenario, name: string): number =>
@@ -105,9 +154,7 @@ function ofDatabase(
 export function ofCallingConsumers(scenario: Scenario): number[] {
   return [...queuesByName(scenario.queues)].flatMap(([name, { calls = "", consumers, readBy }]) => {
     if (!Object.hasOwn(scenario.services ?? {}, serviceOf(calls))) return [];
-    const byHand = activeActions(scenario).flatMap(({ set, to }) =>
-      set === `queues.${name}.consumers` ? Number(to) : [],
-    );
+    const byHand = valuesByHand(scenario, `queues.${name}.consumers`);
     return readBy === "owner" ? 1 : Math.min(consumers, ...byHand) / WHOLE_MIN;
   });
 }

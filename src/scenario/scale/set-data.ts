@@ -1,0 +1,48 @@
+/** The coarsest scales that the databases of sets allow for the scenario's own reads and writes. */
+import { sum } from "d3-array";
+import type { LoadEstimate } from "../flow/flow.ts";
+import { operationsOf } from "../flow/operations.ts";
+import { meanMs } from "../flow/times.ts";
+import type { Scenario } from "../scenario.ts";
+import { ofPool, shortestGoalMs } from "./pools.ts";
+
+/** Minimum capacity of a set's simulated database [reads or commits/s]. */
+export const QUERIES_MIN = 10;
+
+/** Minimum number of simulated rows that keep their own locks. */
+const ROWS_MIN = 6;
+
+export function ofSetData(scenario: Scenario, flow: LoadEstimate): number[] {
+  const { reads = Number.POSITIVE_INFINITY } = scenario.sets.storage;
+  return [reads / QUERIES_MIN, ...ofWorkers(scenario, flow), ...ofItems(scenario, flow)];
+}
+
+function ofWorkers({ sets, budgets }: Scenario, { reads, storage }: LoadEstimate): number[] {
+  const { workers } = sets.storage;
+  const readsRps = sum(reads.loads, ({ rateRps }) => rateRps);
+  const commitsRps = sum(storage.loads, ({ rateRps }) => rateRps);
+  if (workers === undefined || readsRps + commitsRps === 0) return [];
+  const busy = (readsRps * meanMs(workers.read) + commitsRps * meanMs(workers.commit)) / 1000;
+  const heldMs = (1000 * busy) / (readsRps + commitsRps);
+  return [
+    (1000 * workers.count) / heldMs / QUERIES_MIN,
+    ...ofPool(workers.count, heldMs, busy / sets.count / workers.count, shortestGoalMs(budgets)),
+  ];
+}
+
+/** Fewer than k rows become a backlog of work, which hides the waits for a busy lock. */
+function ofItems({ items = {}, sets, budgets }: Scenario, { access, services }: LoadEstimate): number[] {
+  const loads = [access, ...services.values()].flatMap((part) => part.loads);
+  const { work: statements, legs } = sets.storage;
+  return Object.entries(items).flatMap(([name, { count, hot, turn }]) => {
+    if (hot !== undefined) return hot.count / ROWS_MIN;
+    const locksRps = sum(loads, ({ rateRps, work }) =>
+      sum(operationsOf(work), ({ share, operation: { write, take } }) =>
+        (take ?? write) === name ? rateRps * share : 0,
+      ),
+    );
+    const heldMs = sum(turn === undefined ? [statements, legs.write, legs.ack] : [turn], meanMs);
+    const ofBacklog = ofPool(1, heldMs, (locksRps * heldMs) / 1000 / count, shortestGoalMs(budgets));
+    return ofBacklog.map((k) => Math.max(k, count / ROWS_MIN));
+  });
+}

@@ -1,0 +1,63 @@
+import { expect, test } from "vitest";
+import { coarsestScale } from "../../../src/scenario/scale/scale-notes.ts";
+import { web } from "../web.ts";
+
+const blocking = (kind: string) =>
+  `access={servers: 4, workers: 200, blocking: true, overload: {kind: ${kind}}}`;
+const bucket = (rate: string) =>
+  `access={servers: 4, overload: {kind: tokenBucket, rate: ${rate}, burst: 200}}`;
+const does = (work: string) => `requests.get.does=[${work}]`;
+const CALLS = ["services.web.does=[call: a]", "services.a={servers: 200, threads: 10, does: [wait: 10ms]}"];
+const FALLBACK = [...CALLS, "services.web.calls.a.whenFailed={call: b}"];
+const SMALL = "services.b={servers: 2, threads: 4, does: [wait: 10ms]}";
+const FEATURE = [SMALL, "services.web.does=[wait: 1ms, {part: x, share: 0%, does: [call: b]}]"];
+const LOOP = "services.web={servers: 10, threads: none, cores: 4, does: [logic: 1ms]}";
+
+test.each<[string, number, string[]]>([
+  ["blocking servers without a limit", 20, [blocking("none")]],
+  ["blocking servers with an adaptive limit", 1, [blocking("adaptiveLimit")]],
+  ["blocking servers with a gradient limit", 1, [blocking("gradient")]],
+  ["blocking servers with a bounded queue", 1, [blocking("boundedQueue, length: 100")]],
+  ["a token bucket that fills slowly", 1, [bucket("200/s")]],
+  ["a token bucket that fills quickly", 20, [bucket("20k/s")]],
+  ["an action that removes servers", 3, ["actions=[{set: services.web.servers, to: 30, at: 1s}]"]],
+  ["an autoscaler that removes servers", 2, ["services.web.scaling={min: 20, max: 200}"]],
+  ["an autoscaler that adds single servers", 1, ["services.web.scaling={min: 200, max: 400, add: 1}"]],
+  ["a small fallback", 1, [...FALLBACK, SMALL]],
+  [
+    "an external fallback",
+    1,
+    [...FALLBACK, "partners.b={serviceTime: 10ms, connections: 13, whenFull: refuse}"],
+  ],
+  ["a feature that stays off", 20, FEATURE],
+  [
+    "a feature that is turned on",
+    1,
+    [...FEATURE, "actions=[{set: services.web.does.x.share, to: 100%, at: 1s}]"],
+  ],
+  ["a shared breaker", 5, [...CALLS, "services.web.calls.a.breaker={minCalls: 1000}"]],
+  ["closed clients", 3, ["traffic.get={closed: {clients: 30}}"]],
+  ["a set's token bucket", 4, [does("logic: 1ms"), "sets.logic.overload={kind: tokenBucket, rate: 1100/s}"]],
+  ["a set's limit on reads", 10, [does("read: 1"), "sets.storage.reads=100/s"]],
+  ["a set's workers", 1, [does("write: 1"), "sets.storage.workers={count: 2, commit: 100ms}"]],
+  ["busy rows", 1, [does("write: row"), "items.row={count: 3, turn: 2.8ms}"]],
+  ["quiet rows", 200, [does("write: row"), "items.row={count: 300, turn: 2.8ms}"]],
+  [
+    "a mask of a set without services",
+    6,
+    [
+      does("write: 1"),
+      "requests.get.home=new",
+      "sets.count=4",
+      "faults=[{kind: setDatabaseDown, set: set-00, at: 10s}]",
+    ],
+  ],
+  [
+    "a strict budget that is off",
+    190,
+    [LOOP, 'budgets=[{id: a, figure: p99, step: get, max: 1ms, severity: "off"}]'],
+  ],
+  ["a limit of 0", 200, ["services.web.threads=none", "budgets=[{id: a, figure: p99, step: get, max: 0s}]"]],
+])("the coarsest scale for %s is 1/%i", (_, k, overrides) => {
+  expect(coarsestScale(web(...overrides))).toBe(k);
+});
