@@ -93,13 +93,8 @@ export function peakRps(curve: TrafficCurve, answerMs = ANSWER_MS): number {
   );
 }
 
-/** The peak of all traffic in a period [1/s], and the number of closed-loop clients, whose rate depends on the responses. */
-export function offeredLoad(
-  { traffic }: Scenario,
-  fromMs: number,
-  toMs: number,
-): { peakRps: number; clients: number } {
-  const curves = curvesOf(traffic).map(([, curve]) => curve);
+/** The peak of some curves together in a period, without closed clients [1/s]. */
+export function peakRpsIn(curves: readonly TrafficCurve[], fromMs: number, toMs: number): number {
   const { corners, rateAt } = outlineOf({
     background: curves.flatMap(({ background }) => background),
     rounds: curves.flatMap(({ rounds }) => rounds),
@@ -107,9 +102,19 @@ export function offeredLoad(
   });
   // At a jump, `rateAt` gives the higher side, which may be outside the period.
   const moments = [fromMs + 1e-6, ...corners.filter((ms) => fromMs < ms && ms < toMs), toMs - 1e-6];
+  return Number((max(moments, (ms) => rateAt(ms)) ?? 0).toPrecision(9));
+}
+
+/** The peak of all traffic in a period [1/s], and the number of closed-loop clients, whose rate depends on the responses. */
+export function offeredLoad(
+  { traffic }: Scenario,
+  fromMs: number,
+  toMs: number,
+): { peakRps: number; clients: number } {
+  const curves = curvesOf(traffic).map(([, curve]) => curve);
   const load = traffic.load ?? 1;
   return {
-    peakRps: Number((load * (max(moments, (ms) => rateAt(ms)) ?? 0)).toFixed(6)),
+    peakRps: Number((load * peakRpsIn(curves, fromMs, toMs)).toFixed(6)),
     clients: Math.round(load * sum(curves, ({ closed }) => closed?.clients)),
   };
 }

@@ -276,15 +276,23 @@ function loadsOfCallers(
   admission: Admission,
   byConsumers: readonly { to: string; rps: number }[] = [],
 ) {
-  const { services = {}, requests = {}, chain } = scenario;
+  const { services = {}, partners = {}, requests = {}, chain } = scenario;
   const madeOf = sharesMade(scenario, during !== undefined);
   const madeShare = (from: string, called: string, hit?: number): number => {
     const to = serviceOf(called);
     const terms = services[from]?.calls[to];
     const hitShare = cachedShare(scenario, from, called, hit);
-    return (1 - hitShare) * madeOf(`services.${from}.calls.${to}`, terms?.made);
+    return (
+      (1 - hitShare) *
+      madeOf(`services.${from}.calls.${to}`, terms?.made) *
+      madeOf(`services.${to}`, services[to]?.made)
+    );
   };
-  const times = timesHeld(scenario, madeShare, during !== undefined);
+  const times = timesHeld(
+    scenario,
+    (from, to, hit) => madeShare(from, to, hit) * madeOf(`partners.${to}`, partners[to]?.made),
+    during !== undefined,
+  );
   const admitted = admittedWorkIn(scenario, admission, madeShare);
   const called = new Map<string, { rps: number; moreRps: number }>();
   const callsTo = (kind: string) => called.get(kind) ?? { rps: 0, moreRps: 0 };
@@ -295,7 +303,7 @@ function loadsOfCallers(
   ) => {
     for (const { to, times, hit } of callsOf(work)) {
       const name = serviceOf(to);
-      const share = times * madeShare(from, to, hit) * madeOf(`services.${name}`, services[name]?.made);
+      const share = times * madeShare(from, to, hit);
       // An external service keeps the load that it is offered.
       const passed = services[name] === undefined ? share : share * (admission.called.get(name) ?? 1);
       const before = callsTo(to);

@@ -1,10 +1,11 @@
-import { sum } from "d3-array";
+import { groups, sum } from "d3-array";
 import type { STEPS } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
-import { lowestRps, peakRps } from "../checks/traffic.ts";
+import { lowestRps, peakRps, peakRpsIn } from "../checks/traffic.ts";
 import { curvesOf, customTraffic } from "../parts/traffic.ts";
 import type { Scenario, TrafficCurve } from "../scenario.ts";
 import { accessTimeOf, hasOnlyCustomRequests } from "../steps.ts";
+import { traverseCalls } from "./call-graph.ts";
 import type { WorkStep } from "./operations.ts";
 import { meanMs, timesNeeded } from "./times.ts";
 
@@ -23,25 +24,26 @@ export function begunIn(
   succeededShare: (request: string) => number = () => 1,
 ): StartRates {
   const { traffic, requests = {}, packets, access } = scenario;
-  const rateOf = (curve: TrafficCurve, admit = 1, answerMs?: number): number =>
+  const rateOf = (curve: TrafficCurve, answerMs?: number): number =>
     (traffic.load ?? 1) *
-    (during === undefined ? peakRps(curve, answerMs) : lowestRps(curve, during) * admit * access.admit);
+    (during === undefined ? peakRps(curve, answerMs) : lowestRps(curve, during) * access.admit);
   // Clients who wait for their answers never hold more places than there are clients.
   const answerMs = (name: string, does: readonly WorkStep[]): number =>
     meanMs(accessTimeOf(name, scenario)) + timesNeeded(scenario, meanMs).ofWork(does);
 
   const begun = new Map<string, number>();
-  const add = (name: string, rateRps: number): void => {
-    begun.set(name, (begun.get(name) ?? 0) + rateRps);
-    for (const next of requests[name]?.then ?? [])
-      add(next.request, rateRps * succeededShare(name) * next.share);
-  };
-  for (const [name, { admit, does }] of Object.entries(requests)) {
+  for (const [name, { does }] of Object.entries(requests)) {
     const curve = customTraffic(traffic, name);
-    if (curve === undefined) continue;
-    add(name, rateOf(curve, admit, curve.closed && answerMs(name, does as readonly WorkStep[])));
+    if (curve !== undefined)
+      begun.set(name, rateOf(curve, curve.closed && answerMs(name, does as readonly WorkStep[])));
   }
-
+  for (const name of inOrderOfUse(scenario)) {
+    const { admit = 1, then = [] } = requests[name] ?? {};
+    const rateRps = (begun.get(name) ?? 0) * (during === undefined ? 1 : admit);
+    begun.set(name, rateRps);
+    for (const { request, share } of then)
+      begun.set(request, (begun.get(request) ?? 0) + rateRps * succeededShare(name) * share);
+  }
   const { won, personal, release, group } = packets;
   const shake = rateOf(traffic.shake);
   const send = rateOf(traffic.send);
@@ -59,35 +61,59 @@ export function begunIn(
   return { requests: begun, steps: { shake, send, share, open, grab: Math.max(open, share * members) } };
 }
 
+/** The request types, each before those that follow it. Following every path instead takes exponential time. */
+function inOrderOfUse({ requests = {} }: Scenario): string[] {
+  const followers = new Map(
+    Object.entries(requests).map(([name, { then }]) => [name, then.map(({ request }) => request)]),
+  );
+  return traverseCalls(followers.keys(), followers).calledFirst.toReversed();
+}
+
+/** Requests that users send some time after a first request, per first request. */
+interface Wave {
+  readonly share: number;
+  readonly afterMs: number;
+}
+
+/** A request and all that follow it. Waves of the same second are merged. */
+function wavesOf(first: string, scenario: Scenario): Wave[] {
+  const merged = (waves: readonly Wave[]): Wave[] =>
+    groups(waves, ({ afterMs }) => Math.round(afterMs / 1000)).map(([, near]) => ({
+      share: sum(near, ({ share }) => share),
+      afterMs: near[0]?.afterMs ?? 0,
+    }));
+  const waves = new Map<string, Wave[]>([[first, [{ share: 1, afterMs: 0 }]]]);
+  for (const name of inOrderOfUse(scenario))
+    for (const { request, share, after } of scenario.requests?.[name]?.then ?? []) {
+      const pauseMs = meanMs(after);
+      const later = (waves.get(name) ?? []).map((wave) => ({
+        share: wave.share * share,
+        afterMs: wave.afterMs + pauseMs,
+      }));
+      waves.set(request, merged([...(waves.get(request) ?? []), ...later]));
+    }
+  return merged([...waves.values()].flat());
+}
+
 /** Number of requests of all kinds that begin in the busiest second. */
 export function begunTogether(scenario: Scenario): number {
-  const { traffic, requests = {} } = scenario;
+  const { traffic, run } = scenario;
   const curves = curvesOf(traffic);
   if (!hasOnlyCustomRequests(scenario) || curves.some(([, { closed }]) => closed !== undefined)) {
     const begun = begunIn(scenario, undefined);
     return sum([...begun.requests.values(), ...Object.values(begun.steps)]);
   }
   // Peaks at different times do not add up.
-  const withFollowers = (name: string, curve: TrafficCurve): TrafficCurve[] => [
-    curve,
-    ...(requests[name]?.then ?? []).flatMap((next) =>
-      withFollowers(next.request, following(curve, next.share, meanMs(next.after))),
-    ),
-  ];
-  const all = curves.flatMap(([name, curve]) => withFollowers(name, curve));
-  const together = {
-    background: all.flatMap(({ background }) => background),
-    rounds: all.flatMap(({ rounds }) => rounds),
-    measured: all.flatMap(({ measured = [] }) => measured),
-  };
-  return (traffic.load ?? 1) * peakRps(together);
+  const all = curves.flatMap(([name, curve]) =>
+    wavesOf(name, scenario).map((wave) => following(curve, wave)),
+  );
+  return (traffic.load ?? 1) * peakRpsIn(all, run.begin, run.to);
 }
 
 /** The traffic of a request that a share of the users send some time after another one. */
 function following(
   { background, rounds, measured = [] }: TrafficCurve,
-  share: number,
-  afterMs: number,
+  { share, afterMs }: Wave,
 ): TrafficCurve {
   const later = <Level extends { from: number; to: number; rate: number }>(level: Level): Level => ({
     ...level,

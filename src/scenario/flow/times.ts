@@ -37,7 +37,8 @@ export function timesHeld(
   const callMs = (from: string, to: string, ms: number, hit?: number) => {
     const terms = scenario.services?.[from]?.calls[serviceOf(to)];
     const { timeout = Number.POSITIVE_INFINITY, retries = 0, network = 0 } = terms ?? {};
-    return madeShare(from, to, hit) * Math.min(timeout * (1 + retries), ms + network);
+    const attemptMs = Math.min(timeout, (scenario.partners?.[to]?.timeout ?? timeout) + network);
+    return madeShare(from, to, hit) * Math.min(attemptMs * (1 + retries), ms + network);
   };
   return timesOf(scenario, meanMs, callMs, (work, service) => setTimeMs(scenario, work, service, isLeast));
 }

@@ -1,0 +1,41 @@
+import { expect, test } from "vitest";
+import { busyPlaces, estimateLoad } from "../../../src/scenario/flow/flow.ts";
+import { begunIn, begunTogether } from "../../../src/scenario/flow/rates.ts";
+import { web } from "../web.ts";
+
+const CALLS = ["services.web.does=[call: a]", "services.web.calls.a.whenFailed=goOn"];
+
+test.each([
+  [
+    "calls to a service that are not made",
+    [...CALLS, "services.a={threads: none, made: 30%, does: [wait: 100ms]}"],
+  ],
+  ["external calls that are not made", [...CALLS, "partners.a={made: 30%, serviceTime: 100ms}"]],
+  ["calls after an external service's timeout", [...CALLS, "partners.a={timeout: 30ms, serviceTime: 100ms}"]],
+  [
+    "follow-up requests that are refused",
+    ["requests.get={does: [logic: 1ms], then: [request: b]}", "requests.b={admit: 30%, does: [call: web]}"],
+  ],
+])("%s hold no threads", (_, overrides) => {
+  const { services } = estimateLoad(web(...overrides), { fromMs: 0, toMs: 20_000 });
+  expect(busyPlaces(services.get("web") ?? { loads: [] })).toBeCloseTo(30);
+});
+
+test("traffic after the end of the run is not its peak", () => {
+  const traffic = "traffic.get.background=[{rate: 100/s}, {from: 1min, to: 2min, rate: 900/s}]";
+  expect([web(traffic), web(traffic, "run.to=2min")].map(begunTogether)).toEqual([100, 1000]);
+});
+
+test("the load of requests that follow each other on a trillion paths is computed", () => {
+  const page = (i: number) =>
+    `requests.r${i}={does: [call: web], then: [{request: r${i + 1}, share: 50%}, {request: r${i + 1}, share: 50%, after: 1s}]}`;
+  const pages = Array.from({ length: 40 }, (_, i) => page(i));
+  const scenario = web(
+    "run.to=1min",
+    "requests.get.then=[request: r0]",
+    "requests.r40={does: [call: web]}",
+    ...pages,
+  );
+  expect(begunIn(scenario, undefined).requests.get("r40")).toBe(1000);
+  expect(begunTogether(scenario)).toBeCloseTo(42_000);
+});
