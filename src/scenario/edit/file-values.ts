@@ -50,7 +50,14 @@ export function isListWithIds(value: unknown): value is unknown[] {
 
 /** Whether two files have the same values, in the same order wherever the order matters. */
 export function isSameFile(a: unknown, b: unknown): boolean {
-  const textOf = (file: unknown) => canonicalJson([file ?? null, keyOrderOf(file)] as Json).normalize("NFC");
+  // YAML has `.inf` and `.nan`, which JSON cannot hold.
+  const asJson = (value: unknown): Json =>
+    JSON.parse(
+      JSON.stringify(value, (_, member) =>
+        typeof member === "number" && !Number.isFinite(member) ? { number: String(member) } : member,
+      ),
+    );
+  const textOf = (file: unknown) => canonicalJson(asJson([file, keyOrderOf(file)])).normalize("NFC");
   return textOf(a) === textOf(b);
 }
 

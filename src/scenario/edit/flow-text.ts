@@ -1,4 +1,4 @@
-import { Document, isCollection, visit } from "yaml";
+import { Document, isCollection, stringify, visit } from "yaml";
 import { isJsonRecord, type JsonRecord } from "../../result/resolved.ts";
 
 /** A value as YAML in one line: `{servers: 2, does: [logic: 10ms, call: shop]}`. */
@@ -19,6 +19,7 @@ const membersText = (value: JsonRecord): string =>
 
 /** A key, a number or a text, in quotes if YAML would read it as something else. */
 export function scalarText(value: unknown): string {
+  if (typeof value === "number" && !Number.isFinite(value)) return stringify(value).trimEnd();
   if (typeof value !== "string") return String(value);
   // Older readers of YAML take 20:02 for a number.
   if (/^\d+:\d/.test(value) || value === "") return JSON.stringify(value);

@@ -24,6 +24,7 @@ describe("an edit changes only the characters of its value", () => {
     ["a: |\n  one\n  two\nb: 2\n", ["a"], "one", "a: one\nb: 2\n"],
     ["", ["a", "b"], 1, "a: {b: 1}"],
     ["{}", ["a"], 1, "{a: 1}"],
+    ["a: .inf\nb: 1\n", ["b"], 2, "a: .inf\nb: 2\n"],
   ] as [string, Path, unknown, string][])("%j with %j = %j", (text, path, value, expected) => {
     const file = new EditedText(text);
     file.set(path, value);
