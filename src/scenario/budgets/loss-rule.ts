@@ -39,11 +39,12 @@ export function lossRuleOf(budget: Budget, scenario: Scenario): LossRule | undef
 
 /** Whether a budget covers the request type of a latency budget alone, for all its users and in the same period. */
 function limitsSameRequests(
-  { max, min, when, steps, regions, carriers }: ShareBudget,
+  { figure, max, min, when, steps, regions, carriers }: ShareBudget,
   latency: LatencyBudget,
   scenario: Scenario,
 ): boolean {
-  if ((max ?? min) === undefined || steps === "won" || steps === "packets") return false;
+  const limitOnErrors = figure === "availability" ? min : max;
+  if (limitOnErrors === undefined || steps === "won" || steps === "packets") return false;
   const spanOf = (period: ShareBudget["when"]) => JSON.stringify(budgetSpan(period, scenario));
   const hasAll = (wider: readonly string[] | undefined, narrower: readonly string[] | undefined) =>
     wider === undefined || (narrower?.every((name) => wider.includes(name)) ?? false);

@@ -1,7 +1,7 @@
 import { INCREASE_LIMITS } from "../../result/compare/increase-limits.ts";
 import { samplesForQuantile } from "../../result/figures/figure.ts";
 import { childOf, keysOf, locatedAt, nodeAt, type SourceNode, withValue } from "../read/located.ts";
-import { count, isQuantity, share } from "../units/unit.ts";
+import { count, duration, isQuantity, share } from "../units/unit.ts";
 
 /** Figures of a single step. All others cover a list of steps. */
 const OF_ONE_STEP = ["latency", "meanLatency", "lapsed"];
@@ -14,7 +14,7 @@ export function withUsualSpellings(tree: SourceNode): SourceNode {
   const budgets = nodeAt(tree, ["budgets"]);
   if (tree.kind !== "map" || budgets?.kind !== "list") return tree;
   const items = budgets.items.map((written) => {
-    const [budget, doubt] = [withUsualKeys(written), doubtOnQuantile(written)];
+    const [budget, doubt] = [withUsualKeys(withoutMinOfMaximum(written)), doubtOnQuantile(written)];
     return doubt === undefined
       ? budget
       : withValue(withEnoughSamples(budget), ["doubt"], locatedAt(doubt, budget.at));
@@ -76,10 +76,19 @@ function quantileFigure(budget: SourceNode): SourceNode | undefined {
   return figure && percentOf(figure, /^p/i) && figure;
 }
 
+const isOnMaximum = (budget: SourceNode): boolean =>
+  MAXIMUM.test(textAt(budget, "quantile") ?? textAt(budget, "figure") ?? "");
+
+/** A p99 below `min` says nothing about the maximum, so it must not be a miss. */
+function withoutMinOfMaximum(budget: SourceNode): SourceNode {
+  const hasMin = isQuantity(duration.parse(textAt(budget, "min") ?? ""));
+  return hasMin && isOnMaximum(budget) ? withValue(budget, ["min"], locatedAt("0s", budget.at)) : budget;
+}
+
 function doubtOnQuantile(budget: SourceNode): string | undefined {
   const [figure = "", quantile] = [textAt(budget, "figure"), textAt(budget, "quantile")];
-  if (MAXIMUM.test(quantile ?? figure))
-    return `runs cannot show that a maximum is met, so its p99 is judged, and only for a miss. Write a quantile below 100 %, such as "${quantile === undefined ? "figure: p99.9" : "quantile: 99.9%"}"`;
+  if (isOnMaximum(budget))
+    return `runs cannot show that a maximum is met, so its p99 is judged, and only for a miss of \`max\`. Write a quantile below 100 %, such as "${quantile === undefined ? "figure: p99.9" : "quantile: 99.9%"}"`;
   if (quantileFigure(budget) === undefined) return undefined;
   const [judged = "", named = ""] = [budget, without(budget, ["quantile"])].map((each) =>
     textAt(withUsualKeys(each), "quantile"),

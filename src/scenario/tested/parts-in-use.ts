@@ -1,12 +1,13 @@
 import { cross } from "d3-array";
 import { isOfDatabase } from "../../result/service-key.ts";
+import { peakRpsIn } from "../checks/traffic.ts";
 import { instancesOf } from "../databases/instances.ts";
 import { traverseCalls } from "../flow/call-graph.ts";
 import type { Operation, WorkStep } from "../flow/operations.ts";
 import { callsOf, operationsOf } from "../flow/operations.ts";
 import type { QueueSpec } from "../parts/queues.ts";
 import { isBuiltIn, queuesByName } from "../parts/queues.ts";
-import { customTraffic } from "../parts/traffic.ts";
+import { curvesOf } from "../parts/traffic.ts";
 import {
   campusesOfCache,
   campusesOfQueue,
@@ -26,7 +27,7 @@ import { NO_LIMIT } from "../units/unit.ts";
 export interface PartsInUse {
   readonly scenario: Scenario;
   readonly hasPackets: boolean;
-  /** The scenario's own requests that have traffic. */
+  /** The scenario's own requests that count. */
   readonly firstRequests: readonly string[];
   /** Kinds of work and partners, as calls name them; and the services and partners that they belong to. */
   readonly kinds: ReadonlySet<string>;
@@ -42,18 +43,26 @@ export interface PartsInUse {
   readonly entered: readonly number[];
 }
 
-export function partsInUse(scenario: Scenario): PartsInUse {
+/** The request types that are sent in the run: by their own traffic, or after another request. */
+export function requestsSent({ requests = {}, traffic, run }: Scenario): string[] {
+  const first = curvesOf(traffic).flatMap(([name, curve]) =>
+    name in requests && (curve.closed !== undefined || peakRpsIn([curve], 0, run.to) > 0) ? name : [],
+  );
+  const followers = Object.entries(requests).map(
+    ([name, { then }]) => [name, then.flatMap(({ request, share }) => (share > 0 ? request : []))] as const,
+  );
+  return [...traverseCalls(first, new Map(followers)).met];
+}
+
+/** @param firstRequests by default all request types, even those without traffic */
+export function partsInUse(
+  scenario: Scenario,
+  firstRequests = Object.keys(scenario.requests ?? {}),
+): PartsInUse {
   const { requests = {}, services = {}, chain, regions, access } = scenario;
   const hasPackets = !hasOnlyCustomRequests(scenario);
   const specs = queuesByName(scenario.queues);
-  const firstRequests = Object.keys(requests).filter(
-    (name) => customTraffic(scenario.traffic, name) !== undefined,
-  );
-  const asked = traverseCalls(
-    firstRequests,
-    new Map(Object.entries(requests).map(([name, { then }]) => [name, then.map(({ request }) => request)])),
-  ).met;
-  const ofRequests = [...asked].flatMap((name): readonly WorkStep[] => requests[name]?.does ?? []);
+  const ofRequests = firstRequests.flatMap((name): readonly WorkStep[] => requests[name]?.does ?? []);
   const byConsumers = (work: readonly WorkStep[]) =>
     operationsOf(work).flatMap(({ operation }) => specs.get(operation.publish ?? "")?.calls ?? []);
   const works = kindsOfWork(services);

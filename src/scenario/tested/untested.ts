@@ -5,8 +5,8 @@ import { faultText } from "../parts/faults.ts";
 import type { Budget, Fault, Scenario } from "../scenario.ts";
 import { gapOfFault } from "./fault-gaps.ts";
 import { gapOfFigure } from "./figure-gaps.ts";
-import type { Gap } from "./gaps.ts";
-import { partsInUse } from "./parts-in-use.ts";
+import { type Gap, gapUnless } from "./gaps.ts";
+import { partsInUse, requestsSent } from "./parts-in-use.ts";
 
 /** A fault that acts on nothing, or a budget whose figure cannot move. */
 export type Untested = Gap & { readonly path: string; readonly fault?: Fault; readonly budget?: Budget };
@@ -19,7 +19,10 @@ export function untestedIn(
   const use = partsInUse(scenario);
   return [
     ...scenario.faults.flatMap((fault, i) => {
-      const gap = isActiveFault(fault) && overlaps(fault, simulated) && gapOfFault(fault, use);
+      const gap =
+        isActiveFault(fault) &&
+        overlaps(fault, simulated) &&
+        (gapOfFault(fault, use) ?? withoutTraffic(fault, scenario));
       return gap ? [{ ...gap, path: `faults.${i}`, fault }] : [];
     }),
     ...scenario.budgets.flatMap((budget, i) => {
@@ -28,6 +31,13 @@ export function untestedIn(
     }),
   ];
 }
+
+const withoutTraffic = (fault: Fault, scenario: Scenario): Gap | undefined =>
+  gapUnless(
+    gapOfFault(fault, partsInUse(scenario, requestsSent(scenario))) === undefined,
+    "the request types that it affects are not sent in the run",
+    "`traffic` for one of them",
+  );
 
 const overlaps = (fault: Fault, period: Span): boolean =>
   isWithin(fault.at, periodOfFault(fault).toMs, period);
