@@ -95,9 +95,9 @@ function wavesOf(first: string, scenario: Scenario): Wave[] {
   return merged([...waves.values()].flat());
 }
 
-/** Number of requests of all kinds that begin in the busiest second. */
+/** Number of requests of all kinds that begin in the busiest second of the traffic, even if the run ends before it. */
 export function begunTogether(scenario: Scenario): number {
-  const { traffic, run } = scenario;
+  const { traffic } = scenario;
   const curves = curvesOf(traffic);
   if (!hasOnlyCustomRequests(scenario) || curves.some(([, { closed }]) => closed !== undefined)) {
     const begun = begunIn(scenario, undefined);
@@ -107,7 +107,7 @@ export function begunTogether(scenario: Scenario): number {
   const all = curves.flatMap(([name, curve]) =>
     wavesOf(name, scenario).map((wave) => following(curve, wave)),
   );
-  return (traffic.load ?? 1) * peakRpsIn(all, run.begin, run.to);
+  return (traffic.load ?? 1) * peakRpsIn(all, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
 }
 
 /** The traffic of a request that a share of the users send some time after another one. */

@@ -21,11 +21,6 @@ test.each([
   expect(busyPlaces(services.get("web") ?? { loads: [] })).toBeCloseTo(30);
 });
 
-test("traffic after the end of the run is not its peak", () => {
-  const traffic = "traffic.get.background=[{rate: 100/s}, {from: 1min, to: 2min, rate: 900/s}]";
-  expect([web(traffic), web(traffic, "run.to=2min")].map(begunTogether)).toEqual([100, 1000]);
-});
-
 test("the load of requests that follow each other on a trillion paths is computed", () => {
   const page = (i: number) =>
     `requests.r${i}={does: [call: web], then: [{request: r${i + 1}, share: 50%}, {request: r${i + 1}, share: 50%, after: 1s}]}`;
