@@ -136,7 +136,7 @@ function utilisationRow({ choices }: Order): OptionRow {
     kind: "utilisation",
     name: component === undefined ? "Peak utilisation" : `Peak utilisation of ${component}`,
     remarks: [
-      ...(component === undefined ? ["busiest resource"] : []),
+      ...(component === undefined ? ["of what the plan increases"] : []),
       ...(period ? [`mean over ${period}`] : []),
     ],
     cells: choices.map(({ busy, busiest }) => ({

@@ -91,7 +91,7 @@ function purposeText(order: Order, choice: Choice): string {
   if (!isForHeadroom(order, choice)) return "for the planned traffic";
   const margin = percentText(order.reserve);
   return order.assumption
-    ? `for the plan, even if processing takes ${margin} longer`
+    ? `for the planned traffic with ${margin} longer processing`
     : `for ${margin} more traffic than planned`;
 }
 

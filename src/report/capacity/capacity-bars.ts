@@ -23,13 +23,13 @@ export function capacityBars(order: Order, demand: Demand): Markup | null {
   const rows = order.choices.map((choice, i) => {
     const capacity = capacities[i];
     const isMissed = isCaseMissed(caseResultOf(choice, "planned"));
-    const remarks = [capacity?.component ?? [], isMissed ? "not enough for the plan" : []].flat();
+    const limit = capacity?.component && `limited by ${escapeControls(capacity.component)}`;
     const style = isMissed ? "too-small" : choice === recommendedOf(order) ? "recommended" : "other";
-    return html`<li class="${style}"><p><span>${choiceName(order, choice)} <small><bdi>${escapeControls(remarks.join("; "))}</bdi></small></span> <b>${withNbsp(capacity ? `≈ ${rateText(capacity.perSecond)}` : "no estimate")}</b></p>
+    return html`<li class="${style}"><p>${choiceName(order, choice)}: <b>${withNbsp(capacity ? `≈ ${rateText(capacity.perSecond)}` : "no estimate")}</b> <small><bdi>${[isMissed && "not enough", limit].filter(Boolean).join(", ")}</bdi></small></p>
 <svg aria-hidden="true">${capacity && html`<rect y="4" height="14" width="${xOf(capacity.perSecond)}"/>`}${mark}</svg></li>`;
   });
   const isLeft = peak > end / 2;
   return html`<section class="capacities"><h2>Capacity of each option</h2>
-<p class="note">The requests/s at which the first component is saturated, estimated from its utilisation outside faults. Budgets may be missed earlier.</p>
+<p class="note">The requests/s at which the first component is saturated, estimated from its utilisation outside faults. Budgets may be missed earlier; degradation or scaling may allow more.</p>
 <ul>${rows}</ul><svg>${mark}<text x="${xOf(peak)}" y="16" dx="${isLeft ? "-6" : "6"}" text-anchor="${isLeft ? "end" : "start"}">Planned peak: ${rateText(peak)}</text></svg></section>`;
 }
