@@ -1,4 +1,4 @@
-import { group, max, pairs, rollup, sort, sum } from "d3-array";
+import { greatest, group, max, pairs, rollup, sort, sum } from "d3-array";
 import { InputError } from "../scenario/input-error.ts";
 import { graphNames } from "./graph-names.ts";
 import {
@@ -9,6 +9,7 @@ import {
   mergeCounters,
   type Period,
   periodOf,
+  secondsOf,
 } from "./saved-counters.ts";
 
 /** Calls from one service to another, as measured. */
@@ -18,6 +19,8 @@ export interface MeasuredCalls {
   readonly to: string;
   readonly count: number;
   readonly failed: number;
+  /** The number of calls if their rate had always been that of the system's peak. At least `count`, so that a rare call stays. */
+  readonly peakCount: number;
   /** How long the caller waited for an answer, in the mean [ms]; undefined if it was not measured. */
   readonly waitMs: number | undefined;
   /** How long the called service took, in the mean [ms]; undefined if it was not measured. */
@@ -77,13 +80,22 @@ export function callsIn(
   if (all.length === 0) return undefined;
   const period = periodOf(all.map(({ counter }) => counter));
   const parts = isOfIstio ? withKnownCallers(all, period) : all;
-  const edges = group(parts, ({ from, to }) => JSON.stringify([from ?? null, to]));
-  const measured = [...edges.values()].map((own) => callsOf(own, period)).filter(({ count }) => count > 0);
+  const edges = [
+    ...group(parts, ({ from, to, type }) => JSON.stringify([from ?? null, to, type === MESSAGES])).values(),
+  ].filter((own) => countedParts(own, period).length > 0);
+  const isCalled = new Set(edges.flat().map(({ to }) => to));
+  const entering = edges
+    .flatMap((own) => countedParts(own, period))
+    .filter(({ from = "" }) => !isCalled.has(from));
+  const { peak, busiest } = peakOf(
+    entering.map(({ counter }) => counter),
+    period,
+  );
+  const measured = edges.map((own) => callsOf(own, period, busiest));
   const isReversed = areReversed(measured);
   const calls = measured.map((call) =>
     isReversed ? { ...call, waitMs: call.tookMs, tookMs: call.waitMs } : call,
   );
-  const isCalled = new Set(calls.map(({ to }) => to));
   const first = [...group(calls, ({ from }) => from)].flatMap(([from, own]) =>
     from === undefined || isCalled.has(from) ? [] : [{ from, own }],
   );
@@ -91,15 +103,10 @@ export function callsIn(
   // A caller that no service calls is outside the system, such as a load generator, a gateway or a scheduled job.
   const outside = new Set(first.flatMap(({ from }) => (known.has(from) ? [] : [from])));
   const isOutside = (from: string | undefined) => from === undefined || outside.has(from);
-  const begins = new Set<string | undefined>([undefined, ...first.map(({ from }) => from)]);
-  const entering = parts.filter(({ from, figure }) => begins.has(from) && figure === "calls");
   return {
     calls: [...mergedOutside(calls, isOutside), ...entries.map(assumedRequests)],
     period,
-    peak: peakOf(
-      entering.map(({ counter }) => counter),
-      period,
-    ),
+    peak,
     namespaces,
     isOfIstio,
     outside: [...outside],
@@ -113,9 +120,23 @@ export function callsIn(
   };
 }
 
-function callsOf(parts: readonly Part[], period: Period): MeasuredCalls {
-  const total = (figure: Part["figure"]) =>
-    sum(parts, (part) => (part.figure === figure ? part.factor * increase(part.counter, period) : 0));
+const MESSAGES = "messaging_system";
+
+const totalOf = (parts: readonly Part[], period: Period): number =>
+  sum(parts, ({ factor, counter }) => factor * increase(counter, period));
+
+/** The counters with the number of calls. Some users save only the durations, whose counts are the same number. */
+const countedParts = (parts: readonly Part[], period: Period): Part[] =>
+  ["calls", "answers", "waits"]
+    .map((wanted) => parts.filter(({ figure }) => figure === wanted))
+    .find((same) => totalOf(same, period) > 0) ?? [];
+
+function callsOf(parts: readonly Part[], period: Period, busiest: Period): MeasuredCalls {
+  const total = (wanted: Part["figure"]) =>
+    totalOf(
+      parts.filter(({ figure }) => figure === wanted),
+      period,
+    );
   const mean = (whole: number, count: number) => (count > 0 && whole > 0 ? whole / count : undefined);
   const [{ from, to }] = parts as [Part];
   const clusters = [...new Set(parts.flatMap(({ counter }) => counter.labels.cluster ?? []))];
@@ -123,8 +144,8 @@ function callsOf(parts: readonly Part[], period: Period): MeasuredCalls {
     throw new InputError(
       `The calls of ${from ?? "users"} to ${to} were measured in the clusters ${clusters.join(" and ")}: save the metrics of one cluster, with {cluster="${clusters[0]}"}`,
     );
-  // Some users save only the durations. Their counts are the numbers of calls.
-  const count = total("calls") || total("answers") || total("waits");
+  const counted = countedParts(parts, period);
+  const count = totalOf(counted, period);
   const types = new Set(parts.map(({ type }) => type));
   const waitMs = mean(total("waitMs"), total("waits"));
   const tookMs = mean(total("tookMs"), total("answers"));
@@ -132,11 +153,12 @@ function callsOf(parts: readonly Part[], period: Period): MeasuredCalls {
     from,
     to,
     count,
+    peakCount: Math.max(count, totalOf(counted, busiest) * (secondsOf(period) / secondsOf(busiest))),
     failed: total("failed"),
     waitMs,
     // If the called system was not measured, its time is the caller's wait.
     tookMs: tookMs ?? waitMs,
-    isMessage: types.has("messaging_system"),
+    isMessage: types.has(MESSAGES),
     isUnseen: types.has("database") || (types.has("virtual_node") && tookMs === undefined),
   };
 }
@@ -147,6 +169,7 @@ function assumedRequests({ from, own }: { from: string; own: readonly MeasuredCa
     from: undefined,
     to: from,
     count: max(own, ({ count }) => count) ?? 0,
+    peakCount: max(own, ({ peakCount }) => peakCount) ?? 0,
     failed: 0,
     waitMs: undefined,
     tookMs: undefined,
@@ -173,6 +196,7 @@ function mergedOutside(
       from: undefined,
       waitMs: undefined,
       count,
+      peakCount: sum(own, ({ peakCount }) => peakCount),
       failed: sum(own, ({ failed }) => failed),
       tookMs: sum(own, (call) => call.count * (call.tookMs ?? 0)) / count || undefined,
     };
@@ -198,8 +222,9 @@ const PEAK_MS = 5 * 60_000;
 /** A peak below this multiple of the mean is chance. */
 const PEAK_MIN = 1.1;
 
-function peakOf(counters: readonly Counter[], { fromMs, toMs }: Period): number {
-  if (toMs - fromMs <= PEAK_MS) return 1;
+/** The busiest part of a period, and its rate as a multiple of the mean. */
+function peakOf(counters: readonly Counter[], period: Period): { peak: number; busiest: Period } {
+  const { fromMs, toMs } = period;
   const steps = counters.flatMap(({ readings }) =>
     pairs(readings).map(([[, before], [at, value]]) => ({ at, grown: growth(before, value) })),
   );
@@ -210,14 +235,14 @@ function peakOf(counters: readonly Counter[], { fromMs, toMs }: Period): number 
   );
   const times = sort(grown.keys());
   const mean = sum(grown.values()) / (toMs - fromMs);
-  const busiest = max(times, (end) => {
+  const candidates = times.flatMap((end) => {
     const within = times.filter((at) => at > end - PEAK_MS && at <= end);
     // The first step began before its reading.
     const begin = times[times.indexOf(within[0] ?? end) - 1] ?? fromMs;
-    return end - begin < PEAK_MS ? 0 : sum(within, (at) => grown.get(at) ?? 0) / (end - begin);
+    const peak = sum(within, (at) => grown.get(at) ?? 0) / (end - begin) / mean;
+    return end - begin >= PEAK_MS && peak >= PEAK_MIN ? { peak, busiest: { fromMs: begin, toMs: end } } : [];
   });
-  const peak = mean === 0 ? 1 : (busiest ?? 0) / mean;
-  return peak < PEAK_MIN ? 1 : peak;
+  return greatest(candidates, ({ peak }) => peak) ?? { peak: 1, busiest: period };
 }
 
 const GRAPH =
@@ -229,8 +254,7 @@ const USER = "user";
 function graphParts(counters: readonly Counter[], isInMs: boolean): Measured {
   const own = counters.filter(({ name, labels }) => GRAPH.test(name) && labels.server !== undefined);
   const { nameOf, namespaces } = graphNames(own.map(({ labels }) => labels));
-  // Older Collectors save one counter under two labels, failed="true" and failed="false".
-  const parts = mergeCounters(own, ["failed"]).flatMap((counter): Part[] => {
+  const parts = mergeCounters(own, hasSeparateFailures(own) ? [] : ["failed"]).flatMap((counter): Part[] => {
     const { connection_type: type = "" } = counter.labels;
     const client = nameOf(counter.labels, "client");
     const server = nameOf(counter.labels, "server");
@@ -245,6 +269,15 @@ function graphParts(counters: readonly Counter[], isInMs: boolean): Measured {
     return [{ counter, from, to: server, figure, factor, type }];
   });
   return { parts, namespaces };
+}
+
+/** Whether counters with failed="true" hold only failed calls. Older Collectors save one counter of all calls under both values of the label. */
+function hasSeparateFailures(counters: readonly Counter[]): boolean {
+  const lastOf = (ending: string) =>
+    sum(counters, ({ name, labels, readings }) =>
+      labels.failed === "true" && name.endsWith(ending) ? readings.at(-1)?.[1] : 0,
+    );
+  return lastOf("failed_total") > 0 && lastOf("failed_total") === lastOf("request_total");
 }
 
 const ISTIO = /^istio_(?:requests_(total)|request_duration_milliseconds_(sum|count))$/;
@@ -301,7 +334,9 @@ function withKnownCallers(parts: readonly Part[], period: Period): readonly Part
       sum(some, (part) => (part.figure === figure ? increase(part.counter, period) : 0));
     const unknown = own.filter(({ from }) => from === undefined);
     const named = [...group(own, ({ from }) => from)].filter(([from]) => from !== undefined);
-    const unheard = named.filter(([, all]) => grown(all, "answers") === 0).flatMap(([, all]) => all);
+    const isHeard = ({ counter }: Part) =>
+      counter.labels.reporter !== "source" && increase(counter, period) > 0;
+    const unheard = named.filter(([, all]) => !all.some(isHeard)).flatMap(([, all]) => all);
     const total = grown(unknown, "calls");
     const explained = grown(unheard, "calls");
     if (total === 0 || explained === 0) return own;

@@ -1,18 +1,10 @@
 import { group, min } from "d3-array";
 import type { Cluster, Quota } from "../scenario/parts/cluster.ts";
-import { type ClusterLimit, demandOn, type RunningPods } from "../scenario/services/cluster-limits.ts";
+import { type ClusterLimit, demandOn } from "../scenario/services/cluster-limits.ts";
 import { coresIn, numberIn } from "./kubernetes-units.ts";
 import { type Manifest, partAt } from "./manifests.ts";
 import { coresOfAllNodes } from "./nodes.ts";
 import type { Workload } from "./workloads.ts";
-
-/** The pods of a workload, as the limits of a cluster count them. */
-export const podsOf = ({ pod, servers, cores = 0 }: Workload): RunningPods => ({
-  ...pod,
-  cores,
-  count: servers,
-  busyCores: 0,
-});
 
 /** The names in `spec.hard` of a ResourceQuota. */
 const QUOTA_NAMES = {
@@ -52,8 +44,12 @@ export function clusterOf(
   modelled: readonly Workload[],
   others: readonly Workload[],
 ): Cluster | undefined {
+  const reserving = [
+    ...others.flatMap(({ versions }) => versions),
+    ...modelled.flatMap(({ versions }) => versions.filter(({ isIdle }) => isIdle)),
+  ];
   const left = (max: number, limit: Pick<ClusterLimit, "kind" | "namespace">) =>
-    Number(Math.max(0, max - demandOn(limit, others.map(podsOf))).toFixed(3));
+    Number(Math.max(0, max - demandOn(limit, reserving)).toFixed(3));
   const applying = manifests.filter((manifest) => isQuotaOf(manifest, modelled));
   const quotas = Array.from(group(applying, namespaceOf), ([namespace, own]) => {
     const limits = QUOTA_KINDS.flatMap((kind) => {

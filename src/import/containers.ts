@@ -47,7 +47,8 @@ export function containersOf(
   const sidecars = partsIn(pod.initContainers).filter(({ restartPolicy }) => restartPolicy === "Always");
   const all = [...partsIn(pod.containers), ...sidecars].map((container) => {
     const written = partAt(container, "resources", "limits").cpu;
-    const limit = coresIn(written ?? partAt(defaults, "default").cpu) || undefined;
+    const limit =
+      coresIn(written ?? partAt(defaults, "default").cpu ?? partAt(defaults, "max").cpu) || undefined;
     // Without a request, Kubernetes requests the limit.
     const request =
       coresIn(partAt(container, "resources", "requests").cpu) ??

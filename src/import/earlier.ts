@@ -92,8 +92,8 @@ export function keepEarlier(services: readonly ModelService[], text: string): Mo
 
 /** The measurement that import writes next to a service's name. */
 const SEEN = /# (?:measured|assumed): ([\d.]+) requests\/s(?:, ([\d.]+) ms each)?/;
-/** A time that `hongbao fit` wrote. */
-const FITTED = /^ {6}- (?:logic|wait): .*# .*fitted to /;
+/** A value that `hongbao fit` wrote. */
+const FITTED = /^ {4}(?: {2}- (?:logic|wait)|crowding): .*# .*fitted to /;
 
 function isNear(value: number, earlier: number, basis: number, count: number): boolean {
   const share = Math.max(MOVED, ERRORS / Math.sqrt(Math.max(1, count)));
@@ -102,7 +102,9 @@ function isNear(value: number, earlier: number, basis: number, count: number): b
 
 /** The lines of a service. */
 function blockOf(text: string, name: string): string {
-  const [, after = ""] = text.split(new RegExp(`^  ${name}: `, "m"));
+  // A request type has the name of its service, too.
+  const [, services = ""] = text.split(/^services:/m);
+  const [, after = ""] = services.split(new RegExp(`^  ${name}: `, "m"));
   return after.split(/^ {0,2}\S/m)[0] ?? "";
 }
 

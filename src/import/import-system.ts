@@ -37,7 +37,7 @@ export interface Imported {
  * @param earlier the text that the last import wrote, whose values stay where little has changed
  */
 export async function importSystem(
-  { counters, manifests }: FilesRead,
+  { counters, manifests, doubts = [] }: FilesRead,
   {
     name,
     command,
@@ -61,9 +61,9 @@ export async function importSystem(
     throw new InputError(
       "No service had requests in the measured period: save a period with traffic. hongbao import --help shows how",
     );
-  const measured = await withoutQueues(modelOf(system, traffic), traffic?.peak ?? 1);
+  const measured = await withoutQueues(modelOf(system));
   const model = earlier === undefined ? measured : keepEarlier(measured, earlier);
-  const notes = openQuestions(system, model, traffic);
+  const notes = [...doubts, ...openQuestions(system, model, traffic)];
   const head = [
     `${OWN_MARK}, and will overwrite it. Put your changes into ${name}.yaml.`,
     `Again: ${command}`,
@@ -73,7 +73,7 @@ export async function importSystem(
     ...notUsedText([...system.unused, ...system.minor]),
     "",
   ];
-  const text = scenarioText(model, { name, head, cluster: system.cluster });
+  const text = scenarioText(model, { name, head, cluster: system.cluster, doubts });
   const entries = model.filter(({ entering }) => entering > 0);
   return {
     text: earlier !== undefined && withoutPeriod(earlier) === withoutPeriod(text) ? earlier : text,
@@ -114,7 +114,7 @@ function countsText(system: System, model: readonly ModelService[], traffic: Tra
   ];
   const rate = rates.map(([value, unit]) => rateText(value, 2).replace("/s", ` ${unit}`)).join(" and ");
   const when = traffic.peak > 1 ? " in the busiest 5 minutes" : "";
-  const [first] = fullFirst(system, traffic.peak);
+  const [first] = fullFirst(system);
   return `${services}, ${kinds}, ${rate}${when}. ${first === undefined ? unknownText(system) : fullText(first)}`;
 }
 

@@ -1,4 +1,4 @@
-import { basename, extname } from "node:path";
+import { basename, dirname, extname, resolve } from "node:path";
 import { group } from "d3-array";
 import { type Document, isMap, parseAllDocuments, visit } from "yaml";
 import { InputError } from "../scenario/input-error.ts";
@@ -23,6 +23,8 @@ export interface Manifest {
   readonly owner: { readonly kind: string; readonly name: string } | undefined;
   /** The name of the file that holds it, without its folder. */
   readonly file: string;
+  /** The name of that file's folder. */
+  readonly folder: string;
 }
 
 /** A part of a manifest that is not yet checked. */
@@ -108,6 +110,7 @@ function objectsIn(json: unknown, file: string): Manifest[] {
       kind: String(apiVersion).startsWith("serving.knative.dev/") ? `Knative ${kind}` : kind,
       name,
       file: basename(file),
+      folder: basename(dirname(resolve(file))),
       namespace: typeof namespace === "string" ? namespace : undefined,
       spec: partAt(json, "spec"),
       status: partAt(json, "status"),
@@ -137,15 +140,20 @@ export function separated(all: readonly Manifest[]): Manifest[] {
       all.map((manifest) => [`${keyOf(manifest)} ${JSON.stringify(manifest.spec)}`, manifest]),
     ).values(),
   ];
+  const pathOf = ({ folder, file }: Manifest) => `${folder}/${file}`;
   const clashing = [...group(once, keyOf).values()].filter(
     (same) =>
       same.some((manifest) => manifest.namespace === undefined && podSpecOf(manifest) !== undefined) &&
-      new Set(same.map(({ file }) => file)).size > 1,
+      new Set(same.map(pathOf)).size > 1,
   );
-  const files = new Set(clashing.flat().map(({ file }) => file));
+  const files = new Set(clashing.flat().map(pathOf));
+  const spaceOf = ({ file, folder }: Manifest) =>
+    clashing.flat().some((other) => other.file === file && other.folder !== folder)
+      ? folder
+      : basename(file, extname(file));
   const inSpaces = once.map((manifest) =>
-    manifest.namespace === undefined && files.has(manifest.file)
-      ? { ...manifest, space: basename(manifest.file, extname(manifest.file)) }
+    manifest.namespace === undefined && files.has(pathOf(manifest))
+      ? { ...manifest, space: spaceOf(manifest) }
       : manifest,
   );
   // Of two objects in one file, Kubernetes keeps the last.

@@ -8,6 +8,8 @@ export interface MeasuredService {
   /** Number of requests in the measured period. */
   readonly requests: number;
   readonly rate: number;
+  /** Requests a second in the busiest 5 minutes: all, and those that enter the system here. */
+  readonly atPeak: { readonly rate: number; readonly entering: number };
   /** Number of requests that come from outside the system, or for whose answer nobody waits. */
   readonly entering: number;
   /** Number of messages among these. */
@@ -41,9 +43,20 @@ export function measuredServices(traffic: Traffic): {
   const waited = calls.filter(({ from, isMessage }) => from !== undefined && !isMessage);
   const cut = closingCalls(waited);
   const byCallee = group(calls, ({ to }) => to);
-  const byCaller = group(waited, ({ from }) => from);
+  const made = new Set(waited.filter((call) => !cut.includes(call)));
+  const byCaller = group(made, ({ from }) => from);
+  const requestsOf = (name: string) => sum(byCallee.get(name) ?? [], ({ count }) => count);
+  const peaks = new Map<string, number>();
+  /** The rate of a service at the peak, as a multiple of its mean. As in the scenario, calls grow with the requests of their caller. */
+  const peakOf = (name = ""): number => {
+    const countOf = (call: MeasuredCalls) =>
+      made.has(call) ? call.count * peakOf(call.from) : call.peakCount;
+    const peak = peaks.get(name) ?? sum(byCallee.get(name) ?? [], countOf) / requestsOf(name);
+    peaks.set(name, peak);
+    return peak;
+  };
   const services = [...byCallee].map(([name, incoming]): MeasuredService => {
-    const requests = sum(incoming, ({ count }) => count);
+    const requests = requestsOf(name);
     const timed = incoming.filter(({ tookMs }) => tookMs !== undefined);
     const latencyMs =
       timed.length === 0
@@ -52,21 +65,27 @@ export function measuredServices(traffic: Traffic): {
     const outgoing = byCaller.get(name) ?? [];
     // A caller waits at least as long as the called service takes.
     const waits = sum(outgoing, ({ waitMs, tookMs = 0, count }) => ((waitMs ?? tookMs) * count) / requests);
-    const entering = incoming.filter(
-      (call) => call.from === undefined || call.isMessage || cut.includes(call),
-    );
+    const entering = incoming.filter((call) => !made.has(call));
     return {
       name,
       requests,
       latencyMs,
       rate: requests / secondsOf(period),
+      atPeak: {
+        rate: (peakOf(name) * requests) / secondsOf(period),
+        entering: sum(entering, ({ peakCount }) => peakCount) / secondsOf(period),
+      },
       entering: sum(entering, ({ count }) => count),
       messages: sum(entering, ({ count, isMessage }) => (isMessage ? count : 0)),
       isAssumed: incoming.some((call) => call.isAssumed),
       ownMs: latencyMs === undefined ? undefined : latencyMs - waits,
-      calls: outgoing
-        .filter((call) => !cut.includes(call))
-        .map(({ to, count, waitMs, tookMs }) => ({ to, count, times: count / requests, waitMs, tookMs })),
+      calls: outgoing.map(({ to, count, waitMs, tookMs }) => ({
+        to,
+        count,
+        times: count / requests,
+        waitMs,
+        tookMs,
+      })),
       isUnseen: incoming.every((call) => call.isUnseen) && outgoing.length === 0,
     };
   });

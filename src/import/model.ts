@@ -1,7 +1,5 @@
 import { NAME, NAME_MAX, RESERVED } from "../scenario/checks/requests.ts";
-import type { Traffic } from "./calls.ts";
 import type { CallLimits } from "./mesh.ts";
-import { secondsOf } from "./saved-counters.ts";
 import type { System, SystemService } from "./system.ts";
 import { type Times, timesOf } from "./work.ts";
 
@@ -46,14 +44,13 @@ export const THREADS = 100;
 const SPARE = 2;
 
 /** The services of the scenario, as far as metrics and manifests determine them. */
-export function modelOf({ services }: System, traffic: Traffic | undefined): ModelService[] {
+export function modelOf({ services }: System): ModelService[] {
   const names = scenarioNames(services.map(({ name }) => name));
   const nameOf = (name: string) => names.get(name) ?? name;
-  const seconds = traffic === undefined ? 1 : secondsOf(traffic.period);
   return services.map((service): ModelService => {
     const { measured, workload, name } = service;
-    const { rate = 0, latencyMs = 0, calls = [], entering = 0, isUnseen = false } = measured ?? {};
-    const perServer = ((traffic?.peak ?? 1) * rate) / 1000 / (workload?.servers || 1);
+    const { rate = 0, latencyMs = 0, calls = [], atPeak, isUnseen = false } = measured ?? {};
+    const perServer = (atPeak?.rate ?? 0) / 1000 / (workload?.servers || 1);
     const busy = SPARE * perServer * latencyMs;
     const times = timesOf(service);
     return {
@@ -67,7 +64,7 @@ export function modelOf({ services }: System, traffic: Traffic | undefined): Mod
       hasSpread: false,
       request: RESERVED.includes(nameOf(name)) ? `${nameOf(name)}${OF_REQUEST}` : nameOf(name),
       threads: isUnseen ? undefined : Math.max(1, Math.ceil(busy / THREADS)) * THREADS,
-      entering: ((traffic?.peak ?? 1) * entering) / seconds,
+      entering: atPeak?.entering ?? 0,
       calls: calls.map(({ to, times, count, waitMs = 0, tookMs = 0 }) => ({
         to: nameOf(to),
         times,

@@ -25,14 +25,24 @@ export interface PodGroup {
 export function podGroupsIn(manifests: readonly Manifest[]): PodGroup[] {
   const nodes = manifests.filter(({ kind }) => kind === "Node").length;
   // A Rollout of Argo may take the template of a Deployment, whose own pods it replaces.
-  const replaced = new Set(
-    manifests.flatMap(({ kind, spec }) => (kind === "Rollout" ? (templateName(spec) ?? []) : [])),
+  const isReplaced = ({ name, namespace }: Manifest) =>
+    manifests.some(
+      (other) =>
+        other.kind === "Rollout" && other.namespace === namespace && templateName(other.spec) === name,
+    );
+  const known = new Set(
+    manifests
+      .filter((one) => one.kind === "Rollout" || podSpecOf(one) !== undefined)
+      .map(({ kind, name }) => `${kind}/${name}`),
   );
-  const known = new Set(manifests.map(({ kind, name }) => `${kind}/${name}`));
   const declared = manifests.flatMap((manifest): PodGroup[] => {
-    const { kind, name, owner } = manifest;
-    if (kind === "Deployment" && replaced.has(name)) return [];
-    // The ReplicaSets of a Deployment start its pods.
+    const { kind, name } = manifest;
+    if (kind === "Deployment" && isReplaced(manifest)) return [];
+    // The ReplicaSets of a Deployment start its pods. A Deployment that an operator owns counts by itself.
+    const owner =
+      kind.startsWith("Replica") || known.has(`${manifest.owner?.kind}/${manifest.owner?.name}`)
+        ? manifest.owner
+        : undefined;
     if (owner !== undefined && (known.has(`${owner.kind}/${owner.name}`) || manifest.spec.replicas === 0))
       return [];
     const template = kind === "Rollout" ? templateName(manifest.spec) : undefined;

@@ -16,22 +16,17 @@ const MANY_THREADS = 10_000;
  * Subtracts simulated queueing from the measured waits: requests that wait for a core, or for the next period of a CPU limit. Only the rest
  * is written as a wait or as `network`. Otherwise the model would count a queue twice, and it would not grow with the load.
  */
-export async function withoutQueues(
-  all: readonly ModelService[],
-  /** The peak that the traffic of the scenario has, as a multiple of the mean. The waits were measured at the mean. */
-  peak: number,
-): Promise<ModelService[]> {
+export async function withoutQueues(all: readonly ModelService[]): Promise<ModelService[]> {
   const services = all.map(withMeasuredServers).map((service) => ({
     ...service,
+    entering: meanEntering(service),
     threads: service.threads ?? MANY_THREADS,
   }));
   const scenario = readBack(scenarioText(services, { name: "queues", head: [] }));
   const calls = sum(services, ({ from }) => from.measured?.rate ?? 0);
   if (calls === 0) return [...all];
   const toMs = Math.min(scenario.run.to, Math.max(SHORTEST, (1000 * CALLS) / calls));
-  const { traffic } = scenario;
-  const atMean = { ...scenario, traffic: { ...traffic, load: 1 / peak }, budgets: [] };
-  const result = await run(atMean, { toMs });
+  const result = await run({ ...scenario, budgets: [] }, { toMs });
   const latencyOf = latencies(result, services);
   const queued = new Map(services.map((service) => [service.name, queueOf(service, latencyOf)]));
   return all.map((service) => {
@@ -50,6 +45,10 @@ export async function withoutQueues(
     };
   });
 }
+
+/** The mean rate from outside, at which the waits were measured. */
+const meanEntering = ({ from: { measured } }: ModelService): number =>
+  measured === undefined ? 0 : (measured.rate * measured.entering) / measured.requests;
 
 /** The service without its autoscaler, which would change the number of servers that were measured. */
 function withMeasuredServers(service: ModelService): ModelService {

@@ -1,4 +1,4 @@
-import { readdirSync, readFileSync, statSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
 import { extname, join } from "node:path";
 import { InputError } from "../scenario/input-error.ts";
 import { formatProblem } from "../scenario/problem.ts";
@@ -15,6 +15,8 @@ const YAML: readonly string[] = [".yaml", ".yml"];
 export interface FilesRead {
   readonly counters: readonly Counter[];
   readonly manifests: readonly Manifest[];
+  /** Reasons why the manifests may differ from those of the cluster. */
+  readonly doubts?: readonly string[];
 }
 
 /**
@@ -23,11 +25,11 @@ export interface FilesRead {
  * @throws InputError naming a file that holds neither, and what to do
  */
 export function readFiles(paths: readonly string[]): FilesRead {
-  const read = paths.map((path) => {
+  const read = paths.map((path): FilesRead => {
     if (statSync(path, { throwIfNoEntry: false })?.isDirectory() !== true) return readFile(path);
     // Tools leave empty files, such as a values.yaml without values.
     const files = filesIn(path).filter((file) => statSync(file).size > 0);
-    checkRendered(files, textOf);
+    const doubts = checkRendered(files, textOf);
     const manifests = files
       .filter((file) => !isSource(file))
       .flatMap((file) => manifestsIn(textOf(file), file));
@@ -35,10 +37,11 @@ export function readFiles(paths: readonly string[]): FilesRead {
       throw new InputError(
         `${path} contains no Kubernetes manifests. Save them with: kubectl get deploy,sts,ds,svc,hpa -o yaml`,
       );
-    return { counters: [], manifests };
+    return { counters: [], manifests, doubts };
   });
   return {
     counters: read.flatMap(({ counters }) => counters),
+    doubts: read.flatMap(({ doubts = [] }) => doubts),
     manifests: separated(read.flatMap(({ manifests }) => manifests)),
   };
 }
@@ -98,7 +101,7 @@ function filesIn(folder: string): string[] {
           `${path} contains metrics: pass it as a separate argument, because a folder is searched for manifests only`,
         );
       const isYaml = isSource(path) || YAML.includes(extname(entry.name).toLowerCase());
-      return entry.isFile() && isYaml ? [path] : [];
+      return isYaml && existsSync(path) && statSync(path).isFile() ? [path] : [];
     });
 }
 

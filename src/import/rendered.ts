@@ -14,9 +14,10 @@ export const isSource = (file: string): boolean => KUSTOMIZATION.test(file) || C
  * Refuses the sources of manifests, which kustomize or Helm still changes.
  *
  * @param files all files of a folder
+ * @returns a doubt if only included kustomizations change the manifests
  * @throws InputError with the command that writes the manifests
  */
-export function checkRendered(files: readonly string[], textOf: (file: string) => string): void {
+export function checkRendered(files: readonly string[], textOf: (file: string) => string): string[] {
   const chart = files.find((file) => CHART.test(file));
   if (chart !== undefined)
     throw new InputError(
@@ -28,7 +29,11 @@ export function checkRendered(files: readonly string[], textOf: (file: string) =
   const isIncluded = (folder: string) =>
     all.some((other) => other.parts.included.some((path) => resolve(other.folder, path) === resolve(folder)));
   const first = all.filter(({ folder }) => !isIncluded(folder));
-  if (first.every(({ folder, parts }) => isPlain(folder, parts))) return;
+  if (all.every(({ folder, parts }) => isPlain(folder, parts))) return [];
+  if (first.every(({ folder, parts }) => isPlain(folder, parts)))
+    return [
+      "an included kustomization may change the manifests, which were read unchanged: import the output of kubectl kustomize",
+    ];
   const commands = first.map(
     ({ folder }) => `kubectl kustomize ${commandText([portablePath(folder)])} > k8s.yaml`,
   );

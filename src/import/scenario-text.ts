@@ -19,7 +19,13 @@ export function scenarioText(
     name,
     head,
     cluster,
-  }: { readonly name: string; readonly head: readonly string[]; readonly cluster?: Cluster | undefined },
+    doubts = [],
+  }: {
+    readonly name: string;
+    readonly head: readonly string[];
+    readonly cluster?: Cluster | undefined;
+    readonly doubts?: readonly string[];
+  },
 ): string {
   const inOrder = [...services].sort((a, b) => (a.name < b.name ? -1 : 1));
   const entries = inOrder.filter(({ entering }) => entering > 0);
@@ -37,6 +43,7 @@ export function scenarioText(
     ["version: 1"],
     [`name: ${yamlWord(name)}`],
     ["defaults: neutral"],
+    ...(doubts.length === 0 ? [] : [[`doubts: ${JSON.stringify(doubts)}`] as const]),
     [`run: {to: ${length}}`],
     ...(entries.length === 0 ? [] : [["traffic:"] as const, ...traffic, ["requests:"] as const, ...requests]),
     ...(cluster === undefined ? [] : clusterLines(cluster)),
@@ -92,8 +99,8 @@ function linesOf(service: ModelService, hasCluster: boolean): Line[] {
   const work = workMs === 0 ? "0ms" : isKnown ? `{exponential: ${ms(workMs)}}` : ms(workMs);
   const logic: Line = [`      - logic: ${work}`, WORK[source]];
   const wait: Line = [`      - wait: ${ms(waitMs)}`, "measured: the rest of its latency"];
-  const fittedOrMeasured = (kind: "logic" | "wait", measured: readonly Line[]): readonly Line[] => {
-    const lines = fitted.filter((line) => line.trim().startsWith(`- ${kind}:`));
+  const fittedOrMeasured = (key: string, measured: readonly Line[]): readonly Line[] => {
+    const lines = fitted.filter((line) => line.trim().startsWith(`${key}:`));
     return lines.length === 0 ? measured : lines.map((line): Line => [line]);
   };
   return [
@@ -111,16 +118,22 @@ function linesOf(service: ModelService, hasCluster: boolean): Line[] {
       : [[`    start: {takes: ${startS}s}`, `${file}: a lower bound, from its probes`] as const]),
     [`    threads: ${threads ?? "none"}`, "assumed"],
     ["    does:"],
-    ...fittedOrMeasured("logic", [logic]),
-    ...byName.map(
-      ({ to, times }): Line => [
-        times === 1 ? `      - call: ${to}` : `      - {call: ${to}, times: ${digits(times)}}`,
-        "measured",
-      ],
-    ),
-    ...fittedOrMeasured("wait", waitMs < LEAST_MS ? [] : [wait]),
+    ...fittedOrMeasured("- logic", [logic]),
+    ...byName.flatMap(callLines),
+    ...fittedOrMeasured("- wait", waitMs < LEAST_MS ? [] : [wait]),
     ...(terms.length === 0 ? [] : [["    calls:"] as const, ...terms]),
+    ...fittedOrMeasured("crowding", []),
   ];
+}
+
+/** The numbers of calls that one step may make. */
+const TIMES = { min: 1e-6, max: 1000 };
+
+function callLines({ to, times }: ModelCall): Line[] {
+  const steps = Math.ceil(times / TIMES.max);
+  const step =
+    times === 1 ? `call: ${to}` : `{call: ${to}, times: ${digits(Math.max(TIMES.min, times / steps))}}`;
+  return Array<Line>(steps).fill([`      - ${step}`, "measured"]);
 }
 
 const WORK = {

@@ -2,6 +2,7 @@ import { isDeepStrictEqual } from "node:util";
 import { group, sum } from "d3-array";
 import { SERVERS_MAX } from "../scenario/checks/service-sizes.ts";
 import type { Pod } from "../scenario/parts/cluster.ts";
+import type { RunningPods } from "../scenario/services/cluster-limits.ts";
 import { autoscalingOf, type Scaling } from "./autoscalers.ts";
 import { containersOf } from "./containers.ts";
 import type { LeftOut } from "./fields.ts";
@@ -39,6 +40,8 @@ export interface Workload {
   readonly whyUnlimited: string | undefined;
   /** What each server takes from the nodes and from a quota. */
   readonly pod: Pod;
+  /** The pods of each Deployment, and whether they get no requests. */
+  readonly versions: readonly (RunningPods & { readonly isIdle: boolean })[];
   readonly scaling: Scaling | undefined;
   /** Settings that the model does not follow, in sentences without a full stop. */
   readonly unused: readonly string[];
@@ -67,7 +70,7 @@ export function workloadsIn(manifests: readonly Manifest[], pods: readonly PodUs
     const used = (podsOf.get(name) ?? []).filter(
       (pod) => (pod.namespace ?? namespace) === (namespace ?? pod.namespace),
     );
-    const workload = workloadOf(own, manifests, used);
+    const workload = workloadOf(own, groups, manifests, used);
     const key = `${workload.space ?? ""}/${workload.name}`;
     const before = found.get(key);
     found.set(key, before === undefined ? workload : joinVersions(before, workload));
@@ -115,23 +118,32 @@ function withScaling(
 export const callableNames = (manifests: readonly Manifest[]): ReadonlySet<string> =>
   new Set(workloadsIn(manifests).flatMap(({ isCalled, aliases }) => (isCalled ? aliases : [])));
 
+const appsOf = ({ labels }: PodGroup): string[] =>
+  ["app", "app.kubernetes.io/name", "k8s-app"].flatMap((label) => labels[label] ?? []);
+
 /** @param pods its measured pods */
-function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonly PodUse[]): Workload {
+function workloadOf(
+  own: PodGroup,
+  groups: readonly PodGroup[],
+  manifests: readonly Manifest[],
+  pods: readonly PodUse[],
+): Workload {
   const { name, namespace, labels, file, pod, replicas, space = namespace } = own;
   const near = manifests.filter(
     (other) => (other.namespace ?? other.space ?? space) === (space ?? other.namespace ?? other.space),
   );
   const leading = near.filter(({ kind, spec }) => kind === "Service" && selects(spec, labels));
   const names = leading.map((service) => service.name);
-  const aliases = [name, ...names, labels.app, labels["app.kubernetes.io/name"], labels["k8s-app"]].flatMap(
-    (alias) => alias ?? [],
-  );
+  const aliases = [name, ...names, ...appsOf(own)];
   const containers = containersOf(pod, { names: aliases, pods, defaults: containerDefaults(near) });
   const { main, limit, unclear } = containers;
   const cores = limit ?? coresOfNode(manifests);
   const { scaling, isTarget, heldAt, unused, leftOut } = autoscalingOf(name, near, containers, limit);
   const probes = probesOf(pod, main, name);
-  const ownName = names.includes(name) ? name : (names[0] ?? name);
+  // A Service that also leads to other applications, as for scraping metrics, would join them.
+  const isOfApp = ({ spec }: Manifest) =>
+    groups.every((other) => !selects(spec, other.labels) || isDeepStrictEqual(appsOf(other), appsOf(own)));
+  const ownName = names.includes(name) ? name : (leading.find(isOfApp)?.name ?? names[0] ?? name);
   const isIdle = !isRouted(manifests, { name: ownName, namespace }, labels);
   // After a new release, the pods of both releases were measured, each for a part of the time.
   const measured = Math.round(sum(pods, ({ share }) => share)) || undefined;
@@ -140,12 +152,15 @@ function workloadOf(own: PodGroup, manifests: readonly Manifest[], pods: readonl
   const counted = heldAt ?? (isTarget ? (running ?? replicas) : (replicas ?? running));
   const servers = Math.max(1, counted ?? scaling?.min ?? 1);
   const isMeasured = servers !== (replicas ?? 1) && counted !== undefined && heldAt === undefined;
+  const reserved = { namespace: space, ...containers.reserved } as Pod;
+  const count = replicas === 0 ? 0 : withScaling(servers, scaling, cores).servers;
   return {
     name: ownName,
     namespace,
     space,
     cores,
-    pod: { namespace: space, ...containers.reserved } as Pod,
+    pod: reserved,
+    versions: [{ ...reserved, cores: cores ?? 0, count, busyCores: 0, isIdle }],
     scaling,
     file,
     aliases,
@@ -186,17 +201,23 @@ function selects(service: Part, labels: Readonly<Record<string, string>>): boole
   return wanted.length > 0 && wanted.every(([label, word]) => labels[label] === word);
 }
 
-/** Several versions of a service: their servers add up. */
+/** Several versions of a service: their servers add up. A version without servers in use adds no settings. */
 function joinVersions(a: Workload, b: Workload): Workload {
-  return {
+  if (a.servers === 0 && b.servers > 0) return joinVersions(b, a);
+  const joined = {
     ...a,
+    versions: [...a.versions, ...b.versions],
+    idle: [...a.idle, ...b.idle],
     aliases: [...a.aliases, ...b.aliases],
     deployments: [...a.deployments, ...b.deployments],
     containers: new Map([...a.containers, ...b.containers]),
+  };
+  if (a.servers > 0 && b.servers === 0) return joined;
+  return {
+    ...joined,
     sidecars: [...a.sidecars, ...b.sidecars],
     servers: a.servers + b.servers,
     countedBy: a.countedBy ?? b.countedBy,
-    idle: [...a.idle, ...b.idle],
     cores: a.cores === undefined || b.cores === undefined ? undefined : Math.min(a.cores, b.cores),
     whyUnlimited: a.whyUnlimited ?? b.whyUnlimited,
     unused: [...a.unused, ...b.unused],
