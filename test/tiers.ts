@@ -118,6 +118,7 @@ const SLOW = [
   "analysis/fit/fit",
   "analysis/fit/fitted-files",
   "analysis/fit/learned-shops",
+  "analysis/fit/partial-exports",
   "analysis/fit/random-system",
   "system/gallery/*",
   "import/cluster",

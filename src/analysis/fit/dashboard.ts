@@ -122,8 +122,18 @@ function ratesIn(gauges: readonly Gauge[], scenario: Scenario): [name: string, R
   const begun = ofRequests.filter(({ what }) => what === "offered");
   // A log has attempts. In quiet times, each request needs one.
   const measured = begun.length > 0 ? begun : ofRequests.filter(({ what }) => what === "attempts");
-  if (measured.length > 0)
-    return measured.map(({ whose, values }) => [whose, ({ fromMs }) => values.get(fromMs)]);
+  if (measured.length === 0) return writtenRates(scenario);
+  const lacksRate = (name: string) =>
+    gauges.some(({ whose }) => whose === name) && !measured.some(({ whose }) => whose === name);
+  return [
+    ...measured.map(({ whose, values }): [string, Rate] => [whose, ({ fromMs }) => values.get(fromMs)]),
+    ...writtenRates(scenario)
+      .filter(([name]) => lacksRate(name))
+      .map(([name, rateIn]): [string, Rate] => [name, (row) => rateIn(row) ?? 0]),
+  ];
+}
+
+function writtenRates(scenario: Scenario): [name: string, Rate][] {
   const curves = curvesOf(scenario.traffic).flatMap(([name, { background, measured = [] }]) => {
     const parts = [...background, ...measured];
     return parts.length === 0 ? [] : [{ name, parts }];

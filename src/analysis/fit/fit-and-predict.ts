@@ -5,8 +5,8 @@ import { figuresAtRest } from "./at-rest.ts";
 import { type Crowding, crowdingOf } from "./crowding.ts";
 import { type Dashboard, type Gauge, isShareLost, measuredIn, simulatedOver } from "./dashboard.ts";
 import { type Learned, learn } from "./learn.ts";
-import { MissingMeasurementError, type Play } from "./play.ts";
-import { type Forecast, predict } from "./predict.ts";
+import { MissingMeasurementError, NEEDED_LOADS, type Play } from "./play.ts";
+import { type Forecast, predict, TRUSTED } from "./predict.ts";
 import { splits } from "./split.ts";
 import {
   busiest,
@@ -55,8 +55,6 @@ const RUSH = 1.3;
 const QUIET = { lost: 0.01, busy: 0.8, varies: 1.6 };
 /** If the undetermined times change a latency by more than this factor, there is no prediction. */
 const WIDE = 1.5;
-/** A prediction is trusted if its error, as a share of the traffic, is at most this. */
-export const TRUSTED = 0.1;
 
 export const isTrusted = ({ verdict }: Forecast): boolean =>
   verdict.kind === "untested" || (verdict.kind === "tested" && Math.abs(verdict.traffic - 1) <= TRUSTED);
@@ -81,11 +79,11 @@ export async function fitAndPredict(
   const least = Math.min(...dashboard.rows.map(({ load }) => load));
   if (rush.load < RUSH * (found?.quiet.load ?? least))
     throw new MissingMeasurementError(
-      `the busiest period has only ${(rush.load / (found?.quiet.load ?? least)).toFixed(1)} times the load of the quietest. That is too little to test a prediction: export a day with a traffic peak`,
+      `the busiest period has only ${(rush.load / (found?.quiet.load ?? least)).toFixed(1)} times the load of the quietest. That is too little to test a prediction: ${NEEDED_LOADS}`,
     );
   if (found === undefined)
     throw new MissingMeasurementError(
-      "no two consecutive rows at low load have all latencies: export a longer period",
+      `no period of steady low load is long enough, with enough requests of each type: ${NEEDED_LOADS}`,
     );
   const { quiet } = found;
   const calm = withoutRush(dashboard, rush);
@@ -171,7 +169,7 @@ function latenciesIn({ gauges, rows, leftOut }: Dashboard, [first = "shake"]: re
   });
   if (latencies.length > 0) return latencies;
   throw new MissingColumnsError(
-    `found no latency, expected a column such as "${requests[0]} p50 [ms]"${why.join("")}`,
+    `found no latency, expected a column such as "${requests[0]} p50 [ms]", or a log with enough requests and their durations${why.join("")}`,
   );
 }
 

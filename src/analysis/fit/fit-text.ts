@@ -3,8 +3,8 @@ import type { Span } from "../../result/span.ts";
 import { clockText, timeOfDay } from "../../result/text/clock-text.ts";
 import { listText } from "../../result/text/listed.ts";
 import { scenarioShareText } from "./crowding.ts";
-import { type Fit, isTrusted, type Range, TRUSTED } from "./fit-and-predict.ts";
-import type { Forecast, PredictedFigure, Verdict } from "./predict.ts";
+import { type Fit, isTrusted, type Range } from "./fit-and-predict.ts";
+import { type Forecast, type PredictedFigure, TRUSTED, type Verdict } from "./predict.ts";
 import type { Stretch } from "./stretches.ts";
 
 /** The outcome of a fit as text. The error comes before the advice. */

@@ -1,4 +1,15 @@
-import { isCollection, isMap, isNode, isPair, isScalar, isSeq, type Node, parseDocument, visit } from "yaml";
+import {
+  isCollection,
+  isMap,
+  isNode,
+  isPair,
+  isScalar,
+  isSeq,
+  type Node,
+  parseDocument,
+  visit,
+  type YAMLMap,
+} from "yaml";
 import { inComment } from "../../scenario/write/yaml-comment.ts";
 import { type Crowding, scenarioShareText } from "./crowding.ts";
 import type { Distributions, Lognormal, RequestTime } from "./times.ts";
@@ -22,9 +33,17 @@ export function guessesIn(text: string): { isUnknown: (time: RequestTime) => boo
   const isUnknown = ({ path }: RequestTime) => {
     if (path.some((_, i) => isShared(document.getIn(path.slice(0, i + 1), true)))) return false;
     const node = document.getIn(path, true);
-    return isScalar(node) || (isMap(node) && SOURCE.test(lineAt(text, endOf(node))));
+    return isScalar(node) || (isMap(node) && isFitted(text, node));
   };
   return { isUnknown, wasFitted: SOURCE.test(text) };
+}
+
+/** The remark that tells a known time from the fitted times in its line. */
+const knownRemark = (node: YAMLMap): string => `; known: median ${node.getIn(["lognormal", "median"])}`;
+
+function isFitted(text: string, node: YAMLMap): boolean {
+  const line = lineAt(text, endOf(node));
+  return SOURCE.test(line) && !line.includes(knownRemark(node));
 }
 
 /** What a fit writes into a file. */
@@ -80,10 +99,21 @@ export function withFitted(
   );
   // At the same place, the last edit comes first in the file.
   const edits = [...slower, ...works, ...times];
+  const known: YAMLMap[] = [];
+  visit(document, {
+    Map: (_, node) => void (node.has("lognormal") && !isFitted(text, node) && known.push(node)),
+  });
+  const remarksAt = (at: number) =>
+    known.filter((node) => lineEnd(text, endOf(node)) === lineEnd(text, at)).map(knownRemark);
   let changed = text;
   // Edits are applied from the end, so that earlier positions stay valid.
   for (const { from, to, put } of edits.sort((a, b) => b.from - a.from || b.to - a.to))
-    changed = withSource(changed.slice(0, from) + put + changed.slice(to), from + put.length, source);
+    changed = withSource(
+      changed.slice(0, from) + put + changed.slice(to),
+      from + put.length,
+      source,
+      put.includes("\n") ? [] : remarksAt(to),
+    );
   return changed;
 }
 
@@ -100,16 +130,21 @@ export function changedLines(before: string, after: string): string[] {
   return lines;
 }
 
-function withSource(text: string, at: number, source: string): string {
+function withSource(text: string, at: number, source: string, remarks: readonly string[]): string {
   const end = lineEnd(text, at);
   // Many spaces aligned a comment with others, before this line grew.
   const rest = text.slice(at, end).replace(/^ {9,}(?=#)/, "  ");
   // A semicolon begins the next remark.
   const note = `fitted to ${inComment(source).replaceAll(";", ",")}`;
   const withNote = SOURCE.test(rest)
-    ? rest.replace(SOURCE, note)
+    ? rest.replace(SOURCE, () => note)
     : `${rest}${/\s#/.test(rest.replace(QUOTED, "")) ? ";" : "  #"} ${note}`;
-  return text.slice(0, at) + withNote + text.slice(end);
+  return (
+    text.slice(0, at) +
+    withNote +
+    remarks.filter((remark) => !rest.includes(remark)).join("") +
+    text.slice(end)
+  );
 }
 
 const lognormalText = ({ median, sigma }: Lognormal): string =>

@@ -162,9 +162,9 @@ export async function learn(
     return busyMs(new Map(off)) / busyMs(new Map([...before, ...found]));
   }
 
-  /** The longest mean work that a kind can have: requests that need it take no longer, and spend a part of their time elsewhere. */
+  /** The longest mean work that a kind can have: requests that always need it take no longer, and spend a part of their time elsewhere. */
   function longestOf(kind: string, results: readonly Result[]): number {
-    const callers = latencies.filter(({ request }) => (calls.get(request)?.get(kind) ?? 0) > 0);
+    const callers = latencies.filter(({ request }) => (calls.get(request)?.get(kind) ?? 0) >= 1);
     const longest = callers.flatMap(({ request, middle, slow }) => {
       const [wanted, found] = measuredAndSimulated(middle, results);
       if (!(wanted > 0 && found > 0)) return [];

@@ -16,6 +16,10 @@ export type Play = (
 /** The export does not contain enough data. The message says what is missing. */
 export class MissingMeasurementError extends Error {}
 
+/** What to do if the measurements lack a quiet period or a peak. */
+export const NEEDED_LOADS =
+  "run a load test with a light and a heavy stage of at least two minutes each, or export a day with a traffic peak";
+
 /** @param how options of `Trials` */
 export function playWith(how: { executor: Executor; signal: AbortSignal; version: string }): Play {
   return (scenario, { fromMs, toMs, beginMs = fromMs }, count) => {

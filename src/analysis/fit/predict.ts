@@ -10,7 +10,7 @@ import {
   measuredIn,
   simulatedOver,
 } from "./dashboard.ts";
-import type { Play } from "./play.ts";
+import { MissingMeasurementError, type Play } from "./play.ts";
 import { countIn, type Latency, type Stretch } from "./stretches.ts";
 
 /** A figure of the peak, predicted and measured. */
@@ -43,6 +43,8 @@ export interface Forecast {
   readonly runs: readonly Result[];
 }
 
+/** A prediction is trusted if its error, as a share of the traffic, is at most this. */
+export const TRUSTED = 0.1;
 /** From these factors on, a latency counts as higher than in the quiet period: for the middle and for a high quantile. */
 const SLOWED = { middle: 1.2, slow: 1.5 };
 /** By chance, the latencies of n requests also differ by this value divided by the root of n. */
@@ -87,7 +89,11 @@ export async function predict(
     figureOf(gauge).some(
       ({ predicted, measured, quiet = measured }) => Math.max(predicted, measured) > by * quiet,
     );
-  const middles = latencies.flatMap(({ middle }) => (isSlowed(middle, SLOWED.middle) ? [middle] : []));
+  const isAlwaysTooFast = ({ predicted, measured, quiet = measured }: PredictedFigure) =>
+    Math.min(measured, quiet) > SLOWED.middle * predicted;
+  const middles = latencies.flatMap(({ middle }) =>
+    isSlowed(middle, SLOWED.middle) || figureOf(middle).some(isAlwaysTooFast) ? [middle] : [],
+  );
   const slows = latencies.flatMap(({ slow }) =>
     slow !== undefined && isSlowed(slow, SLOWED.slow) ? [slow] : [],
   );
@@ -109,16 +115,23 @@ export async function predict(
   async function verdict(): Promise<Verdict> {
     // Far below saturation, only CPU use shows how much more load the servers take.
     for (const { predicted, measured } of busy.flatMap(figureOf)) {
-      const isFar = Math.abs(predicted - measured) > Math.max(SAME.busy, SAME.load * measured);
-      if (isFar && Math.max(predicted, measured) < FULL)
-        return { kind: "tested", traffic: measured / Math.max(predicted, SAME.busy) };
+      const traffic = measured / Math.max(predicted, SAME.busy);
+      const isFar =
+        Math.abs(predicted - measured) > Math.max(SAME.busy, SAME.load * measured) &&
+        Math.abs(traffic - 1) > TRUSTED;
+      if (isFar && Math.max(predicted, measured) < FULL) return { kind: "tested", traffic };
     }
     // Requests that also fail at low load are subtracted.
     const always = mean(lost, (gauge) => atRest(gauge)) ?? 0;
     const was = (mean(lost, (gauge) => measuredIn(rush.rows, gauge)) ?? 0) - always;
     const lossIn = (results: readonly Result[]) =>
       mean(lost, (gauge) => simulatedOver(results, gauge, rush)) ?? 0;
-    if (compared.length === 0 && Math.max(was, lossIn(results)) < LOST) return { kind: "untested" };
+    if (compared.length === 0 && Math.max(was, lossIn(results)) < LOST) {
+      if (latencies.some(({ all }) => all.flatMap(figureOf).length > 0)) return { kind: "untested" };
+      throw new MissingMeasurementError(
+        "no latency of the busiest period could be compared: export the latencies of the peak, too",
+      );
+    }
     /**
      * How much more saturated the model is than the real system: by the share of lost requests if there are any, otherwise by latencies.
      */

@@ -1,6 +1,6 @@
 import { max, mean, min } from "d3-array";
 import type { Span } from "../../result/span.ts";
-import { customTraffic } from "../../scenario/parts/traffic.ts";
+import { curvesOf, customTraffic } from "../../scenario/parts/traffic.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
 import type { Dashboard, Row } from "./dashboard.ts";
 import type { Stretch } from "./stretches.ts";
@@ -29,6 +29,23 @@ export function asMeasured(scenario: Scenario, { rows }: Pick<Dashboard, "rows">
     ] as const;
   });
   return { ...scenario, traffic: { ...traffic, ...Object.fromEntries(curves), load: 1 }, budgets: [] };
+}
+
+/** The same rates at the same times of day, for a run that starts `laterMs` later. */
+export function trafficFrom({ traffic }: Scenario, laterMs: number): Scenario["traffic"] {
+  const moved = <Period extends { from: number; to: number }>(periods: readonly Period[]) =>
+    periods
+      .filter(({ to }) => to > laterMs)
+      .map((period) => ({ ...period, from: Math.max(0, period.from - laterMs), to: period.to - laterMs }));
+  const curves = curvesOf(traffic).map(([name, curve]) => [
+    name,
+    {
+      ...curve,
+      background: moved(curve.background),
+      ...(curve.measured && { measured: moved(curve.measured) }),
+    },
+  ]);
+  return { ...traffic, ...Object.fromEntries(curves) };
 }
 
 /** Warm-up before the measured time [ms]. */

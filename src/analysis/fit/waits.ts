@@ -22,17 +22,22 @@ export function waitsIn(
   const { middle } = (greatest(shown, rateOf) ?? latencies[0]) as Latency;
   const lengthOf = ({ fromMs, toMs }: Span) => toMs - fromMs;
   const aside = BESIDE.quiet * lengthOf(quiet);
-  const first = { fromMs: quiet.fromMs - aside, toMs: Math.min(quiet.toMs + aside, rush.fromMs) };
-  const second = {
-    fromMs: Math.max(first.toMs, rush.fromMs - BESIDE.rush * lengthOf(rush)),
+  const isQuietFirst = quiet.fromMs < rush.fromMs;
+  const ofQuiet = isQuietFirst
+    ? { fromMs: quiet.fromMs - aside, toMs: Math.min(quiet.toMs + aside, rush.fromMs) }
+    : { fromMs: Math.max(quiet.fromMs - aside, rush.toMs), toMs: quiet.toMs + aside };
+  const ofPeak = {
+    fromMs: Math.max(isQuietFirst ? ofQuiet.toMs : 0, rush.fromMs - BESIDE.rush * lengthOf(rush)),
     toMs: rush.toMs,
   };
   const begunMs = rush.beginMs ?? rush.fromMs;
   const predictedIn = (span: Span) =>
-    span.fromMs < begunMs ? [] : runs.flatMap((run) => simulatedOver([run], middle, span) ?? []);
+    span.fromMs < begunMs || span.toMs > rush.toMs
+      ? []
+      : runs.flatMap((run) => simulatedOver([run], middle, span) ?? []);
   return {
     figure: middle.name,
-    parts: [first, second].map((part) => {
+    parts: (isQuietFirst ? [ofQuiet, ofPeak] : [ofPeak, ofQuiet]).map((part) => {
       const own = rows.filter(({ fromMs, toMs }) => fromMs >= part.fromMs && toMs <= part.toMs);
       const size = Math.ceil(own.length / STEPS);
       return own.flatMap((_, i) =>

@@ -70,7 +70,10 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
   const scenario = (await architectureReader(inputOf(file)))(overrides);
   const { source: read } = (await scenarioReader(inputOf(file)))(overrides);
   const texts = read.files.filter((path, i) => i === 0 || /\.ya?ml$/i.test(path)).map(writableText);
-  const { tables, notes, night: architecture } = await readDashboard(files, args, scenario);
+  const { tables, notes, isTooShort, night: architecture } = await readDashboard(files, args, scenario);
+  const { playWith, MissingMeasurementError, NEEDED_LOADS } = await import("../../analysis/fit/play.ts");
+  if (isTooShort)
+    throw new InputError(`${files.join(", ")}: the requests cover too short a time: ${NEEDED_LOADS}`);
   if (!flag(args, "dry-run")) await context.files.prepare({ folder: { path: folder, names: ["fit.html"] } });
   for (const note of notes) await terminal.stderr.write(`Note: ${note}\n`);
 
@@ -83,7 +86,6 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
     const { fitLines, spanText } = await import("../../analysis/fit/fit-text.ts");
     const { changedLines } = await import("../../analysis/fit/fitted-file.ts");
     const { ScenarioFiles } = await import("../../analysis/fit/fitted-files.ts");
-    const { playWith, MissingMeasurementError } = await import("../../analysis/fit/play.ts");
     const { asMeasured } = await import("../../analysis/fit/traffic.ts");
     const { pathOf } = await import("../../result/override-path.ts");
     const { clockText } = await import("../../result/text/clock-text.ts");
@@ -109,7 +111,7 @@ async function execute(args: Arguments, context: Context): Promise<ExitCode> {
       const outcome = learned?.outcome ?? before;
       const isGood = outcome !== undefined && "verdict" in outcome && isTrusted(outcome);
       const source = `${saved}, ${clockText(start, quiet.fromMs).slice(0, "2015-02-18".length)} ${spanText(quiet, start)}`;
-      const requests = found.latencies.map(({ request }) => request);
+      const requests = found.latencies.flatMap(({ request, slow }) => (slow === undefined ? [] : request));
       const fitted =
         isGood && learned !== undefined ? scenarioFiles.withFitted(learned, requests, source) : [];
       const changed = fitted
@@ -149,9 +151,15 @@ async function readDashboard(
   files: readonly string[],
   args: Arguments,
   scenario: Scenario,
-): Promise<{ tables: Measurement["columns"][]; notes: readonly string[]; night: Scenario }> {
+): Promise<{
+  isTooShort: boolean;
+  tables: Measurement["columns"][];
+  notes: readonly string[];
+  night: Scenario;
+}> {
   const { stepNames } = await import("../../scenario/steps.ts");
   const { clockText } = await import("../../result/text/clock-text.ts");
+  const { trafficFrom } = await import("../../analysis/fit/traffic.ts");
   const { from: start, begin: fromMs, to: toMs, zone } = scenario.run;
   const clock = { start, fromMs, toMs, zone, steps: () => stepNames(scenario) };
   const readWith = async (window: typeof clock) => {
@@ -160,6 +168,9 @@ async function readDashboard(
     return {
       tables: all.map(({ columns }) => columns),
       notes: all.flatMap(({ notes }) => notes),
+      isTooShort: all.every(
+        ({ read, columns }) => "requests" in read && columns.every(({ readings }) => readings.length === 0),
+      ),
       first: Math.min(...ends),
       last: Math.max(...ends),
     };
@@ -174,9 +185,15 @@ async function readDashboard(
     faults.length + actions.length === 0
       ? []
       : ["the scenario's faults and actions are ignored, because the export covers another time"];
-  const { tables, notes } = await readWith(moved);
+  const again = await readWith(moved);
+  // The traffic of another day starts with the export.
+  const traffic = trafficFrom(scenario, first < toMs && last > fromMs ? first - again.first : 0);
   const run = { ...scenario.run, from, begin: 0, to: moved.toMs };
-  return { tables, notes: [...notes, ...left], night: { ...scenario, run, faults: [], actions: [] } };
+  return {
+    ...again,
+    notes: [...again.notes, ...left],
+    night: { ...scenario, run, traffic, faults: [], actions: [] },
+  };
 }
 
 /** A scenario file into which fitted times can be written. @throws InputError if it is in UTF-16 */

@@ -90,7 +90,7 @@ const GAPS = 5;
  */
 export function byPeriod(log: RequestLog<Slices>, { fromMs, toMs, steps }: LogWindow): TimedTable {
   const { fromMs: first, toMs: last, file, requests } = log;
-  const lengthMs = Math.min(toMs, last) - fromMs > 2 * 60_000 ? 60_000 : SLICE_MS;
+  const lengthMs = Math.min(toMs, last) - Math.max(fromMs, first) > 2 * 60_000 ? 60_000 : SLICE_MS;
   const periods = range(Math.floor((toMs - fromMs) / lengthMs)).map((i) => fromMs + i * lengthMs);
   // Periods that the log covers only partly are left out. The slack allows for the usual gap before the first and after the last row, and
   // for times in whole seconds.
