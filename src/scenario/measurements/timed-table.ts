@@ -64,6 +64,9 @@ export interface TableOptions {
   readonly firstMs?: number | undefined;
 }
 
+/** The name of a column of times that is its unit, too. */
+export const MINUTES = /^mins?$/i;
+
 /** Reads measured figures over time from any supported source. */
 export function readTimed(
   text: string,
@@ -84,7 +87,7 @@ export function readTimed(
   const timeColumn =
     options.time === undefined ? timesIn(table, columns) : findColumn(options.time, columns, "time");
   if (!("index" in timeColumn)) return timeColumn;
-  const { index, name, unit = /^mins?$/i.test(name) ? "min" : undefined } = timeColumn;
+  const { index, name, unit = MINUTES.test(name) ? "min" : undefined } = timeColumn;
   const rows = withoutPeriodEnds(
     table.rows.filter(({ cells }) => cells[index] !== ""),
     index,

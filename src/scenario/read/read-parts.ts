@@ -112,29 +112,51 @@ function* unpacked(chunks: Iterable<Buffer>, partBytes: number): Generator<Buffe
         ...piecesOf(Buffer.from(buffer, byteOffset, length), partBytes),
       ]);
   let size = 0;
+  /** The last member of the file: where it begins, and its unpacked length [bytes]. */
+  let member = { at: 0, length: 0 };
+  let tail: Buffer = Buffer.alloc(0);
   for (const chunk of chunks) {
-    if (size === 0 && chunk[0] === 0x1f && chunk[1] === 0x8b) gunzip = new Gunzip((data) => ready.push(data));
+    if (size === 0 && chunk[0] === 0x1f && chunk[1] === 0x8b) {
+      gunzip = new Gunzip((data) => {
+        ready.push(data);
+        member.length += data.length;
+      });
+      gunzip.onmember = (at) => {
+        member = { at, length: 0 };
+      };
+    }
     size += chunk.length;
     if (gunzip === undefined) yield chunk;
     // Small steps, because text may be a thousand times as long as its compressed form.
     else
       for (let at = 0; at < chunk.length; at += PACKED_CHUNK) {
-        gunzip.push(chunk.subarray(at, at + PACKED_CHUNK));
+        const bytes = Buffer.concat([tail, chunk.subarray(at, at + PACKED_CHUNK)]);
+        tail = bytes.subarray(-TAIL_BYTES);
+        gunzip.push(bytes.subarray(0, -TAIL_BYTES));
         yield* taken();
       }
   }
   if (gunzip === undefined) return;
+  const stray = strayBytes(tail, member.length);
+  gunzip.push(tail.subarray(0, tail.length - stray));
   // The library does not check the trailer. It finds an appended member at the end of the file only if the file is whole.
-  let lastMemberAt = 0;
-  gunzip.onmember = (offset) => {
-    lastMemberAt = offset;
-  };
   gunzip.push(gzipSync(new Uint8Array(0), { mtime: 0 }), true);
-  if (lastMemberAt !== size) throw Object.assign(new Error("unexpected EOF"), { code: 0 });
+  if (member.at !== size - stray) throw Object.assign(new Error("unexpected EOF"), { code: 0 });
   yield* taken();
 }
 
 const PACKED_CHUNK = 64_000;
+/** A gzip file ends with its unpacked length in 4 bytes. Up to 3 stray bytes may follow, such as a line break. */
+const TAIL_BYTES = 7;
+
+function strayBytes(tail: Buffer, unpackedLength: number): number {
+  const length = Buffer.alloc(4);
+  length.writeUInt32LE(unpackedLength % 2 ** 32);
+  const at = tail.lastIndexOf(length);
+  const rest = tail.subarray(at + length.length);
+  // 0x1f begins a further member, which was cut off.
+  return at < 0 || rest[0] === 0x1f ? 0 : rest.length;
+}
 
 /** Regroups chunks so that each ends with a whole line. */
 function* wholeLines(chunks: Iterable<Buffer>, partBytes: number): Generator<Buffer | "too long"> {

@@ -16,6 +16,7 @@ import type { Period } from "../measurements/spans.ts";
 import type { TableError, WrongMember } from "../measurements/table.ts";
 import { isTotalLabel } from "../measurements/table-rows.ts";
 import type { TableOptions, TimedTable } from "../measurements/timed-table.ts";
+import { MINUTES } from "../measurements/timed-table.ts";
 import type { TextContext } from "../parts/moment.ts";
 import { measuredMembers } from "../parts/traffic.ts";
 import { complaintOf, type Problem } from "../problem.ts";
@@ -123,10 +124,14 @@ export function withTraffic(
         "requests" in table ? [table.fromMs, table.toMs] : [rates[0]?.from, rates.at(-1)?.to];
       const isFileInRun =
         (options.at !== undefined && rows !== undefined) || (rowShare < 1 && overlapsRun(table, clock));
-      if (!isFileInRun) return { member: "file", problem: outsideRun(from, to, clock) };
-      doubts.push(
-        'none of its rows is within the run: change "rows", or "at", which is the time of the first row of the whole file',
-      );
+      const problem = outsideRun(from, to, clock);
+      if (isFileInRun)
+        doubts.push(
+          'none of its rows is within the run: change "rows", or "at", which is the time of the first row of the whole file',
+        );
+      else if ("timeColumn" in table && MINUTES.test(table.timeColumn.name))
+        doubts.push(`its times are read as minutes, so ${problem.why}; expected ${problem.expected}`);
+      else return { member: "file", problem };
     }
     if (within.length === 0) within.push({ from: 0, to: clock.lengthMs, rate: 0 });
     for (const { from, to, rate } of mergeRates(within)) {

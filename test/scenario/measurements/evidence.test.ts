@@ -225,6 +225,7 @@ test.each<[rule: string, data: string, setup: Setup, requests: number[], doubts:
     1,
   ],
   ["the gala's request types take no rows of another system", logOf("/get", "/get/send"), {}, [2], 0],
+  ["minutes outside the run are a doubt", "min,get [/s]\n10,1\n11,5\n", {}, [0], 1],
   ["a column min counts minutes", "min,get [/s]\n0,1\n1,5\n", {}, [60], 0],
 ])("%s", (_, data, setup, requests, doubts) => {
   const read = withData(data, setup);

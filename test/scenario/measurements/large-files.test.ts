@@ -69,3 +69,12 @@ test("a gzip file is refused wherever it is cut", () => {
 test("a line beyond the limit is refused, not cut", () => {
   expect(problemOf(Array<Buffer>(120).fill(Buffer.alloc(1e6, "1,")))?.why).toContain("100 MB");
 });
+
+test("stray bytes after a gzip file are ignored, but not the beginning of a further member", () => {
+  const text = logOf("/get", "/get");
+  const packed = gzipSync(text);
+  for (const stray of ["\n", "\r\n", "\0\0\0"])
+    expect([...textParts([packed, packed, Buffer.from(stray)], 1e6)]).toMatchObject([{ text: text + text }]);
+  for (let length = 1; length < packed.length; length++)
+    expect(problemOf([packed, packed.subarray(0, length)])).toBeDefined();
+});
