@@ -151,6 +151,7 @@ async function placesOf(words: readonly string[], scenario: LoadedScenario) {
   for (const word of words) {
     const [, place = word, name = ""] = /^([^=]*)=(.*)$/.exec(word) ?? [];
     const kind = knownWord("--where", place, Object.keys(names)) as keyof PlaceNames;
+    if (names[kind].length === 0) throw new InputError(`--where: the scenario has no ${kind}`);
     if (chosen.has(kind)) throw new InputError(`--where: ${kind} is given twice`);
     // A set may be called by its number.
     const numbered = kind === "set" && /^\d+$/.test(name) ? names.set[Number(name)] : undefined;

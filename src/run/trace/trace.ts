@@ -3,6 +3,8 @@ import { TraceRecorder } from "../../model/trace/story-book.ts";
 import { recordTraces } from "../../model/trace/witness.ts";
 import { World } from "../../model/world.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
+import { hasCells } from "../../scenario/services/shards.ts";
+import { partsInUse } from "../../scenario/tested/parts-in-use.ts";
 import { advance } from "../advance.ts";
 import { withRehearsedPromotions } from "../databases/rehearse-promotions.ts";
 import { interruptible } from "../interruptible.ts";
@@ -37,5 +39,7 @@ export async function trace(
   const shouldStop = () => recorder.isFull || options.shouldStop?.() === true;
   await advance(world, { ...options, shouldStop }).catch(inWords);
   recorder.closeAll();
-  return { stories: recorder.stories, ended: recorder.ended, untilMs: world.nowMs };
+  const hasDataInSets = partsInUse(scenario).worksInSets || hasCells(scenario);
+  const stories = recorder.stories.map((story) => (hasDataInSets ? story : { ...story, order: null }));
+  return { stories, ended: recorder.ended, untilMs: world.nowMs };
 }

@@ -4,7 +4,7 @@ import { wrapped } from "../../result/text/terminal-text.ts";
 import { hasWord, OTHER_WORDS, type OtherWord } from "../hints/other-words.ts";
 import { NAME } from "../schema/leaf.ts";
 import { ELEMENT, keyName, NAMED } from "./key-defaults.ts";
-import { allKeys, isKindKey, type Key, sharedKeys } from "./key-list.ts";
+import { allKeys, factsOf, isKindKey, type Key, sharedKeys } from "./key-list.ts";
 
 /** A key at or below the requested place, which is the first `depth` parts of its path. */
 type FoundKey = Key & { depth: number };
@@ -76,8 +76,24 @@ function placeText(place: string, keys: readonly Key[]): KeysText {
   const own = found.filter(({ path, depth }) => depth === path.length);
   const below = found.filter(({ path, depth }) => depth < path.length);
   const at = keyName(below[0]?.path.slice(0, below[0].depth) ?? []);
-  const ownLines = own.flatMap((key) => [...keyText(keyName(key.path), key), ...detailText(key)]);
+  const ownLines = onceEach(own, detailText);
   return { lines: [...ownLines, ...(at === "" ? [] : [`# ${at}`]), ...membersText(below)] };
+}
+
+/** Describes keys. A key that several kinds have alike is described once, with these kinds. */
+function onceEach(keys: readonly Key[], details: (key: Key) => string[] = () => []): string[] {
+  const isKind = (part: string) => part.includes("=");
+  const withoutKinds = ({ path }: Key) => keyName(path.filter((part) => !isKind(part)));
+  return [...group(keys, (key) => `${withoutKinds(key)} ${factsOf(key)}`).values()].flatMap((same) => {
+    const [key] = same as [Key];
+    if (same.length === 1) return [...keyText(keyName(key.path), key), ...details(key)];
+    const kinds = new Set(same.map(({ path }) => path.findLast(isKind)?.split("=")[1]));
+    return [
+      ...keyText(withoutKinds(key), key),
+      ...details(key),
+      ...indented(`For: ${[...kinds].join(", ")}`),
+    ];
+  });
 }
 
 /** The place of a kind that is named without its section: "faults.grayService" for "grayService". */
@@ -99,7 +115,7 @@ function alikeText(word: string, keys: readonly Key[]) {
     named.length > 0 ? named : keys.filter(({ path }) => path.some((part) => part.toLowerCase() === wanted));
   const words = new Set(keys.flatMap(({ path }) => path.map((part) => part.split("=").at(-1) as string)));
   const meant = nearest(word.split(".").at(-1) ?? "", [...words]);
-  return { lines: alike.flatMap((key) => keyText(keyName(key.path), key)), meant };
+  return { lines: onceEach(alike), meant };
 }
 
 /** The keys whose name, description or source of the default has a word in any form: "sharding" finds "shards". */
@@ -110,10 +126,7 @@ function describedText(word: string, keys: readonly Key[]): string[] {
     return wanted.length > 0 && wanted.every((one) => words.includes(one));
   });
   if (described.length === 0) return [];
-  return [
-    `# Keys whose description or source contains "${word}"`,
-    ...described.flatMap((key) => keyText(keyName(key.path), key)),
-  ];
+  return [`# Keys whose description or source contains "${word}"`, ...onceEach(described)];
 }
 
 /** The words of a text, in lower case and without their endings. */

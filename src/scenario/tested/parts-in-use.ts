@@ -39,6 +39,8 @@ export interface PartsInUse {
   readonly visitsSets: boolean;
   readonly reads: boolean;
   readonly writes: boolean;
+  /** Whether requests work in sets. Otherwise the sets at most hold queues, and the file may never mention them. */
+  readonly worksInSets: boolean;
   /** The numbers of the regions in which users enter, or to which they can move. */
   readonly entered: readonly number[];
 }
@@ -87,6 +89,10 @@ export function partsInUse(
   const reads = hasPackets || operations.some(({ read }) => read !== undefined);
   const writes =
     hasPackets || operations.some(({ write, take, keep }) => (write ?? take ?? keep) !== undefined);
+  const worksInSets =
+    reads ||
+    writes ||
+    operationsOf(ofRequests).some(({ operation: { call, publish } }) => (call ?? publish) === undefined);
   const published = operations.flatMap(({ publish }) => publish ?? []);
   const builtIn = [...specs].flatMap(([name, spec]) => (hasPackets && isBuiltIn(name, spec) ? name : []));
   return {
@@ -97,11 +103,8 @@ export function partsInUse(
     called: new Set([...kinds].map(serviceOf)),
     queues: new Set([...builtIn, ...published]),
     operations,
-    visitsSets:
-      reads ||
-      writes ||
-      operationsOf(ofRequests).some(({ operation: { call, publish } }) => (call ?? publish) === undefined) ||
-      published.some((queue) => specs.get(queue)?.in === undefined),
+    worksInSets,
+    visitsSets: worksInSets || published.some((queue) => specs.get(queue)?.in === undefined),
     reads,
     writes,
     entered: regions.flatMap(({ users }, region) =>

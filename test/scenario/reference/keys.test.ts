@@ -119,3 +119,7 @@ test.each([
 ])("A word that names no key is searched for in descriptions: %s.", (word, key) => {
   expect(text(word)).toMatch(key);
 });
+
+test("a key that several kinds have alike is described once", () => {
+  expect(text("faults.0.at").match(/^faults.*/gm)).toEqual(["faults[].at (moment)"]);
+});

@@ -1,6 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { systemOfResult } from "../../../src/report/map/system.ts";
 import { run } from "../../../src/run/run.ts";
+import { trace } from "../../../src/run/trace/trace.ts";
+import { tracedSteps } from "../../../src/run/trace/wanted.ts";
 import { idcIds } from "../../../src/scenario/names.ts";
 import { count, duration, rate, share } from "../../../src/scenario/units/unit.ts";
 import { serversByPlace } from "../../../src/web/editor/page/changes/servers.ts";
@@ -264,4 +266,17 @@ test("in every system of the gallery with its own parts, a new service, a new zo
     return "refusal" in outcome ? `${draft.scenario.name}: ${outcome.refusal}` : [];
   });
   expect(refused).toEqual([]);
+});
+
+test.each([
+  ["publish: mails", false],
+  ["write: 1, publish: mails", true],
+])("the editor and traces name sets only if requests work in them: %s", async (work, hasSets) => {
+  const draft = valid(new Draft(`${SHOP.replace("logic: 10ms", work)}queues: {mails: {consumers: 9}}\n`, {}));
+  const step = tracedSteps(draft.scenario).get("buy") ?? 0;
+  const { stories } = await trace(draft.scenario, { step, fromMs: 0, count: 1, accepts: () => true });
+  expect([click("system", "All sets")(draft) !== undefined, stories[0]?.order !== null]).toEqual([
+    hasSets,
+    hasSets,
+  ]);
 });

@@ -11,12 +11,13 @@ const BANDWIDTH = { "uplink.bandwidth": "Bandwidth from users", "downlink.bandwi
 /** The whole system. Its buttons lead to the parts that a map may leave out. */
 export function systemPanel(draft: ValidDraft): Panel {
   const { scenario } = draft;
-  const { hasPackets, visitsSets, queues } = partsInUse(scenario);
+  const { hasPackets, worksInSets, queues } = partsInUse(scenario);
+  const showsSets = worksInSets || draft.file.value(["sets"]) !== undefined;
   const sizes = [...fieldsAt(draft, ["sets"], SIZE_OF_SETS), ...accessServers(draft)];
   const parts = [
     ...scenario.regions.map(({ id, name }) => ({ label: `Region ${name}`, opens: `regions/${id}` })),
     { label: "Access servers", opens: "access" },
-    ...(visitsSets ? [{ label: "All sets", opens: "sets" }] : []),
+    ...(showsSets ? [{ label: "All sets", opens: "sets" }] : []),
     ...[...queues].map((name) => ({ label: `Queue ${name}`, opens: `queues/${name}` })),
   ];
   return {
