@@ -86,6 +86,17 @@ export function sizeText(bytes: number, digits = 3): string {
   return inUnits(bytes, digits, sizes, " B");
 }
 
+/** "270 kbps", "1 Gbps". */
+export function bandwidthText(bitsPerSecond: number, digits = 3): string {
+  const sizes = [
+    [1e12, " Tbps"],
+    [1e9, " Gbps"],
+    [1e6, " Mbps"],
+    [1e3, " kbps"],
+  ] as const;
+  return inUnits(bitsPerSecond, digits, sizes, " bps");
+}
+
 function withoutZeros(decimal: string): string {
   return decimal.includes(".") ? decimal.replace(/\.?0+$/, "") : decimal;
 }

@@ -1,11 +1,13 @@
 import { durationText, rateText } from "../../result/number-text.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Span } from "../../result/span.ts";
+import { LAG_MIN_MS } from "../set-replicas.ts";
 import { type Condition, overlaps } from "./condition.ts";
 import { isOneOfMany, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
 import { type Load, type MapFigures, wholePercentText } from "./figures.ts";
-import { type MapPartKind, titleOf } from "./parts.ts";
+import { BUILT_IN_DATABASE, type MapPartKind, titleOf } from "./parts.ts";
 import { placeOf } from "./places.ts";
+import type { ReplicaState } from "./replica-marks.ts";
 import { sizeText } from "./size-text.ts";
 import { withoutChance } from "./without-chance.ts";
 
@@ -24,6 +26,7 @@ export interface Appearance {
   /** The filled part of its bar; undefined without a bar. */
   readonly busy?: number | undefined;
   readonly notes: readonly Note[];
+  readonly replicas?: readonly ReplicaState[];
   /** Classes of the style. */
   readonly states: readonly string[];
 }
@@ -33,8 +36,6 @@ export interface Moment extends Span {
   readonly figures: MapFigures;
 }
 
-/** Replicas that are further behind show old data to users, and messages that wait longer are late [ms]. */
-const LAG_MIN_MS = { replica: 1000, queue: 5000 };
 /** A part that is busier than this makes requests wait. */
 export const FULL_MIN = 0.9;
 /** A backup line that is less busy carries only probes. */
@@ -87,18 +88,46 @@ export function appearanceOf(item: MapItem, moment?: Moment): Appearance {
     .map((note, i, all) => (all[i - 1]?.number === note.number ? { ...note, number: undefined } : note));
   const states = [...new Set([...appearance.states, ...notes.flatMap(({ tone }) => STATES[tone] ?? [])])];
   const isBrief = isOneOfMany(item);
-  return { ...appearance, states, notes: notes.filter(({ number }, i) => !isBrief || i === 0 || number) };
+  const set = "part" in item ? item.part.replicasOf : undefined;
+  const replicas = set && moment ? moment.figures.replicaStates(set, moment) : [];
+  return {
+    ...appearance,
+    states,
+    replicas,
+    notes: notes.filter(({ number }, i) => !isBrief || i === 0 || number),
+  };
 }
 
-function conditionsOf({ part, region, set, instance }: MapNode, moment: Moment | undefined): Condition[] {
+function conditionsOf(
+  { part, region, set, instance, inside = [] }: MapNode,
+  moment: Moment | undefined,
+): Condition[] {
   const member = instance ?? set?.name;
-  return during(moment, part.kind === "replica" ? `databases/${part.name}` : part.id, part.name)
+  // A set does not repeat the degradation that its services show.
+  const isShownInside = ({ kind, text }: Condition) =>
+    kind === "rung" && inside.some((cell) => conditionsOf(cell, moment).some((other) => other.text === text));
+  const conditions = during(moment, part.kind === "replica" ? `databases/${part.name}` : part.id, part.name)
     .filter(isIn(region))
+    .filter((condition) => !isShownInside(condition))
     .filter(({ members }) => member === undefined || members?.includes(member) !== false)
     .map((condition) =>
       member && condition.memberText ? { ...condition, text: condition.memberText } : condition,
     );
+  return part.id === BUILT_IN_DATABASE && moment
+    ? withSetCounts(conditions, moment.figures.setsIn(region).length)
+    : conditions;
 }
+
+/** One box stands for the databases of several sets, so a fault says how many of them it hits. */
+const withSetCounts = (conditions: readonly Condition[], sets: number): Condition[] =>
+  conditions.map((condition) => {
+    const { size } = new Set(
+      conditions.flatMap(({ text, members = [] }) => (text === condition.text ? members : [])),
+    );
+    return size > 0 && size < sets
+      ? { ...condition, text: `${condition.text} in ${size} of ${sets} sets` }
+      : condition;
+  });
 
 function nodeAppearance(node: MapNode, moment: Moment | undefined): Appearance {
   const { part, shape, instance } = node;
@@ -137,6 +166,8 @@ const KIND_NAMES: Partial<Record<MapPartKind, string>> = { partner: "external se
 /** What a part is: its size, its place, or its role in a database. */
 function descriptionOf(node: MapNode, moment: Moment | undefined): Note {
   const { part, shape, instance, detail = "" } = node;
+  if (part.id === BUILT_IN_DATABASE && (moment?.figures.setsIn().length ?? 0) > 1)
+    return { text: "one in each set", tone: "detail" };
   if (shape === "box") {
     return {
       text: KIND_NAMES[part.kind] ?? sizeText(node, moment?.figures.result, moment?.toMs ?? 0),

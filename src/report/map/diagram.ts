@@ -79,6 +79,10 @@ const nodeOf = (part: MapPart, shape: Shape, region = part.region): MapNode => (
 export const isOneOfMany = (item: MapItem): boolean =>
   "part" in item && item.shape !== "frame" && (item.part.kind === "set" || item.part.kind === "carrier");
 
+/** A set with services has its notes below them, and its border grows with its notes. So a healthy set has no gap. */
+export const isSetFrame = (item: MapItem): boolean =>
+  "part" in item && item.shape === "frame" && item.part.kind === "set";
+
 /** Items with the same key get the same size, so that the rows of campuses and regions line up. */
 export function sizeKeyOf(item: MapItem): string {
   if ("link" in item) return item.link.id;

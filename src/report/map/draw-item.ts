@@ -1,10 +1,24 @@
 import { pairs, range } from "d3-array";
 import type { Appearance } from "./appearance.ts";
 import type { MapItem } from "./diagram.ts";
-import { BADGE_WIDTH, BAR_HEIGHT, hasBar, INSET, iconOf, type Label, labelOf } from "./label.ts";
+import {
+  BADGE_WIDTH,
+  BAR_HEIGHT,
+  hasBar,
+  INSET,
+  iconOf,
+  type Label,
+  labelOf,
+  TITLE_HEIGHT,
+} from "./label.ts";
 import { HEAD } from "./place-calls.ts";
+import { marksWidth, replicaMarks } from "./replica-marks.ts";
 import type { Box, Point, Spot } from "./shapes.ts";
 import { path, rounded, type SvgElement } from "./svg.ts";
+
+/** Space above the notes of a set, and before its marks [px]. */
+const NOTES_GAP = 3;
+const MARKS_GAP = 4;
 
 const pathOf = (name: string, d: string, more = {}): SvgElement => ({
   tag: "path",
@@ -55,12 +69,13 @@ function strokesOf(item: MapItem, points: readonly Point[]): SvgElement[] {
 /** Returns a function that draws an item with one of its appearances. Each drawing has the same elements, so playback only changes their values. */
 export function itemDrawer(
   item: MapItem,
-  { box, points = [] }: Spot,
+  { box, points = [], insideHeight = 0 }: Spot,
   appearances: readonly Appearance[],
 ): (appearance: Appearance) => SvgElement {
   const strokes = strokesOf(item, points);
   const drawBox =
-    box && boxDrawer(item, box, appearances, points.length > 0 && points[0]?.y === points[1]?.y);
+    box &&
+    boxDrawer(item, box, appearances, points.length > 0 && points[0]?.y === points[1]?.y, insideHeight);
   const [family, { id, kind }] = "part" in item ? ["part", item.part] : ["link", item.link];
   return (appearance) => {
     return {
@@ -74,14 +89,26 @@ export function itemDrawer(
   };
 }
 
+/** Makes room between the name and the notes of a label. */
+const around = (label: Label, height: number): Label => ({
+  ...label,
+  height: label.height + height,
+  runs: label.runs.map((run) =>
+    run.tone === "name" ? run : { ...run, y: run.y + height + Math.sign(height) * NOTES_GAP },
+  ),
+});
+
 /** @param isLevel whether the box belongs to a horizontal line or arrow */
 function boxDrawer(
   item: MapItem,
   box: Box,
   appearances: readonly Appearance[],
   isLevel: boolean,
+  insideHeight: number,
 ): (appearance: Appearance) => SvgElement[] {
-  const labels = new Map(appearances.map((appearance) => [appearance, labelOf(item, appearance, box.width)]));
+  const labels = new Map(
+    appearances.map((appearance) => [appearance, around(labelOf(item, appearance, box.width), insideHeight)]),
+  );
   const badgesOf = ({ runs }: Label) => runs.filter(({ number }) => number !== undefined);
   const most = (count: (label: Label) => number) => range(Math.max(...[...labels.values()].map(count)));
   const texts = most(({ runs }) => runs.length);
@@ -90,7 +117,13 @@ function boxDrawer(
   const symbol = icon
     ? [pathOf("icon", icon, { transform: path`translate(${box.x + INSET},${box.y + 5.5})` })]
     : [];
-  const bar = path`M${box.x + INSET + 2},${box.y + box.height - BAR_HEIGHT}h${box.width - 2 * INSET - 4}`;
+  const marks = appearances[0]?.replicas?.length ?? 0;
+  const marksEnd = {
+    x: box.x + box.width - INSET,
+    y: box.y + (insideHeight > 0 ? TITLE_HEIGHT / 2 : box.height - BAR_HEIGHT),
+  };
+  const barWidth = box.width - 2 * INSET - 4 - (marks && marksWidth(marks) + MARKS_GAP);
+  const bar = path`M${box.x + INSET + 2},${box.y + box.height - BAR_HEIGHT}h${barWidth}`;
   const hasAnyBar = appearances.some((appearance) => hasBar(item, appearance));
   // The label of a carrier or a level line stays next to the stroke below it, and that of an arrow on the arrow.
   const lowered =
@@ -110,10 +143,12 @@ function boxDrawer(
       pathOf(percent > 0 ? "fill" : "unused", bar, { pathLength: 100, "stroke-dasharray": `${percent} 200` }),
     ];
     const fitted = { ...label, x: box.x + (box.width - label.width) / 2, y: top };
+    const border = insideHeight > 0 ? { ...box, height: label.height } : box;
     return [
-      rectOf("box", "link" in item && item.shape === "tag" ? fitted : box, 6),
+      rectOf("box", "link" in item && item.shape === "tag" ? fitted : border, 6),
       ...symbol,
       ...(hasAnyBar ? bars : []),
+      ...replicaMarks(appearance.replicas ?? [], marksEnd),
       ...texts.map((i) => {
         const run = label.runs[i];
         return run

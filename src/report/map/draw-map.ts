@@ -49,7 +49,7 @@ export function scenesOf(system: SystemParts, moments: readonly Moment[] = []): 
       // The figure says how long the bar is.
       return cached(
         known,
-        JSON.stringify([appearance.figure, appearance.notes, appearance.states]),
+        JSON.stringify([appearance.figure, appearance.notes, appearance.states, appearance.replicas]),
         () => appearance,
       );
     });

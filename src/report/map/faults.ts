@@ -105,7 +105,7 @@ function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
   if (region) return [{ id: `regions/${region}` }];
   return (sets === "all" ? setNames(result) : namesIn(sets ?? [set])).flatMap((name) => [
     { id: `sets/${name}` },
-    { id: BUILT_IN_DATABASE, region: regionOfSet(result, name) },
+    { id: BUILT_IN_DATABASE, region: regionOfSet(result, name), members: [name] },
   ]);
 }
 

@@ -1,15 +1,18 @@
 import { group, max, mean, sum } from "d3-array";
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
 import { unansweredForChart } from "../../result/derived/unanswered.ts";
+import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { stepsOf } from "../../result/steps.ts";
-import type { Condition } from "./condition.ts";
+import { LAG_MIN_MS, type SetReplica, setReplicasOf } from "../set-replicas.ts";
+import { type Condition, overlaps } from "./condition.ts";
 import type { MapArrow, MapNode } from "./diagram.ts";
 import { faultConditions, regionOfSet, setNames } from "./faults.ts";
 import { BUILT_IN_DATABASE } from "./parts.ts";
 import { isEverBusy } from "./places.ts";
 import { reactionConditions } from "./reactions.ts";
+import type { ReplicaState } from "./replica-marks.ts";
 import { type SeriesName, SeriesNames } from "./series-names.ts";
 
 /** What a part or a link did in one window. A figure is undefined if the run did not record it. */
@@ -66,6 +69,7 @@ export class MapFigures {
   readonly #byId: ReadonlyMap<string, readonly Condition[]>;
   readonly #names: SeriesNames;
   readonly #sets: ReadonlyMap<string, readonly string[]>;
+  readonly #replicas: ReadonlyMap<string, readonly SetReplica[]>;
   /** Whether the sets have limits. Otherwise they are never busy. */
   readonly #hasLimits: boolean;
 
@@ -96,6 +100,7 @@ export class MapFigures {
     this.#byId = group(this.conditions, ({ id }) => id);
     this.#names = new SeriesNames(result);
     this.#sets = group(setNames(result), (set) => regionOfSet(result, set));
+    this.#replicas = group(setReplicasOf(isSecret ? { ...result, incidents: [] } : result), ({ set }) => set);
     this.#hasLimits = isEverBusy(result.series.parts.sets);
   }
 
@@ -135,6 +140,34 @@ export class MapFigures {
     return this.#byId.get(id) ?? [];
   }
 
+  /** The sets of a region, or else all sets. */
+  setsIn(region = ""): readonly string[] {
+    return this.#sets.get(region) ?? [...this.#sets.values()].flat();
+  }
+
+  /** The state of each replica of a set, at a time within one window. */
+  replicaStates(set: string, time: Span): ReplicaState[] {
+    const replicas = this.#replicas.get(set) ?? [];
+    const failover = this.result.failovers?.findLast(
+      (one) => one.set === set && one.atMs + one.servesAfterMs < time.toMs,
+    );
+    const hasPrimary = scenarioValue(this.result, "sets", "storage", "mode") !== "leaderless";
+    const window = this.windowAt(time.fromMs);
+    return replicas.map(({ id, outages }) => {
+      if (outages.some((outage) => overlaps(outage, time))) return "stopped";
+      if (hasPrimary && id === (failover?.to ?? replicas[0]?.id)) return "primary";
+      // The window's lag may be that of an outage that has not begun yet.
+      const isBeforeOutage = outages.some(
+        ({ fromMs }) => time.toMs <= fromMs && fromMs < this.startMs(window + 1),
+      );
+      return !isBeforeOutage && (this.#lagOf([id], window) ?? 0) >= LAG_MIN_MS.replica ? "behind" : "synced";
+    });
+  }
+
+  #lagOf(replicas: readonly string[], window: number): number | undefined {
+    return this.#highest(window, "replicas", replicas, "lagMaxMs", "lagMs");
+  }
+
   node(node: Omit<MapNode, "key" | "shape">, window: number): Load {
     const { id, name, members = [] } = node.part;
     // `is` may give a service or a partner any kind, so the id decides where its series are.
@@ -149,10 +182,9 @@ export class MapFigures {
         return this.#servers(node, window);
       case "sets": {
         if (id !== BUILT_IN_DATABASE) return this.#ofSets([name], window);
-        const all = [...this.#sets.values()].flat();
-        const load = this.#ofSets(this.#sets.get(node.region ?? "") ?? all, window);
+        const load = this.#ofSets(this.setsIn(node.region), window);
         // Several sets show their own failures, which may be those of their cells.
-        return all.length > 1 ? { ...load, failed: undefined } : load;
+        return this.setsIn().length > 1 ? { ...load, failed: undefined } : load;
       }
       case "partners":
         return {
@@ -243,7 +275,10 @@ export class MapFigures {
   }
 
   #ofSets(sets: readonly string[], window: number): Load {
-    const replicas = sets.flatMap((set) => wholeNames(this.#names.of("replicas", set)));
+    const running = sets
+      .flatMap((set) => this.#replicas.get(set) ?? [])
+      .filter(({ outages }) => !outages.some((outage) => overlaps(outage, this.span(window))))
+      .map(({ id }) => id);
     // Sets get equal shares of the calls.
     const share = (metric: string) => mean(sets, (set) => this.#highest(window, "sets", [set], metric));
     return {
@@ -251,7 +286,7 @@ export class MapFigures {
       rate: sum(["readsRps", "commitsRps"], (metric) => this.#total(window, "sets", sets, metric)),
       failed: share("failShare"),
       refused: share("rejectShare"),
-      lagMs: this.#highest(window, "replicas", replicas, "lagMaxMs", "lagMs"),
+      lagMs: this.#lagOf(running, window),
     };
   }
 

@@ -1,7 +1,7 @@
 import { max } from "d3-array";
 import { textWidth } from "../first-screen/text-width.ts";
 import type { Appearance, Note } from "./appearance.ts";
-import type { MapItem } from "./diagram.ts";
+import { isSetFrame, type MapItem } from "./diagram.ts";
 import { ICONS } from "./icons.ts";
 import type { Size } from "./shapes.ts";
 
@@ -25,6 +25,8 @@ export const BADGE_WIDTH = 19;
 export const BAR_HEIGHT = 9;
 const ROW = 16;
 const SPACE = 7;
+/** Height of a label that has only a name [px]. */
+export const TITLE_HEIGHT = 26;
 
 /** `style/system-map.css` has the same sizes and weights. */
 const widthOf = (text: string, tone: Note["tone"]): number =>
@@ -58,7 +60,7 @@ export function labelOf(item: MapItem, { name, figure, notes }: Appearance, widt
   const [inset, top] = shape === "tag" ? [2, 0] : [INSET, 5];
   const room = width - 2 * inset;
   // Among the calls, each note has its own row, so that boxes and the gaps between them stay narrow.
-  const isStacked = kind === undefined || shape === "box" || shape === "stub";
+  const isStacked = kind === undefined || shape === "box" || shape === "stub" || isSetFrame(item);
   const isQuiet = kind === "campus" || (shape === "tag" && kind !== "line");
   const title: Note = { text: name, tone: isQuiet ? "detail" : "name" };
   const icon = iconOf(item) === undefined ? 0 : ICON_WIDTH;
@@ -105,7 +107,9 @@ export function sizeOf(item: MapItem, appearances: readonly Appearance[], widthM
       height > 2 * ROW &&
       item.shape === "tile" &&
       appearance.notes.some(({ tone }) => tone !== "detail" && tone !== "active");
-    return { width, height: height + (hasBar(item, appearance) && !isCrowded ? BAR_HEIGHT : 0) };
+    const hasMarksBelow = Boolean(appearance.replicas?.length) && !isSetFrame(item);
+    const hasFoot = hasMarksBelow || (hasBar(item, appearance) && !isCrowded);
+    return { width, height: height + (hasFoot ? BAR_HEIGHT : 0) };
   });
   return { width: max(sizes, ({ width }) => width) ?? 0, height: max(sizes, ({ height }) => height) ?? 0 };
 }

@@ -12,6 +12,7 @@ import { drawingMarkup, drawingOf, scenesOf } from "./draw-map.ts";
 import { type Excerpt, excerptOf, WHOLE_MAX } from "./excerpt.ts";
 import { MapFigures } from "./figures.ts";
 import { changesOf, type Playback, stepsOfRun } from "./playback.ts";
+import { replicaLegend } from "./replica-marks.ts";
 import { systemOfResult } from "./system.ts";
 
 /** Widths of the map beside its caption, and on a phone [px]. */
@@ -24,7 +25,8 @@ function drawn(result: Result, moments: readonly Moment[], step: number) {
   const scenes = scenesOf(excerpt.system, moments);
   const wide = drawingOf(scenes, ROOM.wide);
   const phone = drawingOf(scenes, ROOM.phone);
-  const markup = html`<div class="maps">${drawingMarkup(wide, step, "wide")}${drawingMarkup(phone, step, "phone")}${othersList(excerpt)}</div>`;
+  const hasReplicas = [...scenes.appearances.values()].some(([first]) => first?.replicas?.length);
+  const markup = html`<div class="maps">${drawingMarkup(wide, step, "wide")}${drawingMarkup(phone, step, "phone")}${hasReplicas && replicaLegend()}${othersList(excerpt)}</div>`;
   return { markup, drawings: [wide, phone] };
 }
 

@@ -28,6 +28,8 @@ export interface MapPart {
   /** The sets of a campus, the access clusters of a region, or the two regions of a line. */
   readonly members?: readonly string[];
   readonly region?: string;
+  /** The set whose replicas are marked on this part. */
+  readonly replicasOf?: string;
   /** The campus of a set, a replica, or a database's first primary. */
   readonly campus?: string;
   /** The position of a replica in its database's list, of a set among all sets, or of a line in its route. */

@@ -1,6 +1,7 @@
 import { max } from "d3-array";
 import type { CallOrder } from "./call-order.ts";
-import type { MapNode, RegionDiagram } from "./diagram.ts";
+import { isSetFrame, type MapNode, type RegionDiagram } from "./diagram.ts";
+import { TITLE_HEIGHT } from "./label.ts";
 import { placeCalls } from "./place-calls.ts";
 import { type Block, type Box, inRows, type Measure, moved, type Spot, stacked, vertical } from "./shapes.ts";
 
@@ -25,9 +26,12 @@ export function placeGrid(nodes: readonly MapNode[], room: number, measure: Meas
     }));
     const top = max(cells, (cell) => cell.top) ?? 0;
     const height = top + (max(cells, ({ inside }) => inside.height && inside.height + PADDING) ?? 0);
-    const spots = cells.flatMap(({ item, inside }, i) => {
+    const spots = cells.flatMap(({ item, inside }, i): Spot[] => {
       const x = i * (width + GAP);
-      return [{ item, box: { x, y: 0, width, height } }, ...moved(inside, x + PADDING, top)];
+      const box = { x, y: 0, width, height };
+      return isSetFrame(item)
+        ? [{ item, box, insideHeight: inside.height + PADDING }, ...moved(inside, x + PADDING, TITLE_HEIGHT)]
+        : [{ item, box }, ...moved(inside, x + PADDING, top)];
     });
     return { width: room, height, spots };
   });

@@ -36,16 +36,26 @@ export function withPlaces(system: SystemParts, result: SimulatedPlaces): System
     system.parts.has(BUILT_IN_DATABASE) ||
     own.some(isInCells) ||
     isEverBusy(result.series.parts.sets);
-  const sets = usesSets ? setsOf(result) : [];
+  const storesData = isGala || system.parts.has(BUILT_IN_DATABASE);
+  const sets = (usesSets ? setsOf(result) : []).map((set) =>
+    storesData ? { ...set, replicasOf: set.name } : set,
+  );
+  const hasCarriers =
+    isGala ||
+    isWritten(result, /^carriers\.(entries|uplink|downlink)\./) ||
+    faults.some(({ carrier }) => carrier !== undefined);
   const regions = [...new Set(nodesOf(result, "idc").map((node) => node.in))];
   const hasPlaces =
-    isGala ||
+    hasCarriers ||
     !hasDefaultRegion(result) ||
     own.some(({ settings }) => namesIn(settings?.replicas).length > 0) ||
     faults.some(({ idc, region, between }) => (idc ?? region ?? between) !== undefined);
-  if (!hasPlaces) return sets.length > 1 ? { ...system, parts: byIds([...own, ...sets]) } : system;
+  if (!hasPlaces)
+    return {
+      ...system,
+      parts: byIds(sets.length > 1 ? [...own, ...sets] : withOnlySet(own, sets[0], result)),
+    };
 
-  const hasCarriers = isGala || faults.some(({ carrier }) => carrier !== undefined);
   const hasAccess = hasCarriers || regions.length > 1 || scenarioValue(result, "defaults") !== "neutral";
   const names = new SeriesNames(result);
   const parts = byIds([
@@ -60,6 +70,15 @@ export function withPlaces(system: SystemParts, result: SimulatedPlaces): System
   const calls = callsOfAccess(result, regions).filter(({ from, to }) => parts.has(from) && parts.has(to));
   return { parts, links: byIds([...system.links.values(), ...calls]), regions };
 }
+
+const isWritten = ({ scenario }: SimulatedPlaces, keys: RegExp): boolean =>
+  scenario.assumptions.some(({ mark, path }) => mark === "yours" && keys.test(path));
+
+/** An only set has no box, so the database shows the replicas that the file describes. */
+const withOnlySet = (parts: MapPart[], set: MapPart | undefined, result: SimulatedPlaces): MapPart[] =>
+  set && isWritten(result, /^sets\.storage\.(replicas|write|read)$/)
+    ? parts.map((part) => (part.id === BUILT_IN_DATABASE ? { ...part, replicasOf: set.name } : part))
+    : parts;
 
 /** Whether any part of a family has a limit, and work. */
 export const isEverBusy = (family: Result["series"]["parts"][string] = {}): boolean =>

@@ -73,23 +73,15 @@ function pathOf(result: Result, { part, to }: EventWithFacts): Pick<Condition, "
 }
 
 const failoversOfSets = (result: Result): Condition[] =>
-  (result.failovers ?? []).flatMap(({ set, to, atMs, servesAfterMs }, _, failovers): Condition[] => {
-    if (isUnusedSet(result, set)) return [];
-    const id = `sets/${set}`;
-    const servesMs = atMs + servesAfterMs;
-    const replica = to.split("/")[1];
-    const toMs = failovers.find((next) => next.set === set && next.atMs > atMs)?.atMs ?? Infinity;
-    return [
-      { id, kind: "failover", text: "failover", fromMs: atMs, toMs: servesMs },
-      {
-        id,
-        kind: "role",
-        text: replica === "0" ? "" : `primary: replica ${replica}`,
-        fromMs: servesMs,
-        toMs,
-      },
-    ];
-  });
+  (result.failovers ?? [])
+    .filter(({ set }) => !isUnusedSet(result, set))
+    .map(({ set, atMs, servesAfterMs }) => ({
+      id: `sets/${set}`,
+      kind: "failover",
+      text: "failover",
+      fromMs: atMs,
+      toMs: atMs + servesAfterMs,
+    }));
 
 /** The feature that a rung leaves out: "pictures", or "web/tips" for a part of one service. */
 const featureOf = ({ ladder }: Result, rung: string): string =>

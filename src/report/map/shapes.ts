@@ -19,6 +19,8 @@ export interface Spot {
   readonly item?: MapItem;
   /** Its border, or the room of its label. An arrow among too many others has none. */
   readonly box?: Box | undefined;
+  /** The height of the services between the name of a set and its notes. */
+  readonly insideHeight?: number;
   /** The course of an arrow, a line or a tie. */
   readonly points?: readonly Point[];
 }

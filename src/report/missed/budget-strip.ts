@@ -104,7 +104,7 @@ function laneOf(
     heightPx: LANE_PX,
     max: high - floor,
     columns,
-    level: { value: limit - floor, texts: [words(standIn ? `${name}, ${line}` : line)] },
+    levels: [{ value: limit - floor, texts: [words(standIn ? `${name}, ${line}` : line)] }],
     labels: worst === undefined ? [] : [{ fromMs: worst.fromMs, toMs: worst.toMs, tone: "lost", texts }],
   };
 }

@@ -112,7 +112,7 @@ export const chartSvg = (shapes: readonly LaneShape[], faults: readonly number[]
       TONES.map((tone) => ({ colour: COLOURS[tone], boxes: areas.filter((area) => area.tone === tone) })),
     ),
     outages: shapes.flatMap(({ outages }) => outages),
-    levels: shapes.flatMap(({ level }) => level ?? []),
+    levels: shapes.flatMap(({ levels }) => levels),
     moments: shapes.flatMap(({ moments }) => moments),
     gaps: shapes.flatMap(({ gaps }) => gaps),
   });

@@ -9,6 +9,7 @@ import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { plainText } from "../../result/text/message.ts";
 import { breakerStrips } from "./kinds/breakers.ts";
+import { carrierStrips } from "./kinds/carriers.ts";
 import { databaseStrips, leaderStrips } from "./kinds/failover.ts";
 import { lagStrips } from "./kinds/lag.ts";
 import { latencyStrips } from "./kinds/latency.ts";
@@ -20,6 +21,7 @@ import { trafficStrips } from "./kinds/traffic.ts";
 import { type Fact, faultsIn, type Strip, type StripSource } from "./strip.ts";
 
 const SOURCES: readonly StripSource[] = [
+  carrierStrips,
   routeStrips,
   maskingStrips,
   databaseStrips,
@@ -31,7 +33,7 @@ const SOURCES: readonly StripSource[] = [
 ];
 
 /** Maximum number of strips below that of the traffic. */
-const STRIPS_MAX = 3;
+const STRIPS_MAX = 4;
 /** Maximum number of marked faults in a lane, and of harms beside a strip. */
 const FAULTS_MAX = 4;
 
@@ -72,6 +74,8 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
   const events = sort(
     SOURCES.flatMap((source) => source(result, faults)),
     (strip) => -missedGoalsIn(result, strip),
+    // In the traffic, a carrier's fault would seem to cause the degradation.
+    ({ kind }) => kind !== "carriers",
     (strip) => -harmOf(faultsIn(strip)),
   );
   // A second strip of the same name tells less than the first strip of another name.

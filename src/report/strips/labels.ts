@@ -69,14 +69,15 @@ export class LaneLabels {
     this.axis = axis;
     this.widthPx = widthPx;
     this.taken = [...shape.gaps, ...shape.moments];
-    const { faults = [], labels, level } = shape.lane;
+    const { faults = [], labels, levels = [] } = shape.lane;
     // A number has only one right place, and the text of a fault is the easiest to shorten.
     const badges = faults.map((fault) => ({ fault, box: this.placeBadge(fault) }));
     for (const label of labels)
       if (label.fromMs <= axis.toMs && label.toMs >= axis.fromMs) this.placeLabel(label);
+    for (const [i, { texts }] of levels.entries())
+      this.placeLabel({ ...axis, texts, prefers: "end" }, shape.levels[i]);
     for (const { fault, box } of badges)
       if (box === undefined || !this.placeFaultText(fault, box)) this.margin.push({ fault });
-    if (level !== undefined) this.placeLabel({ ...axis, texts: level.texts, prefers: "end" });
   }
 
   private isFree(box: Box): boolean {
@@ -146,7 +147,8 @@ export class LaneLabels {
     return false;
   }
 
-  private placeLabel(label: Label): void {
+  /** @param level the dashed line that the label names */
+  private placeLabel(label: Label, level?: Box): void {
     const { texts, tone } = label;
     for (const areaPx of tone === undefined ? [0] : [...AREAS_PX, 0])
       for (const text of texts) {
@@ -156,7 +158,7 @@ export class LaneLabels {
         const places =
           isInside && this.shape.lane.isBar ? near.filter((sides) => this.isWithin(sides, label)) : near;
         const box = this.take(places, (sides) =>
-          isInside ? this.boxInside(sides, tone, areaPx) : this.boxAbove(sides, tone),
+          isInside ? this.boxInside(sides, tone, areaPx) : this.boxAbove(sides, tone, level),
         );
         if (box === undefined) continue;
         this.labels.push({ box, text, tone, isInside });
@@ -187,12 +189,12 @@ export class LaneLabels {
   }
 
   /** Just above the areas. A red label may stand within the frame of an outage. */
-  private boxAbove(sides: Pick<Box, "left" | "right">, tone: Tone | undefined): Box {
-    const { areas, outages, moments, level, bottom: base } = this.shape;
+  private boxAbove(sides: Pick<Box, "left" | "right">, tone: Tone | undefined, level?: Box): Box {
+    const { areas, outages, moments, bottom: base } = this.shape;
     const frame = outages.find(
       ({ left, right }) => tone === "lost" && left <= sides.left && sides.right <= right,
     );
-    const below = [...areas, ...outages, ...moments, ...(level && tone === undefined ? [level] : [])].filter(
+    const below = [...areas, ...outages, ...moments, ...(level ? [level] : [])].filter(
       (box) => box !== frame && sharesColumns(sides, box),
     );
     const floor = min(below, ({ top }) => top) ?? base;

@@ -22,7 +22,7 @@ export interface LaneShape {
   readonly gaps: readonly Box[];
   readonly outages: readonly Box[];
   readonly moments: readonly Box[];
-  readonly level: Box | undefined;
+  readonly levels: readonly Box[];
 }
 
 /** Space above a lane for a row of labels [px]. */
@@ -72,7 +72,12 @@ export function shapesOf(lanes: readonly Lane[], axis: Span): LaneShape[] {
       gaps: boxes(lane.gaps),
       outages: boxes(lane.outages),
       moments: boxes(lane.momentsMs?.map((ms) => ({ fromMs: ms, toMs: ms }))),
-      level: lane.level && { left: 0, right: 1, top: bottom - scale * lane.level.value, bottom },
+      levels: (lane.levels ?? []).map(({ value }) => ({
+        left: 0,
+        right: 1,
+        top: bottom - scale * value,
+        bottom,
+      })),
     };
   });
 }

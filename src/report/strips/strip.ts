@@ -33,8 +33,8 @@ export interface Lane {
   readonly gaps?: readonly Span[];
   /** Periods in which the part was out of use. */
   readonly outages?: readonly Span[];
-  /** A dashed line at a value, which gives the lane its scale. */
-  readonly level?: { readonly value: number } & Pick<Label, "texts">;
+  /** Dashed lines at values, which give the lane its scale. */
+  readonly levels?: readonly ({ readonly value: number } & Pick<Label, "texts">)[];
   /** Moments that a label names. Each has a vertical line. */
   readonly momentsMs?: readonly number[];
   readonly labels: readonly Label[];
@@ -58,6 +58,7 @@ export interface Strip {
   readonly kind:
     | "traffic"
     | "beside"
+    | "carriers"
     | "routes"
     | "masking"
     | "failover"

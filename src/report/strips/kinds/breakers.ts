@@ -6,7 +6,7 @@ import { hits, isDuring, timeAfter } from "../../../findings/form/reactions.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans } from "../../../result/span.ts";
 import { msg } from "../../../result/text/message.ts";
-import { barLanes, combined, extentOf, levelsOf, spanOf, wholeRun } from "../columns.ts";
+import { barLanes, combined, extentOf, levelsOf, spanOf, wholeRun, withScale } from "../columns.ts";
 import type { Label, Lane, StripSource } from "../strip.ts";
 import { calleeOf, eventsByCallee } from "./callees.ts";
 import { isNotable, slowestOf, startsOf, timesFact } from "./reaction.ts";
@@ -48,7 +48,7 @@ export const breakerStrips: StripSource = (result, faults) => {
       title: "Circuit breaker",
       about: msg`Calls to ${{ name: partLabel(result, name) }}`,
       lanes: [
-        callsLane(result, name, own),
+        withScale(callsLane(result, name, own)),
         ...barLanes([
           { spans, tone: "degraded", texts: [["breaker open"], ["open"]] },
           { spans: unstopped, tone: "lost", texts: [["calls not stopped"]] },

@@ -17,6 +17,7 @@ import {
   spanOf,
   summed,
   wholeRun,
+  withScale,
 } from "../columns.ts";
 import type { Fact, Lane, StripSource } from "../strip.ts";
 import { faultsAt, faultsNear, faultsWith, isNotable, startsOf } from "./reaction.ts";
@@ -135,9 +136,10 @@ export const leaderStrips: StripSource = (result, faults) => {
   ];
 };
 
-const writesLane = (result: Result, rates: readonly number[], outages: readonly Span[]): Lane => ({
-  heightPx: LANE_PX,
-  columns: inTone(clippedRates(result, rates, outages), "served"),
-  outages,
-  labels: [{ ...(outages[0] ?? wholeRun(result)), tone: "lost", texts: [["no writes"]] }],
-});
+const writesLane = (result: Result, rates: readonly number[], outages: readonly Span[]): Lane =>
+  withScale({
+    heightPx: LANE_PX,
+    columns: inTone(clippedRates(result, rates, outages), "served"),
+    outages,
+    labels: [{ ...(outages[0] ?? wholeRun(result)), tone: "lost", texts: [["no writes"]] }],
+  });

@@ -1,13 +1,18 @@
-import { greatest, groups, max, sort } from "d3-array";
+import { greatest, groups, max, maxIndex, sort } from "d3-array";
+import { budgetOf, figureOfGoal } from "../../../findings/first-screen/budget-words.ts";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { countIn, lasting } from "../../../findings/form/cells.ts";
 import { harmsOf } from "../../../findings/form/impact.ts";
 import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../findings/form/reactions.ts";
+import { count } from "../../../findings/run/count-text.ts";
 import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { budgetFigure } from "../../../result/figures/budget-figures.ts";
 import { allowedLagMs } from "../../../result/parts/part-loads.ts";
+import { withoutUnnamed } from "../../../result/parts/unnamed.ts";
 import type { Result } from "../../../result/result.ts";
+import type { Span } from "../../../result/span.ts";
 import { hasPackets } from "../../../result/steps.ts";
 import {
   type FormattedNumber,
@@ -17,12 +22,14 @@ import {
   sumAt,
   withTimeText,
 } from "../../../result/text/message.ts";
+import { LAG_MIN_MS, setReplicasOf } from "../../set-replicas.ts";
 import {
   combined,
   extentOf,
   inTone,
   type Level,
   levelsOf,
+  overlaps,
   spanOf,
   splitAt,
   type Values,
@@ -31,11 +38,9 @@ import {
 import type { Fact, Label, Lane, StripSource } from "../strip.ts";
 import { faultsAt, faultsNear, faultsWith } from "./reaction.ts";
 
-/** Users notice a replica that is further behind [ms]. */
-const REPLICA_LAG_MS = 1000;
 const LANES_MAX = 3;
 /** Height of the largest lag [px]. */
-const LARGEST_PX = 52;
+const LARGEST_PX = 44;
 /** Minimum height of a lane [px]. */
 const LANE_PX = 18;
 
@@ -77,7 +82,7 @@ export const lagStrips: StripSource = (result, faults) => {
       ...extentOf(spans),
       kind: "lag",
       title: "Eventual-consistency lag",
-      about: ["How far replicas and queues lag behind the writes"],
+      about: quorumText(result) ?? ["How far replicas and queues lag behind the writes"],
       lanes,
       figure: { value: worst.peak, tone: "late", what: worst.what },
       facts: lags.flatMap(({ facts }) => facts),
@@ -85,26 +90,50 @@ export const lagStrips: StripSource = (result, faults) => {
   ];
 };
 
+/** N, W and R of the sets, if the system stores data in them. */
+function quorumText(result: Result): Sentence | undefined {
+  const sets = Object.values(withoutUnnamed(result).series.parts.sets ?? {});
+  const setting = (key: string) => count(sumAt(result, "scenario", "resolved", "sets", "storage", key));
+  return setting("replicas").value > 1 && sets.some(({ commitsRps }) => commitsRps?.some(Boolean))
+    ? msg`A set has N\u00a0=\u00a0${setting("replicas")} replicas. A write waits for W\u00a0=\u00a0${setting("write")}, and a read for R\u00a0=\u00a0${setting("read")}.`
+    : undefined;
+}
+
+/** A replica's lag while it serves reads. It serves none from the start of an outage until it has caught up. */
+function servingLag(result: Result, replica: string, outages: readonly Span[] = []): Values {
+  const { lagMaxMs = [], lagMs = [] } = result.series.parts.replicas?.[replica] ?? {};
+  const recoveryMs = sumAt(result, "scenario", "resolved", "sets", "storage", "recovery").value;
+  return levelsOf(result, lagMaxMs).map((window, w) => {
+    const catchUpMs = (lagMs[w - 1] ?? 0) > LAG_MIN_MS.replica ? recoveryMs : 0;
+    return outages.some(({ fromMs, toMs }) => overlaps(window, { fromMs, toMs: toMs + catchUpMs }))
+      ? 0
+      : window.value;
+  });
+}
+
 /** The replicas of each named database, and those of all sets together. */
 function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   const { replicas = {} } = result.series.parts;
   const crashes = faultsWith(result, faults, ({ kind }) => kind === "crashReplica");
   const databaseOf = (part: string) =>
     Object.keys(result.databases ?? {}).find((name) => part.startsWith(`${name}/`));
+  // The budget `lag` counts replicas that are down, too, and the chart must show what missed it.
+  const isLagMissed = result.goals?.some(
+    (goal) => goal.isKept === false && figureOfGoal(result, goal) === "lag",
+  );
+  const outages = new Map(isLagMissed ? [] : setReplicasOf(result).map((one) => [one.id, one.outages]));
   return groups(Object.keys(replicas), databaseOf).flatMap(([database, parts]) => {
-    const peak = greatest(
-      parts.map((part) => maxAt(result, "series", "parts", "replicas", part, "lagMaxMs")),
-      ({ value }) => value,
-    );
-    if (peak === undefined || peak.value <= REPLICA_LAG_MS) return [];
+    const lags = parts.map((part) => servingLag(result, part, outages.get(part)));
+    const values = combined(lags, (all) => max(all));
+    const worst = maxIndex(values);
+    if ((values[worst] ?? 0) <= LAG_MIN_MS.replica) return [];
+    const slowest = parts[maxIndex(lags, (lag) => lag[worst])] ?? "";
+    const peak = sumAt(result, "series", "parts", "replicas", slowest, "lagMaxMs", worst);
     const starts = result.timeline.filter(({ kind, part }) => kind === "lag" && part === database);
     return {
       name: database === undefined ? ["replicas"] : msg`replicas of ${{ name: partLabel(result, database) }}`,
-      values: combined(
-        parts.map((part) => replicas[part]?.lagMaxMs ?? []),
-        (values) => max(values),
-      ),
-      limit: REPLICA_LAG_MS,
+      values,
+      limit: LAG_MIN_MS.replica,
       peak: lasting(peak, 2),
       lagMs: peak.value,
       what: ["of replica lag"],
@@ -146,7 +175,11 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
         ),
     };
     const peak = queueLagOf(result, queue);
-    const limit = allowedLagMs(result, queue).value;
+    const overdue = maxAt(result, "series", "parts", "books", queue, "overdueCount");
+    const overdueMin = REPORTED_MIN * result.scale.k;
+    const allowedMs = allowedLagMs(result, queue).value;
+    const isLate = peak.value > allowedMs || overdue.value > overdueMin;
+    const limit = isLate ? allowedMs : Math.min(allowedMs, budgetedLagMs(result, queue));
     const { queues, books } = result.series.parts;
     if (peak.value > limit) {
       const values = queues?.[queue]?.[queueLagMetric(result, queue)] ?? [];
@@ -165,13 +198,25 @@ function queueLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
       ...common,
       name: msg`${name}: overdue messages`,
       values: books?.[queue]?.overdueCount ?? [],
-      limit: REPORTED_MIN * result.scale.k,
-      peak: countIn(result, maxAt(result, "series", "parts", "books", queue, "overdueCount")),
+      limit: overdueMin,
+      peak: countIn(result, overdue),
       lagMs: 0,
       what: msg`messages of ${name} overdue at once`,
     };
   });
 }
+
+/** A budget on a queue's lag makes a lag worth a chart although no message is late [ms]. Infinite without such a budget. */
+const budgetedLagMs = (result: Result, queue: string): number =>
+  Math.min(
+    ...(result.goals ?? [])
+      .filter(
+        (goal) =>
+          budgetFigure(figureOfGoal(result, goal))?.ofLateness &&
+          (budgetOf(result, goal)?.queue ?? queue) === queue,
+      )
+      .map((goal) => Math.min(LAG_MIN_MS.queue, (goal.unit === "ms" && goal.max) || Infinity)),
+  );
 
 /** The time from which on a lag stayed within its limit. After the last late message, copies of handled ones may still wait. */
 const caughtUpOf = (result: Result, { values, limit, lastLate }: Lag): FormattedNumber | undefined =>

@@ -1,4 +1,4 @@
-import { greatest, groups } from "d3-array";
+import { greatest, groups, sum } from "d3-array";
 import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { faultsOf } from "../../../findings/first-screen/fault-words.ts";
 import { regionName } from "../../../findings/first-screen/words.ts";
@@ -21,6 +21,7 @@ import {
   splitAt,
   summed,
   wholeRun,
+  withScale,
 } from "../columns.ts";
 import type { Lane, StripSource } from "../strip.ts";
 import { gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
@@ -28,7 +29,9 @@ import { gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from
 /** Height of the lane of the failed sets [px]. */
 const FAILED_PX = 18;
 /** Maximum height of the lane of the other sets [px]. */
-const OTHERS_PX = 72;
+const OTHERS_PX = 48;
+/** Errors below this share of a lane's height are hardly visible. */
+const VISIBLE_MIN = 0.1;
 /** Faults of a set that make its calls fail. */
 const OF_SETS = ["setDatabaseDown", "graySet", "slowDatabase"];
 
@@ -75,12 +78,12 @@ export const maskingStrips: StripSource = (result, faults) => {
       kind: "masking",
       title: "Set masking",
       about: [
-        `New ${hasPackets(result) ? "packets" : "work"}, by set. A set is a group of servers with its own data. Masking sends new work to other sets.`,
+        `${hasPackets(result) ? "New packets" : "Calls"}, by set: servers with their own data. Masking sends new work to the region's other sets.`,
       ],
       lanes: [
         ...lanes.map((lane) => ({ ...lane, max })),
         ...(peers.length === 0 ? [] : [peersLane(result, peers, failed, masked, max)]),
-      ],
+      ].map((lane, i, all) => (i === all.length - 1 ? withScale(lane) : lane)),
       figure:
         slowestOf(reactions, {
           until: [`until the failed ${which} masked`],
@@ -125,21 +128,39 @@ function failedLane(
   const unmasked = inUse.map(({ fault }) => spanOf(result, fault));
   const gaps = gapsOf(own.filter((failure) => !inUse.includes(failure)));
   const rates = summed(result, "sets", sets, "createsRps");
-  const failShares = levelsOf(result, summed(result, "sets", sets, "failShare"));
-  const broken = [...masked, ...unmasked, ...gaps];
-  // Requests that need the data of a failed set still reach it.
+  const failShares = summed(result, "sets", sets, "failShare");
+  const errorRates = levelsOf(
+    result,
+    rates.map((rate, w) => (rate * (failShares[w] ?? 0)) / sets.length),
+  );
+  const broken = mergedSpans([...masked, ...unmasked, ...gaps]);
+  const isBroken = (span: Span) => broken.some((other) => overlaps(other, span));
+  // Requests that need the data of a failed set still reach it. A window's errors belong to the time in which the set had failed.
   const columns = clippedRates(result, rates, broken).map(({ value, ...span }) => {
-    const isNow = (other: Span) => overlaps(other, span);
-    const lost = broken.some(isNow) ? (value * (failShares.find(isNow)?.value ?? 0)) / sets.length : 0;
+    const window = isBroken(span) ? errorRates.find((other) => overlaps(other, span)) : undefined;
+    const lost = window
+      ? Math.min(
+          value,
+          (window.value * lengthMs(window)) / sum(splitAt(window, broken).filter(isBroken), lengthMs),
+        )
+      : 0;
     return { ...span, served: value - lost, lost };
   });
+  const highest = highestOf(columns);
+  const maskTexts = (mask: Span): Sentence[] =>
+    !hasPackets(result) &&
+    columns.some(
+      (one) => one.fromMs > mask.fromMs && one.toMs <= mask.toMs && one.lost > VISIBLE_MIN * highest,
+    )
+      ? [["masked; calls for its data still fail"]]
+      : [["masked"]];
   return {
     heightPx: FAILED_PX,
     columns,
     gaps,
     outages: [...masked, ...unmasked],
     labels: [
-      ...masked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["masked"]] })),
+      ...masked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: maskTexts(span) })),
       ...unmasked.slice(0, 1).map((span) => ({ ...span, tone: "lost" as const, texts: [["failed"]] })),
       { ...wholeRun(result), prefers: "start", tone: "served", texts: [setsText(sets, "sets")] },
     ],
@@ -164,12 +185,10 @@ function setsHit(result: Result, sets: readonly string[], incident: Incident | u
   );
 }
 
-/** New work goes to the other sets of the region, as long as it has any. */
+/** New work goes only to the other sets of the region. */
 function peersOf(result: Result, sets: readonly string[], failed: readonly string[]): string[] {
   const regions = new Set(failed.map((set) => regionOf(result, set)));
-  const others = sets.filter((set) => !failed.includes(set));
-  const near = others.filter((set) => regions.has(regionOf(result, set)));
-  return near.length > 0 ? near : others;
+  return sets.filter((set) => !failed.includes(set) && regions.has(regionOf(result, set)));
 }
 
 const setsText = (sets: readonly string[], noun: string): Sentence =>
@@ -193,8 +212,9 @@ function peersLane(
   masked: readonly Span[],
   failedMax: number,
 ): Lane {
-  const all = summed(result, "sets", [...peers, ...failed], "createsRps");
-  const share = peers.length / (peers.length + failed.length);
+  const relieved = peersOf(result, failed, peers);
+  const all = summed(result, "sets", [...peers, ...relieved], "createsRps");
+  const share = peers.length / (peers.length + relieved.length);
   const columns = levelsOf(result, summed(result, "sets", peers, "createsRps")).flatMap((level, w) =>
     splitAt(level, masked).map(({ value, ...span }) => {
       const served = masked.some((mask) => overlaps(mask, span))

@@ -3,12 +3,22 @@ import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts"
 import { partLabel, regionName } from "../../../findings/first-screen/words.ts";
 import { percent } from "../../../findings/form/cells.ts";
 import { reroutingOf } from "../../../findings/form/reactions.ts";
+import { bandwidthText } from "../../../result/number-text.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import type { Span } from "../../../result/span.ts";
 import { maxAt, msg } from "../../../result/text/message.ts";
-import { clippedRates, highestOf, inTone, lengthMs, overlaps, spanOf, wholeRun } from "../columns.ts";
-import type { EventStrip, Lane, StripSource } from "../strip.ts";
+import {
+  clippedRates,
+  highestOf,
+  inTone,
+  lengthMs,
+  overlaps,
+  spanOf,
+  wholeRun,
+  withScale,
+} from "../columns.ts";
+import type { EventStrip, Label, Lane, StripSource } from "../strip.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
 
 type Route = NonNullable<Result["network"]>["routes"][number];
@@ -24,6 +34,8 @@ interface Path {
 const LANE_PX = 27;
 /** A backup that is less busy needs no label for it. */
 const BUSY_MIN = 0.01;
+/** A shorter wait may be only the time to detect the repair and to switch. */
+const HOLD_DOWN_MIN_MS = 5000;
 
 /** "sz-sh:sz>sh" has the name "sz-sh", and leads from "sz" to "sh". */
 function endsOf({ id }: Route) {
@@ -91,7 +103,11 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
     kind: "routes",
     title: "Backup routes",
     about: msg`Traffic from ${{ name: regionName(result, from) }} to ${{ name: regionName(result, to) }}, on each network line`,
-    lanes: lanes.map((lane) => ({ ...lane, max })),
+    lanes: lanes.map((lane, i) =>
+      i < lanes.length - 1
+        ? { ...lane, max }
+        : withScale({ ...lane, max }, ({ value }) => [{ name: bandwidthText(8 * value, 2) }]),
+    ),
     figure:
       slowestOf(reactions, {
         until: ["until the backup route took over"],
@@ -150,6 +166,19 @@ function pathLane(
             : [called],
       },
       ...cuts.slice(0, 1).map((cut) => ({ ...cut, tone: "lost" as const, texts: [["cut"]] })),
+      ...(isBackup ? [] : holdDownLabels(result, used, cuts)),
     ],
   };
+}
+
+/** Explains the first period in which a main line was repaired, but not yet in use again. */
+function holdDownLabels({ clock }: Result, used: readonly Span[], cuts: readonly Span[]): Label[] {
+  return cuts
+    .map(({ toMs: fromMs }): Label => {
+      const next = [...used, ...cuts].filter(({ toMs }) => toMs > fromMs);
+      const toMs = Math.min(clock.toMs, ...next.map((span) => span.fromMs));
+      return { fromMs, toMs, texts: [["waits for holdDown"]] };
+    })
+    .filter((label) => lengthMs(label) >= HOLD_DOWN_MIN_MS)
+    .slice(0, 1);
 }

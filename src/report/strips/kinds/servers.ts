@@ -3,11 +3,21 @@ import { faultsOf } from "../../../findings/first-screen/fault-words.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting, present } from "../../../findings/form/cells.ts";
 import { incidentsOf, isDuring, timeAfter } from "../../../findings/form/reactions.ts";
+import { count, inNumber } from "../../../findings/run/count-text.ts";
 import { takesCampuses } from "../../../result/derived/lost-places.ts";
 import type { Incident, Result } from "../../../result/result.ts";
-import { msg, sumAt } from "../../../result/text/message.ts";
+import { constant, msg, type SourcedNumber, sumAt } from "../../../result/text/message.ts";
 import { serverCounts } from "../../server-counts.ts";
-import { barLanes, clippedRates, extentOf, levelsOf, spanOf, summed, wholeRun } from "../columns.ts";
+import {
+  barLanes,
+  clippedRates,
+  extentOf,
+  levelsOf,
+  spanOf,
+  summed,
+  wholeRun,
+  withScale,
+} from "../columns.ts";
 import type { Label, Lane, StripSource } from "../strip.ts";
 import { calleeOf, eventsByCallee } from "./callees.ts";
 import { faultsWith, gapsOf, isNotable, type Reaction, slowestOf, startsOf, timesFact } from "./reaction.ts";
@@ -60,7 +70,9 @@ export const serverStrips: StripSource = (result, faults) => {
       title: "Health checks",
       about: msg`Servers of ${{ name: partLabel(result, name) }}`,
       lanes: [
-        { ...serversLane(result, name, reactions, masks[0]?.atMs), faults: own },
+        withScale({ ...serversLane(result, name, reactions, masks[0]?.atMs), faults: own }, ({ value }) =>
+          serversText(constant(Math.round(value))),
+        ),
         ...barLanes([{ spans, tone: "lost", texts: [["failed servers in use"]] }]),
       ],
       figure:
@@ -72,6 +84,8 @@ export const serverStrips: StripSource = (result, faults) => {
     };
   });
 };
+
+const serversText = (servers: SourcedNumber) => msg`${count(servers)} ${inNumber(servers, ["servers"])}`;
 
 const partsOf = ({ series }: Result, name: string): string[] =>
   Object.keys(series.parts.services ?? {}).filter((part) => calleeOf(part) === name);

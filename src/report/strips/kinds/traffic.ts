@@ -27,8 +27,9 @@ import {
   withText,
 } from "../../../result/text/message.ts";
 import { intervals, rungSpans } from "../../spans.ts";
-import { type Bars, barLanes, highestOf, lengthMs, totalOf } from "../columns.ts";
+import { type Bars, barLanes, highestOf, lengthMs, totalOf, withScale } from "../columns.ts";
 import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";
+import { degradationLoad } from "./degradation-load.ts";
 
 const LANE_PX = 84;
 /** A thinner area is hardly visible. */
@@ -43,6 +44,9 @@ const ENDED_MIN = 0.8;
 const LOSSES_PX = 20;
 /** Maximum number of bars for rungs, for overloaded parts, and for operators' actions. */
 const BARS_MAX = 3;
+
+/** A line above this share of the peak cannot be told from the line of the peak. */
+const BELOW_PEAK = 0.85;
 
 type Counts = Pick<Columns, "whole" | "reduced" | "lost"> & { readonly offered?: readonly number[] };
 
@@ -93,7 +97,10 @@ export function trafficStrips(
       lanes: [
         {
           ...lane,
-          level: { value: peak.value, texts: [msg`peak load: ${peak} a second`, msg`peak: ${peak}/s`] },
+          levels: [
+            { value: peak.value, texts: [msg`peak load: ${peak} a second`, msg`peak: ${peak}/s`] },
+            ...degradationLevel(result, steps, peak.value),
+          ],
         },
         ...enlargedLosses(own, highest),
         ...barLanes(
@@ -108,7 +115,12 @@ export function trafficStrips(
       title,
       about,
       facts,
-      lanes: [laneOf(columns, highest, ["degraded"])],
+      lanes: [
+        {
+          ...laneOf(columns, highest, ["degraded"]),
+          levels: [{ value: peak.value, texts: [msg`${peak}/s`] }],
+        },
+      ],
       figure: {
         value: lost,
         tone: columns.some((one) => one.lost) ? "lost" : "served",
@@ -116,6 +128,13 @@ export function trafficStrips(
       },
     })),
   };
+}
+
+function degradationLevel(result: Result, steps: readonly Step[], peak: number): NonNullable<Lane["levels"]> {
+  const value = degradationLoad(result, steps);
+  if (value === undefined || value > BELOW_PEAK * peak) return [];
+  const load = perSecond(constant(Number(value.toPrecision(2))));
+  return [{ value, texts: [msg`degrades above ${load}/s`] }];
 }
 
 /**
@@ -202,11 +221,11 @@ function enlargedLosses(all: readonly Column[], highest: number): Lane[] {
   )
     return [];
   return [
-    {
+    withScale({
       heightPx: LOSSES_PX,
       columns,
       labels: [{ ...span, tone: "lost", texts: [["errors, magnified"]] }],
-    },
+    }),
   ];
 }
 

@@ -18,6 +18,8 @@ export interface Timeline {
   readonly isFixed?: boolean;
 }
 
+const isSpike = ({ path }: TimelineBar): boolean => path[0] === "traffic";
+
 /** Faults move in whole steps, so that the file has round numbers. */
 const STEPS = 60;
 /** Font size of the text of a bar, and the space around it [px]. */
@@ -53,7 +55,7 @@ export class FaultBars {
     const left = percentOf(clock, fromMs);
     const right = percentOf(clock, toMs);
     const box = { left: `${left}%`, width: `${Math.max(1, right - left)}%`, top: `${lane * LANE_PX}px` };
-    return html`<button type="button" class="bar ${side}" data-bar=${place} ?disabled=${isFixed} aria-label=${says}
+    return html`<button type="button" class="bar ${side} ${isSpike(bar) ? "spike" : ""}" data-bar=${place} ?disabled=${isFixed} aria-label=${says}
       title=${isFixed ? says : `${says}. Click to change it, drag to move it.`} ${styled({ ...box, "--text-width": `${textPx}px` })}
       @pointerdown=${(event: PointerEvent) => !isFixed && this.drag(event, clock, bar, place)}
       @keydown=${(event: KeyboardEvent) => this.key(event, clock, bar, place)}><span>${text}</span><i></i></button>`;

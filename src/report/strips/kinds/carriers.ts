@@ -1,0 +1,103 @@
+import { greatest, groups, max, sort, sum } from "d3-array";
+import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
+import { partLabel } from "../../../findings/first-screen/words.ts";
+import { lasting, percent } from "../../../findings/form/cells.ts";
+import type { Incident, Result } from "../../../result/result.ts";
+import { mergedSpans, type Span } from "../../../result/span.ts";
+import { constant, maxAt, msg } from "../../../result/text/message.ts";
+import {
+  clippedRates,
+  combined,
+  lengthMs,
+  overlaps,
+  spanOf,
+  splitAt,
+  wholeRun,
+  withScale,
+} from "../columns.ts";
+import type { Fact, Label, Lane, StripSource } from "../strip.ts";
+import { faultsWith, startsOf } from "./reaction.ts";
+
+const LANE_PX = 34;
+const LANES_MAX = 3;
+/** The bandwidth of a carrier that is less busy does not matter. */
+const BUSY_MIN = 0.001;
+
+/** One strip for all carriers with a fault. Those that dropped most get a lane. */
+export const carrierStrips: StripSource = (result, faults) => {
+  const incidents = (result.incidents ?? []).filter(
+    (one) =>
+      (one.kind === "congestCarrier" || one.kind === "loseEntry") &&
+      overlaps(spanOf(result, one), wholeRun(result)),
+  );
+  const carriers = sort(
+    groups(incidents, ({ part }) => part),
+    ([carrier]) => -droppedBy(result, carrier).value,
+  );
+  if (carriers.length === 0) return [];
+  const faultsOf = (some: readonly Incident[]) => faultsWith(result, faults, (one) => some.includes(one));
+  return [
+    {
+      ...startsOf(faultsOf(incidents), []),
+      kind: "carriers",
+      title: "Carriers",
+      about: ["Utilisation of the users' network"],
+      lanes: carriers
+        .slice(0, LANES_MAX)
+        .map(([carrier, own]) => laneOf(result, carrier, own, faultsOf(own))),
+      figure: figureOf(result, incidents),
+      facts: [],
+    },
+  ];
+};
+
+const droppedBy = (result: Result, carrier: string) =>
+  maxAt(result, "series", "parts", "carriers", carrier, "dropShare");
+
+const periodsOf = (result: Result, incidents: readonly Incident[]): Span[] =>
+  mergedSpans(incidents.map((one) => spanOf(result, one))).map(({ fromMs, toMs }) => ({
+    fromMs: Math.max(fromMs, result.series.fromMs),
+    toMs: Math.min(toMs, result.clock.endedMs),
+  }));
+
+function figureOf(result: Result, incidents: readonly Incident[]): Fact {
+  const dropped = greatest(
+    incidents.map(({ part }) => droppedBy(result, part)),
+    ({ value }) => value,
+  );
+  if (dropped?.value)
+    return { value: percent(dropped), tone: "lost", what: ["of messages dropped, at worst"] };
+  const total = constant(sum(periodsOf(result, incidents), lengthMs));
+  return { value: lasting(total, 2), tone: "late", what: ["with a faulty carrier"] };
+}
+
+function laneOf(
+  result: Result,
+  carrier: string,
+  incidents: readonly Incident[],
+  faults: readonly FaultGroup[],
+): Lane {
+  const periods = (kind: string) =>
+    periodsOf(
+      result,
+      incidents.filter((one) => one.kind === kind),
+    );
+  const congested = periods("congestCarrier");
+  const outages = periods("loseEntry");
+  const { upUtilisation = [], downUtilisation = [] } = result.series.parts.carriers?.[carrier] ?? {};
+  const busy = combined([upUtilisation, downUtilisation], (values) => max(values));
+  const columns = clippedRates(result, busy, outages)
+    .flatMap((level) => splitAt(level, congested))
+    .map(({ value, ...span }) => ({
+      ...span,
+      [congested.some((one) => overlaps(one, span)) ? "late" : "served"]: Math.min(1, value),
+    }));
+  const labels: Label[] = [
+    ...congested.slice(0, 1).map((span): Label => ({ ...span, tone: "late", texts: [["congested"]] })),
+    ...outages.slice(0, 1).map((span): Label => ({ ...span, tone: "lost", texts: [["down"]] })),
+    { ...wholeRun(result), tone: "served", texts: [[{ name: partLabel(result, carrier) }]] },
+  ];
+  return withScale({ heightPx: LANE_PX, columns, outages, labels, faults }, (peak) =>
+    peak.value < BUSY_MIN ? msg`under ${percent(constant(BUSY_MIN))} busy` : msg`${percent(peak)} busy`,
+  );
+}
