@@ -1,6 +1,6 @@
 import { group } from "d3-array";
 import { scenarioValue } from "../result/resolved.ts";
-import type { Incident, Result } from "../result/result.ts";
+import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 
 /** Replicas that are further behind show old data to users, and messages that wait longer are late [ms]. */
@@ -43,7 +43,7 @@ export function setReplicasOf(result: Result): SetReplica[] {
         loseRegion: place?.in,
       };
       const outages = (result.incidents ?? [])
-        .filter(({ kind, part }: Incident) => targets[kind] === part)
+        .filter(({ kind, part }) => targets[kind] === part)
         .map(({ atMs, untilMs }) => ({ fromMs: atMs, toMs: untilMs ?? Infinity }));
       return { id, set, campus: place?.id ?? home, outages };
     });

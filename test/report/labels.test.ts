@@ -75,6 +75,7 @@ const FIGURES: Record<keyof typeof PAGES, (result: Result) => Record<string, unk
   night: (result) => ({
     Degradation: result.totals.shake.answered.degraded / result.totals.shake.offered,
     "The same night on default settings": result.reruns?.find(({ series }) => series)?.unanswered.shake,
+    Carriers: highest([result.series.parts.carriers?.["sh/mobile"]?.dropShare]),
     "Backup routes": avoidedMs(result, 1),
     "Set masking": avoidedMs(result, 2),
     "Eventual-consistency lag": walletLagMs(result),
@@ -126,11 +127,22 @@ describe.each(Object.keys(PAGES) as (keyof typeof PAGES)[])("the report of %s", 
     });
   });
 
-  test("has its causes and fixes on the first screen, or else all strips", async () => {
+  test("has its causes and fixes on the first screen, or else the large figures of all strips", async () => {
     const lines = page.locator('.top [data-line="cause"], .top [data-line="remedy"]');
-    const last = (result.cures === undefined ? page.locator(".strip") : lines).last();
+    const last = (result.cures === undefined ? page.locator(".strip-figure > b:first-child") : lines).last();
     const { y = Number.NaN, height = 0 } = (await last.boundingBox()) ?? {};
     expect(y + height).toBeLessThan(900);
+  });
+
+  test("has no tile alone in a row beside fuller rows", async () => {
+    for (const width of [1280, 1040, 390, PAPER_PX]) {
+      await resize(page, width);
+      const tops = await page.evaluate<number[]>(
+        `[...document.querySelectorAll("[data-impact]")].map((tile) => tile.offsetTop)`,
+      );
+      const isAlone = (top = 0) => tops.indexOf(top) === tops.lastIndexOf(top);
+      expect(isAlone(tops.at(-1)), `${width} px`).toBe(isAlone(tops[0]));
+    }
   });
 
   test("has no cut or overlapping label in strips and map, during any fault, on screens and on paper", async () => {

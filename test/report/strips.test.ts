@@ -62,7 +62,7 @@ test("a harm that begins with a later fault belongs to that fault", async () => 
   expect(strips.flatMap(({ facts }) => facts.flatMap((fact) => fact.faults ?? []))).toEqual([faults[1]]);
 });
 
-test("a missed goal gives its strip one of the four places, and the displaced fault annotates the traffic", () => {
+test("a missed goal gives its strip one of the five places, and the displaced fault annotates the traffic", () => {
   const failovers = [
     {
       set: "set-01",
@@ -74,12 +74,12 @@ test("a missed goal gives its strip one of the four places, and the displaced fa
     },
   ];
   const crowded = { ...night, reruns: [], failovers };
-  expect(kindsOf(crowded)).toEqual(["traffic", "routes", "masking", "lag"]);
+  expect(kindsOf(crowded)).toEqual(["traffic", "carriers", "routes", "masking", "lag"]);
   const goals = (night.goals ?? [])
     .slice(0, 1)
     .map((goal) => ({ ...goal, id: "rto", figure: "rto", isKept: false }));
   const { strips, faults } = stripsOf({ ...crowded, goals });
-  expect(strips.map(({ kind }) => kind)).toEqual(["traffic", "failover", "routes", "lag"]);
+  expect(strips.map(({ kind }) => kind)).toEqual(["traffic", "failover", "carriers", "routes", "lag"]);
   expect(strips.slice(0, 1).flatMap(faultsIn)).toContain(faults[2]);
 });
 
@@ -332,4 +332,71 @@ test("a queue's lag is not drawn after it has caught up, and it has not caught u
   expect([lateUntil(rightAt(lastMs)), laneOf(rightAt(lastMs))?.momentsMs]).toEqual([lastMs, [lastMs]]);
   expect(lagStrips(rightAt(lastMs), [])[0]?.toMs).toBeGreaterThan(lastMs);
   expect(laneOf(rightAt(lastMs - 20_000))?.momentsMs).toEqual([]);
+});
+
+test("a carrier's fault and its impact have their own strip", () => {
+  const { strips, faults } = stripsOf(night);
+  const homes = strips.filter((strip) => faultsIn(strip).some((fault) => fault === faults[0]));
+  expect(homes).toMatchObject([{ kind: "carriers", facts: [{ faults: [faults[0]] }] }]);
+});
+
+test("the traffic shows the load at which it degrades, unless a fault may be the reason", () => {
+  const loadOf = (result: Result) => stripOf(result, "traffic")?.lanes[0]?.levels?.[1]?.value;
+  // The access servers are 78 % busy at 10 million shakes a second, and degrade at 80 %.
+  expect(Number(loadOf(night)) / ((10e6 * 80) / 78)).toBeCloseTo(1, 1);
+  const incidents = (night.incidents ?? []).map((one) => ({ ...one, atMs: night.clock.fromMs }));
+  expect(loadOf({ ...night, incidents })).toBeUndefined();
+});
+
+test.each(["night", "cities", "shop"] as const)("each strip of %s has a labelled value", async (name) => {
+  const hasScale = ({ levels = [], labels }: Lane) =>
+    levels.length > 0 || labels.some(({ tone }) => tone === "late");
+  const { strips } = stripsOf(await PAGES[name]());
+  expect(strips.filter(({ lanes }) => !lanes.some(hasScale)).map(({ kind }) => kind)).toEqual([]);
+});
+
+test.each([
+  ["kind: crashReplica, set: set-00, replica: 2", "", false],
+  ["kind: crashReplica, set: set-00, replica: 2", "{id: fresh, figure: lag, max: 2s}", true],
+  ["kind: partitionReplicas, sets: all, replicas: [2]", "", true],
+])(
+  "a replica's lag is drawn if it serves reads or misses a budget: %s %s",
+  async (fault, budget, isDrawn) => {
+    const result = await resultOf(`traffic: {buy: ${steady(10)}}
+requests: {buy: {does: [write: 1]}}
+sets: {storage: {replicas: 5, write: 3, recovery: 20s}}
+faults: [{${fault}, at: 10s, for: 15s}]
+budgets: [${budget}]`);
+    const quorum = stripOf(result, "lag")?.about.filter((piece) => typeof piece !== "string");
+    expect(quorum ?? []).toMatchObject(isDrawn ? [{ value: 5 }, { value: 3 }, { value: 1 }] : []);
+  },
+);
+
+test("a queue with a budget shows its lag, although no message is late", async () => {
+  const result = await resultOf(`traffic: {buy: ${steady(5)}}
+requests: {buy: {does: [publish: mails]}}
+queues: {mails: {consumers: 1}}
+faults: [{kind: stopConsumers, queue: mails, at: 10s, for: 15s}]
+budgets: [{id: soon, figure: queueAge, queue: mails, max: 30s}]`);
+  expect(stripOf(result, "lag")?.figure.value).toMatchObject({ value: result.goals?.[0]?.value });
+  expect(kindsOf({ ...result, goals: [] })).not.toContain("lag");
+});
+
+const twoRegions = (fault: string) =>
+  resultOf(`traffic: {give: ${steady(20)}}
+regions: [{id: n, users: 50%, campuses: [a]}, {id: s, users: 50%, campuses: [b]}]
+lines: [${["main", "backup"].map((id) => `{id: ${id}, between: [n, s], bandwidth: 1Gbps, delay: 5ms}`)}]
+routes: [{id: r, between: [n, s], lines: [main, backup], holdDown: 20s}]
+sets: {count: 2, health: {maskedMax: 100%}}
+requests: {give: {home: new, does: [write: 1]}}
+faults: [{${fault}, at: 10s, for: 15s}]`);
+
+test("the sets of another region are not drawn as taking over", async () => {
+  expect(stripOf(await twoRegions("kind: setDatabaseDown, set: set-00"), "masking")?.lanes).toHaveLength(1);
+});
+
+test("a repaired line has a label until it is in use again", async () => {
+  const result = await twoRegions("kind: cutLine, line: main");
+  const toMs = result.network?.routes[0]?.switches[1]?.atMs;
+  expect(stripOf(result, "routes")?.lanes[0]?.labels.at(-1)).toMatchObject({ fromMs: 25_000, toMs });
 });

@@ -3,7 +3,7 @@ import { scenarioValue } from "../../result/resolved.ts";
 import type { Span } from "../../result/span.ts";
 import { LAG_MIN_MS } from "../set-replicas.ts";
 import { type Condition, overlaps } from "./condition.ts";
-import { isOneOfMany, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
+import { isOneOfMany, isSetFrame, type MapArrow, type MapItem, type MapNode } from "./diagram.ts";
 import { type Load, type MapFigures, wholePercentText } from "./figures.ts";
 import { BUILT_IN_DATABASE, type MapPartKind, titleOf } from "./parts.ts";
 import { placeOf } from "./places.ts";
@@ -87,14 +87,14 @@ export function appearanceOf(item: MapItem, moment?: Moment): Appearance {
     )
     .map((note, i, all) => (all[i - 1]?.number === note.number ? { ...note, number: undefined } : note));
   const states = [...new Set([...appearance.states, ...notes.flatMap(({ tone }) => STATES[tone] ?? [])])];
-  const isBrief = isOneOfMany(item);
+  const notesMax = isOneOfMany(item) ? 1 : isSetFrame(item) ? 2 : Infinity;
   const set = "part" in item ? item.part.replicasOf : undefined;
   const replicas = set && moment ? moment.figures.replicaStates(set, moment) : [];
   return {
     ...appearance,
     states,
     replicas,
-    notes: notes.filter(({ number }, i) => !isBrief || i === 0 || number),
+    notes: notes.filter(({ number }, i) => i < notesMax || number),
   };
 }
 
@@ -124,9 +124,7 @@ const withSetCounts = (conditions: readonly Condition[], sets: number): Conditio
     const { size } = new Set(
       conditions.flatMap(({ text, members = [] }) => (text === condition.text ? members : [])),
     );
-    return size > 0 && size < sets
-      ? { ...condition, text: `${condition.text} in ${size} of ${sets} sets` }
-      : condition;
+    return size > 0 && size < sets ? { ...condition, text: `fault in ${size} of ${sets} sets` } : condition;
   });
 
 function nodeAppearance(node: MapNode, moment: Moment | undefined): Appearance {
@@ -245,7 +243,7 @@ function troubleNotes({ part }: MapNode, conditions: readonly Condition[], load:
   const { lagMs = 0, leftOut = 0 } = load;
   const [mask] = all("mask");
   const isLate = lagMs >= LAG_MIN_MS[part.kind === "queue" ? "queue" : "replica"];
-  const lag = `${part.id.startsWith("sets") ? "replica lag" : "lag"} ${durationText(lagMs, 2)}`;
+  const lag = `${part.id === BUILT_IN_DATABASE ? "replica lag" : "lag"} ${durationText(lagMs, 2)}`;
   const features = [...new Set(all("rung").map(({ text }) => text))];
   const without = features.length > 1 ? `${features.length} features` : features[0];
   const servers = Math.round(leftOut);

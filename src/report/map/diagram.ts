@@ -86,6 +86,7 @@ export const isSetFrame = (item: MapItem): boolean =>
 /** Items with the same key get the same size, so that the rows of campuses and regions line up. */
 export function sizeKeyOf(item: MapItem): string {
   if ("link" in item) return item.link.id;
+  if (isSetFrame(item)) return "set frame";
   return isOneOfMany(item) || item.part.kind === "access" ? item.part.kind : `${item.part.id} ${item.shape}`;
 }
 

@@ -17,7 +17,7 @@ import type { Box, Point, Spot } from "./shapes.ts";
 import { path, rounded, type SvgElement } from "./svg.ts";
 
 /** Space above the notes of a set, and before its marks [px]. */
-const NOTES_GAP = 3;
+const NOTES_GAP = 4;
 const MARKS_GAP = 4;
 
 const pathOf = (name: string, d: string, more = {}): SvgElement => ({

@@ -21,6 +21,7 @@ const STYLES: Readonly<Record<string, Partial<Condition>>> = {
   loseRegion: { kind: "down" },
   isolateCampus: { text: "isolated" },
   cutOffCampus: { text: "cut off" },
+  crashReplica: { text: "replica down" },
   slowDatabase: { text: "slow database" },
   slowReplicas: { kind: "lag", text: "slow replicas" },
 };

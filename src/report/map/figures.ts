@@ -183,8 +183,8 @@ export class MapFigures {
       case "sets": {
         if (id !== BUILT_IN_DATABASE) return this.#ofSets([name], window);
         const load = this.#ofSets(this.setsIn(node.region), window);
-        // Several sets show their own failures, which may be those of their cells.
-        return this.setsIn().length > 1 ? { ...load, failed: undefined } : load;
+        // Several sets show their own lag, and their own failures, which may be those of their cells.
+        return this.setsIn().length > 1 ? { ...load, failed: undefined, lagMs: undefined } : load;
       }
       case "partners":
         return {

@@ -108,7 +108,14 @@ const setsOf = (result: SimulatedPlaces): MapPart[] =>
 
 const carriersOf = (result: SimulatedPlaces): MapPart[] =>
   nodesOf(result, "carrier").map(({ id, name: label, in: region }) => {
-    return { id: `carriers/${id}`, kind: "carrier", name: id.split("/").at(-1) ?? id, label, region };
+    const name = id.split("/").at(-1) ?? id;
+    return {
+      id: `carriers/${id}`,
+      kind: "carrier",
+      name,
+      label: label === name ? `carrier ${name}` : label,
+      region,
+    };
   });
 
 function accessOf(result: SimulatedPlaces, region: string): MapPart {

@@ -2,7 +2,7 @@ import { max, pairs, range, sort, sum } from "d3-array";
 import { perSecond } from "../../findings/run/count-text.ts";
 import type { Result } from "../../result/result.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
-import { constant, msg, type Sentence, type SourcedNumber } from "../../result/text/message.ts";
+import { constant, type Sentence, type SourcedNumber } from "../../result/text/message.ts";
 import { type Column, type Lane, TONES, type Tone } from "./strip.ts";
 
 /** A value for each window of `series.parts`. */
@@ -96,11 +96,11 @@ export function clippedRates(result: Result, values: Values, idle: readonly Span
 export const inTone = (levels: readonly Level[], tone: Tone): Column[] =>
   levels.map(({ fromMs, toMs, value }) => ({ fromMs, toMs, [tone]: value }));
 
+/** A rate as one piece of text, because the outline of a second piece would cover its last digit. */
+export const rateLabel = (rate: SourcedNumber): Sentence => [{ name: `${perSecond(rate).text}/s` }];
+
 /** Gives a lane its scale: a labelled line at its highest value. By default, that value is a rate. */
-export function withScale(
-  lane: Lane,
-  textOf = (peak: SourcedNumber): Sentence => msg`${perSecond(peak)}/s`,
-): Lane {
+export function withScale(lane: Lane, textOf = rateLabel): Lane {
   const value = lane.max ?? highestOf(lane.columns);
   return value > 0 ? { ...lane, levels: [{ value, texts: [textOf(constant(value))] }] } : lane;
 }

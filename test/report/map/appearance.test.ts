@@ -8,18 +8,19 @@ import { partsOfKind } from "../../../src/report/map/parts.ts";
 import { stepsOfRun } from "../../../src/report/map/playback.ts";
 import { flattened } from "../../../src/report/map/svg.ts";
 import { systemOfResult } from "../../../src/report/map/system.ts";
+import { setReplicasOf } from "../../../src/report/set-replicas.ts";
+import { campusesOfReplicas } from "../../../src/scenario/places/locations.ts";
 import { runWorld, scenarioOf } from "../../system/laws/small-night.ts";
 
 function mapOf(text: string, isSecret = false) {
-  const { result } = runWorld(
-    scenarioOf(`version: 1
+  const scenario = scenarioOf(`version: 1
 name: a map
 defaults: neutral
 run: {from: 2026-11-27 20:00, to: 50s}
 traffic: {get: {background: [{from: 0s, to: 50s, rate: 20/s}]}}
 requests: {get: {home: new, does: [call: web]}}
-${text}`),
-  );
+${text}`);
+  const { result } = runWorld(scenario);
   const system = systemOfResult(result);
   const figures = new MapFigures(result, { isSecret });
   const steps = stepsOfRun(figures, result.clock.toMs);
@@ -39,7 +40,7 @@ ${text}`),
     );
   const having = (state: string, id: string, second: number) =>
     appearances(id, second).map(({ states }) => states.includes(state));
-  return { result, system, figures, steps, notes, having };
+  return { scenario, result, system, figures, steps, appearances, notes, having };
 }
 
 const STANDBY = `regions: [{id: us, users: 100%, campuses: [a, b]}, {id: eu, users: 0%, campuses: [c]}]
@@ -149,4 +150,56 @@ actions: [{set: services.web.servers, to: 4, at: 15s}]`);
     "number",
     "undefined",
   ]);
+});
+
+const SETS = `regions: [{id: n, users: 50%, campuses: [a, b, c]}, {id: s, users: 50%, campuses: [d, e]}]
+lines: [{id: sea, between: [n, s], bandwidth: 1Gbps, delay: 5ms}]
+services: {web: {shards: sets, servers: 5, threads: 50, does: [write: 1]}}`;
+const withSets = (fault: string, storage = "") => `${SETS}
+sets: {count: 5, storage: {${storage}}}
+faults: [{${fault}, at: 15s}]`;
+
+test.each([
+  ["kind: crashReplica, set: set-01, replica: 2", "", "primary synced stopped"],
+  [
+    "kind: crashReplica, set: set-01, replica: 0",
+    "replicas: 2, write: 1, failover: {decidedBy: outside}",
+    "stopped primary",
+  ],
+  ["kind: partitionReplicas, sets: all, replicas: [1]", "", "primary behind synced"],
+  ["kind: setDatabaseDown, set: set-01", "", "stopped stopped stopped"],
+  ["kind: loseIdc, idc: c", "mode: leaderless", "synced stopped synced"],
+  ["kind: loseRegion, region: s", "placement: [0, 1, 0], regions: [0, 0, 1]", "primary synced stopped"],
+])("a set marks the state of each replica: %s", (fault, storage, states) => {
+  const { appearances } = mapOf(withSets(fault, storage));
+  const at = (second: number) => appearances("sets/set-01", second)[0]?.replicas?.join(" ");
+  expect(at(35)).toBe(states);
+  expect(at(5)).not.toMatch(/stopped|behind/);
+});
+
+test("the map has each replica in the data centre in which it is simulated", () => {
+  const { scenario, result } = mapOf(
+    withSets("kind: cutLine, line: sea", "placement: [0, 2, 1], regions: [0, 0, 1]"),
+  );
+  const homes = result.topology.nodes.filter(({ kind }) => kind === "set").map((set) => set.in);
+  expect(setReplicasOf(result).map(({ campus }) => campus)).toEqual(
+    homes.flatMap((home) => campusesOfReplicas(scenario, home)),
+  );
+});
+
+test("the fault of one set is counted on its region's database, and leaves no gap in the set before it", () => {
+  const { notes, system, steps } = mapOf(withSets("kind: setDatabaseDown, set: set-01"));
+  expect.soft(notes("sets", 20)[0]?.join()).toContain("1 of 3");
+  const heights = drawingOf(scenesOf(system, steps), 972)
+    .spots.filter(({ item }) => item?.key.startsWith("sets/"))
+    .map(({ at }) => flattened(at(0))[1]?.attributes.height);
+  expect(new Set(heights).size).toBe(1);
+});
+
+test.each([
+  ["carriers: {entries: [{id: red, wifi: 100%, cellular: 100%}]}", ["red"]],
+  ["", []],
+])("the map has the carriers that a file writes: %s", (carriers, names) => {
+  const { system } = mapOf(`services: {web: {servers: 1, threads: 9, does: [logic: 1ms]}}\n${carriers}`);
+  expect(partsOfKind(system, "carrier").map(({ name }) => name)).toEqual(names);
 });

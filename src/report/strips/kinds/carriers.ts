@@ -1,7 +1,6 @@
 import { greatest, groups, max, sort, sum } from "d3-array";
-import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts";
 import { partLabel } from "../../../findings/first-screen/words.ts";
-import { lasting, percent } from "../../../findings/form/cells.ts";
+import { lasting, percent, present } from "../../../findings/form/cells.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { constant, maxAt, msg } from "../../../result/text/message.ts";
@@ -34,17 +33,23 @@ export const carrierStrips: StripSource = (result, faults) => {
     groups(incidents, ({ part }) => part),
     ([carrier]) => -droppedBy(result, carrier).value,
   );
-  if (carriers.length === 0) return [];
+  const [first, second] = carriers.map(([carrier]) => ({ name: partLabel(result, carrier) }));
+  if (first === undefined) return [];
   const faultsOf = (some: readonly Incident[]) => faultsWith(result, faults, (one) => some.includes(one));
   return [
     {
       ...startsOf(faultsOf(incidents), []),
       kind: "carriers",
       title: "Carriers",
-      about: ["Utilisation of the users' network"],
+      about: second
+        ? ["Utilisation of the users' networks"]
+        : msg`Utilisation of the users' network: ${first}`,
       lanes: carriers
         .slice(0, LANES_MAX)
-        .map(([carrier, own]) => laneOf(result, carrier, own, faultsOf(own))),
+        .map(([carrier, own]) => ({
+          ...laneOf(result, carrier, own, second !== undefined),
+          faults: faultsOf(own),
+        })),
       figure: figureOf(result, incidents),
       facts: [],
     },
@@ -71,12 +76,7 @@ function figureOf(result: Result, incidents: readonly Incident[]): Fact {
   return { value: lasting(total, 2), tone: "late", what: ["with a faulty carrier"] };
 }
 
-function laneOf(
-  result: Result,
-  carrier: string,
-  incidents: readonly Incident[],
-  faults: readonly FaultGroup[],
-): Lane {
+function laneOf(result: Result, carrier: string, incidents: readonly Incident[], hasName: boolean): Lane {
   const periods = (kind: string) =>
     periodsOf(
       result,
@@ -92,12 +92,16 @@ function laneOf(
       ...span,
       [congested.some((one) => overlaps(one, span)) ? "late" : "served"]: Math.min(1, value),
     }));
-  const labels: Label[] = [
-    ...congested.slice(0, 1).map((span): Label => ({ ...span, tone: "late", texts: [["congested"]] })),
-    ...outages.slice(0, 1).map((span): Label => ({ ...span, tone: "lost", texts: [["down"]] })),
-    { ...wholeRun(result), tone: "served", texts: [[{ name: partLabel(result, carrier) }]] },
-  ];
-  return withScale({ heightPx: LANE_PX, columns, outages, labels, faults }, (peak) =>
+  const labels = present<Label>([
+    outages[0] && { ...outages[0], tone: "lost", texts: [["down"]] },
+    hasName && {
+      ...wholeRun(result),
+      prefers: "start",
+      tone: "served",
+      texts: [[{ name: partLabel(result, carrier) }]],
+    },
+  ]);
+  return withScale({ heightPx: LANE_PX, columns, outages, labels }, (peak) =>
     peak.value < BUSY_MIN ? msg`under ${percent(constant(BUSY_MIN))} busy` : msg`${percent(peak)} busy`,
   );
 }

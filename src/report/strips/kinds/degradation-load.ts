@@ -8,7 +8,7 @@ import { rungSpans } from "../../spans.ts";
 const GROWTH_MAX = 1.7;
 
 /**
- * The offered load at which the first feature was turned off [1/s]: the load that the system is sized for. Undefined if a fault or an
+ * The offered load in the window that turned the first feature off [1/s]: about the load that the system is sized for. Undefined if a fault or an
  * operator may be the reason, or if the traffic did not rise gradually.
  */
 export function degradationLoad(result: Result, steps: readonly Step[]): number | undefined {
@@ -30,8 +30,6 @@ export function degradationLoad(result: Result, steps: readonly Step[]): number 
   const rateUntil = (to: number) =>
     (1000 * sum(steps, (step) => sum(series.steps[step].offered.slice(to - length, to)))) /
     (length * series.stepWindowMs);
-  // The threshold lies between the window that triggered the rule and the window before it.
-  const below = rateUntil(end - length);
-  const above = rateUntil(end);
-  return above < GROWTH_MAX * below ? (below + above) / 2 : undefined;
+  const load = rateUntil(end);
+  return load < GROWTH_MAX * rateUntil(end - length) ? load : undefined;
 }

@@ -27,7 +27,7 @@ import {
   withText,
 } from "../../../result/text/message.ts";
 import { intervals, rungSpans } from "../../spans.ts";
-import { type Bars, barLanes, highestOf, lengthMs, totalOf, withScale } from "../columns.ts";
+import { type Bars, barLanes, highestOf, lengthMs, rateLabel, totalOf, withScale } from "../columns.ts";
 import type { Column, Fact, Label, Lane, Strip, Tone } from "../strip.ts";
 import { degradationLoad } from "./degradation-load.ts";
 
@@ -98,7 +98,7 @@ export function trafficStrips(
         {
           ...lane,
           levels: [
-            { value: peak.value, texts: [msg`peak load: ${peak} a second`, msg`peak: ${peak}/s`] },
+            { value: peak.value, texts: [msg`peak load: ${peak} a second`, msg`peak: ${rateLabel(peak)}`] },
             ...degradationLevel(result, steps, peak.value),
           ],
         },
@@ -118,7 +118,7 @@ export function trafficStrips(
       lanes: [
         {
           ...laneOf(columns, highest, ["degraded"]),
-          levels: [{ value: peak.value, texts: [msg`${peak}/s`] }],
+          levels: [{ value: peak.value, texts: [rateLabel(peak)] }],
         },
       ],
       figure: {
@@ -133,8 +133,8 @@ export function trafficStrips(
 function degradationLevel(result: Result, steps: readonly Step[], peak: number): NonNullable<Lane["levels"]> {
   const value = degradationLoad(result, steps);
   if (value === undefined || value > BELOW_PEAK * peak) return [];
-  const load = perSecond(constant(Number(value.toPrecision(2))));
-  return [{ value, texts: [msg`degrades above ${load}/s`] }];
+  const load = rateLabel(constant(Number(value.toPrecision(2))));
+  return [{ value, texts: [msg`degrades at ${load}`] }];
 }
 
 /**
