@@ -1,5 +1,5 @@
 import { group } from "d3-array";
-import { scenarioValue } from "../result/resolved.ts";
+import { scenarioList, scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
 
@@ -16,15 +16,15 @@ export interface SetReplica {
   readonly outages: readonly Span[];
 }
 
-/** The replicas of all sets, in order. */
+/** The replicas of all sets, in order. Their places follow `campusesOfReplicas`, which needs a whole scenario. */
 export function setReplicasOf(result: Result): SetReplica[] {
   const nodes = group(result.topology.nodes, ({ kind }) => kind);
   const idcs = nodes.get("idc") ?? [];
   const sets = nodes.get("set") ?? [];
   const replicas = group(nodes.get("replica") ?? [], (node) => node.in);
-  const regions = [...group(idcs, (node) => node.in).values()].filter((campuses) =>
-    campuses.some(({ id }) => sets.some((set) => set.in === id)),
-  );
+  const regions = scenarioList(result, "regions")
+    .filter(({ id, orders = id }) => orders === id)
+    .map(({ id }) => idcs.filter((node) => node.in === id));
   const offsetOf = (key: string, replica: number): number | undefined => {
     const offsets = scenarioValue(result, "sets", "storage", key);
     return Array.isArray(offsets) ? offsets[replica] : undefined;

@@ -400,3 +400,17 @@ test("a repaired line has a label until it is in use again", async () => {
   const toMs = result.network?.routes[0]?.switches[1]?.atMs;
   expect(stripOf(result, "routes")?.lanes[0]?.labels.at(-1)).toMatchObject({ fromMs: 25_000, toMs });
 });
+
+test("the label of a limit stays on its line, even below a high area", () => {
+  const axis = { fromMs: 0, toMs: 100 };
+  const lane: Lane = {
+    heightPx: 60,
+    columns: [{ ...axis, lost: 6 }],
+    labels: [],
+    levels: [{ value: 1, texts: [["limit"]] }],
+  };
+  const distances = shapesOf([lane], axis).map(
+    (shape) => Number(shape.levels[0]?.top) - Number(new LaneLabels(shape, axis, 320).labels[0]?.box.bottom),
+  );
+  expect(distances[0]).toBeLessThan(4);
+});

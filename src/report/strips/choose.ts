@@ -61,7 +61,7 @@ export interface RunStrips {
 interface Options {
   /** The run before a change. */
   readonly before?: Result | undefined;
-  /** Whether the latency is added in any case. Otherwise it needs slow answers, and a free place. */
+  /** Whether the latency is added in any case. Otherwise it needs slow answers, and more than one free place. */
   readonly hasLatency?: boolean;
 }
 
@@ -85,7 +85,7 @@ export function stripsOf(result: Result, { before, hasLatency = false }: Options
   const latency = latencyStrips(result).filter(
     (strip) =>
       hasLatency ||
-      (chosen.length < STRIPS_MAX &&
+      (chosen.length < STRIPS_MAX - 1 &&
         (missedGoalsIn(result, strip) > 0 || harms.some(({ kind }) => kind === "slow"))),
   );
   const untilMs =

@@ -74,8 +74,7 @@ export class LaneLabels {
     const badges = faults.map((fault) => ({ fault, box: this.placeBadge(fault) }));
     for (const label of labels)
       if (label.fromMs <= axis.toMs && label.toMs >= axis.fromMs) this.placeLabel(label);
-    for (const [i, { texts }] of levels.entries())
-      this.placeLabel({ ...axis, texts, prefers: "end" }, shape.levels[i]);
+    for (const [i, { top }] of shape.levels.entries()) this.placeLevel(levels[i]?.texts ?? [], top);
     for (const { fault, box } of badges)
       if (box === undefined || !this.placeFaultText(fault, box)) this.margin.push({ fault });
   }
@@ -147,8 +146,24 @@ export class LaneLabels {
     return false;
   }
 
-  /** @param level the dashed line that the label names */
-  private placeLabel(label: Label, level?: Box): void {
+  /** The label of a dashed line stays on that line. It covers an area only if it has no other place. */
+  private placeLevel(texts: readonly Sentence[], linePx: number): void {
+    const label: Label = { ...this.axis, texts, prefers: "end" };
+    const bottom = linePx - LIFT_PX;
+    for (const areas of [this.shape.areas, []])
+      for (const text of texts) {
+        const box = this.take(this.sidesNear(label, this.widthOf(plainText(text), false)), (sides) => {
+          const place = { ...sides, top: bottom - LINE_PX, bottom };
+          return areas.some((area) => intersects(place, area)) ? undefined : place;
+        });
+        if (box === undefined) continue;
+        this.labels.push({ box, text, tone: undefined, isInside: false });
+        return;
+      }
+    this.margin.push({ label });
+  }
+
+  private placeLabel(label: Label): void {
     const { texts, tone } = label;
     for (const areaPx of tone === undefined ? [0] : [...AREAS_PX, 0])
       for (const text of texts) {
@@ -158,7 +173,7 @@ export class LaneLabels {
         const places =
           isInside && this.shape.lane.isBar ? near.filter((sides) => this.isWithin(sides, label)) : near;
         const box = this.take(places, (sides) =>
-          isInside ? this.boxInside(sides, tone, areaPx) : this.boxAbove(sides, tone, level),
+          isInside ? this.boxInside(sides, tone, areaPx) : this.boxAbove(sides, tone),
         );
         if (box === undefined) continue;
         this.labels.push({ box, text, tone, isInside });
@@ -189,12 +204,12 @@ export class LaneLabels {
   }
 
   /** Just above the areas. A red label may stand within the frame of an outage. */
-  private boxAbove(sides: Pick<Box, "left" | "right">, tone: Tone | undefined, level?: Box): Box {
+  private boxAbove(sides: Pick<Box, "left" | "right">, tone: Tone | undefined): Box {
     const { areas, outages, moments, bottom: base } = this.shape;
     const frame = outages.find(
       ({ left, right }) => tone === "lost" && left <= sides.left && sides.right <= right,
     );
-    const below = [...areas, ...outages, ...moments, ...(level ? [level] : [])].filter(
+    const below = [...areas, ...outages, ...moments].filter(
       (box) => box !== frame && sharesColumns(sides, box),
     );
     const floor = min(below, ({ top }) => top) ?? base;

@@ -158,3 +158,13 @@ test("a rehearsal's numbers stand beside their own labels, and its map has the s
   expect(value.right).toBeGreaterThan(value.left);
   expect(3 * (value.left - label.right)).toBeLessThan(next.left - value.right);
 });
+
+test("a spike of traffic does not have the colour of a fault", async () => {
+  const text = WITH_FAULT.replace("rate: 4/s}", "rate: 4/s}, {from: 1min, to: 2min, rate: 2/s}");
+  const page = await openLink("system", text);
+  await eventually(() => page.locator("#faults .bar").count()).toBe(2);
+  const colours = await page.evaluate<string[]>(
+    `[...document.querySelectorAll("#faults .bar")].map((bar) => getComputedStyle(bar).backgroundColor)`,
+  );
+  expect(colours[0]).not.toBe(colours[1]);
+});

@@ -44,12 +44,10 @@ export const carrierStrips: StripSource = (result, faults) => {
       about: second
         ? ["Utilisation of the users' networks"]
         : msg`Utilisation of the users' network: ${first}`,
-      lanes: carriers
-        .slice(0, LANES_MAX)
-        .map(([carrier, own]) => ({
-          ...laneOf(result, carrier, own, second !== undefined),
-          faults: faultsOf(own),
-        })),
+      lanes: carriers.slice(0, LANES_MAX).map(([carrier, own]) => ({
+        ...laneOf(result, carrier, own, second !== undefined),
+        faults: faultsOf(own),
+      })),
       figure: figureOf(result, incidents),
       facts: [],
     },
@@ -71,7 +69,7 @@ function figureOf(result: Result, incidents: readonly Incident[]): Fact {
     ({ value }) => value,
   );
   if (dropped?.value)
-    return { value: percent(dropped), tone: "lost", what: ["of messages dropped, at worst"] };
+    return { value: percent(dropped), tone: "lost", what: ["of its traffic dropped, at worst"] };
   const total = constant(sum(periodsOf(result, incidents), lengthMs));
   return { value: lasting(total, 2), tone: "late", what: ["with a faulty carrier"] };
 }

@@ -177,7 +177,7 @@ function holdDownLabels({ clock }: Result, used: readonly Span[], cuts: readonly
     .map(({ toMs: fromMs }): Label => {
       const next = [...used, ...cuts].filter(({ toMs }) => toMs > fromMs);
       const toMs = Math.min(clock.toMs, ...next.map((span) => span.fromMs));
-      return { fromMs, toMs, texts: [["waits: holdDown"]] };
+      return { fromMs, toMs, texts: [["waits for holdDown"]] };
     })
     .filter((label) => lengthMs(label) >= HOLD_DOWN_MIN_MS)
     .slice(0, 1);
