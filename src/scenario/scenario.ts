@@ -108,7 +108,7 @@ export function scenarioSchema(custom: CustomNames = NO_NAMES) {
 export type AnyScenario = Scenario | LabScenario;
 /** An architecture with `extends`, --set and defaults applied. Only optional keys may be missing. */
 export type Scenario = z.output<ReturnType<typeof architectureSchema>> & {
-  /** Important keys that the file omits, if the scenario defines requests. */
+  /** Important keys that the file omits. */
   readonly silent?: readonly string[];
   /** The order of the maps whose keys the file names, if any has several keys. */
   readonly keyOrder?: KeyOrder;

@@ -201,7 +201,7 @@ function survivalOf(
   const open = readings.filter((one) => one.doubt !== undefined);
   const goals = [...new Set((missed.length > 0 ? missed : open).map(({ id }) => id))];
   const judgement = (): Pick<Survival, "state" | "why"> => {
-    const ifBroken = `if the failure lasts ${durationText(timing.forMs)}`;
+    const ifBroken = `during a failure of ${durationText(timing.forMs)}`;
     if (missed.length > 0) return { state: "missed", why: `${budgetsAreText(goals)} missed ${ifBroken}` };
     if (lost > 0) return { state: "missed", why: `${wholeText(lost)} messages are lost ${ifBroken}` };
     const overload =

@@ -51,7 +51,7 @@ export function failureFindings(row: ShownRow): string[] {
 
 /** The number of errors, their end, and the system's reaction; empty if there is none of these. */
 export function errorsText(row: FailureRow): string {
-  const reactions = reactionsText(row.id, row.reactions);
+  const reactions = reactionsText(row.reactions);
   const end = endText(row);
   const amount = `${failureCountText(row.lostRequests)} error${row.lostRequests === 1 ? "" : "s"}`;
   const errors = row.lostRequests > 0 ? [amount, end && `which ${end}`] : [end && `the impact ${end}`];
@@ -101,5 +101,5 @@ export function responsesText({ steps }: FailureRow): string {
 function equivalentsText(row: ShownRow): string {
   const equals = row.equals.flatMap((other) => (other.group === row.group ? other.like : other.id));
   const all = [...row.like.filter((part) => part !== row.part), ...equals];
-  return all.length === 0 ? "" : `The same applies to ${listText(all, 5)}.`;
+  return all.length === 0 ? "" : `Equivalent components: ${listText(all, 5)}.`;
 }

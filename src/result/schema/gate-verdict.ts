@@ -1,6 +1,6 @@
 import { z } from "zod";
 import { FAILURE_VERDICTS } from "../ask/failure-verdicts.ts";
-import { REACTIONS } from "../ask/failures.ts";
+import { reactionSchema } from "../ask/failures.ts";
 import { listText } from "../text/listed.ts";
 import { type BudgetVerdict, VERDICTS } from "../text/verdict-table.ts";
 import { assumesSchema } from "./verdict-assumption.ts";
@@ -26,7 +26,7 @@ export const gateVerdictSchema = z.strictObject({
   /** The most writes and messages that a run lost, or left stuck in a queue. */
   lostRecords: z.number().nullable(),
   /** Of the worst run: how the system reacted, and the keys that govern the failure but that the file does not set. Absent if there are none. */
-  reactions: z.array(z.strictObject({ kind: z.enum(REACTIONS), afterMs: z.number() })).optional(),
+  reactions: z.array(reactionSchema).optional(),
   omitted: z.array(z.string()).optional(),
   /** The file's entry in `accept`. It is not needed if all runs meet the rule. */
   accepted: z

@@ -10,7 +10,7 @@ interface OutcomeWords {
 export const FAILURE_OUTCOMES: Readonly<Record<FailureVerdict, OutcomeWords>> = {
   "stays down": { heading: "No recovery", meaning: "the outage continues after the component is back" },
   "loses data": { heading: "Data loss", meaning: "accepted writes or messages are lost permanently" },
-  spreads: { heading: "Cascading failure", meaning: "requests that do not need the component fail, too" },
+  spreads: { heading: "Cascading failure", meaning: "errors spread to other request types, sets or regions" },
   "spare fails": {
     heading: "Redundancy fails",
     meaning: "the remaining components or the fallback do not cope",

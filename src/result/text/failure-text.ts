@@ -30,21 +30,14 @@ const REACTION_CLAUSES: Readonly<Record<Reaction["kind"], string>> = {
   scaled: "autoscaling began",
 };
 
-/** For these groups of failures, it is known what health checks remove. */
-const MASKING_CLAUSES: Readonly<Record<string, string>> = {
-  server: "health checks removed the server",
-  service: "health checks removed a server",
-  set: "the set was masked",
-  leader: "the set was masked",
-};
+const MASKING_CLAUSES = { server: "health checks removed a server", set: "a set was masked" };
 
-/** How the system reacted to the failure with this id: "health checks removed the server after 29 s". Empty if it did not react. */
-export function reactionsText(id: string, reactions: readonly Reaction[]): string {
-  const [group = ""] = id.split("/");
-  const clauses = reactions.map(({ kind, afterMs }) => {
-    const clause = (kind === "masked" && MASKING_CLAUSES[group]) || REACTION_CLAUSES[kind];
-    return `${clause} after ${roundedSecondsText(afterMs)}`;
-  });
+/** How the system reacted to a failure: "health checks removed a server after 29 s". Empty if it did not react. */
+export function reactionsText(reactions: readonly Reaction[]): string {
+  const clauses = reactions.map(
+    ({ kind, of, afterMs }) =>
+      `${of ? MASKING_CLAUSES[of] : REACTION_CLAUSES[kind]} after ${roundedSecondsText(afterMs)}`,
+  );
   return listText(clauses, clauses.length);
 }
 

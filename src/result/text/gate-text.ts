@@ -52,13 +52,13 @@ function sizeText({ loss, lostRecords, accepted }: GateVerdict): string {
 
 /** What happened in the worst run of a failure. The size follows here only if all runs tolerated the failure. */
 function outcomeText(judged: GateVerdict): string {
-  const { id, rule, verdict, outcome, misses, reactions = [] } = judged;
+  const { rule, verdict, outcome, misses, reactions = [] } = judged;
   if (outcome === null) return "Not tested.";
   const { heading, meaning } = FAILURE_OUTCOMES[outcome];
   const size = misses === 0 ? sizeText(judged) : "";
   const sizeNote = size === "" ? "" : ` (${size})`;
   if (verdict === "pass" && outcome === "short gap" && size !== "")
-    return `${heading}: ${[size, reactionsText(id, reactions)].filter(Boolean).join("; ")}.`;
+    return `${heading}: ${[size, reactionsText(reactions)].filter(Boolean).join("; ")}.`;
   const hasLastingErrors = outcome === "no spare" || outcome === "spare fails";
   if (verdict !== "pass" || isAccepted(judged) || !hasLastingErrors)
     return `${heading}: ${meaning}${sizeNote}.`;

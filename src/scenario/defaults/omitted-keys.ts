@@ -8,6 +8,7 @@ import type { Scenario } from "../scenario.ts";
 import { kindsOfWork } from "../services/work.ts";
 import { hasOnlyCustomRequests } from "../steps.ts";
 import { share } from "../units/unit.ts";
+import { keysOfImplied } from "./implied-components.ts";
 
 /** Keys whose defaults can decide a verdict, so that verdicts name them if the file omits them. */
 const OF_USERS = ["client.retries", "client.timeout", "run.drain"];
@@ -20,7 +21,9 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   const isOmitted = (key: string) => !isWritten(nodeAt(tree, key.split(".")));
   const isParted = activeFaults(scenario).some(({ kind }) => kind === "partitionReplicas");
   const ofReplicas = isParted && isOmitted(DECIDED_BY) ? [DECIDED_BY] : [];
-  if (requests === undefined) return ofReplicas.length === 0 ? scenario : { ...scenario, silent: ofReplicas };
+  const ofComponents = [...ofReplicas, ...keysOfImplied(scenario, isOmitted)];
+  if (requests === undefined)
+    return ofComponents.length === 0 ? scenario : { ...scenario, silent: ofComponents };
   const ofServices = Object.keys(services).flatMap((name) =>
     OF_SERVICE.map((key) => `services.${name}.${key}`),
   );
@@ -38,7 +41,7 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   // A scenario that describes a cache, but not its hit rate, gets that of the 2015 gala.
   const hasCache = scenario.defaults === "neutral" && sets.cache.hit > 0;
   const ofCache = hasCache && readsFromSets(scenario) ? ["sets.cache.hit"] : [];
-  const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofStarts, ...ofCache, ...ofReplicas].filter(
+  const silent = [...OF_USERS, ...ofClients, ...ofServices, ...ofStarts, ...ofCache, ...ofComponents].filter(
     isOmitted,
   );
   if (scenario.defaults !== "neutral" || !isOmitted("network.callTimeout")) return { ...scenario, silent };

@@ -1,8 +1,6 @@
 import { isOfDatabase } from "../../result/service-key.ts";
-import { NEUTRAL } from "../defaults/defaults.ts";
-import { hasNeutralBandwidth } from "../defaults/neutral-bandwidth.ts";
+import { DESCRIBED_BY, isImplied } from "../defaults/implied-components.ts";
 import { meanMs } from "../flow/times.ts";
-import { idcIds } from "../names.ts";
 import type { DatabaseSpec } from "../parts/databases.ts";
 import { queuesByName } from "../parts/queues.ts";
 import { usesCarriers } from "../parts/traffic.ts";
@@ -83,7 +81,7 @@ export function likenessOfRegion(scenario: Scenario, region: number): string {
 function describesCampuses(scenario: Scenario): boolean {
   const { services = {}, databases = {}, queues } = scenario;
   return (
-    idcIds(scenario).join() !== NEUTRAL.regions.flatMap(({ campuses }) => campuses).join() ||
+    !isImplied(scenario, DESCRIBED_BY.campuses) ||
     Object.values(databases).some(({ replicas }) => replicas.length > 0) ||
     Object.values(services).some(
       (service) =>
@@ -158,8 +156,7 @@ const lineParts = ({ lines, routes }: Scenario): Part[] =>
 function carrierParts(scenario: Scenario): Part[] {
   if (!usesCarriers(scenario)) return [];
   const { regions, carriers, access } = scenario;
-  const namesOf = ({ entries }: { entries: readonly { id: string }[] }) => entries.map(({ id }) => id).join();
-  const isAssumed = namesOf(carriers) === namesOf(NEUTRAL.carriers) && hasNeutralBandwidth(carriers);
+  const isAssumed = isImplied(scenario, DESCRIBED_BY.carriers);
   return regions.flatMap(({ id: region, users }, number) =>
     carriers.entries.map(({ id: carrier }) => ({
       group: "carrier",

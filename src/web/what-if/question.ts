@@ -45,7 +45,7 @@ export function changedScenario(
 
 function changedTree(resolved: ScenarioValues, overrides: readonly string[]) {
   const tree = locatedAt(writtenScenario(resolved), { file: FILE });
-  const { node, problems } = withOverrides(tree, overrides, schemaOf(tree));
+  const { node, problems } = withOverrides(withDefaults(tree, schemaOf(tree)), overrides, schemaOf(tree));
   return { node: withDefaults(node, schemaOf(node)), problems };
 }
 

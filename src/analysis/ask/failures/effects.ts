@@ -1,4 +1,4 @@
-import { max, range, rollups, sum } from "d3-array";
+import { groups, max, range, sum } from "d3-array";
 import { BAR_MS, type FailureRow, judgedGoals } from "../../../result/ask/failures.ts";
 import { unansweredRequests } from "../../../result/derived/unanswered.ts";
 import { isOfPromotion } from "../../../result/parts/needs.ts";
@@ -208,17 +208,16 @@ const REACTION_OF: Readonly<Partial<Record<TimelineEvent["kind"], Effects["react
 function reactionsOf(result: Result, usual: Result, { fromMs, toMs }: Span): Effects["reactions"] {
   const keyOf = ({ kind, part, rung }: TimelineEvent) => `${kind} ${part} ${rung}`;
   const anyway = new Set(usual.timeline.filter(({ atMs }) => atMs < toMs).map(keyOf));
-  const all = result.timeline.flatMap((event) => {
+  const all = result.timeline.flatMap((event): Effects["reactions"][number] | [] => {
     const kind = REACTION_OF[event.kind];
     const atMs = kind === "failover" ? (event.untilMs ?? event.atMs) : event.atMs;
     const isReaction = event.state !== "back" && event.to !== null && !anyway.has(keyOf(event));
-    return kind !== undefined && isReaction && atMs >= fromMs && atMs < toMs
-      ? { kind, afterMs: atMs - fromMs }
-      : [];
+    if (kind === undefined || !isReaction || atMs < fromMs || atMs >= toMs) return [];
+    const of = Object.hasOwn(result.series.parts.sets ?? {}, event.part) ? "set" : "server";
+    return { kind, ...(kind === "masked" && { of }), afterMs: Math.round(atMs - fromMs) };
   });
-  return rollups(
+  return groups(
     all.sort((a, b) => a.afterMs - b.afterMs),
-    ([first]) => Math.round(first?.afterMs ?? 0),
-    ({ kind }) => kind,
-  ).map(([kind, afterMs]) => ({ kind, afterMs }));
+    ({ kind, of }) => `${kind} ${of}`,
+  ).flatMap(([, same]) => same.slice(0, 1));
 }

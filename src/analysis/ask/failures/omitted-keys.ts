@@ -2,6 +2,7 @@ import { instancesHit, instancesOf } from "../../../scenario/databases/instances
 import { queuesByName } from "../../../scenario/parts/queues.ts";
 import { campusesTakenBy } from "../../../scenario/places/locations.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
+import { isInCells } from "../../../scenario/services/shards.ts";
 import { callsOfAccess, callsOfService } from "../../../scenario/services/work.ts";
 import { homesInUse, partsInUse } from "../../../scenario/tested/parts-in-use.ts";
 import { NO_LIMIT } from "../../../scenario/units/unit.ts";
@@ -65,9 +66,11 @@ function failoversOf(scenario: Scenario): string[] {
   const isLost = (campus: string) => lost.includes(campus);
   const losesUsers =
     regions.length > 1 && regions.some(({ users, campuses }) => users > 0 && campuses.every(isLost));
+  // Services do not follow their set, so moving it only prolongs their outage.
+  const canMoveSets = sets.elsewhere === NO_LIMIT && !Object.values(scenario.services ?? {}).some(isInCells);
   return [
     ...keyIf(losesUsers && access.elsewhere === NO_LIMIT, "access.elsewhere"),
-    ...keyIf(sets.elsewhere === NO_LIMIT && homesInUse(partsInUse(scenario)).some(isLost), "sets.elsewhere"),
+    ...keyIf(canMoveSets && homesInUse(partsInUse(scenario)).some(isLost), "sets.elsewhere"),
     ...Object.entries(databases).flatMap(([name, database]) => {
       const { replicas, failover, ackTimeout } = database;
       const hit = [

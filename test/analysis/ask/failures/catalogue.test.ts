@@ -100,3 +100,16 @@ test.each([
   [[0, 0, 1, 0, 0], 15_000],
   [[1, 0, 0, 1, 1], null],
 ])("the losses %j end at %j ms", (bars, endMs) => expect(lossesEndMs(bars)).toBe(endMs));
+
+test.each([
+  ["leader", "sets.storage.replicas=3"],
+  ["replica", "sets.storage.write=2"],
+  ["broker", "queues.mails.brokers.failover=10s"],
+  ["carrier", "carriers.uplink.bandwidth=100Gbps"],
+  ["campus", "regions=[{id: main, users: 100%, campuses: [main-1, main-2, main-3]}]"],
+])("a survey tries a %s that the file writes with default values", (group, override) => {
+  const groupsWith = (...set: string[]) =>
+    surveyedFailures(allFailures(shop(["services.stock.does=[write: 1]", ...set]))).map((one) => one.group);
+  expect(groupsWith()).not.toContain(group);
+  expect(groupsWith(override)).toContain(group);
+});

@@ -25,7 +25,7 @@ const DOWN: GateRun = {
   loss: 0.03,
   lostRecords: 0,
   isMet: true,
-  reactions: [{ kind: "masked", afterMs: 9000 }],
+  reactions: [{ kind: "masked", of: "server", afterMs: 9000 }],
   replay: "npx --no-install hongbao run shop.yaml --seed=1/2",
 };
 
@@ -75,7 +75,7 @@ test("the terminal lists the failures by rule, the worst first, and ends with th
     Must be survived: all budgets must be met again within 30 s, even if the
     component is not repaired.
       passed  One of 4 servers of web is down          id: server/web/down
-              Brief errors: error rate 3 %; health checks removed the server after
+              Brief errors: error rate 3 %; health checks removed a server after
               9 s.
 
     Reproduce partner/bank/hangs, and search for fixes:
