@@ -21,8 +21,8 @@ export interface QueueBehind {
 export const stepsBehind = (budget: Budget, { world }: ObservedRun): number[] =>
   stepNumbers("step" in budget ? [budget.step] : countsRequests(budget) ? budget.steps : [], world);
 
-/** The queue whose messages a budget limits. A database may have the same name. */
-function limitedQueue(budget: Budget): string | undefined {
+/** The queue whose messages a budget limits; "" if there is none. A database may have the same name. */
+export function limitedQueue(budget: Budget): string {
   switch (budget.figure) {
     case "queueAge":
       return budget.queue;
@@ -31,9 +31,9 @@ function limitedQueue(budget: Budget): string | undefined {
     case "wrongRecords":
       return budget.of;
     case "count":
-      return queueOfCount(budget.of);
+      return queueOfCount(budget.of) ?? "";
     default:
-      return "book" in budget ? budget.book : undefined;
+      return "book" in budget ? budget.book : "";
   }
 }
 

@@ -1,4 +1,5 @@
 /** Whether a system goes on while a part stays broken. The gate, the survey, limits and orders all ask here. */
+
 import { greatest, max, mean } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import { GOAL_STATES, NOTABLE_LOSS } from "../../result/ask/failures.ts";
@@ -9,7 +10,7 @@ import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { budgetsAreText, undecidedBudgetsText } from "../../result/text/failure-text.ts";
 import { isBeyondLimit, isMissed, verdictOn } from "../../run/budgets.ts";
-import { queueBehind } from "../../run/settling/waits.ts";
+import { limitedQueue } from "../../run/queues-behind.ts";
 import { isOnLostWrites } from "../../scenario/budgets/lost-writes.ts";
 import type { Budget, Scenario } from "../../scenario/scenario.ts";
 import { reportedSteps } from "../../scenario/steps.ts";
@@ -126,7 +127,7 @@ async function follow(runs: Runs, experiment: LastingExperiment, depth: Depth): 
   );
   const wantsMore = own.some(({ goal, goesOn, doubt, isGrowing, isThin }) => {
     if (depth === "screen") return goesOn && doubt !== undefined && !isBeyondFile;
-    const mayGrow = isGrowing || isNearlyFull(run.result, queueBehind(goal), experiment.judged);
+    const mayGrow = isGrowing || isNearlyFull(run.result, limitedQueue(goal), experiment.judged);
     return goesOn && (doubt !== undefined || mayGrow || (isThin && depth === "gate"));
   });
   const longer = found.state !== "missed" && wantsMore ? experiment.longer() : undefined;
@@ -209,7 +210,7 @@ function survivalOf(
     if (overload !== undefined) return { state: "overloaded", why: overload };
     return { state: open.length > 0 ? "undecided" : "met", why: open[0]?.doubt };
   };
-  const watched = experiment.goals.map(({ goal }) => queueBehind(goal));
+  const watched = experiment.goals.map(({ goal }) => limitedQueue(goal));
   return {
     ...judgement(),
     goals,

@@ -1,3 +1,4 @@
+import { endMsOf } from "../derived/end-of-fault.ts";
 import { windowsWithLosses } from "../derived/loss-windows.ts";
 import type { Result } from "../result.ts";
 
@@ -10,9 +11,9 @@ interface Span {
 function disturbedSpans(result: Result): Span[] {
   const endMs = result.clock.endedMs;
   const trouble = windowsWithLosses(result).map(({ atMs, toMs }) => ({ fromMs: atMs, toMs }));
-  return result.timeline.flatMap(({ kind, atMs, untilMs }) => {
+  return result.timeline.flatMap(({ kind, part, atMs, untilMs }) => {
     if (kind !== "fault") return [];
-    let toMs = Math.min(untilMs ?? endMs, endMs);
+    let toMs = Math.min(endMsOf(result, { part, atMs, untilMs }) ?? endMs, endMs);
     for (const losses of trouble)
       if (losses.fromMs <= toMs && losses.toMs > atMs) toMs = Math.max(toMs, losses.toMs);
     return [{ fromMs: atMs, toMs }];

@@ -64,3 +64,21 @@ export const withBadSamples = (
 
 export const withLevel = (figure: Figure, worst: (level: number) => number): Figure =>
   withSlices(figure, (seen) => (seen.kind === "level" ? { ...seen, value: worst(seen.value ?? 0) } : seen));
+
+/** A share, rate or quantile in which some of the good requests are errors instead. */
+export function withErrors(budget: Budget, figure: Figure, errorsIn: (slice: Span) => number): Figure {
+  if (budget.figure === "latency") {
+    // Samples can only be added, so it takes more of them to reach the same share.
+    return withBadSamples(budget, figure, (slice, samples) => {
+      const errors = errorsIn(slice);
+      return Math.ceil((errors * samples) / Math.max(1, samples - errors));
+    });
+  }
+  return withSlices(figure, (seen, slice) => {
+    if (seen.kind !== "ratio") return seen;
+    const errors = errorsIn(slice);
+    const part =
+      figure.better === "more" ? Math.max(0, seen.part - errors) : Math.min(seen.whole, seen.part + errors);
+    return { ...seen, part };
+  });
+}

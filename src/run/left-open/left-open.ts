@@ -61,7 +61,7 @@ const DOUBTS: { readonly [Name in Budget["figure"]]: Row<BudgetOn<Name>> } = {
   staleReads: "it describes the reads that were answered",
   staleAge: "it describes the reads that were answered",
   lapsed: "it describes the answers",
-  count: [exposedWrites],
+  count: [stoppedQueue, exposedWrites],
   timeToMask: "a mask that never came leaves no value",
   soldOut: "a stock that never sold out leaves no value",
 };

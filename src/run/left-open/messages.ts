@@ -1,4 +1,5 @@
 /** Doubts about messages. Those that a healthy queue is handling when the run ends are neither missing nor wrong. */
+
 import { max, mean, sum } from "d3-array";
 import { lastPartWindow } from "../../result/derived/last-window.ts";
 import { significantCount } from "../../result/derived/significance.ts";
@@ -9,7 +10,7 @@ import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { withMore } from "../../stats/log-bins.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { stoppedBooks, unwrittenIn } from "../observe/stopped-queues.ts";
-import { queueBehind } from "../settling/waits.ts";
+import { limitedQueue } from "../queues-behind.ts";
 import { reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
 
 /** Maximum number of windows at the end of a run that show how fast consumers are. */
@@ -19,7 +20,7 @@ const STOPPED_MIN = 10;
 
 /** The queue of a budget when the run ends. Of the messages that have not arrived, `missing` are overdue and `waiting` are not. */
 function queueOf(budget: Budget, { world, result }: ObservedRun) {
-  const name = budget.figure === "ledgerError" ? "wallet" : queueBehind(budget);
+  const name = budget.figure === "ledgerError" ? "wallet" : limitedQueue(budget);
   const { owed = 0, written = 0, missing = 0, rightAgainAtMs = 0 } = result.books?.[name] ?? {};
   const series = result.series.parts.queues?.[name] ?? {};
   const books = world.idcs

@@ -1,11 +1,12 @@
 /** Doubts about requests that wait for `confirms`. Their wait is computed in advance, from the path to the brokers. */
+
 import { max, sum } from "d3-array";
 import { significantCount } from "../../result/derived/significance.ts";
 import { countText } from "../../result/number-text.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
-import { type Source, withBadSamples } from "./doubt.ts";
+import { type Source, withBadSamples, withErrors } from "./doubt.ts";
 
 /** Below this share of a queue's messages, it is enough to count each as a bad request. */
 const FEW = 0.01;
@@ -28,7 +29,10 @@ export const unfeltWaits: Source = (budget, figure, { world, result }) => {
         ? ["a busy or lossy line", "try more bandwidth or smaller messages"]
         : ["space in the queue", "set `whenFull: refuse`"];
     const isFew = count < FEW * sum(own, ({ centre }) => centre.claims);
-    const worst = withBadSamples(budget, figure, () => count);
+    const worst =
+      budget.figure === "goodput"
+        ? withErrors(budget, figure, () => count * result.scale.k)
+        : withBadSamples(budget, figure, () => count);
     if (isFew && isKeptWell(budget, worst)) continue;
     return {
       why: `${countText(significantCount(count * result.scale.k, result.scale.k))} ${name} messages waited for ${cause}, and the simulation does not add this wait to the requests that wait for \`confirms\`: ${help}`,

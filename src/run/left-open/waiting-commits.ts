@@ -1,6 +1,6 @@
 /** Doubts about commits of sets that need a replica in another region. The simulation does not let them wait for the line's bandwidth. */
+
 import { max, range, sum } from "d3-array";
-import type { Figure } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import { mergedSpans, type Span } from "../../result/span.ts";
 import { countsAllLostWrites } from "../../scenario/budgets/lost-writes.ts";
@@ -11,7 +11,7 @@ import { isKeptWell } from "../budgets.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import { outcomesIn } from "../observe/request-outcomes.ts";
 import { partsBehind, SETS } from "../parts-behind.ts";
-import { type BudgetOn, reachesEnd, type Source, withBadSamples, withLevel, withSlices } from "./doubt.ts";
+import { type BudgetOn, reachesEnd, type Source, withErrors, withLevel } from "./doubt.ts";
 import { requestsBehind } from "./requests-behind.ts";
 
 /** Stalls of less than this share of a period do not move a metric that counts no requests. */
@@ -105,23 +105,5 @@ function requestsDuring(
       const window = { fromMs, toMs: fromMs + STEP_WINDOW_MS };
       return (outcomesIn(counts, steps, window).offered * overlapMs(span, window)) / STEP_WINDOW_MS;
     });
-  });
-}
-
-/** A share, rate or quantile in which some of the good requests are errors instead. */
-function withErrors(budget: Budget, figure: Figure, errorsIn: (slice: Span) => number): Figure {
-  if (budget.figure === "latency") {
-    // Samples can only be added, so it takes more of them to reach the same share.
-    return withBadSamples(budget, figure, (slice, samples) => {
-      const errors = errorsIn(slice);
-      return Math.ceil((errors * samples) / Math.max(1, samples - errors));
-    });
-  }
-  return withSlices(figure, (seen, slice) => {
-    if (seen.kind !== "ratio") return seen;
-    const errors = errorsIn(slice);
-    const part =
-      figure.better === "more" ? Math.max(0, seen.part - errors) : Math.min(seen.whole, seen.part + errors);
-    return { ...seen, part };
   });
 }

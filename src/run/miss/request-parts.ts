@@ -12,6 +12,7 @@ import type { Scenario } from "../../scenario/scenario.ts";
 import { namesOf } from "../../scenario/steps.ts";
 import type { ObservedRun } from "../observe/observed.ts";
 import type { LatencyBudget } from "../observe/unanswered.ts";
+import { partsBehind, SETS } from "../parts-behind.ts";
 import { isOfLatency, type ShareBudget } from "./request-budget.ts";
 
 /** A share that is most of a miss. */
@@ -74,6 +75,8 @@ export function fullPartsIn(
   const { scenario } = world.params;
   const windows = windowsIn(result, period);
   const dependsOn = dependenceOf(budget, scenario);
+  const behind = partsBehind(budget, scenario);
+  const needsSets = behind === "all" || behind.has(SETS);
   const placeOf = new Map(result.topology.nodes.map((node) => [node.id, node.in]));
   const loads = partLoads(result).flatMap((load) => {
     const { kind, part } = load;
@@ -82,6 +85,7 @@ export function fullPartsIn(
     const region = scenario.regions.find(({ id }) => id === place)?.id;
     const isOnTheWay =
       kind.mayLag === undefined &&
+      (needsSets || !["sets", "items"].includes(kind.family)) &&
       calledIn(load).every((name) => dependsOn(name).isCalled) &&
       !(isAtEdge && regions?.includes(region ?? "") === false);
     if (!isOnTheWay) return [];

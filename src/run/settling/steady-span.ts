@@ -37,8 +37,11 @@ export function steadySpan(
     return ownNames.length === 0 || ownNames.some((name) => met.has(name));
   };
   const happened = timeline
-    .filter(({ kind, part }) => !HARMLESS.includes(kind) && isMet(part))
-    .flatMap(({ atMs, untilMs }) => [atMs, untilMs ?? atMs]);
+    .filter(({ kind, part, atMs }) => atMs < toMs && !HARMLESS.includes(kind) && isMet(part))
+    // A reaction that ends during the drain would have lasted under traffic. A fault or action ends at its planned time.
+    .map(({ kind, atMs, untilMs }) =>
+      untilMs != null && (untilMs < toMs || kind === "fault" || kind === "action") ? untilMs : atMs,
+    );
   const curves = curvesOf(params);
   const allRps = sum(curves, (curve) => curve.rateRps(toMs - 1));
   const changed = trafficSteadySince({ params }, step);

@@ -41,12 +41,13 @@ export const electionMs = ({ storage: { failover } }: Scenario["sets"]): number 
   failoverMs(meanMs(failover.detection) + meanMs(failover.election));
 
 /** A place may hold any part, so the slowest failover counts. */
-const slowestMs = ({ services = {}, databases = {}, access, sets }: Scenario): number =>
+const slowestMs = ({ services = {}, databases = {}, access, sets, queues }: Scenario): number =>
   Math.max(
     ...Object.values(services).map(detectionMs),
     ...Object.values(services).map(({ health }) => failoverMs(health.nodeMonitorGracePeriod)),
     ...Object.values(databases).map(promotionMs),
     electionMs(sets),
+    ...Array.from(queuesByName(queues).values(), ({ brokers }) => failoverMs(brokers.failover)),
     ...[access.failover, sets.elsewhere].map(failoverMs),
   );
 
@@ -148,7 +149,9 @@ const lineParts = ({ lines, routes }: Scenario): Part[] =>
     title: `Line ${id}`,
     owner: `lines/${id}`,
     share: routes.some((route) => route.lines.join() === id && route.via.length === 0) ? 1 : 0,
-    takeoverMs: failoverMs(Math.max(0, ...routes.map(({ hello }) => hello.every * hello.dead))),
+    takeoverMs: failoverMs(
+      Math.max(0, ...routes.map(({ hello, switchTime }) => hello.every * hello.dead + switchTime)),
+    ),
     modes: MODES.line,
     targets: [{ line: id }],
   }));

@@ -41,7 +41,11 @@ export function reachOfSteps(scenario: Scenario): Map<string, Reach> {
       new Set([...traverseCalls(names(first), graph).met].map(serviceOf));
   };
   const usedBy = follower(() => true);
-  const neededBy = follower(({ isNeeded }) => isNeeded);
+  // Requests need the brokers that confirm their messages. Errors from a full queue have spread from its consumers.
+  const confirming = [...queuesByName(scenario.queues)].flatMap(([queue, { confirms, depthMax }]) =>
+    confirms === true && depthMax === undefined ? queueName(queue) : [],
+  );
+  const neededBy = follower(({ to, isNeeded }) => isNeeded || confirming.includes(to));
   const ofQueues = [...queuesByName(scenario.queues)].map(
     ([queue, { calls }]) => [queueName(queue), (calls === undefined ? [] : [calls]).map(optional)] as const,
   );

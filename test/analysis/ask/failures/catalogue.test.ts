@@ -11,6 +11,7 @@ import {
   surveyedFailures,
 } from "../../../../src/scenario/failures/catalogue.ts";
 import { FAILURE_GROUPS } from "../../../../src/scenario/failures/modes.ts";
+import { isAmong, reachOfSteps } from "../../../../src/scenario/failures/reach.ts";
 import { activeActions } from "../../../../src/scenario/names.ts";
 import { shop, shopTrials, TWO_REGIONS } from "./surveyed.ts";
 
@@ -112,4 +113,28 @@ test.each([
     surveyedFailures(allFailures(shop(["services.stock.does=[write: 1]", ...set]))).map((one) => one.group);
   expect(groupsWith()).not.toContain(group);
   expect(groupsWith(override)).toContain(group);
+});
+
+const failureIn = (id: string, ...set: string[]) => failuresNamed(allFailures(shop(set)), id)[0];
+
+test("a line gets the time to switch its route, and a data centre the time to replace its broker", () => {
+  const route = "routes=[{id: us-eu, between: [us, eu], lines: [main, backup], switchTime: 50s}]";
+  expect(failureIn("line/main/down", ...TWO_REGIONS, route)?.takeoverMs).toBeGreaterThan(54_000);
+  expect(failureIn("campus/main-1/down", "queues.mails.brokers.failover=70s")?.takeoverMs).toBeGreaterThan(
+    70_000,
+  );
+});
+
+test("half of a service is half of its servers in each region", () => {
+  const half = failureIn("service/web/half", ...TWO_REGIONS, "services.web.servers={us: 10, eu: 2}");
+  expect(half?.faults).toMatchObject([
+    { region: "us", servers: 5 },
+    { region: "eu", servers: 1 },
+  ]);
+});
+
+test.each([true, false])("requests need a broker only if they wait for it (confirms: %s)", (confirms) => {
+  const broker = failureIn("broker/mails/down");
+  const reach = reachOfSteps(shop([`queues.mails.confirms=${confirms}`]));
+  expect(broker && isAmong(broker, reach.get("buy")?.needs)).toBe(confirms);
 });
