@@ -72,7 +72,7 @@ function termsOf({ start, atMs, seed, rows }: FailureSurvey): string[] {
   ];
 }
 
-export const OTHER_PEAK = "Shown at another peak of the traffic, where the impact is larger";
+export const OTHER_PEAK = "Shown at another time, where the impact is larger";
 export const MISSED_ANYWAY = "Budgets that are missed even without a failure";
 
 /** The conditions of a survey, and the budgets about which its rows say nothing. */
