@@ -47,7 +47,7 @@ export async function answer(asked: WorkerRequest, onShare: (share: number) => v
       const { seed, sets } = asked;
       // Without changes, the scale of the original run is kept.
       const window = sets.length === 0 ? asked.window : decidingWindow(changed.scenario, asked.window);
-      const command = withScale(asked.command, window.k);
+      const command = window.k === asked.window.k ? asked.command : withScale(asked.command, window.k);
       const progress = {
         progressEveryMs: 1000,
         onProgress: (progress: { share: number }) => onShare(progress.share),
