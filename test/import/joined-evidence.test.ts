@@ -195,3 +195,9 @@ test.each([
   const { model } = imported(graphSeries([call("user", "web", requests), call("web", "db", calls)]));
   expect(() => readBack(textOf(model))).not.toThrow();
 });
+
+test("more calls per request than a scenario allows are an error of the input", async () => {
+  const calls = graphSeries([call("user", "web", 1), call("web", "db", 200_000)]);
+  const { code, stderr } = await importFiles({ "calls.json": answer(calls) });
+  expect([code, stderr]).toEqual([2, expect.stringContaining("services.web")]);
+});

@@ -10,6 +10,7 @@ import type { PartFacts } from "./part.ts";
 /** Services, databases and partners are reached under their own names, which have no dots. */
 export const SETS = ".sets";
 export const queueName = (queue: string): string => `.queues.${queue}`;
+export const brokersName = (queue: string): string => `.brokers.${queue}`;
 
 /** The parts that a kind of request uses, and the parts without which it has no answer. */
 export interface Reach {
@@ -42,8 +43,8 @@ export function reachOfSteps(scenario: Scenario): Map<string, Reach> {
   };
   const usedBy = follower(() => true);
   // Requests need the brokers that confirm their messages. Errors from a full queue have spread from its consumers.
-  const confirming = [...queuesByName(scenario.queues)].flatMap(([queue, { confirms, depthMax }]) =>
-    confirms === true && depthMax === undefined ? queueName(queue) : [],
+  const confirming = [...queuesByName(scenario.queues)].flatMap(([queue, { confirms }]) =>
+    confirms === true ? brokersName(queue) : [],
   );
   const neededBy = follower(({ to, isNeeded }) => isNeeded || confirming.includes(to));
   const ofQueues = [...queuesByName(scenario.queues)].map(
@@ -72,7 +73,7 @@ export function dependenciesOf(work: readonly WorkStep[], caller: ServiceSpec | 
   return operationsOf(work).flatMap(({ operation }) => {
     const { read, write, take, keep, publish } = operation;
     if ((read ?? write ?? take ?? keep) !== undefined) return [{ to: SETS, isNeeded: true }];
-    if (publish !== undefined) return [SETS, queueName(publish)].map(optional);
+    if (publish !== undefined) return [SETS, queueName(publish), brokersName(publish)].map(optional);
     return callsOfOperation(operation).flatMap(({ to }) => {
       const terms = caller?.calls[serviceOf(to)];
       const fallback = fallbackOf(terms);

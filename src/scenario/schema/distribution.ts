@@ -8,6 +8,7 @@ import type { DistributionSpec } from "../../kernel/distribution.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { nearest } from "../../result/text/nearest.ts";
 import { ALIKE_MAX, addProblem, type Complaint } from "../problem.ts";
+import { plainDecimal } from "../units/decimal.ts";
 import { factor, isQuantity, quantityOfMany, share, type Unit } from "../units/unit.ts";
 import { acceptsBareNumber, leaf, type Meta, quantityJsonSchema, read } from "./leaf.ts";
 
@@ -262,7 +263,7 @@ class Reader<T extends number> {
     positive = false,
   ): number | undefined {
     if (input === undefined) return this.missing(path, expected);
-    const text = typeof input === "number" && acceptsBareNumber(unit) ? String(input) : input;
+    const text = typeof input === "number" && acceptsBareNumber(unit) ? plainDecimal(input) : input;
     const value = typeof text === "string" ? unit.parse(text) : undefined;
     const why = typeof input === "number" ? "it has no unit" : undefined;
     if (value === undefined)

@@ -1,5 +1,6 @@
 import { z } from "zod";
 import { addProblem } from "../problem.ts";
+import { plainDecimal } from "../units/decimal.ts";
 import { isQuantity, NO_LIMIT, type NotAQuantity, type Unit } from "../units/unit.ts";
 
 /** How well a default value is known: see "Sources of defaults" in docs/reference/scenario-files.md. */
@@ -116,7 +117,7 @@ export function quantity<T extends number>(unit: Unit<T>, meta: Meta, limits: Li
     ...quantityJsonSchema(unit),
   };
   return parsed(meta, about, (input) => {
-    const text = typeof input === "number" && acceptsBareNumber(unit) ? String(input) : input;
+    const text = typeof input === "number" && acceptsBareNumber(unit) ? plainDecimal(input) : input;
     if (typeof text !== "string") return typeof input === "number" ? { why: "it has no unit" } : undefined;
     const value = unit.parse(text);
     return (isQuantity(value) ? whyOutside(value, unit, limits) : undefined) ?? value;

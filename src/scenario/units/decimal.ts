@@ -5,6 +5,7 @@ export function plainDecimal(value: number): string {
 
 /** The decimal text of value x 10^places. It is shifted as a text, so that rounding changes no digit. */
 export function shiftDecimal(value: number, places: number): string {
+  if (value < 0) return `-${shiftDecimal(-value, places)}`;
   const [mantissa = "", exponent = "0"] = String(value).split("e");
   const [whole = "", fraction = ""] = mantissa.split(".");
   const digits = whole + fraction;

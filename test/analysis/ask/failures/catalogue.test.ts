@@ -138,3 +138,10 @@ test.each([true, false])("requests need a broker only if they wait for it (confi
   const reach = reachOfSteps(shop([`queues.mails.confirms=${confirms}`]));
   expect(broker && isAmong(broker, reach.get("buy")?.needs)).toBe(confirms);
 });
+
+test("requests need the confirming broker of a bounded queue, but not its consumers", () => {
+  const { needs } =
+    reachOfSteps(shop(["queues.mails.confirms=true", "queues.mails.depthMax=99"])).get("buy") ?? {};
+  const failures = ["broker/mails/down", "queue/mails/down"].flatMap((id) => failureIn(id) ?? []);
+  expect(failures.map((failure) => isAmong(failure, needs))).toEqual([true, false]);
+});
