@@ -7,6 +7,8 @@ test.each([
 ])("a tiny number is read like any other: %s", (times, ok) => {
   const text = `version: 1
 name: Rare calls
+defaults: neutral
+traffic: {go: {background: [{rate: 1/s}]}}
 requests: {go: {does: [call: web]}}
 services: {web: {servers: 1, threads: 9, does: [{call: mail, times: ${times}}]}}
 partners: {mail: {serviceTime: 5ms}}
