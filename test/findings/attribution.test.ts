@@ -66,6 +66,60 @@ test("Late messages are no impact of a fault if a run without it has as many.", 
   expect(kindsWith(result.books?.credits?.late)).toEqual(["unanswered"]);
 });
 
+const STEADY = ["traffic.give.rounds=[]", "traffic.give.background=[{rate: 24/s}]"];
+
+test.each([
+  [
+    "cut lines",
+    [CUT, "{kind: cutLine, line: backup, at: 15s, for: 15s}"],
+    ["services.gift.calls.account.timeout=20s", "services.gift.threads=500"],
+  ],
+  [
+    "a lost carrier",
+    ["{kind: loseEntry, region: north, carrier: red, at: 20s, for: 15s}"],
+    [
+      "client.retries=3",
+      "carriers.entries=[{id: red, wifi: 90%, cellular: 90%}, {id: blue, wifi: 10%, cellular: 10%}]",
+    ],
+  ],
+])("The burst after %s makes messages late.", async (_, faults, set) => {
+  expect((await runWith([], ...STEADY, ...set)).books?.credits?.late).toBe(0);
+  const { incidents, books } = await runWith(faults, ...STEADY, ...set);
+  expect(incidents?.[0]?.harm).toMatchObject({ kind: "late", count: books?.credits?.late });
+});
+
+test("A short fault reaches other requests through the workers of blocking access servers.", async () => {
+  const harmOf = async (blocking: boolean) => {
+    const slow = "{kind: grayPartner, partner: maps, delay: 4s, at: 27s, for: 5s}";
+    return (
+      await runWith(
+        [slow],
+        ...STEADY,
+        `access={blocking: ${blocking}, servers: 8, workers: 2}`,
+        "queues.credits.consumers=9",
+      )
+    ).incidents?.[0]?.harm;
+  };
+  const [apart, coupled] = [await harmOf(false), await harmOf(true)];
+  expect(apart?.of).toBe("find");
+  expect(coupled?.count).toBeGreaterThan(2 * (apart?.count ?? 0));
+});
+
+test("The fault of a set gets the late messages of other sets only if they can take over its publishers.", async () => {
+  const shareWith = async (home: string) => {
+    const down = "{kind: setDatabaseDown, set: set-00, at: 15s, for: 5s}";
+    const { incidents, books } = await runWith(
+      [down],
+      "sets.count=4",
+      "queues.credits.serviceTime=120ms",
+      `requests.give.home=${home}`,
+    );
+    return (incidents?.[0]?.harm?.count ?? 0) / (books?.credits?.late ?? 0);
+  };
+  expect(await shareWith("null")).toBeLessThan(1 / 4);
+  expect(await shareWith("new")).toBeGreaterThan(1 / 4);
+});
+
 test("Each of two overlapping faults gets only the errors of the requests that it can reach.", async () => {
   const { incidents } = await runWith([
     DOWN,

@@ -78,6 +78,6 @@ test.each([
   const scenario = load(APART, [...NETWORKS, ...set]);
   const reaching = scenario.budgets
     .filter((budget) => budget.id === id)
-    .flatMap((budget) => scenario.faults.filter(canReach(budget, scenario, true)));
+    .flatMap((budget) => scenario.faults.filter(canReach(budget, scenario, { isAllCoupled: true })));
   expect(reaching.map(({ kind }) => kind)).toEqual(kinds);
 });

@@ -19,7 +19,7 @@ const verdictSchema = z.strictObject({
   id: z.string(),
   /** Index of the budget in the scenario's list. */
   budget: z.number(),
-  /** The metric in words: "p99 latency of shake requests (errors count as 15 s)". */
+  /** The metric in words: "p99 latency of shake requests (errors count as taking 15 s)". */
   text: z.string(),
   /** Follows the id in the name of the JUnit case. Unlike `text`, it does not change between releases. */
   caseName: z.string().optional(),

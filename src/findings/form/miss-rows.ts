@@ -2,6 +2,7 @@ import { groups, sort } from "d3-array";
 import { countsUnanswered } from "../../result/figures/metric-notes.ts";
 import { countText, durationText, percentText, wholeText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
+import { FULL } from "../../result/parts/part-loads.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
 import type { Goal, Result } from "../../result/result.ts";
 import type { Line } from "../../result/schema/form.ts";
@@ -176,7 +177,7 @@ function fullRow(result: Result, full: FullParts, isPeak: boolean): MissRow {
     parts.length > 1 &&
       parts.length < of &&
       `${parts.length} of ${of} ${family === "services" ? unitsOfService(result, parts) : kind?.many}`,
-    `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}`,
+    `${resource}${isPeak ? "up to " : ""}${percent(Math.round(100 * busy) / 100)} ${kind?.used ?? "busy"}${!isPeak && busy < FULL ? " on average" : ""}`,
     waitsFor !== undefined && `waiting for ${partLabel(result, waitsFor)}`,
   ]).join(", ");
   return {

@@ -1,4 +1,4 @@
-import { maxIndex } from "d3-array";
+import { greatest, maxIndex } from "d3-array";
 import { commandOn, nextQuestion } from "../../findings/first-screen/next-question.ts";
 import { familyWord, partLabel, placeName, shardWord } from "../../findings/first-screen/words.ts";
 import { queueLagOf } from "../../findings/form/reactions.ts";
@@ -72,7 +72,7 @@ export function parts(view: View): Markup | null {
     first === undefined
       ? ["Resources in use"]
       : fullNames.length === 0
-        ? msg`Busiest component: ${{ name: nameOf(result, first) }}`
+        ? msg`Busiest component: ${{ name: nameOf(result, greatest(found, (room) => room.full.value) ?? first) }}`
         : fullNames.length <= NAMED_MAX
           ? msg`Saturated at times: ${{ name: listText(fullNames) }}`
           : ["Several components were saturated at times"];
@@ -94,9 +94,12 @@ export function parts(view: View): Markup | null {
 ${tableMarkup({ caption: "", columns: [], rows: [...refusers.map((name) => refuserRow(result, name)), ...found.map(row), ...open.map(openRow)], style: "shares counted" })}${more(view)}</section>`;
 }
 
-/** A server that stands still rejects calls, although not even that one server is busy. */
+/** A server that stands still rejects calls, although not even that one server is busy. So does a carrier that is cut off. */
 const isOnlyRejecting = (result: Result, { full, load }: Headroom): boolean =>
-  load.kind.family === "services" && full.value * serversOf(result, load.name).count < IDLE_SERVER;
+  load.kind.family === "carriers"
+    ? full.value < FULL &&
+      (result.incidents ?? []).some(({ kind, part }) => kind === "loseEntry" && part === load.part)
+    : load.kind.family === "services" && full.value * serversOf(result, load.name).count < IDLE_SERVER;
 
 const refuserRow = ({ services }: Result, name: string): PageCell[] => [
   html`<bdi>${name}</bdi><small>open connections</small>`,
@@ -199,7 +202,7 @@ function busy(result: Result, room: Headroom): Sentence {
   // A single server may be full and reject requests.
   const hasServers = serversOf(result, load.name).count > 1;
   const ofAll =
-    isFull || lost === 0
+    isFull || lost === 0 || (load.kind.family === "carriers" && isOnlyRejecting(result, room))
       ? ""
       : hasServers
         ? ` and all ${sectionOf(result, room) ? "its " : ""}servers`

@@ -29,10 +29,10 @@ export const countsUnanswered = ({ errorsCountAsMs }: Readonly<MetricNotes>): bo
 
 export const STOPPED_QUEUE = "the queue has stopped permanently";
 
-/** The notes in words: "errors count as 15 s". */
+/** The notes in words: "errors count as taking 15 s". */
 export function metricNoteTexts(notes: Readonly<MetricNotes>): string[] {
   const countAs = (subject: string, ms: number | undefined) =>
-    ms === undefined ? [] : [`${subject} count as ${durationText(ms)}`];
+    ms === undefined ? [] : [`${subject} count as taking ${durationText(ms)}`];
   return [
     ...countAs("errors", notes.errorsCountAsMs),
     ...countAs("lost messages", notes.lostCountAsMs),

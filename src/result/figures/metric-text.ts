@@ -5,7 +5,7 @@ import { typeName } from "../text/type-name.ts";
 import type { Figure } from "./figure.ts";
 import { metricNoteTexts } from "./metric-notes.ts";
 
-/** A metric's name with its slices and notes: "p95 latency of browse requests (worst minute; errors count as 15 s)". */
+/** A metric's name with its slices and notes: "p95 latency of browse requests (worst minute; errors count as taking 15 s)". */
 export function metricText(figure: Figure): string {
   return withNotes(figure.text, [...sliceNotes(figure), ...metricNoteTexts(figure)]);
 }

@@ -14,13 +14,14 @@ import type { Latencies } from "../../model/measure/latencies.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
+import { spreadsAcrossSets } from "../../scenario/failures/fault-reach.ts";
 import { activeFaults, isRemembered, isWithin } from "../../scenario/names.ts";
 import { wordsOf } from "../../scenario/parts/faults.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { PART_WINDOW_MS } from "../../scenario/windows.ts";
 import { WindowedCounts } from "../../stats/time-series.ts";
 import { harmOfFault, isOutage } from "../fault-impact.ts";
-import { reachTestOf } from "../fault-reach.ts";
+import { reachTestOf, requestsPiledUp } from "../fault-reach.ts";
 import { collectSurvivors } from "./collect-survivors.ts";
 
 type Incidents = NonNullable<Result["incidents"]>;
@@ -51,7 +52,8 @@ export function collectIncidents(world: WorldSnapshot, result: Result, latencies
       const sinceMs = findableFromMs(world, incident);
       const moments = momentsOf(world, incident, sinceMs, parts);
       const { avoidedAfterMs } = moments;
-      const late = lateMessages(world, incident).filter(({ queue }) => reaches(incident, { queue }));
+      const sets = requestsPiledUp(result, incident) ? undefined : faultySets(world, incident);
+      const late = lateMessages(world, incident, sets).filter(({ queue }) => reaches(incident, { queue }));
       const missed = withoutAccess(world, incident);
       const update = updateDuration(world, incident);
       // A rolling update has no end of its own. Its last server may still be slow for a while.
@@ -374,15 +376,35 @@ function messagesLost(
   return { messagesLost: within.reduce<number>((total, count) => total + (count ?? 0), 0) };
 }
 
+/** The sets of a fault, and of simultaneous faults, which share their impact. Undefined if the fault is not confined to sets. */
+function faultySets(
+  { incidents, plan, nowMs }: WorldSnapshot,
+  incident: IncidentSnapshot,
+): string[] | undefined {
+  const setsOf = ({ sets, cells }: IncidentSnapshot) => [
+    ...cells,
+    ...sets.flatMap((set) => plan.sets[set]?.name ?? []),
+  ];
+  if (incident.idcs !== undefined || setsOf(incident).length === 0) return undefined;
+  const span = { fromMs: incident.atMs, toMs: incident.untilMs ?? nowMs };
+  return [incident, ...incidents.filter(({ atMs, untilMs }) => isWithin(atMs, untilMs, span))].flatMap(
+    setsOf,
+  );
+}
+
 /**
  * Late and missing messages, by part window in which they were due: of the fault's own queue until its next fault, otherwise of all queues
  * without faults of their own, until no more messages are late.
  */
-function lateMessages(world: WorldSnapshot, { part, atMs, untilMs }: IncidentSnapshot): LateMessages[] {
+function lateMessages(
+  world: WorldSnapshot,
+  { part, atMs, untilMs }: IncidentSnapshot,
+  sets?: readonly string[],
+): LateMessages[] {
   const { incidents, params, nowMs } = world;
   const windowOf = (ms: number) => Math.max(0, Math.floor((ms - params.fromMs) / PART_WINDOW_MS));
   const first = windowOf(atMs);
-  return queuesOf(world).flatMap(({ queue, counts }) => {
+  return queuesOf(world, sets).flatMap(({ queue, counts }) => {
     const faults = incidents.filter((other) => other.part === queue);
     // Messages that were late before have another cause.
     if (queue !== part && (faults.length > 0 || (counts[first - 1] ?? 0) > 0)) return [];
@@ -403,12 +425,17 @@ interface LateMessages {
   readonly counts: readonly number[];
 }
 
-/** Late messages of each queue, over all sets. */
-function queuesOf({ idcs }: WorldSnapshot): LateMessages[] {
-  const books = idcs.flatMap(({ cells }) => cells.flatMap((cell) => cell.books));
+/** Late messages of each queue, over all sets that a fault of these sets can delay. */
+function queuesOf({ idcs, params }: WorldSnapshot, sets?: readonly string[]): LateMessages[] {
+  const books = idcs.flatMap(({ cells }) =>
+    cells.flatMap(({ books, parts }) => books.map((book) => ({ ...book, set: parts.name }))),
+  );
   return [...new Set(books.map(({ name }) => name))].map((queue) => {
-    const all = books.flatMap(({ name, centre }) => (name === queue ? [centre.lateByWindow] : []));
-    const windows = Math.max(...all.map(({ length }) => length));
+    const isAll = sets === undefined || spreadsAcrossSets(queue, params.scenario);
+    const all = books.flatMap(({ name, centre, set }) =>
+      name === queue && (isAll || sets.includes(set)) ? [centre.lateByWindow] : [],
+    );
+    const windows = Math.max(0, ...all.map(({ length }) => length));
     const counts = Array.from({ length: windows }, (_, w) =>
       all.reduce((sum, late) => sum + (late[w] ?? 0), 0),
     );

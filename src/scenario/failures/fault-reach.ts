@@ -21,14 +21,15 @@ export type Measured = Budget | { readonly step: string } | { readonly queue: st
  * slow provider, for example, take the threads of a service that other requests need. If the scenario leaves a doubt, the fault can.
  *
  * @param isAllCoupled whether a saturated component that all requests share links all components
+ * @param hasBacklog whether requests piled up during the fault. Their burst can delay any queue or replica behind a network.
  */
 export function canReach(
   measured: Measured,
   scenario: Scenario,
-  isAllCoupled = false,
+  { isAllCoupled = false, hasBacklog = false } = {},
 ): (fault: Fault) => boolean {
   const components = componentsOf(measured, scenario);
-  const unused = unusedNetworks(measured, components, scenario);
+  const unused = hasBacklog ? [] : unusedNetworks(measured, components, scenario);
   const linked =
     components === undefined || isAllCoupled
       ? undefined
@@ -55,6 +56,18 @@ function unusedNetworks(
   );
   if (queue !== undefined) return staysInSet(queue, scenario) ? ["carrier", "line"] : ["carrier"];
   return "figure" in measured && measured.figure === "lag" ? ["carrier"] : [];
+}
+
+/** Whether the fault of one set can delay a queue in other sets: they share components, or take over requests that publish to it. */
+export function spreadsAcrossSets(queue: string, scenario: Scenario): boolean {
+  const isMovable = (step: string) => {
+    const request = scenario.requests?.[step];
+    return request === undefined || request.home === "new";
+  };
+  return (
+    !staysInSet(queue, scenario) ||
+    [...reachOfSteps(scenario)].some(([step, { loads }]) => isMovable(step) && loads.has(queueName(queue)))
+  );
 }
 
 /** Whether each message of a queue is published and processed in one set. */

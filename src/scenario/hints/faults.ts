@@ -93,6 +93,13 @@ export const cacheOfCalls: Translate = (written) => {
   );
 };
 
+export const slowConsumers: Translate = (written) =>
+  asEntry(
+    written,
+    withNames(rewritten(written, { kind: "stopConsumers" }), { factor: "slower" }),
+    "with `slower`, such as `slower: 10`, the consumers slow down; without it, they stop",
+  );
+
 /** `brokerDown`, or `loseBroker` without a number. */
 export const brokerDown: Translate = (written) =>
   asEntry(

@@ -205,6 +205,7 @@ export const OTHER_WORDS: readonly OtherWord[] = [
   kind("errors|badDeploy", "grayService", faults.errorsOfPart),
   kind("flushCache", "loseCallCache", faults.cacheOfCalls),
   key("faults.*", "cache", "faults.loseCallCache", faults.cacheOfCalls),
+  kind("slowConsumers", "stopConsumers", faults.slowConsumers),
   kind("brokerDown", "loseBroker", faults.brokerDown),
   missing("faults.*", "broker", faults.brokerDown),
   kind("serviceDown", "loseServers", faults.serviceDown),

@@ -22,6 +22,17 @@ faults: [{kind: grayService, service: db, frozen: true, at: 12s, for: 26s}]`);
   expect(page).toMatch(/web threads of the service saturated for up to 30 s/);
 });
 
+test("A carrier that is cut off is not saturated, unlike one with too little bandwidth.", async () => {
+  const pageWith = (fault: string) =>
+    pageOf(`traffic: {get: ${steady(50)}}
+requests: {get: {does: [logic: 5ms]}}
+regions: [{id: eu, users: 100%, campuses: [a]}]
+carriers: {downlink: {bandwidth: 2Mbps}, entries: [{id: red, wifi: 100%, cellular: 100%}]}
+faults: [{${fault}, region: eu, carrier: red, at: 10s, for: 20s}]`);
+  expect(await pageWith("kind: loseEntry")).not.toMatch(/saturated/i);
+  expect(await pageWith("kind: congestCarrier, capacity: 2%")).toMatch(/saturated/i);
+});
+
 test("A queue with lost messages shows how busy its consumers were at most, and no headroom.", async () => {
   const page = await pageOf(`traffic: {order: ${steady(20)}}
 requests: {order: {does: [publish: mails]}}

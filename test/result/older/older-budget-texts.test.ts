@@ -41,7 +41,11 @@ const today = await run(scenarioOf(readFileSync(SCENARIO, "utf8")));
 const goalOf = ({ goals = [] }: Result, id: string) => goals.find((goal) => goal.id === id);
 
 test.each([
-  ["0.54", "fast", { errorsCountAsMs: 15_000, text: "p95 latency of book requests (errors count as 15 s)" }],
+  [
+    "0.54",
+    "fast",
+    { errorsCountAsMs: 15_000, text: "p95 latency of book requests (errors count as taking 15 s)" },
+  ],
   ["0.54", "close", { isTooClose: true, text: "availability of look requests" }],
   ["0.54", "few", { fewSamples: 8, text: "availability of rare requests" }],
   ["0.54", "lost", { lostCountAsMs: 100_000 }],

@@ -101,6 +101,10 @@ const MEANINGS: readonly (readonly [string, string])[] = [
     `${CACHED}; ${fault("kind: loseCache, cache: meta")}`,
     `${CACHED}; ${fault("kind: loseCallCache, service: web")}`,
   ],
+  [
+    fault("kind: slowConsumers, queue: mails, factor: 5"),
+    fault("kind: stopConsumers, queue: mails, slower: 5"),
+  ],
   [fault("kind: loseBroker, queue: mails"), fault("kind: loseBroker, queue: mails, broker: 0")],
   [
     fault("kind: grayService, service: web, rate: 5%, rollbackAfter: 9s"),

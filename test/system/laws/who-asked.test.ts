@@ -83,7 +83,9 @@ services: {office: {servers: 1, threads: 2, cores: 2, queue: 2, does: [logic: 10
     expect(await verdictsOf(OFFICE, budgets(fast))).toEqual({ fast: "fail" });
     const result = await run(scenarioOf(OFFICE, [budgets(fast)]));
     const { text, value } = goalWords(result, 0);
-    expect(plainText(text)).toBe("p99 latency of visit requests (errors count as 15 s) must be at most 1 s");
+    expect(plainText(text)).toBe(
+      "p99 latency of visit requests (errors count as taking 15 s) must be at most 1 s",
+    );
     expect(plainText(value)).toMatch(/^15 s \([34]\d(\.\d)? % of the requests were fast enough\)$/);
   });
 

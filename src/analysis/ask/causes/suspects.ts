@@ -302,11 +302,12 @@ export const cpuLimitsUnderSuspicion = (scenario: Scenario, result: Result): Sus
     ]);
   });
 
-function nameOf({ faults: all, run }: Scenario, faults: readonly Fault[]): string {
+function nameOf(scenario: Scenario, faults: readonly Fault[]): string {
+  const { faults: all, run } = scenario;
   const [first] = faults as [Fault, ...Fault[]];
-  const { one } = faultNoun(first);
-  const noun = namedFault(first, faults).one;
-  const isRepeated = all.some((other) => other.at !== first.at && faultNoun(other).one === one);
+  const { one } = faultNoun(first, scenario);
+  const noun = namedFault(first, scenario, faults).one;
+  const isRepeated = all.some((other) => other.at !== first.at && faultNoun(other, scenario).one === one);
   return isRepeated ? `${noun} at ${timeOfDay(run.from, first.at)}` : noun;
 }
 

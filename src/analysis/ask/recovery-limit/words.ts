@@ -7,7 +7,7 @@ import { activeFaults } from "../../../scenario/names.ts";
 import { grayText } from "../../../scenario/parts/fault-texts.ts";
 import { faultTarget, faultText, wordsOf } from "../../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../../scenario/scenario.ts";
-import { shardsHit } from "../../../scenario/services/shards.ts";
+import { shardNoun, shardsHit } from "../../../scenario/services/shards.ts";
 import type { Disturbance } from "./trouble.ts";
 
 interface FaultPhrases {
@@ -35,12 +35,14 @@ export function troubleWords(
     const one = `the spike${isOneOfSeveral ? ` at ${timeOfDay(scenario.run.from, atMs)}` : ""}`;
     return { one, happens: `${one} lasts`, lasts: `${one} lasts` };
   }
-  const isOne = faults.every((fault) => faultNoun(fault).one === faultNoun(first).one);
+  const isOne = faults.every((fault) => faultNoun(fault, scenario).one === faultNoun(first, scenario).one);
   const words: FaultPhrases = isOne
-    ? namedFault(first, faults)
+    ? namedFault(first, scenario, faults)
     : { one: `the ${faults.length} faults`, happens: "the faults last" };
   const isRepeated = activeFaults(scenario).some(
-    (other) => other.at !== first.at && (!isOne || namedFault(other).one === namedFault(first).one),
+    (other) =>
+      other.at !== first.at &&
+      (!isOne || namedFault(other, scenario).one === namedFault(first, scenario).one),
   );
   const isOwn = scenario.faults.includes(first);
   const at = (isOwn || !isOne) && isRepeated ? ` at ${timeOfDay(scenario.run.from, first.at)}` : "";
@@ -58,9 +60,9 @@ export function troubleWords(
 }
 
 /** Words for a fault, or for several alike, with the parts that they hit: "the loss of servers (stock)", "the fault “failover” (db)". */
-export function namedFault(first: Fault, all: readonly Fault[] = [first]): FaultPhrases {
+export function namedFault(first: Fault, scenario: Scenario, all: readonly Fault[] = [first]): FaultPhrases {
   const isNamed = first.name !== undefined && all.every(({ name }) => name === first.name);
-  const words = { ...faultNoun(first), ...(isNamed && { one: `the fault “${first.name}”` }) };
+  const words = { ...faultNoun(first, scenario), ...(isNamed && { one: `the fault “${first.name}”` }) };
   const parts = [...new Set(all.map((fault) => faultTarget(fault).part))].filter(
     (part) => !mentions(words.one, part),
   );
@@ -73,7 +75,7 @@ export function slowdownText([fault, ...others]: readonly Fault[]): string | und
   return fault.slower === undefined && fault.delay === undefined ? undefined : grayText(fault);
 }
 
-export function faultNoun(fault: Fault): FaultPhrases {
+export function faultNoun(fault: Fault, { services }: Scenario): FaultPhrases {
   const { part } = faultTarget(fault);
   const incident = { kind: fault.kind, text: faultText(fault), words: wordsOf(fault) };
   const words = faultWords(incident, fault);
@@ -83,7 +85,7 @@ export function faultNoun(fault: Fault): FaultPhrases {
   const hit = fault.kind === "grayService" ? (fault.servers ?? shardsHit(fault)) : undefined;
   if (fault.kind !== "grayService" || hit === undefined)
     return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
-  const unit = fault.servers !== undefined ? "server" : fault.cell === undefined ? "shard" : "set";
+  const unit = fault.servers !== undefined ? "server" : shardNoun(services?.[fault.service]);
   const { one, many } = faultWords(incident, fault, unit);
   return hit === 1
     ? { one: `the ${one} of ${part}`, ...grayPhrases(fault, `a ${unit} of ${part}`) }

@@ -69,7 +69,7 @@ function figureOf(result: Result, incidents: readonly Incident[]): Fact {
     ({ value }) => value,
   );
   if (dropped?.value)
-    return { value: percent(dropped), tone: "lost", what: ["of its traffic dropped, at worst"] };
+    return { value: percent(dropped), tone: "lost", what: ["of a carrier's traffic dropped, at worst"] };
   const total = constant(sum(periodsOf(result, incidents), lengthMs));
   return { value: lasting(total, 2), tone: "late", what: ["with a faulty carrier"] };
 }
