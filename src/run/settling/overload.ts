@@ -1,18 +1,19 @@
-import { sum } from "d3-array";
+import { max, sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
 import { countText, durationText, rateText } from "../../result/number-text.ts";
 import type { Result } from "../../result/result.ts";
 import type { Span } from "../../result/span.ts";
 import { byKind } from "../../scenario/by-kind.ts";
+import { firstSets } from "../../scenario/failures/data-parts.ts";
 import { admittedLoad } from "../../scenario/flow/admitted-load.ts";
 import { traverseCalls } from "../../scenario/flow/call-graph.ts";
 import { busyCores, type LoadEstimate, type OfferedLoad, utilisationOf } from "../../scenario/flow/flow.ts";
-import { operationsOf } from "../../scenario/flow/operations.ts";
+import { messagesTo, operationsOf } from "../../scenario/flow/operations.ts";
 import { regionShares } from "../../scenario/flow/region-shares.ts";
 import { meanMs } from "../../scenario/flow/times.ts";
 import { callGraphOf, maxWaiting } from "../../scenario/notes/notes-on-waiting.ts";
-import { queueCount, queuesByName } from "../../scenario/parts/queues.ts";
+import { type QueueSpec, queueCount, queuesByName } from "../../scenario/parts/queues.ts";
 import { accessServers, coresOf, serversByCarrier } from "../../scenario/places/campus-weights.ts";
 import { serversIn } from "../../scenario/places/service-places.ts";
 import type { AnyScenario, Scenario } from "../../scenario/scenario.ts";
@@ -112,18 +113,11 @@ export function overloadMessage(scenario: Scenario, window: Span, run?: Result):
 /** The message if steady traffic alone gives the consumers of a queue more than they can do during the whole run. */
 export function queueOverload(queue: string, scenario: Scenario, window: Span): string | undefined {
   const flow = admittedLoad(scenario, window);
-  const { queues, partners } = flow;
-  const part = queues.get(queue);
-  const [load] = part?.loads ?? [];
-  if (part === undefined || load === undefined) return undefined;
-  const { rateRps: leastRps, heldMs } = load;
-  const capacityRps = (1000 * part.places) / heldMs;
-  const {
-    depthMax,
-    whenFull,
-    ttl = Number.POSITIVE_INFINITY,
-    calls = "",
-  } = queuesByName(scenario.queues).get(queue) ?? {};
+  const spec = queuesByName(scenario.queues).get(queue);
+  const consumers = spec && consumersAsked(queue, spec, scenario, flow);
+  if (spec === undefined || consumers === undefined) return undefined;
+  const { label = queue, leastRps, capacityRps } = consumers;
+  const { depthMax, whenFull, ttl = Number.POSITIVE_INFINITY, calls = "" } = spec;
   // Messages that are spilled to disks wait as they would in a queue without a limit.
   if ((depthMax !== undefined && whenFull !== "spill") || isHelped(queue, scenario)) return undefined;
   // A run that is much longer than the `ttl` shows the losses that limit the backlog.
@@ -139,13 +133,13 @@ export function queueOverload(queue: string, scenario: Scenario, window: Span): 
   }
   // With random arrivals, a backlog also grows if consumers can do exactly as much as comes.
   if (CERTAINLY_MORE * leastRps <= capacityRps) return undefined;
-  const partner = partners.get(calls);
+  const partner = flow.partners.get(calls);
   // Requests that fail at an overloaded service publish nothing, so the run may show a lower rate.
   const isHeldBack = servicesAsked(scenario, flow).some(
     (one) => !behind.has(one.id) && one.leastRps > one.capacityRps && !isHelped(one.id, scenario),
   );
   if (partner === undefined || utilisationOf(partner) <= (CERTAINLY_MORE * leastRps) / capacityRps)
-    return `${isHeldBack ? "once all requests succeed, " : ""}${overloadText({ id: queue, leastRps, capacityRps, isTemporary: false })}`;
+    return `${isHeldBack ? "once all requests succeed, " : ""}${overloadText({ id: label, leastRps, capacityRps, isTemporary: false })}`;
   // The partner is full before the consumers are, so more of them would not help.
   const calledRps = sum(partner.loads, ({ rateRps }) => rateRps);
   const [asked, can] = ratesApart(calledRps, calledRps / utilisationOf(partner));
@@ -222,14 +216,42 @@ function servicesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
 /** The load of queues that refuse messages once they are full, which fails the requests that publish them. */
 function refusingQueuesAsked(scenario: Scenario, flow: LoadEstimate): Overload[] {
   return [...queuesByName(scenario.queues)].flatMap(([id, spec]) => {
-    const { places = 0, loads: [load] = [] } = flow.queues.get(id) ?? {};
-    if (load === undefined || spec.depthMax === undefined || spec.whenFull !== "refuse") return [];
-    const capacityRps = (1000 * places) / load.heldMs;
-    const room = spec.depthMax * queueCount(spec, scenario);
-    return load.rateRps > CERTAINLY_MORE * capacityRps
-      ? [{ id, leastRps: load.rateRps, capacityRps, room }]
-      : [];
+    if (spec.depthMax === undefined || spec.whenFull !== "refuse") return [];
+    const asked = consumersAsked(id, spec, scenario, flow);
+    return asked !== undefined && asked.leastRps > CERTAINLY_MORE * asked.capacityRps ? asked : [];
   });
+}
+
+/** The load of a queue's consumers: in all sets together, or in the busiest set if they differ. */
+function consumersAsked(
+  id: string,
+  spec: QueueSpec,
+  scenario: Scenario,
+  flow: LoadEstimate,
+): Overload | undefined {
+  const [load] = flow.queues.get(id)?.loads ?? [];
+  if (load === undefined) return undefined;
+  const count = queueCount(spec, scenario);
+  const ofSets = (sets: number) => ({
+    id,
+    capacityRps: (1000 * sets * spec.consumers) / load.heldMs,
+    room: sets * (spec.depthMax ?? Number.POSITIVE_INFINITY),
+  });
+  // Work that names an item runs in the set of its row, wherever the user is.
+  const byRowsRps = sum(
+    [flow.access, ...flow.services.values()].flatMap(({ loads }) => loads),
+    ({ rateRps, work }) =>
+      operationsOf(work).some(
+        ({ operation: { read, write, take } }) => typeof (take ?? write ?? read) === "string",
+      )
+        ? rateRps * messagesTo(id, work)
+        : 0,
+  );
+  const usersShare = max(firstSets(scenario), ({ share }) => share) ?? 0;
+  const busiestRps = byRowsRps / count + (load.rateRps - byRowsRps) * usersShare;
+  return count * busiestRps > CERTAINLY_MORE * load.rateRps
+    ? { ...ofSets(1), leastRps: busiestRps, label: `${id} in its busiest set` }
+    : { ...ofSets(count), leastRps: load.rateRps };
 }
 
 /** The load of the busiest rows of items. Only a request's first use of an item is certain, because it may find nothing left. */

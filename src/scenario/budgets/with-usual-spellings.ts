@@ -14,7 +14,8 @@ export function withUsualSpellings(tree: SourceNode): SourceNode {
   const budgets = nodeAt(tree, ["budgets"]);
   if (tree.kind !== "map" || budgets?.kind !== "list") return tree;
   const items = budgets.items.map((written) => {
-    const [budget, doubt] = [withUsualKeys(withoutMinOfMaximum(written)), doubtOnQuantile(written)];
+    const budget = withUsualKeys(withoutMinOfMaximum(written), childOf(tree, "requests"));
+    const doubt = doubtOnQuantile(written);
     return doubt === undefined
       ? budget
       : withValue(withEnoughSamples(budget), ["doubt"], locatedAt(doubt, budget.at));
@@ -97,7 +98,7 @@ function doubtOnQuantile(budget: SourceNode): string | undefined {
   return `"figure: ${figure}" contradicts "quantile: ${judged}", which is judged. Remove the quantile, or write "figure: latency"`;
 }
 
-function withUsualKeys(budget: SourceNode): SourceNode {
+function withUsualKeys(budget: SourceNode, requests?: SourceNode): SourceNode {
   if (budget.kind !== "map") return budget;
   const members = new Map(budget.members);
   const figure = members.get("figure");
@@ -116,7 +117,8 @@ function withUsualKeys(budget: SourceNode): SourceNode {
   const steps = members.get(key) ?? members.get(other);
   if (steps === undefined || (members.has(key) && members.has(other))) return { ...budget, members };
   const { value } = steps;
-  const isGroup = value.kind === "scalar" && GROUPS.includes(String(value.value));
+  const isOwnStep = requests !== undefined && childOf(requests, textAt(budget, "step") ?? "") !== undefined;
+  const isGroup = !isOwnStep && value.kind === "scalar" && GROUPS.includes(String(value.value));
   if (isOfOne && value.kind === "list" && value.items.length !== 1) return { ...budget, members };
   const [only] = value.kind === "list" ? value.items : [value];
   const all: SourceNode =

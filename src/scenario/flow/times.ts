@@ -1,6 +1,7 @@
-import { sum } from "d3-array";
+import { greatest, range, sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
+import { power } from "../../kernel/power.ts";
 import type { Scenario } from "../scenario.ts";
 import { timeWithLimit } from "../services/cpu-limit.ts";
 import { callsOfKinds, kindsOfWork, serviceOf } from "../services/work.ts";
@@ -34,13 +35,38 @@ export function timesHeld(
   madeShare: (from: string, to: string, hit?: number) => number,
   isLeast: boolean,
 ): WorkTimes {
+  const kinds = kindsOfWork(scenario.services ?? {});
+  const longestStepOf = (to: string) =>
+    scenario.partners?.[to]?.serviceTime ??
+    greatest(kinds.get(to)?.work.flatMap(({ logic, wait }) => logic ?? wait ?? []) ?? [], meanMs);
   const callMs = (from: string, to: string, ms: number, hit?: number) => {
     const terms = scenario.services?.[from]?.calls[serviceOf(to)];
     const { timeout = Number.POSITIVE_INFINITY, retries = 0, network = 0 } = terms ?? {};
     const attemptMs = Math.min(timeout, (scenario.partners?.[to]?.timeout ?? timeout) + network);
-    return madeShare(from, to, hit) * Math.min(attemptMs * (1 + retries), ms + network);
+    const step = isLeast && Number.isFinite(attemptMs) ? longestStepOf(to) : undefined;
+    const variedMs =
+      step === undefined ? ms + network : meanWithTimeoutMs(ms + network, step, attemptMs, retries);
+    return madeShare(from, to, hit) * Math.min(attemptMs * (1 + retries), ms + network, variedMs);
   };
   return timesOf(scenario, meanMs, callMs, (work, service) => setTimeMs(scenario, work, service, isLeast));
+}
+
+const PERCENTILES = range(100).map((i) => (i + 0.5) / 100);
+
+/** Mean time of all attempts of a call that needs `callMs` on average, and varies as much as one of its steps. */
+function meanWithTimeoutMs(
+  callMs: number,
+  step: DistributionSpec,
+  timeoutMs: number,
+  retries: number,
+): number {
+  const distribution = compileDistribution(step);
+  const restMs = callMs - distribution.mean;
+  const lateShare = 1 - distribution.cdf(timeoutMs - restMs);
+  if (lateShare < 1 / PERCENTILES.length) return callMs;
+  const attemptMs =
+    sum(PERCENTILES, (p) => Math.min(timeoutMs, restMs + distribution.quantile(p))) / PERCENTILES.length;
+  return attemptMs * sum(range(1 + retries), (retry) => power(lateShare, retry));
 }
 
 export const meanMs: Statistic = (distribution) => compileDistribution(distribution).mean;

@@ -71,3 +71,6 @@ export const WHOLE_MIN = 10;
 
 /** The window of a set's health or of a breaker has to hold this many times its `minCalls`, so that chance rarely leaves it with fewer. */
 export const WINDOW_SPARE = 2;
+
+/** Number of arrivals over which a coarse `Pool` averages their service time. */
+export const MEAN_OVER = 64;

@@ -18,7 +18,7 @@ import type { Fault, Scenario } from "../scenario.ts";
 import { serviceOf } from "../services/work.ts";
 import { isBuiltInBank } from "../steps.ts";
 import { COARSE_BURST, callMsDuring } from "./partners.ts";
-import { BUSY_MIN, NOTICED, ofPool } from "./pools.ts";
+import { BUSY_MIN, MEAN_OVER, NOTICED, ofPool } from "./pools.ts";
 import { valuesByHand } from "./services.ts";
 
 export const ofSingleConsumers = (scenario: Scenario): number[] =>
@@ -268,9 +268,6 @@ function ofLongHolds({
   return heldMs > HELD_SHARE_MAX * limitMs ? [1] : [];
 }
 
-/** Number of simulated messages over which a `Pool` averages their work. */
-const AVERAGED = 64;
-
 /**
  * With `batch.serviceTime`, busy consumers keep up because their batches grow. A pool's batches grow only once two simulated messages wait
  * in a partition, and its mean work follows later still. That backlog must fit into the queue, and be short beside the allowed lag.
@@ -290,7 +287,7 @@ function ofGrowingBatches({
   const slower = max(slowdowns, ({ messageMs }) => messageMs / usualMs) ?? 1;
   const load = (slower * ratePerMs * meanMs(batch.serviceTime)) / usualBatch / consumers;
   if (usualBatch >= batch.size || load < BUSY_MIN) return [];
-  const backlog = 2 * partitions + COARSE_BURST + AVERAGED * Math.max(0, load - 1);
+  const backlog = 2 * partitions + COARSE_BURST + MEAN_OVER * Math.max(0, load - 1);
   return [Math.min(depthMax, HELD_SHARE_MAX * allowedLagMs * ratePerMs) / backlog];
 }
 

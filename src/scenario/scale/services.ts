@@ -1,6 +1,6 @@
 /** The coarsest scales that services, named databases and the consumers that call them allow. */
 
-import { max, min, sum } from "d3-array";
+import { greatest, max, min, sum } from "d3-array";
 import {
   busyCores,
   busyPlaces,
@@ -40,18 +40,14 @@ export function ofServices(scenario: Scenario, flow: LoadEstimate): number[] {
     const servers = serverCount(service, scenario) / groups;
     const busy = busyPlaces(part) / groups;
     const { maxConnections } = service;
+    const fewest = smallestGroup(scenario, name, service);
     return [
       ...(maxConnections === undefined ? [] : [ofRejecting(servers * maxConnections, busy)]),
-      ...ofScalingSteps(service),
+      ...ofScalingSteps(service, fewest),
       ...ofSharedBreakers(scenario, service, part),
       ...(isDatabase
         ? ofDatabase(service, part, goalMs)
-        : ofServers(
-            service,
-            smallestGroup(scenario, name, service),
-            part,
-            goalMs / slowdownOf(scenario, name),
-          )),
+        : ofServers(service, fewest, part, goalMs / slowdownOf(scenario, name))),
     ];
   });
 }
@@ -77,11 +73,17 @@ function smallestGroup(scenario: Scenario, name: string, service: ServiceSpec): 
   return min(groups.filter((servers) => servers > 0)) ?? 1;
 }
 
-/** An autoscaler that adds a fixed number of servers adds whole simulated servers. */
-const ofScalingSteps = ({ scaling }: ServiceSpec): number[] =>
-  [scaling?.add, ...(scaling?.up?.policies ?? []).map(({ servers }) => servers)].flatMap((servers) =>
+/** An autoscaler adds whole simulated servers in each step. With `select: max`, its fastest policy overrides the others. */
+function ofScalingSteps({ scaling }: ServiceSpec, fewest: number): number[] {
+  const { policies = [], select = "max" } = scaling?.up ?? {};
+  if (select === "disabled") return [];
+  const steps = policies.map(({ servers, share = 0, per }) => ({ servers: servers ?? share * fewest, per }));
+  const fastest = greatest(steps, ({ servers, per }) => servers / per)?.servers;
+  const smallest = min(steps, ({ servers }) => servers);
+  return [scaling?.add, select === "max" ? fastest : smallest].flatMap((servers) =>
     servers === undefined ? [] : servers / ROUNDED_MIN,
   );
+}
 
 /** A breaker that all servers of a region share gets a k-th of the calls, but waits for all its `minCalls`. */
 function ofSharedBreakers(

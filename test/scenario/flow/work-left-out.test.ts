@@ -34,3 +34,17 @@ test("the load of requests that follow each other on a trillion paths is compute
   expect(begunIn(scenario, undefined).requests.get("r40")).toBe(1000);
   expect(begunTogether(scenario)).toBeCloseTo(42_000);
 });
+
+test.each([
+  ["partners.a={serviceTime: {exponential: 100ms}}", 0, 100 * (1 - Math.exp(-1))],
+  ["services.a={threads: none, does: [wait: {exponential: 100ms}]}", 1, 100 * (1 - Math.exp(-2))],
+  ["partners.a={serviceTime: {constant: 99ms}}", 0, 99],
+])("a timeout cuts off only the slow calls of %s, with %i retries", (called, retries, threads) => {
+  const scenario = web(
+    "services.web.does=[call: a]",
+    `services.web.calls.a={timeout: 100ms, retries: ${retries}}`,
+    called,
+  );
+  const { services } = estimateLoad(scenario, { fromMs: 0, toMs: 20_000 });
+  expect(busyPlaces(services.get("web") ?? { loads: [] })).toBeCloseTo(threads, 0);
+});

@@ -7,6 +7,8 @@ const blocking = (kind: string) =>
 const bucket = (rate: string) =>
   `access={servers: 4, overload: {kind: tokenBucket, rate: ${rate}, burst: 200}}`;
 const does = (work: string) => `requests.get.does=[${work}]`;
+const policies = (select: string) =>
+  `services.web.scaling={min: 200, max: 400, up: {select: ${select}, policies: [{servers: 4, per: 15s}, {share: 100%, per: 15s}]}}`;
 const CALLS = ["services.web.does=[call: a]", "services.a={servers: 200, threads: 10, does: [wait: 10ms]}"];
 const FALLBACK = [...CALLS, "services.web.calls.a.whenFailed={call: b}"];
 const SMALL = "services.b={servers: 2, threads: 4, does: [wait: 10ms]}";
@@ -23,6 +25,9 @@ test.each<[string, number, string[]]>([
   ["an action that removes servers", 3, ["actions=[{set: services.web.servers, to: 30, at: 1s}]"]],
   ["an autoscaler that removes servers", 2, ["services.web.scaling={min: 20, max: 200}"]],
   ["an autoscaler that adds single servers", 1, ["services.web.scaling={min: 200, max: 400, add: 1}"]],
+  ["a policy that adds few servers", 1, [policies("min")]],
+  ["a policy that a faster one overrides", 20, [policies("max")]],
+  ["a policy that is disabled", 20, [policies("disabled")]],
   ["a small fallback", 1, [...FALLBACK, SMALL]],
   [
     "an external fallback",
