@@ -63,7 +63,7 @@ function termsOf({ start, atMs, seed, rows }: FailureSurvey): string[] {
   const delaysMs = rows.map(({ withinMs }) => withinMs);
   const delays = `${secondsRangeText(delaysMs)}${new Set(delaysMs).size > 1 ? ", depending on the component" : ""}`;
   return [
-    `Each failure was simulated alone for ${lengths}, from the busiest time (${timeOfDay(start, atMs)}, seed ${seed}). Budgets apply only after health checks and failovers have had time to act (${delays}).`,
+    `Each failure was simulated alone for ${lengths}, from the busiest minute (${timeOfDay(start, atMs)}, seed ${seed}). Budgets apply only after health checks and failovers have had time to act (${delays}).`,
     ...(coarsest === 1
       ? []
       : [
