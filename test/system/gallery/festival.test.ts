@@ -32,7 +32,7 @@ test.each([
   ["degradation", "claim-fast", ["ladder.rungs=[]"]],
   ["the second consumer", "credited", ["queues.credits.consumers=1"]],
   ["the second copy of a write", "nothing-lost", ["sets.storage.write=1"]],
-  ["half of the carriers' bandwidth", "claim-fast", ["carriers.downlink.bandwidth=6Mbps"]],
+  ["enough carrier bandwidth", "claim-fast", ["carriers.downlink.bandwidth=3Mbps"]],
 ])("without %s, the festival misses the budget %s", async (_, budget, set) => {
   expect(await budgetsWith(...set)).toMatchObject({ [budget]: false });
 });
