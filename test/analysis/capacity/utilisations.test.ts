@@ -4,13 +4,14 @@ import { run } from "../../../src/run/run.ts";
 import { loadScenario } from "../../../src/scenario/load.ts";
 import { formatProblem } from "../../../src/scenario/problem.ts";
 
-/** 20 requests a second, and 60 from 20 s to 60 s. */
+/** 20 requests a second, but 50 from 20 s and 70 from 40 s to 60 s. */
 const SPIKE = `
 version: 1
+name: Spike
 defaults: neutral
 run: {to: 80s}
 traffic:
-  page: {background: [{to: 20s, rate: 20/s}, {from: 20s, to: 60s, rate: 60/s}, {from: 60s, rate: 20/s}]}
+  page: {background: [{to: 20s, rate: 20/s}, {from: 20s, to: 40s, rate: 50/s}, {from: 40s, to: 60s, rate: 70/s}, {from: 60s, rate: 20/s}]}
 requests:
   page: {does: [call: web]}
 `;
@@ -37,5 +38,5 @@ test("A service that degrades at its peak has the utilisation of that peak.", as
 services:
   web: {servers: 1, cores: 2, threads: 200, does: [logic: 10ms, {part: tips, does: [logic: 50ms]}]}
 ladder: {window: 2s, rungs: [{name: tips, gives: web/tips, "on": 95%, "off": 15%}]}`;
-  expect(await utilisationOf("services", keys)).toBeCloseTo((60 * 0.01) / 2, 1);
+  expect(await utilisationOf("services", keys)).toBeCloseTo((70 * 0.01) / 2, 1);
 });

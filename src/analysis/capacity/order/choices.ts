@@ -118,7 +118,10 @@ export function choiceOf(
     busy: roundFigure(busy, "share"),
     ...(busiest && {
       busiest: partName(planned.result, busiest),
-      busyMs: (busiest.span[1] - busiest.span[0]) * planned.result.series.partWindowMs,
+      // The value of a queue allows for its lag, so it is no mean.
+      ...(busiest.load.kind.mayLag === undefined && {
+        busyMs: (busiest.span[1] - busiest.span[0]) * planned.result.series.partWindowMs,
+      }),
     }),
     fullAtPerSecond:
       demand && busy > 0 && busy < 1 && !isRegulated
