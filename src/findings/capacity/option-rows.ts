@@ -161,7 +161,7 @@ const verdictRows = (order: Order): OptionRow[] =>
     kind: "verdict",
     name: kind === "failure" ? failureName(order) : planCaseText(order, kind),
     remarks: kind === "failure" ? failureRemarks(order) : [],
-    cells: order.choices.map((choice) => verdictCell(caseResultOf(choice, kind) as CaseResult)),
+    cells: verdictCells(order.choices.map((choice) => caseResultOf(choice, kind) as CaseResult)),
   }));
 
 /** The time after a failure in which errors do not count. */
@@ -192,9 +192,16 @@ const VERDICTS: Readonly<Record<CaseResult["verdict"], { text: string; tone: Ton
   missed: { text: "missed", tone: "bad" },
 };
 
-const verdictCell = (caseResult: CaseResult): OptionCell => ({
-  ...VERDICTS[caseResult.verdict],
-  errorRate: visibleShareText(judgedLoss(caseResult)),
-  ...(judgedLoss(caseResult) < VISIBLE_SHARE_MIN &&
-    caseResult.goals.length > 0 && { subject: goalIds(caseResult.goals) }),
-});
+/** Error rates may differ by this factor from seed to seed. */
+const CHANCE_FACTOR = 1.5;
+
+/** Errors do not explain a miss if an option that meets the budgets has as many. */
+function verdictCells(row: readonly CaseResult[]): OptionCell[] {
+  const tolerated = Math.max(0, ...row.filter(({ verdict }) => verdict === "met").map(judgedLoss));
+  return row.map((caseResult) => ({
+    ...VERDICTS[caseResult.verdict],
+    errorRate: visibleShareText(judgedLoss(caseResult)),
+    ...(judgedLoss(caseResult) < CHANCE_FACTOR * tolerated + VISIBLE_SHARE_MIN &&
+      caseResult.goals.length > 0 && { subject: goalIds(caseResult.goals) }),
+  }));
+}

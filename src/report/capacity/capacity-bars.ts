@@ -30,6 +30,6 @@ export function capacityBars(order: Order, demand: Demand): Markup | null {
   });
   const isLeft = peak > end / 2;
   return html`<section class="capacities"><h2>Capacity of each option</h2>
-<p class="note">The requests/s at which the first component is saturated, estimated from its utilisation outside faults. Budgets may be missed earlier; degradation or scaling may allow more.</p>
+<p class="note">The requests/s at which the first component is saturated, estimated from its utilisation. Budgets may be missed earlier; degradation or scaling may allow more.</p>
 <ul>${rows}</ul><svg>${mark}<text x="${xOf(peak)}" y="16" dx="${isLeft ? "-6" : "6"}" text-anchor="${isLeft ? "end" : "start"}">Planned peak: ${rateText(peak)}</text></svg></section>`;
 }

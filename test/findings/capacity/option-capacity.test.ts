@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { optionCapacity } from "../../../src/findings/capacity/option-capacity.ts";
+import { optionRows } from "../../../src/findings/capacity/option-rows.ts";
 import type { Choice, Order } from "../../../src/result/capacity/order.ts";
 
 const network = (busy: number) => ({ part: "network", busy });
@@ -35,3 +36,13 @@ test.each([
     expect(capacityOf({ fullAtPerSecond: 120, cells })?.perSecond).toBe(rate);
   },
 );
+
+test("A miss names its budget if an option that meets all budgets has as many errors.", () => {
+  const choices = [
+    { verdict: "missed", goals: ["up"], lost: 0.3 },
+    { verdict: "missed", goals: ["lag"], lost: 0.021 },
+    { verdict: "met", goals: [], lost: 0.02 },
+  ].map((cell) => ({ items: [], busy: 0.5, cells: [{ case: "planned", ...cell }] }));
+  const row = optionRows({ ...ORDER, bill: null, choices } as unknown as Order).at(-1);
+  expect(row?.cells.map(({ subject }) => subject)).toEqual([undefined, "“lag”", undefined]);
+});
