@@ -1,42 +1,41 @@
+import { mean } from "d3-array";
 import { expect, test } from "vitest";
+import { demandOf } from "../../../src/analysis/capacity/demand.ts";
 import { peakUtilisations } from "../../../src/analysis/capacity/order/utilisations.ts";
-import { run } from "../../../src/run/run.ts";
-import { loadScenario } from "../../../src/scenario/load.ts";
-import { formatProblem } from "../../../src/scenario/problem.ts";
+import { fullAt } from "../../../src/analysis/capacity/parts-full.ts";
+import { unsimulatedSpans } from "../../../src/report/capacity/demand-chart.ts";
+import { endsDuringPeak } from "../../../src/result/capacity/demand.ts";
+import { scenarioOf } from "../../system/laws/small-night.ts";
+import { SHOP, shopTrials } from "./order/order-of.ts";
 
-/** 20 requests a second, but 50 from 20 s and 70 from 40 s to 60 s. */
-const SPIKE = `
-version: 1
-name: Spike
-defaults: neutral
-run: {to: 80s}
-traffic:
-  page: {background: [{to: 20s, rate: 20/s}, {from: 20s, to: 40s, rate: 50/s}, {from: 40s, to: 60s, rate: 70/s}, {from: 60s, rate: 20/s}]}
-requests:
-  page: {does: [call: web]}
-`;
+const HIGHER_AT_END =
+  "traffic.page.background=[{from: 0s, to: 30s, rate: 12/s}, {from: 30s, to: 40s, rate: 13/s}]";
 
-async function utilisationOf(family: string, keys: string) {
-  const loaded = loadScenario({ text: SPIKE + keys, name: "spike.yaml" });
-  if (!loaded.ok) throw new Error(loaded.problems.map(formatProblem).join("\n"));
-  const all = peakUtilisations(loaded.scenario, await run(loaded.scenario));
-  return all.find(({ load }) => load.kind.family === family)?.full.value;
-}
-
-test("A fault elsewhere does not hide the backlog of a queue.", async () => {
-  const keys = `
-services:
-  web: {servers: 2, threads: 50, does: [logic: 1ms, publish: mail]}
-queues:
-  mail: {consumers: {all: 4}, serviceTime: {constant: 100ms}, allowedLag: 30s}
-faults: [{kind: grayService, service: web, slower: 2, at: 35s, for: 10s}]`;
-  expect(await utilisationOf("queues", keys)).toBeCloseTo((60 * 40) / (40 * (40 + 30)), 1);
+test("A plan reports the mean utilisation of constant traffic, but keeps a peak that has a cause.", async () => {
+  const result = await shopTrials([]).result([]);
+  const reported = (coresUtilisation: number[], ...overrides: string[]) => {
+    const series = { ...result.series, parts: { services: { web: { coresUtilisation } } } };
+    return peakUtilisations(scenarioOf(SHOP, overrides), { ...result, series })[0]?.full.value;
+  };
+  const byWindow = [0.6, 0.6, 0.6, 0.66];
+  expect(reported(byWindow)).toBeCloseTo(Number(mean(byWindow)));
+  expect(reported(byWindow, HIGHER_AT_END)).toBeCloseTo(0.66);
+  expect(reported([0.9, 0.6, 0.6, 0.6])).toBeCloseTo(0.9);
 });
 
-test("A service that degrades at its peak has the utilisation of that peak.", async () => {
-  const keys = `
-services:
-  web: {servers: 1, cores: 2, threads: 200, does: [logic: 10ms, {part: tips, does: [logic: 50ms]}]}
-ladder: {window: 2s, rungs: [{name: tips, gives: web/tips, "on": 95%, "off": 15%}]}`;
-  expect(await utilisationOf("services", keys)).toBeCloseTo((70 * 0.01) / 2, 1);
+test("A service that degradation relieves at higher loads is not named before the queue that limits the load.", () => {
+  const at = (load: number, service: number, queue: number) => ({
+    load,
+    parts: new Map(Object.entries({ service: { busy: service }, queue: { busy: queue } })),
+  });
+  const tried = [at(1, 0.51, 0.5), at(1.8, 0.57, 0.91), at(2.1, 0.65, 1)];
+  expect(fullAt("service", tried, 1.9)?.load).toBeCloseTo(1.8 / 0.57);
+  expect(fullAt("queue", tried, 1.9)?.load).toBeCloseTo(2);
+});
+
+test("Traffic that the runs leave out is marked, and a peak that they cut short is noticed.", () => {
+  const cut = demandOf(scenarioOf(SHOP), { toMs: 10_000 });
+  const whole = demandOf(scenarioOf(SHOP), {});
+  expect([cut, whole].map(unsimulatedSpans)).toEqual([[[0.25, 1]], []]);
+  expect([cut, whole].map(endsDuringPeak)).toEqual([true, false]);
 });
