@@ -88,7 +88,7 @@ export function harmOfFault(
         windowMs: BLAST_WINDOW_MS,
         counts: real(met),
       }
-    : unanswered(run, steps, ownSpan, isFaulty, hasGrown);
+    : unanswered(run, steps, ownSpan, isFaulty, hasGrown, nextOutageMs);
   // An attempt that found no server may have been the last one of its request.
   const again = params.k * missed > 2 * sum(lost.counts) ? missed : 0;
   const all: Harm[] = [
@@ -105,7 +105,9 @@ export function harmOfFault(
   ];
   const worst = all.reduce((most, harm) => (sum(harm.counts) > sum(most.counts) ? harm : most));
   if (sum(worst.counts) > 0) {
-    const beside = withTotal(isMet ? lost : unanswered(run, steps, ownSpan, isFaulty, isOutage));
+    const beside = withTotal(
+      isMet ? lost : unanswered(run, steps, ownSpan, isFaulty, isOutage, nextOutageMs),
+    );
     return { harm: withTotal(worst), ...(worst !== lost && beside.count > 0 && { unanswered: beside }) };
   }
   const slow = params.steps.flatMap((step, at) => {
@@ -192,6 +194,7 @@ function hasRecovered(series: Series, sinceMs: number, byMs: number): boolean {
  * Unanswered requests of the steps that lost a larger share than in the ten seconds before the fault.
  *
  * @param isFaulty whether a fault that may explain an outage is in effect at a time
+ * @param nextOutageMs when a later fault causes an outage of its own
  */
 function unanswered(
   result: Pick<Result, "series" | "clock">,
@@ -199,6 +202,7 @@ function unanswered(
   [fromMs, toMs]: Span,
   isFaulty: (ms: number) => boolean,
   isLarger: (share: number, usual: number) => boolean,
+  nextOutageMs = Number.POSITIVE_INFINITY,
 ): Harm {
   const { series, clock } = result;
   const { stepWindowMs: windowMs } = series;
@@ -216,7 +220,9 @@ function unanswered(
     let endMs = toMs;
     while (endMs < clock.endedMs && !isFaulty(endMs) && isOutage(share(endMs, endMs + AFTERMATH_MS), usual))
       endMs += AFTERMATH_MS;
-    return [{ step, counts: lost.slice(...windowsIn(series, windowMs, [fromMs, endMs])) }];
+    return [
+      { step, counts: lost.slice(...windowsIn(series, windowMs, [fromMs, Math.min(endMs, nextOutageMs)])) },
+    ];
   });
   const [first] = windowsIn(series, windowMs, [fromMs, toMs]);
   return { kind: "unanswered", fromMs: series.fromMs + first * windowMs, windowMs, ...ofMainStep(hurt) };

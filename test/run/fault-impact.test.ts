@@ -41,6 +41,14 @@ test("the harm of a fault is the number of unanswered requests from its beginnin
   expect(sum(incidents[0]?.harm?.counts)).toBe(lost);
 });
 
+test("an outage that begins 13 s after a fault has ended does not prolong that fault's impact", async () => {
+  const failing = (at: string) => `{kind: grayService, service: store, failures: 50%, at: ${at}, for: 10s}`;
+  const { result, incidents } = await faultsOf(failing("20s"), failing("43s"));
+  const { failed } = result.series.steps["buy" as "shake"];
+  expect(incidents.map(({ harm }) => harm?.count)).toEqual([sum(failed.slice(0, 43)), sum(failed.slice(43))]);
+  expect(faultHarmsOf(result).map(({ faults }) => faults.length)).toEqual([1, 1]);
+});
+
 test("a fault has no harm if no more requests fail than before", async () => {
   const { result, incidents } = await faultsOf(LOSSY, HARMLESS);
   const { refused, failed } = result.series.steps["buy" as "shake"];

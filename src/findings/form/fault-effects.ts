@@ -173,7 +173,7 @@ function users(result: Result, fault: FaultGroup): Effect[] {
     .filter(({ faults }) => faults.at(-1)?.places[0] === fault.places[0])
     .map(({ faults, count: harmed, what, fromMs, toMs, medianMs }) => {
       const shared =
-        faults.length > 1 ? msg`, during ${count(constant(faults.length))} overlapping faults` : [];
+        faults.length > 1 ? msg`, during ${count(constant(faults.length))} faults taken together` : [];
       const time = (ms: number) => withTimeText(result, constant(ms));
       const sinceMs = Math.max(fromMs, faults[0]?.atMs ?? fromMs);
       const period =
