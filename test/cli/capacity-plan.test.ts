@@ -70,7 +70,8 @@ test("If the system cannot handle the planned load, the answer names a size that
   expect(cells.map(({ verdict }) => verdict)).toEqual(["met", "met", "missed"]);
   for (const { command, verdict } of cells) expect(await passes(command), command).toBe(verdict === "met");
   expect(page).not.toMatch(/<script/);
-  expect(stdout).toMatch(/Today’s limit +\d+ to \d+ requests/);
+  const [, highest] = /Today’s limit +\d+ to (\d+) requests/.exec(stdout) ?? [];
+  expect(Number(highest)).toBeGreaterThanOrEqual(Math.floor(100 * limit.high.number));
   // Each server has 4 threads for requests of 250 ms, in today's system as in every other option.
   for (const choice of order?.choices ?? []) {
     const rate = order && optionCapacity(order, choice)?.perSecond;

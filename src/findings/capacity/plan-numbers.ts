@@ -47,7 +47,8 @@ function limitNumber(
     return { value: `over ${rateText(to.number)}`, unit, remarks };
   const low = limitToday(result, order)?.number;
   if (low === undefined) return { value: "not known", remarks };
-  const high = Math.max(low, (missed ?? limit?.high)?.number ?? low);
+  // A few seeds may miss a budget by chance, at a load that a check passes. The limit's confidence interval allows for that.
+  const high = Math.max(low, missed?.number ?? low, limit?.high.number ?? low);
   return {
     value: [...new Set([low, high].map(rateText))].join(" to "),
     unit,
