@@ -1,3 +1,20 @@
+/**
+ * Decides how many seeds a check runs, by a group-sequential test. The budgets are judged at a few *looks*, whose numbers of seeds are fixed in
+ * advance, and which share the risk of a wrong verdict (`alphaAt`). A *replication* is the run of one seed.
+ *
+ *     usual looks          further looks, if runs are cheap
+ *     5 -> 10 -> 20   ->   40 -> 80 -> ... -> 640 seeds
+ *
+ * At each look, `judge` compares a confidence interval with the budget's limit. The next look is taken if any budget needs more seeds:
+ *
+ *     fail        never
+ *     pass        only if the pass is provisional, because a rare seed may fare far worse; at most until the last usual look
+ *     undecided   yes, unless the budget is within its limit while a queue still grows: that needs a longer run
+ *     no data     if more seeds can supply the missing samples
+ *
+ * After the first further look, the test also stops for futility: if more runs like those so far would decide nothing.
+ */
+import { sum } from "d3-array";
 import { budgetIdOf } from "../../findings/first-screen/budget-words.ts";
 import type { Replication } from "../../result/figures/figure.ts";
 import { unsettledIn } from "../../result/figures/unsettled.ts";
@@ -6,8 +23,8 @@ import { budgetFigures } from "./figures-of-runs.ts";
 import { judge, type Look, marginOf, type PlacedBudget, seedWithoutLevel } from "./judge.ts";
 import { alphaAt, isJudged, type Limit, LOOKS, limitCount, looksFor } from "./limit.ts";
 
-/** From fewer seeds, a figure on the wrong side of its limit proves nothing, even if a queue grows. */
-const SEEDS_MIN = 20;
+/** Minimum number of seeds before a growing queue turns an undecided budget into a failed one. */
+const GROWING_QUEUE_SEEDS_MIN = 20;
 
 /** Runs with fewer events take about a second. */
 export const SHORT_EVENTS = 1.5e6;
@@ -16,31 +33,32 @@ export const SHORT_EVENTS = 1.5e6;
 export const mayHideCollapse = ({ isRetrying, mayRetry, caveats, events }: Replication): boolean =>
   (isRetrying || mayRetry || caveats !== undefined) && events < SHORT_EVENTS;
 
-/** Whether a budget with this upper limit passes only with all seeds. */
+/**
+ * Whether a budget with this upper limit passes only after all usual looks. Retries may bring a system down with some seeds only, and a single
+ * rare event misses a limit of 0. The other seeds show nothing of either, so short runs are repeated.
+ */
 export const needsAllSeeds = (runs: readonly Replication[], max: number | null | undefined): boolean =>
   runs.some((run) => mayHideCollapse(run) || (max === 0 && run.events < SHORT_EVENTS));
 
-const isMissed = ({ estimate, max, min }: Verdict): boolean =>
+const isEstimateBeyondLimit = ({ estimate, max, min }: Verdict): boolean =>
   estimate !== null && marginOf(estimate, max, min) < 0;
 
-/**
- * Judges the budgets of a scenario while replications finish. It evaluates them after 5, 10 and 20 replications, for example. Each
- * evaluation is a *look*, and the schedule is fixed before the first verdict. A fail is final, and usually a pass is, too.
- */
+/** The test for the budgets of one scenario. While `wanted` is a number, run that many seeds and pass them to `see`. Then read `all`. */
 export class Decision {
   private readonly usualLooks: readonly number[];
-  private readonly mayLookFurther: boolean;
+  private readonly allowsFurtherLooks: boolean;
   private readonly failsCheck: (missed: Verdict) => boolean;
-  private readonly asked: readonly PlacedBudget[];
+  private readonly budgets: readonly PlacedBudget[];
+  /** By the id of a metric. A budget that applies to each region, for example, has several metrics. */
   private readonly verdicts = new Map<string, Verdict>();
   /** Number of limits, which share the risk of a false fail. */
   private limits = 0;
-  private look = 0;
-  private seen: readonly Replication[] = [];
+  private looksTaken = 0;
+  private replications: readonly Replication[] = [];
 
   /**
-   * @param looks the ascending numbers of replications after which to evaluate the budgets; by default, cheap runs get further looks
-   * @param failsCheck whether a missed budget fails the whole check for certain. No seed is then added only to look for a rare collapse.
+   * @param looks the ascending numbers of seeds at which to judge the budgets; by default, cheap runs get further looks
+   * @param failsCheck whether a missed budget fails the whole check for certain. Provisional passes then get no more seeds.
    */
   constructor(
     budgets: readonly Limit[],
@@ -49,34 +67,36 @@ export class Decision {
   ) {
     this.failsCheck = failsCheck;
     this.usualLooks = looks ?? LOOKS;
-    this.mayLookFurther = looks === undefined;
-    this.asked = budgets.flatMap((budget, index) => (isJudged(budget) ? [{ budget, index }] : []));
+    this.allowsFurtherLooks = looks === undefined;
+    this.budgets = budgets.flatMap((budget, index) => (isJudged(budget) ? [{ budget, index }] : []));
   }
 
-  /** All looks that may be taken. They share the risk of a wrong verdict, whether they are needed or not. */
-  private get looks(): readonly number[] {
-    return this.mayLookFurther ? looksFor(this.seen[0]?.events ?? 0) : this.usualLooks;
-  }
-
-  private get hasUsualLooks(): boolean {
-    return this.look >= this.usualLooks.length;
-  }
-
-  private get hasFailed(): boolean {
-    return this.all.some((judged) => judged.verdict === "fail" && this.failsCheck(judged));
-  }
-
-  /** Number of replications for the next look; undefined if no further look can help. */
+  /** Number of seeds for the next look; undefined if the test has ended. */
   get wanted(): number | undefined {
-    const next = this.looks[this.look];
-    // If a replication was cut short, more replications do not help.
-    const broken = this.seen.some(({ complete }) => !complete);
-    if (next === undefined || broken || this.asked.length === 0) return undefined;
-    if (this.look === 0) return next;
-    const open = this.all.filter((verdict) => !this.isSettled(verdict));
-    // Few seeds give a poor forecast, so the first further look is always taken.
-    const needsHope = this.look > this.usualLooks.length;
-    return open.some((verdict) => !needsHope || this.mayDecide(verdict, next)) ? next : undefined;
+    const nextSeeds = this.schedule[this.looksTaken];
+    if (nextSeeds === undefined || this.hasIncompleteRun || this.budgets.length === 0) return undefined;
+    if (this.looksTaken === 0) return nextSeeds;
+    // Few seeds give a poor forecast, so the first further look is taken without one.
+    const stopsForFutility = this.looksTaken > this.usualLooks.length;
+    const isWorthALook = (judged: Verdict) =>
+      this.needsMoreSeeds(judged) && !(stopsForFutility && this.isFutile(judged, nextSeeds));
+    return this.all.some(isWorthALook) ? nextSeeds : undefined;
+  }
+
+  /** Takes the next look, at all replications so far. */
+  see(replications: readonly Replication[]): void {
+    this.looksTaken++;
+    this.replications = replications;
+    const metricIds = replications[0]?.budgets.map(({ id }) => id) ?? [];
+    const metrics = this.budgets.flatMap((placed) =>
+      metricIds.filter((id) => budgetIdOf({ id }) === placed.budget.id).map((id) => ({ id, placed })),
+    );
+    this.limits = sum(metrics, ({ placed }) => limitCount(placed.budget));
+    for (const { id, placed } of metrics) {
+      if (this.isFinal(this.verdicts.get(id))) continue;
+      const judged = judge(placed, id, replications, this.lookAt(replications.length, placed.budget));
+      this.verdicts.set(id, this.failsByGrowingQueue(judged) ? { ...judged, verdict: "fail" } : judged);
+    }
   }
 
   /** The verdicts in the order of the scenario. */
@@ -84,81 +104,93 @@ export class Decision {
     return [...this.verdicts.values()];
   }
 
-  /**
-   * Whether more replications cannot change the verdict: it is decided, nothing was tested, a queue grows forever while the limit is still met, a run lacks the
-   * value, or even twice the samples expected at the last look would be too few.
-   */
-  private isSettled(judged: Verdict): boolean {
-    const { id, verdict, samples, samplesMin, replications } = judged;
-    if (verdict === "undecided") return this.isGrowing(id) && !isMissed(judged);
-    if (verdict !== "no data") return this.hasUsualLooks || this.hasFailed || !this.mayTip(judged);
-    if (samples >= samplesMin && budgetFigures(this.seen, id)[0]?.untested !== undefined) return true;
-    if (seedWithoutLevel(id, this.seen) !== undefined) return true;
-    const most = this.looks.at(-1) ?? 0;
-    return (2 * samples * most) / replications < samplesMin;
+  private isFinal(judged: Verdict | undefined): boolean {
+    return judged?.verdict === "fail" || (judged?.verdict === "pass" && !this.isProvisional(judged));
   }
 
-  /**
-   * Whether more runs like those so far would pass a budget by the last look, or fail it at the next. A budget beyond its limit gets no more
-   * than that, because further looks could pass it by luck after a check with a looser limit has given up.
-   */
-  private mayDecide(judged: Verdict, next: number): boolean {
-    const { id, verdict, samples, samplesMin, replications } = judged;
-    const last = this.looks.at(-1) ?? next;
-    if (verdict === "no data") return samples < samplesMin && (samples * last) / replications >= samplesMin;
-    const asked = this.asked.find(({ index }) => index === judged.budget) as PlacedBudget;
-    const [seeds, hoped] = isMissed(judged) ? ([next, "fail"] as const) : ([last, "pass"] as const);
-    const look = { ...this.lookAt(seeds, asked.budget), forecastSeeds: seeds };
-    return judge(asked, id, this.seen, look).verdict === hoped;
+  private isProvisional(pass: Verdict): boolean {
+    return needsAllSeeds(this.replications, pass.max);
+  }
+
+  /** Whether an undecided budget is beyond its limit after the usual looks while a queue grows. A longer run would miss it by more. */
+  private failsByGrowingQueue(judged: Verdict): boolean {
+    const hasEnoughSeeds = !this.hasUsualLooksLeft && this.replications.length >= GROWING_QUEUE_SEEDS_MIN;
+    if (judged.verdict !== "undecided" || !hasEnoughSeeds || this.hasIncompleteRun) return false;
+    return isEstimateBeyondLimit(judged) && this.hasGrowingQueue(judged);
+  }
+
+  private needsMoreSeeds(judged: Verdict): boolean {
+    switch (judged.verdict) {
+      case "fail":
+        return false;
+      case "pass":
+        return this.hasUsualLooksLeft && !this.hasCheckFailed && this.isProvisional(judged);
+      case "undecided":
+        return !this.hasGrowingQueue(judged) || isEstimateBeyondLimit(judged);
+      case "no data":
+        return this.canSeedsSupplyData(judged);
+    }
+  }
+
+  private canSeedsSupplyData(judged: Verdict): boolean {
+    const { id, samples, samplesMin } = judged;
+    const isUntested =
+      samples >= samplesMin && budgetFigures(this.replications, id)[0]?.untested !== undefined;
+    const isMissingInSomeRun = seedWithoutLevel(id, this.replications) !== undefined;
+    // The factor allows for first seeds that happen to have few samples.
+    const hasTooFewSamples = 2 * this.samplesAtLastLook(judged) < samplesMin;
+    return !isUntested && !isMissingInSomeRun && !hasTooFewSamples;
+  }
+
+  /** Whether more runs like those so far would still give the budget no verdict. */
+  private isFutile(judged: Verdict, nextSeeds: number): boolean {
+    const { verdict, samples, samplesMin } = judged;
+    if (verdict === "no data") return samples >= samplesMin || this.samplesAtLastLook(judged) < samplesMin;
+    // A budget beyond its limit must fail at the next look. Later looks could pass it by luck, after a check with a looser limit has given up.
+    if (isEstimateBeyondLimit(judged)) return this.forecast(judged, nextSeeds) !== "fail";
+    return this.forecast(judged, this.seedsAtLastLook) !== "pass";
+  }
+
+  /** The verdict that a number of seeds would give if they were like those so far. */
+  private forecast({ id, budget }: Verdict, seeds: number): Verdict["verdict"] {
+    const placed = this.budgets.find(({ index }) => index === budget) as PlacedBudget;
+    const look = { ...this.lookAt(seeds, placed.budget), forecastSeeds: seeds };
+    return judge(placed, id, this.replications, look).verdict;
   }
 
   private lookAt(seeds: number, { confidence }: Limit): Look {
-    const { looks, usualLooks, limits } = this;
-    const alpha = alphaAt(confidence, seeds, usualLooks, looks.slice(usualLooks.length));
-    return { alpha, limits, isLast: looks.every((look) => look <= seeds) };
+    const { schedule, usualLooks, limits } = this;
+    const alpha = alphaAt(confidence, seeds, usualLooks, schedule.slice(usualLooks.length));
+    return { alpha, limits, isLast: seeds >= this.seedsAtLastLook };
   }
 
-  /**
-   * Retries or blocked threads may bring a system down with some seeds only, and a single rare event misses a limit of 0. The other seeds show
-   * nothing of either. So if runs are short, a pass needs all usual looks.
-   */
-  private mayTip({ verdict, max }: Verdict): boolean {
-    return verdict === "pass" && needsAllSeeds(this.seen, max);
+  private samplesAtLastLook({ samples, replications }: Verdict): number {
+    return (samples * this.seedsAtLastLook) / replications;
   }
 
-  private isGrowing(id: string): boolean {
-    return unsettledIn(budgetFigures(this.seen, id)) !== undefined;
+  private hasGrowingQueue({ id }: Verdict): boolean {
+    return unsettledIn(budgetFigures(this.replications, id)) !== undefined;
   }
 
-  /** Whether a limit is still missed at the last look, and a queue grows: then a longer run misses the limit by more. */
-  private isLost(judged: Verdict): boolean {
-    const isLast = this.hasUsualLooks && this.seen.length >= SEEDS_MIN;
-    const isWhole = this.seen.every(({ complete }) => complete);
-    return (
-      judged.verdict === "undecided" && isLast && isWhole && isMissed(judged) && this.isGrowing(judged.id)
-    );
+  /** The numbers of seeds of all looks that may be taken. They share the risk, whether they are needed or not. */
+  private get schedule(): readonly number[] {
+    return this.allowsFurtherLooks ? looksFor(this.replications[0]?.events ?? 0) : this.usualLooks;
   }
 
-  /** Takes the next look, at all replications so far. */
-  see(replications: readonly Replication[]): void {
-    this.look++;
-    this.seen = replications;
-    const [first] = replications;
-    if (first === undefined) return;
-    const figures = this.asked.map(({ budget, index }) => ({
-      budget,
-      index,
-      ids: first.budgets.map(({ id }) => id).filter((id) => budgetIdOf({ id }) === budget.id),
-    }));
-    this.limits = figures.reduce((sum, { budget, ids }) => sum + ids.length * limitCount(budget), 0);
-    for (const { ids, ...asked } of figures) {
-      const look = this.lookAt(replications.length, asked.budget);
-      for (const id of ids) {
-        const before = this.verdicts.get(id);
-        if (before?.verdict === "fail" || (before?.verdict === "pass" && !this.mayTip(before))) continue;
-        const judged = judge(asked, id, replications, look);
-        this.verdicts.set(id, this.isLost(judged) ? { ...judged, verdict: "fail" } : judged);
-      }
-    }
+  private get seedsAtLastLook(): number {
+    return this.schedule.at(-1) ?? 0;
+  }
+
+  private get hasUsualLooksLeft(): boolean {
+    return this.looksTaken < this.usualLooks.length;
+  }
+
+  /** Whether a run was cut short. More seeds do not help then. */
+  private get hasIncompleteRun(): boolean {
+    return this.replications.some(({ complete }) => !complete);
+  }
+
+  private get hasCheckFailed(): boolean {
+    return this.all.some((judged) => judged.verdict === "fail" && this.failsCheck(judged));
   }
 }
