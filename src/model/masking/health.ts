@@ -1,3 +1,18 @@
+/**
+ * A circuit breaker that masks a set: new orders avoid the set in every state but `inUse`.
+ *
+ *                 all servers of a service                too many failures
+ *                 fail their health checks                in a window                  the time `open` is over
+ *     noServers <-------------------------- inUse ---------------------------> open ---------------------------> halfOpen
+ *         |                                  ^ ^                                                                    |
+ *         +--- a server passes its checks ---+ +------------------- `successes` probes in a row --------------------+
+ *
+ * A short window detects an outage. A long window detects a gray failure, in which a set is slow or fails only some calls. After a mask, a
+ * growing share of the set's users returns on a ramp (slow start).
+ *
+ * A call *proves* that the set works if it needs the set's database. Other calls, such as reads from a cache, are *independent*: they may
+ * succeed while the database is down. So each kind has its own windows.
+ */
 import { InvariantError } from "../../kernel/invariant.ts";
 import type { TimelineKind, TimelineSink } from "../measure/timeline.ts";
 import { type CallRule, CallWindow, ruleForEvenFailures } from "../overload/call-window.ts";
@@ -9,29 +24,29 @@ export interface HealthParams extends CallRule {
    */
   scaleK?: number;
   /**
-   * A second, longer window for parts that fail now and then. Slow calls count as failures there. A part is masked
-   * only if its share of failures is `peers` times that of its peers, so that a common cause masks no part.
+   * A second, longer window for sets that fail now and then. Slow calls count as failures there. A set is masked
+   * only if its share of failures is `peers` times that of its peers, so that a common cause masks no set.
    */
   gray: CallRule & { peers: number };
   /** How long a mask lasts before the first probe [ms]. The time doubles after each relapse, up to openMax. */
   open: number;
   openMax: number;
-  /** Probes while half open [1/s], and how many must succeed in a row to unmask the part. */
+  /** Probes while half open [1/s], and how many must succeed in a row to unmask the set. */
   probes: number;
   successes: number;
-  /** How long a part takes to return to full load after an unmask [ms], and the initial share of its users, 0..1. */
+  /** How long a set takes to return to full load after an unmask [ms], and the initial share of its users, 0..1. */
   ramp: number;
   rampFrom: number;
 }
 
-/** What the health of a part needs to know about its peers. */
+/** What the health of a set needs to know about its peers. */
 interface Peers {
   /**
-   * Whether one more part may be masked. A part with a gray failure may not be masked while many parts are: the load
+   * Whether one more set may be masked. A set with a gray failure may not be masked while many sets are: the load
    * of those could explain its slowness.
    */
   mayMask(isGray: boolean): boolean;
-  /** Share of failures of the part's peers in the long window for such calls, 0..1. */
+  /** Share of failures of the set's peers in the long window for such calls, 0..1. */
   failureShare(nowMs: number, proves: boolean): number;
 }
 
@@ -47,39 +62,33 @@ interface Windows {
   long: CallWindow;
 }
 
-/**
- * The health of a part as one caller sees it, based on the results of the caller's own calls.
- *
- * A part is masked for `open` once the share of failures in one of two windows is too high. Then it is half open:
- * single probes are sent until `successes` in a row unmask it. After that, a growing share of its users returns on a
- * ramp. A cell is also masked, without probes, while all servers of one of its services fail their health checks.
- */
+type State = "inUse" | "open" | "halfOpen" | "noServers";
+
+/** The health of a set as one caller sees it. The caller knows only the outcomes of its own calls, and of health checks. */
 export class Health {
-  /** Name of the part in the timeline. */
+  /** Name of the set in the timeline. */
   readonly part: string;
-  /** How often the part was masked. */
+  /** How often the set was masked. */
   masks = 0;
-  /** Number of the cell's services whose servers all fail their health checks. Call `followChecks` after a change. */
+  /** Number of the set's services whose servers all fail their health checks. Call `followChecks` after a change. */
   servicesOut = 0;
 
   private readonly params: HealthParams;
   private readonly peers: Peers;
   private readonly sink: TimelineSink | undefined;
   private readonly provingCalls: Windows;
-  /** Calls that may succeed without what has failed: an answer from a cache does not prove that the database works. */
   private readonly independentCalls: Windows;
   private readonly normalRules: Rules;
+  /** Rules that need fewer calls. They apply while `failsEvenly` is true. */
   private readonly evenRules: Rules;
   private readonly failsEvenly: (nowMs: number) => boolean;
   private rules: Rules;
-  private masked = false;
-  private isMaskedByChecks = false;
-  /** Whether independent calls failed, too, when the part was masked. Then their success counts as a success of the part. */
-  private isSilent = false;
-  private probing = false;
-  /** Whether the last probe succeeded without proving anything, so that the next call which does counts instead. */
+  private state: State = "inUse";
+  /** Whether independent calls caused the mask. Their success then shows that the set has recovered. */
+  private isMaskedByIndependentCalls = false;
+  /** Whether the last probe succeeded without proving anything. The next call that does prove something then counts as the probe. */
   private needsProof = false;
-  private succeeded = 0;
+  private probesInARow = 0;
   private openMs: number;
   private nextProbeMs = Number.POSITIVE_INFINITY;
   private unmaskedMs = Number.NEGATIVE_INFINITY;
@@ -118,20 +127,20 @@ export class Health {
     this.openMs = params.open;
   }
 
-  /** Whether new work is kept away from the part, except for probes. */
+  /** Whether new work is kept away from the set, except for probes. */
   get isMasked(): boolean {
-    return this.masked;
+    return this.state !== "inUse";
   }
 
-  /** Adds the part at nowMs. Its caches are cold, so it starts on a ramp. */
+  /** Adds the set at nowMs. Its caches are cold, so it starts on a ramp. */
   join(nowMs: number): void {
     this.rampsFromMs = nowMs;
     this.sink?.({ atMs: nowMs, kind: "join", part: this.part, text: "starts to take new orders" });
   }
 
-  /** Share of its users that may use the part at nowMs, without probes: 0 while masked, below 1 on the ramp. */
+  /** Share of its users that may use the set at nowMs, without probes: 0 while masked, below 1 on the ramp. */
   openShare(nowMs: number): number {
-    if (this.masked) return 0;
+    if (this.isMasked) return 0;
     const { ramp, rampFrom } = this.params;
     const sinceMs = nowMs - this.rampsFromMs;
     return sinceMs < ramp ? Math.max(rampFrom, sinceMs / ramp) : 1;
@@ -139,8 +148,8 @@ export class Health {
 
   /** Whether a probe may be sent now. If so, the caller must send it. */
   takesProbe(nowMs: number): boolean {
-    if (!this.masked || this.servicesOut > 0 || nowMs < this.nextProbeMs) return false;
-    this.probing = true;
+    if (!this.isMasked || this.servicesOut > 0 || nowMs < this.nextProbeMs) return false;
+    this.state = "halfOpen";
     this.nextProbeMs = nowMs + 1000 / this.params.probes;
     this.sink?.({ atMs: nowMs, kind: "probe", part: this.part, text: "probed with one call" });
     return true;
@@ -154,93 +163,93 @@ export class Health {
    * Takes the outcome of a call, when the caller learns it.
    *
    * @param slow whether the call took too long
-   * @param proves whether a success proves that the part works, because the call needed its database
-   * @param isNew whether the call was for a new order. Such calls reach a masked part only as probes
+   * @param proves whether a success proves that the set works, because the call needed its database
+   * @param isNew whether the call was for a new order. Such calls reach a masked set only as probes
    */
   report(ok: boolean, slow: boolean, nowMs: number, proves = true, isNew = true): void {
-    if (this.masked) {
-      if (isNew || (proves && this.needsProof)) this.judgeProbe(ok && !slow, proves, nowMs);
-      return;
+    // While the state is `open`, a success may belong to a call from before the failure, so no call counts.
+    const countsAsProbe = this.state === "halfOpen" && (isNew || (proves && this.needsProof));
+    if (countsAsProbe) this.judgeProbe(ok && !slow, proves, nowMs);
+    else if (this.state === "inUse") this.judgeCall(ok, slow, nowMs, proves, isNew);
+  }
+
+  /** Masks or unmasks the set by `servicesOut`. A mask that calls have caused ends only with probes. */
+  followChecks(nowMs: number): void {
+    const why = "all its servers fail their health checks";
+    if (this.servicesOut === 0) {
+      if (this.state === "noServers") this.unmask(nowMs, "a server passes its health checks again");
+    } else if (this.state === "halfOpen") this.state = "open";
+    else if (this.state === "inUse") {
+      if (this.peers.mayMask(false)) this.beginMask("noServers", nowMs, why);
+      else this.holdBack(nowMs, why);
     }
+  }
+
+  /** Adds a call to its windows, and masks the set if a window has too many failures. */
+  private judgeCall(ok: boolean, slow: boolean, nowMs: number, proves: boolean, isNew: boolean): void {
     const { short, long } = this.windowsOf(proves);
     const rules = this.failsEvenly(nowMs) ? this.evenRules : this.normalRules;
     this.rules = rules;
     short.atLeast = rules.short.minCalls;
     long.atLeast = rules.long.minCalls;
     short.add(!ok, nowMs);
-    if (proves || isNew) long.add(!ok || slow, nowMs);
+    const countsForGray = proves || isNew;
+    if (countsForGray) long.add(!ok || slow, nowMs);
     if (ok && !slow) return;
-    this.isSilent = !proves;
     if (exceeds(short, rules.short))
-      this.mask(nowMs, false, `${short.failures} of its last ${short.calls} calls failed`);
-    else if ((proves || isNew) && exceeds(long, rules.long)) this.judgeGray(nowMs, proves);
+      this.mask("short", proves, nowMs, `${short.failures} of its last ${short.calls} calls failed`);
+    else if (countsForGray && exceeds(long, rules.long) && !this.isLikePeers(proves, nowMs)) {
+      const why = `${long.failures} of its last ${long.calls} calls failed or were slow, more than in other sets`;
+      this.mask("long", proves, nowMs, why);
+    }
   }
 
-  /** Masks or unmasks a cell by `servicesOut`. A mask that calls have caused ends only with probes. */
-  followChecks(nowMs: number): void {
-    const why = "all its servers fail their health checks";
-    if (this.servicesOut === 0) {
-      if (this.isMaskedByChecks) this.unmask(nowMs, "a server passes its health checks again");
-    } else if (this.masked) this.probing = false;
-    else if (this.peers.mayMask(false)) {
-      this.isMaskedByChecks = true;
-      this.beginMask(nowMs, why);
-    } else this.holdBack(nowMs, why);
-  }
-
-  /** Masks a part that fails now and then, or is slow, if it is worse than its peers. */
-  private judgeGray(nowMs: number, proves: boolean): void {
-    const { long } = this.windowsOf(proves);
-    if (long.failureShare < this.params.gray.peers * this.peers.failureShare(nowMs, proves)) return;
-    this.mask(
-      nowMs,
-      true,
-      `${long.failures} of its last ${long.calls} calls failed or were slow, more than in other sets`,
-    );
+  /** Whether the other sets fail about as often, which points to a common cause. */
+  private isLikePeers(proves: boolean, nowMs: number): boolean {
+    const { failureShare } = this.windowsOf(proves).long;
+    return failureShare < this.params.gray.peers * this.peers.failureShare(nowMs, proves);
   }
 
   private judgeProbe(ok: boolean, proves: boolean, nowMs: number): void {
-    // Before the first probe, a success may belong to a call made before the failure.
-    if (!this.probing) return;
-    this.needsProof = ok && !proves && !this.isSilent;
+    this.needsProof = ok && !proves && !this.isMaskedByIndependentCalls;
     if (this.needsProof) return;
-    this.succeeded = ok ? this.succeeded + 1 : 0;
-    if (this.succeeded < this.params.successes) return;
+    this.probesInARow = ok ? this.probesInARow + 1 : 0;
+    if (this.probesInARow < this.params.successes) return;
     this.unmask(
       nowMs,
-      `${this.succeeded === 1 ? "a call" : `${this.succeeded} calls in a row`} succeeded again`,
+      `${this.probesInARow === 1 ? "a call" : `${this.probesInARow} calls in a row`} succeeded again`,
     );
   }
 
-  private mask(nowMs: number, isGray: boolean, why: string): void {
+  private mask(window: keyof Windows, proves: boolean, nowMs: number, why: string): void {
+    const isGray = window === "long";
     if (!this.peers.mayMask(isGray)) {
       this.holdBack(nowMs, why);
       return;
     }
     const { open, openMax } = this.params;
-    // Callers must not know of a fault in advance: a part is masked only after this caller has seen failures.
-    const length = isGray ? "long" : "short";
-    if (!exceeds(this.windowsOf(!this.isSilent)[length], this.rules[length]))
+    // Callers must not know of a fault in advance: a set is masked only after this caller has seen failures.
+    if (!exceeds(this.windowsOf(proves)[window], this.rules[window]))
       throw new InvariantError(this.part, "masked without the failures that its rule asks for", {
         timeMs: nowMs,
       });
     const isRelapse = nowMs - this.unmaskedMs < openMax;
     this.openMs = isRelapse ? Math.max(open, Math.min(2 * this.openMs, openMax)) : open;
     this.nextProbeMs = nowMs + this.openMs;
-    this.beginMask(nowMs, why);
+    this.isMaskedByIndependentCalls = !proves;
+    this.beginMask("open", nowMs, why);
   }
 
-  private beginMask(nowMs: number, why: string): void {
-    this.masked = true;
+  private beginMask(state: "open" | "noServers", nowMs: number, why: string): void {
+    this.state = state;
     this.masks++;
-    this.probing = false;
     this.needsProof = false;
-    this.succeeded = 0;
+    this.probesInARow = 0;
     this.record(nowMs, "mask", "masked", why);
   }
 
   /**
-   * Records that the part stays in use because too many others are masked. The entry is repeated after `open` at the
+   * Records that the set stays in use because too many others are masked. The entry is repeated after `open` at the
    * earliest.
    */
   private holdBack(nowMs: number, why: string): void {
@@ -250,8 +259,7 @@ export class Health {
   }
 
   private unmask(nowMs: number, why: string): void {
-    this.masked = false;
-    this.isMaskedByChecks = false;
+    this.state = "inUse";
     this.unmaskedMs = nowMs;
     this.rampsFromMs = nowMs;
     for (const { short, long } of [this.provingCalls, this.independentCalls]) {
