@@ -8,6 +8,9 @@ import type { Services } from "../services/services.ts";
 /** Time between two announcements of a region's connections [ms]. */
 const ANNOUNCE_MS = 1000;
 
+/** The only field of an announcement and of its answer. Their int32 is the shard. */
+const M_CONNECTIONS = 0;
+
 /**
  * Lets `maxConnections` count the pools of other regions, idle connections included. Each region announces how many connections its
  * callers want. The region with the servers keeps as many open as it can, and answers how many the callers may have.
@@ -26,7 +29,7 @@ export function shareConnections(
       const inbox = federation.inbox(region);
       return federation.onMessage(
         region,
-        (slot) => hear(region, inbox.from[slot], inbox.arg[slot], inbox.get(slot, 0)),
+        (slot) => hear(region, inbox.from[slot], inbox.arg[slot], inbox.get(slot, M_CONNECTIONS)),
         "connections of another region",
       );
     });

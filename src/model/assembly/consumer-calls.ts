@@ -1,8 +1,9 @@
 import type { Federation } from "../../kernel/federation.ts";
+import { MessageWriter } from "../base/message-writer.ts";
 import type { DeliveryId, RegionIndex, SetIndex, StepNumber } from "../base/numbers.ts";
 import { NOWHERE, type Paths } from "../network/paths.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
-import { mailedWork } from "../requests/remote-calls.ts";
+import { CONSUMER_CALL, CONSUMER_RESPONSE, packWork } from "../requests/service-mail.ts";
 import { ENDING_OK } from "../services/link.ts";
 import type { SetCell } from "../sets/set-cell.ts";
 
@@ -32,14 +33,15 @@ export function callsOfCampus(
   cells: () => readonly (SetCell | undefined)[],
 ): CallForConsumer {
   const inbox = federation.inbox(district);
+  const writer = new MessageWriter(federation);
   const sim = federation.district(district);
   const handler = federation.onMessage(
     district,
     (slot) => {
-      const { office } = (cells()[inbox.get(slot, 0)] as SetCell).parts;
-      office
-        .bookAt(inbox.get(slot, 1))
-        .queue.finishDelivery(inbox.get(slot, 2), inbox.get(slot, 3) === ENDING_OK);
+      const { office } = (cells()[inbox.get(slot, CONSUMER_RESPONSE.set)] as SetCell).parts;
+      const { queue } = office.bookAt(inbox.get(slot, CONSUMER_RESPONSE.queue));
+      const isOk = inbox.get(slot, CONSUMER_RESPONSE.ending) === ENDING_OK;
+      queue.finishDelivery(inbox.get(slot, CONSUMER_RESPONSE.deliveryId), isOk);
     },
     "service answers a consumer",
   );
@@ -48,20 +50,15 @@ export function callsOfCampus(
     // A consumer may take a message in the very instant in which its place is lost.
     const location = consumer === NOWHERE ? district : consumer;
     const region = regionOf[location];
-    federation.send(
-      district,
-      region,
-      sim.now + campusDelayMs,
-      edge(region),
-      handler,
-      set,
-      queue,
-      deliveryId,
-      mailedWork(kind, step),
-      user,
-      about,
-      message,
-      location,
-    );
+    writer
+      .set(CONSUMER_CALL.set, set)
+      .set(CONSUMER_CALL.queue, queue)
+      .set(CONSUMER_CALL.deliveryId, deliveryId)
+      .set(CONSUMER_CALL.work, packWork(kind, step))
+      .set(CONSUMER_CALL.user, user)
+      .set(CONSUMER_CALL.about, about)
+      .set(CONSUMER_CALL.message, message)
+      .set(CONSUMER_CALL.location, location)
+      .send(district, region, sim.now + campusDelayMs, edge(region), handler);
   };
 }

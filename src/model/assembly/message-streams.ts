@@ -1,11 +1,16 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
 import { NOTICED, shortestGoalMs } from "../../scenario/scale/pools.ts";
+import { MessageWriter } from "../base/message-writer.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import { NO_REGION, Stream, type StreamLines } from "../lines/stream.ts";
 import { NOWHERE, type Path } from "../network/paths.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
 import type { QueuePlaces } from "../places/queue-places.ts";
+
+/** Fields of the mail from a publisher to the edge of its region, and of the mail about an arrival, whose int32 is the queue. */
+const TO_EDGE = { queue: 0, publisher: 1, atMs: 2, user: 3, about: 4 } as const;
+const ARRIVAL = { publisher: 0, wasHeldUp: 1 } as const;
 
 /** The messages of a publisher for a queue. */
 interface Connection {
@@ -44,6 +49,7 @@ interface MessageStreamsOptions {
 /** Takes the messages for a shared queue in another region over the lines, where they share the bandwidth with all other traffic. */
 export class MessageStreams {
   private readonly options: MessageStreamsOptions;
+  private readonly writer: MessageWriter;
   private readonly arrivalHandler: number;
   /** By region: the mail handler of its edge, and the handler that adds a message to a connection. */
   private readonly edgeHandler: number[] = [];
@@ -55,10 +61,12 @@ export class MessageStreams {
   constructor(options: MessageStreamsOptions) {
     const { params, federation, home, places, arrive } = options;
     this.options = options;
+    this.writer = new MessageWriter(federation);
     const inbox = federation.inbox(home);
     this.arrivalHandler = federation.onMessage(
       home,
-      (slot) => arrive(inbox.arg[slot], inbox.get(slot, 0), inbox.get(slot, 1) === 1),
+      (slot) =>
+        arrive(inbox.arg[slot], inbox.get(slot, ARRIVAL.publisher), inbox.get(slot, ARRIVAL.wasHeldUp) === 1),
       "message from another region",
     );
     for (const region of params.scenario.regions.keys())
@@ -89,18 +97,13 @@ export class MessageStreams {
       return;
     }
     const atEdgeMs = Math.max(atMs, federation.district(district).now + params.paths.campusDelayMs);
-    federation.send(
-      district,
-      region,
-      atEdgeMs,
-      this.edgeHandler[region],
-      what,
-      queue,
-      publisher,
-      atMs,
-      user,
-      about,
-    );
+    this.writer
+      .set(TO_EDGE.queue, queue)
+      .set(TO_EDGE.publisher, publisher)
+      .set(TO_EDGE.atMs, atMs)
+      .set(TO_EDGE.user, user)
+      .set(TO_EDGE.about, about)
+      .send(district, region, atEdgeMs, this.edgeHandler[region], what);
   }
 
   private openEdge(region: RegionIndex): void {
@@ -114,11 +117,11 @@ export class MessageStreams {
         this.enter(
           region,
           inbox.arg[slot],
-          inbox.get(slot, 0),
-          inbox.get(slot, 1),
-          inbox.get(slot, 2),
-          inbox.get(slot, 3),
-          inbox.get(slot, 4),
+          inbox.get(slot, TO_EDGE.queue),
+          inbox.get(slot, TO_EDGE.publisher),
+          inbox.get(slot, TO_EDGE.atMs),
+          inbox.get(slot, TO_EDGE.user),
+          inbox.get(slot, TO_EDGE.about),
         ),
       "message for another region",
     );
@@ -179,7 +182,10 @@ export class MessageStreams {
         const atMs = Math.max(arrivalMs, connection.owedMs, sim.now + soonestMs(region));
         const wasHeldUp = arrivalMs > (expectedMs?.shift() ?? arrivalMs) + noticedMs;
         if (atMs < Number.POSITIVE_INFINITY)
-          federation.send(region, home, atMs, this.arrivalHandler, queue, publisher, Number(wasHeldUp));
+          this.writer
+            .set(ARRIVAL.publisher, publisher)
+            .set(ARRIVAL.wasHeldUp, Number(wasHeldUp))
+            .send(region, home, atMs, this.arrivalHandler, queue);
       },
     });
     const connection = { stream, path, expectedMs, owedMs: -0 };

@@ -9,6 +9,9 @@ import { DemandForPartner, divideLimit, LEAST_SHARE } from "../services/partner-
 import type { IdcDistrict } from "./idc-district.ts";
 import type { RegionEdge } from "./region-edge.ts";
 
+/** Fields of the mail that announces a demand. Its int32 is the caller. */
+const DEMAND = { place: 0, calls: 1, connections: 2 } as const;
+
 /** Time between two announcements of a caller's demand, and delay until other callers receive them [ms]. */
 const SHARE_MS = 1000;
 
@@ -173,7 +176,13 @@ function listen(
   };
   const handler = federation.onMessage(
     district,
-    (slot) => hear(inbox.arg[slot], inbox.get(slot, 0), inbox.get(slot, 1), inbox.get(slot, 2)),
+    (slot) =>
+      hear(
+        inbox.arg[slot],
+        inbox.get(slot, DEMAND.place),
+        inbox.get(slot, DEMAND.calls),
+        inbox.get(slot, DEMAND.connections),
+      ),
     "partners",
   );
   divide();

@@ -1,5 +1,6 @@
 import type { Federation } from "../../kernel/federation.ts";
 import { queuesByName } from "../../scenario/parts/queues.ts";
+import { MessageWriter } from "../base/message-writer.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import type { StreamLines } from "../lines/stream.ts";
 import type { WorldParams } from "../parameters/world-params.ts";
@@ -20,6 +21,11 @@ const MESSAGE_AGAIN = 1;
 const REFUSAL = 2;
 const UNCONFIRMED = 3;
 
+/** Fields of a publisher's mail. */
+const PUBLICATION = { queue: 0, publisher: 1, user: 2, about: 3, sentMs: 4, arrivalMs: 5 } as const;
+/** The only field of the mail to publishers, whose int32 is the queue. */
+const M_IS_FULL = 0;
+
 /**
  * Connects publishers with the queues that all sets share. These are simulated in the district of the first set, wherever their places are.
  *
@@ -30,6 +36,7 @@ const UNCONFIRMED = 3;
 export class SharedQueues {
   private readonly params: WorldParams;
   private readonly federation: Federation;
+  private readonly writer: MessageWriter;
   private readonly home: number;
   /** By queue; undefined if each set has its own. */
   private readonly places: readonly (QueuePlaces | undefined)[];
@@ -50,6 +57,7 @@ export class SharedQueues {
     const { scenario, plan } = params;
     this.params = params;
     this.federation = federation;
+    this.writer = new MessageWriter(federation);
     this.office = office;
     this.home = scenario.regions.length + (plan.sets[FIRST_SET]?.idc ?? 0);
     this.places = Array.from(queuesByName(scenario.queues), ([name, { isShared }]) =>
@@ -60,13 +68,13 @@ export class SharedQueues {
     const receive = (slot: number) =>
       this.receive(
         inbox.arg[slot],
-        inbox.get(slot, 0),
-        inbox.get(slot, 1),
-        inbox.get(slot, 2),
-        inbox.get(slot, 3),
-        inbox.get(slot, 4),
+        inbox.get(slot, PUBLICATION.queue),
+        inbox.get(slot, PUBLICATION.publisher),
+        inbox.get(slot, PUBLICATION.user),
+        inbox.get(slot, PUBLICATION.about),
+        inbox.get(slot, PUBLICATION.sentMs),
         sim.now,
-        inbox.get(slot, 5),
+        inbox.get(slot, PUBLICATION.arrivalMs),
       );
     this.handler = federation.onMessage(this.home, receive, "message from another data centre");
     this.streams = new MessageStreams({
@@ -90,7 +98,7 @@ export class SharedQueues {
     const isFull = new Uint8Array(places.length);
     if (district !== home) {
       const hear = (slot: number) => {
-        isFull[inbox.arg[slot]] = inbox.get(slot, 0);
+        isFull[inbox.arg[slot]] = inbox.get(slot, M_IS_FULL);
       };
       this.listeners.push({ district, handler: federation.onMessage(district, hear, "queue is full") });
     }
@@ -138,7 +146,14 @@ export class SharedQueues {
       return dueMs;
     }
     const heardMs = Math.max(dueMs, federation.district(district).now + this.soonestMs(district));
-    federation.send(district, home, heardMs, handler, what, queue, publisher, user, about, atMs, arrivalMs);
+    this.writer
+      .set(PUBLICATION.queue, queue)
+      .set(PUBLICATION.publisher, publisher)
+      .set(PUBLICATION.user, user)
+      .set(PUBLICATION.about, about)
+      .set(PUBLICATION.sentMs, atMs)
+      .set(PUBLICATION.arrivalMs, arrivalMs)
+      .send(district, home, heardMs, handler, what);
     return heardMs;
   }
 

@@ -28,7 +28,7 @@ export const MAIL_COPY = 9;
 /** Confirms to the sending edge that a packet has been shown in another region. */
 export const MAIL_RECEIPT = 10;
 
-/** A call to a service in another region, and its answer. Their size is `M_BYTES`; `RemoteCalls` has the other fields. */
+/** A call to a service in another region, and its answer. Their size is `M_BYTES`; `requests/service-mail.ts` has the other fields. */
 export const MAIL_SERVICE_CALL = 11;
 export const MAIL_SERVICE_REPLY = 12;
 

@@ -26,6 +26,7 @@ import {
   stepOf,
   toRegion,
 } from "../base/mail.ts";
+import type { MessageWriter } from "../base/message-writer.ts";
 import { NEVER } from "../base/never.ts";
 import type { RegionIndex } from "../base/numbers.ts";
 import type { BlastCounts } from "../measure/blast-counts.ts";
@@ -193,6 +194,11 @@ export class LinePost {
         : stamp;
     const arg = address(kind, from, to, step);
     this.over(index, hop, use, leaveMs, arg, f0, f1, f2, f3, f4, f5, f6, state, this.region);
+  }
+
+  /** Sends the message of a writer from this region, now. */
+  sendNow(kind: number, to: number, step: number, { fields: f }: MessageWriter): void {
+    this.send(this.sim.now, kind, this.region, to, step, f[0], f[1], f[2], f[3], f[4], f[5], f[6]);
   }
 
   /** Sends a lost message again, now: one that is held here, or that has returned from a detour. */

@@ -187,12 +187,10 @@ export class CallTrips {
     const { arg, fields } = this.federation.inbox(this.district);
     const at = inboxSlot * 8;
     const from = fromRegion(arg[inboxSlot]);
-    const [slot, tag, set, left] = [fields[at], fields[at + 1], fields[at + 2], fields[at + 3]] as [
-      number,
-      number,
-      number,
-      number,
-    ];
+    const slot = fields[at + M_SLOT];
+    const tag = fields[at + M_TAG];
+    const set = fields[at + M_SET];
+    const left = fields[at + M_TRIPS];
     const leaveMs = nowMs + 2 * this.campusDelayMs;
     const step = stepOf(arg[inboxSlot]);
     this.counts.hop(step, 2);

@@ -1,49 +1,61 @@
 import type { Federation } from "../../kernel/federation.ts";
 import type { Inbox } from "../../kernel/inbox.ts";
-import { fromRegion, kindOf, M_DUE, MAIL_SERVICE_CALL, MAIL_SERVICE_REPLY, stepOf } from "../base/mail.ts";
+import { fromRegion, kindOf, MAIL_SERVICE_CALL, MAIL_SERVICE_REPLY, stepOf } from "../base/mail.ts";
+import { MessageWriter } from "../base/message-writer.ts";
 import type { CallEnding, RegionIndex, StepNumber, TaskSlot } from "../base/numbers.ts";
 import type { LinePost } from "../lines/line-post.ts";
 import type { StreamLines } from "../lines/stream.ts";
 import type { Paths } from "../network/paths.ts";
+import { CallContext } from "../services/call-context.ts";
 import type { WayAbroad } from "../services/crossings.ts";
 import type { LinkPlan } from "../services/graph.ts";
 import { ENDING_TIMED_OUT } from "../services/link.ts";
 import { callNumber } from "../services/scattered.ts";
 import type { Services } from "../services/services.ts";
 import { CALLER_OUTSIDE, TASK_CANCELS, TASK_DEGRADED } from "../services/tasks.ts";
+import {
+  CONSUMER_CALL,
+  CONSUMER_RESPONSE,
+  endingOfOutcome,
+  hasTargetFlag,
+  isDegradedOutcome,
+  kindOfTarget,
+  kindOfWork,
+  linkOfTarget,
+  packOutcome,
+  packTarget,
+  packTicket,
+  REGION_CALL,
+  REGION_RESPONSE,
+  shardOfTarget,
+  stepOfWork,
+  TARGET_CANCELS,
+  TARGET_OF_MESSAGE,
+  taskOfTicket,
+} from "./service-mail.ts";
 
-/** Slots of requests are not negative, so those of calls from other districts cannot be mistaken for them. */
-const slotOf = (number: number): number => -1 - number;
+/** Converts between the index of an incoming call and its slot for `Services`. The slot is negative, unlike the slot of a request. */
+const slotOf = (index: number): number => -1 - index;
+const indexOf = (slot: number): number => -1 - slot;
 export const isRemoteCall = (slot: number): boolean => slot < 0;
 
-/** Fields of `MAIL_SERVICE_CALL` and `MAIL_SERVICE_REPLY`. The ticket is the caller's task with its version. */
-const M_TICKET = 0;
-/** Call: link, kind of work, shard, whether it is for a message, and whether the caller cancels. Answer: its ending, and whether it is degraded. */
-const M_WHAT = 1;
-const M_ABOUT = 3;
-const M_USER = 4;
-const M_CALL = 6;
-const VERSIONS = 2 ** 26;
-const KINDS = 2 ** 20;
-const SHARDS = 2 ** 10;
+/** A tag tells the attempts of a request apart. An incoming call has only one attempt. */
+const NO_TAG = 0;
 
-/** The kind of work that a consumer calls, and the step for which it counts, as one field of its mail. */
-export const mailedWork = (kind: number, step: StepNumber): number => step * KINDS + kind;
-
-/** A call that the region's services work on, and where its answer goes. */
+/** A call that the region's services work on, and where its response goes. `-0` makes V8 store a member as a float from the start. */
 class IncomingCall {
-  /** The edge of another region, or the campus of a consumer. */
+  /** The edge of another region, or the data centre of a consumer. */
   district = 0;
-  /** From another region: the ticket, the request's step, the size of the answer [bytes], and when the caller gives up [ms]. */
+  /** From another region: the ticket, the request type, the size of the response [bytes], and when the caller gives up [ms]. */
   ticket = -0;
   step = 0;
   bytes = -0;
   dueMs = -0;
-  /** From a consumer: the mail handler of its campus, and its delivery. */
+  /** From a consumer: the mail handler of its data centre, and its delivery. */
   handler = 0;
   set = 0;
   queue = 0;
-  hand = 0;
+  deliveryId = 0;
 }
 
 interface RemoteCallsOptions {
@@ -60,8 +72,15 @@ interface RemoteCallsOptions {
 }
 
 /**
- * Calls of services that cross districts: those of queues' consumers, and those between regions, which are messages on the lines. Timeout,
- * retries, pool and breaker stay with the caller.
+ * Remote procedure calls to the services of one region, from other districts. Timeout, retries, pool and breaker stay with the caller.
+ *
+ *     service in region A   send --REGION_CALL, on a line--> callForRegion      services of
+ *                           takeResponse <--REGION_RESPONSE-- respondToRegion   region B
+ *
+ *     consumer of a queue   ----------CONSUMER_CALL--------> callForConsumer    services of
+ *     (consumer-calls.ts)   <-------CONSUMER_RESPONSE------- respondToConsumer  its region
+ *
+ * `service-mail.ts` has the fields of these four messages.
  */
 export class RemoteCalls implements WayAbroad {
   /** Mail handler for the calls of consumers. */
@@ -69,12 +88,16 @@ export class RemoteCalls implements WayAbroad {
   private readonly options: RemoteCallsOptions;
   private readonly inbox: Inbox;
   private readonly calls: IncomingCall[] = [];
-  private readonly idle: number[] = [];
+  private readonly freeIndexes: number[] = [];
+  private readonly writer: MessageWriter;
+  private readonly regionContext = new CallContext();
+  private readonly consumerContext = new CallContext();
 
   constructor(options: RemoteCallsOptions) {
     const { federation, region, services } = options;
     this.options = options;
     this.inbox = federation.inbox(region);
+    this.writer = new MessageWriter(federation);
     this.consumerHandler = federation.onMessage(
       region,
       (slot) => this.callForConsumer(slot),
@@ -95,144 +118,126 @@ export class RemoteCalls implements WayAbroad {
     return this.options.logLines;
   }
 
-  send(task: TaskSlot, to: number): void {
-    const { post, region, services, serviceBytes } = this.options;
-    const { tasks, sim, graph, firstGroup } = services;
+  /** Sends the call of a task to a service in another region. */
+  send(task: TaskSlot, to: RegionIndex): void {
+    const { post, services, serviceBytes } = this.options;
+    const { tasks, graph, firstGroup } = services;
     const kind = tasks.kind[task];
-    // Consumers call from outside, like the access layer, but do not send the user's request.
+    const step = tasks.step[task];
+    // Consumers call from outside, like the access layer, but do not send the user's request. So they get a link without a size.
     const isOfConsumer = tasks.caller[task] === CALLER_OUTSIDE && isRemoteCall(tasks.slot[task]);
     const link = isOfConsumer ? graph.links.length : tasks.link[task];
     const shard = tasks.group[task] - firstGroup[graph.serviceOf[kind]];
-    post.send(
-      sim.now,
-      MAIL_SERVICE_CALL,
-      region,
-      to,
-      tasks.step[task],
-      this.ticketOf(task),
-      4 * ((link * KINDS + kind) * SHARDS + shard) +
-        2 * tasks.isOfMessage[task] +
-        ((tasks.flags[task] & TASK_CANCELS) === 0 ? 0 : 1),
-      this.bytesOf(link, tasks.step[task])?.up ?? serviceBytes,
-      tasks.about[task],
-      tasks.user[task],
-      tasks.dueMs[task],
-      tasks.call[task],
-    );
+    const cancels = (tasks.flags[task] & TASK_CANCELS) !== 0;
+    const flags = (cancels ? TARGET_CANCELS : 0) | (tasks.isOfMessage[task] === 1 ? TARGET_OF_MESSAGE : 0);
+    this.writer
+      .set(REGION_CALL.ticket, this.ticketOf(task))
+      .set(REGION_CALL.target, packTarget(link, kind, shard, flags))
+      .set(REGION_CALL.bytes, this.bytesOf(link, step)?.up ?? serviceBytes)
+      .set(REGION_CALL.about, tasks.about[task])
+      .set(REGION_CALL.user, tasks.user[task])
+      .set(REGION_CALL.dueMs, tasks.dueMs[task])
+      .set(REGION_CALL.callNumber, tasks.call[task]);
+    post.sendNow(MAIL_SERVICE_CALL, to, step, this.writer);
   }
 
-  /** Handles a call from another region, or its answer to a call from here. */
+  /** Handles a call from another region, or its response to a call from here. */
   arrived(slot: number): void {
-    const { inbox } = this;
-    if (kindOf(inbox.arg[slot]) === MAIL_SERVICE_CALL) {
-      this.callForRegion(slot);
-      return;
-    }
-    const ticket = inbox.get(slot, M_TICKET);
-    const task = Math.floor(ticket / VERSIONS);
-    // The caller has given up.
-    if (ticket !== this.ticketOf(task)) return;
-    const what = inbox.get(slot, M_WHAT);
-    this.options.services.crossings?.answered(
-      task,
-      what >> 1,
-      (what & 1) * TASK_DEGRADED,
-      inbox.get(slot, M_ABOUT),
-    );
+    if (kindOf(this.inbox.arg[slot]) === MAIL_SERVICE_CALL) this.callForRegion(slot);
+    else this.takeResponse(slot);
   }
 
-  /** Sends the answer to a call with a slot for which `isRemoteCall` is true. */
-  ended(slot: number, ending: CallEnding, degraded: boolean, about: number): void {
-    const { federation, region, paths, post, services } = this.options;
-    const { district, ticket, step, bytes, dueMs, handler, set, queue, hand } = this.calls[slotOf(slot)];
-    const nowMs = services.sim.now;
-    this.idle.push(slotOf(slot));
-    if (paths.regionOf[district] !== district)
-      federation.send(region, district, nowMs + paths.campusDelayMs, handler, 0, set, queue, hand, ending);
-    else if (ending !== ENDING_TIMED_OUT)
-      post.send(
-        nowMs,
-        MAIL_SERVICE_REPLY,
-        region,
-        district,
-        step,
-        ticket,
-        2 * ending + Number(degraded),
-        bytes,
-        about,
-        0,
-        dueMs,
-      );
+  /** Sends the response to a call with a slot for which `isRemoteCall` is true. */
+  ended(slot: number, ending: CallEnding, isDegraded: boolean, about: number): void {
+    const call = this.calls[indexOf(slot)];
+    this.freeIndexes.push(indexOf(slot));
+    const isOfConsumer = this.options.paths.regionOf[call.district] !== call.district;
+    if (isOfConsumer) this.respondToConsumer(call, ending);
+    else if (ending !== ENDING_TIMED_OUT) this.respondToRegion(call, packOutcome(ending, isDegraded), about);
   }
 
   private callForRegion(slot: number): void {
-    const { inbox } = this;
+    const { inbox, regionContext: context } = this;
     const { services, serviceBytes } = this.options;
-    const what = inbox.get(slot, M_WHAT);
-    const work = Math.floor(what / (4 * SHARDS));
-    const number = this.take();
-    const call = this.calls[number];
+    const target = inbox.get(slot, REGION_CALL.target);
+    const index = this.takeIndex();
+    const call = this.calls[index];
     call.district = fromRegion(inbox.arg[slot]);
-    call.ticket = inbox.get(slot, M_TICKET);
-    call.dueMs = inbox.get(slot, M_DUE);
+    call.ticket = inbox.get(slot, REGION_CALL.ticket);
+    call.dueMs = inbox.get(slot, REGION_CALL.dueMs);
     call.step = stepOf(inbox.arg[slot]);
-    call.bytes = this.bytesOf(Math.floor(work / KINDS), call.step)?.down ?? serviceBytes;
-    services.call(
-      work % KINDS,
-      inbox.get(slot, M_USER),
-      slotOf(number),
-      0,
-      Math.max(services.sim.now, call.dueMs),
-      what % 2 === 1,
-      inbox.get(slot, M_ABOUT),
-      call.step,
-      inbox.get(slot, M_CALL),
-      call.district,
-      Math.floor(what / 4) % SHARDS,
-      what % 4 >= 2,
-    );
+    call.bytes = this.bytesOf(linkOfTarget(target), call.step)?.down ?? serviceBytes;
+    context.untilMs = Math.max(services.sim.now, call.dueMs);
+    context.cancels = hasTargetFlag(target, TARGET_CANCELS);
+    context.about = inbox.get(slot, REGION_CALL.about);
+    context.step = call.step;
+    context.callNumber = inbox.get(slot, REGION_CALL.callNumber);
+    context.origin = call.district;
+    context.shard = shardOfTarget(target);
+    context.isOfMessage = hasTargetFlag(target, TARGET_OF_MESSAGE);
+    services.call(kindOfTarget(target), inbox.get(slot, REGION_CALL.user), slotOf(index), NO_TAG, context);
+  }
+
+  private respondToRegion(call: IncomingCall, outcome: number, about: number): void {
+    this.writer
+      .set(REGION_RESPONSE.ticket, call.ticket)
+      .set(REGION_RESPONSE.outcome, outcome)
+      .set(REGION_RESPONSE.bytes, call.bytes)
+      .set(REGION_RESPONSE.about, about)
+      .set(REGION_RESPONSE.dueMs, call.dueMs);
+    this.options.post.sendNow(MAIL_SERVICE_REPLY, call.district, call.step, this.writer);
+  }
+
+  private takeResponse(slot: number): void {
+    const { inbox } = this;
+    const ticket = inbox.get(slot, REGION_RESPONSE.ticket);
+    const task = taskOfTicket(ticket);
+    const hasCallerGivenUp = ticket !== this.ticketOf(task);
+    if (hasCallerGivenUp) return;
+    const outcome = inbox.get(slot, REGION_RESPONSE.outcome);
+    const flags = isDegradedOutcome(outcome) ? TASK_DEGRADED : 0;
+    const about = inbox.get(slot, REGION_RESPONSE.about);
+    this.options.services.crossings?.answered(task, endingOfOutcome(outcome), flags, about);
   }
 
   private callForConsumer(slot: number): void {
-    const { inbox } = this;
-    const number = this.take();
-    const call = this.calls[number];
+    const { inbox, consumerContext: context } = this;
+    const work = inbox.get(slot, CONSUMER_CALL.work);
+    const index = this.takeIndex();
+    const call = this.calls[index];
     call.district = inbox.from[slot];
     call.handler = inbox.arg[slot];
-    call.set = inbox.get(slot, 0);
-    call.queue = inbox.get(slot, 1);
-    call.hand = inbox.get(slot, 2);
-    const kind = inbox.get(slot, 3) % KINDS;
-    const step = Math.floor(inbox.get(slot, 3) / KINDS);
-    const user = inbox.get(slot, 4);
-    const about = inbox.get(slot, 5);
-    const message = inbox.get(slot, 6);
-    const location = inbox.get(slot, 7);
-    const id = callNumber(message, call.queue);
-    this.options.services.call(
-      kind,
-      user,
-      slotOf(number),
-      0,
-      Number.POSITIVE_INFINITY,
-      false,
-      about,
-      step,
-      id,
-      location,
-      -1,
-      true,
-    );
+    call.set = inbox.get(slot, CONSUMER_CALL.set);
+    call.queue = inbox.get(slot, CONSUMER_CALL.queue);
+    call.deliveryId = inbox.get(slot, CONSUMER_CALL.deliveryId);
+    context.about = inbox.get(slot, CONSUMER_CALL.about);
+    context.step = stepOfWork(work);
+    context.callNumber = callNumber(inbox.get(slot, CONSUMER_CALL.message), call.queue);
+    context.origin = inbox.get(slot, CONSUMER_CALL.location);
+    context.isOfMessage = true;
+    const user = inbox.get(slot, CONSUMER_CALL.user);
+    this.options.services.call(kindOfWork(work), user, slotOf(index), NO_TAG, context);
   }
 
-  private take(): number {
-    return this.idle.pop() ?? this.calls.push(new IncomingCall()) - 1;
+  private respondToConsumer(call: IncomingCall, ending: CallEnding): void {
+    const { region, paths, services } = this.options;
+    this.writer
+      .set(CONSUMER_RESPONSE.set, call.set)
+      .set(CONSUMER_RESPONSE.queue, call.queue)
+      .set(CONSUMER_RESPONSE.deliveryId, call.deliveryId)
+      .set(CONSUMER_RESPONSE.ending, ending)
+      .send(region, call.district, services.sim.now + paths.campusDelayMs, call.handler);
+  }
+
+  private takeIndex(): number {
+    return this.freeIndexes.pop() ?? this.calls.push(new IncomingCall()) - 1;
   }
 
   private ticketOf(task: TaskSlot): number {
-    return task * VERSIONS + (this.options.services.tasks.version[task] & (VERSIONS - 1));
+    return packTicket(task, this.options.services.tasks.version[task]);
   }
 
+  /** The sizes of a call and its response. A link that comes from no service carries the user's request. */
   private bytesOf(link: number, step: StepNumber): LinkPlan["bytes"] {
     const plan = this.options.services.graph.links.at(link);
     return plan?.from === -1 ? this.options.requestBytes[step] : plan?.bytes;

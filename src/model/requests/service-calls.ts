@@ -5,8 +5,10 @@ import type { CallEnding, RequestSlot, StepNumber } from "../base/numbers.ts";
 import type { RequestTable } from "../base/request-table.ts";
 import { FIRST_OWN } from "../base/step.ts";
 import { FAILED_SERVICE, REFUSED_BY_SERVICE } from "../measure/step-counts.ts";
+import { CallContext } from "../services/call-context.ts";
 import { ENDING_OK, ENDING_REFUSED, ENDING_TIMED_OUT } from "../services/link.ts";
 import type { Services } from "../services/services.ts";
+import { ABOUT_NO_ORDER } from "../services/tasks.ts";
 import type { Journey } from "./journey.ts";
 import type { NeededServices } from "./step-workflow.ts";
 
@@ -24,33 +26,31 @@ interface ServiceCallsOptions extends CallerParts {
   onEnded: (slot: RequestSlot, ending: CallEnding) => void;
 }
 
+const context = new CallContext();
+
 /** Calls a service for a request, now; false if its user has given up. */
 export function callService(
   { sim, requests, journey }: CallerParts,
   services: Services | undefined,
   kind: number,
   slot: RequestSlot,
-  about?: number,
+  about: number = ABOUT_NO_ORDER,
 ): boolean {
   // Calls to partners have timeouts of their own, and access servers do not notice that a user has given up.
   const deadlineMs = services?.isOfPartner(kind)
     ? Number.POSITIVE_INFINITY
     : journey.attempts.deadlineMs(slot);
   if (!(deadlineMs > sim.now)) return false;
-  services?.call(
-    kind,
-    requests.member(slot),
-    slot,
-    requests.renew(slot),
-    deadlineMs,
-    journey.tellsDeadlines,
-    about,
-    requests.step(slot),
-    // Members of different groups have equal numbers, so the time of the first attempt tells their requests apart.
-    requests.step(slot) < FIRST_OWN
+  context.untilMs = deadlineMs;
+  context.cancels = journey.tellsDeadlines;
+  context.about = about;
+  context.step = requests.step(slot);
+  // Members of different groups have equal numbers, so the time of the first attempt tells their requests apart.
+  context.callNumber =
+    context.step < FIRST_OWN
       ? (requests.firstMs(slot) * 1024) | 0
-      : requests.place(slot) ^ requests.call(slot),
-  );
+      : requests.place(slot) ^ requests.call(slot);
+  services?.call(kind, requests.member(slot), slot, requests.renew(slot), context);
   return true;
 }
 

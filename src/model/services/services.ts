@@ -9,6 +9,7 @@ import type { Priorities } from "../overload/priorities.ts";
 import { audit } from "./audit.ts";
 import { Autoscaler } from "./autoscaler.ts";
 import type { CallCache } from "./call-cache.ts";
+import type { CallContext } from "./call-context.ts";
 import { Calls } from "./calls.ts";
 import { Cores } from "./cores.ts";
 import { LimitedCores } from "./cpu-limit.ts";
@@ -369,34 +370,15 @@ export class Services {
    *
    * @param kind kind of work
    * @param user decides the shards that have the data
-   * @param untilMs when the caller gives up [ms]
-   * @param cancels whether servers learn of that, and stop at their next step
-   * @param about the order or stock that the request is about, as sets number it
-   * @param step number of the request's step
-   * @param number distinguishes this call from others of the same user and step, but not from its own retries
-   * @param origin location of the caller; default: an access server
-   * @param shard for a call of another region: the shard that it has chosen
    */
-  call(
-    kind: number,
-    user: number,
-    slot: number,
-    tag: number,
-    untilMs = Number.POSITIVE_INFINITY,
-    cancels = false,
-    about = ABOUT_NO_ORDER,
-    step = 0,
-    number = 0,
-    origin = -1,
-    shard = -1,
-    isOfMessage = false,
-  ): void {
+  call(kind: number, user: number, slot: number, tag: number, context: Readonly<CallContext>): void {
+    const { untilMs, cancels, about, step, callNumber, origin, shard, isOfMessage } = context;
     const { tasks, calls, graph } = this;
     const task = tasks.take();
     tasks.about[task] = about;
     tasks.step[task] = step;
     tasks.isOfMessage[task] = isOfMessage ? 1 : 0;
-    tasks.call[task] = number;
+    tasks.call[task] = callNumber;
     tasks.caller[task] = CALLER_OUTSIDE;
     tasks.source[task] = 0;
     tasks.slot[task] = slot;

@@ -1,6 +1,7 @@
 import { openStream } from "../../../src/kernel/random.ts";
 import { Simulation } from "../../../src/kernel/simulation.ts";
 import { serversAtScale } from "../../../src/model/assembly/services.ts";
+import { CallContext } from "../../../src/model/services/call-context.ts";
 import { compileServices } from "../../../src/model/services/compile.ts";
 import { ENDING_OK } from "../../../src/model/services/link.ts";
 import { Services } from "../../../src/model/services/services.ts";
@@ -96,7 +97,7 @@ export function served(text: string, seed = "1", k = 1): Served {
   let users = 0;
   const call = (kind: string, user = users++) => {
     const number = kinds.indexOf(kind);
-    services.call(number, user, user, number);
+    services.call(number, user, user, number, new CallContext());
   };
   const answeredShare = (kind: string) => {
     const { ended, answered } = byKind[kinds.indexOf(kind)] ?? { ended: 0, answered: 0 };

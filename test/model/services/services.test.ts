@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { CallContext } from "../../../src/model/services/call-context.ts";
 import {
   ENDING_FAILED,
   ENDING_LOST,
@@ -268,9 +269,9 @@ c: {threads: none, does: [logic: 20ms]}`);
 
 test("Two calls with the same deadline end once each.", () => {
   const system = served("a: {threads: none, does: [logic: 10ms]}");
-  system.services.call(0, 1, 1, 0, 15);
+  system.services.call(0, 1, 1, 0, { ...new CallContext(), untilMs: 15 });
   system.sim.runUntil(12);
-  system.services.call(0, 1, 1, 0, 15);
+  system.services.call(0, 1, 1, 0, { ...new CallContext(), untilMs: 15 });
   system.sim.runIdle();
   expect(system.endings).toEqual([1, 0, 1, 0, 0, 0, 0]);
   expect(system.services.audit()).toEqual([]);

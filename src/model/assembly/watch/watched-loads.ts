@@ -8,6 +8,9 @@ import { FIGURES } from "../../degradation/ladder-check.ts";
 import type { WorldParams } from "../../parameters/world-params.ts";
 import { type Districts, type LoadSource, sourcesOf } from "./load-sources.ts";
 
+/** Fields of the mail with a reading: its place among the receiver's readings, and then its columns. */
+const READING = { place: 0, firstColumn: 1 } as const;
+
 interface PlacedLadder {
   readonly ladder: Ladder;
   readonly district: number;
@@ -119,7 +122,8 @@ class Readings {
     sim.at(params.startMs + everyMs, tick);
     const readings: number[][] = [];
     const hear = (slot: number) => {
-      for (const column of COLUMNS) readings[inbox.get(slot, 0)][column] = inbox.get(slot, 1 + column);
+      for (const column of COLUMNS)
+        readings[inbox.get(slot, READING.place)][column] = inbox.get(slot, READING.firstColumn + column);
     };
     return {
       subscribers: new Map(),

@@ -1,5 +1,6 @@
 import { enlarge } from "../../../kernel/enlarge.ts";
 import type { Federation } from "../../../kernel/federation.ts";
+import { MessageWriter } from "../../base/message-writer.ts";
 import type { RegionIndex, RequestSlot } from "../../base/numbers.ts";
 import { FIRST_OWN } from "../../base/step.ts";
 import type { Steps } from "../../network/step-function.ts";
@@ -18,6 +19,10 @@ const M_USER = 3;
 const M_ABOUT = 4;
 const M_HOME = 5;
 const M_CALL = 6;
+/** The int32 of that mail has one byte for the request type, and one for each of these. */
+const ENTRY_SHIFT = 8;
+const ATTEMPTS_SHIFT = 16;
+const FOLLOWS_SHIFT = 24;
 
 /** The requests of a region, as far as they know more than its request table. */
 export interface RequestOwner {
@@ -49,6 +54,7 @@ interface MovedRequestsOptions {
 export class MovedRequests implements Travellers {
   /** Mail handler for requests from other regions. */
   readonly handler: number;
+  private readonly writer: MessageWriter;
   private readonly options: MovedRequestsOptions;
   private readonly releaseHandler: number;
   /** By slot: the home region of its user, or `STAYS`. */
@@ -57,6 +63,7 @@ export class MovedRequests implements Travellers {
   constructor(options: MovedRequestsOptions) {
     const { federation, region, journey } = options;
     this.options = options;
+    this.writer = new MessageWriter(options.federation);
     this.handler = federation.onMessage(region, (mail) => this.receive(mail), "request follows its user");
     this.releaseHandler = journey.parts.sim.register((slot) => this.release(slot), "request has moved");
   }
@@ -76,7 +83,7 @@ export class MovedRequests implements Travellers {
   }
 
   takesAway(slot: RequestSlot): boolean {
-    const { federation, region, journey, owner, shares, delaysMs, apartMs, handlerOf } = this.options;
+    const { region, journey, owner, shares, delaysMs, apartMs, handlerOf } = this.options;
     const { sim, requests } = journey.parts;
     const home = this.homeOf(slot);
     // Guests finish their visit in a region that works, although their home is back.
@@ -84,23 +91,20 @@ export class MovedRequests implements Travellers {
     const host = this.hostOf(home, requests.member(slot), requests.attemptMs(slot));
     if (host === region) return false;
     const atMs = sim.now + Math.max(apartMs, delaysMs[home][host] - delaysMs[home][region]);
-    federation.send(
-      region,
-      host,
-      atMs,
-      handlerOf(host),
+    const header =
       requests.step(slot) |
-        (requests.entry(slot) << 8) |
-        (requests.attempts(slot) << 16) |
-        (Number(requests.follows(slot)) << 24),
-      requests.firstMs(slot),
-      requests.attemptMs(slot),
-      requests.airPath(slot),
-      requests.member(slot),
-      owner.aboutOf(slot),
-      home,
-      requests.call(slot),
-    );
+      (requests.entry(slot) << ENTRY_SHIFT) |
+      (requests.attempts(slot) << ATTEMPTS_SHIFT) |
+      (Number(requests.follows(slot)) << FOLLOWS_SHIFT);
+    this.writer
+      .set(M_FIRST, requests.firstMs(slot))
+      .set(M_ATTEMPT, requests.attemptMs(slot))
+      .set(M_AIR_PATH, requests.airPath(slot))
+      .set(M_USER, requests.member(slot))
+      .set(M_ABOUT, owner.aboutOf(slot))
+      .set(M_HOME, home)
+      .set(M_CALL, requests.call(slot))
+      .send(region, host, atMs, handlerOf(host), header);
     // Until it arrives, the request is under way here, so that no run ends without it.
     sim.post(atMs, this.releaseHandler, slot);
     return true;
@@ -130,9 +134,14 @@ export class MovedRequests implements Travellers {
     const { requests } = journey.parts;
     const inbox = federation.inbox(region);
     const arg = inbox.arg[mail];
-    const slot = requests.take(arg & 255, (arg >> 8) & 255, inbox.get(mail, M_AIR_PATH));
+    const slot = requests.take(arg & 255, (arg >> ENTRY_SHIFT) & 255, inbox.get(mail, M_AIR_PATH));
     requests.setFirstMs(slot, inbox.get(mail, M_FIRST));
-    requests.resume(slot, inbox.get(mail, M_ATTEMPT), (arg >> 16) & 255, arg >> 24 === 1);
+    requests.resume(
+      slot,
+      inbox.get(mail, M_ATTEMPT),
+      (arg >> ATTEMPTS_SHIFT) & 255,
+      arg >> FOLLOWS_SHIFT === 1,
+    );
     requests.setMember(slot, inbox.get(mail, M_USER));
     requests.setCall(slot, inbox.get(mail, M_CALL));
     this.setHome(slot, inbox.get(mail, M_HOME));
