@@ -1,4 +1,5 @@
 import { group } from "d3-array";
+import { type ByTrait, byTrait } from "../result/fault-traits.ts";
 import { scenarioList, scenarioValue } from "../result/resolved.ts";
 import type { Result } from "../result/result.ts";
 import type { Span } from "../result/span.ts";
@@ -36,14 +37,14 @@ export function setReplicasOf(result: Result): SetReplica[] {
     return (replicas.get(set) ?? []).map(({ id }, i) => {
       const campuses = regions[(region + (offsetOf("regions", i) ?? 0)) % regions.length] ?? [];
       const place = campuses[(first + (offsetOf("placement", i) ?? i)) % campuses.length];
-      const targets: Record<string, string | undefined> = {
-        crashReplica: id,
-        setDatabaseDown: set,
-        loseIdc: place?.id,
-        loseRegion: place?.in,
+      const targets: ByTrait<string | undefined> = {
+        "stops replica": id,
+        "stops setDatabase": set,
+        "stops campus": place?.id,
+        "stops region": place?.in,
       };
       const outages = (result.incidents ?? [])
-        .filter(({ kind, part }) => targets[kind] === part)
+        .filter(({ kind, part }) => byTrait(targets, kind) === part)
         .map(({ atMs, untilMs }) => ({ fromMs: atMs, toMs: untilMs ?? Infinity }));
       return { id, set, campus: place?.id ?? home, outages };
     });

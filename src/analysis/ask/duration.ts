@@ -1,5 +1,6 @@
 import { type AnswerFinding, blockedIn } from "../../findings/run/answer-text.ts";
 import { blockedThreadsText } from "../../findings/run/blocked-threads.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { durationText } from "../../result/number-text.ts";
 import { faultTarget, faultText } from "../../scenario/parts/faults.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
@@ -20,12 +21,13 @@ const USUAL_MS = 1000;
 export async function answer({ trials, scenario }: Experiment): Promise<AnswerDetails> {
   const { window } = trials.setup;
   // A shorter deployment is no gentler.
-  const isTried = (fault: Fault) => !fault.off && fault.at < window.toMs && fault.kind !== "restartServers";
+  const isTried = (fault: Fault) =>
+    !fault.off && fault.at < window.toMs && !hasTrait(fault, "restarts servers");
   const place = scenario.faults.findIndex(isTried);
   const fault = scenario.faults[place];
   if (fault === undefined) {
     const example = `--set 'faults=[${lockExample(scenario)}]'`;
-    const what = `fault whose duration could be varied${scenario.faults.some(({ kind }) => kind === "restartServers") ? ", apart from restarts, which this question leaves out" : ""}`;
+    const what = `fault whose duration could be varied${scenario.faults.some((fault) => hasTrait(fault, "restarts servers")) ? ", apart from restarts, which this question leaves out" : ""}`;
     return { tone: "warn", findings: [{ kind: "lacking", what, example }], tries: [] };
   }
   const trouble = troubleWords({ kind: "faults", faults: [fault], atMs: fault.at }, scenario);
@@ -117,7 +119,7 @@ export async function answer({ trials, scenario }: Experiment): Promise<AnswerDe
 
 /** The reason why the shortest loss of servers misses a goal, unless the run without that fault misses one, too. */
 function startTime(fault: Fault, { services }: Scenario, without: TrialOutcome): AnswerFinding[] {
-  const ms = fault.kind === "loseServers" ? services?.[fault.service]?.start.takes : undefined;
+  const ms = hasTrait(fault, "stops servers") ? services?.[fault.service]?.start.takes : undefined;
   return ms && without.goalsThatAre("missed").length === 0
     ? [{ kind: "startTime", all: [durationText(ms)] }]
     : [];

@@ -1,5 +1,5 @@
 import { windowsWithLosses } from "../../result/derived/loss-windows.ts";
-import { takesCampuses } from "../../result/derived/lost-places.ts";
+import { takesCampuses } from "../../result/fault-traits.ts";
 import type { Result } from "../../result/result.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";

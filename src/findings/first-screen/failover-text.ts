@@ -1,4 +1,4 @@
-import { takesCampuses } from "../../result/derived/lost-places.ts";
+import { takesCampuses } from "../../result/fault-traits.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
 import { hasPackets } from "../../result/steps.ts";

@@ -1,3 +1,4 @@
+import { actsOn, type FaultKind } from "../../result/fault-traits.ts";
 import type { JsonRecord } from "../../result/resolved.ts";
 import { faultSize, portionText } from "../../result/text/fault-size.ts";
 
@@ -64,13 +65,13 @@ const someMessages = ({ share }: JsonRecord): string =>
 
 /** A fault's size, without what its clause states: a share of messages, or that all calls fail or hang. */
 export function unstatedSize(keys: JsonRecord): string {
-  if (keys.kind === "loseMessages" || keys.kind === "duplicateMessages") return "";
+  if (actsOn(keys, "messages")) return "";
   const unlessAll = (share: unknown) => (share === 1 ? undefined : share);
   return faultSize({ ...keys, failures: unlessAll(keys.failures), silent: unlessAll(keys.silent) });
 }
 
 /** What each kind of fault does, with a star for the component, and verbs in braces. */
-export const FAULT_CLAUSES: Readonly<Record<string, (keys: JsonRecord) => string>> = {
+export const FAULT_CLAUSES: Readonly<Record<FaultKind, (keys: JsonRecord) => string>> = {
   cutLine: () => "the inter-region line * {is} cut",
   flapLine: () => "the inter-region line * {goes} down repeatedly",
   degradeLine: () => "the inter-region line * {is} degraded",

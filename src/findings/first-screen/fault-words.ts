@@ -1,3 +1,4 @@
+import { type ByTrait, byTrait, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
 import { kind, OLDER } from "../../result/json/older-fault-words.ts";
 import { type JsonRecord, scenarioList, scenarioValue, shardsIn, textMember } from "../../result/resolved.ts";
 import type { FaultWords, Incident, Result } from "../../result/result.ts";
@@ -12,10 +13,10 @@ const older = (kind: string): FaultWords | undefined =>
   Object.hasOwn(OLDER, kind) ? OLDER[kind as keyof typeof OLDER] : undefined;
 
 /** The components of the faults that can slow a component down, make it fail, or both. */
-const GRAY_COMPONENTS: Readonly<Partial<Record<string, string>>> = {
-  graySet: "set",
-  grayPartner: "external service",
-  grayService: "service",
+const GRAY_COMPONENTS: ByTrait<string> = {
+  "degrades setDatabase": "set",
+  "degrades partner": "external service",
+  "degrades servers": "service",
 };
 
 /** The state of a component that does not simply fail. */
@@ -50,8 +51,9 @@ export function faultWords(
     return { ...words, happens: "all tables of * are locked" };
   if (keys.kind === "stopConsumers" && (keys.consumers || keys.slower || keys.frozen))
     return { ...words, ...consumerWords(keys) };
-  if (!Object.hasOwn(GRAY_COMPONENTS, id)) return words;
-  const one = `${grayAdjective(keys)} ${unit ?? GRAY_COMPONENTS[id]}`;
+  const component = byTrait(GRAY_COMPONENTS, id);
+  if (component === undefined) return words;
+  const one = `${grayAdjective(keys)} ${unit ?? component}`;
   return { ...words, one, many: `${one}s` };
 }
 
@@ -112,8 +114,8 @@ function serversHit(
   incident: Incident,
 ): { hit: number; of?: number; unit: "server" | "shard" | "set" } | undefined {
   // The text of a loss has its number of servers, but not of shards.
-  const isOfShards = incident.kind === "loseServers" && !keysOf(result, incident).servers;
-  const faults = incident.kind === "grayService" || isOfShards ? faultsOf(result, incident) : [];
+  const isOfShards = hasTrait(incident, "stops servers") && !keysOf(result, incident).servers;
+  const faults = hasTrait(incident, "degrades servers") || isOfShards ? faultsOf(result, incident) : [];
   const hasNumber = (key: string) =>
     faults.length > 0 && faults.every((fault) => typeof fault[key] === "number");
   if (!hasNumber("servers")) {
@@ -145,7 +147,7 @@ export function culprit(result: Result, incident: Incident): string {
   const name = ownFaultName(result, incident);
   if (name !== "") return `the fault “${name}”`;
   const { one, many } = faultWordsIn(result, incident);
-  if (incident.kind !== "grayService" && incident.kind !== "grayPartner") return `the ${one}`;
+  if (!hasTrait(incident, "degrades servers", "degrades partner")) return `the ${one}`;
   // The name of a service or partner says what it is.
   const label = partLabel(result, incident.part);
   const servers = serversHit(result, incident);
@@ -157,7 +159,7 @@ export function culprit(result: Result, incident: Incident): string {
 
 /** Whether a failover began when a copy of a database crashed. The gala's readers know the copies by their names. */
 export const isOfPrimary = (result: Result, { kind, part, atMs }: Incident): boolean =>
-  kind === "crashReplica" &&
+  hasTrait({ kind }, "stops replica") &&
   !hasPackets(result) &&
   result.timeline.some(
     (one) => one.kind === "failover" && one.atMs === atMs && part.startsWith(`${one.part}/`),
@@ -192,9 +194,9 @@ function clauseFor(result: Result, incident: Incident): string {
   const owner = partLabel(result, part.split("/")[0] ?? "");
   if (isOfPrimary(result, incident))
     return `the primary of ${owner === "database" ? "the database" : owner} {crashes}`;
-  const clause = Object.hasOwn(FAULT_CLAUSES, kind) ? FAULT_CLAUSES[kind]?.(keys) : undefined;
+  const clause = isFaultKind(kind) ? FAULT_CLAUSES[kind](keys) : undefined;
   if (clause === undefined) return `*: ${text}`;
-  if (kind === "loseServers" && keys.servers !== undefined && isInEachRegion(result, incident))
+  if (hasTrait({ kind }, "stops servers") && keys.servers !== undefined && isInEachRegion(result, incident))
     return `${clause} in each of its regions`;
   return owner === "database" ? clause.replace("the database of *", "the *") : clause;
 }

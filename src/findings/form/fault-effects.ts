@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { queueMessagesText } from "../../result/figures/metric-text.ts";
 import { allowedLagMs } from "../../result/parts/part-loads.ts";
 import { isJsonRecord, scenarioList, scenarioValue } from "../../result/resolved.ts";
@@ -111,7 +112,9 @@ function healthChecks(result: Result, { places }: FaultGroup): Effect[] {
 
 /** Another broker takes over, unless none can or the lost one is back first. A built-in queue always has a replica. */
 function brokerFailover(result: Result, { places, atMs, untilMs }: FaultGroup): Effect[] {
-  const lost = result.incidents?.find(({ kind }, place) => kind === "loseBroker" && places.includes(place));
+  const lost = result.incidents?.find(
+    (one, place) => hasTrait(one, "stops broker") && places.includes(place),
+  );
   const time = lost && sumAt(result, "scenario", "resolved", "queues", lost.part, "brokers", "failover");
   if (!time?.value || atMs + time.value >= (untilMs ?? result.clock.endedMs)) return [];
   if (result.books?.[lost?.part ?? ""]?.brokers?.failoversMs.includes(atMs + time.value) === false) return [];
@@ -127,7 +130,7 @@ function failovers(result: Result, fault: FaultGroup): Effect[] {
 
 /** A queue has one count for the whole run, so only its single loss of messages can have it. */
 function reconciliation(result: Result, fault: FaultGroup): Effect[] {
-  const losses = (result.incidents ?? []).filter(({ kind }) => kind === "loseMessages");
+  const losses = (result.incidents ?? []).filter((one) => hasTrait(one, "loses messages"));
   return incidentsOf(result, fault).flatMap((incident): Effect[] => {
     const { part } = incident;
     const [only, ...others] = losses.filter((loss) => loss.part === part);

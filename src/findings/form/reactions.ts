@@ -1,5 +1,7 @@
 /** How soon the system reacted to a fault, and how far it fell behind. The timeline and the strips of a report both show these figures. */
+
 import { greatest, groups } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import {
@@ -47,9 +49,7 @@ const isCut = ({ incidents = [] }: Result, line: string, ms: number): boolean =>
   incidents.some(
     (one) =>
       isDuring(one, ms) &&
-      (one.kind === "cutLine"
-        ? one.part === line
-        : one.kind === "partitionRegions" || one.kind === "loseRegion"),
+      (hasTrait(one, "cuts line") ? one.part === line : hasTrait(one, "partitions region", "stops region")),
   );
 
 /** The path that took over from a faulty line; null if no path was left. Each end of a route switches by itself, so the last end counts. */
@@ -95,7 +95,7 @@ export function maskingOf(
 }
 
 export const hasReplicaFault = (result: Result, fault: FaultGroup): boolean =>
-  incidentsOf(result, fault).some(({ kind }) => kind === "slowReplicas" || kind === "partitionReplicas");
+  incidentsOf(result, fault).some((one) => hasTrait(one, "slows replica", "partitions replica"));
 
 /** The series of a queue's lag. Older results have the age only at the end of each window. */
 export const queueLagMetric = ({ series }: Result, queue: string): string =>

@@ -2,7 +2,7 @@ import { greatest, groups } from "d3-array";
 import { withFacts } from "../../result/derived/event-facts.ts";
 import { hasLateCredits, lateCredits } from "../../result/derived/late-messages.ts";
 import type { Window } from "../../result/derived/loss-windows.ts";
-import { takesCampuses } from "../../result/derived/lost-places.ts";
+import { hasTrait, takesCampuses } from "../../result/fault-traits.ts";
 import { countText, durationText } from "../../result/number-text.ts";
 import { connectionRefusers } from "../../result/parts/bottlenecks.ts";
 import { pairText } from "../../result/parts/kinds.ts";
@@ -81,7 +81,7 @@ export function failedChecks(result: Result): Moment[] {
     scenarioValue(result, "services", part) !== undefined &&
     incidents
       .filter((fault) => takesCampuses(fault.kind) || endsOf(fault.part).at(-1) === part)
-      .every(({ kind }) => kind === "grayService" && isOneOut(result, part));
+      .every((one) => hasTrait(one, "degrades servers") && isOneOut(result, part));
   return firstEvents(result, ["mask"], ({ part }) => part, isNews).map(({ at, part }) =>
     moment(result, at, "health", failedChecksText(result, part), [], part),
   );

@@ -1,5 +1,6 @@
 import { groups } from "d3-array";
 import { REPORTED_MIN } from "../../result/derived/loss-windows.ts";
+import { actsOn, hasTrait } from "../../result/fault-traits.ts";
 import { countText, durationText, percentText } from "../../result/number-text.ts";
 import { PART_KINDS } from "../../result/parts/kinds.ts";
 import { scenarioList, scenarioValue } from "../../result/resolved.ts";
@@ -75,7 +76,7 @@ export function faults(result: Result): Moment[] {
           : first.updatedAfterMs !== undefined
             ? msg` for ${withText(sumAt(result, "incidents", first.place, "updatedAfterMs"), durationText)}`
             : first.untilMs === null || first.untilMs > clock.endedMs
-              ? msg`${first.kind === "crashReplica" ? " and stays down" : ""} until the end of the run`
+              ? msg`${hasTrait(first, "stops replica") ? " and stays down" : ""} until the end of the run`
               : msg` for ${withText(minus(sumAt(result, "incidents", first.place, "untilMs"), at), durationText)}`;
     const places = sameParts.flatMap((same) => same.places);
     const texts = sameParts.map(({ first: { text } }) => text);
@@ -227,10 +228,10 @@ function reactionTo(result: Result, place: number): Sentence[] {
   } = result.incidents?.[place] ?? {};
   // Other requests may still fail then, so nothing says that harm was avoided.
   const isService = scenarioValue(result, "services", part) !== undefined;
-  const reaction = kind.endsWith("Line") ? "rerouted" : "taken out of rotation";
+  const reaction = actsOn({ kind }, "line") ? "rerouted" : "taken out of rotation";
   // A server that fails only some calls passes some health checks.
   const isTakenBack =
-    kind === "grayService" &&
+    hasTrait({ kind }, "degrades servers") &&
     result.timeline.some(
       (event) =>
         event.kind === "unmask" &&
@@ -251,7 +252,7 @@ function reactionTo(result: Result, place: number): Sentence[] {
     ...fatesOf(result, part),
     ...(avoidedAfterMs !== null
       ? [msg`${reaction} ${withText(after("avoidedAfterMs"), withinText)}`]
-      : foundAfterMs !== null && kind !== "restartServers" && !staysInUse
+      : foundAfterMs !== null && !hasTrait({ kind }, "restarts servers") && !staysInUse
         ? [
             isService && isTakenBack
               ? ["health checks detect the fault only intermittently"]

@@ -7,6 +7,7 @@ import {
   type Window,
 } from "../../result/derived/loss-windows.ts";
 import { LOSS_SHARES, lossShareText } from "../../result/derived/losses.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { countText, percentText } from "../../result/number-text.ts";
 import {
   blockingCallees,
@@ -205,7 +206,7 @@ function isStruck(
   return incidents.some(
     (incident) =>
       // Nobody expects a deployment to overload its service.
-      incident.kind !== "restartServers" &&
+      !hasTrait(incident, "restarts servers") &&
       (incident.part === part || part.split(":")[0]?.endsWith(` > ${incident.part}`)) &&
       atMs + series.partWindowMs > incident.atMs &&
       atMs < (incident.untilMs ?? Number.POSITIVE_INFINITY) + afterMs,

@@ -1,5 +1,6 @@
 import { least } from "d3-array";
 import { unansweredRequests } from "../../result/derived/unanswered.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { wholeText } from "../../result/number-text.ts";
 import { overridesAt } from "../../result/override-path.ts";
 import { scenarioList, scenarioValue, shardsIn } from "../../result/resolved.ts";
@@ -97,7 +98,7 @@ export const partnerLoadText = (result: Result, all: readonly string[]): Sentenc
 export const unevenServersText = (result: Result, all: readonly string[]): Sentence[] =>
   overridesAt(all, "services.*.servers").flatMap(([service = "", servers]) => {
     const [lost = ""] = (result.incidents ?? []).flatMap(({ kind, part }) =>
-      kind === "loseIdc" ? part : [],
+      hasTrait({ kind }, "stops campus") ? part : [],
     );
     const [region, ...others] = scenarioList(result, "regions");
     const campuses = others.length === 0 && Array.isArray(region?.campuses) ? region.campuses : [];

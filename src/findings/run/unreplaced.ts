@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { hasNoHeadroom, headroomByPart } from "../../result/parts/headroom.ts";
 import { scenarioValue } from "../../result/resolved.ts";
 import type { Result } from "../../result/result.ts";
@@ -14,7 +15,8 @@ export function unreplacedText(result: Result): Sentence | undefined {
       scaling("replaceAfter") === undefined &&
       incidents.some(
         ({ kind, part }) =>
-          kind === "loseIdc" || kind === "isolateCampus" || (kind === "loseServers" && part === service),
+          hasTrait({ kind }, "stops campus", "cuts campus") ||
+          (hasTrait({ kind }, "stops servers") && part === service),
       ) &&
       (timeline.some(({ kind, part }) => kind === "scaleMissed" && part === service) ||
         headroomByPart(result).some(

@@ -1,8 +1,9 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream } from "../../kernel/random.ts";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { failsSetCalls, hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
-import { faultTarget, isMarked } from "../../scenario/parts/faults.ts";
+import { faultTarget } from "../../scenario/parts/faults.ts";
 import { campusesTakenBy } from "../../scenario/places/locations.ts";
 import { type AccessLayer, servesEntry } from "../access/access-layer.ts";
 import { MAIL_FAN_OUT } from "../base/mail.ts";
@@ -93,7 +94,7 @@ function faultsOfEntries(params: WorldParams, region: RegionIndex): EntryFaults[
     );
     return {
       congestions: faults
-        .filter((fault) => fault.kind === "congestCarrier")
+        .filter((fault) => hasTrait(fault, "degrades carrier"))
         .map((fault) => ({
           ...periodOfFault(fault),
           impairment: {
@@ -102,7 +103,7 @@ function faultsOfEntries(params: WorldParams, region: RegionIndex): EntryFaults[
             extraLoss: fault.loss ?? 0,
           },
         })),
-      outages: faults.filter(({ kind }) => kind === "loseEntry").map(periodOfFault),
+      outages: faults.filter((fault) => hasTrait(fault, "cuts carrier")).map(periodOfFault),
       evening: eveningSteps(evening, params),
     };
   });
@@ -156,7 +157,7 @@ function evenFailures({ name, idc }: PlannedSet, { plan, scenario }: WorldParams
       const { to, names } = faultTarget(fault);
       const struck = to === "set" ? name : to === "campus" ? campus : undefined;
       if (campusesTakenBy(fault, scenario).includes(campus)) return true;
-      return isMarked(fault, "failsCalls") && (names === "all" || names.some((name) => name === struck));
+      return failsSetCalls(fault.kind) && (names === "all" || names.some((name) => name === struck));
     })
     .map(({ at, for: lasts = Number.POSITIVE_INFINITY }) => ({ fromMs: at, untilMs: at + lasts }));
 }

@@ -1,5 +1,6 @@
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
 import { openStream, type RandomStream } from "../../kernel/random.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { QueueSpec } from "../../scenario/parts/queues.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -95,7 +96,7 @@ const calledBy = (scenario: Scenario, queue: string, { calls = "", serviceTime }
 function creditor(scenario: Scenario, serviceTime: PartnerSpec["serviceTime"]): PartnerSpec | undefined {
   const { credits, timeout } = scenario.bank;
   const isTroubled = activeFaults(scenario).some(
-    (fault) => fault.kind === "grayPartner" && isBuiltInBank(fault.partner, scenario),
+    (fault) => hasTrait(fault, "degrades partner") && isBuiltInBank(fault.partner, scenario),
   );
   return credits === undefined && !isTroubled
     ? undefined

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import { isBuiltIn, type QueueSpec, queuesByName } from "../../scenario/parts/queues.ts";
 import { NEVER } from "../base/never.ts";
@@ -21,7 +22,7 @@ export function queueBrokers(params: WorldParams, name: string, set: SetIndex): 
   const spec = queuesByName(scenario.queues).get(name) as QueueSpec;
   const { name: setName, idc } = plan.sets[set];
   const faults = activeFaults(scenario).flatMap((fault) =>
-    fault.kind === "loseBroker" &&
+    hasTrait(fault, "stops broker") &&
     fault.queue === name &&
     (fault.sets === "all" || fault.sets.includes(setName))
       ? fault

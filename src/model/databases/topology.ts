@@ -1,4 +1,5 @@
 import { greatest, max, range, sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { expectedWrites } from "../../scenario/databases/expected-writes.ts";
 import {
@@ -94,7 +95,7 @@ export class Topology {
       outages.map(({ fromMs, toMs }) => ({ fromMs, toMs: toMs + spec.start.takes }));
     const causes = this.locations.map((location, i) => ({
       lost: untilStarted(paths.lost[location].periodsOf(1)),
-      crashed: during(untilStarted(periods(i, ({ kind }) => kind === "loseServers"))).periodsOf(1),
+      crashed: during(untilStarted(periods(i, (fault) => hasTrait(fault, "stops servers")))).periodsOf(1),
       stopped: periods(i, stopsAnswers),
     }));
     this.down = causes.map(({ lost, crashed }) => during([...lost, ...crashed]));

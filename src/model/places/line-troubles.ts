@@ -1,5 +1,6 @@
 import { range, sort } from "d3-array";
 import type { Simulation } from "../../kernel/simulation.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { linesBetween } from "../../scenario/places/locations.ts";
@@ -35,7 +36,7 @@ export function lineTroublesOf(scenario: Scenario, gone: readonly Steps[], endMs
 }
 
 function troublesOf(fault: Fault, scenario: Scenario, endMs: number): LineTrouble[] {
-  if (fault.kind === "partitionRegions")
+  if (hasTrait(fault, "partitions region"))
     return linesBetween(fault.between, scenario).flatMap(({ id: line }) =>
       sendersOf(fault.between, fault.direction).map((from) => ({ ...periodOfFault(fault), line, from })),
     );

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults, periodOfFault } from "../../scenario/names.ts";
 import { campusesTakenBy, locationOfCampus, regionsOfLocations } from "../../scenario/places/locations.ts";
 import type { Fault, Scenario } from "../../scenario/scenario.ts";
@@ -24,7 +25,7 @@ export function makePaths(
   const paths = new Paths({
     regionOf: regionsOfLocations(scenario),
     lost: takenBy(
-      faults.filter(({ kind }) => kind !== "isolateCampus"),
+      faults.filter((fault) => !hasTrait(fault, "cuts campus")),
       scenario,
     ),
     gone,

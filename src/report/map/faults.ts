@@ -2,6 +2,7 @@ import { group } from "d3-array";
 import { faultGroupsOf } from "../../findings/first-screen/fault-groups.ts";
 import { faultyServersText, ownFaultName } from "../../findings/first-screen/fault-words.ts";
 import { endMsOf } from "../../result/derived/end-of-fault.ts";
+import { type FaultKind, hasTrait, isFaultKind } from "../../result/fault-traits.ts";
 import { type JsonRecord, scenarioList, scenarioValue, textMember } from "../../result/resolved.ts";
 import type { Incident, Result } from "../../result/result.ts";
 import type { Condition } from "./condition.ts";
@@ -11,8 +12,8 @@ import { namesIn, placeOf } from "./places.ts";
 
 type Target = Pick<Condition, "id"> & Partial<Condition>;
 
-/** Kinds of faults that look special, or need fewer words because the map shows the part. */
-const STYLES: Readonly<Record<string, Partial<Condition>>> = {
+/** Some kinds of faults look special, or need fewer words because the map shows the part. */
+const STYLES: Readonly<Record<FaultKind, Partial<Condition>>> = {
   cutLine: { kind: "down", text: "cut" },
   partitionRegions: { kind: "down" },
   loseEntry: { kind: "down", text: "down" },
@@ -24,6 +25,24 @@ const STYLES: Readonly<Record<string, Partial<Condition>>> = {
   crashReplica: { text: "replica down" },
   slowDatabase: { text: "slow database" },
   slowReplicas: { kind: "lag", text: "slow replicas" },
+  flapLine: {},
+  degradeLine: {},
+  degradeCalls: {},
+  cutCampuses: {},
+  setDatabaseDown: {},
+  graySet: {},
+  partitionReplicas: {},
+  loseCache: {},
+  loseServers: {},
+  restartServers: {},
+  grayService: {},
+  lockTable: {},
+  loseCallCache: {},
+  grayPartner: {},
+  stopConsumers: {},
+  loseBroker: {},
+  loseMessages: {},
+  duplicateMessages: {},
 };
 
 /** The faults of a run, on each part that they hit. */
@@ -47,7 +66,7 @@ export function faultConditions(result: Result): Condition[] {
       number: groups.findIndex(({ places }) => places.includes(place)) + 1 || undefined,
       fromMs: incident.atMs,
       toMs: endMsOf(result, incident) ?? Infinity,
-      ...STYLES[incident.kind],
+      ...(isFaultKind(incident.kind) && STYLES[incident.kind]),
     };
     const targets = fault ? targetsOf(result, fault, text) : incident.part.split(", ").map((id) => ({ id }));
     return targets.map((target) => ({ ...condition, ...target }));
@@ -89,7 +108,7 @@ export const linesBetween = (result: Result, ends: readonly string[]): string[] 
     .map(({ id }) => `lines/${id}`);
 
 function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
-  const { kind, line, idc, carrier, queue, partner, service, from, to, set, sets, between } = fault;
+  const { line, idc, carrier, queue, partner, service, from, to, set, sets, between } = fault;
   const region = textMember(fault, "region") || undefined;
   if (line) return [{ id: `lines/${line}` }];
   if (idc) return [{ id: `campuses/${idc}`, region: placeOf(result, "idc", String(idc)) }];
@@ -101,7 +120,8 @@ function targetsOf(result: Result, fault: JsonRecord, text: string): Target[] {
     return [
       { id: `${from === "access" ? from : `services/${from}`} > ${calledId(result, String(to))}`, region },
     ];
-  if (kind === "cutCampuses") return namesIn(between).map((campus) => ({ id: `campuses/${campus}` }));
+  if (hasTrait(fault, "partitions campus"))
+    return namesIn(between).map((campus) => ({ id: `campuses/${campus}` }));
   if (between) return linesBetween(result, namesIn(between)).map((id) => ({ id }));
   if (region) return [{ id: `regions/${region}` }];
   return (sets === "all" ? setNames(result) : namesIn(sets ?? [set])).flatMap((name) => [
@@ -117,7 +137,7 @@ function serversHit(result: Result, fault: JsonRecord, text: string): Partial<Co
   const cell = textMember(fault, "cell");
   const shards = fault.shard === undefined ? Number(fault.shards ?? Infinity) : 1;
   const servers = Number(fault.servers ?? Infinity);
-  const isLoss = fault.kind === "loseServers";
+  const isLoss = hasTrait(fault, "stops servers");
   if (scenarioValue(result, "databases", name) !== undefined) {
     const first = result.topology.nodes.find(({ kind }) => kind === "idc")?.id;
     const campuses = namesIn([

@@ -1,3 +1,4 @@
+import { hasTrait } from "../fault-traits.ts";
 import { countText, durationText } from "../number-text.ts";
 import { scenarioValue } from "../resolved.ts";
 import type { Result } from "../result.ts";
@@ -242,7 +243,7 @@ export function usedWithoutLimit(result: Result): { who: string; used: Sentence 
 }
 
 const isSlowed = ({ incidents = [] }: Result, need: Need): boolean =>
-  kindOf(need)?.who === OF_DATABASE.who && incidents.some(({ kind }) => kind === "slowDatabase");
+  kindOf(need)?.who === OF_DATABASE.who && incidents.some((one) => hasTrait(one, "slows setDatabase"));
 
 /** Follows needs that are far above the traffic, because a fault slows a database. */
 export const whenSlowedText = (result: Result, needs: readonly Need[]): string =>

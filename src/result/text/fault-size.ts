@@ -1,4 +1,5 @@
 /** The only wording of a fault's size, for the texts of scenarios and of results. */
+import { type ByTrait, byTrait } from "../fault-traits.ts";
 import { durationText, factorText, percentText, wholeText } from "../number-text.ts";
 
 /** The keys of a fault in its scenario. */
@@ -20,10 +21,10 @@ const bandwidthLeft = (share: number): string | false =>
   share < 1 && `${percentText(share)} of its bandwidth left`;
 
 /** What a fault with the key `share` does to that share. */
-const SHARES: Readonly<Record<string, (share: number) => string>> = {
-  loseMessages: (share) => `${portionText(share, "messages")} lost`,
-  duplicateMessages: (share) => `${portionText(share, "messages")} delivered twice`,
-  loseCallCache: (share) => `${portionText(share, "cache entries")} lost`,
+const SHARES: ByTrait<(share: number) => string> = {
+  "loses messages": (share) => `${portionText(share, "messages")} lost`,
+  "degrades messages": (share) => `${portionText(share, "messages")} delivered twice`,
+  "stops callCache": (share) => `${portionText(share, "cache entries")} lost`,
 };
 
 /** The keys that set a fault's size. */
@@ -40,7 +41,7 @@ const SIZES: Readonly<Record<string, (value: number, kind: string) => string | f
   silent: (share) => `${portionText(share, "calls")} get no response`,
   loss: (share, kind) =>
     kind === "degradeCalls" ? `${portionText(share, "calls")} dropped` : `${percentText(share)} packet loss`,
-  share: (share, kind) => SHARES[kind]?.(share) ?? false,
+  share: (share, kind) => byTrait(SHARES, kind)?.(share) ?? false,
   down: (ms) => `down for ${durationText(ms)}`,
   up: (ms) => `then up for ${durationText(ms)}`,
 };

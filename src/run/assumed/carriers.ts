@@ -1,4 +1,5 @@
 import { RETRANSMIT_MIN_MS } from "../../model/network/retransmission.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { percentText, sizeText } from "../../result/number-text.ts";
 import { activeFaults, isWithin, periodOfFault } from "../../scenario/names.ts";
 import { bytesOfStep } from "../../scenario/places/links.ts";
@@ -13,7 +14,7 @@ export const ignoredSize: AssumptionSource = (budget, figure, { world }) => {
   if (scenario.network.resend !== "none" || budget.clock !== "client") return [];
   const { up, down } = bytesOfStep(scenario, budget.step);
   return activeFaults(scenario).flatMap((fault) => {
-    if (fault.kind !== "congestCarrier") return [];
+    if (!hasTrait(fault, "degrades carrier")) return [];
     const { region, carrier, at, loss = 0, extraRtt = 0 } = fault;
     const isCovered =
       (budget.regions?.includes(region) ?? true) &&

@@ -1,5 +1,7 @@
 /** Without `ackTimeout`, a primary waits for its replicas forever. MySQL's goes on alone, and these writes are lost with it. */
+
 import { max, min, sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { durationText } from "../../result/number-text.ts";
 import { isOnLostWrites, isOnLostWritesOfSet } from "../../scenario/budgets/lost-writes.ts";
@@ -91,9 +93,9 @@ function isolationsOf(set: string, scenario: Scenario): { lengthMs: number; cutO
   const { replicas, write, ackTimeout = USUAL_TIMEOUT_MS } = scenario.sets.storage;
   const faults = activeFaults(scenario);
   const crashed = (fault: Fault) =>
-    fault.kind === "crashReplica" && fault.set === set ? [fault.replica] : [];
+    hasTrait(fault, "stops replica") && fault.set === set ? [fault.replica] : [];
   const cutOff = (fault: Fault) =>
-    fault.kind === "partitionReplicas" && (fault.sets === "all" || fault.sets.includes(set))
+    hasTrait(fault, "partitions replica") && (fault.sets === "all" || fault.sets.includes(set))
       ? fault.replicas
       : [];
   const losses = faults.filter(

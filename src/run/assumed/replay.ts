@@ -1,5 +1,7 @@
 /** Without `applyRate`, a replica applies any number of writes at once. A real one may have a single thread for that. */
+
 import { max, sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { Figure } from "../../result/figures/figure.ts";
 import { rateText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
@@ -49,7 +51,7 @@ export const instantReplay: AssumptionSource = (budget, figure, run) => {
     if (first === undefined) return [];
     const slowed = activeFaults(scenario)
       .flatMap((fault) =>
-        fault.kind === "grayService" &&
+        hasTrait(fault, "degrades servers") &&
         fault.service === name &&
         replaySlowdown(fault) > 1 &&
         fault.at < figure.toMs

@@ -13,6 +13,7 @@ import {
 import type { Latencies } from "../../model/measure/latencies.ts";
 import type { TimelineEntry, TimelineKind } from "../../model/measure/timeline.ts";
 import type { IncidentSnapshot, WorldSnapshot } from "../../model/world-snapshot.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { FaultHarm, Result } from "../../result/result.ts";
 import { spreadsAcrossSets } from "../../scenario/failures/fault-reach.ts";
 import { activeFaults, isRemembered, isWithin } from "../../scenario/names.ts";
@@ -112,7 +113,7 @@ function updateDuration(
   { edges, params }: WorldSnapshot,
   { kind, service = "", atMs }: IncidentSnapshot,
 ): Pick<Incidents[number], "updatedAfterMs"> {
-  if (kind !== "restartServers") return {};
+  if (!hasTrait({ kind }, "restarts servers")) return {};
   const place = Object.keys(params.scenario.services ?? {}).indexOf(service);
   const spans = edges
     .flatMap(({ services }) => services?.updates[place] ?? [])

@@ -9,7 +9,7 @@ export function caseFaultName({ faults }: Scenario, named: string): string {
   return `"${unnamed === undefined ? named : description(unnamed)}"`;
 }
 
-const FIXED: Readonly<Partial<Record<Fault["kind"], string>>> = {
+const FIXED = {
   cutLine: "line cut",
   flapLine: "line flaps",
   degradeLine: "line degraded",
@@ -63,7 +63,7 @@ function description(fault: Fault): string {
     case "loseBroker":
       return `broker ${fault.broker} ${fault.hangs ? "hangs" : "lost"}`;
     default:
-      return FIXED[fault.kind] ?? fault.kind;
+      return FIXED[fault.kind];
   }
 }
 

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { activeFaults } from "../../scenario/names.ts";
 import type { Scenario } from "../../scenario/scenario.ts";
@@ -38,7 +39,7 @@ export function withoutLaterOutages(
     const after = left.slice(before.length);
     const hasRecovered = Math.max(overMs, before.at(-1)?.toMs ?? 0) + calmMs <= at;
     // A rolling update stops its first old server only when a new server has started.
-    const onsetMs = at + GAP_MS + (kind === "restartServers" ? calmMs : 0);
+    const onsetMs = at + GAP_MS + (hasTrait({ kind }, "restarts servers") ? calmMs : 0);
     if (!hasRecovered || after[0] === undefined || after[0].fromMs >= onsetMs) continue;
     const relapse = after.findIndex(
       (second, i) => i > 0 && second.fromMs >= Math.max(at + lastsMs, after[i - 1]?.toMs ?? 0) + GAP_MS,

@@ -7,6 +7,7 @@ import { NOWHERE } from "../../model/network/paths.ts";
 import type { Steps } from "../../model/network/step-function.ts";
 import { UP } from "../../model/queues/broker-cluster.ts";
 import type { WorldSnapshot } from "../../model/world-snapshot.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { measuresOf } from "../../scenario/budgets/measures-of.ts";
 import { activeActions, activeFaults } from "../../scenario/names.ts";
 import { settingOfQueue } from "../../scenario/parts/actions.ts";
@@ -57,7 +58,7 @@ function hasLostConsumers(
     action.set === settingOfQueue(queue) ? Number(action.to) : [],
   );
   const stopped = sum(activeFaults(scenario), (fault) => {
-    if (fault.kind !== "stopConsumers" || fault.queue !== queue || fault.slower !== undefined) return 0;
+    if (!hasTrait(fault, "stops consumers") || fault.queue !== queue || fault.slower !== undefined) return 0;
     const isPermanent = fault.at <= nowMs && fault.for === undefined;
     return isPermanent && (fault.sets === "all" || fault.sets.includes(set)) ? (fault.consumers ?? NEVER) : 0;
   });

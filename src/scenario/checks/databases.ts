@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { isJsonRecord } from "../../result/resolved.ts";
 import { instancesHit, instancesOf } from "../databases/instances.ts";
 import { callsWithSource, queryKind } from "../databases/queries.ts";
@@ -146,7 +147,7 @@ function checkFault(fault: Fault, at: KeyPath, scenario: Scenario): Finding[] {
             "`in` with a service",
           ),
         ];
-  if (fault.kind === "restartServers")
+  if (hasTrait(fault, "restarts servers"))
     return [
       contradiction(
         [...at, "service"],

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { homesOfSets, idcIds, setNames } from "../names.ts";
 import { neededOf } from "../parts/faults.ts";
 import { queuesByName } from "../parts/queues.ts";
@@ -101,7 +102,7 @@ function checkConsumers(fault: Fault, path: KeyPath, { queues, actions }: Scenar
 }
 
 function checkCallCache(fault: Fault, path: KeyPath, { services = {} }: Scenario): Finding[] {
-  if (fault.kind !== "loseCallCache") return [];
+  if (!hasTrait(fault, "stops callCache")) return [];
   const { service } = fault;
   const calls = services[service]?.calls ?? {};
   if (Object.values(calls).some((terms) => terms?.cache !== undefined)) return [];
@@ -143,7 +144,7 @@ function checkPart(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] {
 
 /** Calls can only be degraded between a service and the services that it calls. */
 function checkCalls(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] {
-  if (fault.kind !== "degradeCalls") return [];
+  if (!hasTrait(fault, "degrades calls")) return [];
   const { services = {}, partners = {} } = scenario;
   const { from, to } = fault;
   const isAccess = services[from] === undefined && from === ACCESS;
@@ -175,7 +176,7 @@ function checkSides(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] 
     .slice(0, Number(path[1]))
     .findIndex(
       (other) =>
-        [fault.kind, other.kind].includes("partitionReplicas") &&
+        [fault, other].some((one) => hasTrait(one, "partitions replica")) &&
         other.off !== true &&
         overlap(other, fault) &&
         shareSet(partitionedSets(other, scenario), sets),
@@ -190,9 +191,9 @@ function checkSides(fault: Fault, path: KeyPath, scenario: Scenario): Finding[] 
  */
 function partitionedSets(fault: Fault, scenario: Scenario): "all" | readonly string[] {
   const { sets } = scenario;
-  if (fault.kind === "partitionReplicas") return fault.sets;
-  if (fault.kind === "partitionRegions") return sets.storage.regions !== undefined ? "all" : [];
-  if (fault.kind !== "cutCampuses") return [];
+  if (hasTrait(fault, "partitions replica")) return fault.sets;
+  if (hasTrait(fault, "partitions region")) return sets.storage.regions !== undefined ? "all" : [];
+  if (!hasTrait(fault, "partitions campus")) return [];
   const campuses = idcIds(scenario);
   const homes = homesOfSets(scenario);
   return setNames(scenario).filter((_, i) => fault.between.includes(campuses[homes[i] as number] as string));

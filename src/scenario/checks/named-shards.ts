@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { placesOfCells } from "../places/service-places.ts";
 import type { Scenario } from "../scenario.ts";
 import { isInCells, namedShard } from "../services/shards.ts";
@@ -6,7 +7,7 @@ import { contradiction, type Finding } from "./finding.ts";
 /** The shard or cell that a fault names must be one of its service. */
 export const checkNamedShards = (scenario: Scenario): Finding[] =>
   scenario.faults.flatMap((fault, i) => {
-    if (fault.off || (fault.kind !== "loseServers" && fault.kind !== "grayService")) return [];
+    if (fault.off || !hasTrait(fault, "stops servers", "degrades servers")) return [];
     const { service: name, shard, cell, shards, region } = fault;
     const service = scenario.services?.[name];
     if (service === undefined || (shard ?? cell) === undefined) return [];

@@ -1,4 +1,5 @@
 import { min } from "d3-array";
+import { hasTrait, type WithTrait } from "../../result/fault-traits.ts";
 import type { DatabaseSpec, ReplicaSpec } from "../parts/databases.ts";
 import type { ReadSource } from "../parts/services.ts";
 import { mainDelayMs, regionOfCampus } from "../places/locations.ts";
@@ -33,7 +34,7 @@ export function instancesOf(scenario: Scenario, database: DatabaseSpec): Instanc
 export function instancesHit(
   scenario: Scenario,
   fault: Pick<
-    Extract<Fault, { kind: "loseServers" }>,
+    Extract<Fault, WithTrait<"stops servers">>,
     "service" | "in" | "replica" | "region" | "servers" | "shards"
   >,
 ): number[] {
@@ -69,8 +70,9 @@ export function instancesServing(
 
 /** Whether a fault leaves a running instance without any good answer. Then it counts as failed, and takes no part in replication. */
 export const stopsAnswers = (fault: Fault): boolean =>
-  fault.kind === "grayService" && (fault.frozen === true || (fault.silent ?? 0) + (fault.failures ?? 0) >= 1);
+  hasTrait(fault, "degrades servers") &&
+  (fault.frozen === true || (fault.silent ?? 0) + (fault.failures ?? 0) >= 1);
 
 /** The factor by which a fault slows the replay of the replicas that it hits. */
 export const replaySlowdown = (fault: Fault): number =>
-  fault.kind === "grayService" && fault.part === undefined ? (fault.slower ?? 1) : 1;
+  hasTrait(fault, "degrades servers") && fault.part === undefined ? (fault.slower ?? 1) : 1;

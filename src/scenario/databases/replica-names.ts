@@ -1,4 +1,5 @@
 import { range } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { setNames } from "../names.ts";
 import { campusesOfReplicas, campusesOfSets, campusesTakenBy } from "../places/locations.ts";
 import type { Fault, Scenario } from "../scenario.ts";
@@ -30,18 +31,12 @@ export function allReplicas(scenario: Scenario) {
 /** The replicas that faults break themselves, or take with their place. A cut line breaks none. */
 export function replicasHitBy(faults: readonly Fault[], scenario: Scenario) {
   const numbersHit = (fault: Fault, of: string): readonly number[] => {
-    switch (fault.kind) {
-      case "loseServers":
-      case "grayService":
-        return fault.service === of ? instancesHit(scenario, fault) : [];
-      case "crashReplica":
-        return fault.set === of ? [fault.replica] : [];
-      case "slowReplicas":
-        if (!(fault.sets === "all" ? setNames(scenario) : fault.sets).includes(of)) return [];
-        return fault.replica === undefined ? range(scenario.sets.storage.replicas) : [fault.replica];
-      default:
-        return [];
-    }
+    if (hasTrait(fault, "stops servers", "degrades servers"))
+      return fault.service === of ? instancesHit(scenario, fault) : [];
+    if (hasTrait(fault, "stops replica")) return fault.set === of ? [fault.replica] : [];
+    if (!hasTrait(fault, "slows replica")) return [];
+    if (!(fault.sets === "all" ? setNames(scenario) : fault.sets).includes(of)) return [];
+    return fault.replica === undefined ? range(scenario.sets.storage.replicas) : [fault.replica];
   };
   return allReplicas(scenario).filter(({ of, number, campus }) =>
     faults.some(

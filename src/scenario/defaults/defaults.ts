@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import type { z } from "zod";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { PLACES_MAX } from "../parts/regions.ts";
 import {
   childOf,
@@ -104,7 +105,10 @@ export function neutralFor(tree: SourceNode): object {
 
 function losesCache(tree: SourceNode): boolean {
   const faults = childOf(tree, "faults");
-  return faults?.kind === "list" && faults.items.some((fault) => wordAt(fault, "kind") === "loseCache");
+  return (
+    faults?.kind === "list" &&
+    faults.items.some((fault) => hasTrait({ kind: wordAt(fault, "kind") }, "stops setCache"))
+  );
 }
 
 /** A file that sets no access servers has enough of them. If it sets the workers of each server, each worker has a core. */

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { operationsOf, type WorkStep } from "../flow/operations.ts";
 import { activeFaults } from "../names.ts";
@@ -19,7 +20,7 @@ export const DECIDED_BY = "sets.storage.failover.decidedBy";
 export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario {
   const { requests, services = {}, sets } = withWrittenServices(scenario);
   const isOmitted = (key: string) => !isWritten(nodeAt(tree, key.split(".")));
-  const isParted = activeFaults(scenario).some(({ kind }) => kind === "partitionReplicas");
+  const isParted = activeFaults(scenario).some((fault) => hasTrait(fault, "partitions replica"));
   const ofReplicas = isParted && isOmitted(DECIDED_BY) ? [DECIDED_BY] : [];
   const ofComponents = [...ofReplicas, ...keysOfImplied(scenario, isOmitted)];
   if (requests === undefined)
@@ -29,7 +30,7 @@ export function withOmittedKeys(scenario: Scenario, tree: SourceNode): Scenario 
   );
   const isUpdated = (name: string) =>
     activeFaults(scenario).some(
-      (fault) => fault.kind === "restartServers" && fault.service === name && fault.batches === undefined,
+      (fault) => hasTrait(fault, "restarts servers") && fault.service === name && fault.batches === undefined,
     );
   const ofStarts = Object.entries(services).flatMap(([name, { scaling, start }]) =>
     start.takes === 0 && (scaling !== undefined || isUpdated(name)) ? [`services.${name}.start.takes`] : [],

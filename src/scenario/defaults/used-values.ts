@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { activeFaults } from "../names.ts";
 import { effectsIn } from "../notes/idle-keys.ts";
 import { queuesByName } from "../parts/queues.ts";
@@ -28,7 +29,7 @@ function ofNetworks(scenario: Scenario): string[] {
       ),
     ),
     ...unless(
-      activeFaults(scenario).some(({ kind }) => kind === "loseEntry"),
+      activeFaults(scenario).some((fault) => hasTrait(fault, "cuts carrier")),
       "carriers.interconnect",
     ),
     ...unless(!bytes.prepush, "bytes.static"),

@@ -1,4 +1,5 @@
 import { rollup } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { type CallGraph, traverseCalls } from "../flow/call-graph.ts";
 import { operationsOf } from "../flow/operations.ts";
 import { faultTarget } from "../parts/faults.ts";
@@ -101,8 +102,8 @@ function componentsOf(budget: Measured, scenario: Scenario): string[] | undefine
 
 /** Undefined for a fault of a place or a network. */
 function componentOfFault(fault: Fault): string | undefined {
-  if (fault.kind === "degradeCalls") return serviceOf(fault.to);
-  if (fault.kind === "loseBroker") return queueName(fault.queue);
+  if (hasTrait(fault, "degrades calls")) return serviceOf(fault.to);
+  if (hasTrait(fault, "stops broker")) return queueName(fault.queue);
   const { to, names } = faultTarget(fault);
   const [name = ""] = names;
   if (to === "queue") return consumersName(name);

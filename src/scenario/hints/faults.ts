@@ -1,4 +1,5 @@
 import type { JsonRecord } from "../../result/resolved.ts";
+import type { Fault } from "../scenario.ts";
 import { servicesInCells, setOfNumber } from "./cells.ts";
 import { add, remove, set } from "./edit.ts";
 import {
@@ -20,6 +21,13 @@ import {
 
 const GRAY_NAMES = { errorRate: "failures", rate: "failures", latency: "delay" };
 
+/** The kinds that have a key with another usual name. */
+type Renamed<F = Fault> = F extends Fault
+  ? keyof F & ("idc" | "failures" | "delay" | "extraDelay") extends never
+    ? never
+    : F["kind"]
+  : never;
+
 /** Other names of the keys of faults, by kind. */
 const NAMES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   loseIdc: { zone: "idc" },
@@ -30,7 +38,7 @@ const NAMES: Readonly<Record<string, Readonly<Record<string, string>>>> = {
   graySet: GRAY_NAMES,
   degradeCalls: { latency: "delay" },
   degradeLine: { latency: "extraDelay" },
-};
+} satisfies Record<Renamed, unknown>;
 
 /** A fault with another kind and target. Its times, its strength and all other keys stay. */
 function rewritten({ beside }: Written, start: JsonRecord, ...replaced: string[]): JsonRecord {

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { isActiveFault } from "../names.ts";
 import { totalOf } from "../parts/access.ts";
 import { faultTarget } from "../parts/faults.ts";
@@ -15,7 +16,7 @@ export const notesOnFaults = (scenario: Scenario): KindOfNote[] => [
 function notesOnTooMany(scenario: Scenario): string[] {
   const { faults, services = {}, actions } = scenario;
   return faults.flatMap((fault, place) => {
-    if ((fault.kind !== "loseServers" && fault.kind !== "grayService") || !isActiveFault(fault)) return [];
+    if (!hasTrait(fault, "stops servers", "degrades servers") || !isActiveFault(fault)) return [];
     const service = services[fault.service];
     if (service === undefined || actions.some(({ set }) => set === `services.${fault.service}.servers`))
       return [];
@@ -33,7 +34,7 @@ function notesOnTooMany(scenario: Scenario): string[] {
 export function notesOnFlushed({ faults }: Scenario): string[] {
   return faults.flatMap((fault, place) => {
     const { kind, name = kind, for: lasts } = fault;
-    if ((kind !== "loseCallCache" && kind !== "loseCache") || lasts !== undefined || !isActiveFault(fault))
+    if (!hasTrait(fault, "stops callCache", "stops setCache") || lasts !== undefined || !isActiveFault(fault))
       return [];
     return [
       `faults.${place}.for: without it, "${name}" removes the cache of ${faultTarget(fault).part} until the run ends; to empty it once, set for: 1s`,
@@ -55,11 +56,11 @@ function notesOnKept(scenario: Scenario): string[] {
  */
 export function cachesThatOutlive({ faults, services = {} }: Scenario): { service: string; key: string }[] {
   const active = faults.filter(isActiveFault);
-  const flushed = new Set(active.flatMap((fault) => (fault.kind === "loseCallCache" ? [fault.service] : [])));
+  const flushed = new Set(
+    active.flatMap((fault) => (hasTrait(fault, "stops callCache") ? [fault.service] : [])),
+  );
   const restarted = new Set(
-    active.flatMap((fault) =>
-      fault.kind === "loseServers" || fault.kind === "restartServers" ? [fault.service] : [],
-    ),
+    active.flatMap((fault) => (hasTrait(fault, "stops servers", "restarts servers") ? [fault.service] : [])),
   );
   return Object.entries(services).flatMap(([service, { calls }]) =>
     !restarted.has(service) || flushed.has(service)

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
 import { outlineOf } from "../checks/traffic.ts";
@@ -184,7 +185,7 @@ function notesOnBrokers({ queues, faults, failures }: Scenario, tree: SourceNode
     const mayLoseBroker =
       spec.in !== undefined ||
       failures !== undefined ||
-      faults.some((fault) => fault.kind === "loseBroker" && fault.queue === name);
+      faults.some((fault) => hasTrait(fault, "stops broker") && fault.queue === name);
     return !hasPartitions && !mayLoseBroker && isWritten(nodeAt(tree, key.split(".")))
       ? [`${key}: no effect, because queues.${name} has no partitions, and loses no broker`]
       : [];

@@ -1,4 +1,5 @@
 import { sort, sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { countText } from "../../result/number-text.ts";
 import { serviceKey } from "../../result/service-key.ts";
 import { listText } from "../../result/text/listed.ts";
@@ -50,7 +51,7 @@ const openIfFull = ({ pools }: ConnectionDemand): number =>
 
 /** Services that the scenario updates itself. */
 const updatedServices = ({ faults }: Scenario): string[] =>
-  faults.flatMap((fault) => (fault.kind === "restartServers" ? [fault.service] : []));
+  faults.flatMap((fault) => (hasTrait(fault, "restarts servers") ? [fault.service] : []));
 
 /** "web's 12 servers open up to 120 connections, but db takes 97" */
 export function demandText(demand: ConnectionDemand): string {

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { listText } from "../../result/text/listed.ts";
 import { pathOfWork } from "../databases/queries.ts";
 import { readsByDatabase, useOfReplica } from "../databases/read-replicas.ts";
@@ -99,7 +100,7 @@ function onLostWorkers(scenario: Scenario): string[] {
 
 /** The service of which a fault takes all servers; undefined for any other fault, and for a database. */
 function wholeServiceLost(fault: Fault, scenario: Scenario): string | undefined {
-  if (fault.kind !== "loseServers" || !isActiveFault(fault)) return undefined;
+  if (!hasTrait(fault, "stops servers") || !isActiveFault(fault)) return undefined;
   const service = scenario.services?.[fault.service];
   if (service === undefined || service.is === "database") return undefined;
   if ((fault.shards ?? fault.shard ?? fault.cell ?? fault.region ?? fault.in) !== undefined) return undefined;

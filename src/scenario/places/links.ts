@@ -1,4 +1,5 @@
 import { cross, max } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { instancesOf } from "../databases/instances.ts";
 import { callsOf, type WorkStep } from "../flow/operations.ts";
@@ -158,13 +159,13 @@ export function linksOfCarriers(use: PartsInUse): LinkInUse[] {
     );
     const { share, loss } = worstOf(
       faults.flatMap((fault) =>
-        fault.kind === "congestCarrier"
+        hasTrait(fault, "degrades carrier")
           ? { ...periodOfFault(fault), share: fault.capacity, loss: fault.loss ?? 0 }
           : [],
       ),
     );
     const lowest = capacity * share * Math.min(1, ...entry.evening.map((frame) => frame.capacity));
-    const hasDetour = carriers.entries.length > 1 && faults.some(({ kind }) => kind === "loseEntry");
+    const hasDetour = carriers.entries.length > 1 && faults.some((fault) => hasTrait(fault, "cuts carrier"));
     const { interconnect } = carriers;
     return (["up", "down"] as const).flatMap((way) => {
       const { bandwidth, buffer } = entry[`${way}link`] ?? carriers[`${way}link`];

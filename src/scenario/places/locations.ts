@@ -1,4 +1,5 @@
 import { range } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { homesOfSets, idcIds } from "../names.ts";
 import type { QueueSpec } from "../parts/queues.ts";
 import type { CacheSpec } from "../parts/services.ts";
@@ -61,8 +62,10 @@ export const campusesOfCache = (cache: CacheSpec | undefined): string[] => [cach
 
 /** The campuses that a fault takes away from users and from all other campuses. */
 export function campusesTakenBy(fault: Fault, { regions }: Pick<Scenario, "regions">): readonly string[] {
-  if (fault.kind === "loseIdc" || fault.kind === "isolateCampus") return [fault.idc];
-  return fault.kind === "loseRegion" ? (regions.find(({ id }) => id === fault.region)?.campuses ?? []) : [];
+  if (hasTrait(fault, "stops campus", "cuts campus")) return [fault.idc];
+  return hasTrait(fault, "stops region")
+    ? (regions.find(({ id }) => id === fault.region)?.campuses ?? [])
+    : [];
 }
 
 /** The lines between two regions, in either direction. */

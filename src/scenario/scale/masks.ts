@@ -1,6 +1,7 @@
 /** The coarsest scales at which the scenario's requests and services get sets masked as at 1/1. `test/system/cells/scale.test.ts` compares the two. */
 
 import { sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import type { Span } from "../../result/span.ts";
 import { traverseCalls } from "../flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../flow/operations.ts";
@@ -56,7 +57,7 @@ export function ofMasks(scenario: Scenario): number[] {
 }
 
 const mayHang = (fault: Fault): boolean =>
-  fault.kind === "setDatabaseDown" ? fault.hangs : !("failures" in fault && fault.failures === 1);
+  hasTrait(fault, "stops setDatabase") ? fault.hangs : !("failures" in fault && fault.failures === 1);
 
 /** A separate probe makes only one call, so it cannot test a request with further steps in its set. */
 function hasSeveralSteps(work: readonly WorkStep[], scenario: Scenario): boolean {
@@ -72,9 +73,9 @@ function hasSeveralSteps(work: readonly WorkStep[], scenario: Scenario): boolean
  * simulated calls. If a shared component fails some calls, chance masks sets.
  */
 function isGray(fault: Fault, scenario: Scenario): boolean {
-  if (fault.kind === "slowDatabase") return true;
-  if (fault.kind === "graySet") return fault.failures !== 1;
-  if (fault.kind !== "grayService" && fault.kind !== "grayPartner") return false;
+  if (hasTrait(fault, "slows setDatabase")) return true;
+  if (hasTrait(fault, "degrades setDatabase")) return fault.failures !== 1;
+  if (!hasTrait(fault, "degrades servers", "degrades partner")) return false;
   const { failures = 0, silent = 0 } = fault;
   const failedShare = "frozen" in fault && fault.frozen ? 1 : Math.max(failures, silent);
   if (failedShare === 1 && !("servers" in fault && fault.servers !== undefined)) return false;

@@ -1,6 +1,8 @@
 /** Limits on the k of a scale 1/k from the transactions of red packets, and from their winners. */
+
 import { max } from "d3-array";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { begunIn } from "../flow/rates.ts";
 import { meanMs, quantileMs } from "../flow/times.ts";
 import { activeFaults } from "../names.ts";
@@ -35,8 +37,8 @@ function transactionsRps(scenario: Scenario): number {
 /** How long a transaction takes if all slowdowns coincide. */
 const slowestMs = (scenario: Scenario, heldMs: number): number =>
   activeFaults(scenario).reduce((ms, fault) => {
-    if (fault.kind === "slowReplicas") return ms * (fault.factor ?? 1) + (fault.lag ?? 0);
-    return fault.kind === "slowDatabase" ? ms * fault.factor : ms;
+    if (hasTrait(fault, "slows replica")) return ms * (fault.factor ?? 1) + (fault.lag ?? 0);
+    return hasTrait(fault, "slows setDatabase") ? ms * fault.factor : ms;
   }, heldMs);
 
 /** The time within which the middle half of a distribution's values lie. */

@@ -1,5 +1,7 @@
 /** The coarsest scales that the limits of partners allow. */
+
 import { sum } from "d3-array";
+import { hasTrait, type WithTrait } from "../../result/fault-traits.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { meanMs } from "../flow/times.ts";
 import { activeFaults } from "../names.ts";
@@ -28,7 +30,7 @@ export function ofPartners(scenario: Scenario, flow: LoadEstimate): number[] {
 
 /** Mean duration of a call during a fault [ms]. */
 export const callMsDuring = (
-  { slower = 1, delay = 0, silent = 0 }: Extract<Fault, { kind: "grayPartner" }>,
+  { slower = 1, delay = 0, silent = 0 }: Extract<Fault, WithTrait<"degrades partner">>,
   usualMs: number,
   timeoutMs: number,
 ): number => (1 - silent) * (usualMs * slower + delay) + (silent && silent * timeoutMs);
@@ -37,7 +39,7 @@ export const callMsDuring = (
 function slowestMs(scenario: Scenario, name: string, { serviceTime, timeout }: Partner): number {
   const usualMs = meanMs(serviceTime);
   const times = activeFaults(scenario).map((fault) =>
-    fault.kind === "grayPartner" && fault.partner === name ? callMsDuring(fault, usualMs, timeout) : 0,
+    hasTrait(fault, "degrades partner") && fault.partner === name ? callMsDuring(fault, usualMs, timeout) : 0,
   );
   return Math.max(0, ...times.filter((ms) => ms > usualMs));
 }

@@ -4,6 +4,7 @@
  */
 
 import { max, sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { estimateLoad, type LoadEstimate } from "../flow/flow.ts";
 import { messagesTo } from "../flow/operations.ts";
 import { begunIn } from "../flow/rates.ts";
@@ -87,7 +88,7 @@ function pooledQueue(scenario: Scenario, flow: LoadEstimate, name: string, spec:
   };
   const usualMs = load?.heldMs ?? meanMs(spec.serviceTime);
   const messageMsDuring = (fault: Fault): number => {
-    if (fault.kind === "grayPartner") return callMsDuring(fault, usualMs, timeout);
+    if (hasTrait(fault, "degrades partner")) return callMsDuring(fault, usualMs, timeout);
     return fault.kind === "stopConsumers" ? usualMs * (fault.slower ?? 1) : usualMs;
   };
   const faults = activeFaults(scenario)
@@ -148,7 +149,7 @@ const HALTED_MIN = 10;
 /** The first message becomes the oldest, so a spike later in the fault does not make up for a quiet beginning. */
 const ofHalts = ({ faults, rateDuring, allowedLagMs }: PooledQueue): number[] =>
   faults
-    .filter(({ kind }) => kind === "stopConsumers" || kind === "loseBroker")
+    .filter((fault) => hasTrait(fault, "stops consumers", "stops broker"))
     .map(({ at, forMs }) => {
       const ratePerMs = Math.min(rateDuring(at, forMs), rateDuring(at, forMs / HALTED_MIN));
       return (ratePerMs * Math.max(forMs, allowedLagMs)) / HALTED_MIN;
@@ -164,7 +165,7 @@ function ofLostBrokers({ spec, count, faults, rateDuring }: PooledQueue): number
   if (batch.size === 1 || brokers === 1) return [];
   const waitMs = (batch.wait + (pollIdle * partitions) / consumers) / 2;
   return faults
-    .filter(({ kind }) => kind === "loseBroker")
+    .filter((fault) => hasTrait(fault, "stops broker"))
     .map(({ at }) => (count * rateDuring(at - waitMs, waitMs) * waitMs) / brokers / STRANDED_MIN);
 }
 
@@ -197,7 +198,7 @@ function ofCalls({
   if (spec.calls === undefined) return [];
   const consumers = spec.consumers / pools;
   const ofFaults = faults.flatMap((fault) => {
-    if (fault.kind !== "grayPartner") return [];
+    if (!hasTrait(fault, "degrades partner")) return [];
     const { silent = 0, at, forMs } = fault;
     // A slow pool would lengthen the delay of a call, too.
     if (faults.some(slowsConsumers)) return 1;
@@ -217,7 +218,7 @@ function ofDeadLetters({ spec, faults, timeoutMs, usualMs, repairsDeadLetters }:
   const { retries, retryPause, consumers, partitions, batch } = spec;
   if (repairsDeadLetters || retries === 0) return [];
   return faults.flatMap((fault) => {
-    if (fault.kind !== "grayPartner" || fault.forMs <= retries * (timeoutMs + retryPause)) return [];
+    if (!hasTrait(fault, "degrades partner") || fault.forMs <= retries * (timeoutMs + retryPause)) return [];
     const callMs = Math.min(timeoutMs, callMsDuring(fault, usualMs, timeoutMs));
     if (callMs < timeoutMs && (fault.silent ?? 0) === 0) return [];
     const turnMs = (callMs * partitions) / consumers;

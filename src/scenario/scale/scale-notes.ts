@@ -1,5 +1,6 @@
 import { sum } from "d3-array";
 import { compileDistribution } from "../../kernel/compile-distribution.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { countText } from "../../result/number-text.ts";
 import type { Span } from "../../result/span.ts";
 import { architectureOf } from "../by-kind.ts";
@@ -180,7 +181,7 @@ function serversHit(fault: Fault, service: string, servers: number, campuses: re
   if (to === "campus")
     return campuses.some((campus) => names.includes(campus)) ? [servers / campuses.length] : [];
   if (!("service" in fault) || fault.service !== service) return [];
-  if (fault.kind !== "restartServers") return "servers" in fault ? [fault.servers ?? servers] : [];
+  if (!hasTrait(fault, "restarts servers")) return "servers" in fault ? [fault.servers ?? servers] : [];
   const { batches, maxSurge = "25%", maxUnavailable = "25%" } = fault;
   return batches === undefined
     ? [ofServers(maxSurge, servers), ofServers(maxUnavailable, servers)]

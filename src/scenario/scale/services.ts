@@ -1,6 +1,7 @@
 /** The coarsest scales that services, named databases and the consumers that call them allow. */
 
 import { greatest, max, min, sum } from "d3-array";
+import { hasTrait } from "../../result/fault-traits.ts";
 import {
   busyCores,
   busyPlaces,
@@ -108,7 +109,7 @@ const slowdownOf = (scenario: Scenario, name: string): number =>
   Math.max(
     1,
     ...activeFaults(scenario).map((fault) =>
-      fault.kind === "grayService" && fault.service === name ? (fault.slower ?? 1) : 1,
+      hasTrait(fault, "degrades servers") && fault.service === name ? (fault.slower ?? 1) : 1,
     ),
   );
 

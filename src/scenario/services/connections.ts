@@ -1,4 +1,5 @@
 import { greatest, range, sum } from "d3-array";
+import { hasTrait, type WithTrait } from "../../result/fault-traits.ts";
 import { sourcesOfCalls } from "../databases/queries.ts";
 import type { LoadEstimate } from "../flow/flow.ts";
 import { campusShares, usualInstances } from "../flow/instance-shares.ts";
@@ -133,7 +134,7 @@ function usualServers(name: string, service: ServiceSpec, scenario: Scenario): n
 /** Largest number of a service's servers in each of its rolling updates. */
 const serversInUpdates = (name: string, service: ServiceSpec, scenario: Scenario): number[] =>
   scenario.faults.flatMap((fault) =>
-    fault.kind === "restartServers" && fault.service === name && fault.batches === undefined && !fault.off
+    hasTrait(fault, "restarts servers") && fault.service === name && fault.batches === undefined && !fault.off
       ? [serversInUpdate(usualServers(name, service, scenario), service, fault)]
       : [],
   );
@@ -142,7 +143,7 @@ const serversInUpdates = (name: string, service: ServiceSpec, scenario: Scenario
 function serversInUpdate(
   servers: number,
   { start }: ServiceSpec,
-  { maxSurge = "25%", maxUnavailable = "25%", drain }: Extract<Fault, { kind: "restartServers" }>,
+  { maxSurge = "25%", maxUnavailable = "25%", drain }: Extract<Fault, WithTrait<"restarts servers">>,
 ): number {
   const surge = Math.min(servers, Math.ceil(ofServers(maxSurge, servers)));
   const unavailable = Math.floor(ofServers(maxUnavailable, servers));

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../result/fault-traits.ts";
 import { setCount, setNames } from "../names.ts";
 import type { Fault, Scenario } from "../scenario.ts";
 
@@ -23,7 +24,7 @@ export const namedShard = (
 
 /** Number of the shards or cells to which a fault is limited; undefined if it is not. */
 export function shardsHit(fault: Fault): number | undefined {
-  if (fault.kind !== "loseServers" && fault.kind !== "grayService") return undefined;
+  if (!hasTrait(fault, "stops servers", "degrades servers")) return undefined;
   return (fault.shard ?? fault.cell) === undefined ? fault.shards : 1;
 }
 

@@ -1,3 +1,4 @@
+import { hasTrait, type WithTrait } from "../../result/fault-traits.ts";
 import { instancesHit, replaySlowdown } from "../databases/instances.ts";
 import { queryKind } from "../databases/queries.ts";
 import { accessToDatabase, accessToItem, type DataAccess, readsAfterWrites } from "../databases/rereads.ts";
@@ -79,7 +80,7 @@ export const withoutOutageOf = (
   );
 
 export const isOfPlaceOrLine = (fault: Fault): boolean =>
-  fault.kind === "loseRegion" || "idc" in fault || "line" in fault || "between" in fault;
+  hasTrait(fault, "stops region") || "idc" in fault || "line" in fault || "between" in fault;
 
 /** Any fault may stop writes by an overload, but only one of the database, a place or a line can lose them. */
 export const withoutLossOf: DatabaseGap = (name, use) =>
@@ -111,7 +112,7 @@ export const hasReplicaReads = (name: string, { operations }: PartsInUse): boole
 
 /** A fault that slows or fails queries needs an instance that can get any. `slower` also reaches a replica's `applyRate`. */
 export function withoutQueries(
-  fault: Extract<Fault, { kind: "grayService" | "lockTable" }>,
+  fault: Extract<Fault, WithTrait<"degrades servers" | "stops table">>,
   use: PartsInUse,
 ): Gap | undefined {
   const { service: name } = fault;

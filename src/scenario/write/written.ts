@@ -1,5 +1,6 @@
 import type { z } from "zod";
 import type { DistributionSpec } from "../../kernel/distribution.ts";
+import { hasTrait } from "../../result/fault-traits.ts";
 import { inKeyOrder } from "../../result/key-order.ts";
 import { withWrittenServices } from "../../result/service-key.ts";
 import { budgetsSchema } from "../parts/budgets.ts";
@@ -51,7 +52,7 @@ export function writtenScenario(resolved: unknown, isShort = false): WrittenValu
   const { defaults, regions } = schema.shape;
   // The verdict of a partition depends on whether the file says how a failover is decided.
   const isParted =
-    (resolved as Partial<Scenario>).faults?.some(({ kind }) => kind === "partitionReplicas") === true;
+    (resolved as Partial<Scenario>).faults?.some((fault) => hasTrait(fault, "partitions replica")) === true;
   const keepsDefaults =
     !isShort &&
     (isParted ||

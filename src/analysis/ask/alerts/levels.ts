@@ -1,8 +1,8 @@
 import { range } from "d3-array";
+import { actsOn, hasTrait } from "../../../result/fault-traits.ts";
 import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { serversOf } from "../../../result/servers.ts";
-import type { Fault } from "../../../scenario/scenario.ts";
 import type { RecordedRun } from "./day.ts";
 import type { LevelMetric } from "./metrics.ts";
 import type { Reason } from "./reasons.ts";
@@ -10,11 +10,10 @@ import type { Reason } from "./reasons.ts";
 /** Maximum number of parts with a series of their own: those with the highest values. */
 const PARTS_MAX = 20;
 
-/** Faults that can keep writes from arriving at a replica. */
-const CUTS: readonly string[] = [
-  ...(["crashReplica", "partitionReplicas", "loseIdc", "loseRegion", "isolateCampus"] as const),
-  ...(["cutLine", "flapLine", "degradeLine", "partitionRegions", "cutOffCampus", "cutCampuses"] as const),
-] satisfies Fault["kind"][];
+/** Whether a fault can keep writes from arriving at a replica. */
+const cutsReplication = (kind: string): boolean =>
+  actsOn({ kind }, "line", "access", "campus", "region") ||
+  hasTrait({ kind }, "stops replica", "partitions replica");
 
 /** The instances of named databases report a database's lag. The sets' replicas do so only in a scenario without such databases. */
 const isOfDatabases = ({ lagOf }: LevelMetric, result: Result): boolean =>
@@ -68,7 +67,7 @@ export function whyUnknownLevel(
   parts: readonly string[],
   result: Result,
 ): Reason | undefined {
-  const isCut = (result.incidents ?? []).some(({ kind }) => CUTS.includes(kind));
+  const isCut = (result.incidents ?? []).some(({ kind }) => cutsReplication(kind));
   if (metric.lagOf !== undefined && !isOfDatabases(metric, result) && isCut)
     return { kind: "lag", what: name };
   const isUnknown = parts.some((part) => Number.isNaN(factorOf(metric, part, result)));

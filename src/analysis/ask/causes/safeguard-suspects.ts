@@ -1,5 +1,6 @@
 import { hasLastingOutage } from "../../../findings/run/outage.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { durationText } from "../../../result/number-text.ts";
 import type { Result } from "../../../result/result.ts";
 import { serviceKey } from "../../../result/service-key.ts";
@@ -66,7 +67,8 @@ const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Re
   Object.entries(services).flatMap(([name, { start }]) => {
     const sinceMs = [...incidents, ...timeline].find(
       ({ kind, part }) =>
-        ["restartServers", "loseServers", "scale"].includes(kind) && part.split(":")[0] === name,
+        (kind === "scale" || hasTrait({ kind }, "restarts servers", "stops servers")) &&
+        part.split(":")[0] === name,
     )?.atMs;
     const overrides = [`${serviceKey(name, services[name])}.start.slower=1`];
     return sinceMs === undefined || start.slower <= 1 || start.for === 0
@@ -80,7 +82,7 @@ const warmingUp = ({ services = {} }: Scenario, { incidents = [], timeline }: Re
 
 function catchingUp(scenario: Scenario, result: Result) {
   const { recovery } = scenario.sets.storage;
-  const sinceMs = slowReturnMs(scenario, result, ({ kind }) => kind === "crashReplica", recovery);
+  const sinceMs = slowReturnMs(scenario, result, (fault) => hasTrait(fault, "stops replica"), recovery);
   const name = `the ${durationText(recovery)} that a database replica needs to catch up`;
   return sinceMs === undefined || !hasOnlyCustomRequests(scenario) || !needsSets(scenario)
     ? []
@@ -116,7 +118,7 @@ export const coldCachesUnderSuspicion = (scenario: Scenario, result: Result): Su
 /** A server that fails at once is always the least busy one, so such a load balancer sends it far more than its share. */
 export const balancersUnderSuspicion = (scenario: Scenario): Suspect[] =>
   activeFaults(scenario).flatMap((fault) => {
-    if (fault.kind !== "grayService" || !fault.servers || !fault.failures) return [];
+    if (!hasTrait(fault, "degrades servers") || !fault.servers || !fault.failures) return [];
     const { service } = fault;
     const name = `the load balancer’s choice of the least busy server of ${service}`;
     return scenario.services?.[service]?.choose === "leastBusy"

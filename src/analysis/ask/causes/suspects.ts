@@ -1,5 +1,6 @@
 import { isHiddenLimit } from "../../../findings/run/shortage.ts";
 import { lateQueues } from "../../../result/derived/late-messages.ts";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { durationText, percentText, wholeText } from "../../../result/number-text.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import { bottlenecks } from "../../../result/parts/bottlenecks.ts";
@@ -165,7 +166,7 @@ export function rulesUnderSuspicion(scenario: Scenario, result: Result): Suspect
   const sinceMs = (part: string) =>
     result.timeline.find((entry) => entry.part === part && entry.kind === "scale")?.atMs ?? 0;
   const returning = Object.entries(services).flatMap(([part, { start }]) => {
-    const isOfPart = (fault: Fault) => fault.kind === "loseServers" && fault.service === part;
+    const isOfPart = (fault: Fault) => hasTrait(fault, "stops servers") && fault.service === part;
     return slowReturnMs(scenario, result, isOfPart, start.takes) === undefined ? [] : part;
   });
   const late = [...new Set([...partsScaled(scenario, result, "starts"), ...returning])].flatMap(

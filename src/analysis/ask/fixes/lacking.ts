@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import type { Overrides } from "../../../result/override-path.ts";
 import {
   type Headroom,
@@ -161,6 +162,6 @@ export const lostServers = (scenario: Scenario, name: string): number =>
   Math.max(
     0,
     ...activeFaults(scenario).map((fault) =>
-      fault.kind === "loseServers" && fault.service === name ? (fault.servers ?? 0) : 0,
+      hasTrait(fault, "stops servers") && fault.service === name ? (fault.servers ?? 0) : 0,
     ),
   );

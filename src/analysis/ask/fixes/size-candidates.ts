@@ -1,3 +1,4 @@
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { type Headroom, hasLittleHeadroom, headroomByPart } from "../../../result/parts/headroom.ts";
 import type { Result } from "../../../result/result.ts";
 import { estimateLoad, utilisationOf } from "../../../scenario/flow/flow.ts";
@@ -33,7 +34,8 @@ export function sizeCandidates(scenario: Scenario, result: Result) {
   const near = [...saturated, ...nearlyLacked];
   const isOfBadServer = ({ key }: SizeParameter) =>
     activeFaults(scenario).some(
-      (fault) => fault.kind === "grayService" && fault.servers && key === `services.${fault.service}.servers`,
+      (fault) =>
+        hasTrait(fault, "degrades servers") && fault.servers && key === `services.${fault.service}.servers`,
     ) && near.every((other) => other.key !== key);
   const isLastResort = lastResorts(scenario, result);
   const lastResortsIn = (levers: readonly SizeParameter[]) =>

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { listText } from "../../../result/text/listed.ts";
 import type { Fault } from "../../../scenario/scenario.ts";
 import { withoutFaults } from "../causes/suspects.ts";
@@ -19,7 +20,7 @@ export async function standbyAdvice(
   );
   const faultless = hit.length === 0 ? undefined : await withOnly(search, []);
   // Without a complete search, something may still help a part that runs. One that is down needs a standby anyway.
-  const down = hit.filter(([, faults]) => faults.every(({ kind }) => kind === "loseServers"));
+  const down = hit.filter(([, faults]) => faults.every((fault) => hasTrait(fault, "stops servers")));
   const early = new Map<string, TrialOutcome | undefined>();
   for (const [part, faults] of down) early.set(part, await withOnly(search, faults));
   return async (goals, isComplete, missed = []) => {

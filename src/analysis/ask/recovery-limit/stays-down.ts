@@ -1,5 +1,6 @@
 import { hasLastingOutage, lossesOf } from "../../../findings/run/outage.ts";
 import { LOSS_SHARES } from "../../../result/derived/losses.ts";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import type { Result } from "../../../result/result.ts";
 import { steadyMs } from "../../../run/recovery/recovered.ts";
 import type { Scenario } from "../../../scenario/scenario.ts";
@@ -17,7 +18,7 @@ export async function staysDownMs(trials: Trials, scenario: Scenario): Promise<n
   const { window, seeds } = trials.setup;
   const own = await trials.result();
   const isOver = (own.incidents ?? []).every(
-    ({ kind, untilMs }) => untilMs !== null || kind === "restartServers",
+    ({ kind, untilMs }) => untilMs !== null || hasTrait({ kind }, "restarts servers"),
   );
   if (!isOver || !failsAtEnd(own)) return undefined;
   const forMs = steadyMs(scenario);

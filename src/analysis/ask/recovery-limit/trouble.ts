@@ -1,4 +1,5 @@
 import { greatest, groups } from "d3-array";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { mergedSpans } from "../../../result/span.ts";
 import { searchSteadyMs } from "../../../run/recovery/recovered.ts";
 import { activeFaults, isWithin } from "../../../scenario/names.ts";
@@ -35,7 +36,7 @@ export function disturbancesOf(scenario: Scenario, fromMs: number, toMs: number)
   const span = { fromMs, toMs };
   // A rolling update has no duration of its own.
   const lasting = activeFaults(scenario).filter(
-    (fault) => fault.kind !== "restartServers" || fault.batches !== undefined,
+    (fault) => !hasTrait(fault, "restarts servers") || fault.batches !== undefined,
   );
   const faults = lasting.filter(({ at, for: lasts }) =>
     isWithin(at, lasts === undefined ? undefined : at + lasts, span),

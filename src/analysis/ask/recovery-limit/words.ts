@@ -1,5 +1,6 @@
 import { faultWords } from "../../../findings/first-screen/fault-words.ts";
 import { mentions } from "../../../findings/run/mentions.ts";
+import { hasTrait, type WithTrait } from "../../../result/fault-traits.ts";
 import { percentText } from "../../../result/number-text.ts";
 import { timeOfDay } from "../../../result/text/clock-text.ts";
 import { listText } from "../../../result/text/listed.ts";
@@ -51,7 +52,7 @@ export function troubleWords(
   const isState =
     faults.length === 1 &&
     first.name === undefined &&
-    !["restartServers", "crashReplica", "degradeCalls"].includes(first.kind);
+    !hasTrait(first, "restarts servers", "stops replica", "degrades calls");
   return {
     one,
     happens: words.happens,
@@ -71,7 +72,8 @@ export function namedFault(first: Fault, scenario: Scenario, all: readonly Fault
 
 /** How slow a single slow service is: "3 times slower than normal". Undefined for other faults. */
 export function slowdownText([fault, ...others]: readonly Fault[]): string | undefined {
-  if (others.length > 0 || (fault?.kind !== "grayService" && fault?.kind !== "grayPartner")) return undefined;
+  if (others.length > 0 || fault === undefined || !hasTrait(fault, "degrades servers", "degrades partner"))
+    return undefined;
   return fault.slower === undefined && fault.delay === undefined ? undefined : grayText(fault);
 }
 
@@ -79,11 +81,11 @@ export function faultNoun(fault: Fault, { services }: Scenario): FaultPhrases {
   const { part } = faultTarget(fault);
   const incident = { kind: fault.kind, text: faultText(fault), words: wordsOf(fault) };
   const words = faultWords(incident, fault);
-  if (fault.kind !== "grayService" && fault.kind !== "grayPartner")
+  if (!hasTrait(fault, "degrades servers", "degrades partner"))
     return { one: `the ${words.one}`, happens: words.happens.replace("*", () => part) };
   // Services and partners have names of their own, which need no article.
-  const hit = fault.kind === "grayService" ? (fault.servers ?? shardsHit(fault)) : undefined;
-  if (fault.kind !== "grayService" || hit === undefined)
+  const hit = hasTrait(fault, "degrades servers") ? (fault.servers ?? shardsHit(fault)) : undefined;
+  if (!hasTrait(fault, "degrades servers") || hit === undefined)
     return { one: `the ${words.one} ${part}`, ...grayPhrases(fault, part) };
   const unit = fault.servers !== undefined ? "server" : shardNoun(services?.[fault.service]);
   const { one, many } = faultWords(incident, fault, unit);
@@ -93,7 +95,7 @@ export function faultNoun(fault: Fault, { services }: Scenario): FaultPhrases {
 }
 
 function grayPhrases(
-  fault: Extract<Fault, { kind: "grayService" | "grayPartner" }>,
+  fault: Extract<Fault, WithTrait<"degrades servers" | "degrades partner">>,
   subject: string,
 ): Omit<FaultPhrases, "one"> {
   const { silent, delay, failures = 1 } = fault;

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { activeFaults } from "../../../scenario/names.ts";
 import { BANK } from "../../../scenario/parts/bank.ts";
 import { queuesByName } from "../../../scenario/parts/queues.ts";
@@ -79,7 +80,7 @@ function watchCalled(series: PartSeries, { cells, sim }: IdcDistrict, { scenario
 
 function watchEdge(series: PartSeries, edge: RegionEdge, params: WorldParams): void {
   const now = () => edge.sim.now;
-  const lost = activeFaults(params.scenario).some(({ kind }) => kind === "loseEntry");
+  const lost = activeFaults(params.scenario).some((fault) => hasTrait(fault, "cuts carrier"));
   for (const [i, entry] of edge.entries.entries()) {
     const { uplink, downlink } = entry;
     const record = new PartRecorder(series, "carriers", entry.name, params.k);

@@ -1,6 +1,7 @@
 import { greatest, groups, max, sort, sum } from "d3-array";
 import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting, percent, present } from "../../../findings/form/cells.ts";
+import { actsOn, hasTrait, type Trait } from "../../../result/fault-traits.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
 import { constant, maxAt, msg } from "../../../result/text/message.ts";
@@ -25,9 +26,7 @@ const BUSY_MIN = 0.001;
 /** One strip for all carriers with a fault. Those that dropped most get a lane. */
 export const carrierStrips: StripSource = (result, faults) => {
   const incidents = (result.incidents ?? []).filter(
-    (one) =>
-      (one.kind === "congestCarrier" || one.kind === "loseEntry") &&
-      overlaps(spanOf(result, one), wholeRun(result)),
+    (one) => actsOn(one, "carrier") && overlaps(spanOf(result, one), wholeRun(result)),
   );
   const carriers = sort(
     groups(incidents, ({ part }) => part),
@@ -75,13 +74,13 @@ function figureOf(result: Result, incidents: readonly Incident[]): Fact {
 }
 
 function laneOf(result: Result, carrier: string, incidents: readonly Incident[], hasName: boolean): Lane {
-  const periods = (kind: string) =>
+  const periods = (trait: Trait) =>
     periodsOf(
       result,
-      incidents.filter((one) => one.kind === kind),
+      incidents.filter((one) => hasTrait(one, trait)),
     );
-  const congested = periods("congestCarrier");
-  const outages = periods("loseEntry");
+  const congested = periods("degrades carrier");
+  const outages = periods("cuts carrier");
   const { upUtilisation = [], downUtilisation = [] } = result.series.parts.carriers?.[carrier] ?? {};
   const busy = combined([upUtilisation, downUtilisation], (values) => max(values));
   const columns = clippedRates(result, busy, outages)

@@ -3,6 +3,7 @@ import { partLabel, placeName } from "../../../findings/first-screen/words.ts";
 import { countIn, lasting, present } from "../../../findings/form/cells.ts";
 import { hits } from "../../../findings/form/reactions.ts";
 import { OUTAGE_MIN_MS } from "../../../result/derived/loss-windows.ts";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { scenarioValue } from "../../../result/resolved.ts";
 import type { Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
@@ -107,7 +108,7 @@ export const leaderStrips: StripSource = (result, faults) => {
   const down = faultsWith(
     result,
     faults,
-    ({ kind }) => kind === "setDatabaseDown" && sets.length === 1,
+    (one) => hasTrait(one, "stops setDatabase") && sets.length === 1,
   ).filter((fault) => isNotable(result, { fault, after: undefined }));
   const outages = [...switches, ...down.map((fault) => spanOf(result, fault))];
   const commits = summed(result, "sets", [set], "commitsRps");

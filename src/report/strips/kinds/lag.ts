@@ -8,6 +8,7 @@ import { hasReplicaFault, hits, queueLagMetric, queueLagOf } from "../../../find
 import { count } from "../../../findings/run/count-text.ts";
 import { harmAtTimeOf } from "../../../findings/run/impact-at-time.ts";
 import { REPORTED_MIN } from "../../../result/derived/loss-windows.ts";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { budgetFigure } from "../../../result/figures/budget-figures.ts";
 import { allowedLagMs } from "../../../result/parts/part-loads.ts";
 import { withoutUnnamed } from "../../../result/parts/unnamed.ts";
@@ -114,7 +115,7 @@ function servingLag(result: Result, replica: string, outages: readonly Span[] = 
 /** The replicas of each named database, and those of all sets together. */
 function replicaLags(result: Result, faults: readonly FaultGroup[]): Lag[] {
   const { replicas = {} } = result.series.parts;
-  const crashes = faultsWith(result, faults, ({ kind }) => kind === "crashReplica");
+  const crashes = faultsWith(result, faults, (one) => hasTrait(one, "stops replica"));
   const databaseOf = (part: string) =>
     Object.keys(result.databases ?? {}).find((name) => part.startsWith(`${name}/`));
   // The budget `lag` counts replicas that are down, too, and the chart must show what missed it.

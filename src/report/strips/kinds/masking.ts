@@ -4,7 +4,7 @@ import { faultsOf } from "../../../findings/first-screen/fault-words.ts";
 import { regionName } from "../../../findings/first-screen/words.ts";
 import { hits, maskingOf } from "../../../findings/form/reactions.ts";
 import { count } from "../../../findings/run/count-text.ts";
-import { takesCampuses } from "../../../result/derived/lost-places.ts";
+import { actsOn, takesCampuses } from "../../../result/fault-traits.ts";
 import { scenarioList, scenarioValue } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { mergedSpans, type Span } from "../../../result/span.ts";
@@ -32,8 +32,6 @@ const FAILED_PX = 18;
 const OTHERS_PX = 48;
 /** Errors below this share of a lane's height are hardly visible. */
 const VISIBLE_MIN = 0.1;
-/** Faults of a set that make its calls fail. */
-const OF_SETS = ["setDatabaseDown", "graySet", "slowDatabase"];
 
 /** Failed sets share one lane if they would need more. */
 const LANES_MAX = 3;
@@ -176,7 +174,7 @@ const regionOf = (result: Result, set: string): string => placeOf(result, placeO
 function setsHit(result: Result, sets: readonly string[], incident: Incident | undefined): string[] {
   if (incident === undefined) return [];
   const { kind, part } = incident;
-  if (OF_SETS.includes(kind)) return sets.filter((set) => set === part);
+  if (actsOn({ kind }, "setDatabase")) return sets.filter((set) => set === part);
   if (takesCampuses(kind))
     return hasPackets(result) ? sets.filter((set) => placeOf(result, set) === part) : [];
   if (scenarioValue(result, "services", part, "shards") !== "sets") return [];

@@ -3,6 +3,7 @@ import type { FaultGroup } from "../../../findings/first-screen/fault-groups.ts"
 import { partLabel, regionName } from "../../../findings/first-screen/words.ts";
 import { percent } from "../../../findings/form/cells.ts";
 import { reroutingOf } from "../../../findings/form/reactions.ts";
+import { hasTrait } from "../../../result/fault-traits.ts";
 import { bandwidthText } from "../../../result/number-text.ts";
 import { scenarioList, textMember } from "../../../result/resolved.ts";
 import type { Incident, Result } from "../../../result/result.ts";
@@ -58,7 +59,7 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
     path,
   }));
   const isSplit = ({ kind, part }: Incident) =>
-    kind === "partitionRegions" && [`${from}-${to}`, `${to}-${from}`].includes(part);
+    hasTrait({ kind }, "partitions region") && [`${from}-${to}`, `${to}-${from}`].includes(part);
   const hitsPath = (incident: Incident, path = "") =>
     incident.part === path || (isSplit(incident) && linesOf(result, route).includes(path));
   const reactions = faultsWith(result, faults, (incident) =>
@@ -80,7 +81,7 @@ function routeStrip(result: Result, faults: readonly FaultGroup[], route: Route)
     const isHit = (incident: Incident) => hitsPath(incident, path.name);
     const own = faultsWith(result, faults, (incident) => isHit(incident) && (i === 0 || !isSplit(incident)));
     const cuts = (result.incidents ?? []).filter(
-      (one) => isHit(one) && (one.kind === "cutLine" || isSplit(one)),
+      (one) => isHit(one) && (hasTrait(one, "cuts line") || isSplit(one)),
     );
     return {
       ...pathLane(

@@ -4,7 +4,7 @@ import { partLabel } from "../../../findings/first-screen/words.ts";
 import { lasting, present } from "../../../findings/form/cells.ts";
 import { incidentsOf, isDuring, timeAfter } from "../../../findings/form/reactions.ts";
 import { count, inNumber } from "../../../findings/run/count-text.ts";
-import { takesCampuses } from "../../../result/derived/lost-places.ts";
+import { hasTrait, takesCampuses } from "../../../result/fault-traits.ts";
 import type { Incident, Result } from "../../../result/result.ts";
 import { constant, msg, type SourcedNumber, sumAt } from "../../../result/text/message.ts";
 import { serverCounts } from "../../server-counts.ts";
@@ -29,11 +29,13 @@ export const serverStrips: StripSource = (result, faults) => {
   const masksOf = eventsByCallee(result, "mask");
   const isOfServers = (incident: Incident) =>
     incident.maskedSets === undefined &&
-    (incident.kind === "loseServers" ||
+    (hasTrait(incident, "stops servers") ||
       incident.avoidedAfterMs !== null ||
-      faultsOf(result, incident).some(({ kind, servers }) => kind === "grayService" && servers));
+      faultsOf(result, incident).some(
+        ({ kind, servers }) => hasTrait({ kind }, "degrades servers") && servers,
+      ));
   // The health checks of a lost region are lost with it.
-  const lostRegions = faultsWith(result, faults, ({ kind }) => kind === "loseRegion");
+  const lostRegions = faultsWith(result, faults, (one) => hasTrait(one, "stops region"));
   const lostCampuses = faultsWith(result, faults, ({ kind }) => takesCampuses(kind));
   return Object.keys(result.services ?? {}).flatMap((name) => {
     if (result.databases?.[name] !== undefined) return [];

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../../../result/fault-traits.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { estimateLoad } from "../../../../scenario/flow/flow.ts";
@@ -26,7 +27,7 @@ const limitedWait = (name: string, key: string): SettingChange => ({
 });
 
 function standbyOfSets(scenario: Scenario): SettingChange[] {
-  const hasCrash = activeFaults(scenario).some(({ kind }) => kind === "crashReplica");
+  const hasCrash = activeFaults(scenario).some((fault) => hasTrait(fault, "stops replica"));
   if (!hasCrash || notesOnFailover(scenario, estimateLoad(scenario)).length === 0) return [];
   return [
     scenario.sets.storage.failover.decidedBy === "outside"

@@ -1,5 +1,6 @@
 import { group, max } from "d3-array";
 import { REPORTED_SHARE_MIN } from "../../../../result/derived/loss-windows.ts";
+import { hasTrait } from "../../../../result/fault-traits.ts";
 import type { Result } from "../../../../result/result.ts";
 import { maxAt } from "../../../../result/text/message.ts";
 import { estimateLoad, utilisationOf } from "../../../../scenario/flow/flow.ts";
@@ -89,7 +90,7 @@ const GROWTH_MAX = 3;
 /** Calls whose timeout is a little shorter than the time that a fault makes their callee take, with a timeout that outlasts it [ms]. */
 export const timeoutsBelowDelay = (scenario: Scenario) =>
   scenario.faults.filter(isActiveFault).flatMap((fault) => {
-    if (fault.kind !== "grayPartner" && fault.kind !== "grayService") return [];
+    if (!hasTrait(fault, "degrades partner", "degrades servers")) return [];
     const [to = ""] = faultTarget(fault).names;
     const slowMs = usualMs(scenario, to) * (fault.slower ?? 1) + (fault.delay ?? 0);
     const enoughMs = twoDigits(SLOWED_MARGIN * slowMs);
@@ -157,7 +158,7 @@ const DELAYED_MARGIN = 2.5;
 /** A timeout that the calls which a bad network delivers stay well below [ms]. One just above their delay would fail all of them on a slightly worse day. */
 function enoughForNetwork(scenario: Scenario, to: string): number {
   const delayMs = max(activeFaults(scenario), (fault) =>
-    fault.kind === "degradeCalls" && fault.to === to && fault.loss ? fault.delay : undefined,
+    hasTrait(fault, "degrades calls") && fault.to === to && fault.loss ? fault.delay : undefined,
   );
   return delayMs ? twoDigits(DELAYED_MARGIN * (usualMs(scenario, to) + delayMs)) : 0;
 }

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../../../result/fault-traits.ts";
 import type { Result } from "../../../../result/result.ts";
 import { activeFaults } from "../../../../scenario/names.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
@@ -9,7 +10,7 @@ import type { SettingChange } from "./change.ts";
 export function coldCaches(scenario: Scenario, result: Result): { service: string; overrides: string[] }[] {
   const full = partsWithoutHeadroom(result, "services");
   const replaced = activeFaults(scenario).flatMap((fault) =>
-    fault.kind === "restartServers" || (fault.kind === "loseServers" && fault.for !== undefined)
+    hasTrait(fault, "restarts servers") || (hasTrait(fault, "stops servers") && fault.for !== undefined)
       ? fault.service
       : [],
   );

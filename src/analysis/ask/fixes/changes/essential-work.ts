@@ -1,4 +1,5 @@
 import { isDatabaseName } from "../../../../result/database-name.ts";
+import { hasTrait } from "../../../../result/fault-traits.ts";
 import { traverseCalls } from "../../../../scenario/flow/call-graph.ts";
 import { callsOf, operationsOf, type WorkStep } from "../../../../scenario/flow/operations.ts";
 import { meanMs, timesNeeded } from "../../../../scenario/flow/times.ts";
@@ -47,7 +48,7 @@ const ALL = 0.9;
 export const isDatabase = (name: string, { services = {}, faults }: Scenario): boolean =>
   (services[name]?.is ?? (isDatabaseName(name) && "database")) === "database" ||
   services[name]?.maxConnections !== undefined ||
-  faults.some((fault) => fault.kind === "lockTable" && fault.service === name);
+  faults.some((fault) => hasTrait(fault, "stops table") && fault.service === name);
 
 /** Usual names of services and work that decide who may do what, or find addresses. */
 const GUARDS =

@@ -1,4 +1,4 @@
-import { takesCampuses } from "../../../../result/derived/lost-places.ts";
+import { takesCampuses } from "../../../../result/fault-traits.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { estimateLoad, usesDatabase } from "../../../../scenario/flow/flow.ts";

@@ -1,3 +1,4 @@
+import { hasTrait } from "../../../../result/fault-traits.ts";
 import { timeOfDay } from "../../../../result/text/clock-text.ts";
 import { activeFaults } from "../../../../scenario/names.ts";
 import type { Action, Scenario } from "../../../../scenario/scenario.ts";
@@ -8,7 +9,7 @@ import type { SettingChange } from "./change.ts";
 /** Where hellos keep a route on a line that is lossy or flaps, traffic moves to the next line: by probes, or by operators. */
 export function backupLines(scenario: Scenario): SettingChange[] {
   const faults = activeFaults(scenario).flatMap((fault) =>
-    fault.kind === "flapLine" || (fault.kind === "degradeLine" && (fault.loss ?? 0) > 0) ? fault : [],
+    hasTrait(fault, "degrades line") && (fault.kind !== "degradeLine" || (fault.loss ?? 0) > 0) ? fault : [],
   );
   const isLossy = (id: string) => scenario.lines.some((line) => line.id === id && line.loss > 0);
   const starts = (id: string) => [

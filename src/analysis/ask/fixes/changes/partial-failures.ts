@@ -1,5 +1,5 @@
 import { max } from "d3-array";
-import { takesCampuses } from "../../../../result/derived/lost-places.ts";
+import { hasTrait, takesCampuses } from "../../../../result/fault-traits.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import type { Result } from "../../../../result/result.ts";
 import { listText } from "../../../../result/text/listed.ts";
@@ -51,7 +51,7 @@ export function badServerChanges(scenario: Scenario, result: Result): SettingCha
     // A balancer needs no timeout, which could fail calls in another trouble.
     ...toLeastBusy(
       scenario,
-      (fault) => areSomeBad(fault) && fault.kind === "grayService" && (fault.failures ?? 0) === 0,
+      (fault) => areSomeBad(fault) && hasTrait(fault, "degrades servers") && (fault.failures ?? 0) === 0,
     ),
     ...ofServices,
   ];
@@ -77,7 +77,8 @@ function toLeastBusy(scenario: Scenario, slowsSome: (fault: Fault) => boolean): 
 export const warmUpChanges = (scenario: Scenario): SettingChange[] =>
   toLeastBusy(
     scenario,
-    (fault) => fault.kind === "restartServers" && (scenario.services?.[fault.service]?.start.slower ?? 1) > 1,
+    (fault) =>
+      hasTrait(fault, "restarts servers") && (scenario.services?.[fault.service]?.start.slower ?? 1) > 1,
   );
 
 /** Where a network or a service loses a few calls, callers call again. */
@@ -104,14 +105,14 @@ export const failedCallChanges = (scenario: Scenario): SettingChange[] =>
 /** Whether a fault fails some of the calls to a part, or takes some of its servers, so that the next attempt may reach another one. */
 function failsSomeAtOnce(fault: Fault): boolean {
   const hasErrors = "failures" in fault && (fault.failures ?? 0) > 0;
-  if (areSomeBad(fault)) return fault.kind === "loseServers" || hasErrors;
+  if (areSomeBad(fault)) return hasTrait(fault, "stops servers") || hasErrors;
   const isSlow =
     ("slower" in fault && fault.slower !== undefined) || ("delay" in fault && fault.delay !== undefined);
   return hasErrors && !isSlow && failingShare(fault) <= FAILING.max;
 }
 
 const areSomeBad = (fault: Fault): boolean =>
-  (fault.kind === "grayService" || fault.kind === "loseServers") && (fault.servers ?? 0) > 0;
+  hasTrait(fault, "degrades servers", "stops servers") && (fault.servers ?? 0) > 0;
 
 /** Whether a fault loses single calls, so that the next attempt may succeed. */
 const areSomeLost = (fault: Fault): boolean =>
@@ -119,8 +120,8 @@ const areSomeLost = (fault: Fault): boolean =>
 
 /** The share of its calls that a fault fails or loses. */
 function failingShare(fault: Fault): number {
-  if (fault.kind === "degradeCalls") return fault.loss ?? 0;
-  const isGray = fault.kind === "grayService" || fault.kind === "grayPartner";
+  if (hasTrait(fault, "degrades calls")) return fault.loss ?? 0;
+  const isGray = hasTrait(fault, "degrades servers", "degrades partner");
   return isGray ? (fault.failures ?? 0) + (fault.silent ?? 0) : 0;
 }
 

@@ -1,4 +1,5 @@
 import { sum } from "d3-array";
+import { hasTrait } from "../../../../result/fault-traits.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import { timeOfDay } from "../../../../result/text/clock-text.ts";
 import { estimateLoad } from "../../../../scenario/flow/flow.ts";
@@ -136,7 +137,7 @@ function oneServerFirst(scenario: Scenario, fault: FaultOf<"grayService">, key: 
   if (service === undefined || servers !== undefined || shardsHit(fault) !== undefined) return [];
   const deploy = scenario.faults.find(
     (other) =>
-      other.kind === "restartServers" &&
+      hasTrait(other, "restarts servers") &&
       isActiveFault(other) &&
       other.service === name &&
       at >= other.at &&

@@ -1,4 +1,4 @@
-import { takesCampuses } from "../../../../result/derived/lost-places.ts";
+import { hasTrait, takesCampuses } from "../../../../result/fault-traits.ts";
 import { durationText, percentText } from "../../../../result/number-text.ts";
 import type { Overrides } from "../../../../result/override-path.ts";
 import type { Result } from "../../../../result/result.ts";
@@ -88,7 +88,7 @@ export function scalingAndHealthChanges(scenario: Scenario, result: Result): Set
 function earlierChecks(scenario: Scenario): SettingChange[] {
   const { services = {} } = withWrittenServices(scenario);
   const lost = activeFaults(scenario).flatMap((fault) =>
-    fault.kind === "loseServers" ? [fault.service] : [],
+    hasTrait(fault, "stops servers") ? [fault.service] : [],
   );
   const everyOf = (name: string) => services[name]?.health.every ?? 0;
   // Probes do not decide when a lost pod is taken out.

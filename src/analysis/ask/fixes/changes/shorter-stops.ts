@@ -1,4 +1,5 @@
 import { min } from "d3-array";
+import { hasTrait } from "../../../../result/fault-traits.ts";
 import { durationText } from "../../../../result/number-text.ts";
 import { isActiveFault } from "../../../../scenario/names.ts";
 import type { Scenario } from "../../../../scenario/scenario.ts";
@@ -10,7 +11,7 @@ import type { SettingChange } from "./change.ts";
 /** Consumers that start again sooner, if they stand still for longer than a goal lets messages wait. No number of consumers meets that goal. */
 export const shorterStops = (scenario: Scenario): SettingChange[] =>
   scenario.faults.flatMap((fault, place) => {
-    if (fault.kind !== "stopConsumers" || !isActiveFault(fault) || fault.for === undefined) return [];
+    if (!hasTrait(fault, "stops consumers") || !isActiveFault(fault) || fault.for === undefined) return [];
     if (fault.slower !== undefined) return [];
     const allowedMs = min(scenario.budgets, (budget) =>
       budget.figure === "queueAge" && budget.queue === fault.queue ? budget.max : undefined,

@@ -1,6 +1,6 @@
 import { group } from "d3-array";
 import { RECOVERY_MS, windowsOf, windowsWithLosses } from "../../../../result/derived/loss-windows.ts";
-import { takesCampuses } from "../../../../result/derived/lost-places.ts";
+import { actsOn, hasTrait, takesCampuses } from "../../../../result/fault-traits.ts";
 import type { Result } from "../../../../result/result.ts";
 import type { Span } from "../../../../result/span.ts";
 import { instancesHit } from "../../../../scenario/databases/instances.ts";
@@ -86,11 +86,11 @@ export const partsHit = ({ faults }: Pick<Scenario, "faults">): ReadonlySet<stri
 export const partsToSpare = (scenario: Scenario, result: Result): ReadonlySet<string> =>
   new Set([...partsHit(scenario), ...partsWithoutHeadroom(result, "partners")]);
 
-const WHOLE = ["grayService", "loseServers", "grayPartner", "loseIdc", "isolateCampus", "loseRegion"];
-
 /** Whether a fault hits every server of a part, so that more of them would fail, too. */
 function isWhole(fault: Fault, scenario: Scenario): boolean {
-  if (!WHOLE.includes(fault.kind) || shardsHit(fault) !== undefined) return false;
+  const canHitAll =
+    hasTrait(fault, "stops servers", "degrades servers", "degrades partner") || takesCampuses(fault.kind);
+  if (!canHitAll || shardsHit(fault) !== undefined) return false;
   const replicas = "service" in fault ? scenario.databases?.[fault.service]?.replicas : undefined;
   if ("service" in fault && replicas !== undefined)
     return instancesHit(scenario, fault).length > replicas.length;
@@ -100,7 +100,7 @@ function isWhole(fault: Fault, scenario: Scenario): boolean {
 }
 
 /** Whether a fault slows servers down, as it would new ones. Silent servers are as good as lost. */
-const isSlowing = (fault: Fault): boolean => fault.kind === "grayService" && fault.silent !== 1;
+const isSlowing = (fault: Fault): boolean => hasTrait(fault, "degrades servers") && fault.silent !== 1;
 
 /** Active faults during which at least half of the losses occurred, including some time to recover. */
 function faultsOfLosses(scenario: Scenario, result: Result): Fault[] {
@@ -127,18 +127,16 @@ export const partsSlowed = (scenario: Scenario, result: Result): ReadonlySet<str
     faultsOfLosses(scenario, result)
       .filter(
         (fault) =>
-          isSlowing(fault) || (fault.kind === "grayPartner" && (fault.slower ?? fault.delay) !== undefined),
+          isSlowing(fault) ||
+          (hasTrait(fault, "degrades partner") && (fault.slower ?? fault.delay) !== undefined),
       )
       .flatMap((fault) => faultTarget(fault).names),
   );
 
-/** Faults of a set's database. Lost caches and late copies leave it working. */
-const OF_DATABASE = ["setDatabaseDown", "slowDatabase", "graySet"];
-
 /** Whether faults hit the databases of every set, at any time. */
 export function areAllSetsHit(scenario: Scenario): boolean {
   const faults = scenario.faults
-    .filter((fault) => isActiveFault(fault) && OF_DATABASE.includes(fault.kind))
+    .filter((fault) => isActiveFault(fault) && actsOn(fault, "setDatabase"))
     .map(faultTarget);
   const hit = faults.flatMap(({ to, names }) =>
     to !== "set" ? [] : names === "all" ? setNames(scenario) : names,
@@ -148,7 +146,7 @@ export function areAllSetsHit(scenario: Scenario): boolean {
 
 /** Whether a part answers most calls as usual, so that nobody would switch to a standby. */
 function failsNowAndThen(fault: Fault): boolean {
-  if (fault.kind !== "grayService" && fault.kind !== "grayPartner") return false;
+  if (!hasTrait(fault, "degrades servers", "degrades partner")) return false;
   const { failures = 0, silent = 0, slower, delay } = fault;
   return slower === undefined && delay === undefined && failures + silent > 0 && failures + silent < 0.5;
 }
@@ -162,7 +160,7 @@ export function whollyHit(scenario: Scenario, result: Result): ReadonlyMap<strin
   const byPart = group(whole, (fault) => faultTarget(fault).part);
   // A slow database has replicas already, and lacks capacity.
   const ofDatabases = scenario.faults.filter(
-    ({ kind }) => OF_DATABASE.includes(kind) && kind !== "slowDatabase",
+    (fault) => actsOn(fault, "setDatabase") && !hasTrait(fault, "slows setDatabase"),
   );
   return ofDatabases.length > 0 && areAllSetsHit(scenario)
     ? byPart.set(setNames(scenario).length === 1 ? "the database" : "every database", ofDatabases)
